@@ -92,7 +92,7 @@ pub fn acquire(dirs: &Dirs, file: &Identity) -> Result<Lock, Error> {
     match side.try_lock() {
         Ok(()) => {
             // The number is a courtesy to the other session: without it the lock still holds.
-            let _ = side.set_len(0).and_then(|()| writeln!(side, "{}", std::process::id()));
+            let _ = note_process(&mut side);
             Ok(Lock::Held(Held { _file: Locked(side) }))
         }
         Err(TryLockError::WouldBlock) => Ok(Lock::Taken(Holder { pid: pid(&mut side), file: file.path.clone() })),
@@ -109,6 +109,14 @@ fn open(path: &Path) -> std::io::Result<File> {
         options.mode(0o600);
     }
     options.open(path)
+}
+
+/// Writes the process id over the last one. Some file systems take long to cut a file, and the screen waits for this.
+fn note_process(side: &mut File) -> std::io::Result<()> {
+    let line = format!("{}\n", std::process::id());
+    side.write_all(line.as_bytes())?;
+    let length = line.len() as u64;
+    if side.metadata()?.len() > length { side.set_len(length) } else { Ok(()) }
 }
 
 fn pid(side: &mut File) -> Option<u32> {
@@ -133,6 +141,9 @@ mod tests {
         assert_eq!(who.pid, Some(std::process::id()));
         assert!(who.words().contains("a.brief.toml open"), "{}", who.words());
         drop(first);
+        let side = dirs.ensure("lock").unwrap().join(format!("{}.lock", file.key));
+        fs::write(&side, "98765432101\n").unwrap();
         assert!(matches!(acquire(&dirs, &file).unwrap(), Lock::Held(_)), "the lock outlived its holder");
+        assert_eq!(fs::read_to_string(&side).unwrap(), format!("{}\n", std::process::id()));
     }
 }

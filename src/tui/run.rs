@@ -15,7 +15,7 @@ use super::keymap::Keymap;
 use super::papers::Papers;
 use super::perform::{Files, Next, only_brief};
 use super::sampler::Sampler;
-use super::terminal::{self, Screen};
+use super::terminal::{self, Screen, Signals};
 use super::theme::{ASCII, Abilities, Palette, Theme, UNICODE};
 use super::view;
 use crate::brief::Date;
@@ -155,22 +155,24 @@ fn on_screen(
     mouse: bool,
 ) -> Result<u8, Trouble> {
     let (sender, receiver) = mpsc::channel();
-    // Whoever sees a frame may already send a signal.
-    let open = || {
-        terminal::listen_for_signals(sender.clone())?;
-        Screen::open(mouse)
-    };
-    let mut waiting = None;
-    if let Some(path) = named.as_deref().filter(|p| std::fs::metadata(p).is_ok_and(|m| m.len() > LARGE)) {
+    // Signals are kept before the terminal is taken: whoever sees a frame may already send one.
+    let large = named.as_deref().filter(|p| std::fs::metadata(p).is_ok_and(|m| m.len() > LARGE));
+    let (mut app, mut files, mut screen) = if let Some(path) = large {
+        Signals::keep()?.listen(sender.clone())?;
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        waiting.insert(open()?).draw(|frame| view::opening(&name, &theme, frame))?;
-    }
-    let (mut app, mut files) = prepare(options, named, keymap, theme)?;
-    let mut screen = match waiting {
-        Some(screen) => screen,
-        None => open()?,
+        let mut screen = Screen::open(mouse)?;
+        screen.draw(|frame| view::opening(&name, &theme, frame))?;
+        let (mut app, files) = prepare(options, named, keymap, theme)?;
+        screen.draw(|frame| view::draw(&mut app, frame))?;
+        (app, files, screen)
+    } else {
+        let (mut app, files) = prepare(options, named, keymap, theme)?;
+        let signals = Signals::keep()?;
+        let mut screen = Screen::open(mouse)?;
+        screen.draw(|frame| view::draw(&mut app, frame))?;
+        signals.listen(sender.clone())?;
+        (app, files, screen)
     };
-    screen.draw(|frame| view::draw(&mut app, frame))?;
     let beside = Beside::start()?;
     files.worker.connect(beside.clone(), sender.clone());
     app.session.complete();

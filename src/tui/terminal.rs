@@ -108,8 +108,8 @@ impl Screen {
         // The library's own reading of NO_COLOR turns a colour command into a full reset, which erases bold and
         // reverse with it. The variable is read by the theme instead.
         crossterm::style::force_color_output(true);
-        enter()?;
-        let frame = FrameBuffer::default();
+        let mut frame = FrameBuffer::default();
+        enter(&mut frame)?;
         match Terminal::new(CrosstermBackend::new(frame.clone())) {
             Ok(terminal) => Ok(Screen { terminal, frame, stale: false, resumed: false }),
             Err(error) => {
@@ -149,7 +149,7 @@ impl Screen {
     pub fn lend<T>(&mut self, work: impl FnOnce() -> T) -> io::Result<T> {
         restore();
         let result = work();
-        enter()?;
+        enter(&mut self.frame)?;
         self.forget();
         Ok(result)
     }
@@ -173,7 +173,7 @@ impl Screen {
         }
         TAKEN.store(false, Ordering::SeqCst);
         let _ = disable_raw_mode();
-        enter()?;
+        enter(&mut self.frame)?;
         self.forget();
         Ok(())
     }
@@ -185,13 +185,14 @@ impl Drop for Screen {
     }
 }
 
-fn enter() -> io::Result<()> {
+/// Takes the terminal over. The modes are set by the next frame, in the same write: each write wakes the terminal up.
+fn enter(frame: &mut FrameBuffer) -> io::Result<()> {
     TAKEN.store(true, Ordering::SeqCst);
     let done = enable_raw_mode().and_then(|()| {
-        execute!(device(), EnterAlternateScreen, Clear(ClearType::All), DisableLineWrap, EnableBracketedPaste, Hide)
+        queue!(frame, EnterAlternateScreen, Clear(ClearType::All), DisableLineWrap, EnableBracketedPaste, Hide)
     });
     let done =
-        done.and_then(|()| if MOUSE.load(Ordering::SeqCst) { execute!(device(), EnableMouseCapture) } else { Ok(()) });
+        done.and_then(|()| if MOUSE.load(Ordering::SeqCst) { queue!(frame, EnableMouseCapture) } else { Ok(()) });
     if done.is_err() {
         restore();
     }
@@ -227,31 +228,53 @@ fn install_panic_hook() {
     }));
 }
 
-/// Listens to the signals that end, stop and continue the program and sends them to its channel. A second request to
-/// end does not wait for a program that no longer answers: the terminal is restored and the signal does its work.
+/// The signals that end, stop and continue the program. They are kept from the moment this exists, until somebody listens.
 #[cfg(unix)]
-pub fn listen_for_signals(sender: Sender<Event>) -> io::Result<()> {
-    use signal_hook::consts::{SIGABRT, SIGCONT, SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGTSTP};
-    let ends = [SIGTERM, SIGHUP, SIGINT, SIGQUIT, SIGABRT];
-    let mut signals = signal_hook::iterator::Signals::new(ends.iter().chain(&[SIGTSTP, SIGCONT]))?;
-    std::thread::Builder::new().name("signals".into()).spawn(move || {
-        let mut asked = false;
-        for signal in signals.forever() {
-            let ends = ends.contains(&signal);
-            if sender.send(Event::Signal(signal)).is_err() || (ends && asked) {
-                restore();
-                let _ = signal_hook::low_level::emulate_default_handler(signal);
-                return;
+pub struct Signals(signal_hook::iterator::Signals);
+
+#[cfg(unix)]
+impl Signals {
+    const ENDS: [i32; 5] = {
+        use signal_hook::consts::{SIGABRT, SIGHUP, SIGINT, SIGQUIT, SIGTERM};
+        [SIGTERM, SIGHUP, SIGINT, SIGQUIT, SIGABRT]
+    };
+
+    pub fn keep() -> io::Result<Signals> {
+        use signal_hook::consts::{SIGCONT, SIGTSTP};
+        signal_hook::iterator::Signals::new(Self::ENDS.iter().chain(&[SIGTSTP, SIGCONT])).map(Signals)
+    }
+
+    /// Sends them to a channel. A second request to end does not wait for a program that no longer answers: the terminal is
+    /// restored and the signal does its work.
+    pub fn listen(mut self, sender: Sender<Event>) -> io::Result<()> {
+        std::thread::Builder::new().name("signals".into()).spawn(move || {
+            let mut asked = false;
+            for signal in self.0.forever() {
+                let ends = Self::ENDS.contains(&signal);
+                if sender.send(Event::Signal(signal)).is_err() || (ends && asked) {
+                    restore();
+                    let _ = signal_hook::low_level::emulate_default_handler(signal);
+                    return;
+                }
+                asked |= ends;
             }
-            asked |= ends;
-        }
-    })?;
-    Ok(())
+        })?;
+        Ok(())
+    }
 }
 
 #[cfg(not(unix))]
-pub fn listen_for_signals(_sender: Sender<Event>) -> io::Result<()> {
-    Ok(())
+pub struct Signals;
+
+#[cfg(not(unix))]
+impl Signals {
+    pub fn keep() -> io::Result<Signals> {
+        Ok(Signals)
+    }
+
+    pub fn listen(self, _sender: Sender<Event>) -> io::Result<()> {
+        Ok(())
+    }
 }
 
 #[cfg(test)]
