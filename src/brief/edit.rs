@@ -50,6 +50,11 @@ impl Edit {
         Self::Set { path: path.into(), value: Value::Table(toml::Table::new()) }
     }
 
+    /// Its path, then each table above it.
+    pub fn paths(&self) -> impl Iterator<Item = &str> {
+        std::iter::successors(Some(self.path()), |path| Some(path.rsplit_once('.')?.0))
+    }
+
     /// The path it is about.
     pub fn path(&self) -> &str {
         match self {
@@ -82,12 +87,9 @@ pub fn apply(brief: &mut Brief, edits: &[Edit]) -> Result<Vec<Edit>, Vec<Problem
     let mut undo: Vec<Edit> = Vec::new();
     for edit in edits {
         match step(brief, edit) {
-            Ok(mut inverse) => {
-                inverse.extend(std::mem::take(&mut undo));
-                undo = inverse;
-            }
+            Ok(inverse) => undo.extend(inverse.into_iter().rev()),
             Err(problems) => {
-                for back in &undo {
+                for back in undo.iter().rev() {
                     // The inverse of an edit that went through always goes through.
                     let _ = one(brief, back);
                 }
@@ -95,6 +97,7 @@ pub fn apply(brief: &mut Brief, edits: &[Edit]) -> Result<Vec<Edit>, Vec<Problem
             }
         }
     }
+    undo.reverse();
     Ok(undo)
 }
 

@@ -69,11 +69,19 @@ impl Key {
         }
     }
 
+    /// Identifies the finding across states of a brief, without formatting its key.
+    pub fn id(&self) -> (&'static str, &[At]) {
+        (self.rule.id, &self.at)
+    }
+
     /// As it is written: `RTY-02/call.gateway-orders+call.orders-payments`.
     pub fn text(&self) -> String {
         key_text(self.rule, &self.at)
     }
 }
+
+/// A set of findings, by [`Key::id`].
+pub(crate) type Ids<'a> = foldhash::HashSet<(&'static str, &'a [At])>;
 
 /// The stable key of a finding.
 pub(super) fn key_text(rule: &Rule, at: &[At]) -> String {
@@ -136,17 +144,8 @@ pub fn keys(world: &World<'_>, figures: &[Figure], today: Option<Date>) -> Keys 
         })
     };
     let gone = redundant(&found.iter().map(|k| (k.rule, &*k.at)).collect::<Vec<_>>());
-    let mut left = Vec::with_capacity(found.len());
-    let (mut warnings, mut notes) = (Vec::with_capacity(found.len()), Vec::new());
-    for (key, _) in found.into_iter().zip(gone).filter(|(_, gone)| !gone) {
-        match key.severity {
-            Severity::Error => left.push(key),
-            Severity::Warn => warnings.push(key),
-            Severity::Info => notes.push(key),
-        }
-    }
-    left.append(&mut warnings);
-    left.append(&mut notes);
+    let mut left: Vec<Key> = found.into_iter().zip(gone).filter_map(|(key, gone)| (!gone).then_some(key)).collect();
+    left.sort_by_key(|k| std::cmp::Reverse(k.severity));
     if world.stated().waiver().is_empty() {
         return Keys { open: left, waived: Vec::new() };
     }
@@ -235,27 +234,9 @@ fn worded<'r>(
 
 /// The findings that appear and those that go between two states of a brief.
 pub fn moved<'a>(before: &'a Keys, after: &'a Keys) -> (Vec<&'a Key>, Vec<&'a Key>) {
-    type Groups<'a> = HashMap<&'static str, &'a [Key]>;
-    let (mut appear, mut go) = (Vec::new(), Vec::new());
-    let groups = |keys: &'a [Key]| -> Groups<'a> {
-        keys.chunk_by(|a, b| std::ptr::eq(a.rule, b.rule)).map(|g| (g[0].rule.id, g)).collect()
+    let only = |these: &'a Keys, others: &Keys| {
+        let others: Ids<'_> = others.open.iter().map(Key::id).collect();
+        these.open.iter().filter(|k| !others.contains(&k.id())).collect()
     };
-    let (was, is) = (groups(&before.open), groups(&after.open));
-    for rule in RULES {
-        let of = |groups: &Groups<'a>| groups.get(rule.id).copied().unwrap_or_default();
-        let (old, new) = (of(&was), of(&is));
-        if old.len() == new.len() && old.iter().zip(new).all(|(a, b)| a.at == b.at) {
-            continue;
-        }
-        let set = |keys: &'a [Key]| -> HashSet<&'a [At], foldhash::fast::RandomState> {
-            keys.iter().map(|k| &*k.at).collect()
-        };
-        let (was, is) = (set(old), set(new));
-        appear.extend(new.iter().filter(|k| !was.contains(&*k.at)));
-        go.extend(old.iter().filter(|k| !is.contains(&*k.at)));
-    }
-    // Errors first, as they are listed.
-    appear.sort_by_key(|k| std::cmp::Reverse(k.severity));
-    go.sort_by_key(|k| std::cmp::Reverse(k.severity));
-    (appear, go)
+    (only(after, before), only(before, after))
 }

@@ -34,11 +34,12 @@ mod trial;
 pub use experiments::{CONTRADICTED, injection};
 pub use fix::{Fix, Touches};
 pub use grouped::{Answer, Answers, Group, Listed, answers, by_rule, worst};
+pub(crate) use keys::Ids;
 pub use keys::{Key, Keys, Places, check_first, in_full, keys, moved};
 pub use out::{Detail, Finding, NotJudged, Out};
 pub use rule::{Rule, Severity, UNPLANNED, UNSTATED, Waivable};
 pub use run::{MAX_WAIVER_DAYS, MIN_JUSTIFICATION, Report, check, check_brief, difference, waiver_defects};
-pub use trial::{Trial, keep_working, touched, working};
+pub use trial::{Trial, best_fix, keep_working, new_errors};
 
 // Names that most rules use.
 use crate::numbers::count;

@@ -1,8 +1,8 @@
 //! Fixes are tried on the brief before they are offered: one that does not settle its finding, or brings up an error, is none.
 
-use super::keys::{Key, Keys, keys};
+use super::keys::{Ids, Key, Keys, keys};
 use super::out::Finding;
-use super::rule::Severity;
+use super::rule::Rule;
 use super::{Fix, Report};
 use crate::brief::{Brief, Date, Edit, apply};
 use crate::numbers::{Figure, World, staleness};
@@ -30,12 +30,13 @@ enum Outcome {
     Harms,
 }
 
-/// Whether edits change something that a finding is about.
-pub fn touched(finding: &Key, edits: &[Edit]) -> bool {
-    let of = |edit: &Edit, at: &str| {
-        edit.path().strip_prefix(at).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
-    };
-    finding.at.iter().any(|at| edits.iter().any(|edit| of(edit, &at.to_string())))
+/// The errors that fixes of a rule cause.
+pub fn new_errors<'k>(before: &Keys, after: &'k Keys, rule: &Rule, edits: &[Edit]) -> Vec<&'k Key> {
+    let known: Ids<'_> = before.contradictions().map(Key::id).collect();
+    let edited: foldhash::HashSet<&str> = edits.iter().flat_map(Edit::paths).collect();
+    // A rule that lists only the worst cases shows the next one when one of them is gone.
+    let next = |k: &Key| k.rule == rule && !k.at.iter().any(|at| edited.contains(at.to_string().as_str()));
+    after.contradictions().filter(|k| !known.contains(&k.id()) && !next(k)).collect()
 }
 
 impl<'a> Trial<'a> {
@@ -53,13 +54,9 @@ impl<'a> Trial<'a> {
         let world = World::new(&after);
         let figures = staleness::split(&world).0;
         let after = keys(&world, &figures, self.today);
-        let same = |a: &Key, b: &Key| a.rule == b.rule && a.at == b.at;
-        let known = |k: &Key| self.before.open.iter().any(|b| b.severity == Severity::Error && same(b, k));
-        // A rule that lists the worst cases only shows the next one when one of them is gone.
-        let next = |k: &Key| k.rule == finding.rule && !touched(k, edits);
-        let outcome = if after.contradictions().any(|k| !known(k) && !next(k)) {
+        let outcome = if !new_errors(self.before, &after, finding.rule, edits).is_empty() {
             Outcome::Harms
-        } else if after.open.iter().any(|k| same(k, finding)) {
+        } else if after.open.iter().any(|k| k.id() == finding.id()) {
             Outcome::Remains
         } else {
             Outcome::Settles
@@ -78,9 +75,17 @@ impl<'a> Trial<'a> {
 
     /// The fixes of a finding that can be offered: those that settle it, then what is only part of the way, as advice.
     pub fn offered(&self, finding: &Finding) -> Vec<Fix> {
+        self.up_to(usize::MAX, finding)
+    }
+
+    /// Stops trying once `most` fixes have settled the finding.
+    fn up_to(&self, most: usize, finding: &Finding) -> Vec<Fix> {
         let key = Key::of(finding);
         let (mut working, mut advice) = (Vec::new(), Vec::new());
         for fix in &finding.fixes {
+            if working.len() == most {
+                break;
+            }
             if fix.edits.is_empty() {
                 advice.push(fix.clone());
                 continue;
@@ -103,9 +108,9 @@ fn known(report: &Report) -> Keys {
     Keys { open: report.open.iter().map(Key::of).collect(), waived: Vec::new() }
 }
 
-/// The fixes of one finding of a report that work.
-pub fn working(brief: &Brief, report: &Report, finding: &Finding, today: Option<Date>) -> Vec<Fix> {
-    Trial::new(brief, &known(report), today).offered(finding)
+/// The first fix that can be offered for a finding of a report.
+pub fn best_fix(brief: &Brief, report: &Report, finding: &Finding, today: Option<Date>) -> Option<Fix> {
+    Trial::new(brief, &known(report), today).up_to(1, finding).into_iter().next()
 }
 
 /// Leaves in a report only fixes that work; of a large one, in its first findings.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::dialog::{Dialog, Pager};
 use super::facts::{self, Facts, UNSTATED};
-use super::fixing::{self, Made, Which};
+use super::fixing::{self, Which};
 use super::lists::{matches, moved};
 use super::msg::Effect;
 use super::rows::{Difference, Found};
@@ -117,13 +117,12 @@ pub struct Plan {
 impl Plan {
     /// Tries the fixes of a rule.
     pub fn of(facts: &Facts, state: u64, rule: &'static str, today: Option<crate::brief::Date>) -> Plan {
-        let done = fixing::fixed(facts.clone(), Which::Design(rule), today, &mut |_| true);
-        let fixes = done.made.iter().flat_map(|Made { fixes, .. }| fixes);
+        let done = fixing::fixed(facts.clone(), Which::Design(rule), today);
         let difference = facts::difference(&done.before, &done.after);
         Plan {
             state,
             rule,
-            edits: fixes.flat_map(|(_, _, edits)| edits.clone()).collect(),
+            edits: done.edits(),
             // One fix often settles a finding beside its own.
             fixed: difference.go.iter().filter(|f| f.rule == rule).count(),
             difference,

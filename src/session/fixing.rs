@@ -4,8 +4,9 @@ use std::collections::{HashMap, HashSet, VecDeque};
 
 use super::facts::{self, Facts};
 use super::rows::{Difference, Found};
-use crate::brief::{Brief, Date, Edit};
-use crate::rules::{Finding, Fix, Key, Rule, Touches, touched};
+use crate::brief::{Brief, Date, Edit, apply, misfits};
+use crate::numbers::At;
+use crate::rules::{Finding, Fix, Ids, Key, Rule, Touches, new_errors};
 
 /// The heaviest fix made unasked: a number, a flag or configuration. Code and topology need `--rule`, and so do facts that
 /// nobody has looked at and promises that would give way.
@@ -65,16 +66,26 @@ pub fn notes_replaced(brief: &Brief, edits: &[Edit]) -> Vec<Edit> {
     noted.map(|path| Edit::unset(format!("notes.\"{path}\""))).collect()
 }
 
-/// Takes the edits of some fixes; false if they do not fit into the file.
-pub type Write<'w> = &'w mut dyn FnMut(&[Edit]) -> bool;
+impl Fixed {
+    /// The edits of all fixes, in order.
+    pub fn edits(&self) -> Vec<Edit> {
+        self.made.iter().flat_map(|made| distinct(made.fixes.iter().flat_map(|(.., edits)| edits))).collect()
+    }
+}
+
+/// Fixes that are made together can share edits.
+fn distinct<'e>(edits: impl Iterator<Item = &'e Edit>) -> Vec<Edit> {
+    let mut last = HashMap::new();
+    edits.filter(|edit| last.insert(edit.path(), *edit) != Some(*edit)).cloned().collect()
+}
 
 /// The brief with every fix that can be made.
-pub fn fixed(before: Facts, which: Which<'_>, today: Option<Date>, write: Write<'_>) -> Fixed {
+pub fn fixed(before: Facts, which: Which<'_>, today: Option<Date>) -> Fixed {
     let mut fixed = Fixed { after: before.clone(), before, made: Vec::new() };
     let mut tried = HashSet::new();
     while let Some(batch) = next(&fixed.after, which, &tried) {
         tried.extend(batch.iter().map(|(key, fix)| attempted(key, fix, which)));
-        attempt(write, &mut fixed, batch, today);
+        attempt(&mut fixed, batch, today);
     }
     fixed
 }
@@ -84,24 +95,25 @@ pub fn fixed(before: Facts, which: Which<'_>, today: Option<Date>, write: Write<
 const MOST_CHECKS: usize = 12;
 
 /// Makes these fixes, or the part of them that works.
-fn attempt(write: Write<'_>, fixed: &mut Fixed, batch: Vec<Planned>, today: Option<Date>) {
+fn attempt(fixed: &mut Fixed, batch: Vec<Planned>, today: Option<Date>) {
     let mut waiting = VecDeque::from([batch]);
     for _ in 0..MOST_CHECKS {
         let Some(mut batch) = waiting.pop_front() else { return };
-        let edits: Vec<Edit> = batch.iter().flat_map(|(_, fix)| fix.edits.clone()).collect();
+        let edits = distinct(batch.iter().flat_map(|(_, fix)| &fix.edits));
         let mut brief = fixed.after.brief().clone();
-        let after = crate::brief::apply(&mut brief, &edits).is_ok().then(|| facts::of_own(brief, today));
+        let fits = apply(&mut brief, &edits).is_ok() && misfits(&brief, &edits).is_empty();
+        let after = fits.then(|| facts::of_own(brief, today));
         let caused = after.as_ref().map(|after| caused(&fixed.after, after, batch[0].0.rule, &edits));
         let Some(after) = after.filter(|_| caused.as_ref().is_some_and(Vec::is_empty)) else {
             waiting.extend(sorted_out(batch, &caused.unwrap_or_default()).into_iter().filter(|rest| !rest.is_empty()));
             continue;
         };
-        let open: HashSet<String> = after.keys.open.iter().map(Key::text).collect();
+        let open: Ids<'_> = after.keys.open.iter().map(Key::id).collect();
         let all = batch.len();
-        batch.retain(|(key, _)| !open.contains(&key.text()));
+        batch.retain(|(key, _)| !open.contains(&key.id()));
         if batch.len() < all {
             waiting.extend((!batch.is_empty()).then_some(batch));
-        } else if write(&edits) {
+        } else {
             let fixes: Vec<_> = batch.into_iter().map(|(key, fix)| (key.text(), fix.text, fix.edits)).collect();
             let effect = effect(&fixes, &facts::difference(&fixed.after, &after));
             fixed.made.push(Made { fixes, effect });
@@ -112,11 +124,7 @@ fn attempt(write: Write<'_>, fixed: &mut Fixed, batch: Vec<Planned>, today: Opti
 
 /// Errors that are new, each with the paths of what it is about and of what it rests on.
 fn caused(before: &Facts, after: &Facts, rule: &Rule, edits: &[Edit]) -> Vec<HashSet<String>> {
-    let known: HashSet<String> = before.keys.contradictions().map(Key::text).collect();
-    // The next of the worst cases that a rule lists was there before.
-    let next = |k: &&Key| k.rule == rule && !touched(k, edits);
-    let new: Vec<&Key> =
-        after.keys.contradictions().filter(|k| !known.contains(&k.text())).filter(|k| !next(k)).collect();
+    let new = new_errors(&before.keys, &after.keys, rule, edits);
     let rests = |f: Finding| -> HashSet<String> {
         let inputs = f.trace.inputs.iter().map(|input| &input.at);
         f.at.iter().chain(&f.paths).chain(inputs).map(ToString::to_string).collect()
@@ -124,8 +132,8 @@ fn caused(before: &Facts, after: &Facts, rule: &Rule, edits: &[Edit]) -> Vec<Has
     after.in_full(&new).into_iter().map(rests).collect()
 }
 
-/// What is left to be tried of fixes that together cause errors: first those that no error rests on; then the others, so that
-/// no two of a group meet in an error. One that an error rests on alone is left out.
+/// Splits fixes that together cause errors into groups in which no two are inputs of the same error. A fix that causes an
+/// error alone is left out.
 fn sorted_out(batch: Vec<Planned>, caused: &[HashSet<String>]) -> Vec<Vec<Planned>> {
     let mut errors_on: HashMap<&str, Vec<usize>> = HashMap::new();
     for (error, paths) in caused.iter().enumerate() {
@@ -134,9 +142,7 @@ fn sorted_out(batch: Vec<Planned>, caused: &[HashSet<String>]) -> Vec<Vec<Planne
         }
     }
     let blamed = |fix: &Fix| -> HashSet<usize> {
-        let fields =
-            fix.edits.iter().flat_map(|e| std::iter::successors(Some(e.path()), |p| Some(&p[..p.rfind('.')?])));
-        fields.filter_map(|path| errors_on.get(path)).flatten().copied().collect()
+        fix.edits.iter().flat_map(Edit::paths).filter_map(|path| errors_on.get(path)).flatten().copied().collect()
     };
     let (guilty, innocent): (Vec<_>, Vec<_>) =
         batch.into_iter().map(|planned| (blamed(&planned.1), planned)).partition(|(errors, _)| !errors.is_empty());
@@ -148,7 +154,7 @@ fn sorted_out(batch: Vec<Planned>, caused: &[HashSet<String>]) -> Vec<Vec<Planne
     }
     let mut shared = vec![0; caused.len()];
     guilty.iter().flat_map(|(errors, _)| errors).for_each(|error| shared[*error] += 1);
-    let mut groups: Vec<(HashSet<usize>, Vec<Planned>)> = Vec::new();
+    let mut groups: Vec<(HashSet<usize>, Vec<Planned>)> = vec![(HashSet::new(), innocent)];
     for (errors, planned) in guilty.into_iter().filter(|(errors, _)| errors.iter().all(|e| shared[*e] > 1)) {
         let apart = groups.iter().position(|(met, _)| errors.iter().all(|e| !met.contains(e)));
         let group = apart.unwrap_or_else(|| {
@@ -158,7 +164,7 @@ fn sorted_out(batch: Vec<Planned>, caused: &[HashSet<String>]) -> Vec<Vec<Planne
         groups[group].0.extend(errors);
         groups[group].1.push(planned);
     }
-    std::iter::once(innocent).chain(groups.into_iter().map(|(_, group)| group)).collect()
+    groups.into_iter().map(|(_, group)| group).collect()
 }
 
 /// Whether a fix can be made without being asked for.
@@ -171,32 +177,47 @@ fn attempted(key: &Key, fix: &Fix, which: Which<'_>) -> String {
     if which.rule().is_some() { format!("{} {}", key.text(), fix.text) } else { key.text() }
 }
 
-/// The findings of the first rule with fixes that were not tried yet. They share no entity and no field: one fix often settles
-/// a finding beside its own.
+/// Fixes that can be made together.
+#[derive(Default)]
+struct Batch {
+    planned: Vec<Planned>,
+    /// The edits so far, by each entity of a planned finding.
+    edits: HashMap<At, Vec<Edit>>,
+    fields: HashMap<String, Edit>,
+}
+
+impl Batch {
+    /// Adds a fix if it agrees with the others on every entity and field that they share. Otherwise it waits for the next
+    /// batch, because the others may settle its finding.
+    fn add(&mut self, key: Key, fix: &Fix) {
+        let of = |at: &At| fix.edits.iter().filter(|e| e.paths().any(|path| at.reads(path))).cloned().collect();
+        let own: Vec<(At, Vec<Edit>)> = key.at.iter().map(|at| (*at, of(at))).collect();
+        let agrees = own.iter().all(|(at, edits)| self.edits.get(at).is_none_or(|planned| planned == edits))
+            && fix.edits.iter().all(|e| self.fields.get(e.path()).is_none_or(|planned| planned == e));
+        if agrees && fix.edits.iter().any(|e| !self.fields.contains_key(e.path())) {
+            self.edits.extend(own);
+            self.fields.extend(fix.edits.iter().map(|e| (e.path().to_owned(), e.clone())));
+            self.planned.push((key, fix.clone()));
+        }
+    }
+}
+
+/// The findings of the first rule with fixes that were not tried yet.
 fn next(known: &Facts, which: Which<'_>, tried: &HashSet<String>) -> Option<Vec<Planned>> {
-    let left: Vec<&Key> = known
-        .keys
-        .open
-        .iter()
-        .filter(|k| which.rule().is_none_or(|id| k.rule.id == id) && !tried.contains(&k.text()))
-        .collect();
-    left.chunk_by(|a, b| a.rule == b.rule).find_map(|keys| {
-        let (mut entities, mut fields) = (HashSet::new(), HashSet::new());
-        let mut batch = Vec::new();
-        for finding in known.in_full(keys) {
+    let rules = known.keys.open.chunk_by(|a, b| a.rule == b.rule);
+    let wanted = |id: &str| which.rule().map_or(id != facts::UNSTATED, |only| id == only);
+    rules.filter(|keys| wanted(keys[0].rule.id)).find_map(|keys| {
+        let left: Vec<&Key> = keys.iter().filter(|k| !tried.contains(&k.text())).collect();
+        let mut batch = Batch::default();
+        for finding in known.in_full(&left) {
             let key = Key::of(&finding);
             let fits =
                 |fix: &&Fix| !fix.edits.is_empty() && which.takes(fix) && !tried.contains(&attempted(&key, fix, which));
-            let Some(fix) = finding.fixes.iter().find(fits) else { continue };
-            let paths: Vec<String> = fix.edits.iter().map(|e| e.path().to_owned()).collect();
-            if finding.at.iter().any(|at| entities.contains(at)) || paths.iter().any(|p| fields.contains(p)) {
-                continue;
+            if let Some(fix) = finding.fixes.iter().find(fits) {
+                batch.add(key, fix);
             }
-            entities.extend(finding.at.iter().copied());
-            fields.extend(paths);
-            batch.push((key, fix.clone()));
         }
-        (!batch.is_empty()).then_some(batch)
+        (!batch.planned.is_empty()).then_some(batch.planned)
     })
 }
 

@@ -92,9 +92,15 @@ impl Flow {
         self.graph.for_one(entry, |_| true)
     }
 
+    /// Beyond this number, a path is listed only for a call that no worse path has.
+    const RANKED: usize = 16;
+
     /// The paths with the highest products of attempts: their calls in order, by place in the file.
     pub fn worst_paths(&self, count: usize) -> impl Iterator<Item = (Vec<usize>, f64)> {
-        let paths = self.graph.worst_paths(&self.entries, count, Rank::Attempts);
+        let mut paths = self.graph.worst_paths(&self.entries, count.min(Self::RANKED), Rank::Attempts);
+        if count > Self::RANKED {
+            paths.extend(self.graph.distinct_paths(&self.entries, count));
+        }
         paths.into_iter().map(|p| (p.edges.iter().map(|e| self.edges[*e]).collect(), p.attempts))
     }
 

@@ -1,6 +1,5 @@
 //! `dsbench fix`: applies the smallest reversible suggestion of each finding that has one, comments in the file kept.
 
-use crate::brief::Edit;
 use crate::cli::prelude::*;
 use crate::rules::{RULES, rule};
 use crate::session::facts::{self, Facts};
@@ -35,14 +34,11 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let today = Some(context.today()?);
     let loaded = load(&args.file)?;
     let fixed = |loaded: &Loaded| {
-        let mut now = loaded.edited(&[])?;
-        let mut write = |edits: &[Edit]| {
-            let all = [edits, &fixing::notes_replaced(&now.brief, edits)].concat();
-            now.edited(&all).map(|next| now = next).is_ok()
-        };
         let which = only.map_or(Which::Harmless, Which::Rule);
-        let fixed = fixing::fixed(facts::of(&loaded.brief, today), which, today, &mut write);
-        Ok((now, fixed))
+        let fixed = fixing::fixed(facts::of(&loaded.brief, today), which, today);
+        let mut edits = fixed.edits();
+        edits.extend(fixing::notes_replaced(&loaded.brief, &edits));
+        Ok((loaded.edited(&edits)?, fixed))
     };
     let (_, Fixed { before, after, made }) =
         if args.dry_run { fixed(&loaded)? } else { change(loaded, &args.file, context, fixed)? };

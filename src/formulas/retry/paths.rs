@@ -74,6 +74,35 @@ impl Graph {
     /// `O(edges x count^2)` at most: each service keeps its `count` best partial paths. Unknown entries are ignored,
     /// an entry that calls nobody has no path.
     pub fn worst_paths(&self, entries: &[usize], count: usize, rank: Rank) -> Vec<Path> {
+        let tips = self.tips(entries, count, rank);
+        let mut ends: Vec<(f64, usize, usize)> = Vec::new();
+        for &v in self.order.iter().filter(|&&v| self.outgoing(v).is_empty()) {
+            ends.extend(tips.of(v).iter().enumerate().filter(|(_, t)| t.edge != ENTRY).map(|(p, t)| (t.product, v, p)));
+        }
+        ends.sort_by(|a, b| b.0.total_cmp(&a.0));
+        ends.truncate(count);
+        ends.into_iter().map(|(_, v, place)| self.path(&tips, tips.of(v)[place])).collect()
+    }
+
+    /// The worst paths of which each ends with an edge that no worse one has. The worst paths of a large graph share most
+    /// of their edges; these cover it.
+    pub fn distinct_paths(&self, entries: &[usize], count: usize) -> Vec<Path> {
+        let tips = self.tips(entries, 1, Rank::Attempts);
+        let product = |i: usize| Some(tips.of(self.edges[i].from).first()?.product * f64::from(self.edges[i].attempts));
+        let mut ends: Vec<(f64, usize)> = (0..self.edges.len()).filter_map(|i| Some((product(i)?, i))).collect();
+        ends.sort_by(|a, b| b.0.total_cmp(&a.0));
+        let mut covered = vec![false; self.edges.len()];
+        let paths = ends.into_iter().filter_map(|(product, i)| {
+            (!covered[i]).then(|| {
+                let path = self.path(&tips, Tip { product, edge: i as u32, place: 0 });
+                path.edges.iter().for_each(|edge| covered[*edge] = true);
+                path
+            })
+        });
+        paths.take(count).collect()
+    }
+
+    fn tips(&self, entries: &[usize], count: usize, rank: Rank) -> Tips {
         let none = Tip { product: 0.0, edge: ENTRY, place: 0 };
         let mut tips = Tips { count, len: vec![0; self.nodes], all: vec![none; self.nodes * count] };
         for &v in entries {
@@ -96,25 +125,19 @@ impl Graph {
                 }
             }
         }
-        let mut ends: Vec<(f64, usize, usize)> = Vec::new();
-        for &v in self.order.iter().filter(|&&v| self.outgoing(v).is_empty()) {
-            ends.extend(tips.of(v).iter().enumerate().filter(|(_, t)| t.edge != ENTRY).map(|(p, t)| (t.product, v, p)));
-        }
-        ends.sort_by(|a, b| b.0.total_cmp(&a.0));
-        ends.truncate(count);
-        ends.into_iter().map(|(_, v, place)| self.path(&tips, v, place)).collect()
+        tips
     }
 
-    fn path(&self, tips: &Tips, mut v: usize, mut place: usize) -> Path {
+    fn path(&self, tips: &Tips, mut tip: Tip) -> Path {
         let mut path = Path { edges: Vec::new(), attempts: 1.0, calls: 1.0 };
-        while let Tip { edge: i, place: before, .. } = tips.of(v)[place]
+        while let Tip { edge: i, place: before, .. } = tip
             && i != ENTRY
         {
             let edge = &self.edges[i as usize];
             path.edges.push(i as usize);
             path.attempts = (path.attempts * f64::from(edge.attempts)).min(LIMIT);
             path.calls = (path.calls * f64::from(edge.attempts) * edge.calls_per_request).min(LIMIT);
-            (v, place) = (edge.from, before as usize);
+            tip = tips.of(edge.from)[before as usize];
         }
         path.edges.reverse();
         path

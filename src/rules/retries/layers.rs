@@ -4,7 +4,7 @@ use crate::rules::prelude::*;
 
 rule!("RTY-02" "retries-multiply" Error Justified, "retries multiply across layers");
 
-/// The most amplified paths that are looked at; of a large system, one for each ten calls.
+/// The most amplified paths that are looked at; of a large system, one for each eight calls.
 const PATHS: usize = 16;
 
 /// A layer of a path that retries.
@@ -60,7 +60,7 @@ fn layers(w: &World<'_>, c: &CallView<'_>, t: &mut Trace) -> Vec<Layer> {
 
 fn check(rule: &'static Rule, w: &World<'_>, out: &mut Out<'_>) {
     let mut seen: Vec<Vec<At>> = Vec::new();
-    for (calls, _) in w.graph.worst_paths(PATHS.max(w.stated().call().len() / 10)) {
+    for (calls, _) in w.graph.worst_paths(PATHS.max(w.stated().call().len() / 8)) {
         let views: Vec<_> = calls.iter().filter_map(|n| w.call_at(*n)).collect();
         let mut t = out.trace();
         let found: Vec<Layer> = views.iter().flat_map(|c| layers(w, c, &mut t)).collect();

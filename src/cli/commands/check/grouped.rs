@@ -8,7 +8,7 @@ use super::{Checked, Seen};
 use crate::brief::Date;
 use crate::brief::read::Lines;
 use crate::cli::prelude::*;
-use crate::rules::{Finding, Fix, Group, Listed, Severity, UNSTATED, answers, by_rule, working};
+use crate::rules::{Finding, Fix, Group, Listed, Severity, UNSTATED, answers, best_fix, by_rule};
 
 /// Rules that are shown with their source line; the others take one line each.
 const WHOLE: usize = 3;
@@ -82,7 +82,7 @@ fn contradictions(c: &Checked, stated: &[&Finding], today: Date, out: &mut Out) 
         for text in first.text.lines() {
             writeln!(out, "  {}", clean(text))?;
         }
-        if let Some(fix) = working(&c.loaded.brief, &c.report, first, Some(today)).first() {
+        if let Some(fix) = &best_fix(&c.loaded.brief, &c.report, first, Some(today)) {
             writeln!(out, "  fix: {}", clean(&fix.says()))?;
             edits(fix, &lines, out)?;
             // Once is enough to know the command.
