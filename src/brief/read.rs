@@ -184,7 +184,7 @@ pub fn span_of(root: &Node<'_>, path: &str) -> Option<Range<usize>> {
     for step in &Path::parse(path).ok()?.0 {
         match step {
             Step::Key(key) => {
-                let (k, v) = node.get_ref().as_table()?.iter().find(|(k, _)| k.get_ref() == key)?;
+                let (k, v) = node.get_ref().as_table()?.get_key_value(key.as_str())?;
                 span = Some(k.span());
                 node = v;
             }

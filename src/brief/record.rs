@@ -394,12 +394,9 @@ pub fn record_value(record: &dyn Fields) -> Value {
 /// Reads the machine-readable defaults of a record into it; called once per record.
 pub fn read_defaults(record: &mut dyn Fields) {
     let fields = record.table();
-    let given = || fields.iter().enumerate().filter(|(_, field)| !field.default.is_empty());
-    let text: String = given().flat_map(|(_, field)| [field.name, " = ", field.default, "\n"]).collect();
-    let (table, _) = toml::de::DeTable::parse_recoverable(&text);
-    for (i, field) in given() {
-        if let Some(node) = table.get_ref().get(field.name) {
-            record.slot_mut(i).read_into(node, field, &mut Reader::default());
+    for (i, field) in fields.iter().enumerate().filter(|(_, field)| !field.default.is_empty()) {
+        if let Ok(node) = DeValue::parse(field.default) {
+            record.slot_mut(i).read_into(&node, field, &mut Reader::default());
         }
     }
 }

@@ -374,7 +374,10 @@ pub fn show_number(x: f64) -> String {
         return "0".to_owned();
     }
     let magnitude = x.abs();
-    if (1e-4..1e15).contains(&magnitude) {
+    if x.fract() == 0.0 && magnitude < 1e15 {
+        // Formatting a whole number with a precision takes the slow, exact algorithm.
+        (x as i64).to_string()
+    } else if (1e-4..1e15).contains(&magnitude) {
         // Twelve significant digits hide the noise of 99.95 / 100 * 100 and keep every digit anybody wrote.
         let digits = (11 - magnitude.log10().floor() as i32).clamp(0, 15) as usize;
         let text = format!("{x:.digits$}");

@@ -1,6 +1,6 @@
 //! A brief with all results that its opening page argues from.
 
-use std::cell::Cell;
+use std::cell::{Cell, OnceCell};
 
 use crate::brief::{Brief, CapStance, Date, Edit, Sli, apply};
 use crate::model_check::claims::Checked;
@@ -28,6 +28,7 @@ pub struct Design<'a> {
     pub asked: usize,
     pub missing: Vec<String>,
     variants: Cell<usize>,
+    by_entity: OnceCell<foldhash::HashMap<At, Vec<usize>>>,
 }
 
 impl<'a> Design<'a> {
@@ -52,17 +53,25 @@ impl<'a> Design<'a> {
             asked: all.len(),
             missing: all.into_iter().filter(|r| !r.met).map(|r| r.path).collect(),
             variants: Cell::new(0),
+            by_entity: OnceCell::new(),
         }
     }
 
     /// A calculated number with its inputs.
     pub fn figure(&self, id: &str, part: &str, at: &At) -> Option<&'a Figure> {
-        self.figures.iter().find(|f| f.id == id && f.part == part && f.at == *at)
+        let index = self.by_entity.get_or_init(|| {
+            let mut index = foldhash::HashMap::<At, Vec<usize>>::default();
+            for (i, figure) in self.figures.iter().enumerate() {
+                index.entry(figure.at).or_default().push(i);
+            }
+            index
+        });
+        index.get(at)?.iter().map(|i| &self.figures[*i]).find(|f| f.id == id && f.part == part)
     }
 
     /// A calculated number.
     pub fn number(&self, id: &str, part: &str, at: &At) -> Option<f64> {
-        number(self.figures, id, part, at)
+        self.figure(id, part, at)?.amount.number()
     }
 
     /// The entry service of the main workload.
@@ -132,8 +141,8 @@ impl Tried {
 
     /// Findings that a change causes.
     pub fn new_findings<'k>(&'k self, before: &'k Keys) -> impl Iterator<Item = &'k Key> + 'k {
-        let known = |k: &Key| before.open.iter().any(|b| b.rule == k.rule && b.at == k.at);
-        self.keys.open.iter().filter(move |k| k.severity >= Severity::Warn && !k.rule.reports_missing() && !known(k))
+        let appear = crate::rules::moved(before, &self.keys).0.into_iter();
+        appear.filter(|k| k.severity >= Severity::Warn && !k.rule.reports_missing())
     }
 }
 

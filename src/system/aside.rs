@@ -1,6 +1,6 @@
 //! Fields that an open question or a skip sets aside.
 
-use std::collections::{HashMap, HashSet};
+use foldhash::HashMap;
 
 use super::fact::{At, Origin};
 use crate::brief::{Brief, SkippedReason};
@@ -8,9 +8,8 @@ use crate::brief::{Brief, SkippedReason};
 /// What is unsure, postponed or not applicable, by path.
 #[derive(Debug, Default)]
 pub struct Aside {
-    origins: HashMap<String, Origin>,
-    /// Entities with such a field: most lookups end here, without building a path.
-    entities: HashSet<String>,
+    /// By the second step of the path, the name of an entity or of a field, so that a lookup formats nothing.
+    paths: HashMap<String, Vec<(String, Origin)>>,
 }
 
 impl Aside {
@@ -30,31 +29,14 @@ impl Aside {
     }
 
     fn add(&mut self, path: &str, origin: Origin) {
-        let mut steps = path.splitn(3, '.');
-        let (kind, id) = (steps.next().unwrap_or_default(), steps.next().unwrap_or_default());
-        self.entities.insert(format!("{kind}.{id}"));
-        self.entities.insert(kind.to_owned());
-        self.origins.insert(path.to_owned(), origin);
+        let name = path.split('.').nth(1).unwrap_or_default();
+        self.paths.entry(name.to_owned()).or_default().push((path.to_owned(), origin));
     }
 
     /// Why a field, or a table above it, is set aside.
     pub fn origin(&self, at: &At) -> Option<Origin> {
-        if self.origins.is_empty() || !self.entities.contains(at.kind) {
-            return None;
-        }
-        let entity = match &at.id {
-            Some(id) => format!("{}.{id}", at.kind),
-            None => format!("{}.{}", at.kind, at.field.split('.').next().unwrap_or_default()),
-        };
-        if !self.entities.contains(&entity) {
-            return None;
-        }
-        let mut path = at.to_string();
-        loop {
-            if let Some(origin) = self.origins.get(&path) {
-                return Some(*origin);
-            }
-            path.truncate(path.rfind('.')?);
-        }
+        let name = at.id.map_or_else(|| at.field.split('.').next().unwrap_or_default(), |id| id.text());
+        let above = self.paths.get(name)?.iter().filter(|(path, _)| at.is_within(path));
+        above.max_by_key(|(path, _)| path.len()).map(|(_, origin)| *origin)
     }
 }

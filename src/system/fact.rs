@@ -69,6 +69,18 @@ impl At {
         Self { sub: Some(*id), field: "", ..*self }
     }
 
+    /// Whether a path names this place or a table above it.
+    pub(super) fn is_within(&self, path: &str) -> bool {
+        let entity = [
+            Some(self.kind),
+            self.id.map(|id| id.text()),
+            self.sub.map(|_| self.nested()),
+            self.sub.map(|id| id.text()),
+        ];
+        let mut steps = entity.into_iter().flatten().chain(self.field.split('.'));
+        path.starts_with(self.kind) && path.split('.').all(|step| steps.next() == Some(step))
+    }
+
     /// The table that nested entities stand in.
     fn nested(&self) -> &'static str {
         if self.kind == "region" { "zone" } else { "operation" }
