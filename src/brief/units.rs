@@ -361,7 +361,9 @@ pub fn show_short(x: f64) -> String {
     let magnitude = x.abs().log10().floor() as i32;
     if (-4..6).contains(&magnitude) {
         let decimals = (2 - magnitude).clamp(0, 9) as usize;
-        let text = format!("{x:.decimals$}");
+        // Halves round up, as in the document; the formatter would round them to even.
+        let scale = 10f64.powi(decimals as i32);
+        let text = format!("{:.decimals$}", (x * scale).round() / scale);
         if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
     } else {
         format!("{x:.2e}")

@@ -22,6 +22,11 @@ pub struct Datastore {
 }
 
 impl Datastore {
+    /// Whether no setting keeps acknowledged writes through a failover. Redis says so of `WAIT`.
+    pub fn only_asynchronous(&self) -> bool {
+        matches!(self.name, "redis" | "redis_sentinel")
+    }
+
     /// The default of a field below `dataset.NAME`: `replication.scheme`.
     pub fn default_of(&self, field: &str) -> Option<&'static str> {
         self.defaults.iter().find(|(name, _)| *name == field).map(|(_, value)| *value)
@@ -144,7 +149,7 @@ pub const DATASTORES: &[Datastore] = &[
         title: "Apache Kafka",
         version: "3.9 and later",
         source: "https://kafka.apache.org/documentation/#configuration (acks, min.insync.replicas, \
-                 unclean.leader.election.enable, flush.messages)",
+                 unclean.leader.election.enable, flush.messages, broker.session.timeout.ms)",
         defaults: &[
             ("replication.scheme", "single_leader_syncall"),
             ("replication.acks", "all"),
@@ -153,6 +158,7 @@ pub const DATASTORES: &[Datastore] = &[
             ("replication.unclean_election", "false"),
             ("replication.ack_level", "k_received"),
             ("replication.failover.mode", "auto"),
+            ("replication.failover.detect", "9s"),
         ],
         remark: "with min.insync.replicas = 1 the leader alone may acknowledge a write; a new topic has one replica",
     },

@@ -4,10 +4,10 @@ use std::collections::{HashMap, HashSet};
 
 use super::join::System;
 use super::resources::{Fact, Remark, RemarkKind};
-use super::source::{Imported, Source};
+use super::source::Imported;
+use crate::brief::Brief;
 use crate::brief::Value;
 use crate::brief::edit::{Edit, apply};
-use crate::brief::{Brief, Confidence};
 
 /// The values of all facts, each with the path of its field, in the order in which the fields were first named.
 pub fn settle(system: &System, facts: Vec<Fact>, remarks: &mut Vec<Remark>) -> Vec<Imported> {
@@ -86,16 +86,4 @@ fn without_retries(all: &mut Vec<Imported>) {
     let once: HashSet<String> = once.filter_map(|v| Some(v.path.strip_suffix(".attempts")?.to_owned())).collect();
     let about_retries = |field: &str| matches!(field, "backoff" | "retry_on" | "max_retries" | "retry_budget");
     all.retain(|v| v.path.rsplit_once('.').is_none_or(|(call, field)| !about_retries(field) || !once.contains(call)));
-}
-
-impl Imported {
-    /// Whether the value is the default of a product.
-    pub fn is_default(&self) -> bool {
-        matches!(self.source, Source::Default { .. })
-    }
-
-    /// Whether it is a guess.
-    pub fn is_guess(&self) -> bool {
-        self.confidence == Confidence::Low
-    }
 }

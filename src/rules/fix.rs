@@ -83,7 +83,7 @@ impl Touches {
     pub fn says(self) -> &'static str {
         match self {
             Self::Design => "",
-            Self::Fact => " (if it is so)",
+            Self::Fact => " (state it once it is true)",
             Self::Promise => " (weakens a requirement)",
         }
     }

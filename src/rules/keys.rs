@@ -111,6 +111,12 @@ impl Keys {
         self.open.iter().filter(|k| k.severity == severity).count()
     }
 
+    /// The errors that an earlier state of the brief did not have, not even as warnings.
+    pub fn errors_since<'a>(&'a self, before: &'a Keys) -> impl Iterator<Item = &'a Key> {
+        let known: Ids<'_> = before.open.iter().map(Key::id).collect();
+        self.contradictions().filter(move |k| !known.contains(&k.id()))
+    }
+
     /// Open errors in the values of the brief. Missing answers contradict nothing.
     pub fn contradictions(&self) -> impl Iterator<Item = &Key> + Clone {
         self.open.iter().filter(|k| k.severity == Severity::Error && !k.rule.reports_missing())

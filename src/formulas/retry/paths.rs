@@ -93,11 +93,12 @@ impl Graph {
         ends.sort_by(|a, b| b.0.total_cmp(&a.0));
         let mut covered = vec![false; self.edges.len()];
         let paths = ends.into_iter().filter_map(|(product, i)| {
-            (!covered[i]).then(|| {
-                let path = self.path(&tips, Tip { product, edge: i as u32, place: 0 });
-                path.edges.iter().for_each(|edge| covered[*edge] = true);
-                path
-            })
+            if covered[i] {
+                return None;
+            }
+            let path = self.path(&tips, Tip { product, edge: i as u32, place: 0 });
+            path.edges.iter().for_each(|edge| covered[*edge] = true);
+            Some(path)
         });
         paths.take(count).collect()
     }

@@ -76,6 +76,7 @@ fn replication(setting: &Setting) -> Option<(&'static str, Value)> {
         "min.insync.replicas" => ("replication.in_sync.min", whole(text.parse().ok()?)),
         "unclean.leader.election.enable" => ("replication.unclean_election", text.parse::<bool>().ok()?.into()),
         "replica.lag.time.max.ms" => ("replication.async_lag.max", span(text.parse().ok()?).into()),
+        "broker.session.timeout.ms" => ("replication.failover.detect", span(text.parse().ok()?).into()),
         "num.partitions" => ("partitioning.shards", whole(text.parse().ok()?)),
         _ => return None,
     })

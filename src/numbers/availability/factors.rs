@@ -123,6 +123,13 @@ fn gathered<'a>(
             found.without.extend(w.dataset(name).map(|d| Unknown::uncounted(&d)));
             continue;
         };
+        // Replicas without a stated placement count as being in one zone, which says nothing about the design.
+        let unplaced =
+            |d: DatasetView<'_>| d.replication().n().value > Some(1) && d.replication().stated().placement().is_none();
+        if only_stated && !found.unstated.is_empty() && w.dataset(name).is_some_and(unplaced) {
+            found.without.extend(w.dataset(name).map(|d| Unknown::uncounted(&d)));
+            continue;
+        }
         t.extend(&c.trace);
         match (&c.read, &c.write) {
             (Ok(read), Ok(write)) => {
@@ -148,10 +155,12 @@ pub(crate) fn needed(w: &World<'_>, workload: &WorkloadView<'_>, objective: f64)
     // Rounded so that the printed value is enough.
     let digit = 10_f64.powf(each.log10().floor() - 1.0);
     let up = Availability::from_down(((each / digit + 1e-6).floor() * digit).min(1.0)).ok().filter(|_| left > 0.0)?;
-    let names: Vec<&str> = found.unstated.iter().take(3).map(|(name, _)| *name).collect();
-    let more = if found.unstated.len() > 3 { format!(" and {} more", found.unstated.len() - 3) } else { String::new() };
-    let verb = if found.unstated.len() == 1 { "needs" } else { "need" };
-    Some(format!("{}{more} {verb} {}", names.join(", "), show_availability(up.up(), up.down())))
+    let who = match found.unstated.as_slice() {
+        [(one, _)] => format!("{one} needs"),
+        few if few.len() < 4 => format!("{} need", few.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ")),
+        many => format!("each of {} services needs", many.len()),
+    };
+    Some(format!("{who} {}", show_availability(up.up(), up.down())))
 }
 
 /// How often a request is answered that may need all of these.

@@ -6,7 +6,7 @@ mod zone_failure;
 
 use super::Number;
 pub(super) use utilisation::busy_of;
-pub(crate) use utilisation::{Beside, arrivals, beside, utilisation};
+pub(crate) use utilisation::{Beside, arrivals, beside, busiest_first, utilisation};
 
 /// The heading of these numbers in lists.
 const GROUP: &str = "Capacity";

@@ -84,3 +84,10 @@ pub(crate) fn beside(s: &ServiceView<'_>, t: &mut Trace) -> Option<Beside> {
     }
     Some(Beside { stated, arrivals, capacity })
 }
+
+/// The services by their utilisation at the peak, the highest first.
+pub(crate) fn busiest_first<'w>(w: &'w World<'w>) -> impl Iterator<Item = ServiceView<'w>> {
+    let mut all: Vec<_> = w.services().map(|s| (s.util_peak().value.unwrap_or(0.0), s)).collect();
+    all.sort_by(|a, b| b.0.total_cmp(&a.0));
+    all.into_iter().map(|(_, s)| s)
+}

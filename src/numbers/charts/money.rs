@@ -2,8 +2,7 @@
 
 use super::{Chart, Drawn, Limit, Picture, Unit, axis, quick};
 use crate::formulas::failover::YEAR_MS;
-use crate::numbers::availability::factors;
-use crate::numbers::copies::all_copies;
+use crate::numbers::availability::stated_factors;
 use crate::numbers::failover::YEARLY_COST;
 use crate::numbers::prelude::*;
 use crate::numbers::registry::Figures;
@@ -31,7 +30,7 @@ fn draw(w: &World<'_>, at: &At, _: u32) -> Option<Picture> {
         return None;
     }
     let mut inputs = Trace::new();
-    let found = factors(w, &x, all_copies(w), &mut inputs)?;
+    let found = stated_factors(w, &x, &mut inputs)?;
     let mut bars: Vec<(String, f64)> =
         found.parts.iter().map(|part| (found.called(part), part.cost() / allowed)).collect();
     let mut cost = Figures::default();
@@ -45,17 +44,12 @@ fn draw(w: &World<'_>, at: &At, _: u32) -> Option<Picture> {
     }
     bars.sort_by(|a, b| b.1.total_cmp(&a.1));
     let sum: f64 = bars.iter().map(|b| b.1).sum();
-    let (total, most) = (Unit::Share.show(sum), bars.first().map_or("", |b| b.0.as_str()));
-    let result = if sum > 1.0 && inputs.any_assumed() {
-        format!(
-            "With the default availabilities, all causes together use {total} of the error budget, most of it {most}."
-        )
-    } else if sum > 1.0 {
-        format!("The error budget is too small: all causes together use {total}, most of it {most}.")
-    } else {
-        format!("All causes together use {total} of the error budget.")
-    };
-    let without: Vec<&str> = found.without.iter().map(|x| x.name).collect();
+    let (total, most) = (Unit::Share.show(sum), &bars.first()?.0);
+    let unstated = found.unstated.iter().map(|(name, _)| *name);
+    let without: Vec<&str> = unstated.chain(found.without.iter().map(|x| x.name)).collect();
+    let causes = if without.is_empty() { "All causes together" } else { "The known causes" };
+    let largest = if sum > 1.0 { format!("; the largest is {most}") } else { String::new() };
+    let result = format!("{causes} use {total} of the error budget{largest}.");
     let notes =
         if without.is_empty() { Vec::new() } else { vec![format!("Availability unknown: {}.", without.join(", "))] };
     let limit = Some(Limit { value: 1.0, name: "error budget" });
@@ -65,10 +59,26 @@ fn draw(w: &World<'_>, at: &At, _: u32) -> Option<Picture> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::brief::{Brief, Edit};
+
+    fn example(edits: &[Edit]) -> Brief {
+        let mut brief = crate::brief::read(include_str!("../../../tests/data/briefs/example.brief.toml")).unwrap();
+        crate::brief::apply(&mut brief, edits).unwrap();
+        brief
+    }
+
+    #[test]
+    fn a_default_availability_uses_no_budget() {
+        let brief = example(&[]);
+        let world = World::new(&brief);
+        let picture = draw(&world, &world.slo("checkout-success").unwrap().at, 1).unwrap();
+        assert_eq!(picture.result, "The known causes use 55.4% of the error budget.");
+        assert_eq!(picture.notes, ["Availability unknown: gateway, cart."]);
+    }
 
     #[test]
     fn the_budget_is_spent_by_the_weakest_first() {
-        let brief = crate::brief::read(include_str!("../../../tests/data/briefs/example.brief.toml")).unwrap();
+        let brief = example(&[Edit::set("service.gateway.availability", "99.9%")]);
         let world = World::new(&brief);
         let picture = draw(&world, &world.slo("checkout-success").unwrap().at, 1).unwrap();
         let Drawn::Bars(bars) = &picture.drawn else { panic!("{picture:?}") };
@@ -84,7 +94,7 @@ mod tests {
 
     #[test]
     fn a_service_and_a_dataset_of_one_name_are_told_apart() {
-        let brief = crate::brief::read(include_str!("../../../tests/data/briefs/example.brief.toml")).unwrap();
+        let brief = example(&[Edit::set("service.gateway.availability", "99.9%")]);
         assert!(brief.service.get("orders").is_some() && brief.dataset.get("orders").is_some());
         let world = World::new(&brief);
         let picture = draw(&world, &world.slo("checkout-success").unwrap().at, 1).unwrap();

@@ -1,6 +1,6 @@
 //! OVL-02: peak load exceeds the capacity.
 
-use crate::numbers::capacity::{Beside, arrivals, beside};
+use crate::numbers::capacity::{Beside, arrivals, beside, busiest_first};
 use crate::rules::prelude::*;
 
 rule!("OVL-02" "utilisation-of-one" Error Never, "peak load exceeds the capacity");
@@ -9,7 +9,7 @@ rule!("OVL-02" "utilisation-of-one" Error Never, "peak load exceeds the capacity
 const PLANNED: f64 = 0.7;
 
 fn check(rule: &'static Rule, w: &World<'_>, out: &mut Out<'_>) {
-    for s in w.services() {
+    for s in busiest_first(w) {
         let mut t = out.trace();
         if let Some(rates) = beside(&s, &mut t).filter(|x| x.stated < 1.0 && x.by_rates() >= 1.0) {
             out.report(rule, &[&s.at], t, |finding| contradicted(&s, &rates, finding));

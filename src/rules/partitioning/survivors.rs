@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use super::node_use;
+use crate::numbers::capacity::busiest_first;
 use crate::rules::prelude::*;
 
 rule!("PRT-09" "survivors-overloaded" Warn Justified, "too little capacity remains after a tolerated failure");
@@ -92,9 +93,7 @@ fn check(rule: &'static Rule, w: &World<'_>, out: &mut Out<'_>) {
         .collect();
     // Shedding hurts users, so it helps only where a degraded service is accepted.
     let visible: Vec<_> = tolerated.iter().filter(|f| f.stance().value == Some(Stance::TolerateTransparent)).collect();
-    let mut services: Vec<_> = w.services().filter(|s| *s.stated().role() != Some(ServiceRole::Client)).collect();
-    services.sort_by(|a, b| b.util_peak().value.unwrap_or(0.0).total_cmp(&a.util_peak().value.unwrap_or(0.0)));
-    for s in services {
+    for s in busiest_first(w).filter(|s| *s.stated().role() != Some(ServiceRole::Client)) {
         let counting = if sheds.contains(s.id.as_ref()) { &visible } else { &all };
         if !counting.is_empty() {
             service(rule, w, &s, counting, out);
