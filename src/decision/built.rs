@@ -22,7 +22,11 @@ pub fn what(design: &Design<'_>) -> String {
     said.extend(traffic(design));
     said.extend(design.data.as_ref().filter(|_| !design.path.is_empty()).and_then(|d| {
         let class = class(d).map_or(String::new(), |c| format!(" ({c})"));
-        Some(format!("{}{class} is replicated in {}.", code(d.id), regions(d)?))
+        if let Some(regions) = regions(d) {
+            return Some(format!("{}{class} is replicated in {regions}.", code(d.id)));
+        }
+        let user = design.world.services().find(|s| s.stated().datasets().iter().flatten().any(|of| of.id == *d.id))?;
+        (user.id != d.id).then(|| format!("{} keeps its data in {}{class}.", code(user.id), code(d.id)))
     }));
     let goal = design.world.stated().goal().values().find(|g| matches!(g.priority, None | Some(GoalPriority::Must)));
     let goal = goal.and_then(|g| g.text.as_deref());

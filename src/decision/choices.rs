@@ -127,6 +127,9 @@ fn replicas(d: &DatasetView<'_>) -> Option<Choice> {
             let to = if n == 2 { "to the other" } else { "to the others" };
             format!(" Each region accepts writes and sends them {to} later.")
         }
+        Scheme::SingleLeaderSyncall if w < n => {
+            format!(" A write is acknowledged after all in-sync replicas, at least {}, have it {kept}.", count(w))
+        }
         _ if w == 1 => format!(" A write is acknowledged as soon as the leader has it {kept}."),
         _ if w == n => format!(" A write is acknowledged after all of them have it {kept}."),
         _ => format!(" A write is acknowledged after {} of them have it {kept}.", count(w)),

@@ -12,7 +12,7 @@ use crate::model_check::claims::all_hold;
 use crate::model_check::models::Property;
 use crate::numbers::facts::ServiceView;
 use crate::numbers::{At, Figure, World};
-use crate::rules::{Finding, Key, Keys, Touches, Trial};
+use crate::rules::{Finding, Keys, Touches, Trial};
 
 /// A way to resolve a finding.
 #[derive(Debug, Clone)]
@@ -119,6 +119,12 @@ pub fn fixes(design: &Design<'_>, before: &Keys, risk: &Risk<'_>) -> Vec<Fix> {
     for fix in all.iter_mut().filter(|fix| fix.effect.is_empty() && fix.touches != Touches::Promise) {
         fix.effect = effect(design, risk, fix).unwrap_or_default();
     }
+    if let [first, second] = all.as_mut_slice()
+        && first.effect == second.effect
+        && !first.effect.is_empty()
+    {
+        "Its calculated results are the same.".clone_into(&mut second.effect);
+    }
     all
 }
 
@@ -158,11 +164,7 @@ fn for_claims(design: &Design<'_>, before: &Keys, risk: &Risk<'_>) -> Vec<Fix> {
     let works = |edits: &[Edit]| {
         resolves(design, risk, edits)
             && design.after(edits).is_some_and(|brief| {
-                let world = World::new(&brief);
-                let tried = Tried::of(&world, design.today);
-                let harms =
-                    tried.keys.contradictions().any(|k| !before.open.iter().any(|b| b.rule == k.rule && b.at == k.at));
-                !harms
+                Tried::of(&World::new(&brief), design.today).keys.errors_since(before).next().is_none()
             })
     };
     let fitting = variants(&data).into_iter().filter(|v| !is_rejected(design, &v.edits) && works(&v.edits));
@@ -182,8 +184,7 @@ fn spread(design: &Design<'_>, before: &Keys, risk: &Risk<'_>) -> Option<(Fix, S
     let edits: Vec<Edit> = everywhere(&data).into_iter().collect();
     let works = design.after(&edits).filter(|_| !edits.is_empty()).is_some_and(|after| {
         let keys = Tried::of(&World::new(&after), design.today).keys;
-        keys.contradictions()
-            .all(|k| before.open.iter().any(|b| b.rule == k.rule && b.at == k.at && k.rule != finding.rule))
+        keys.errors_since(before).next().is_none() && keys.contradictions().all(|k| k.rule != finding.rule)
     });
     let edits = if works { edits } else { Vec::new() };
     Some((Fix { text, edits, touches: Touches::Design, effect: String::new() }, code(data.id)))
@@ -230,8 +231,7 @@ fn on_each_path(design: &Design<'_>, before: &Keys, risk: &Risk<'_>) -> Option<F
         }
         let after = design.after(&edits).filter(|_| !edits.is_empty())?;
         let keys = Tried::of(&World::new(&after), design.today).keys;
-        let known = |k: &Key| before.open.iter().any(|b| b.rule == k.rule && b.at == k.at);
-        let works = keys.contradictions().all(|k| k.rule.id != "RTY-02" && known(k));
+        let works = keys.errors_since(before).next().is_none() && keys.contradictions().all(|k| k.rule.id != "RTY-02");
         let text = "on each path, retry only the last call, closest to the failing service".to_owned();
         works.then(|| Fix { text, edits, touches: Touches::Design, effect: String::new() })
     })

@@ -106,7 +106,8 @@ pub struct TurningPoint {
 impl Input {
     /// "capacity of `orders`".
     pub fn name(&self) -> String {
-        if self.names.is_empty() {
+        // The guided start names its only workload `main`; the author has never seen that name.
+        if self.names.is_empty() || (self.what == "peak rate" && self.names == ["main"]) {
             self.what.to_owned()
         } else {
             format!("{} of {}", self.what, prose::names(&self.names, 3))

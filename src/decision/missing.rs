@@ -181,7 +181,12 @@ fn wait(d: &Design<'_>) -> Option<String> {
     let attempts = call.retry().attempts;
     let deadline = d.workload.as_ref()?.deadline();
     let Some(deadline) = deadline.value.filter(|_| deadline.stated()) else {
-        return Some("Without a timeout, a slow service also stops its callers.".to_owned());
+        let risk = if d.path.iter().all(|c| c.timeout().stated()) {
+            "Without a deadline, work continues after the user has given up."
+        } else {
+            "Without a timeout, a slow service also stops its callers."
+        };
+        return Some(risk.to_owned());
     };
     let each = prose::time(deadline.get() / f64::from(attempts));
     let deadline = prose::stated_time(deadline);

@@ -8,7 +8,7 @@ use super::fixes::{Fix, resolves};
 use super::headlines::NO_LOSS;
 use super::prose::{self, OtherRows, count};
 use super::risks::Risk;
-use super::variants::{Side, Variant, label, variants};
+use super::variants::{Side, Variant, label, replaced, variants};
 use crate::brief::escape::{code, markdown};
 use crate::brief::{CapStance, DesignOption, Edit, OptionVerdict, PromoteRule, Scheme};
 use crate::numbers::World;
@@ -155,7 +155,11 @@ fn compared(design: &Design<'_>, before: &Keys, lead: Option<&Risk<'_>>, fixes: 
     let tried: Vec<(&Variant, Row)> =
         all.iter().filter_map(|v| Some((v, compare.variant(data, Some(v), &v.edits, &v.task)?))).collect();
     if let Some(fix) = recommended {
-        let condition = if fix.touches == Touches::Fact { ", if the application supports it" } else { "" };
+        let condition = match replaced(design.world, &fix.edits) {
+            Some(product) => format!(", but replaces {product}"),
+            None if fix.touches == Touches::Fact => ", if the application supports it".to_owned(),
+            None => String::new(),
+        };
         let known = tried.iter().find(|(v, _)| v.edits == fix.edits).map(|(_, row)| row.clone());
         if let Some(mut row) = known.or_else(|| compare.variant(data, None, &fix.edits, &fix.text)) {
             row.assessment = format!("recommended{condition}");
@@ -300,14 +304,12 @@ impl Compare<'_> {
     /// The advantage of a variant and its cost.
     fn assessment(&self, world: &World<'_>, tried: &Tried, row: &Row, own: &DatasetView<'_>) -> String {
         let broken = violated(world, tried, self.before, &row.edits);
-        let known = |k: &crate::rules::Key| self.before.open.iter().any(|b| b.rule == k.rule && b.at == k.at);
-        let wrong = tried.keys.contradictions().any(|k| !known(k));
+        let error = tried.keys.errors_since(self.before).next();
         if let Some(first) = broken.iter().find(|r| *r == NO_LOSS).or(broken.first()) {
-            return format!("{}: {first}", if wrong { "rejected" } else { "insufficient" });
+            return format!("{}: {first}", if error.is_some() { "rejected" } else { "insufficient" });
         }
-        if wrong {
-            let title = tried.keys.contradictions().find(|k| !known(k)).map_or("", |k| k.rule.title);
-            return format!("rejected: {title}");
+        if let Some(error) = error {
+            return format!("rejected: {}", error.rule.title);
         }
         let Some(present) = &self.present else { return NO_DIFFERENCE.to_owned() };
         let mut gain = None;
@@ -326,6 +328,18 @@ impl Compare<'_> {
             Ordering::Greater if loss.is_none() => loss = replicas(),
             Ordering::Less if gain.is_none() => gain = replicas(),
             _ => {}
+        }
+        if gain.is_some() {
+            let scheme = |d: &DatasetView<'_>| d.replication().scheme().value;
+            let migrates = world
+                .dataset(own.id)
+                .is_some_and(|d| scheme(&d).map(Scheme::is_consensus) != scheme(own).map(Scheme::is_consensus));
+            loss = match (replaced(own.world, &row.edits), loss) {
+                (Some(product), Some(loss)) => Some(format!("replaces {product}, and {loss}")),
+                (Some(product), None) => Some(format!("replaces {product}")),
+                (None, None) if migrates => Some("needs another kind of database".to_owned()),
+                (None, loss) => loss,
+            };
         }
         match (gain, loss) {
             (Some(gain), Some(loss)) => format!("possible: {gain}, but {loss}"),

@@ -96,9 +96,11 @@ fn draft_verdict(design: &Design<'_>, risks: &[Risk<'_>], source: &str) -> Vec<S
         format!("**Not ready for review: {} {} missing.** {these}", answers(design), are(design)),
         numbered.join("\n"),
     ];
-    if let Some(error) = risks.iter().find(|r| r.kind == Kind::Error) {
+    let mut errors = risks.iter().filter(|r| r.kind == Kind::Error);
+    if let Some(error) = errors.next() {
+        let which = if errors.next().is_some() { "errors. The worst" } else { "an error" };
         parts.push(format!(
-            "**The stated answers contain an error: {}.** {}",
+            "**The stated answers contain {which}: {}.** {}",
             error.words.headline, error.words.consequence
         ));
     }
@@ -252,6 +254,9 @@ fn decision(design: &Design<'_>, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Stri
         text += &format!(" {name}: {}.", fix.says());
         if !fix.effect.is_empty() {
             text += &format!(" {}", fix.effect);
+        }
+        if let Some(product) = super::variants::replaced(design.world, &fix.edits) {
+            text += &format!(" This means replacing {product}.");
         }
     }
     text

@@ -118,8 +118,13 @@ pub fn risks<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
             .then(b.budget.total_cmp(&a.budget))
             .then(b.weight.cmp(&a.weight))
     });
-    // The verdict names the first risk that keeps the design from being ready.
-    if let Some(lead) = all.iter().position(Risk::blocks) {
+    // Unless a claim is violated, the verdict names the error that `check` and the overview show first.
+    let worst = crate::rules::worst(&design.report.open).filter(|f| f.severity == Severity::Error);
+    let leads = |r: &Risk<'_>| {
+        r.kind == Kind::Error
+            && (!r.claims.is_empty() || r.findings.iter().any(|f| worst.is_some_and(|w| std::ptr::eq(*f, w))))
+    };
+    if let Some(lead) = all.iter().position(leads).or_else(|| all.iter().position(Risk::blocks)) {
         all[..=lead].rotate_right(1);
     }
     if let Some(waived) = waived(design, all.first()) {

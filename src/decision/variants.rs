@@ -2,6 +2,8 @@
 
 use super::prose::{capital, count, names};
 use crate::brief::{AckLevel, ConcurrentWriters, ConflictPolicy, DegradedMode, Edit, Scheme, UnderPartition, Value};
+use crate::formulas::datastore::{Datastore, datastore};
+use crate::numbers::World;
 use crate::numbers::facts::{DatasetView, OperationView, region_of};
 use crate::rules::Touches;
 
@@ -107,6 +109,17 @@ pub fn other_system(d: &DatasetView<'_>) -> Option<Edit> {
     d.stated().product().map(|_| Edit::unset(d.at.field("product").to_string()))
 }
 
+fn product(d: &DatasetView<'_>) -> Option<&'static Datastore> {
+    datastore(d.stated().product().as_ref()?.word())
+}
+
+/// The product that some edits replace.
+pub fn replaced(world: &World<'_>, edits: &[Edit]) -> Option<&'static str> {
+    let data = world.datasets().find(|d| other_system(d).is_some_and(|edit| edits.contains(&edit)))?;
+    // "Replaces Redis with Sentinel" would say something else.
+    product(&data)?.title.split(" with ").next()
+}
+
 /// The placement over all regions and zones that the brief names, in turn. None where that are too few for another one.
 pub fn everywhere(d: &DatasetView<'_>) -> Option<Edit> {
     let regions = d.world.stated().region();
@@ -157,12 +170,13 @@ pub fn variants(d: &DatasetView<'_>) -> Vec<Variant> {
         add(Side::Weaker, "replicate asynchronously".to_owned(), edits);
     } else if scheme.is_single_leader() || scheme.is_multi_writer() {
         if scheme == Scheme::SingleLeaderAsync && n > 1 {
-            let edits = vec![
+            let mut edits = vec![
                 field("replication.scheme", Value::from("single_leader_semisync")),
                 field("replication.ack_level", Value::from(waits)),
                 field("replication.failover.fence_old", Value::from(true)),
                 field("replication.failover.promote_rule", Value::from("most_advanced_after_fence")),
             ];
+            edits.extend(other_system(d).filter(|_| product(d).is_some_and(Datastore::only_asynchronous)));
             let task = "acknowledge a write after one more replica has it, and promote only the most up-to-date one";
             add(Side::Stronger, task.to_owned(), edits);
         } else if scheme == Scheme::SingleLeaderSemisync {

@@ -376,3 +376,23 @@ fn every_brief_in_the_repository_gives_a_document() {
         }
     }
 }
+
+#[test]
+fn the_document_and_the_overview_lead_with_the_most_overloaded_service() {
+    let capacity = |name: &str, rate: &str| {
+        [Edit::set(format!("service.{name}.capacity"), rate), Edit::unset(format!("service.{name}.util_peak"))]
+    };
+    let brief = changed(&read(DEMO), &[capacity("gateway", "890/s"), capacity("orders", "300/s")].concat());
+    let facts = dsbench::session::facts::of(&brief, None);
+    assert_eq!(facts.overview().first.as_ref().unwrap().key, "OVL-02/service.orders");
+    let page = document(&brief);
+    assert!(page.contains("**Not ready: the peak load overloads `orders`"), "{page}");
+}
+
+#[test]
+fn an_option_that_the_product_lacks_says_so() {
+    let redis = read(dsbench::templates::preset("redis-sentinel").unwrap().text);
+    assert!(document(&redis).contains("This means replacing Redis."), "{}", document(&redis));
+    let postgres = document(&changed(&redis, &[Edit::set("dataset.sessions.product", "patroni")]));
+    assert!(postgres.contains("| recommended |"), "{postgres}");
+}

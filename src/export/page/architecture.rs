@@ -301,9 +301,13 @@ fn searched(p: &Page<'_>, out: &mut Paragraph) -> String {
         let last = bounds.last().filter(|_| bounds.len() > 2);
         let bounds: Vec<&str> = bounds.iter().take(2).chain(last).copied().collect();
         out.say(format!(
-            "A search through all states of a model found no violation ({}).",
+            "A search through all states of a small model found no violation ({}).",
             markdown(&bounds.join(", "))
         ));
+        if matches!(&case.machine, crate::model_check::claims::Machine::Leader(all) if all.iter().all(|m| m.bounds.crashes + m.bounds.power_losses == 0))
+        {
+            out.say("It covers replicas that stop responding, but none that lose data.");
+        }
     }
     String::new()
 }

@@ -128,7 +128,9 @@ fn times(p: &Page<'_>, calls: &[&CallView<'_>], attempts: Option<u64>, out: &mut
         vec!["Call", "Timeout per attempt", "Attempts", "All attempts take at most", "Deadline of the caller"];
     // The text above says it where it is the same for all.
     let tries = attempts.is_none();
-    head.retain(|name| tries || *name != "Attempts");
+    // A single attempt takes as long as its timeout.
+    let total = rows.iter().any(|(c, _)| c.retry().attempts > 1);
+    head.retain(|name| (tries || *name != "Attempts") && (total || !name.starts_with("All")));
     let mut table = Table::new(&head);
     for (c, (worst, limit)) in rows.iter().take(ROWS) {
         let timeout = match *c.stated().timeout() {
@@ -138,7 +140,8 @@ fn times(p: &Page<'_>, calls: &[&CallView<'_>], attempts: Option<u64>, out: &mut
         let shown = |ms: &Option<f64>| ms.map_or_else(String::new, |ms| time(ms).cell(&OtherRows).to_owned());
         let mut row = vec![ends(p, c), timeout];
         row.extend(tries.then(|| c.retry().attempts.to_string()));
-        row.extend([shown(worst), shown(limit)]);
+        row.extend(total.then(|| shown(worst)));
+        row.push(shown(limit));
         table.row(row);
     }
     if table.rows.is_empty() {
@@ -208,6 +211,7 @@ pub fn idempotency_transactions(p: &Page<'_>) -> String {
     }
     for t in w.transactions().take(ROWS) {
         out.say(transaction(&t));
+        steps(&t, &mut out);
     }
     out.say(p.more(
         w.transactions().count().saturating_sub(ROWS),
@@ -274,6 +278,21 @@ fn transaction(t: &TransactionView<'_>) -> String {
     match *t.stated().protocol() {
         Some(protocol) => format!("{} uses {}{across}.", code(t.id), protocol_words(protocol)),
         None => format!("Not stated: the protocol of {}.", code(t.id)),
+    }
+}
+
+/// The order of the steps of a saga, and what a failure between them leads to.
+fn steps(t: &TransactionView<'_>, out: &mut Paragraph) {
+    let all = t.stated().steps().as_deref().unwrap_or_default();
+    let names: Vec<&str> = all.iter().filter_map(|step| step.id.as_deref()).collect();
+    if names.len() > 1 {
+        out.say(format!("Its steps are {}.", codes(&names)));
+    }
+    if let Some(pivot) = t.stated().pivot_step() {
+        out.say(format!(
+            "Once {} succeeds, the saga must finish; before that, a failure is compensated.",
+            code(&pivot.id)
+        ));
     }
 }
 

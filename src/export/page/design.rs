@@ -153,7 +153,11 @@ fn quorums(d: &DatasetView<'_>, r: &ReplicationView<'_>, scheme: Scheme, n: u64,
         Scheme::SingleLeaderSemisync | Scheme::SingleLeaderSyncall if w >= n => {
             out.say("A write is acknowledged after all replicas have it.");
         }
-        Scheme::SingleLeaderSemisync | Scheme::SingleLeaderSyncall => {
+        Scheme::SingleLeaderSyncall => out.say(match w {
+            1 => "A write waits for all in-sync replicas, which can be the leader alone.".to_owned(),
+            _ => format!("A write waits for all in-sync replicas, and fails if there are fewer than {}.", count(w)),
+        }),
+        Scheme::SingleLeaderSemisync => {
             out.say(format!("A write is acknowledged after {} of {} replicas have it.", count(w), count(n)));
         }
         Scheme::LeaderlessQuorum => {
