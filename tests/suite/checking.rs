@@ -103,3 +103,14 @@ fn a_fix_is_shown_with_the_lines_that_it_changes() {
     w.run(&["fix", "a.brief.toml", "--rule", "DDL-01"]).ok();
     assert!(!w.run(&["check", "a.brief.toml"]).out.contains("DDL-01"));
 }
+
+#[test]
+fn without_errors_the_worst_finding_on_defaults_leads() {
+    let w = World::new();
+    w.write(
+        "a.brief.toml",
+        "schema = 1\n[service.a]\n[service.b]\n[call.ab]\nfrom = \"a\"\nto = \"b\"\nattempts = 3\n",
+    );
+    let out = w.run(&["check", "a.brief.toml"]).out;
+    assert!(out.starts_with("warn RTY-04, on defaults: ") && out.contains("--> a.brief.toml:"), "{out}");
+}

@@ -31,6 +31,10 @@ pub fn write(c: &Checked, seen: &Seen<'_>, today: Date, out: &mut Out) -> io::Re
         contradictions(c, &first, today, out)?;
         next(name, &defaults, &missing, out)?;
     } else {
+        // Without a finding on stated values, the most harmful one on defaults leads, as on the overview.
+        let harmful = defaults.iter().copied().filter(|f| f.rule.severity == Severity::Error);
+        let lead = by_rule(harmful).into_iter().next().filter(|_| stated.iter().all(|f| f.severity == Severity::Info));
+        contradictions(c, &lead.unwrap_or_default(), today, out)?;
         contradictions(c, &stated, today, out)?;
         on_defaults(&defaults, out)?;
         unanswered(&missing, out)?;
@@ -61,14 +65,21 @@ pub fn write(c: &Checked, seen: &Seen<'_>, today: Date, out: &mut Out) -> io::Re
 }
 
 fn contradictions(c: &Checked, stated: &[&Finding], today: Date, out: &mut Out) -> io::Result<()> {
+    if stated.is_empty() {
+        return Ok(());
+    }
     let body = &c.loaded.text.body;
     let lines = Lines::of(body);
-    for (i, of) in by_rule(stated.iter().copied()).iter().enumerate() {
+    let rules = by_rule(stated.iter().copied());
+    // With many rules, the count in the heading has to do for their other findings.
+    let others = OTHERS / rules.len();
+    for (i, of) in rules.iter().enumerate() {
         let first = of[0];
         let word = out.paint(style(first.severity), first.severity.word());
         let more = if of.len() > 1 { format!(" ({} findings)", of.len()) } else { String::new() };
         let id = out.paint(Style::Bold, first.rule.id);
-        writeln!(out, "{word} {id}: {}{more}", clean(first.rule.title))?;
+        let based = if first.group() == Group::Defaults { ", on defaults" } else { "" };
+        writeln!(out, "{word} {id}{based}: {}{more}", clean(first.rule.title))?;
         if i >= WHOLE || first.severity == Severity::Info {
             continue;
         }
@@ -90,17 +101,16 @@ fn contradictions(c: &Checked, stated: &[&Finding], today: Date, out: &mut Out) 
                 writeln!(out, "    apply it: dsbench fix {} --rule {}", clean(&c.loaded.name), first.rule.id)?;
             }
         }
-        for f in of[1..].iter().take(OTHERS) {
+        for f in of[1..].iter().take(others) {
             let n = line(f, &lines).filter(|n| Some(*n) != at).map_or(String::new(), |n| format!(" line {n}:"));
             writeln!(out, "  also:{n} {}", clean(f.text.lines().next().unwrap_or_default()))?;
         }
-        if of.len() > 1 + OTHERS {
-            writeln!(out, "  and {} more", of.len() - 1 - OTHERS)?;
+        if others > 0 && of.len() > 1 + others {
+            writeln!(out, "  and {} more", of.len() - 1 - others)?;
         }
         writeln!(out)?;
     }
-    if by_rule(stated.iter().copied()).iter().enumerate().any(|(i, of)| i >= WHOLE || of[0].severity == Severity::Info)
-    {
+    if rules.iter().enumerate().any(|(i, of)| i >= WHOLE || of[0].severity == Severity::Info) {
         writeln!(out)?;
     }
     Ok(())
