@@ -120,6 +120,8 @@ pub enum Purpose {
     Import,
     /// One of these briefs, or a new one.
     Another(Vec<std::path::PathBuf>),
+    /// Parts of the system, to see the effect of their loss.
+    Lose(Vec<super::losses::Part>),
     /// One of these numbers, for the Lab.
     Number(Vec<super::lab::Number>),
     /// Where the value of a field comes from: first the kind of source, then words.

@@ -346,6 +346,10 @@ impl Session {
             }
             Purpose::Another(briefs) => self.another(briefs, pick.cursor),
             Purpose::Import => self.import_apply(pick.ticks.as_deref().unwrap_or_default()),
+            Purpose::Lose(parts) => {
+                self.open_failure(&parts[pick.cursor]);
+                Vec::new()
+            }
             Purpose::Number(numbers) => {
                 self.lab_choose(numbers.get(pick.cursor));
                 Vec::new()

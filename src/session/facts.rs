@@ -30,7 +30,7 @@ pub struct Facts {
     fixes: Arc<Mutex<(String, Vec<rules::Fix>)>>,
     counts: OnceLock<Counts>,
     overview: OnceLock<super::overview::Overview>,
-    losses: OnceLock<Vec<super::losses::Loss>>,
+    losses: OnceLock<Vec<(Vec<String>, super::losses::Consequence)>>,
 }
 
 /// Facts with fewer figures take well under a megabyte.
@@ -230,8 +230,8 @@ impl Facts {
     }
 
     /// The effect of each loss, calculated when first asked for.
-    pub fn losses(&self) -> &[super::losses::Loss] {
-        self.losses.get_or_init(|| super::losses::of(self))
+    pub fn losses(&self) -> &[(Vec<String>, super::losses::Consequence)] {
+        self.losses.get_or_init(|| super::losses::summary(self))
     }
 
     /// Counts for a header.

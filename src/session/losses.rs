@@ -1,154 +1,287 @@
-//! The effect of losing one zone, leader or service: utilisation of the rest, quorums, and the requests that fail.
+//! The effect of losing regions, zones, leaders, services and queues, alone or together.
 
+use super::Session;
+use super::dialog::{Dialog, Pick, Purpose};
 use super::facts::Facts;
-use crate::brief::Id;
+use super::status::Status;
+use crate::brief::{FailureMode, Id};
 use crate::numbers::capacity::utilisation;
+use crate::numbers::facts::{DatasetView, FailureView, region_of};
 use crate::numbers::figure::show_short;
-use crate::numbers::{Amount, Trace, World, dependencies};
+use crate::numbers::{Amount, Figure, Trace, World, dependencies};
+use crate::system::replicas::Purpose as Quorum;
 
-/// A part that can be lost, and the consequence.
+/// Shown where no part can be lost.
+pub const NOTHING: &str = "Nothing to lose yet. Name the services first: press 1.";
+
+/// A part of the system that can be lost.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Part {
+    Zone(String),
+    Region(Id),
+    /// The leader of a dataset.
+    Leader(Id),
+    Service(Id),
+    Queue(Id),
+}
+
+impl Part {
+    pub fn name(&self) -> String {
+        match self {
+            Self::Zone(zone) => format!("zone {zone}"),
+            Self::Region(id) => format!("region {id}"),
+            Self::Leader(id) => format!("leader of {id}"),
+            Self::Service(id) | Self::Queue(id) => id.to_string(),
+        }
+    }
+
+    fn contains(&self, zone: &str) -> bool {
+        matches!(self, Self::Zone(own) if own == zone)
+            || matches!(self, Self::Region(id) if id.text() == region_of(zone))
+    }
+
+    /// The failure of the brief that describes this loss.
+    fn failure<'w>(&self, w: &'w World<'w>) -> Option<FailureView<'w>> {
+        let (mode, own) = match self {
+            Self::Zone(zone) => (FailureMode::ZoneLoss, format!("region.{}", zone.replace('/', ".zone."))),
+            Self::Region(id) => (FailureMode::RegionLoss, format!("region.{id}")),
+            Self::Leader(id) => (FailureMode::NodeLoss, format!("dataset.{id}")),
+            Self::Service(id) => (FailureMode::DepDown, format!("service.{id}")),
+            Self::Queue(id) => (FailureMode::DepDown, format!("queue.{id}")),
+        };
+        let mut stated = w.failures().filter(|f| *f.stated().mode() == Some(mode));
+        stated.find(|f| f.stated().scope().as_ref().is_none_or(|all| all.iter().any(|s| s.id.text() == own)))
+    }
+}
+
+/// One consequence of a loss.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Loss {
-    /// `zone eu/a`, `leader of orders`, `payments`.
-    pub of: String,
-    pub effect: String,
-    /// Requests fail, or a service has more load than it can handle.
+pub struct Consequence {
+    pub text: String,
+    /// Data is lost, or requests keep failing.
     pub harmful: bool,
 }
 
-/// The loss of each zone, leader and service, one at a time.
-pub fn of(facts: &Facts) -> Vec<Loss> {
-    let world = World::new(facts.brief());
-    let zones: Vec<String> = world
-        .stated()
-        .region()
-        .iter()
-        .flat_map(|(region, r)| r.zone.keys().map(move |z| format!("{region}/{z}")))
-        .collect();
-    let mut all: Vec<Loss> = Vec::new();
-    for loss in zones.iter().filter_map(|name| zone(&world, name)) {
-        // Zones whose loss does the same are one row.
-        match all.iter_mut().find(|l| l.effect == loss.effect) {
-            Some(same) => same.of = format!("{}, {}", same.of, loss.of.trim_start_matches("zone ")),
-            None => all.push(loss),
+/// The system after a loss.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Outcome {
+    /// Harmful ones first.
+    pub consequences: Vec<Consequence>,
+    /// Services with their utilisation before and after, the highest first.
+    pub load: Vec<(Id, f64, f64)>,
+}
+
+/// Everything that can be lost.
+fn parts(w: &World<'_>) -> Vec<Part> {
+    let regions = w.stated().region();
+    let zones = regions.iter().flat_map(|(id, r)| r.zone.keys().map(move |zone| Part::Zone(format!("{id}/{zone}"))));
+    let led = w.datasets().filter(|d| d.replication().scheme().value.is_some_and(crate::brief::Scheme::has_leader));
+    zones
+        .chain(regions.keys().filter(|_| regions.len() > 1).map(|id| Part::Region(*id)))
+        .chain(led.map(|d| Part::Leader(*d.id)))
+        .chain(w.services().map(|s| Part::Service(*s.id)))
+        .chain(w.queues().map(|q| Part::Queue(*q.id)))
+        .collect()
+}
+
+/// The worst consequence of each single loss. Parts with the same one share a row.
+pub fn summary(facts: &Facts) -> Vec<(Vec<String>, Consequence)> {
+    let w = World::new(facts.brief());
+    let mut rows: Vec<(Vec<String>, Consequence)> = Vec::new();
+    for part in parts(&w) {
+        let name = part.name();
+        let Some(worst) = outcome(&w, &facts.figures, &[part]).consequences.into_iter().next() else { continue };
+        match rows.iter_mut().find(|(_, known)| *known == worst) {
+            Some((names, _)) => names.push(name),
+            None => rows.push((vec![name], worst)),
         }
     }
-    if let [any] = all.as_mut_slice()
-        && zones.len() > 1
-        && any.of.split(", ").count() == zones.len()
-    {
-        "any zone".clone_into(&mut any.of);
-    }
-    all.extend(leaders(facts, &world));
-    all.extend(world.services().map(|s| service(&world, *s.id)));
-    all.extend(world.queues().filter_map(|q| {
-        let on = q.stated().on().as_ref()?;
-        let effect = format!("{on} gets no new messages, and senders have to keep them");
-        Some(Loss { of: q.id.to_string(), effect, harmful: true })
-    }));
-    all
+    rows.sort_by_key(|(_, worst)| !worst.harmful);
+    rows
 }
 
-fn percent(share: f64) -> String {
-    format!("{}%", show_short(share * 100.0))
-}
-
-fn zone(w: &World<'_>, name: &str) -> Option<Loss> {
-    let mut effects = Vec::new();
-    let mut harmful = false;
-    let (mut busiest, mut down) = (None::<(f64, &Id)>, Vec::new());
+/// The effect of losing all these parts at the same time.
+pub fn outcome(w: &World<'_>, figures: &[Figure], lost: &[Part]) -> Outcome {
+    let (mut load, mut down, mut all) = (Vec::new(), Vec::new(), Vec::new());
+    let mut note = |harmful, text| all.push(Consequence { text, harmful });
+    let places = lost.iter().any(|part| matches!(part, Part::Zone(_) | Part::Region(_)));
+    let mut growth = 1.0_f64;
     for s in w.services() {
-        let Some(zones) = s.zones(&mut Trace::new()).filter(|z| z.iter().any(|z| **z == *name)) else { continue };
-        if zones.len() == 1 {
-            down.push(s.id.to_string());
-        } else if let Some((used, _)) = utilisation(&s, &mut Trace::new())
-            && (s.stated().util_peak().is_some() || s.stated().capacity().is_some())
-        {
-            let left = used * zones.len() as f64 / (zones.len() - 1) as f64;
-            if busiest.is_none_or(|(most, _)| left > most) {
-                busiest = Some((left, s.id));
-            }
+        let zones = places.then(|| s.zones(&mut Trace::new())).flatten().unwrap_or_default();
+        let left = zones.iter().filter(|zone| !lost.iter().any(|part| part.contains(zone))).count();
+        if lost.contains(&Part::Service(*s.id)) || (left == 0 && !zones.is_empty()) {
+            down.push(*s.id);
+        } else if left < zones.len() {
+            let factor = zones.len() as f64 / left as f64;
+            let known = s.stated().util_peak().is_some() || s.stated().capacity().is_some();
+            load.extend(
+                utilisation(&s, &mut Trace::new()).filter(|_| known).map(|(now, _)| (*s.id, now, now * factor)),
+            );
+            growth = growth.max(factor);
         }
     }
-    if !down.is_empty() {
-        harmful = true;
-        effects.push(format!("{} down: all instances are there", down.join(", ")));
+    for x in w.workloads() {
+        let Some(needs) = dependencies(w, &x) else { continue };
+        let shares = || needs.services.iter().filter(|n| down.contains(n.service.id)).map(|n| n.share);
+        let of = if w.stated().workload().len() == 1 { String::new() } else { format!(" of {}", x.id) };
+        if shares().any(|share| share >= 1.0) {
+            note(true, format!("all requests{of} fail"));
+        } else if shares().next().is_some() {
+            note(
+                true,
+                format!("up to {}% of the requests{of} fail", show_short(100.0 * shares().sum::<f64>().min(1.0))),
+            );
+        }
     }
-    if let Some((used, service)) = busiest {
-        harmful |= used > 1.0;
-        effects.push(format!("{service} at {} of its capacity", percent(used)));
+    for id in down.iter().filter(|id| !lost.contains(&Part::Service(**id))) {
+        note(true, format!("{id} has no instance left"));
     }
-    for d in w.datasets() {
-        let Some(Ok(zones)) = d.replication().zones(&mut Trace::new()) else { continue };
-        let lost = zones.iter().filter(|z| ***z == *name).count();
-        let (true, Some(quorums)) = (lost > 0, d.quorums(&mut Trace::new())) else { continue };
-        let up = |i: usize| zones.get(i).is_none_or(|z| **z != *name);
-        let works = quorums.all.iter().all(|q| q.need.holds(&up));
-        harmful |= !works;
-        let left = zones.len() - lost;
-        let state = if works { "continues" } else { "stops" };
-        effects.push(format!("data of {} {state} with {left} of {} replicas", d.id, zones.len()));
+    load.sort_by(|a, b| b.2.total_cmp(&a.2));
+    if let Some((id, _, used)) = load.first() {
+        note(*used > 1.0, format!("{id} runs at {:.0}% of its capacity", (100.0 * used).round()));
+    } else if growth > 1.0 {
+        note(false, format!("the other zones get up to {:.0}% more load", 100.0 * (growth - 1.0)));
     }
-    (!effects.is_empty()).then(|| Loss { of: format!("zone {name}"), effect: effects.join("; "), harmful })
+    for q in w.queues() {
+        if lost.contains(&Part::Queue(*q.id)) {
+            note(true, format!("senders have to keep their messages for {}", q.id));
+        } else if q.stated().on().as_ref().is_some_and(|on| down.contains(&on.id)) {
+            note(false, format!("messages wait in {}", q.id));
+        }
+    }
+    for d in w.datasets().filter(|d| places || lost.contains(&Part::Leader(*d.id))) {
+        replicas(&d, figures, lost, &mut note);
+    }
+    if all.is_empty() {
+        all.push(Consequence { text: "no stated request depends on it".into(), harmful: false });
+    }
+    all.sort_by_key(|c| !c.harmful);
+    Outcome { consequences: all, load }
 }
 
-fn leaders(facts: &Facts, w: &World<'_>) -> Vec<Loss> {
-    let time = |part: &str, id: &Id| {
-        let at = format!("dataset.{id}");
-        let is = |f: &&crate::numbers::Figure| f.id == "D14" && f.part == part && f.at.reads(&at);
-        facts.figures.iter().find(is).filter(|f| matches!(f.amount, Amount::Ms(_))).map(crate::numbers::Figure::shown)
+/// Notes the quorums and the failover of a dataset.
+fn replicas(d: &DatasetView<'_>, figures: &[Figure], lost: &[Part], note: &mut impl FnMut(bool, String)) {
+    let (id, r) = (d.id, d.replication());
+    let Some(Ok(zones)) = r.zones(&mut Trace::new()) else {
+        return note(false, format!("the placement of {id} is not stated"));
     };
-    let one = |id: &Id| {
-        let effect = match (time("mean", id)?, time("longest", id)) {
-            (mean, Some(most)) => format!("writes fail for {mean} on average, at most {most}"),
-            (mean, None) => format!("writes fail for {mean} on average"),
-        };
-        Some(Loss { of: format!("leader of {id}"), effect, harmful: false })
+    let mut up: Vec<bool> = zones.iter().map(|zone| !lost.iter().any(|part| part.contains(zone))).collect();
+    let home = r.leader_home().value.and_then(|home| zones.iter().position(|zone| *zone == home.id)).unwrap_or(0);
+    if let Some(leader) = up.get_mut(home).filter(|_| lost.contains(&Part::Leader(*id))) {
+        *leader = false;
+    }
+    let left = up.iter().filter(|up| **up).count();
+    if left == up.len() {
+        return;
+    }
+    let count = format!("{left} of {} replicas", up.len());
+    let quorums = d.quorums(&mut Trace::new()).map_or_else(Vec::new, |q| q.all);
+    let missed = |up: &[bool]| -> Vec<Quorum> {
+        quorums.iter().filter(|q| !q.need.holds(&|i| up.get(i).is_none_or(|up| *up))).map(|q| q.purpose).collect()
     };
-    w.datasets().filter_map(|d| one(d.id)).collect()
+    match missed(&up).as_slice() {
+        _ if left == 0 => return note(true, format!("the data of {id} has no replica left")),
+        [] => {}
+        missed => {
+            let what = match missed.iter().filter(|q| **q == Quorum::Read).count() {
+                0 => "writes to",
+                reads if reads == missed.len() => "reads from",
+                _ => "reads and writes of",
+            };
+            return note(true, format!("{what} {id} stop: {count} is no quorum"));
+        }
+    }
+    if !up[home] && r.scheme().value.is_some_and(crate::brief::Scheme::has_leader) {
+        let longest = figures.iter().find(|f| f.id == "D14" && f.part == "longest" && f.at == d.at);
+        match longest.filter(|f| matches!(f.amount, Amount::Ms(_))) {
+            Some(time) => note(false, format!("writes to {id} fail for up to {}", time.shown())),
+            None => note(true, format!("writes to {id} stop until a new leader is promoted")),
+        }
+        if r.scheme().value == Some(crate::brief::Scheme::SingleLeaderAsync) {
+            note(true, format!("{id} can lose its most recent writes"));
+        }
+    }
+    let without = |i: usize| -> Vec<bool> { up.iter().enumerate().map(|(k, up)| *up && k != i).collect() };
+    let last = left == 1 || (0..up.len()).any(|i| !missed(&without(i)).is_empty());
+    note(false, format!("{id} keeps {count}{}", if last { "; the next loss can stop it" } else { "" }));
 }
 
-fn service(w: &World<'_>, id: Id) -> Loss {
-    let needs = |x| {
-        dependencies(w, &x).and_then(|all| all.services.iter().find(|n| *n.service.id == id).map(|n| (x.id, n.share)))
-    };
-    let one = w.workloads().count() == 1;
-    let fails: Vec<String> = w
-        .workloads()
-        .filter_map(needs)
-        .map(|(workload, share)| {
-            let of = if one { String::new() } else { format!(" of {workload}") };
-            match share {
-                share if share < 1.0 => format!("up to {} of the requests{of} fail", percent(share)),
-                _ => format!("all requests{of} fail"),
-            }
-        })
-        .collect();
-    let queue = w.queues().find(|q| q.stated().on().as_ref().is_some_and(|on| on.id == id));
-    let effect = match queue {
-        _ if !fails.is_empty() => fails.join("; "),
-        Some(queue) => format!("no request waits for it; its messages stay in {}", queue.id),
-        None => "no request depends on it".to_owned(),
-    };
-    Loss { of: id.to_string(), effect, harmful: !fails.is_empty() }
+/// Whether the brief plans for a loss and tests it.
+pub fn evidence(w: &World<'_>, part: &Part) -> String {
+    let Some(failure) = part.failure(w) else { return "The brief does not list this failure.".into() };
+    let tests = w.stated().experiment().iter().filter(|(_, e)| {
+        e.failure.iter().flat_map(crate::rules::required::tests_of).any(|f| f.as_str() == failure.id.text())
+    });
+    let tests: Vec<&str> = tests.map(|(id, _)| id.text()).collect();
+    let rate = failure.stated().rate().map_or_else(String::new, |rate| format!(", expected {rate}"));
+    let tested =
+        if tests.is_empty() { "No experiment tests it".into() } else { format!("Tested by {}", tests.join(", ")) };
+    format!("Listed as {}{rate}. {tested}.", failure.at)
+}
+
+impl Session {
+    /// Lists the parts that can be lost.
+    pub(super) fn ask_loss(&mut self) {
+        let parts = parts(&World::new(self.facts.brief()));
+        if parts.is_empty() {
+            self.status = Status::plain(NOTHING);
+            return;
+        }
+        self.dialogs.push(Dialog::Pick(Pick {
+            items: parts.iter().map(|part| (part.name(), String::new())).collect(),
+            ticks: Some(vec![false; parts.len()]),
+            purpose: Purpose::Lose(parts),
+            ..Pick::default()
+        }));
+    }
+
+    /// Opens the failure that describes a loss, or the list of failures.
+    pub(super) fn open_failure(&mut self, part: &Part) {
+        let path = part.failure(&World::new(self.facts.brief())).map(|f| f.at.field("stance").to_string());
+        self.go_to_field(path.as_deref().unwrap_or("failure"));
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::templates::DEMO;
+
+    fn lose(text: &str, names: &[&str]) -> Vec<String> {
+        let brief = crate::brief::read(text).unwrap();
+        let w = World::new(&brief);
+        let lost: Vec<Part> = parts(&w).into_iter().filter(|part| names.contains(&part.name().as_str())).collect();
+        assert_eq!(lost.len(), names.len());
+        outcome(&w, &crate::numbers::derive_in(&w), &lost).consequences.into_iter().map(|c| c.text).collect()
+    }
 
     #[test]
-    fn each_loss_names_its_consequence() {
-        let brief = crate::brief::read(crate::templates::DEMO).unwrap();
-        let all = of(&super::super::facts::of(&brief, None));
-        let effect =
-            |name: &str| &all.iter().find(|l| l.of == name).unwrap_or_else(|| panic!("{name}: {all:#?}")).effect;
+    fn each_loss_names_its_consequences() {
+        let (load, failover) = ("orders runs at 56% of its capacity", "writes to orders fail for up to ~2s");
+        let replicas = "orders keeps 2 of 3 replicas; the next loss can stop it";
+        assert_eq!(lose(DEMO, &["zone home/a"]), [load, failover, replicas]);
+        assert_eq!(lose(DEMO, &["zone home/b"]), [load, replicas]);
+        assert_eq!(lose(DEMO, &["leader of orders"]), [failover, replicas]);
+        assert_eq!(lose(DEMO, &["gateway"]), ["all requests fail"]);
+        assert_eq!(lose(DEMO, &["payments"]), ["up to 30% of the requests fail"]);
+    }
+
+    #[test]
+    fn losses_add_up_unless_one_contains_the_other() {
+        let stopped = "writes to orders stop: 1 of 3 replicas is no quorum";
+        assert_eq!(lose(DEMO, &["zone home/a", "zone home/b"]), ["orders runs at 113% of its capacity", stopped]);
+        assert_eq!(lose(DEMO, &["zone home/b", "leader of orders"])[0], stopped);
+        assert_eq!(lose(DEMO, &["zone home/a", "leader of orders"]), lose(DEMO, &["zone home/a"]));
+    }
+
+    #[test]
+    fn regions_and_asynchronous_leaders_can_be_lost() {
+        let preset = |name| crate::templates::preset(name).unwrap().text;
+        let east = lose(preset("spanner-f1"), &["region east"]);
+        assert!(east.contains(&"writes to ads stop: 2 of 5 replicas is no quorum".to_owned()), "{east:?}");
         assert_eq!(
-            effect("any zone"),
-            "orders at 56.2% of its capacity; data of orders continues with 2 of 3 replicas"
+            lose(preset("redis-sentinel"), &["leader of sessions"])[0],
+            "sessions can lose its most recent writes"
         );
-        assert!(effect("leader of orders").starts_with("writes fail for ~1.19s"), "{all:#?}");
-        assert!(effect("gateway").contains("all requests fail"), "{all:#?}");
-        assert!(all.iter().any(|l| l.of == "payments" && l.harmful));
     }
 }

@@ -1,9 +1,7 @@
 //! The overview: load against capacity, objectives, and what to fix first.
 
 use std::collections::{HashMap, HashSet};
-use std::fmt::Write;
 
-use super::dialog::{Dialog, Pager};
 use super::facts::{self, Facts, UNSTATED};
 use super::rows::Found;
 use super::status::Status;
@@ -12,13 +10,11 @@ use crate::decision::{Design, Wanted, lost_at_once, most_important};
 use crate::export::diagram::{self, Calls};
 use crate::numbers::achievable::{Verdict, achievable};
 use crate::numbers::capacity::{arrivals, utilisation};
-use crate::numbers::{Amount, Figure, Trace, World};
+use crate::numbers::{Amount, At, Figure, Trace, World};
 use crate::rules::{self, Finding, Group, Key, Listed, Severity};
 
 /// From so many services on, a tree would not fit: those closest to their limit are listed.
 const TREE: usize = 12;
-/// Services of a large system that are listed.
-const BUSIEST: usize = 8;
 
 /// A value as it is shown, and how it compares with its limit.
 #[derive(Debug, Clone, PartialEq)]
@@ -42,6 +38,10 @@ pub struct Service {
     pub used: Option<(f64, bool)>,
     /// The same with one zone down.
     pub zone_down: Option<Measured>,
+    /// Without a capacity: the one that the peak needs while a zone is down.
+    pub needs: Option<String>,
+    /// Only retry budgets keep the worst case below the capacity.
+    pub budgeted: bool,
     /// Load if every call fails and is retried.
     pub worst: Option<Measured>,
     /// Its datasets, with what they tolerate.
@@ -53,6 +53,8 @@ pub struct Service {
 pub struct Objective {
     pub verdict: Verdict,
     pub text: String,
+    /// The error budget, where there is one.
+    pub budget: String,
 }
 
 /// Everything on the overview.
@@ -70,6 +72,8 @@ pub struct Overview {
     pub next: Option<Next>,
     /// The failure that reaches everything, where there is nothing to fix.
     pub risk: Option<String>,
+    /// The service that retries endanger most.
+    pub amplified: Option<At>,
 }
 
 /// The answer that is most worth giving.
@@ -81,13 +85,16 @@ pub struct Next {
 }
 
 impl Overview {
-    /// The services that a filter leaves, or those that fit on the screen; and how many there are besides.
-    pub fn listed(&self, filter: &str) -> (Vec<&Service>, usize) {
-        let fit: Vec<&Service> = self.services.iter().filter(|s| super::lists::matches(filter, &[&s.name])).collect();
-        if self.services.len() <= TREE || !filter.trim().is_empty() {
-            return (fit, 0);
-        }
-        (fit[..BUSIEST].to_vec(), fit.len() - BUSIEST)
+    /// The services that a filter leaves.
+    pub fn listed(&self, filter: &str) -> Vec<&Service> {
+        self.services.iter().filter(|s| super::lists::matches(filter, &[&s.name])).collect()
+    }
+}
+
+impl Service {
+    /// Whether the peak, a lost zone or retries can overload it.
+    pub fn endangered(&self) -> bool {
+        self.used.is_some_and(|(used, _)| used > 1.0) || self.zone_down.iter().chain(&self.worst).any(|m| m.missed)
     }
 }
 
@@ -118,8 +125,18 @@ pub fn of(facts: &Facts) -> Overview {
         more: facts.keys.contradictions().filter(|k| Some(*k) != first).count(),
         first: found,
         next: next(facts),
+        amplified: amplified(&world),
         risk: first.is_none().then(|| risk(facts)).flatten(),
     }
+}
+
+/// By the worst-case load relative to the capacity, then by the amplification.
+fn amplified(w: &World<'_>) -> Option<At> {
+    let loads = w.graph.loads.as_ref()?;
+    let retried = w.services().zip(loads.worst.iter().zip(&loads.base)).filter(|(_, (worst, base))| worst > base);
+    let ranked =
+        retried.map(|(s, (worst, base))| ((s.stated().capacity().map(|c| worst / c.get()), worst / base), s.at));
+    ranked.reduce(|a, b| if b.0 > a.0 { b } else { a }).map(|(_, at)| at)
 }
 
 fn risk(facts: &Facts) -> Option<String> {
@@ -135,11 +152,6 @@ fn risk(facts: &Facts) -> Option<String> {
 /// large brief the missing answer that most numbers depend on.
 fn next(facts: &Facts) -> Option<Next> {
     let missing = facts.counts().missing();
-    let lead = match missing {
-        0 => String::new(),
-        1 => "1 answer is missing. ".to_owned(),
-        n => format!("{n} answers are missing. "),
-    };
     if facts.is_small() && missing > 0 {
         let world = World::new(facts.brief());
         let design = Design::new(&world, &facts.figures, facts.report(), &[], None);
@@ -154,7 +166,7 @@ fn next(facts: &Facts) -> Option<Next> {
             .find(|g| !g.paths.is_empty())
         {
             let reason = first.reason.map_or_else(String::new, |r| format!(" {r}"));
-            let text = format!("{}.{reason} {lead}", first.name).replace('`', "").trim_end().to_owned();
+            let text = format!("{}.{reason}", first.name).replace('`', "");
             return Some(Next { text, fields: first.paths });
         }
     }
@@ -170,9 +182,11 @@ fn next(facts: &Facts) -> Option<Next> {
             1 => "1 finding depends on it".to_owned(),
             n => format!("{n} findings depend on it"),
         };
-        let text = format!("Most useful: {}; {settles}. {lead}", about(answer.field, &answer.entities()));
-        let text = text.trim_end().to_owned();
+        let text = format!("Most useful: {}; {settles}.", about(answer.field, &answer.entities()));
         return Some(Next { text, fields: answer.places.iter().map(ToString::to_string).collect() });
+    }
+    if missing == 0 {
+        return None;
     }
     let mut used: HashMap<(&str, &str), usize> = HashMap::new();
     for figure in &facts.figures {
@@ -200,10 +214,7 @@ fn next(facts: &Facts) -> Option<Next> {
         1 => "; 1 number depends on it".to_owned(),
         n => format!("; {n} numbers depend on it"),
     };
-    Some(Next {
-        text: format!("Start with {}{depend}. {lead}", about(field, &entities)).trim_end().to_owned(),
-        fields: places,
-    })
+    Some(Next { text: format!("Start with {}{depend}.", about(field, &entities)), fields: places })
 }
 
 /// "the retry budget of 3 calls".
@@ -227,10 +238,14 @@ fn improved(facts: &Facts, after: &[Figure]) -> Vec<String> {
 }
 
 fn services(w: &World<'_>, figures: &[Figure]) -> Vec<Service> {
-    let measured = |id: &str, part: &str, name: &str| {
-        let is = |f: &&Figure| f.id == id && f.part == part && f.at.reads(&format!("service.{name}"));
-        figures.iter().find(is).filter(|f| !matches!(f.amount, Amount::Undefined(_))).map(|f| Measured {
-            text: f.shown(),
+    let of_load = figures.iter().filter(|f| matches!(f.id, "D19" | "D20" | "D23") && f.at.kind == "service");
+    let known: foldhash::HashMap<_, &Figure> = of_load.map(|f| ((f.id, f.part, f.at), f)).collect();
+    let measured = |id, part, at| {
+        known.get(&(id, part, at)).filter(|f| !matches!(f.amount, Amount::Undefined(_))).map(|f| Measured {
+            text: match f.amount {
+                Amount::Share(x) => format!("{}{:.0}%", if f.assumed() { "~" } else { "" }, (100.0 * x).round()),
+                _ => f.shown(),
+            },
             missed: f.distance().is_some_and(|d| d > 0.0),
             assumed: f.assumed(),
         })
@@ -243,7 +258,9 @@ fn services(w: &World<'_>, figures: &[Figure]) -> Vec<Service> {
             let measured_here = s.stated().util_peak().is_some() || s.stated().capacity().is_some();
             let used = utilisation(&s, &mut inputs).filter(|_| measured_here);
             let used = used.map(|(used, _)| (used, inputs.any_assumed()));
-            let load = arrivals(&s, &mut Trace::new()).map(|x| Amount::PerSecond(x).to_string());
+            let load = arrivals(&s, &mut Trace::new());
+            let spare = known.get(&("D19", "factor", s.at)).and_then(|f| f.amount.number()).filter(|_| !measured_here);
+            let worst = measured("D20", "load", s.at);
             let data = s.stated().datasets().iter().flatten().filter_map(|d| w.dataset(d));
             let queues = w.queues().filter(|q| q.stated().on().as_ref().is_some_and(|on| on.id == *s.id));
             let queues = queues.map(|q| format!("takes its messages from {}", q.id));
@@ -257,11 +274,14 @@ fn services(w: &World<'_>, figures: &[Figure]) -> Vec<Service> {
                 Some(format!("data of {}: {} {replicas}, {tolerates}", d.id, quorums.count))
             });
             Service {
-                load: load.unwrap_or_default(),
+                load: load.map(|x| Amount::PerSecond(x).to_string()).unwrap_or_default(),
+                needs: load.zip(spare).map(|(load, factor)| Amount::PerSecond(load * factor).to_string()),
+                budgeted: worst.as_ref().is_some_and(|m| m.missed)
+                    && measured("D23", "storm", s.at).is_some_and(|m| !m.missed),
                 capacity: s.stated().capacity().map_or_else(String::new, |c| c.to_string()),
                 used,
-                zone_down: measured("D19", "lost", s.id).filter(|_| measured_here),
-                worst: measured("D20", "load", s.id),
+                zone_down: measured("D19", "lost", s.at).filter(|_| measured_here),
+                worst,
                 data: queues.chain(data).collect(),
                 name: s.id.to_string(),
                 depth: 0,
@@ -319,21 +339,12 @@ fn objectives(w: &World<'_>, figures: &[Figure]) -> Vec<Objective> {
                 slo.window().value.map_or_else(String::new, |w| w.to_string())
             )
         });
-        Some(Objective { verdict: judged.verdict, text: format!("{what} {objective}{within}: {gives}{budget}") })
+        Some(Objective { verdict: judged.verdict, text: format!("{what} {objective}{within}: {gives}"), budget })
     });
     rows.collect()
 }
 
 impl Session {
-    /// Shows what the loss of each part does.
-    pub(super) fn show_losses(&mut self) {
-        let mut text = String::from("| Lost | Effect |\n|---|---|\n");
-        for loss in self.facts.losses() {
-            let _ = writeln!(text, "| {} | {} |", loss.of, loss.effect);
-        }
-        self.dialogs.push(Dialog::Pager(Pager { title: "If one part is lost".into(), text }));
-    }
-
     /// Applies the fix that is shown.
     pub(super) fn fix_first(&mut self) -> Vec<Effect> {
         let facts = std::sync::Arc::clone(&self.facts);
@@ -408,10 +419,10 @@ mod tests {
     fn a_large_system_lists_the_busiest_services() {
         let service = |n: usize| format!("[service.s{n}]\nutil_peak = 0.{n:02}\n");
         let seen = overview(&format!("schema = 1\n{}", (10..40).map(service).collect::<String>()));
-        let (listed, more) = seen.listed("");
-        assert_eq!((listed.len(), more), (BUSIEST, 30 - BUSIEST));
+        let listed = seen.listed("");
+        assert_eq!(listed.len(), 30);
         assert_eq!(listed[0].name, "s39");
-        let names: Vec<&str> = seen.listed("s12").0.iter().map(|s| s.name.as_str()).collect();
+        let names: Vec<&str> = seen.listed("s12").iter().map(|s| s.name.as_str()).collect();
         assert_eq!(names, ["s12"]);
     }
 }

@@ -88,8 +88,7 @@ const NEW: &[(&str, &str, &str)] = &[
 ];
 
 /// Said below the example until the first key.
-pub const EXAMPLE_HINT: &str =
-    "This example has one deliberate mistake: see Fix first. f fixes it, 6 shows the document.";
+pub const EXAMPLE_HINT: &str = "This example has one deliberate mistake: f fixes it, 6 shows the document.";
 
 /// The text a new brief starts with.
 pub fn text(from: From, title: &str) -> String {

@@ -170,6 +170,10 @@ impl Session {
         match action {
             Action::Suspend => return effect_list(Effect::Suspend),
             Action::Redraw => return effect_list(Effect::Redraw),
+            Action::Table if self.screen == Screen::Guide => {
+                self.show_writes();
+                return Vec::new();
+            }
             Action::Palette => {
                 self.keep_draft();
                 self.open_palette();
@@ -283,7 +287,7 @@ impl Session {
             (Screen::Diagnose, action) => return self.diagnose_on(action),
             (Screen::Start, Action::Accept) => return self.start_accept(),
             (Screen::Start, Action::Example) => return Session::start_example(),
-            (Screen::Overview, Action::Lose) => self.show_losses(),
+            (Screen::Overview, Action::Lose) => self.ask_loss(),
             (Screen::Overview, Action::Apply) => return self.fix_first(),
             (Screen::Overview, Action::NextAnswer) => self.answer_next(),
             (Screen::Overview, Action::Accept | Action::Why) => self.go_to_first(),
@@ -351,6 +355,16 @@ impl Session {
             _ => {}
         }
         Vec::new()
+    }
+
+    /// Lists every field that the highlighted answer sets.
+    fn show_writes(&mut self) {
+        use crate::brief::escape::markdown;
+        let Some(Ok(difference)) = &self.guide.preview else { return };
+        let rows =
+            difference.written().into_iter().map(|(of, set)| format!("- **{}**: {}", markdown(&of), markdown(&set)));
+        let text = rows.collect::<Vec<_>>().join("\n");
+        self.dialogs.push(Dialog::Pager(Pager { title: "This answer sets".into(), text }));
     }
 
     pub(super) fn step(&mut self, by: isize) {

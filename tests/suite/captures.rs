@@ -46,6 +46,7 @@ fn text(terminal: &Terminal) -> String {
 /// A screen by name: the keys that lead to it, and what it shows once it is there.
 const SCREENS: &[(&str, &str, &str)] = &[
     ("overview", "0", "Load at the peak"),
+    ("lose", "L", "Without zone"),
     ("guide", "1\u{1b}[D\u{1b}[D\u{1b}[D", "Effect of this choice"),
     ("workbench", "2", "All fields"),
     ("numbers", "3", "Inputs and formula"),

@@ -201,3 +201,19 @@ fn another_text_changes_names_and_keeps_what_was_answered() {
     brief::apply(&mut stated, &[Edit::set("service.billing.capacity", "500/s")]).expect("applies");
     assert_eq!(shape(&services(&stated, "shop -> orders -> postgres"))[0], "billing orders shop");
 }
+
+#[test]
+fn losses_are_combined_and_lead_to_their_failure() {
+    use crate::support::app::{app_with, press, shown};
+    let mut app = app_with(dsbench::templates::DEMO);
+    press(&mut app, "0Lj");
+    assert!(shown(&mut app, 80, 24).contains("orders keeps 2 of 3 replicas"));
+    press(&mut app, "<space>j");
+    let screen = shown(&mut app, 80, 24);
+    assert!(
+        screen.contains("Without zone home/b, zone home/c") && screen.contains("writes to orders stop"),
+        "{screen}"
+    );
+    press(&mut app, "<cr>");
+    assert_eq!(app.session.outline.row().unwrap().path, "failure.zone.stance");
+}

@@ -14,6 +14,7 @@ use crate::support::screen;
 const SCREENS: &[(&str, bool, &str)] = &[
     ("start", false, ""),
     ("guide", true, "<left><left><left>j"),
+    ("overview", true, "0"),
     ("done", true, ""),
     ("workbench", true, "2:call.gateway-orders.timeout<cr>"),
     ("numbers", true, "3jj"),
@@ -28,6 +29,7 @@ const SCREENS: &[(&str, bool, &str)] = &[
 
 /// What lies over a screen, likewise; at the sizes that matter for it.
 const LAYERS: &[(&str, bool, &str)] = &[
+    ("lose", true, "0L<space>j"),
     ("help", true, "4?"),
     ("palette", true, ":quorum"),
     ("entry", true, ":call.gateway-orders.timeout<cr><cr><ctrl-u>soon<cr>"),

@@ -29,10 +29,16 @@ const fn b(
 }
 
 pub static BINDINGS: &[Binding] = &[
-    b(Overview, &["f"], Apply, "fix", "Apply the fix of the finding shown first"),
+    b(Overview, &["f"], Apply, "apply fix", "Apply the fix of the finding shown first"),
     b(Overview, &["n"], NextAnswer, "next answer", "Give the answer that matters most"),
-    b(Overview, &["L"], Lose, "lose a part", "Show what happens if a zone, a leader or a service is lost"),
-    b(Overview, &["enter"], Accept, "open", "Go to the finding shown first"),
+    b(
+        Overview,
+        &["L"],
+        Lose,
+        "lose a part",
+        "Show the effect of losing zones, regions, leaders or services; Space combines them",
+    ),
+    b(Overview, &["enter"], Accept, "details", "Go to the finding shown first"),
     b(Guide, &["enter"], Accept, "accept", "Accept the highlighted option or the selected ones"),
     b(Guide, &["space"], Toggle, "tick", "Select or clear the highlighted option (questions with several answers)"),
     b(Guide, &["u"], Unsure, "unsure", "Use the default and record an open question"),
@@ -42,6 +48,7 @@ pub static BINDINGS: &[Binding] = &[
     b(Guide, &["o"], Other, "other", "Enter your own answer"),
     b(Guide, &["="], Same, "same for others", "Apply the same answer to all entities of this kind"),
     b(Guide, &["w"], Why, "why", "Show why the question is asked and what depends on it"),
+    b(Guide, &["ctrl-t"], Table, "", "List all fields that the answer sets"),
     b(Guide, &["c"], Charts, "charts", "Draw the numbers as charts"),
     b(Outline, &["enter"], Accept, "edit", "Edit the field, or open and close the section"),
     b(Outline, &["a"], Add, "add", "Add an entity or a row to this section"),
@@ -165,6 +172,7 @@ pub static BINDINGS: &[Binding] = &[
     b(Text, &["enter"], Accept, "accept", "Accept the text"),
     b(Text, &["esc"], Close, "leave", "Leave the field; the text is kept for next time"),
     b(Text, &["down"], Down, "choose an example", "Leave the field for the list below it"),
+    b(Text, &["ctrl-t"], Table, "", "In the Guide: list all fields that the answer sets"),
     b(Text, &["tab"], NextField, "", "Next field"),
     b(Text, &["shift-tab", "alt-left"], PrevField, "back", "Previous field, or back"),
     b(Area, &["tab", "ctrl-s"], Accept, "accept", "Accept the text"),

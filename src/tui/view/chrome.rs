@@ -5,6 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 use ratatui::widgets::{Clear, Widget};
 
+use crate::session::dialog::{Dialog, Purpose};
 use crate::session::facts;
 use crate::session::findings::Row;
 use crate::session::status::Tone;
@@ -227,6 +228,13 @@ pub(super) fn message(app: &App, frame: &mut Frame, area: Rect) {
     }
 }
 
+/// The rows that the message needs beyond its own.
+pub(super) fn overflow(app: &App, width: u16) -> u16 {
+    let status = &app.session.status;
+    let line = format!("{}{}", if status.tone == Tone::Plain { "" } else { "x " }, text::visible(&status.text));
+    text::wrap(&line, usize::from(width.saturating_sub(2)).max(1)).len().clamp(1, MESSAGE_ROWS) as u16 - 1
+}
+
 /// The keys that work here, from the table, as many as fit.
 pub(super) fn footer(app: &App, frame: &mut Frame, area: Rect) {
     let t = &app.theme;
@@ -236,6 +244,15 @@ pub(super) fn footer(app: &App, frame: &mut Frame, area: Rect) {
     // Where an answer settles a finding, nothing is fixed.
     if app.session.screen == Screen::Findings && app.session.finding_row().is_some_and(Row::asks) {
         hints.iter_mut().filter(|(_, short)| *short == "fix").for_each(|(_, short)| *short = "answer");
+    }
+    if matches!(app.session.dialogs.last(), Some(Dialog::Pick(pick)) if matches!(pick.purpose, Purpose::Lose(_))) {
+        for (_, short) in &mut hints {
+            *short = match *short {
+                "choose" => "open its failure",
+                "tick" => "combine losses",
+                other => other,
+            };
+        }
     }
     // The field edits by itself; what it takes to write something else is not to be guessed.
     if matches!(app.session.focus(), Focus::Text(_)) && !app.field.text().is_empty() {
@@ -323,6 +340,7 @@ fn works(app: &App, action: Action) -> bool {
         // The message line says what Enter does then.
         (Screen::Overview, Action::Accept) => !s.finished,
         (Screen::Overview, Action::Apply) => s.facts.overview().first.as_ref().is_some_and(|f| f.fix.is_some()),
+        (Screen::Overview, Action::NextAnswer) => s.facts.overview().next.is_some(),
         (Screen::Findings, action) => s.finding_works(action),
         (Screen::Workbench, Action::Rename) => {
             s.outline.row().is_some_and(|r| r.kind == crate::session::rows::RowKind::Entity)
@@ -333,7 +351,6 @@ fn works(app: &App, action: Action) -> bool {
 
 /// The same while a dialog has the keys.
 fn in_dialog(app: &App, action: Action) -> bool {
-    use crate::session::dialog::Dialog;
     match (app.session.dialogs.last(), action) {
         (Some(Dialog::Pick(pick)), Action::Toggle) => pick.ticks.is_some(),
         (Some(Dialog::Export(panel)), Action::Apply) => panel.targets.iter().any(|t| t.there.refused()),

@@ -25,7 +25,10 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
         // The screen has drawn it.
         Some(Dialog::Entry(entry)) if entry.inline => {}
         Some(Dialog::Entry(entry)) => draw_entry(app, frame, &entry, regions),
-        Some(Dialog::Pick(pick)) => draw_pick(app, frame, &pick),
+        Some(Dialog::Pick(pick)) => match &pick.purpose {
+            crate::session::dialog::Purpose::Lose(parts) => super::losses::draw(app, frame, regions.main, &pick, parts),
+            _ => draw_pick(app, frame, &pick),
+        },
         Some(Dialog::Confirm(confirm)) => draw_confirm(app, frame, &confirm),
         Some(Dialog::Pager(pager)) => draw_pager(app, frame, &pager),
         Some(Dialog::Palette { query, cursor }) => draw_palette(app, frame, &query, cursor),

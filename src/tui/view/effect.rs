@@ -9,7 +9,7 @@ use crate::session::rows::{Difference, Found, Number};
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 
-/// More numbers than this are counted, not listed.
+/// Numbers beyond so many lines are counted, not listed.
 const MOVED: usize = 8;
 
 /// What a number is about, without the kind in front: `orders`, `orders.place`.
@@ -61,19 +61,20 @@ pub(super) fn number_lines(rows: &[Number], cells: u16, t: &Theme) -> Vec<Line<'
 }
 
 /// A name and its value: in one line where both fit, else the value below.
-fn pair(name: &str, value: &str, role: Role, cells: u16, t: &Theme) -> Vec<Line<'static>> {
+pub(super) fn pair(name: &str, value: &str, role: Role, cells: u16, t: &Theme) -> Vec<Line<'static>> {
     let cells = usize::from(cells);
     let (name, value) = (text::visible(name), text::visible(value));
     let mark = t.glyphs.ellipsis;
     let room = cells.saturating_sub(text::width(&value) + 2);
-    if room >= text::width(&name).min(22) {
-        let name = fitted(&name, room, mark);
-        return vec![Line::from(vec![Span::raw(format!(" {name} ")), Span::styled(value.into_owned(), t.style(role))])];
+    let rows = text::wrap(&name, cells.saturating_sub(1).max(1));
+    let mut lines: Vec<Line> = rows.into_iter().map(|row| Line::from(format!(" {row}"))).collect();
+    if lines.last().is_none_or(|last| last.width() > room + 1) {
+        lines.push(Line::default());
     }
-    vec![
-        Line::from(format!(" {}", fitted(&name, cells.saturating_sub(1), mark))),
-        Line::from(Span::styled(text::pad_left(&value, cells.saturating_sub(1), mark), t.style(role))),
-    ]
+    if let Some(last) = lines.last_mut() {
+        last.push_span(Span::styled(text::pad_left(&value, cells.saturating_sub(last.width()), mark), t.style(role)));
+    }
+    lines
 }
 
 /// A difference as lines: numbers that move, then findings that come and go. Required answers are counted, not listed.
@@ -89,7 +90,13 @@ pub(super) fn difference_beside(d: &Difference, named: &[String], cells: u16, t:
         (n.improved != Some(false), !n.missed, named.iter().position(|id| *id == n.id).unwrap_or(usize::MAX))
     });
     let labels = names(moved.iter().map(|n| (n.name.as_str(), n.place.as_str())), MOVED);
-    for (n, name) in moved.iter().zip(labels).take(MOVED) {
+    let mut listed = 0;
+    for (n, name) in moved.iter().zip(labels) {
+        // Findings below the numbers have to stay in sight.
+        if out.len() >= MOVED {
+            break;
+        }
+        listed += 1;
         let arrow = t.glyphs.arrow;
         let values = match (n.before.as_str(), n.after.as_str()) {
             ("", after) => format!("{arrow} {after}"),
@@ -104,19 +111,20 @@ pub(super) fn difference_beside(d: &Difference, named: &[String], cells: u16, t:
         out.extend(pair(&name, &values, role, cells, t));
     }
     let muted = |text: String| Line::from(Span::styled(text, t.style(Role::Muted)));
-    if moved.len() > MOVED {
-        out.push(muted(format!(" and {} more numbers change", moved.len() - MOVED)));
+    if moved.len() > listed {
+        out.push(muted(format!(" and {} more", moved.len() - listed)));
     }
     if moved.is_empty() {
         out.push(muted(" No numbers change".into()));
     }
     if d.settled + d.asked > 0 {
         let words = |n: usize| if n == 1 { "1 required answer".to_owned() } else { format!("{n} required answers") };
-        out.push(muted(match (d.settled, d.asked) {
-            (n, 0) => format!(" gives {}", words(n)),
-            (0, n) => format!(" needs {} more", words(n)),
-            (n, more) => format!(" gives {}, needs {more} more", words(n)),
-        }));
+        let text = match (d.settled, d.asked) {
+            (n, 0) => format!("gives {}", words(n)),
+            (0, n) => format!("needs {} more", words(n)),
+            (n, more) => format!("gives {}, needs {more} more", words(n)),
+        };
+        out.extend(super::hanging(" ", &text, cells, Role::Muted, t));
     }
     // One line where nothing comes or goes leaves room for the chart of the question.
     if d.appear.is_empty() && d.go.is_empty() {

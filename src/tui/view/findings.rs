@@ -6,7 +6,7 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use super::stack;
-use super::{AWAITED, WIDE, focused, found_sign, marked, rows, wrapped};
+use super::{AWAITED, WIDE, focused, found_sign, hanging, marked, rows, wrapped};
 use crate::brief::{Brief, field_at};
 use crate::rules::{Group, UNPLANNED};
 use crate::session::Action;
@@ -316,19 +316,20 @@ pub(super) fn offered(press: &str, fix: &Fix, brief: &Brief, cells: u16, t: &The
     let edits = fixes::in_words(brief, &fix.edits);
     // A text that names its values says it all.
     let whole = if fix.text.contains(" = ") { fix.text.clone() } else { format!("{} ({edits})", fix.text) };
+    let key = format!("{press}  ");
     match fix.touches {
-        Touches::Design => wrapped(&format!("{press}  {whole}"), cells, Role::Good, t),
-        Touches::Promise => wrapped(&format!("{press}  weaken the requirement: {whole}"), cells, Role::Warn, t),
+        Touches::Design => hanging(&key, &whole, cells, Role::Good, t),
+        Touches::Promise => hanging(&key, &format!("weaken the requirement: {whole}"), cells, Role::Warn, t),
         Touches::Fact => {
             let mut lines = wrapped(&format!("To do: {}", fix.text), cells, Role::Text, t);
-            lines.extend(wrapped(&format!("{press}  once that is true, state {edits}"), cells, Role::Assumed, t));
+            lines.extend(hanging(&key, &format!("once that is true, state {edits}"), cells, Role::Assumed, t));
             lines
         }
     }
 }
 
 /// Lines of numbers; more are not read for each finding.
-const NUMBERS: usize = 8;
+const NUMBERS: usize = 6;
 
 /// The effect of a fix: new findings, then numbers, those that get worse or miss their target first.
 fn effect(d: &Difference, rule: &str, cells: u16, room: usize, t: &Theme) -> Vec<Line<'static>> {
@@ -340,25 +341,16 @@ fn effect(d: &Difference, rule: &str, cells: u16, room: usize, t: &Theme) -> Vec
     };
     let appear = names(&d.appear);
     if !appear.is_empty() {
-        lines.extend(wrapped(&format!("   causes {appear}"), cells, Role::Danger, t));
+        lines.extend(wrapped(&format!(" causes {appear}"), cells, Role::Danger, t));
     }
     let others = d.go.iter().filter(|f| f.rule != rule && f.rule != UNPLANNED).count();
-    let settles = (others > 0).then(|| format!("   also settles {}", counted(others, "finding", "findings")));
+    let settles = (others > 0).then(|| format!(" also settles {}", counted(others, "finding", "findings")));
     let mut numbers: Vec<_> = d.numbers.iter().filter(|n| !n.before.is_empty() && !n.after.is_empty()).collect();
     numbers.sort_by_key(|n| (n.improved != Some(false), !n.missed, n.target.is_empty()));
     let room = room.saturating_sub(lines.len() + usize::from(settles.is_some()));
-    let room = room.min(NUMBERS);
-    let shown = if numbers.len() > room { room.saturating_sub(1) } else { numbers.len() };
-    let half = usize::from(cells) / 2;
-    for n in numbers.iter().take(shown) {
-        let values = format!("{} {} {}", n.before, t.glyphs.arrow, n.after);
-        let values = text::truncate(&values, usize::from(cells).saturating_sub(half), t.glyphs.ellipsis).into_owned();
-        let left = usize::from(cells).saturating_sub(half + text::width(&values));
-        // A target that does not fit whole is left out; its sign stays.
-        let judged = |sign: &str| match format!("  {sign} target {}", n.target) {
-            long if text::width(&long) > left => format!("  {sign}"),
-            whole => whole,
-        };
+    let (end, mut shown) = (lines.len() + room.saturating_sub(1), 0);
+    for n in numbers.iter().take(NUMBERS) {
+        let judged = |sign: &str| format!("  {sign} target {}", n.target);
         let (role, verdict) = match (n.missed, n.improved) {
             (true, _) => (Role::Danger, judged(t.glyphs.error)),
             (_, Some(false)) => (Role::Danger, "  worse".to_owned()),
@@ -367,15 +359,16 @@ fn effect(d: &Difference, rule: &str, cells: u16, room: usize, t: &Theme) -> Vec
         };
         let of = super::effect::about(&n.place);
         let name = if of.is_empty() { n.name.clone() } else { format!("{of}: {}", n.name) };
-        let name = super::effect::fitted(&text::visible(&name), half.saturating_sub(4), t.glyphs.ellipsis);
-        lines.push(Line::from(vec![
-            Span::raw(format!("   {name} ")),
-            Span::raw(values),
-            Span::styled(verdict, t.style(role)),
-        ]));
+        let values = format!("{} {} {}{verdict}", n.before, t.glyphs.arrow, n.after);
+        let row = super::effect::pair(&name, &values, role, cells, t);
+        if lines.len() + row.len() > end {
+            break;
+        }
+        lines.extend(row);
+        shown += 1;
     }
     if numbers.len() > shown {
-        lines.extend(wrapped(&format!("   {} more numbers change", numbers.len() - shown), cells, Role::Muted, t));
+        lines.extend(wrapped(&format!(" and {} more", numbers.len() - shown), cells, Role::Muted, t));
     }
     lines.extend(settles.into_iter().flat_map(|text| wrapped(&text, cells, Role::Muted, t)));
     lines

@@ -11,15 +11,23 @@ use super::{clickable, focused, list, pane, side, wrapped};
 use crate::session::guide::END;
 use crate::session::rows::State;
 use crate::tui::app::App;
-use crate::tui::layout::Regions;
+use crate::tui::layout::{Regions, cut_top};
 use crate::tui::text;
 use crate::tui::theme::Role;
 use crate::tui::widget::choice::{self, Item};
 
 pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
     let focus = focused(app);
+    let mut regions = *regions;
+    // A text that outgrows its pane gets the whole width, with its preview below it.
+    if let (Some(side), Some(line)) = (&mut regions.side, app.session.line())
+        && text::width(&line.draft) + 3 > usize::from(regions.main.width)
+    {
+        let whole = regions.main.union(regions.third.take().unwrap_or(*side));
+        (regions.main, *side) = cut_top(whole, if line.error.is_some() { 7 } else { 5 });
+    }
     question(app, frame, regions.main, focus);
-    side::draw(app, frame, regions);
+    side::draw(app, frame, &regions);
 }
 
 fn question(app: &mut App, frame: &mut Frame, area: Rect, focus: bool) {
@@ -116,7 +124,7 @@ fn question(app: &mut App, frame: &mut Frame, area: Rect, focus: bool) {
         drawn = choice::lines(&items, cursor, usize::from(cells), focus, true, &t);
     }
     let at = lines.len();
-    let seen = (at + drawn.first, at + drawn.last);
+    let seen = if typed { (0, field) } else { (at + drawn.first, at + drawn.last) };
     lines.extend(drawn.lines);
     let ends = lines.len();
     let why = wrapped(&format!("Why this matters: {}", step.why), cells, Role::Muted, &t);

@@ -14,6 +14,7 @@ mod guide;
 mod help;
 mod history;
 mod lab;
+mod losses;
 mod numbers;
 mod outline;
 mod overview;
@@ -50,7 +51,9 @@ const WIDE: u16 = 110;
 pub fn draw(app: &mut App, frame: &mut Frame) {
     let area = frame.area();
     app.spots.clear();
-    frame.buffer_mut().set_style(area, app.theme.base());
+    if app.theme.base() != ratatui::style::Style::new() {
+        frame.buffer_mut().set_style(area, app.theme.base());
+    }
     let panes = match app.session.screen {
         Screen::Guide | Screen::Workbench => 3,
         Screen::Numbers if app.session.charts.open => 1,
@@ -60,7 +63,13 @@ pub fn draw(app: &mut App, frame: &mut Frame) {
         _ => 2,
     };
     match layout::regions(area, panes, chrome::has_strip(app)) {
-        Some(regions) => screen(app, frame, &regions),
+        Some(mut regions) => {
+            let overflow = chrome::overflow(app, area.width);
+            for pane in [&mut regions.main].into_iter().chain(&mut regions.side).chain(&mut regions.third) {
+                pane.height = pane.height.saturating_sub(overflow);
+            }
+            screen(app, frame, &regions);
+        }
         None if area.is_empty() => {}
         None => {
             let (w, h) = SMALLEST;
@@ -158,6 +167,16 @@ fn wrapped(source: &str, cells: u16, role: Role, theme: &Theme) -> Vec<Line<'sta
         }
     }
     out
+}
+
+/// Wrapped lines behind a sign or a key; further lines are indented by its width.
+fn hanging(lead: &str, source: &str, cells: u16, role: Role, t: &Theme) -> Vec<Line<'static>> {
+    let indent = text::width(lead);
+    let mut lines = wrapped(source, cells.saturating_sub(indent as u16), role, t);
+    for (i, line) in lines.iter_mut().enumerate() {
+        line.spans.insert(0, Span::styled(if i == 0 { lead.to_owned() } else { " ".repeat(indent) }, t.style(role)));
+    }
+    lines
 }
 
 /// Draws lines in a scrolled region of this name, with rows `first..=last` in sight.

@@ -86,7 +86,7 @@ fn charted(app: &mut App, area: Rect) -> Vec<Line<'static>> {
 
 /// The chart that belongs to the question below what follows, where it fits whole.
 fn chart_beside(app: &mut App, frame: &mut Frame, area: Rect) {
-    if area.height < LEAST_CHART {
+    if area.height < LEAST_CHART.1 || area.width < LEAST_CHART.0 {
         return;
     }
     let t = app.theme.clone();
@@ -97,8 +97,8 @@ fn chart_beside(app: &mut App, frame: &mut Frame, area: Rect) {
     }
 }
 
-/// A chart in fewer rows says nothing.
-const LEAST_CHART: u16 = 6;
+/// In fewer columns or rows, the labels of a chart are cut off.
+const LEAST_CHART: (u16, u16) = (36, 6);
 
 /// More findings than this are not read beside something else.
 const SHOWN: usize = 40;
@@ -112,15 +112,14 @@ fn tree(app: &App) -> Option<&[String]> {
 }
 
 /// The fields that an answer writes: all where there is room, else where they are listed.
-fn written(difference: &Difference, typing: bool, used: usize, area: Rect, t: &Theme) -> Vec<Line<'static>> {
+fn written(difference: &Difference, used: usize, area: Rect, t: &Theme) -> Vec<Line<'static>> {
     let lines = written_in_full(difference, area.width, t);
     if lines.is_empty() || used + lines.len() < usize::from(area.height) {
         return lines;
     }
-    let key = if typing { "Esc, w" } else { "w" };
     let text = match difference.writes.len() {
-        1 => format!(" Sets 1 field ({key}: list)"),
-        n => format!(" Sets {n} fields ({key}: list)"),
+        1 => " Sets 1 field (Ctrl-T: list)".to_owned(),
+        n => format!(" Sets {n} fields (Ctrl-T: list)"),
     };
     vec![Line::from(Span::styled(text, t.style(Role::Changed)))]
 }
@@ -152,7 +151,7 @@ fn follows(app: &mut App, area: Rect) -> Vec<Line<'static>> {
             Some(Ok(difference)) if !difference.tree.is_empty() => {
                 let mut lines: Vec<Line<'static>> =
                     difference.tree.iter().flat_map(|line| wrapped(line, cells, Role::Text, t)).collect();
-                lines.extend(written(difference, s.line().is_some(), lines.len(), area, t));
+                lines.extend(written(difference, lines.len(), area, t));
                 lines
             }
             Some(Ok(difference)) => {
@@ -162,7 +161,7 @@ fn follows(app: &mut App, area: Rect) -> Vec<Line<'static>> {
                     lines.clear();
                 }
                 // Where not all fit, the fields that are written come first.
-                let fields = written(difference, s.line().is_some(), lines.len(), area, t);
+                let fields = written(difference, lines.len(), area, t);
                 let at = if fields.len() == 1 { 0 } else { lines.len() };
                 lines.splice(at..at, fields);
                 lines
@@ -236,9 +235,6 @@ fn why(app: &App, cells: u16) -> Vec<Line<'static>> {
     if s.screen == Screen::Guide {
         if let Some(step) = s.guide.step() {
             out.extend(wrapped(&step.why, cells, Role::Text, t));
-            if let Some(Ok(difference)) = &s.guide.preview {
-                out.extend(written_in_full(difference, cells, t));
-            }
             out.push(Line::default());
             out.extend(wrapped(&format!("Your own answer: {}", step.hint), cells, Role::Muted, t));
             out.extend(beside(&step.id, &step.shows, cells, t));

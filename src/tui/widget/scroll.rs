@@ -29,7 +29,9 @@ pub fn draw(frame: &mut Frame, area: Rect, lines: &[Line], offset: usize, theme:
     for (y, line) in lines.iter().skip(offset).take(height).enumerate() {
         let row = Rect { y: area.y + y as u16, height: 1, ..area };
         frame.buffer_mut().set_line(row.x, row.y, line, row.width);
-        frame.buffer_mut().set_style(row, line.style);
+        if line.style != ratatui::style::Style::new() {
+            frame.buffer_mut().set_style(row, line.style);
+        }
     }
     bar(frame, area, lines.len(), offset, theme);
 }

@@ -26,13 +26,15 @@ pub(super) fn lines(
     (cells, rows): (usize, usize),
     t: &Theme,
 ) -> Option<Vec<Line<'static>>> {
-    let (lines, unnamed) = drawn(chart, p, series, (cells, rows), t)?;
-    if unnamed.is_empty() {
-        return Some(lines);
+    // Names without a place on their lines go below the axis. With three lines that is usual, so a row is reserved.
+    let mut below = usize::from(series.len() > 2);
+    let with = |below: usize| drawn(chart, p, series, (cells, rows.checked_sub(below)?), t);
+    let (mut lines, mut unnamed) = with(below)?;
+    let needed = packed(unnamed.clone(), cells).len();
+    if needed > below {
+        below = needed;
+        (lines, unnamed) = with(below)?;
     }
-    // Names without a place on their lines stand below the axis.
-    let below = packed(unnamed, cells).len();
-    let (mut lines, unnamed) = drawn(chart, p, series, (cells, rows.checked_sub(below)?), t)?;
     lines.extend(packed(unnamed, cells).into_iter().take(below));
     Some(lines)
 }
@@ -148,7 +150,8 @@ fn braille(t: &Theme) -> bool {
 
 fn draw(buffer: &mut Buffer, curves: &[Vec<(f64, f64)>], limit: Option<f64>, t: &Theme) {
     let color = |role: Role| t.style(role).fg.unwrap_or(Color::Reset);
-    let width = f64::from(buffer.area.width);
+    let area = buffer.area;
+    let width = f64::from(area.width);
     let marker = |ctx: &mut Context<'_>, sign: char| {
         if !braille(t) {
             ctx.marker(Marker::Custom(sign));
@@ -159,7 +162,7 @@ fn draw(buffer: &mut Buffer, curves: &[Vec<(f64, f64)>], limit: Option<f64>, t: 
             marker(ctx, '-');
             // A dash in every second cell, from its first dot to its last.
             let dots = if braille(t) { 2.0 } else { 1.0 };
-            for cell in (0..buffer.area.width).step_by(2) {
+            for cell in (0..area.width).step_by(2) {
                 let at = |dot: f64| (f64::from(cell) * dots + dot) / (width * dots - 1.0);
                 ctx.draw(&Stroke::new(at(0.0), y, at(dots - 1.0), y, color(Role::Warn)));
             }
@@ -171,11 +174,8 @@ fn draw(buffer: &mut Buffer, curves: &[Vec<(f64, f64)>], limit: Option<f64>, t: 
             }
         }
     };
-    let area = buffer.area;
-    let mut drawn = Buffer::empty(area);
     let first = if braille(t) { Marker::Braille } else { Marker::Custom('-') };
-    Canvas::default().marker(first).x_bounds([0.0, 1.0]).y_bounds([0.0, 1.0]).paint(paint).render(area, &mut drawn);
-    *buffer = drawn;
+    Canvas::default().marker(first).x_bounds([0.0, 1.0]).y_bounds([0.0, 1.0]).paint(paint).render(area, buffer);
 }
 
 /// The cells that are drawn on.
@@ -226,20 +226,21 @@ impl Names {
         let mut best: Option<(f64, usize, usize)> = None;
         for x in 0..width - length {
             let span = x..x + length;
-            for (y, taken) in self.taken.iter().enumerate() {
+            let aside = near.map_or_else(|| (width - length - x) / 8, |near| near.abs_diff(x) / 2) as f64;
+            let (top, bottom) = rows[span.clone()].iter().fold((f64::MAX, 0.0), |(a, b), r| (r.min(a), r.max(b)));
+            let close = self.taken.iter().enumerate().take(((bottom + FURTHEST) as usize).saturating_add(1));
+            for (y, taken) in close.skip((top - FURTHEST).ceil() as usize) {
                 // A blank on either side keeps names and lines apart.
                 if taken[x.saturating_sub(1)..=span.end].iter().any(|t| *t) {
                     continue;
                 }
                 let gap = distance(&rows[span.clone()], y);
-                let others = self.curves.iter().enumerate().filter(|(i, _)| Some(*i) != own);
-                let other = others.map(|(_, c)| distance(&c[span.clone()], y)).fold(f64::INFINITY, f64::min);
-                if gap > FURTHEST || own.is_some() && other < gap + CLEARLY {
+                let cost = gap * 4.0 + aside;
+                if gap > FURTHEST || best.is_some_and(|(least, ..)| cost >= least) {
                     continue;
                 }
-                let aside = near.map_or_else(|| (width - length - x) / 8, |near| near.abs_diff(x) / 2);
-                let cost = gap * 4.0 + aside as f64;
-                if best.is_none_or(|(least, ..)| cost < least) {
+                let mut others = self.curves.iter().enumerate().filter(|(i, _)| own.is_some_and(|own| own != *i));
+                if others.all(|(_, c)| distance(&c[span.clone()], y) >= gap + CLEARLY) {
                     best = Some((cost, x, y));
                 }
             }
