@@ -1,6 +1,6 @@
 //! A brief with all results that its opening page argues from.
 
-use std::cell::{Cell, OnceCell};
+use std::cell::Cell;
 
 use crate::brief::{Brief, CapStance, Date, Edit, Sli, apply};
 use crate::model_check::claims::Checked;
@@ -28,7 +28,6 @@ pub struct Design<'a> {
     pub asked: usize,
     pub missing: Vec<String>,
     variants: Cell<usize>,
-    by_entity: OnceCell<foldhash::HashMap<At, Vec<usize>>>,
 }
 
 impl<'a> Design<'a> {
@@ -53,20 +52,12 @@ impl<'a> Design<'a> {
             asked: all.len(),
             missing: all.into_iter().filter(|r| !r.met).map(|r| r.path).collect(),
             variants: Cell::new(0),
-            by_entity: OnceCell::new(),
         }
     }
 
     /// A calculated number with its inputs.
     pub fn figure(&self, id: &str, part: &str, at: &At) -> Option<&'a Figure> {
-        let index = self.by_entity.get_or_init(|| {
-            let mut index = foldhash::HashMap::<At, Vec<usize>>::default();
-            for (i, figure) in self.figures.iter().enumerate() {
-                index.entry(figure.at).or_default().push(i);
-            }
-            index
-        });
-        index.get(at)?.iter().map(|i| &self.figures[*i]).find(|f| f.id == id && f.part == part)
+        self.figures.iter().find(|f| f.id == id && f.part == part && f.at == *at)
     }
 
     /// A calculated number.

@@ -77,10 +77,11 @@ fn load(design: &Design<'_>) -> String {
 
 /// Whether a path ends in one of the fields of a group.
 fn belongs(path: &str, fields: &[&str]) -> bool {
-    fields.iter().any(|field| {
+    let own = path.rsplit('.').next().unwrap_or(path);
+    fields.iter().filter(|field| field.ends_with(own)).any(|field| {
         let (table, name) = field.rsplit_once('.').unwrap_or(("", field));
-        let last = path.rsplit('.').next() == Some(name);
-        last && (table.is_empty() || path.starts_with(&format!("{table}.")) || path.contains(&format!(".{table}.")))
+        own == name
+            && (table.is_empty() || path.starts_with(&format!("{table}.")) || path.contains(&format!(".{table}.")))
     })
 }
 

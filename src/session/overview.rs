@@ -124,9 +124,9 @@ pub fn of(facts: &Facts) -> Overview {
         objectives: objectives(&world, &facts.figures),
         more: facts.keys.contradictions().filter(|k| Some(*k) != first).count(),
         first: found,
-        next: next(facts),
+        next: next(&world, facts),
         amplified: amplified(&world),
-        risk: first.is_none().then(|| risk(facts)).flatten(),
+        risk: first.is_none().then(|| risk(&world, facts)).flatten(),
     }
 }
 
@@ -139,22 +139,20 @@ fn amplified(w: &World<'_>) -> Option<At> {
     ranked.reduce(|a, b| if b.0 > a.0 { b } else { a }).map(|(_, at)| at)
 }
 
-fn risk(facts: &Facts) -> Option<String> {
+fn risk(world: &World<'_>, facts: &Facts) -> Option<String> {
     if !facts.is_small() {
         return None;
     }
-    let world = World::new(facts.brief());
-    let design = Design::new(&world, &facts.figures, facts.report(), &[], None);
+    let design = Design::new(world, &facts.figures, facts.report(), &[], None);
     lost_at_once(&design).map(|text| text.replace('`', ""))
 }
 
 /// The answer that the document asks for first; if none is missing, the one that settles most findings on defaults. Of a
 /// large brief the missing answer that most numbers depend on.
-fn next(facts: &Facts) -> Option<Next> {
+fn next(world: &World<'_>, facts: &Facts) -> Option<Next> {
     let missing = facts.counts().missing();
     if facts.is_small() && missing > 0 {
-        let world = World::new(facts.brief());
-        let design = Design::new(&world, &facts.figures, facts.report(), &[], None);
+        let design = Design::new(world, &facts.figures, facts.report(), &[], None);
         // Values that were left open on purpose are not asked for again.
         let open = |path: &String| {
             let questions = facts.brief().open_question.iter();

@@ -181,8 +181,16 @@ pub(super) fn unlimited_retries(c: &Case<'_>) -> Option<Words> {
 pub(super) fn outlived(c: &Case<'_>) -> Option<Words> {
     // The call that exceeds its deadline most.
     let all = c.found.iter().filter_map(|(_, at)| c.world.call(at.first()?.id.as_deref()?));
+    let by_call = |id: &str, part: &str| -> foldhash::HashMap<_, f64> {
+        c.figures
+            .iter()
+            .filter(|f| f.id == id && f.part == part)
+            .filter_map(|f| Some((f.at, f.amount.number()?)))
+            .collect()
+    };
+    let (times, deadlines) = (by_call("D24", "worst"), by_call("D25", ""));
     let excess = |call: &CallView<'_>| {
-        let numbers = c.number("D24", "worst", &call.at).zip(c.number("D25", "", &call.at));
+        let numbers = times.get(&call.at).zip(deadlines.get(&call.at));
         numbers.map_or(0.0, |(worst, deadline)| worst / deadline)
     };
     let call = all.reduce(|a, b| if excess(&b) > excess(&a) { b } else { a })?;
