@@ -99,7 +99,9 @@ fn answer(session: &mut Session, key: bool) -> Duration {
     let followed = start.elapsed();
     session.update(Msg::Do(Action::Undo));
     results(session);
-    while session.guide.at > at {
+    // The last answer leads to the overview.
+    session.update(Msg::Do(Action::Screen1));
+    for _ in at..session.guide.at {
         session.update(Msg::Do(Action::Back));
     }
     if key { given } else { followed }
