@@ -105,6 +105,9 @@ pub(super) fn multiplied(c: &Case<'_>) -> Option<Words> {
             normal.beside(&outage),
             outage.beside(&normal)
         );
+        if !held.is_empty() {
+            text += &budget_window(c).unwrap_or_default();
+        }
     }
     let others = c.found.len() - 1;
     if others > 0 {
@@ -293,4 +296,17 @@ pub(super) fn survivors(c: &Case<'_>) -> Option<Words> {
         question: format!("How much capacity should {name} have?"),
         task: format!("how much capacity {name} has"),
     })
+}
+
+/// How long the retry budgets of the worst path take to act: earlier calls pay for retries until they leave the window.
+fn budget_window(c: &Case<'_>) -> Option<String> {
+    let calls = c.found.first()?.1.iter().filter_map(|at| c.world.call(at.id.as_deref()?));
+    let windows = calls.filter(|call| call.retry().budget.is_some()).map(|call| {
+        let ratio = call.retry_budget_kind().value == Some(crate::brief::RetryBudgetKind::Ratio);
+        let window = call.retry_budget_ttl();
+        Some((window.value.filter(|_| ratio)?, window.stated()))
+    });
+    let (longest, stated) =
+        windows.collect::<Option<Vec<_>>>()?.into_iter().max_by(|a, b| a.0.get().total_cmp(&b.0.get()))?;
+    Some(format!(" They do so within {}{}.", prose::stated_time(longest), if stated { "" } else { " (default)" }))
 }
