@@ -31,6 +31,10 @@ impl Session {
             }
             (Dialog::Entry(entry), Action::Close | Action::NextField | Action::Down) if entry.inline => {
                 self.leave_line();
+                // Only Down chooses an example; otherwise the next Enter would replace what was typed.
+                if action != Action::Down && !entry.draft.trim().is_empty() {
+                    self.guide_move(isize::MAX / 2);
+                }
             }
             (Dialog::Entry(entry), Action::Close | Action::NextField) => {
                 // What was rejected is not offered again.
@@ -43,6 +47,9 @@ impl Session {
                 self.outline.preview = None;
                 self.refresh_preview();
             }
+            // The filter hides every row, also the highlighted one.
+            (Dialog::Pick(_) | Dialog::Answers { .. } | Dialog::History { .. }, Action::Accept | Action::Toggle)
+                if self.rows_over().is_empty() => {}
             (Dialog::Pick(pick), Action::Accept) => return self.picked(&pick),
             (Dialog::Pick(_), Action::Toggle) => self.tick(),
             (Dialog::Compare { .. }, Action::Back) => self.compare_move(-1),
@@ -127,14 +134,6 @@ impl Session {
                 };
             return self.act(if ticks { Action::Toggle } else { Action::Accept });
         }
-        // A click counts rows as they are shown.
-        let (row, at) = match self.dialogs.last() {
-            None if self.screen == Screen::Start => {
-                let shown = self.start.shown();
-                (row, shown.iter().position(|i| *i == at).unwrap_or(0))
-            }
-            _ => (row, at),
-        };
         let by = row as isize - at as isize;
         if self.dialogs.is_empty() {
             self.step(by);
@@ -157,7 +156,7 @@ impl Session {
             Some(Dialog::Export(panel)) => Some(panel.cursor),
             Some(_) => None,
             None => match self.screen {
-                Screen::Start => Some(self.start.cursor),
+                Screen::Start => self.start.shown().iter().position(|i| *i == self.start.cursor),
                 Screen::Guide => Some(self.guide.cursor),
                 Screen::Workbench => Some(self.outline.cursor),
                 Screen::Numbers => Some(self.numbers.cursor),

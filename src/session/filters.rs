@@ -35,7 +35,7 @@ impl Session {
                 Some(&self.over_filter)
             }
             (None, Screen::Start) => Some(&self.start.filter),
-            (None, Screen::Overview) => Some(&self.overview_filter),
+            (None, Screen::Overview) => Some(&self.overview.filter),
             (None, Screen::Workbench) => Some(&self.outline.filter),
             (None, Screen::Numbers) if self.charts.open => Some(&self.charts.list.filter),
             (None, Screen::Numbers) => Some(&self.numbers.filter),
@@ -70,7 +70,7 @@ impl Session {
                 self.start.filter = text;
                 self.start.cursor = self.start.shown().first().copied().unwrap_or(0);
             }
-            Screen::Overview => self.overview_filter = text,
+            Screen::Overview => self.overview.set_filter(text),
             Screen::Workbench => {
                 self.outline.filter = text;
                 self.outline.cursor = 0;

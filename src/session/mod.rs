@@ -216,8 +216,7 @@ pub struct Session {
     /// The filter of the list over the screen, and how many layers there were when it was set.
     pub over_filter: String,
     layers: usize,
-    /// The filter of the services on the overview.
-    pub overview_filter: String,
+    pub overview: overview::Cursor,
     /// The findings on screen, in words.
     words: std::cell::RefCell<lists::Words>,
     /// A finding on screen whose fixes were not tried yet.
@@ -276,7 +275,7 @@ impl Session {
         self.dialogs.clear();
         // Nothing of another brief that was open before is about this one.
         self.outline = outline::Outline::default();
-        (self.lab, self.review, self.diagnose) = Default::default();
+        (self.overview, self.lab, self.review, self.diagnose) = Default::default();
         (self.numbers, self.findings, self.facts, self.plan) = Default::default();
         self.drafts.clear();
         self.exported = None;

@@ -60,6 +60,8 @@ pub enum Begin {
     /// The finished example.
     Example,
     Read,
+    /// Lists a group that is hidden at first.
+    List(&'static str),
 }
 
 /// Lines and cursor.
@@ -76,9 +78,12 @@ pub struct Start {
     pub name: Option<PathBuf>,
 }
 
-/// What brings people here: label, trigger, description.
-const NEW: &[(&str, &str, &str)] = &[
-    ("Early architecture", "early_design", "New system or first written design; at most 12 questions."),
+/// Groups that only a filter shows, so that the first screen is short.
+const REASONS: &str = "Reasons";
+const PRESETS: &str = "Presets";
+
+/// Reasons for a brief other than a new design: label, trigger, description.
+const TRIGGERS: &[(&str, &str, &str)] = &[
     ("Multi-region or replication", "multi_region", "Adds a region or a replica."),
     ("After an incident", "incident_divergence", "Diverged data, lost quorum or thundering herd."),
     ("Missed objective", "slo_miss_tail", "High tail latency, backlogs or saturation."),
@@ -113,66 +118,64 @@ fn name_among(path: &Path, all: &[PathBuf]) -> String {
 impl Start {
     /// The lines, with the briefs opened last.
     pub fn new(recent: &[PathBuf], name: Option<PathBuf>) -> Start {
-        let mut items: Vec<Item> = NEW
-            .iter()
-            .map(|(label, trigger, description)| Item {
-                group: "New brief",
-                label: (*label).to_owned(),
-                description: (*description).to_owned(),
-                does: Begin::New(trigger),
-            })
-            .collect();
-        items.push(Item {
-            group: "New brief",
-            label: "Import configuration files".into(),
-            description: "Kubernetes, docker compose, Istio, Envoy and others; nothing is changed.".into(),
-            does: Begin::Import,
-        });
-        items.push(Item {
-            group: "Existing brief",
-            label: "Diagnose an incident".into(),
-            description: "From symptoms to a cause, a mitigation and a list of changes.".into(),
-            does: Begin::Diagnose,
-        });
-        items.push(Item {
-            group: "Existing brief",
-            label: "Review a brief".into(),
-            description: "Go through the findings of a brief, or of a document exported from one, and give a verdict."
-                .into(),
-            does: Begin::Review,
-        });
-        items.push(Item {
-            group: "Examples and reference",
-            label: "Finished example".into(),
-            description: "A shop that takes orders and charges cards, with one deliberate mistake.".into(),
-            does: Begin::Example,
-        });
-        items.extend(recent.iter().map(|path| Item {
-            group: "Open",
-            label: name_among(path, recent),
-            description: path.parent().map(|p| p.display().to_string()).unwrap_or_default(),
-            does: Begin::Open(path.clone()),
+        let item = |group, label: &str, description: &str, does| Item {
+            group,
+            label: label.to_owned(),
+            description: description.to_owned(),
+            does,
+        };
+        let (new, existing, learn) = ("New brief", "Existing system", "Example and reference");
+        let mut items = vec![
+            item(
+                new,
+                "Answer 12 questions",
+                "Enter accepts each recommendation and ends with a first document.",
+                Begin::New("early_design"),
+            ),
+            item(
+                new,
+                "Import configuration files",
+                "Kubernetes, docker compose, Istio, Envoy and others; nothing is changed.",
+                Begin::Import,
+            ),
+            item(new, "Start from a preset", "Published systems, such as Dynamo's cart.", Begin::List(PRESETS)),
+            item(
+                new,
+                "Another reason",
+                "A new region, an incident, a missed objective, a lock or a transaction.",
+                Begin::List(REASONS),
+            ),
+            item(
+                existing,
+                "Diagnose an incident",
+                "From symptoms to a cause, a mitigation and a list of changes.",
+                Begin::Diagnose,
+            ),
+            item(existing, "Review a brief", "Go through its findings and give a verdict.", Begin::Review),
+            item(
+                learn,
+                "Finished example",
+                "A shop that takes orders and charges cards, with one deliberate mistake.",
+                Begin::Example,
+            ),
+            item(learn, "Required reading", "How to choose tools, research on the web and search code.", Begin::Read),
+        ];
+        items.extend(recent.iter().map(|path| {
+            let folder = path.parent().map(Path::to_string_lossy).unwrap_or_default();
+            item("Open", &name_among(path, recent), &folder, Begin::Open(path.clone()))
         }));
-        items.extend(crate::templates::PRESETS.iter().map(|p| Item {
-            group: "Preset",
-            label: p.name.to_owned(),
-            description: p.about.to_owned(),
-            does: Begin::Preset(p.name),
-        }));
-        items.push(Item {
-            group: "Read",
-            label: "Required reading".into(),
-            description: "How to choose tools, research on the web and search code.".into(),
-            does: Begin::Read,
-        });
+        items.extend(TRIGGERS.iter().map(|(label, trigger, about)| item(REASONS, label, about, Begin::New(trigger))));
+        items.extend(crate::templates::PRESETS.iter().map(|p| item(PRESETS, p.name, p.about, Begin::Preset(p.name))));
         Start { items, cursor: 0, name, ..Start::default() }
     }
-}
 
-impl Start {
     /// The lines that the filter leaves.
     pub fn shown(&self) -> Vec<usize> {
-        let fits = |i: &Item| super::lists::matches(&self.filter, &[i.group, &i.label, &i.description]);
+        let fits = |i: &Item| match self.filter.trim() {
+            "" => ![REASONS, PRESETS].contains(&i.group),
+            _ if matches!(i.does, Begin::List(_)) => false,
+            filter => super::lists::matches(filter, &[i.group, &i.label, &i.description]),
+        };
         self.items.iter().enumerate().filter(|(_, item)| fits(item)).map(|(i, _)| i).collect()
     }
 
@@ -194,9 +197,17 @@ impl Start {
 
 impl Session {
     pub(super) fn start_accept(&mut self) -> Vec<Effect> {
-        let Some(item) = self.start.items.get(self.start.cursor).cloned() else { return Vec::new() };
+        let Some(item) =
+            self.start.shown().contains(&self.start.cursor).then(|| self.start.items[self.start.cursor].clone())
+        else {
+            return Vec::new();
+        };
         match item.does {
             Begin::Open(path) => self.open_existing(&path),
+            Begin::List(group) => {
+                self.set_filter(group.to_lowercase());
+                Vec::new()
+            }
             Begin::Read => {
                 self.go(Screen::Reference);
                 Vec::new()

@@ -290,7 +290,9 @@ impl Session {
             (Screen::Overview, Action::Lose) => self.ask_loss(),
             (Screen::Overview, Action::Apply) => return self.fix_first(),
             (Screen::Overview, Action::NextAnswer) => self.answer_next(),
-            (Screen::Overview, Action::Accept | Action::Why) => self.go_to_first(),
+            (Screen::Overview, Action::Accept) => self.overview_accept(),
+            (Screen::Overview, Action::Why) => self.go_to_first(),
+            (Screen::Overview, Action::Sort) => self.overview.sort(self.facts.overview()),
             (Screen::Guide, Action::Accept) => return self.guide_accept(),
             (Screen::Guide, Action::Toggle) => self.guide_toggle(),
             (Screen::Guide, Action::Unsure) => return self.reply_or_say(&Reply::Unsure),
@@ -370,6 +372,7 @@ impl Session {
     pub(super) fn step(&mut self, by: isize) {
         match self.screen {
             Screen::Start => self.start.cursor = among(&self.start.shown(), self.start.cursor, by),
+            Screen::Overview => self.overview.step(by, self.facts.overview()),
             Screen::Guide => self.guide_move(by),
             Screen::Workbench => self.outline_move(by),
             Screen::Lab => self.lab_move(by),
@@ -387,6 +390,9 @@ impl Session {
     }
 
     fn turn_side(&mut self, forward: bool) {
+        if self.screen == Screen::Overview {
+            return self.overview.turn(forward, self.facts.overview());
+        }
         if self.screen == Screen::Brief {
             let at = Paper::ALL.iter().position(|p| *p == self.paper).unwrap_or(0);
             self.paper = Paper::ALL[(at + if forward { 1 } else { 2 }) % 3];

@@ -365,7 +365,7 @@ fn contexts(focus: Focus) -> &'static [Context] {
         Focus::Charts => &[Sheet, List, Global, Always],
         Focus::Export => &[ExportPanel, List, Pager, Global, Always],
         Focus::Screen(Screen::Start) => &[Start, List, Global, Always],
-        Focus::Screen(Screen::Overview) => &[Overview, Global, Always],
+        Focus::Screen(Screen::Overview) => &[Overview, List, Global, Always],
         Focus::Screen(Screen::Guide) => &[Guide, List, Global, Always],
         Focus::Screen(Screen::Workbench) => &[Outline, List, Global, Always],
         Focus::Screen(Screen::Numbers) => &[Numbers, List, Global, Always],

@@ -122,6 +122,8 @@ pub struct Glyphs {
     pub bar: [&'static str; 8],
     /// Branches of a tree: one of several, the last one, what goes on beside, and the same for a soft call.
     pub branch: [&'static str; 4],
+    /// Where a branch leaves a horizontal line.
+    pub fork: &'static str,
     /// Four shades of a cell, from light to full.
     pub shade: [&'static str; 4],
     /// A point of a curve, and the point that is now.
@@ -151,6 +153,7 @@ pub const UNICODE: Glyphs = Glyphs {
     quote: "\u{2502}",
     bar: ["\u{258f}", "\u{258e}", "\u{258d}", "\u{258c}", "\u{258b}", "\u{258a}", "\u{2589}", "\u{2588}"],
     branch: ["\u{251c}\u{2500}", "\u{2514}\u{2500}", "\u{2502} ", "\u{2504}"],
+    fork: "\u{252c}",
     shade: ["\u{2591}", "\u{2592}", "\u{2593}", "\u{2588}"],
     point: ["\u{2022}", "\u{25c6}"],
     border: ratatui::symbols::border::PLAIN,
@@ -177,6 +180,7 @@ pub const ASCII: Glyphs = Glyphs {
     quote: "|",
     bar: [" ", " ", " ", "=", "=", "=", "=", "="],
     branch: ["|-", "`-", "| ", "~"],
+    fork: "+",
     shade: [".", ":", "+", "#"],
     point: ["*", "@"],
     border: ratatui::symbols::border::Set {

@@ -319,6 +319,7 @@ const CASES: &[Case] = &[
     ("text.table", On::Fresh, "oTickets", |s| s.opened(pager)),
     ("guide.table", On::Fresh, "", |s| s.opened(pager)),
     ("overview.next-answer", On::Example, "0", |s| s.went_to(Screen::Guide)),
+    ("overview.sort", On::Example, "0", |s| s.after.frame.contains("most at risk first")),
     ("overview.accept", On::Example, "0", |s| s.went_to(Screen::Findings)),
     ("global.screen-overview", On::Example, "", |s| s.went_to(Screen::Overview)),
     ("global.screen-guide", On::Example, "2", |s| s.went_to(Screen::Guide)),

@@ -57,6 +57,8 @@ mod mouse;
 mod numbers;
 mod numbers_wide;
 mod opening;
+#[cfg(feature = "tui")]
+mod overview;
 mod page;
 mod pages_listed;
 mod pictures;

@@ -318,7 +318,9 @@ fn works(app: &App, action: Action) -> bool {
         (Screen::Guide, Action::Search) => false,
         (_, Action::Search) => s.filter().is_some(),
         // Only these screens have something else to show.
-        (screen, Action::NextPane) => matches!(screen, Screen::Guide | Screen::Workbench | Screen::Brief),
+        (screen, Action::NextPane) => {
+            matches!(screen, Screen::Overview | Screen::Guide | Screen::Workbench | Screen::Brief)
+        }
         (Screen::Review | Screen::Diagnose, Action::Close) => true,
         (Screen::Guide, Action::Close) => s.guide.aside.is_some(),
         (Screen::Reference, Action::Close) => !s.open && s.reference.filter.is_empty(),
@@ -340,6 +342,7 @@ fn works(app: &App, action: Action) -> bool {
         // The message line says what Enter does then.
         (Screen::Overview, Action::Accept) => !s.finished,
         (Screen::Overview, Action::Apply) => s.facts.overview().first.as_ref().is_some_and(|f| f.fix.is_some()),
+        (Screen::Overview, Action::Sort) => s.facts.overview().services.iter().any(|s| s.used.is_some() || s.depth > 0),
         (Screen::Overview, Action::NextAnswer) => s.facts.overview().next.is_some(),
         (Screen::Findings, action) => s.finding_works(action),
         (Screen::Workbench, Action::Rename) => {

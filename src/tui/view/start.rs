@@ -5,6 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use super::{clickable, focused, list, no_match, pane, wrapped};
+use crate::session::start::Begin;
 use crate::tui::app::App;
 use crate::tui::theme::Role;
 use crate::tui::widget::choice::{self, Item};
@@ -20,9 +21,9 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     let mut spans = Vec::new();
     let mut seen = (0, 0);
     let mut group = "";
-    // Descriptions of all where there is room, else of the highlighted line.
-    let compact = start.items.len() * 2 + 6 > usize::from(inner.height);
     let shown = start.shown();
+    // Descriptions of all where there is room, else of the highlighted line.
+    let compact = shown.len() * 2 + 6 > usize::from(inner.height);
     if shown.is_empty() {
         let text = no_match(&start.filter, start.items.len(), "entries");
         return scroll::draw(frame, inner, &wrapped(&text, inner.width, Role::Muted, &t), 0, &t);
@@ -36,7 +37,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
             lines.push(Line::from(Span::styled(group, t.style(Role::Heading))));
         }
         let mut label = item.label.clone();
-        if group == "Read" && app.session.pages.iter().any(|p| p.unread) {
+        if item.does == Begin::Read && app.session.pages.iter().any(|p| p.unread) {
             label = format!("{label} {}", t.glyphs.unread);
         }
         let drawn = Item { label, description: item.description.clone(), ..Item::default() };

@@ -1,56 +1,24 @@
 //! The overview: load against capacity, objectives, and what to fix first.
 
+mod cursor;
+mod load;
+
+pub use cursor::{Cursor, Pane};
+pub use load::{Measured, Service};
+
 use std::collections::{HashMap, HashSet};
 
 use super::facts::{self, Facts, UNSTATED};
 use super::rows::Found;
-use super::status::Status;
-use super::{Effect, Session};
 use crate::decision::{Design, Wanted, lost_at_once, most_important};
-use crate::export::diagram::{self, Calls};
 use crate::numbers::achievable::{Verdict, achievable};
-use crate::numbers::capacity::{arrivals, utilisation};
-use crate::numbers::{Amount, At, Figure, Trace, World};
+use crate::numbers::{At, Figure, World};
 use crate::rules::{self, Finding, Group, Key, Listed, Severity};
-
-/// From so many services on, a tree would not fit: those closest to their limit are listed.
-const TREE: usize = 12;
-
-/// A value as it is shown, and how it compares with its limit.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Measured {
-    pub text: String,
-    /// Beyond its target.
-    pub missed: bool,
-    /// Based on a default.
-    pub assumed: bool,
-}
-
-/// A service with its load.
-#[derive(Debug, Clone, Default, PartialEq)]
-pub struct Service {
-    pub name: String,
-    /// Calls between the entry and the service.
-    pub depth: usize,
-    pub load: String,
-    pub capacity: String,
-    /// Load as a share of the capacity at the peak.
-    pub used: Option<(f64, bool)>,
-    /// The same with one zone down.
-    pub zone_down: Option<Measured>,
-    /// Without a capacity: the one that the peak needs while a zone is down.
-    pub needs: Option<String>,
-    /// Only retry budgets keep the worst case below the capacity.
-    pub budgeted: bool,
-    /// Load if every call fails and is retried.
-    pub worst: Option<Measured>,
-    /// Its datasets, with what they tolerate.
-    pub data: Vec<String>,
-}
 
 /// An objective and what the design can deliver.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Objective {
+    pub at: At,
     pub verdict: Verdict,
     pub text: String,
     /// The error budget, where there is one.
@@ -60,7 +28,7 @@ pub struct Objective {
 /// Everything on the overview.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Overview {
-    /// In the order of their calls; of a large system those closest to their limit first.
+    /// In the order of their calls.
     pub services: Vec<Service>,
     pub objectives: Vec<Objective>,
     /// The most harmful finding, with a fix that works.
@@ -84,24 +52,10 @@ pub struct Next {
     pub fields: Vec<String>,
 }
 
-impl Overview {
-    /// The services that a filter leaves.
-    pub fn listed(&self, filter: &str) -> Vec<&Service> {
-        self.services.iter().filter(|s| super::lists::matches(filter, &[&s.name])).collect()
-    }
-}
-
-impl Service {
-    /// Whether the peak, a lost zone or retries can overload it.
-    pub fn endangered(&self) -> bool {
-        self.used.is_some_and(|(used, _)| used > 1.0) || self.zone_down.iter().chain(&self.worst).any(|m| m.missed)
-    }
-}
-
 /// The overview of a brief and its results.
 pub fn of(facts: &Facts) -> Overview {
     let world = World::new(facts.brief());
-    let services = services(&world, &facts.figures);
+    let services = load::services(&world, &facts.figures);
     // A value that is only missing or unknown belongs to the next answer.
     let harmful = |k: &&Key| match k.group() {
         Group::Missing => k.rule.id != UNSTATED && k.severity == Severity::Error,
@@ -235,88 +189,6 @@ fn improved(facts: &Facts, after: &[Figure]) -> Vec<String> {
         .collect()
 }
 
-fn services(w: &World<'_>, figures: &[Figure]) -> Vec<Service> {
-    let of_load = figures.iter().filter(|f| matches!(f.id, "D19" | "D20" | "D23") && f.at.kind == "service");
-    let known: foldhash::HashMap<_, &Figure> = of_load.map(|f| ((f.id, f.part, f.at), f)).collect();
-    let measured = |id, part, at| {
-        known.get(&(id, part, at)).filter(|f| !matches!(f.amount, Amount::Undefined(_))).map(|f| Measured {
-            text: match f.amount {
-                Amount::Share(x) => format!("{}{:.0}%", if f.assumed() { "~" } else { "" }, (100.0 * x).round()),
-                _ => f.shown(),
-            },
-            missed: f.distance().is_some_and(|d| d > 0.0),
-            assumed: f.assumed(),
-        })
-    };
-    let all: Vec<Service> = w
-        .services()
-        .map(|s| {
-            let mut inputs = Trace::new();
-            // Nobody knows the utilisation of a service of which neither it nor the capacity is stated.
-            let measured_here = s.stated().util_peak().is_some() || s.stated().capacity().is_some();
-            let used = utilisation(&s, &mut inputs).filter(|_| measured_here);
-            let used = used.map(|(used, _)| (used, inputs.any_assumed()));
-            let load = arrivals(&s, &mut Trace::new());
-            let spare = known.get(&("D19", "factor", s.at)).and_then(|f| f.amount.number()).filter(|_| !measured_here);
-            let worst = measured("D20", "load", s.at);
-            let data = s.stated().datasets().iter().flatten().filter_map(|d| w.dataset(d));
-            let queues = w.queues().filter(|q| q.stated().on().as_ref().is_some_and(|on| on.id == *s.id));
-            let queues = queues.map(|q| format!("takes its messages from {}", q.id));
-            let data = data.filter_map(|d| {
-                let quorums = d.quorums(&mut Trace::new())?;
-                let tolerates = match quorums.tolerance() {
-                    0 => "stops if one is lost".to_owned(),
-                    n => format!("tolerates the loss of {n}"),
-                };
-                let replicas = if quorums.count == 1 { "replica" } else { "replicas" };
-                Some(format!("data of {}: {} {replicas}, {tolerates}", d.id, quorums.count))
-            });
-            Service {
-                load: load.map(|x| Amount::PerSecond(x).to_string()).unwrap_or_default(),
-                needs: load.zip(spare).map(|(load, factor)| Amount::PerSecond(load * factor).to_string()),
-                budgeted: worst.as_ref().is_some_and(|m| m.missed)
-                    && measured("D23", "storm", s.at).is_some_and(|m| !m.missed),
-                capacity: s.stated().capacity().map_or_else(String::new, |c| c.to_string()),
-                used,
-                zone_down: measured("D19", "lost", s.at).filter(|_| measured_here),
-                worst,
-                data: queues.chain(data).collect(),
-                name: s.id.to_string(),
-                depth: 0,
-            }
-        })
-        .collect();
-    if all.len() > TREE {
-        let mut busiest = all;
-        busiest.sort_by(|a, b| b.used.map_or(0.0, |u| u.0).total_cmp(&a.used.map_or(0.0, |u| u.0)));
-        return busiest;
-    }
-    ordered(diagram::calls(w, usize::MAX).as_ref(), &all)
-}
-
-/// The services in the order of their calls, each below the first that calls it.
-fn ordered(calls: Option<&Calls>, all: &[Service]) -> Vec<Service> {
-    fn visit(calls: &Calls, at: usize, depth: usize, seen: &mut HashSet<usize>, out: &mut Vec<(usize, usize)>) {
-        if seen.insert(at) {
-            out.push((at, depth));
-            for call in calls.edges.iter().filter(|e| e.from == at) {
-                visit(calls, call.to, depth + 1, seen, out);
-            }
-        }
-    }
-    let (mut seen, mut order) = (HashSet::new(), Vec::new());
-    if let Some(calls) = calls {
-        let called: HashSet<usize> = calls.edges.iter().map(|e| e.to).collect();
-        let entries = calls.entries.iter().map(|e| e.to);
-        for start in entries.chain(calls.nodes.keys().copied().filter(|n| !called.contains(n))) {
-            visit(calls, start, 0, &mut seen, &mut order);
-        }
-    }
-    let rest = (0..all.len()).filter(|n| !seen.contains(n)).map(|n| (n, 0));
-    let order: Vec<(usize, usize)> = order.iter().copied().chain(rest).collect();
-    order.into_iter().filter_map(|(n, depth)| Some(Service { depth, ..all.get(n)?.clone() })).collect()
-}
-
 fn objectives(w: &World<'_>, figures: &[Figure]) -> Vec<Objective> {
     let judged = achievable(w, figures);
     let rows = w.slos().zip(judged).filter_map(|(slo, judged)| {
@@ -337,48 +209,14 @@ fn objectives(w: &World<'_>, figures: &[Figure]) -> Vec<Objective> {
                 slo.window().value.map_or_else(String::new, |w| w.to_string())
             )
         });
-        Some(Objective { verdict: judged.verdict, text: format!("{what} {objective}{within}: {gives}"), budget })
+        Some(Objective {
+            at: slo.at,
+            verdict: judged.verdict,
+            text: format!("{what} {objective}{within}: {gives}"),
+            budget,
+        })
     });
     rows.collect()
-}
-
-impl Session {
-    /// Applies the fix that is shown.
-    pub(super) fn fix_first(&mut self) -> Vec<Effect> {
-        let facts = std::sync::Arc::clone(&self.facts);
-        let Some(fix) = facts.overview().first.as_ref().and_then(|f| f.fix.as_ref()) else {
-            self.status = Status::plain("No automatic fix. Press Enter for the finding.");
-            return Vec::new();
-        };
-        match self.change(&fix.text, &fix.edits) {
-            Ok(effects) => {
-                self.status = Status::good(format!("{}. Press z to undo.", fix.text));
-                effects
-            }
-            Err(why) => {
-                self.status = Status::problem(why.to_string());
-                Vec::new()
-            }
-        }
-    }
-
-    /// Goes to the finding shown first, or else asks for the next answer.
-    pub(super) fn go_to_first(&mut self) {
-        let facts = std::sync::Arc::clone(&self.facts);
-        match &facts.overview().first {
-            Some(found) => self.show_finding(&found.key),
-            None => self.answer_next(),
-        }
-    }
-
-    /// Asks for the answer that matters most.
-    pub(super) fn answer_next(&mut self) {
-        let facts = std::sync::Arc::clone(&self.facts);
-        match &facts.overview().next {
-            Some(next) => self.ask_about(next.fields.clone()),
-            None => self.status = Status::plain("No answer is missing"),
-        }
-    }
 }
 
 #[cfg(test)]
@@ -397,7 +235,7 @@ mod tests {
         let orders = &seen.services[1];
         assert_eq!((orders.load.as_str(), orders.capacity.as_str()), ("900/s", "2400/s"));
         assert!(orders.worst.as_ref().is_some_and(|w| w.missed && w.text == "2700/s"), "{orders:?}");
-        assert_eq!(orders.data, ["data of orders: 3 replicas, tolerates the loss of 1"]);
+        assert_eq!(orders.notes, ["data of orders: 3 replicas, tolerates the loss of 1"]);
         let first = seen.first.expect("a finding");
         assert_eq!(first.rule, "RTY-02");
         assert!(first.fix.is_some() && seen.more == 0);
@@ -417,10 +255,14 @@ mod tests {
     fn a_large_system_lists_the_busiest_services() {
         let service = |n: usize| format!("[service.s{n}]\nutil_peak = 0.{n:02}\n");
         let seen = overview(&format!("schema = 1\n{}", (10..40).map(service).collect::<String>()));
-        let listed = seen.listed("");
+        let listed = Cursor::default().listed(&seen);
         assert_eq!(listed.len(), 30);
         assert_eq!(listed[0].name, "s39");
-        let names: Vec<&str> = seen.listed("s12").iter().map(|s| s.name.as_str()).collect();
+        let names: Vec<&str> = Cursor { filter: "s12".into(), ..Cursor::default() }
+            .listed(&seen)
+            .iter()
+            .map(|s| s.name.as_str())
+            .collect();
         assert_eq!(names, ["s12"]);
     }
 }

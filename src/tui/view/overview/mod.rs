@@ -1,0 +1,152 @@
+//! The overview: load on each service, objectives, and what to fix first; beside them, from 110 columns on, what a loss does.
+
+mod graph;
+mod table;
+
+pub(super) use table::usage;
+
+use ratatui::Frame;
+use ratatui::layout::Rect;
+use ratatui::text::{Line, Span};
+
+use super::findings::offered;
+use super::stack;
+use super::{WIDE, chart, focused, hanging, losses, marked, wrapped};
+use crate::brief::Brief;
+use crate::numbers::achievable::Verdict;
+use crate::numbers::charts::Chart;
+use crate::session::overview::{Overview, Pane};
+use crate::tui::app::App;
+use crate::tui::text;
+use crate::tui::theme::{Role, Theme};
+use crate::tui::widget::scroll;
+
+/// A chart of fewer rows shows no shape.
+const CHART_ROWS: usize = 9;
+pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
+    let t = app.theme.clone();
+    let facts = std::sync::Arc::clone(&app.session.facts);
+    let seen = facts.overview();
+    let cursor = app.session.overview.clone();
+    let title = |pane| match pane {
+        Pane::Load if cursor.is_by_use(seen) => "Load at the peak, most at risk first",
+        Pane::Load => "Load at the peak",
+        Pane::Objectives => "Objectives",
+        Pane::First => "Fix first",
+        Pane::Next => "Next answer",
+    };
+    let focus = focused(app).then(|| title(cursor.pane));
+    let wide = area.width >= WIDE;
+    let left = Rect { width: if wide { (area.width * 2 / 3).max(80) } else { area.width }, ..area };
+    let right = if wide { Rect { x: left.right(), width: area.width - left.width, ..area } } else { area };
+    let (cells, side) = (left.width.saturating_sub(2), right.width.saturating_sub(2));
+    let first = (title(Pane::First), first_lines(seen, app.session.doc.brief(), cells, &t));
+    let goals = |whole: bool| {
+        (title(Pane::Objectives), objective_lines(seen, cursor.row_in(Pane::Objectives, seen), side, whole, &t))
+    };
+    let next = |whole: bool| {
+        let next = seen.next.as_ref()?;
+        let text = if whole { &next.text } else { next.text.split_inclusive(". ").next().unwrap_or_default() };
+        let role = if cursor.pane == Pane::Next { Role::Selected } else { Role::Text };
+        Some((title(Pane::Next), hanging(" n  ", text, side, role, &t)))
+    };
+    // The rows that are left for one more pane.
+    let room = |parts: &[(&str, Vec<Line<'_>>)]| {
+        usize::from(area.height).saturating_sub(2 + parts.iter().map(|(_, lines)| lines.len() + 1).sum::<usize>())
+    };
+    let mut parts = if wide {
+        let lost = ("If one part is lost (L)", losses::summary(facts.losses(), side, &t));
+        let beside: Vec<_> = [goals(true)].into_iter().chain(next(true)).chain([lost]).collect();
+        stacked(frame, right, focus, &t, &beside);
+        vec![first]
+    } else {
+        // The first fix keeps its lines; the other panes are shortened until the services fit.
+        let of = |less: u8| -> Vec<_> {
+            [goals(less < 2), first.clone()]
+                .into_iter()
+                .chain(next(less < 1).filter(|_| less < 3 || cursor.pane == Pane::Next))
+                .collect()
+        };
+        (0..3).map(of).find(|parts| room(parts) > seen.services.len().min(6)).unwrap_or_else(|| of(3))
+    };
+    let rows = room(&parts).max(3);
+    let graph = wide.then(|| graph::lines(seen, &cursor, (cells, rows), &t)).flatten();
+    parts.insert(0, (title(Pane::Load), graph.unwrap_or_else(|| table::lines(seen, &cursor, (cells, rows), &t))));
+    let chart = wide.then(|| retries(app, usize::from(cells), room(&parts), &t)).flatten();
+    let (title, lines) = chart.unzip();
+    parts.extend(title.as_deref().zip(lines));
+    stacked(frame, left, focus, &t, &parts);
+}
+
+/// The load of the most endangered service when calls fail, with its title, where there is room for it.
+fn retries(app: &mut App, cells: usize, rows: usize, t: &Theme) -> Option<(String, Vec<Line<'static>>)> {
+    if rows < CHART_ROWS {
+        return None;
+    }
+    let (of, at) = (Chart::named("amplification")?, app.session.facts.overview().amplified?);
+    let title = text::visible(&of.title_of(&at)).into_owned();
+    Some((title, chart::lines(of, app.sheet(of, at).filter(|picture| !picture.is_flat())?, cells, rows, t)))
+}
+
+/// Panes below each other, each with the height of its lines; the last one takes what is left.
+fn stacked(frame: &mut Frame, area: Rect, focus: Option<&str>, t: &Theme, parts: &[(&str, Vec<Line<'static>>)]) {
+    let panes: Vec<(&str, u16)> = parts.iter().map(|(title, lines)| (*title, lines.len() as u16)).collect();
+    let focus = parts.iter().position(|(title, _)| Some(*title) == focus).unwrap_or(parts.len());
+    for (inner, (_, lines)) in stack::panes(frame, area, (focus, 3), &panes, t).into_iter().zip(parts) {
+        scroll::draw(frame, inner, lines, 0, t);
+    }
+}
+
+/// Unless `whole`, an error budget that needs a line of its own is left out.
+fn objective_lines(seen: &Overview, here: Option<usize>, cells: u16, whole: bool, t: &Theme) -> Vec<Line<'static>> {
+    if seen.objectives.is_empty() {
+        return wrapped("No objectives yet. Press 1 to state them.", cells, Role::Muted, t);
+    }
+    let lines = |(i, o): (usize, &crate::session::overview::Objective)| {
+        let (mark, role) = match o.verdict {
+            Verdict::Achievable => (t.glyphs.good, Role::Good),
+            Verdict::NotAchievable => (t.glyphs.error, Role::Danger),
+            Verdict::Unknown => ("?", Role::Muted),
+        };
+        let lines = |text: &str| hanging(&format!(" {mark} "), text, cells, Role::Text, t);
+        let (long, short) = (lines(&format!("{}{}", o.text, o.budget)), lines(&o.text));
+        let mut lines = if whole || long.len() == short.len() { long } else { short };
+        lines[0].spans[0].style = t.style(role);
+        lines.into_iter().map(move |line| marked(line, here == Some(i), true, t))
+    };
+    seen.objectives.iter().enumerate().flat_map(lines).collect()
+}
+
+fn first_lines(seen: &Overview, brief: &Brief, cells: u16, t: &Theme) -> Vec<Line<'static>> {
+    let (mut out, cells) = (Vec::new(), cells.saturating_sub(1));
+    match &seen.first {
+        None => {
+            out.extend(wrapped("Nothing: the stated values fit together.", cells, Role::Good, t));
+            if let Some(risk) = &seen.risk {
+                out.extend(wrapped(&format!("Largest risk: {risk}"), cells, Role::Text, t));
+            }
+        }
+        Some(found) => {
+            let (sign, role) = super::found_sign(found, t);
+            let more = match seen.more {
+                0 => String::new(),
+                1 => " (1 more error: press 4)".to_owned(),
+                n => format!(" ({n} more errors: press 4)"),
+            };
+            out.extend(wrapped(&format!("{sign} {} {}{more}", found.rule, found.title), cells, role, t));
+            out.extend(wrapped(found.text.lines().next().unwrap_or_default(), cells, Role::Text, t));
+            if let Some(fix) = &found.fix {
+                out.extend(offered("f", fix, brief, cells, t));
+                for effect in seen.effect.iter().take(2) {
+                    out.extend(hanging("   ", effect, cells, Role::Changed, t));
+                }
+            } else if let Some(advice) = found.text.lines().find_map(|line| line.strip_prefix("Or: ")) {
+                out.extend(wrapped(&format!("To do: {}", advice.trim_end_matches('.')), cells, Role::Text, t));
+            }
+        }
+    }
+    for line in &mut out {
+        line.spans.insert(0, Span::raw(" "));
+    }
+    out
+}

@@ -1,0 +1,136 @@
+//! The load of the services as a table, one row each.
+
+use ratatui::text::{Line, Span};
+
+use crate::session::overview::{Cursor, Measured, Overview, Pane, Service};
+use crate::tui::text;
+use crate::tui::theme::{Role, Theme};
+use crate::tui::view::{hanging, marked, no_match};
+
+/// Cells of a load bar.
+const BAR: usize = 10;
+
+/// A utilisation as a bar and a percentage.
+pub(crate) fn usage(used: f64, assumed: bool, t: &Theme) -> Span<'static> {
+    let eighths = (used.clamp(0.0, 1.0) * BAR as f64 * 8.0).round() as usize;
+    let (whole, part) = (eighths / 8, eighths % 8);
+    let mut out = t.glyphs.bar[7].repeat(whole);
+    if part > 0 {
+        out.push_str(t.glyphs.bar[part - 1]);
+    }
+    let role = match used {
+        used if used >= 1.0 => Role::Danger,
+        used if used >= 0.7 => Role::Warn,
+        _ if assumed => Role::Assumed,
+        _ => Role::Good,
+    };
+    let share = format!("{}{:.0}%", if assumed { "~" } else { "" }, (used * 100.0).round());
+    Span::styled(format!("{out:BAR$}{share:>5}"), t.style(role))
+}
+
+/// The lines of the tree in front of a row of this depth, given the services below it.
+fn branches(depth: usize, below: &[&Service], joined: bool, t: &Theme) -> String {
+    let continues = |level| below.iter().find(|s| s.depth <= level).is_some_and(|s| s.depth == level);
+    let sign = |level| match (joined && level == depth, continues(level)) {
+        (true, true) => t.glyphs.branch[0],
+        (true, false) => t.glyphs.branch[1],
+        (false, true) => t.glyphs.branch[2],
+        (false, false) => "  ",
+    };
+    (1..=depth).map(sign).collect()
+}
+
+pub(super) fn lines(seen: &Overview, cursor: &Cursor, (width, rows): (u16, usize), t: &Theme) -> Vec<Line<'static>> {
+    let note = |text: &str| hanging(" ", text, width, Role::Muted, t);
+    let (all, cells) = (cursor.listed(seen), usize::from(width));
+    if seen.services.is_empty() {
+        return note("No services yet. They appear with the first answers: press 1.");
+    } else if all.is_empty() {
+        return note(&no_match(&cursor.filter, seen.services.len(), "services"));
+    }
+    let fits = all.len() < rows;
+    let here = cursor.row_in(Pane::Load, seen);
+    let count = if fits { all.len() } else { rows - 2 };
+    // Without a highlighted row, the first endangered service is kept in sight.
+    let last = here.or_else(|| all.iter().position(|s| s.endangered())).unwrap_or(0);
+    let top = (last + 1).saturating_sub(count);
+    let listed = &all[top..top + count];
+    // A filtered or sorted tree would show calls that do not exist.
+    let tree = all.len() == seen.services.len() && !cursor.is_by_use(seen);
+    let depth = |s: &Service| if tree { s.depth } else { 0 };
+    let data = fits && listed.iter().map(|s| 1 + s.notes.len()).sum::<usize>() < rows;
+    let named = all.iter().map(|s| 2 * depth(s) + text::width(&s.name)).max().unwrap_or(0);
+    let name = named.clamp(8, cells.saturating_sub(61).max(8));
+    let head = format!(
+        " {} {:>9} {:>9}  {:<width$}  {:>9} {:>11}",
+        text::pad("service", name, t.glyphs.ellipsis),
+        "load",
+        "capacity",
+        "used",
+        "zone down",
+        "worst case",
+        width = BAR + 5
+    );
+    let mut out = vec![Line::from(Span::styled(head, t.style(Role::Muted)))];
+    for (i, s) in (top..).zip(listed) {
+        let below = if tree { &all[i + 1..] } else { &[] };
+        // The name matters more than the outer branches of a deep tree.
+        let hidden = (2 * depth(s) + text::width(&s.name)).saturating_sub(name);
+        let lead: String = branches(depth(s), below, true, t).chars().skip(hidden).collect();
+        out.push(marked(service_line(s, &lead, name, t), here == Some(i), true, t));
+        for data in s.notes.iter().filter(|_| data) {
+            let line = format!(" {}{}", branches(depth(s) + 1, below, false, t), text::visible(data));
+            let line = text::truncate(&line, cells, t.glyphs.ellipsis).into_owned();
+            out.push(Line::from(Span::styled(line, t.style(Role::Muted))));
+        }
+    }
+    if !fits {
+        let endangered = match all[..top].iter().chain(&all[top + count..]).filter(|s| s.endangered()).count() {
+            0 => String::new(),
+            n => format!(", of which {n} can be overloaded"),
+        };
+        out.extend(note(&format!("{} more services{endangered}; Down scrolls, / finds one", all.len() - count)));
+    } else if out.len() < rows {
+        out.extend(worst_case(&all).iter().flat_map(|text| note(text)));
+    }
+    out
+}
+
+/// Explains the worst case, where it exceeds a capacity.
+pub(super) fn worst_case(all: &[&Service]) -> Option<String> {
+    let mut beyond = all.iter().filter(|s| s.worst.as_ref().is_some_and(|m| m.missed)).peekable();
+    beyond.peek()?;
+    let safe = if beyond.all(|s| s.budgeted) { " Safe only while the retry budgets work." } else { "" };
+    Some(format!("Worst case: every call is retried.{safe}"))
+}
+
+/// A value at the right end of so many cells, marked if it misses its target.
+pub(super) fn measured(m: Option<&Measured>, cells: usize, t: &Theme) -> Span<'static> {
+    let (shown, role) = match m {
+        Some(m) if m.missed => (format!("{} {}", t.glyphs.error, m.text), Role::Danger),
+        Some(m) => (m.text.clone(), if m.assumed { Role::Assumed } else { Role::Text }),
+        None => ("-".to_owned(), Role::Muted),
+    };
+    Span::styled(text::pad_left(&shown, cells, t.glyphs.ellipsis), t.style(role))
+}
+
+fn service_line(s: &Service, branches: &str, name: usize, t: &Theme) -> Line<'static> {
+    let measured = |m: &Option<Measured>, cells| measured(m.as_ref(), cells, t);
+    let or_none = |text: &str| if text.is_empty() { "-".to_owned() } else { text.to_owned() };
+    let shown = format!("{branches}{}", text::visible(&s.name));
+    let (used, zone_down) = match (s.used, &s.needs) {
+        (Some((used, assumed)), _) => (usage(used, assumed, t), measured(&s.zone_down, 9)),
+        (None, Some(needs)) => (Span::raw(""), Span::raw(text::pad_left(&format!("needs {needs}"), BAR + 14, ""))),
+        (None, None) => (Span::raw(""), measured(&s.zone_down, BAR + 14)),
+    };
+    Line::from(vec![
+        Span::raw(format!(" {} ", text::pad(&shown, name, t.glyphs.ellipsis))),
+        Span::raw(format!("{} ", text::pad_left(&or_none(&s.load), 9, t.glyphs.ellipsis))),
+        Span::raw(format!("{}  ", text::pad_left(&or_none(&s.capacity), 9, t.glyphs.ellipsis))),
+        used,
+        Span::raw("  "),
+        zone_down,
+        Span::raw(" "),
+        measured(&s.worst, 11),
+    ])
+}

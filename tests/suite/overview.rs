@@ -1,0 +1,96 @@
+//! The overview and the start screen, driven by keys.
+
+use dsbench::session::start::From;
+use dsbench::session::{Effect, Screen};
+use dsbench::templates::DEMO;
+
+use crate::support::app::{app_with, fresh, press, shown};
+
+/// `web` calls `a` and `b`, which both call `auth`.
+fn diamond() -> String {
+    let call = |(from, to)| format!("[call.{from}-{to}]\nfrom = \"{from}\"\nto = \"{to}\"\ntimeout = \"250ms\"\n");
+    let calls = [("web", "a"), ("web", "b"), ("a", "auth"), ("b", "auth")].map(call).concat();
+    format!(
+        "schema = 1\n[workload.main]\nentry_service = \"web\"\nrate_peak = \"100/s\"\n\
+         [service.auth]\n[service.web]\n[service.a]\n[service.b]\n{calls}"
+    )
+}
+
+#[test]
+fn a_wide_screen_draws_the_calls_and_no_size_omits_a_second_caller() {
+    let mut app = app_with(&diamond());
+    press(&mut app, "0");
+    let (wide, narrow) = (shown(&mut app, 120, 40), shown(&mut app, 80, 24));
+    assert!(wide.lines().any(|l| [" web ", " a ", " auth "].iter().all(|name| l.contains(name))), "{wide}");
+    let graph = wide.split("Fix first").next().unwrap();
+    assert_eq!(graph.matches("250ms").count(), 3, "{wide}");
+    assert!(graph.contains("also called by b") && narrow.contains("also called by b"), "{wide}{narrow}");
+    assert!(shown(&mut app, 120, 16).contains("worst case"), "without room for boxes, the table is shown");
+}
+
+#[test]
+fn a_capacity_typed_on_the_overview_shows_the_overload() {
+    let mut app = app_with(&diamond());
+    press(&mut app, "0/auth<cr><cr>100/s<cr>");
+    assert_eq!(app.session.screen, Screen::Overview);
+    let stated = app.session.doc.brief().service.iter().filter(|(_, s)| s.capacity.is_some());
+    assert_eq!(stated.map(|(id, _)| id.text()).collect::<Vec<_>>(), ["auth"]);
+    assert!(shown(&mut app, 80, 24).contains("200%"));
+    press(&mut app, "<cr>");
+    assert_eq!(app.session.outline.row().unwrap().path, "service.auth.capacity");
+}
+
+#[test]
+fn forty_services_scroll_in_both_orders() {
+    let services: String = (10..50).map(|n| ["[service.s", &format!("{n}]\nutil_peak = 0.{n}\n")].concat()).collect();
+    let mut app = app_with(&format!("schema = 1\n{services}"));
+    for (keys, listed, hidden) in [("0", "s49", "s10"), ("jG", "s10", "s49"), ("o", "s10", "s49"), ("G", "s49", "s10")]
+    {
+        press(&mut app, keys);
+        let screen = shown(&mut app, 80, 24);
+        let load = screen.split("Objectives").next().unwrap();
+        assert!(load.contains(listed) && !load.contains(hidden), "{keys}: {screen}");
+    }
+}
+
+#[test]
+fn tab_skips_empty_panes_and_enter_opens_the_objective() {
+    let mut app = app_with(DEMO);
+    press(&mut app, "0<tab><tab>j<cr>");
+    let second = app.session.doc.brief().slo.keys().nth(1).unwrap();
+    assert_eq!(app.session.outline.row().unwrap().path, format!("slo.{second}.objective"));
+}
+
+#[test]
+fn enter_chooses_no_row_that_the_filter_hides() {
+    for list in ["", "L", "H", "a"] {
+        let mut app = app_with(DEMO);
+        press(&mut app, "0f");
+        let fixed = app.session.doc.version();
+        press(&mut app, &format!("{list}/zqx<cr><cr>"));
+        assert_eq!((app.session.screen, app.session.doc.version()), (Screen::Overview, fixed), "{list}");
+    }
+}
+
+#[test]
+fn the_start_screen_lists_presets_and_other_reasons_on_request() {
+    let begun = |keys| {
+        let mut app = fresh();
+        app.session.screen = Screen::Start;
+        press(&mut app, keys)
+            .into_iter()
+            .find_map(|e| if let Effect::Create { from, .. } = e { Some(from) } else { None })
+    };
+    assert_eq!(begun("jj<cr><cr>"), Some(From::Preset("dynamo-cart")));
+    assert_eq!(begun("jjj<cr><cr>"), Some(From::Trigger("multi_region")));
+    assert_eq!(begun("jj<cr><esc><cr>"), Some(From::Trigger("early_design")));
+    assert_eq!(begun("/etcd<cr><cr>"), Some(From::Preset("etcd-raft-5")));
+    assert_eq!(begun("/zqx<cr><cr>"), None);
+}
+
+#[test]
+fn a_typed_line_is_not_replaced_by_an_example_after_esc() {
+    let mut app = fresh();
+    press(&mut app, "kLibrary<esc><cr><cr>");
+    assert_eq!(app.session.doc.brief().brief.as_ref().unwrap().purpose.as_deref(), Some("Library"));
+}
