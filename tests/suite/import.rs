@@ -138,3 +138,11 @@ fn no_password_reaches_the_brief_or_the_output() {
     }
     secrets(&world.read("all.brief.toml"));
 }
+
+#[test]
+fn the_session_timeout_of_kafka_brokers_is_the_time_to_detect_a_failure() {
+    let text = "apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: { name: bus }\n\
+                spec: { kafka: { replicas: 3, config: { broker.session.timeout.ms: 18000 } } }\n";
+    let brief = brief::read(&text_of(&[File::new(Arc::from("kafka.yaml"), text)], Path::new("bus"))).unwrap();
+    assert_eq!(brief.get("dataset.bus.replication.failover.detect"), Some(Value::from("18s")));
+}
