@@ -55,7 +55,11 @@ impl Session {
             Some(why) => Status::problem(format!("{}: not applied everywhere: {why}", step.header)),
             None if left_open(reply) => Status::plain(format!("{}: left open. Press z to undo.", step.header)),
             None if settled == 0 => Status::good(format!("{}: stated. Press z to undo.", step.header)),
-            None => Status::good(format!("{}: {settled} fewer findings. Press z to undo.", step.header)),
+            None => Status::good(format!(
+                "{}: {} fewer. Press z to undo.",
+                step.header,
+                if settled == 1 { "1 finding".to_owned() } else { format!("{settled} findings") }
+            )),
         };
         Ok(effects)
     }

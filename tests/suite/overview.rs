@@ -94,3 +94,20 @@ fn a_typed_line_is_not_replaced_by_an_example_after_esc() {
     press(&mut app, "kLibrary<esc><cr><cr>");
     assert_eq!(app.session.doc.brief().brief.as_ref().unwrap().purpose.as_deref(), Some("Library"));
 }
+
+#[test]
+fn the_capacity_that_a_service_needs_causes_no_finding() {
+    for rate in [800, 900, 10_000] {
+        let mut app = app_with(&format!(
+            "schema = 1\n[workload.main]\nentry_service = \"web\"\nrate_peak = \"{rate}/s\"\n[service.web]\nplacement = [\"eu/*\"]\n\
+             [region.eu.zone]\na = {{}}\nb = {{}}\nc = {{}}\n[failure.zone]\nmode = \"zone_loss\"\nstance = \"tolerate_transparent\"\n"
+        ));
+        let needs = app.session.facts.overview().services[0].needs.clone().unwrap();
+        for (capacity, warns) in [(format!("{}/s", rate * 3 / 2), true), (needs, false)] {
+            press(&mut app, &format!("0j<cr>{capacity}<cr>"));
+            assert!(app.session.doc.brief().has("service.web.capacity"));
+            assert_eq!(app.session.facts.keys.open.iter().any(|k| k.rule.id == "PRT-09"), warns, "{capacity}");
+            press(&mut app, "z");
+        }
+    }
+}

@@ -8,6 +8,9 @@ use super::Number;
 pub(super) use utilisation::busy_of;
 pub(crate) use utilisation::{Beside, arrivals, beside, busiest_first, utilisation};
 
+/// Highest utilisation after a tolerated failure.
+pub(crate) const MAX_AFTER_FAILURE: f64 = 0.9;
+
 /// The heading of these numbers in lists.
 const GROUP: &str = "Capacity";
 

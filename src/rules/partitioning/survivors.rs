@@ -3,13 +3,10 @@
 use std::collections::HashSet;
 
 use super::node_use;
-use crate::numbers::capacity::busiest_first;
+use crate::numbers::capacity::{MAX_AFTER_FAILURE, busiest_first};
 use crate::rules::prelude::*;
 
 rule!("PRT-09" "survivors-overloaded" Warn Justified, "too little capacity remains after a tolerated failure");
-
-/// Highest utilisation after a failure.
-const LEFT: f64 = 0.9;
 
 /// A tolerated loss and the utilisation after it.
 struct Loss {
@@ -56,7 +53,7 @@ fn losses(s: &ServiceView<'_>, failures: &[&FailureView<'_>], now: f64, t: &mut 
         };
         let (Some(of), Some(lost)) = (of, f.concurrent_max().value) else { continue };
         let after = if lost >= of { f64::INFINITY } else { now * of as f64 / (of - lost) as f64 };
-        if after > LEFT {
+        if after > MAX_AFTER_FAILURE + 1e-9 {
             if what == "instances" {
                 t.take(s.replicas());
             } else {
@@ -120,7 +117,7 @@ fn service(rule: &'static Rule, w: &World<'_>, s: &ServiceView<'_>, tolerated: &
         // Highest utilisation at the peak that leaves enough capacity after each loss.
         let most = found
             .iter()
-            .map(|l| (LEFT * l.of.saturating_sub(l.lost) as f64 / l.of as f64 * 100.0).floor() / 100.0)
+            .map(|l| (MAX_AFTER_FAILURE * l.of.saturating_sub(l.lost) as f64 / l.of as f64 * 100.0).floor() / 100.0)
             .fold(f64::INFINITY, f64::min);
         if most > 0.0 {
             let mut edits = vec![match (*s.stated().util_peak(), *s.stated().capacity()) {
@@ -169,13 +166,13 @@ fn storage(rule: &'static Rule, d: &DatasetView<'_>, tolerated: &[FailureView<'_
     t.take(d.partitioning().nodes());
     let (Some(now), Some(lost)) = (node_use(d, nodes, &mut t), t.take(f.concurrent_max())) else { return };
     let after = if lost < nodes { now * nodes as f64 / (nodes - lost) as f64 } else { f64::INFINITY };
-    if after <= LEFT {
+    if after <= MAX_AFTER_FAILURE {
         return;
     }
     t.take(f.stance());
     out.report(rule, &[&d.at], t, |finding| {
         let loss = Loss { what: "nodes", lost, of: nodes, after, at: f.at };
-        let need = ((now * nodes as f64 / LEFT).ceil() as u64).saturating_add(lost).max(lost + 1);
+        let need = ((now * nodes as f64 / MAX_AFTER_FAILURE).ceil() as u64).saturating_add(lost).max(lost + 1);
         finding.about(loss.words(now)).fields(["partitioning.nodes"]).because(f.at.field("stance")).set(
             3,
             format!("use {need} nodes"),

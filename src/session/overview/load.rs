@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::numbers::capacity::{arrivals, utilisation};
+use crate::numbers::capacity::{MAX_AFTER_FAILURE, arrivals, utilisation};
 use crate::numbers::facts::CallView;
 use crate::numbers::{Amount, Figure, Trace, World};
 
@@ -28,7 +28,7 @@ pub struct Service {
     pub used: Option<(f64, bool)>,
     /// The same with one zone down.
     pub zone_down: Option<Measured>,
-    /// Without a capacity: the one that the peak needs while a zone is down.
+    /// Without a capacity: the one that the peak needs while a zone is down, with headroom.
     pub needs: Option<String>,
     /// Only retry budgets keep the worst case below the capacity.
     pub budgeted: bool,
@@ -85,7 +85,9 @@ pub(super) fn services(w: &World<'_>, figures: &[Figure]) -> Vec<Service> {
             });
             Service {
                 load: load.map(|x| Amount::PerSecond(x).to_string()).unwrap_or_default(),
-                needs: load.zip(spare).map(|(load, factor)| Amount::PerSecond(load * factor).to_string()),
+                needs: load
+                    .zip(spare)
+                    .map(|(load, factor)| format!("{}/s", (load * factor / MAX_AFTER_FAILURE).ceil())),
                 budgeted: worst.as_ref().is_some_and(|m| m.missed)
                     && measured("D23", "storm", s.at).is_some_and(|m| !m.missed),
                 capacity: s.stated().capacity().map_or_else(String::new, |c| c.to_string()),

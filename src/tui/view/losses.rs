@@ -4,7 +4,7 @@ use ratatui::Frame;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use super::overview::usage;
+use super::overview::{BAR, usage};
 use super::{cover, hanging, list, no_match, wrapped};
 use crate::numbers::World;
 use crate::session::dialog::Pick;
@@ -51,7 +51,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect, pick: &Pick, pa
     }
     for (id, now, after) in &outcome.load {
         let row = format!(" {} {:>4.0}%  ", text::pad(id, name, t.glyphs.ellipsis), (100.0 * now).round());
-        lines.push(Line::from(vec![Span::raw(row), usage(*after, false, &t)]));
+        lines.push(Line::from(vec![Span::raw(row), usage(*after, false, BAR, &t)]));
     }
     scroll::draw(frame, inner, &lines, 0, &t);
 }

@@ -177,7 +177,9 @@ fn on_defaults(findings: &[&Finding], out: &mut Out) -> io::Result<()> {
     for answer in &answers.first {
         writeln!(out, "  {:<20} {:<12} {}", clean(answer.field), answer.entities(), counted(&answer.findings))?;
     }
-    if !answers.others.is_empty() {
+    if let [only] = answers.others[..] {
+        writeln!(out, "  {}: {}", only.rule.id, only.rule.title)?;
+    } else if !answers.others.is_empty() {
         writeln!(out, "  {:<33} {}", "other fields", counted(&answers.others))?;
     }
     writeln!(out)

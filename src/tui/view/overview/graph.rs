@@ -70,7 +70,7 @@ fn values(s: &Service, t: &Theme) -> Vec<Spans> {
         vec![label(name), Span::raw(text::pad_left(value, INSIDE - name.len(), t.glyphs.ellipsis))]
     };
     let mut rows = vec![plain("load", &s.load), plain("capacity", &s.capacity)];
-    rows.extend(s.used.map(|(used, assumed)| vec![Span::raw(" "), usage(used, assumed, t)]));
+    rows.extend(s.used.map(|(used, assumed)| vec![usage(used, assumed, INSIDE - 5, t)]));
     rows.extend(s.needs.as_ref().map(|needs| plain("needs", needs)));
     for (name, value) in [("zone down", &s.zone_down), ("worst", &s.worst)] {
         rows.extend(value.as_ref().map(|m| vec![label(name), measured(Some(m), INSIDE - name.len(), t)]));
@@ -81,11 +81,12 @@ fn values(s: &Service, t: &Theme) -> Vec<Spans> {
 /// One row of a box.
 fn boxed(s: &Service, values: &[Spans], (y, height): (usize, usize), here: bool, t: &Theme) -> Spans {
     let b = &t.glyphs.border;
-    let border = |text: String| Span::styled(text, t.style(if s.endangered() { Role::Danger } else { Role::Border }));
+    let border = |text: String| Span::styled(text, t.style(Role::Border));
     if y == 0 {
         let name = format!(" {} ", text::visible(&s.name));
         let rule = b.horizontal_top.repeat((BOX - 2).saturating_sub(text::width(&name)));
-        let name = Span::styled(name, t.style(if here { Role::Selected } else { Role::Heading }));
+        let role = if s.endangered() { Role::Danger } else { Role::Heading };
+        let name = Span::styled(name, t.style(if here { Role::Selected } else { role }));
         return vec![border(b.top_left.to_owned()), name, border(rule + b.top_right)];
     }
     if y + 1 == height {

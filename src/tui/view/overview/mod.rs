@@ -3,7 +3,7 @@
 mod graph;
 mod table;
 
-pub(super) use table::usage;
+pub(super) use table::{BAR, usage};
 
 use ratatui::Frame;
 use ratatui::layout::Rect;
@@ -40,7 +40,12 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     let left = Rect { width: if wide { (area.width * 2 / 3).max(80) } else { area.width }, ..area };
     let right = if wide { Rect { x: left.right(), width: area.width - left.width, ..area } } else { area };
     let (cells, side) = (left.width.saturating_sub(2), right.width.saturating_sub(2));
-    let first = (title(Pane::First), first_lines(seen, app.session.doc.brief(), cells, &t));
+    let mut first = (title(Pane::First), first_lines(seen, app.session.doc.brief(), cells, &t));
+    if cursor.pane == Pane::First && seen.first.is_some() {
+        for span in first.1[0].spans.iter_mut().skip(1) {
+            span.style = span.style.patch(t.style(Role::Selected));
+        }
+    }
     let goals = |whole: bool| {
         (title(Pane::Objectives), objective_lines(seen, cursor.row_in(Pane::Objectives, seen), side, whole, &t))
     };
@@ -100,7 +105,7 @@ fn stacked(frame: &mut Frame, area: Rect, focus: Option<&str>, t: &Theme, parts:
 /// Unless `whole`, an error budget that needs a line of its own is left out.
 fn objective_lines(seen: &Overview, here: Option<usize>, cells: u16, whole: bool, t: &Theme) -> Vec<Line<'static>> {
     if seen.objectives.is_empty() {
-        return wrapped("No objectives yet. Press 1 to state them.", cells, Role::Muted, t);
+        return hanging(" ", "No objectives yet. Press 1 to state them.", cells, Role::Muted, t);
     }
     let lines = |(i, o): (usize, &crate::session::overview::Objective)| {
         let (mark, role) = match o.verdict {

@@ -8,11 +8,13 @@ use crate::tui::theme::{Role, Theme};
 use crate::tui::view::{hanging, marked, no_match};
 
 /// Cells of a load bar.
-const BAR: usize = 10;
+pub(crate) const BAR: usize = 10;
+/// Cells of a row without the name and the bar.
+const VALUES: usize = 51;
 
 /// A utilisation as a bar and a percentage.
-pub(crate) fn usage(used: f64, assumed: bool, t: &Theme) -> Span<'static> {
-    let eighths = (used.clamp(0.0, 1.0) * BAR as f64 * 8.0).round() as usize;
+pub(crate) fn usage(used: f64, assumed: bool, bar: usize, t: &Theme) -> Span<'static> {
+    let eighths = (used.clamp(0.0, 1.0) * bar as f64 * 8.0).round() as usize;
     let (whole, part) = (eighths / 8, eighths % 8);
     let mut out = t.glyphs.bar[7].repeat(whole);
     if part > 0 {
@@ -25,7 +27,7 @@ pub(crate) fn usage(used: f64, assumed: bool, t: &Theme) -> Span<'static> {
         _ => Role::Good,
     };
     let share = format!("{}{:.0}%", if assumed { "~" } else { "" }, (used * 100.0).round());
-    Span::styled(format!("{out:BAR$}{share:>5}"), t.style(role))
+    Span::styled(format!("{out:bar$}{share:>5}"), t.style(role))
 }
 
 /// The lines of the tree in front of a row of this depth, given the services below it.
@@ -59,8 +61,12 @@ pub(super) fn lines(seen: &Overview, cursor: &Cursor, (width, rows): (u16, usize
     let tree = all.len() == seen.services.len() && !cursor.is_by_use(seen);
     let depth = |s: &Service| if tree { s.depth } else { 0 };
     let data = fits && listed.iter().map(|s| 1 + s.notes.len()).sum::<usize>() < rows;
-    let named = all.iter().map(|s| 2 * depth(s) + text::width(&s.name)).max().unwrap_or(0);
-    let name = named.clamp(8, cells.saturating_sub(61).max(8));
+    let named = |indent: usize| all.iter().map(|s| indent * depth(s) + text::width(&s.name)).max().unwrap_or(0);
+    // Long names and deep trees get the room of the bars first, then one cell for each level.
+    let room = cells.saturating_sub(VALUES);
+    let indent = if named(2) > room { 1 } else { 2 };
+    let name = named(indent).clamp(8, room.max(8));
+    let bar = room.saturating_sub(name).min(BAR);
     let head = format!(
         " {} {:>9} {:>9}  {:<width$}  {:>9} {:>11}",
         text::pad("service", name, t.glyphs.ellipsis),
@@ -69,17 +75,15 @@ pub(super) fn lines(seen: &Overview, cursor: &Cursor, (width, rows): (u16, usize
         "used",
         "zone down",
         "worst case",
-        width = BAR + 5
+        width = bar + 5
     );
     let mut out = vec![Line::from(Span::styled(head, t.style(Role::Muted)))];
     for (i, s) in (top..).zip(listed) {
         let below = if tree { &all[i + 1..] } else { &[] };
-        // The name matters more than the outer branches of a deep tree.
-        let hidden = (2 * depth(s) + text::width(&s.name)).saturating_sub(name);
-        let lead: String = branches(depth(s), below, true, t).chars().skip(hidden).collect();
-        out.push(marked(service_line(s, &lead, name, t), here == Some(i), true, t));
+        let lead = |depth, joined| branches(depth, below, joined, t).chars().step_by(2 / indent).collect::<String>();
+        out.push(marked(service_line(s, &lead(depth(s), true), (name, bar), t), here == Some(i), true, t));
         for data in s.notes.iter().filter(|_| data) {
-            let line = format!(" {}{}", branches(depth(s) + 1, below, false, t), text::visible(data));
+            let line = format!(" {}{}", lead(depth(s) + 1, false), text::visible(data));
             let line = text::truncate(&line, cells, t.glyphs.ellipsis).into_owned();
             out.push(Line::from(Span::styled(line, t.style(Role::Muted))));
         }
@@ -114,14 +118,16 @@ pub(super) fn measured(m: Option<&Measured>, cells: usize, t: &Theme) -> Span<'s
     Span::styled(text::pad_left(&shown, cells, t.glyphs.ellipsis), t.style(role))
 }
 
-fn service_line(s: &Service, branches: &str, name: usize, t: &Theme) -> Line<'static> {
+fn service_line(s: &Service, branches: &str, (name, bar): (usize, usize), t: &Theme) -> Line<'static> {
     let measured = |m: &Option<Measured>, cells| measured(m.as_ref(), cells, t);
     let or_none = |text: &str| if text.is_empty() { "-".to_owned() } else { text.to_owned() };
     let shown = format!("{branches}{}", text::visible(&s.name));
     let (used, zone_down) = match (s.used, &s.needs) {
-        (Some((used, assumed)), _) => (usage(used, assumed, t), measured(&s.zone_down, 9)),
-        (None, Some(needs)) => (Span::raw(""), Span::raw(text::pad_left(&format!("needs {needs}"), BAR + 14, ""))),
-        (None, None) => (Span::raw(""), measured(&s.zone_down, BAR + 14)),
+        (Some((used, assumed)), _) => (usage(used, assumed, bar, t), measured(&s.zone_down, 9)),
+        (None, Some(needs)) => {
+            (Span::raw(""), Span::raw(text::pad_left(&format!("needs {needs}"), bar + 14, t.glyphs.ellipsis)))
+        }
+        (None, None) => (Span::raw(""), measured(&s.zone_down, bar + 14)),
     };
     Line::from(vec![
         Span::raw(format!(" {} ", text::pad(&shown, name, t.glyphs.ellipsis))),
