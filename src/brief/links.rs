@@ -3,7 +3,7 @@
 use super::edit::Edit;
 use super::path::{Named, named};
 use super::reader::{Reference, did_you_mean};
-use super::record::{Record, Ty};
+use super::record::{Record, Slot, Ty};
 use super::scalars::Changes;
 use super::{Brief, Error, Value};
 
@@ -55,7 +55,7 @@ pub fn dangling(brief: &Brief, reference: &Reference) -> Option<(String, Option<
             } else {
                 let mut steps = target.splitn(3, '.');
                 let (top, id) = (steps.next().unwrap_or_default(), steps.next().unwrap_or_default());
-                let is_map = matches!(named(&format!("{top}.{id}")), Ok(Named::Entity { .. }));
+                let is_map = Brief::fields().iter().any(|f| f.name == top && matches!((f.ty)(), Ty::Map(_)));
                 if is_map && !id.is_empty() && !id.contains('[') {
                     entity_or_new(brief, reference, top, id)
                 } else {
@@ -93,7 +93,10 @@ pub fn ids(brief: &Brief, kind: &str) -> Vec<String> {
 }
 
 fn entity(brief: &Brief, kinds: &[&str], id: &str) -> Option<(String, Option<String>)> {
-    if kinds.iter().any(|kind| brief.has(&format!("{kind}.{id}"))) {
+    let top: &dyn Slot = brief;
+    if kinds.iter().any(|kind| {
+        top.child(kind).is_some_and(|table| table.child(id).is_some()) || brief.has(&format!("{kind}.{id}"))
+    }) {
         return None;
     }
     let all: Vec<String> = kinds.iter().flat_map(|kind| ids(brief, kind)).collect();
@@ -108,13 +111,12 @@ fn entity_or_new(brief: &Brief, at: &Reference, kind: &str, id: &str) -> Option<
 }
 
 fn zone(brief: &Brief, target: &str) -> Option<(String, Option<String>)> {
-    let all: Vec<String> =
-        brief.region.iter().flat_map(|(r, region)| region.zone.keys().map(move |z| format!("{r}/{z}"))).collect();
-    let known = match target.split_once('/') {
-        Some((region, "*")) => region == "*" || brief.region.contains_key(region),
-        _ => all.iter().any(|z| z == target),
-    };
-    (!known).then(|| ("a zone, written REGION/ZONE".to_owned(), hint(target, &all)))
+    let known = target.split_once('/').is_some_and(|(region, zone)| match brief.region.get(region) {
+        Some(region) => zone == "*" || region.zone.contains_key(zone),
+        None => target == "*/*",
+    });
+    let all = brief.region.iter().flat_map(|(r, region)| region.zone.keys().map(move |z| format!("{r}/{z}")));
+    (!known).then(|| ("a zone, written REGION/ZONE".to_owned(), hint(target, &all.collect::<Vec<_>>())))
 }
 
 /// The edits that keep every reference when an entity is renamed; an error when the path names no entity.

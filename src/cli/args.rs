@@ -42,15 +42,15 @@ pub struct Cli {
 }
 
 impl Cli {
-    /// A file alone, or nothing at all: that opens the session, and needs no table of commands to be built while somebody
-    /// waits for the first frame. Every other line is read by the parser.
+    /// The command lines that open the session, read without building the parser: nothing, a file, or `demo`.
     pub fn session(args: &[OsString]) -> Option<Self> {
-        let file = match args {
-            [_] => None,
-            [_, file] if names_a_file(&file.to_string_lossy()) => Some(PathBuf::from(file)),
+        let (file, command) = match args {
+            [_] => (None, None),
+            [_, word] if word == "demo" => (None, Some(Command::Demo(c::demo::Args { out: None }))),
+            [_, file] if names_a_file(&file.to_string_lossy()) => (Some(PathBuf::from(file)), None),
             _ => return None,
         };
-        Some(Self { file, plain: false, color: ColorChoice::default(), as_of: None, command: None })
+        Some(Self { file, plain: false, color: ColorChoice::default(), as_of: None, command })
     }
 }
 
@@ -213,7 +213,7 @@ mod tests {
     #[test]
     fn a_file_alone_is_read_as_the_parser_reads_it() {
         let words = |line: &str| line.split(' ').map(OsString::from).collect::<Vec<_>>();
-        for line in ["dsbench", "dsbench a.brief.toml", "dsbench ./demo", "dsbench docs/a b.md"] {
+        for line in ["dsbench", "dsbench demo", "dsbench a.brief.toml", "dsbench ./demo", "dsbench docs/a b.md"] {
             let args: Vec<OsString> = match line.strip_prefix("dsbench docs/") {
                 Some(rest) => vec!["dsbench".into(), format!("docs/{rest}").into()],
                 None => words(line),
@@ -221,7 +221,9 @@ mod tests {
             let (own, parsed) = (Cli::session(&args).unwrap(), Cli::try_parse_from(&args).unwrap());
             assert_eq!(format!("{own:?}"), format!("{parsed:?}"), "{line}");
         }
-        for line in ["dsbench demo", "dsbench --plain", "dsbench -h", "dsbench a.toml --plain", "dsbench --as-of=a.b"] {
+        for line in
+            ["dsbench demo -h", "dsbench --plain", "dsbench -h", "dsbench a.toml --plain", "dsbench --as-of=a.b"]
+        {
             assert!(Cli::session(&words(line)).is_none(), "{line}");
         }
         for command in Cli::command().get_subcommands() {

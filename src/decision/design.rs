@@ -6,7 +6,7 @@ use crate::brief::{Brief, CapStance, Date, Edit, Sli, apply};
 use crate::model_check::claims::Checked;
 use crate::numbers::facts::{CallView, DatasetView, ServiceView, SloView, WorkloadView, region_of};
 use crate::numbers::{At, Figure, Origin, Trace, World, derive_in};
-use crate::rules::required::required;
+use crate::rules::required::unmet;
 use crate::rules::{Key, Keys, Report, Severity, keys};
 
 /// A brief with its results.
@@ -24,8 +24,7 @@ pub struct Design<'a> {
     pub workload: Option<WorkloadView<'a>>,
     /// The calls of the longest path on which that workload depends.
     pub path: Vec<CallView<'a>>,
-    /// Required answers, and how many of them are missing.
-    pub asked: usize,
+    /// The required answers that are missing.
     pub missing: Vec<String>,
     variants: Cell<usize>,
 }
@@ -39,7 +38,6 @@ impl<'a> Design<'a> {
         today: Option<Date>,
     ) -> Self {
         let workload = world.workloads().reduce(|best, w| if peak(&w) > peak(&best) { w } else { best });
-        let all = required(world);
         Self {
             world,
             figures,
@@ -49,8 +47,7 @@ impl<'a> Design<'a> {
             data: main_dataset(world),
             path: workload.as_ref().map(|w| main_path(world, w)).unwrap_or_default(),
             workload,
-            asked: all.len(),
-            missing: all.into_iter().filter(|r| !r.met).map(|r| r.path).collect(),
+            missing: unmet(world),
             variants: Cell::new(0),
         }
     }

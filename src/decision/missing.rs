@@ -77,11 +77,14 @@ fn load(design: &Design<'_>) -> String {
 
 /// Whether a path ends in one of the fields of a group.
 fn belongs(path: &str, fields: &[&str]) -> bool {
-    let own = path.rsplit('.').next().unwrap_or(path);
-    fields.iter().filter(|field| field.ends_with(own)).any(|field| {
+    fields.iter().any(|field| {
+        // Most paths differ in their last letter.
+        if path.as_bytes().last() != field.as_bytes().last() {
+            return false;
+        }
         let (table, name) = field.rsplit_once('.').unwrap_or(("", field));
-        own == name
-            && (table.is_empty() || path.starts_with(&format!("{table}.")) || path.contains(&format!(".{table}.")))
+        let mut steps = path.rsplit('.');
+        steps.next() == Some(name) && (table.is_empty() || steps.any(|step| step == table))
     })
 }
 

@@ -72,7 +72,7 @@ fn title(design: &Design<'_>, draft: bool) -> String {
 
 /// "22 of 48 required answers".
 fn answers(design: &Design<'_>) -> String {
-    format!("{} of {} required answers", design.missing.len(), design.asked)
+    format!("{} of {} required answers", design.missing.len(), crate::rules::required::required(design.world).len())
 }
 
 /// The verb for the missing answers.

@@ -1,7 +1,7 @@
 //! What an honest brief has to state: every field of need H of every entity that exists, where its condition holds. The
 //! rule MET-02, the draft banner of the export and the header of the session count the same list.
 
-use std::cell::OnceCell;
+use std::cell::{LazyCell, OnceCell};
 use std::collections::HashSet;
 use std::sync::LazyLock;
 
@@ -40,6 +40,13 @@ pub fn required(w: &World<'_>) -> Vec<Required> {
     out
 }
 
+/// The paths of the required fields that are neither stated nor skipped.
+pub fn unmet(w: &World<'_>) -> Vec<String> {
+    let mut out = Vec::new();
+    each(w, false, &mut |a| out.push(a.at.to_string()));
+    out
+}
+
 /// Visits every required field of a brief, in the order of the format; with `all` those that are met as well.
 pub(super) fn each(w: &World<'_>, all: bool, found: &mut dyn FnMut(Asked)) {
     for kind in ["goal", "workload", "slo", "failure", "dataset", "service"] {
@@ -72,16 +79,10 @@ pub fn state(w: &World<'_>, open_errors: usize) -> &'static str {
 }
 
 fn skipped(w: &World<'_>, at: &At) -> bool {
-    if w.stated().skipped().is_empty() {
-        return false;
-    }
-    let path = at.to_string();
-    w.stated().skipped().iter().any(|s| {
-        s.reason == Some(SkippedReason::NotApplicable)
-            && s.path.as_ref().is_some_and(|p| {
-                path == p.id.as_ref() || path.strip_prefix(p.id.as_ref()).is_some_and(|rest| rest.starts_with('.'))
-            })
-    })
+    let path = LazyCell::new(|| at.to_string());
+    let skips = w.stated().skipped().iter().filter(|s| s.reason == Some(SkippedReason::NotApplicable));
+    let mut skips = skips.filter_map(|s| Some(s.path.as_ref()?.id.text())).filter(|p| p.starts_with(at.kind));
+    skips.any(|p| path.strip_prefix(p).is_some_and(|rest| rest.is_empty() || rest.starts_with('.')))
 }
 
 /// What of a record is asked for, worked out once from the field tables: most fields never are.

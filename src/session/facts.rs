@@ -12,6 +12,7 @@ use crate::questions::other::services;
 use crate::questions::skeleton;
 pub use crate::rules::UNSTATED;
 use crate::rules::{self, Finding, Group, Key, Keys, Listed, Report};
+use crate::system::running::Running;
 
 /// Everything that follows from one state of a brief. The words of findings are worked out when somebody looks at them, from the
 /// same state.
@@ -24,6 +25,7 @@ pub struct Facts {
     /// The findings, without words.
     pub keys: Keys,
     brief: Arc<Brief>,
+    running: Option<Arc<Running>>,
     today: Option<Date>,
     report: OnceLock<Report>,
     /// The finding whose fixes were tried last, with those that work.
@@ -84,8 +86,8 @@ fn worked_out(brief: Arc<Brief>, today: Option<Date>, alone: bool) -> Facts {
     world.alone = alone;
     let (figures, unsampled) = staleness::split(&world);
     let keys = rules::keys(&world, &figures, today);
-    drop(world);
-    Facts { figures, unsampled, keys, brief, today, ..Facts::default() }
+    let running = world.running;
+    Facts { figures, unsampled, keys, brief, running, today, ..Facts::default() }
 }
 
 /// A figure as a row.
@@ -169,6 +171,11 @@ impl Facts {
         Arc::clone(&self.brief)
     }
 
+    /// The brief with its defaults and its call graph.
+    pub fn world(&self) -> World<'_> {
+        World::with_defaults(&self.brief, self.running.clone())
+    }
+
     /// Whether they are few enough to be kept for a state that may never come.
     pub fn is_small(&self) -> bool {
         self.figures.len() < SMALL
@@ -176,7 +183,7 @@ impl Facts {
 
     /// Every finding in full, worked out when first asked for.
     pub fn report(&self) -> &Report {
-        self.report.get_or_init(|| rules::check(&World::new(&self.brief), &self.figures, self.today))
+        self.report.get_or_init(|| rules::check(&self.world(), &self.figures, self.today))
     }
 
     /// Every finding with the fixes that work on this brief.
@@ -221,7 +228,7 @@ impl Facts {
         if wanted.is_empty() {
             return Vec::new();
         }
-        rules::in_full(&World::new(&self.brief), &self.figures, self.today, &self.keys, wanted)
+        rules::in_full(&self.world(), &self.figures, self.today, &self.keys, wanted)
     }
 
     /// The overview, worked out when first asked for.

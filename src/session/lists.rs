@@ -141,7 +141,10 @@ impl Session {
     /// The pages shown.
     pub fn pages_shown(&self) -> Vec<&super::pages::Page> {
         let filter = &self.reference.filter;
-        self.pages.iter().filter(|p| matches(filter, &[p.page.path, &p.title(), p.shelf()])).collect()
+        self.pages
+            .iter()
+            .filter(|p| filter.is_empty() || matches(filter, &[p.page.path, &p.title(), p.shelf()]))
+            .collect()
     }
 
     /// Counts for the header.

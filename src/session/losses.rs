@@ -86,7 +86,7 @@ fn parts(w: &World<'_>) -> Vec<Part> {
 
 /// The worst consequence of each single loss. Parts with the same one share a row.
 pub fn summary(facts: &Facts) -> Vec<(Vec<String>, Consequence)> {
-    let w = World::new(facts.brief());
+    let w = facts.world();
     let mut rows: Vec<(Vec<String>, Consequence)> = Vec::new();
     for part in parts(&w) {
         let name = part.name();
@@ -222,7 +222,7 @@ pub fn evidence(w: &World<'_>, part: &Part) -> String {
 impl Session {
     /// Lists the parts that can be lost.
     pub(super) fn ask_loss(&mut self) {
-        let parts = parts(&World::new(self.facts.brief()));
+        let parts = parts(&self.facts.world());
         if parts.is_empty() {
             self.status = Status::plain(NOTHING);
             return;
@@ -237,7 +237,7 @@ impl Session {
 
     /// Opens the failure that describes a loss, or the list of failures.
     pub(super) fn open_failure(&mut self, part: &Part) {
-        let path = part.failure(&World::new(self.facts.brief())).map(|f| f.at.field("stance").to_string());
+        let path = part.failure(&self.facts.world()).map(|f| f.at.field("stance").to_string());
         self.go_to_field(path.as_deref().unwrap_or("failure"));
     }
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::Session;
 use super::facts::Facts;
 use crate::export::{self, Overrides, Standing};
-use crate::numbers::{self, World};
+use crate::numbers::{self};
 
 /// Everything that the document is made of, for whoever makes it.
 #[derive(Debug)]
@@ -29,7 +29,7 @@ impl Sheet {
 
     /// The files of an export by name: the document, and its pictures where they are asked for.
     pub fn files(&self) -> Vec<(String, String)> {
-        let mut world = World::new(self.facts.brief());
+        let mut world = self.facts.world();
         // Of a large brief the other thread draws the screen.
         world.alone = !self.facts.is_small();
         // Sampled figures belong in the document whether or not they have come up on the screen yet.
@@ -43,7 +43,7 @@ impl Sheet {
     /// The document without its front matter. The words of the many findings of a large brief are not kept for it.
     pub fn markdown(&self) -> String {
         let facts = &self.facts;
-        let mut world = World::new(facts.brief());
+        let mut world = facts.world();
         // The other thread draws the screen, and each one more keeps memory of its own.
         world.alone = true;
         let report = facts.for_paper(&world);

@@ -60,7 +60,7 @@ pub fn read(path: &Path) -> Result<Text, Error> {
 
 /// The same for a stream; `name` stands in messages.
 pub fn read_from(stream: impl Read, name: &Path) -> Result<Text, Error> {
-    decode(name, limited(stream, name, LIMIT)?)
+    decode(name, limited(stream, name, 0, LIMIT)?)
 }
 
 /// The bytes of an ordinary file of at most `limit` bytes.
@@ -73,11 +73,11 @@ pub(crate) fn bytes(path: &Path, limit: u64) -> Result<Vec<u8>, Error> {
     if meta.len() > limit {
         return Err(Error::TooLarge { path: path.into(), limit });
     }
-    limited(File::open(path).map_err(|e| Error::io("read", path, e))?, path, limit)
+    limited(File::open(path).map_err(|e| Error::io("read", path, e))?, path, meta.len(), limit)
 }
 
-fn limited(stream: impl Read, name: &Path, limit: u64) -> Result<Vec<u8>, Error> {
-    let mut out = Vec::new();
+fn limited(stream: impl Read, name: &Path, expected: u64, limit: u64) -> Result<Vec<u8>, Error> {
+    let mut out = Vec::with_capacity(expected as usize);
     stream.take(limit + 1).read_to_end(&mut out).map_err(|e| Error::io("read", name, e))?;
     if out.len() as u64 > limit {
         return Err(Error::TooLarge { path: name.into(), limit });
@@ -99,6 +99,9 @@ fn decode(path: &Path, bytes: Vec<u8>) -> Result<Text, Error> {
 }
 
 fn line_end(body: &str) -> LineEnd {
+    if !body.contains('\r') {
+        return LineEnd::Lf;
+    }
     let crlf = body.matches("\r\n").count();
     match (crlf, body.matches('\n').count()) {
         (0, _) => LineEnd::Lf,

@@ -1,7 +1,7 @@
 //! What runs although nobody configured it: the defaults of the products that a brief names. Where a field is not stated, the
 //! default of the product counts as stated.
 
-use std::collections::{HashMap, HashSet};
+use foldhash::{HashMap, HashSet};
 
 use super::fact::At;
 use super::facts::{CallView, majority, region_of};
@@ -68,7 +68,7 @@ impl Running {
         if !brief.call.values().any(named) && brief.dataset.values().all(plain) {
             return None;
         }
-        let mut running = Self { brief: brief.clone(), filled: HashMap::new(), behind: HashMap::new() };
+        let mut running = Self { brief: brief.clone(), filled: HashMap::default(), behind: HashMap::default() };
         for (id, call) in brief.call.iter().filter(|(_, call)| named(call)) {
             let via: Vec<&Product> = call.via.iter().flatten().filter_map(|p| product(p.word())).collect();
             let Some((first, others)) = via.split_first() else { continue };

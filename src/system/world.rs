@@ -1,6 +1,8 @@
 //! The brief as formulas and rules see it: entities with their facts, the call graph, and who reaches whom. Built once per
 //! recomputation, from scratch; there is no cache to be wrong.
 
+use std::sync::Arc;
+
 use super::aside::Aside;
 use super::fact::{At, Origin};
 #[allow(clippy::wildcard_imports)]
@@ -20,7 +22,7 @@ pub struct World<'a> {
     /// Who calls whom, and what load reaches whom.
     pub graph: CallGraph,
     /// The brief with the defaults of the products that it names; none where it names none.
-    pub(super) running: Option<Box<Running>>,
+    pub(crate) running: Option<Arc<Running>>,
     /// Fields set aside by an open question or a skip.
     pub(super) aside: Aside,
     /// Whether one thread has to do, because somebody waits for the other one.
@@ -103,8 +105,12 @@ entities! {
 impl<'a> World<'a> {
     /// Reads a brief once.
     pub fn new(brief: &'a Brief) -> Self {
+        Self::with_defaults(brief, Running::new(brief).map(Arc::new))
+    }
+
+    /// The same with the product defaults of another world of this brief.
+    pub(crate) fn with_defaults(brief: &'a Brief, running: Option<Arc<Running>>) -> Self {
         let aside = Aside::new(brief);
-        let running = Running::new(brief).map(Box::new);
         let graph = CallGraph::new(brief, running.as_deref(), &aside);
         Self { brief, graph, running, aside, alone: false, memo: Memo::default() }
     }

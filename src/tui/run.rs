@@ -98,8 +98,9 @@ fn prepare(options: Options, named: Option<PathBuf>, keymap: Keymap, theme: Them
     // What is there and cannot be read, such as a link to itself, is no new brief.
     let is_missing = |p: &PathBuf| std::fs::metadata(p).is_err_and(|e| e.kind() == io::ErrorKind::NotFound);
     let missing = named.clone().filter(is_missing);
-    let recent: Vec<PathBuf> =
-        recent::list(&options.dirs).0.into_iter().filter(recent::Recent::exists).map(|r| r.path).collect();
+    // Only the start screen lists them.
+    let recent = if named == missing { recent::list(&options.dirs).0 } else { Vec::new() };
+    let recent: Vec<PathBuf> = recent.into_iter().filter(recent::Recent::exists).map(|r| r.path).collect();
     let mut session = Session::new(options.today, &recent, missing.clone(), &read);
     (session.beside, session.opening) = (true, true);
     session.templates = crate::store::templates::read(&options.dirs)

@@ -65,7 +65,7 @@ pub fn pasted(text: &str) -> String {
 /// Replaces what must not be sent in a finished frame. The views have marked it already; this is the second lock.
 pub fn guard(buffer: &mut Buffer) {
     for cell in &mut buffer.content {
-        if cell.symbol().chars().any(hidden) {
+        if !matches!(cell.symbol().as_bytes(), [b' '..=b'~']) && cell.symbol().chars().any(hidden) {
             let safe: String = cell.symbol().chars().filter(|&c| !hidden(c)).collect();
             cell.set_symbol(if safe.is_empty() { "?" } else { &safe });
         }

@@ -29,7 +29,12 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let today = context.today()?;
     let dir = folder(args.out.as_deref())?;
     let path = dir.path.join("demo.brief.toml");
-    create_new(&path, DEMO.as_bytes(), true)?;
+    if args.out.is_some() {
+        create_new(&path, DEMO.as_bytes(), true)?;
+    } else {
+        // A temporary copy of the example need not wait for the disk.
+        std::fs::write(&path, DEMO).map_err(|e| crate::store::Error::io("save", &path, e))?;
+    }
     context.wrote(&path);
     if let Some(verdict) = session(&path, context)? {
         return Ok(verdict);

@@ -10,10 +10,10 @@ use std::collections::{HashMap, HashSet};
 
 use super::facts::{self, Facts, UNSTATED};
 use super::rows::Found;
-use crate::decision::{Design, Wanted, lost_at_once, most_important};
+use crate::decision::{Design, lost_at_once, most_important};
 use crate::numbers::achievable::{Verdict, achievable};
 use crate::numbers::{At, Figure, World};
-use crate::rules::{self, Finding, Group, Key, Listed, Severity};
+use crate::rules::{self, Finding, Group, Key, Listed, Report, Severity};
 
 /// An objective and what the design can deliver.
 #[derive(Debug, Clone, PartialEq)]
@@ -54,7 +54,7 @@ pub struct Next {
 
 /// The overview of a brief and its results.
 pub fn of(facts: &Facts) -> Overview {
-    let world = World::new(facts.brief());
+    let world = facts.world();
     let services = load::services(&world, &facts.figures);
     // A value that is only missing or unknown belongs to the next answer.
     let harmful = |k: &&Key| match k.group() {
@@ -72,15 +72,24 @@ pub fn of(facts: &Facts) -> Overview {
         });
         Found { fix, ..facts::found(&finding, false) }
     });
+    // Of all findings, only those on defaults decide which answer comes next.
+    let assumed: Vec<&Key> = facts.keys.open.iter().filter(|k| k.on_defaults && facts.is_small()).collect();
+    let report = Report { open: facts.in_full(&assumed), ..Report::default() };
+    let needed = facts.is_small() && (first.is_none() || facts.counts().missing() > 0);
+    let design = needed.then(|| Design::new(&world, &facts.figures, &report, &[], None));
     Overview {
         services,
         effect,
         objectives: objectives(&world, &facts.figures),
         more: facts.keys.contradictions().filter(|k| Some(*k) != first).count(),
         first: found,
-        next: next(&world, facts),
+        next: design
+            .as_ref()
+            .filter(|_| facts.counts().missing() > 0)
+            .and_then(most_wanted)
+            .or_else(|| next(facts, &report)),
         amplified: amplified(&world),
-        risk: first.is_none().then(|| risk(&world, facts)).flatten(),
+        risk: design.as_ref().filter(|_| first.is_none()).and_then(lost_at_once).map(|text| text.replace('`', "")),
     }
 }
 
@@ -93,42 +102,22 @@ fn amplified(w: &World<'_>) -> Option<At> {
     ranked.reduce(|a, b| if b.0 > a.0 { b } else { a }).map(|(_, at)| at)
 }
 
-fn risk(world: &World<'_>, facts: &Facts) -> Option<String> {
-    if !facts.is_small() {
-        return None;
-    }
-    let design = Design::new(world, &facts.figures, facts.report(), &[], None);
-    lost_at_once(&design).map(|text| text.replace('`', ""))
+/// The answer that the document asks for first.
+fn most_wanted(design: &Design<'_>) -> Option<Next> {
+    // Values that were left open on purpose are not asked for again.
+    let open = |path: &String| {
+        let questions = design.world.stated().open_question().iter();
+        !questions.filter_map(|q| q.path.as_ref()).any(|of| of.id.as_ref() == path.as_str())
+    };
+    let first = most_important(design, usize::MAX).into_iter().find(|g| g.paths.iter().any(open))?;
+    let reason = first.reason.map_or_else(String::new, |r| format!(" {r}"));
+    let text = format!("{}.{reason}", first.name).replace('`', "");
+    Some(Next { text, fields: first.paths.into_iter().filter(open).collect() })
 }
 
-/// The answer that the document asks for first; if none is missing, the one that settles most findings on defaults. Of a
-/// large brief the missing answer that most numbers depend on.
-fn next(world: &World<'_>, facts: &Facts) -> Option<Next> {
-    let missing = facts.counts().missing();
-    if facts.is_small() && missing > 0 {
-        let design = Design::new(world, &facts.figures, facts.report(), &[], None);
-        // Values that were left open on purpose are not asked for again.
-        let open = |path: &String| {
-            let questions = facts.brief().open_question.iter();
-            !questions.filter_map(|q| q.path.as_ref()).any(|of| of.id.as_ref() == path.as_str())
-        };
-        let groups = most_important(&design, usize::MAX).into_iter();
-        if let Some(first) = groups
-            .map(|g| Wanted { paths: g.paths.into_iter().filter(open).collect(), ..g })
-            .find(|g| !g.paths.is_empty())
-        {
-            let reason = first.reason.map_or_else(String::new, |r| format!(" {r}"));
-            let text = format!("{}.{reason}", first.name).replace('`', "");
-            return Some(Next { text, fields: first.paths });
-        }
-    }
-    let found = if facts.is_small() {
-        let keys: Vec<&Key> = facts.keys.open.iter().filter(|k| k.group() == Group::Defaults).collect();
-        facts.in_full(&keys)
-    } else {
-        Vec::new()
-    };
-    let found: Vec<&Finding> = found.iter().collect();
+/// The answer that settles most findings on defaults, or else the missing one that most numbers depend on.
+fn next(facts: &Facts, report: &Report) -> Option<Next> {
+    let found: Vec<&Finding> = report.open.iter().filter(|f| f.group() == Group::Defaults).collect();
     if let Some(answer) = rules::answers(&found, 1).first.first() {
         let settles = match answer.findings.len() {
             1 => "1 finding depends on it".to_owned(),
@@ -137,7 +126,7 @@ fn next(world: &World<'_>, facts: &Facts) -> Option<Next> {
         let text = format!("Most useful: {}; {settles}.", about(answer.field, &answer.entities()));
         return Some(Next { text, fields: answer.places.iter().map(ToString::to_string).collect() });
     }
-    if missing == 0 {
+    if facts.counts().missing() == 0 {
         return None;
     }
     let mut used: HashMap<(&str, &str), usize> = HashMap::new();

@@ -45,7 +45,8 @@ impl World<'_> {
             match name.split_once('/') {
                 Some((region, "*")) => {
                     let regions = self.brief.region.iter().filter(|(id, _)| region == "*" || ***id == *region);
-                    let inside = regions.flat_map(|(id, r)| r.zone.keys().map(move |z| format!("{id}/{z}")));
+                    let inside =
+                        regions.flat_map(|(id, r)| r.zone.keys().map(move |z| [id.text(), z.text()].join("/")));
                     zones.extend(inside.map(Id::from));
                 }
                 _ => zones.push(name.id),

@@ -79,6 +79,9 @@ impl Keymap {
     /// `"guide.accept" -> ["enter", "ctrl-j"]`; an empty list switches the binding off. All mistakes are reported.
     pub fn with(own: &BTreeMap<String, Vec<String>>) -> Result<Keymap, Vec<String>> {
         let mut map = Keymap::default();
+        if own.is_empty() {
+            return Ok(map);
+        }
         let mut problems = Vec::new();
         for (name, keys) in own {
             let Some((context, action)) = name.split_once('.') else {
@@ -133,18 +136,23 @@ impl Keymap {
 
     /// The bindings of these contexts that a key reaches: a row whose every key is taken by an inner context is left out.
     pub fn reachable<'a>(&'a self, contexts: &'a [Context]) -> impl Iterator<Item = (&'a Binding, &'a [Key])> {
-        contexts.iter().flat_map(move |context| {
-            self.rows.iter().filter(move |(row, _)| row.context == *context).filter_map(move |(row, keys)| {
-                let live = keys.iter().any(|k| self.find(contexts, *k) == Some(row.action));
-                live.then_some((row, keys.as_slice()))
-            })
-        })
+        self.rows_of(contexts).filter(|(row, keys)| self.reaches(contexts, row, keys))
+    }
+
+    fn rows_of<'a>(&'a self, contexts: &'a [Context]) -> impl Iterator<Item = (&'a Binding, &'a [Key])> {
+        let rows = contexts.iter().flat_map(|context| self.rows.iter().filter(|(row, _)| row.context == *context));
+        rows.map(|(row, keys)| (row, keys.as_slice()))
+    }
+
+    fn reaches(&self, contexts: &[Context], row: &Binding, keys: &[Key]) -> bool {
+        keys.iter().any(|key| self.find(contexts, *key) == Some(row.action))
     }
 
     /// The hints of the footer, most specific first: the first key of each binding that has a short text.
     pub fn hints(&self, contexts: &[Context], works: impl Fn(Action) -> bool) -> Vec<(String, &'static str)> {
         let mut out: Vec<(String, &'static str)> = Vec::new();
-        for (row, keys) in self.reachable(contexts).filter(|(row, _)| !row.short.is_empty() && works(row.action)) {
+        let hinted = self.rows_of(contexts).filter(|(row, _)| !row.short.is_empty());
+        for (row, keys) in hinted.filter(|(row, keys)| self.reaches(contexts, row, keys) && works(row.action)) {
             let Some(key) = keys.first().map(|key| label(*key)) else { continue };
             if !out.iter().any(|(known, short)| *short == row.short || *known == key) {
                 out.push((key, row.short));

@@ -6,7 +6,6 @@ use ratatui::text::{Line, Span};
 
 use super::overview::{BAR, usage};
 use super::{cover, hanging, list, no_match, wrapped};
-use crate::numbers::World;
 use crate::session::dialog::Pick;
 use crate::session::losses::{self, Consequence, Part};
 use crate::tui::app::App;
@@ -37,7 +36,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect, pick: &Pick, pa
         (0..parts.len()).filter(|i| ticked(*i) || *i == pick.cursor).map(|i| parts[i].clone()).collect();
     let names: Vec<String> = lost.iter().map(Part::name).collect();
     let inner = cover(frame, side, &format!("Without {}", names.join(", ")), &t);
-    let world = World::new(app.session.facts.brief());
+    let world = app.session.facts.world();
     let outcome = losses::outcome(&world, &app.session.facts.figures, &lost);
     let mut lines: Vec<Line> = outcome.consequences.iter().flat_map(|c| consequence("", c, inner.width, &t)).collect();
     if let [part] = lost.as_slice() {

@@ -41,6 +41,7 @@ use super::markdown::Rendered;
 use super::text;
 use super::theme::{Role, Theme};
 use super::widget::scroll;
+use crate::session::dialog::{Dialog, Pick, Purpose};
 use crate::session::rows::{Found, Group};
 use crate::session::{Focus, Screen};
 
@@ -98,6 +99,9 @@ fn screen(app: &mut App, frame: &mut Frame, regions: &Regions) {
     }
     match app.session.screen {
         Screen::Start => start::draw(app, frame, regions.main),
+        // The losses cover all of it.
+        Screen::Overview
+            if matches!(app.session.over(), Some(Dialog::Pick(Pick { purpose: Purpose::Lose(_), .. }))) => {}
         Screen::Overview => overview::draw(app, frame, regions.main),
         Screen::Guide => guide::draw(app, frame, regions),
         Screen::Workbench => outline::draw(app, frame, regions),

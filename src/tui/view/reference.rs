@@ -30,7 +30,10 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
             lines.push(Line::from(Span::styled(title, t.style(Role::Heading))));
         }
         let mark = if p.unread { t.glyphs.unread } else { " " };
-        let title = text::pad(&p.title(), cells.saturating_sub(4), t.glyphs.ellipsis);
+        // Rows further from the cursor than the pane is high are out of sight.
+        let near = i.abs_diff(at) <= usize::from(inner.height);
+        let title =
+            if near { text::pad(&p.title(), cells.saturating_sub(4), t.glyphs.ellipsis) } else { String::new() };
         let mut line = Line::from(vec![Span::styled(format!(" {mark} "), t.style(Role::Warn)), Span::raw(title)]);
         if i == at {
             seen = (lines.len(), lines.len());

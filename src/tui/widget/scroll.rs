@@ -1,6 +1,7 @@
 //! A window on more rows than fit, and the bar that says where it stands.
 
 use ratatui::Frame;
+use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
@@ -28,12 +29,29 @@ pub fn draw(frame: &mut Frame, area: Rect, lines: &[Line], offset: usize, theme:
     let height = usize::from(area.height);
     for (y, line) in lines.iter().skip(offset).take(height).enumerate() {
         let row = Rect { y: area.y + y as u16, height: 1, ..area };
-        frame.buffer_mut().set_line(row.x, row.y, line, row.width);
+        put(frame.buffer_mut(), row, line);
         if line.style != ratatui::style::Style::new() {
             frame.buffer_mut().set_style(row, line.style);
         }
     }
     bar(frame, area, lines.len(), offset, theme);
+}
+
+/// `Buffer::set_line`, without splitting into graphemes where each character is known to fill one cell.
+fn put(buffer: &mut Buffer, row: Rect, line: &Line) {
+    let single = |c| matches!(c, ' '..='~' | '\u{2022}' | '\u{2026}' | '\u{2713}' | '\u{2717}' | '\u{2190}'..='\u{2193}' | '\u{2500}'..='\u{259f}' | '\u{2800}'..='\u{28ff}');
+    if row.is_empty() || !line.iter().all(|span| span.content.chars().all(single)) {
+        buffer.set_line(row.x, row.y, line, row.width);
+        return;
+    }
+    let start = buffer.index_of(row.x, row.y);
+    let mut cells = buffer.content[start..][..usize::from(row.width)].iter_mut();
+    for span in line {
+        let style = line.style.patch(span.style);
+        for (c, cell) in span.content.chars().zip(&mut cells) {
+            cell.set_char(c).set_style(style);
+        }
+    }
 }
 
 /// The bar alone: nothing when everything fits.
@@ -58,6 +76,25 @@ pub fn bar(frame: &mut Frame, area: Rect, total: usize, offset: usize, theme: &T
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn lines_are_drawn_as_the_library_draws_them() {
+        use ratatui::style::Stylize;
+        for text in [
+            "",
+            "plain",
+            "\u{2502}\u{2588}\u{28ff}\u{2192}\u{2022}\u{2026}\u{2713}\u{2717}",
+            "e\u{301}\u{65e5}",
+            "longer than the row",
+        ] {
+            let line = Line::from(vec![text.red(), "end".into()]).bold();
+            let mut own = Buffer::empty(Rect::new(0, 0, 12, 2));
+            let mut expected = own.clone();
+            put(&mut own, Rect::new(1, 1, 10, 1), &line);
+            expected.set_line(1, 1, &line, 10);
+            assert_eq!(own, expected);
+        }
+    }
 
     #[test]
     fn the_window_follows_the_cursor_and_moves_no_more_than_needed() {
