@@ -23,6 +23,14 @@ pub fn overprovision(zones: u32, lost: u32, target_utilisation: f64) -> Result<O
     Ok(Overprovision { factor: 1.0 / left, max_utilisation: target_utilisation * left })
 }
 
+/// The instances that remain when the `lost` largest zones fail, if `instances` are spread as evenly as possible.
+pub fn instances_left(instances: u64, zones: u64, lost: u64) -> u64 {
+    if lost >= zones {
+        return 0;
+    }
+    instances - lost * (instances / zones) - lost.min(instances % zones)
+}
+
 /// Share of the capacity that is left when the largest zone of an uneven layout fails.
 pub fn share_without_largest(capacities: &[f64]) -> Result<f64> {
     if capacities.len() < 2 {

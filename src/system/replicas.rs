@@ -7,6 +7,7 @@ use crate::brief::record::Record;
 use crate::brief::{
     FailoverMode, Id, InSync, InSyncSet, OperationReplication, PromoteRule, QuorumScope, Scheme, StoreProduct,
 };
+use crate::formulas::capacity::instances_left;
 use crate::formulas::quorum::{self, System};
 
 /// What needs a quorum.
@@ -258,5 +259,13 @@ impl ServiceView<'_> {
         zones.sort_unstable();
         zones.dedup();
         Some(zones)
+    }
+
+    /// The factor by which the load on each remaining instance grows when `lost` of its `zones` fail; infinite if none remains.
+    /// Instances that do not divide evenly make some zones larger, and those are the ones that fail.
+    pub fn growth_without(&self, lost: u64, zones: u64, t: &mut Trace) -> f64 {
+        let uneven = self.stated().replicas().is_some_and(|n| n.checked_rem(zones) != Some(0));
+        let instances = uneven.then(|| t.take(self.replicas())).flatten().unwrap_or(zones);
+        instances as f64 / instances_left(instances, zones, lost) as f64
     }
 }

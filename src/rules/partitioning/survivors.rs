@@ -52,8 +52,14 @@ fn losses(s: &ServiceView<'_>, failures: &[&FailureView<'_>], now: f64, t: &mut 
             _ => continue,
         };
         let (Some(of), Some(lost)) = (of, f.concurrent_max().value) else { continue };
-        let after = if lost >= of { f64::INFINITY } else { now * of as f64 / (of - lost) as f64 };
+        let mut inputs = Trace::new();
+        let after = match what {
+            _ if lost >= of => f64::INFINITY,
+            "zones" => now * s.growth_without(lost, of, &mut inputs),
+            _ => now * of as f64 / (of - lost) as f64,
+        };
         if after > MAX_AFTER_FAILURE + 1e-9 {
+            t.extend(&inputs);
             if what == "instances" {
                 t.take(s.replicas());
             } else {
@@ -120,15 +126,18 @@ fn service(rule: &'static Rule, w: &World<'_>, s: &ServiceView<'_>, tolerated: &
             .map(|l| (MAX_AFTER_FAILURE * l.of.saturating_sub(l.lost) as f64 / l.of as f64 * 100.0).floor() / 100.0)
             .fold(f64::INFINITY, f64::min);
         if most > 0.0 {
+            // Each zone gets the same number of instances, or its loss would cost more than its share.
+            let zones = found.iter().find(|l| l.what == "zones").map_or(1.0, |l| l.of as f64);
+            let instances = s.stated().replicas().map(|n| n as f64);
+            let more = instances.map(|n| ((n * now / most).max(n + 1.0) / zones - 1e-9).ceil() * zones);
+            let growth = more.zip(instances).map_or(now / most, |(more, n)| more / n);
+            let then = (now / growth * 100.0 - 1e-9).ceil() / 100.0;
             let mut edits = vec![match (*s.stated().util_peak(), *s.stated().capacity()) {
-                (None, Some(capacity)) => {
-                    set(&s.at, "capacity", format!("{:.0}/s", (capacity.get() * now / most).ceil()))
-                }
-                _ => set(&s.at, "util_peak", most),
+                (None, Some(capacity)) => set(&s.at, "capacity", format!("{:.0}/s", (capacity.get() * growth).ceil())),
+                _ => set(&s.at, "util_peak", then),
             }];
-            let mut words = format!("add capacity for at most {}% utilisation at the peak", show_short(most * 100.0));
-            if let Some(n) = *s.stated().replicas() {
-                let more = (n as f64 * now / most).ceil();
+            let mut words = format!("add capacity for at most {}% utilisation at the peak", show_short(then * 100.0));
+            if let Some(more) = more {
                 edits.push(set(&s.at, "replicas", more as i64));
                 words = format!("{words}: {more} instances");
             }

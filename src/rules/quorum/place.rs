@@ -174,9 +174,11 @@ fn moved(finding: Finding, d: &DatasetView<'_>, quorums: &Quorums, kind: &str, p
             format!("add a {kind}, with at most {most} replicas in each")
         });
     };
-    let mut edits = vec![Edit::set(d.at.field("replication.placement").to_string(), to)];
     // The leader needs a zone with a replica.
-    if d.replication().stated().leader_home().is_some() {
+    let home = d.replication().stated().leader_home().as_ref();
+    let homeless = home.is_some_and(|home| !to.as_array().is_some_and(|zones| zones.contains(&home.id.text().into())));
+    let mut edits = vec![Edit::set(d.at.field("replication.placement").to_string(), to)];
+    if homeless {
         edits.push(Edit::unset(d.at.field("replication.leader_home").to_string()));
     }
     finding.fix(3, format!("place at most {most} in each {kind}"), edits)
