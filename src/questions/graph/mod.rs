@@ -145,10 +145,20 @@ fn name(text: &str) -> Result<Name, Error> {
 /// An id of a few words for a longer text; `brief` for a text without Latin letters.
 pub fn short_id(text: &str) -> String {
     const MOST: usize = 40;
-    let mut id = to_id(&plain(text));
+    const SMALL: [&str; 14] =
+        ["a", "an", "and", "at", "by", "for", "from", "in", "of", "on", "or", "the", "to", "with"];
+    // A name often stands before its explanation.
+    let name = [": ", ", ", ". ", "; ", " - ", " \u{2013} ", " \u{2014} ", " ("]
+        .iter()
+        .filter_map(|mark| text.find(mark))
+        .min();
+    let ids = [&text[..name.unwrap_or(text.len())], text].map(|text| to_id(&plain(text)));
+    let mut id = ids.into_iter().find(|id| !id.is_empty()).unwrap_or_default();
     if id.len() > MOST {
-        let end = id[..MOST].rfind('-').unwrap_or(MOST);
-        id.truncate(end);
+        id.truncate(id[..MOST].rfind('-').unwrap_or(MOST));
+        while let Some(end) = id.rfind('-').filter(|end| SMALL.contains(&&id[end + 1..])) {
+            id.truncate(end);
+        }
     }
     if id.is_empty() { "brief".into() } else { id }
 }

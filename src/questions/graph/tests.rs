@@ -164,6 +164,7 @@ fn a_graph_is_written_as_a_text_that_reads_as_the_same() {
 #[test]
 fn a_long_text_gives_a_short_id() {
     assert_eq!(short_id("Web or mobile app"), "web-or-mobile-app");
-    assert_eq!(short_id("Bücher für Köln: a bookshop with delivery in two hours"), "bucher-fur-koln-a-bookshop-with");
+    assert_eq!(short_id("Bücher für Köln: a bookshop with delivery in two hours"), "bucher-fur-koln");
+    assert_eq!(short_id("Patients book their clinic visits and pay for them"), "patients-book-their-clinic-visits");
     assert_eq!(short_id("書店"), "brief");
 }

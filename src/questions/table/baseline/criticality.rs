@@ -23,7 +23,7 @@ pub static QUESTION: Question = Question {
     cost_if_wrong: "A tier that is too low hides missing failover; one that is too high pays for unnecessary replicas.",
     other: Other {
         parses: "enum",
-        hint: "one of the tiers; what follows a colon is kept as its note, as in Tier 2: only the search is down",
+        hint: "a tier with a note, such as Tier 2: only the search is down",
         writes: &["brief.criticality"],
     },
     ..Question::PLAIN

@@ -47,7 +47,7 @@ pub static QUESTION: Question = Question {
     cost_if_wrong: "Without a fencing token, a paused holder can write after its lock has expired.",
     other: Other {
         parses: "enum",
-        hint: "efficiency or correctness; what follows a colon is kept as its note, as in Protects correctness: payouts",
+        hint: "efficiency or correctness with a note, such as Protects correctness: payouts",
         writes: &["lock.{lock}.purpose"],
     },
     ..super::PLAIN
