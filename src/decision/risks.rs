@@ -87,8 +87,13 @@ impl Risk<'_> {
 /// The place whose loss does most harm although no stated value is wrong: "The region `home` fails. It contains ...".
 pub fn lost_at_once(design: &Design<'_>) -> Option<String> {
     let risk = shared_places(design).into_iter().chain(lost_places(design)).next()?;
-    Some(format!("{}. {}", capital(&risk.words.headline), risk.words.consequence))
+    let advice = risk.place.map(|p| format!("Add replicas in another {}, or state that its loss is accepted.", p.kind));
+    let consequence = risk.words.consequence.replace(NOT_JUDGED, &advice.unwrap_or_default());
+    Some(format!("{}. {consequence}", capital(&risk.words.headline)))
 }
+
+/// Said of a place whose loss no failure of the brief describes.
+const NOT_JUDGED: &str = "Whether this risk is acceptable is not stated.";
 
 /// Every risk, the most harmful first.
 pub fn risks<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
@@ -443,7 +448,7 @@ fn lost_places<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
         let data = design.data.as_ref().map_or(String::new(), |d| format!(" of {}", code(d.id)));
         let words = Words {
             headline: format!("The {} {} fails", p.kind, code(&p.name)),
-            consequence: format!("It contains {holds}{data}. Whether this risk is acceptable is not stated."),
+            consequence: format!("It contains {holds}{data}. {NOT_JUDGED}"),
             ..Words::default()
         };
         // Everything stops, for longer than a failed phase.

@@ -9,7 +9,7 @@ use crate::brief::{Brief, Edit, Field, Ty, Value, apply, entry, field_at};
 
 use super::{
     facts::{Known, Missing, entity_of},
-    names::Names,
+    names::{Names, named},
     record::{self, Choice, Group, Literal, Other, Question, Recommend, Scope, Write},
     step::{State, Step, covers},
     table::QUESTIONS,
@@ -18,6 +18,9 @@ use super::{
 
 /// Entities in one question: more of them are asked about in the next.
 const MOST: usize = 12;
+
+/// Entities that a question on screen names.
+const LISTED: usize = 8;
 
 /// The placeholder for the fields that a question is about.
 pub const FIELDS: &str = "{fields}";
@@ -145,7 +148,7 @@ fn make(brief: &Brief, field: &str, path: &str) -> Question {
         header: text(&header(field)),
         text: text(&format!("{doc} ({FIELDS})?")),
         group: group(field),
-        prompt: typed.then_some("type the value, or accept an answer"),
+        prompt: typed.then_some("type the value, or choose below"),
         why: "A brief is a draft until each required field has a value or does not apply.",
         rules: &["MET-02"],
         recommend: vec![Recommend::always(labels.leak())].leak(),
@@ -155,6 +158,26 @@ fn make(brief: &Brief, field: &str, path: &str) -> Question {
         other: Other { parses: "field", hint: text(&hint(record)), writes: &[FIELDS] },
         ..Question::PLAIN
     }
+}
+
+/// The question for a person, who needs no paths: "Owning team? For web, api.". Agents answer to `Step::text`.
+pub fn in_words(fields: &[String]) -> Option<String> {
+    let doc = field_at(fields.first()?)?.doc.trim().trim_end_matches('.');
+    let names: Vec<String> = fields.iter().map(|f| named(f)).filter(|name| !name.is_empty()).collect();
+    let more = format!("{} more", names.len().saturating_sub(LISTED));
+    let mut listed: Vec<&str> = names.iter().take(LISTED).map(String::as_str).collect();
+    listed.extend((names.len() > LISTED).then_some(more.as_str()));
+    Some(if listed.is_empty() { format!("{doc}?") } else { format!("{doc}?\nFor {}.", listed.join(", ")) })
+}
+
+/// How a different value is typed for each entity, with their names.
+pub fn example(fields: &[String]) -> Option<String> {
+    let [a, b, ..] = fields else { return None };
+    let value = match (field_at(a)?.ty)() {
+        Ty::Quantity { example, .. } => example,
+        _ => "...",
+    };
+    Some(format!("One value for all, or one each:\n{}: {value}, {}: ...", named(a), named(b)))
 }
 
 fn text(text: &str) -> &'static str {
@@ -196,6 +219,9 @@ fn group(field: &str) -> Group {
 
 fn hint(field: Option<&Field>) -> String {
     let Some(field) = field else { return "names, separated by commas".into() };
+    if let Ty::Quantity { name, example, .. } = (field.ty)() {
+        return format!("{name} such as {example}");
+    }
     let what = entry::hint(field);
     what.strip_prefix("Expected: ").unwrap_or(&what).to_owned()
 }
@@ -230,8 +256,7 @@ fn options(brief: &Brief, field: Option<&Field>, path: &str) -> Vec<Choice> {
         for value in values.into_iter().take(most) {
             let shown = shown(&value);
             let default = self::value(&ty, field.default).is_some_and(|v| v == value);
-            let what =
-                if default { "The value that the numbers use until it is stated." } else { "A value of the field." };
+            let what = if default { "The default." } else { "A value of the field." };
             // A label is short and has no comma.
             let (label, what) = match shown.split(' ').count() {
                 ..=5 if !shown.contains(',') => (label_of(&shown), what.to_owned()),
@@ -243,11 +268,13 @@ fn options(brief: &Brief, field: Option<&Field>, path: &str) -> Vec<Choice> {
     }
     if out.len() < 4 {
         let hint = hint(field);
-        let what = format!("It stays open. To answer, type {hint}; for several, each behind its name: a: ..., b: ...");
+        let what = format!(
+            "Records an open question. To answer, type {hint}. Different values: \"NAME: VALUE, NAME: VALUE\"."
+        );
         out.push(Choice::new(UNKNOWN, text(&what)).opens(&["open_question"]));
     }
     if out.len() < 4 {
-        let what = "It has no meaning here. Type the reason behind the label: \"Does not apply: ...\".";
+        let what = "To record a reason, type \"Does not apply: REASON\".";
         out.push(Choice::new("Does not apply", what).skips(FIELDS, "It does not apply."));
     }
     out

@@ -311,20 +311,23 @@ impl Facts {
     }
 }
 
-/// What differs between two sets of facts, findings without their words: numbers in the order of the second, those that
-/// went last.
-pub fn difference(before: &Facts, after: &Facts) -> Difference {
-    let numbers = numbers::changes(&before.figures, &after.figures)
+/// The numbers that differ, in the order of the second set, those that went last.
+pub(super) fn deltas(before: &[Figure], after: &[Figure]) -> Vec<Delta> {
+    let beyond = |f: &Figure| f.distance().unwrap_or_default().max(0.0);
+    // The worst-case load ignores retry budgets; the load of a storm counts them.
+    let storms = after.iter().filter(|f| f.id == "D23" && f.part == "storm" && beyond(f) == 0.0);
+    let budgeted: foldhash::HashSet<_> = storms.map(|f| f.at).collect();
+    numbers::changes(before, after)
         .into_iter()
         // What takes sampling is not worked out for a choice that is only looked at; that it is missing says nothing.
         .filter(|change| change.after.is_some() || !change.before.is_some_and(numbers::staleness::is_sampled))
         .filter_map(|change| {
-            let improved = change.improved();
             let shown = |f: Option<&Figure>| f.map(Figure::shown).unwrap_or_default();
             let (was, is) = (shown(change.before), shown(change.after));
             // A change too small to be seen is none.
             (was != is).then(|| {
-                let figure = change.figure();
+                let (figure, beyond) = (change.figure(), change.after.map_or(0.0, beyond));
+                let retried = beyond > 0.0 && figure.id == "D20" && !budgeted.contains(&figure.at);
                 Delta {
                     id: figure.id.to_owned(),
                     place: figure.at.to_string(),
@@ -332,13 +335,20 @@ pub fn difference(before: &Facts, after: &Facts) -> Difference {
                     key: figure.key(),
                     before: was,
                     after: is,
-                    improved,
+                    improved: change.improved(),
                     target: change.after.and_then(|f| f.target.as_ref()).map(ToString::to_string).unwrap_or_default(),
-                    missed: change.after.and_then(Figure::distance).is_some_and(|d| d > 0.0),
+                    missed: beyond > 0.0,
+                    beyond,
+                    needs: retried.then_some("a retry budget or more capacity"),
                 }
             })
         })
-        .collect();
+        .collect()
+}
+
+/// What differs between two sets of facts, findings without their words.
+pub fn difference(before: &Facts, after: &Facts) -> Difference {
+    let numbers = deltas(&before.figures, &after.figures);
     let (appear, go) = rules::moved(&before.keys, &after.keys);
     let count = |list: &[&Key]| list.iter().filter(|k| k.rule.id == UNSTATED).count();
     let (asked, settled) = (count(&appear), count(&go));

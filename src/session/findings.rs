@@ -13,7 +13,7 @@ use super::status::Status;
 use super::{Screen, Session};
 use crate::brief::Edit;
 use crate::reference::with_sources;
-use crate::rules::{self, Finding, Group, Key, Listed, Rule};
+use crate::rules::{self, Finding, Group, Key, Listed, Rule, Touches};
 
 /// The part of the list that a row is in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -109,20 +109,24 @@ pub struct Plan {
     pub state: u64,
     pub rule: &'static str,
     pub edits: Vec<Edit>,
+    pub touches: Touches,
     /// Findings that are fixed.
     pub fixed: usize,
     pub difference: Difference,
 }
 
 impl Plan {
-    /// Tries the fixes of a rule.
+    /// Tries the fixes of a rule: changes of the design, or else of facts, or else of requirements.
     pub fn of(facts: &Facts, state: u64, rule: &'static str, today: Option<crate::brief::Date>) -> Plan {
-        let done = fixing::fixed(facts.clone(), Which::Design(rule), today);
+        let tried = |touches| (fixing::fixed(facts.clone(), Which::Only(rule, touches), today), touches);
+        let mut first = [Touches::Design, Touches::Fact].into_iter().map(tried);
+        let (done, touches) = first.find(|(done, _)| !done.made.is_empty()).unwrap_or_else(|| tried(Touches::Promise));
         let difference = facts::difference(&done.before, &done.after);
         Plan {
             state,
             rule,
             edits: done.edits(),
+            touches,
             // One fix often settles a finding beside its own.
             fixed: difference.go.iter().filter(|f| f.rule == rule).count(),
             difference,

@@ -13,8 +13,8 @@ use crate::brief::{Brief, Edit};
 use crate::questions::facts::entity_of;
 use crate::rules::Fix;
 
-/// Numbers named beside a suggestion; the rest are counted.
-const NAMED: usize = 2;
+/// Numbers named beside a fix.
+const NAMED: usize = 1;
 
 impl Session {
     /// The suggestions of an open finding that an edit can make, smallest first.
@@ -32,10 +32,10 @@ impl Session {
             return;
         }
         let effect = |f: &Fix| self.difference_of(&f.edits).map_or_else(|why| why.to_string(), |d| summary(&d, key));
-        let items = fixes.iter().map(|f| (f.text.clone(), effect(f))).collect();
+        let items = fixes.iter().map(|f| (f.says(), effect(f))).collect();
         self.dialogs.push(Dialog::Pick(Pick {
-            title: format!("Fix {key}"),
-            hint: "Smallest and most reversible first; fixes that weaken a requirement are last".into(),
+            title: format!("Fixes for {}", key.split('/').next().unwrap_or(key)),
+            hint: "Smallest and most reversible first".into(),
             items,
             cursor: 0,
             ticks: None,
@@ -46,7 +46,7 @@ impl Session {
 
     /// Takes the suggestion of that text.
     pub(super) fn fix_picked(&mut self, key: &str, text: &str) -> Vec<Effect> {
-        let Some(fix) = self.fixes_of(key).into_iter().find(|f| f.text == text) else { return Vec::new() };
+        let Some(fix) = self.fixes_of(key).into_iter().find(|f| f.says() == text) else { return Vec::new() };
         if self.screen == Screen::Review {
             return self.review_take(key, &fix);
         }
@@ -55,10 +55,9 @@ impl Session {
 
     /// Makes the edits of a fix, or asks first when they create an error.
     pub(super) fn take_fix(&mut self, what: &str, says: &str, edits: Vec<Edit>) -> Vec<Effect> {
-        let created: Vec<String> = self
-            .difference_of(&edits)
-            .map(|d| d.appear.iter().filter(|f| f.severity == Severity::Error).map(|f| f.key.clone()).collect())
-            .unwrap_or_default();
+        let difference = self.difference_of(&edits).unwrap_or_default();
+        let errors = difference.caused().into_iter().filter(|f| f.severity == Severity::Error);
+        let created: Vec<String> = errors.map(|f| format!("{} ({})", f.rule, f.title)).collect();
         if !created.is_empty() {
             self.dialogs.push(Dialog::Confirm(Confirm {
                 title: "This fix causes a new error".into(),
@@ -69,7 +68,8 @@ impl Session {
         }
         let effects = self.change_or_say(what, &edits);
         if effects.iter().any(|e| matches!(e, Effect::Journal(_))) {
-            self.status = Status::good(format!("{says}. Press z to undo."));
+            let missed = difference.ranked().first().filter(|n| n.missed).map(|n| format!(" {}.", n.words()));
+            self.status = Status::good(format!("{says}.{} Press z to undo.", missed.unwrap_or_default()));
         }
         effects
     }
@@ -128,29 +128,20 @@ pub fn in_words(brief: &Brief, edits: &[Edit]) -> String {
 
 /// What a suggestion does, in a line.
 fn summary(d: &Difference, key: &str) -> String {
-    let moved: Vec<String> = d
-        .numbers
-        .iter()
-        .filter(|n| !n.before.is_empty() && !n.after.is_empty())
-        .map(|n| format!("{} {} to {}", n.name, n.before, n.after))
-        .collect();
-    let mut parts = Vec::new();
-    if !moved.is_empty() {
-        let more = if moved.len() > NAMED { format!(" and {} more", moved.len() - NAMED) } else { String::new() };
-        parts.push(format!("{}{more}", moved[..moved.len().min(NAMED)].join(", ")));
+    let mut parts: Vec<String> = d.ranked().iter().take(NAMED).map(|n| n.words()).collect();
+    match d.go.iter().filter(|f| f.key != key).count() {
+        0 => {}
+        1 => parts.push("Settles 1 more finding".to_owned()),
+        n => parts.push(format!("Settles {n} more findings")),
     }
-    let others: Vec<&str> = d.go.iter().filter(|f| f.key != key).map(|f| f.rule.as_str()).collect();
-    if !others.is_empty() {
-        parts.push(format!("also resolves {}", others.join(", ")));
-    }
-    let new: Vec<String> = d.appear.iter().map(|f| format!("{} {}", f.severity.word(), f.rule)).collect();
+    let new: Vec<String> = d.caused().iter().map(|f| format!("{} {}", f.severity.word(), f.rule)).collect();
     if !new.is_empty() {
-        parts.push(format!("causes {}", new.join(", ")));
+        parts.push(format!("Causes {}", new.join(", ")));
     }
     if !d.go.iter().any(|f| f.key == key) {
-        parts.push("does not resolve the finding by itself".to_owned());
+        parts.push("Does not settle the finding by itself".to_owned());
     }
-    if parts.is_empty() { "No numbers change.".to_owned() } else { format!("{}.", parts.join("; ")) }
+    if parts.is_empty() { "No numbers change.".to_owned() } else { format!("{}.", parts.join(". ")) }
 }
 
 #[cfg(test)]

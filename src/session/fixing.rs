@@ -39,15 +39,15 @@ pub enum Which<'a> {
     Harmless,
     /// All of a rule.
     Rule(&'a str),
-    /// Those of a rule that change the design.
-    Design(&'a str),
+    /// Those of a rule that change one kind of thing.
+    Only(&'a str, Touches),
 }
 
 impl<'a> Which<'a> {
     fn rule(self) -> Option<&'a str> {
         match self {
             Self::Harmless => None,
-            Self::Rule(id) | Self::Design(id) => Some(id),
+            Self::Rule(id) | Self::Only(id, _) => Some(id),
         }
     }
 
@@ -55,7 +55,7 @@ impl<'a> Which<'a> {
         match self {
             Self::Harmless => harmless(fix),
             Self::Rule(_) => true,
-            Self::Design(_) => fix.touches == Touches::Design,
+            Self::Only(_, touches) => fix.touches == touches,
         }
     }
 }

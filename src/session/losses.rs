@@ -4,9 +4,9 @@ use super::Session;
 use super::dialog::{Dialog, Pick, Purpose};
 use super::facts::Facts;
 use super::status::Status;
-use crate::brief::{FailureMode, Id};
+use crate::brief::{FailureMode, Id, ReadPath, Scheme, UnderPartition};
 use crate::numbers::capacity::utilisation;
-use crate::numbers::facts::{DatasetView, FailureView, region_of};
+use crate::numbers::facts::{DatasetView, FailureView, OperationView, region_of};
 use crate::numbers::figure::show_short;
 use crate::numbers::{Amount, Figure, Trace, World, dependencies};
 use crate::system::replicas::Purpose as Quorum;
@@ -75,7 +75,7 @@ pub struct Outcome {
 fn parts(w: &World<'_>) -> Vec<Part> {
     let regions = w.stated().region();
     let zones = regions.iter().flat_map(|(id, r)| r.zone.keys().map(move |zone| Part::Zone(format!("{id}/{zone}"))));
-    let led = w.datasets().filter(|d| d.replication().scheme().value.is_some_and(crate::brief::Scheme::has_leader));
+    let led = w.datasets().filter(|d| d.replication().scheme().value.is_some_and(Scheme::has_leader));
     zones
         .chain(regions.keys().filter(|_| regions.len() > 1).map(|id| Part::Region(*id)))
         .chain(led.map(|d| Part::Leader(*d.id)))
@@ -88,13 +88,18 @@ fn parts(w: &World<'_>) -> Vec<Part> {
 pub fn summary(facts: &Facts) -> Vec<(Vec<String>, Consequence)> {
     let w = facts.world();
     let mut rows: Vec<(Vec<String>, Consequence)> = Vec::new();
-    for part in parts(&w) {
+    let parts = parts(&w);
+    let zones: Vec<String> = parts.iter().filter(|part| matches!(part, Part::Zone(_))).map(Part::name).collect();
+    for part in parts {
         let name = part.name();
         let Some(worst) = outcome(&w, &facts.figures, &[part]).consequences.into_iter().next() else { continue };
         match rows.iter_mut().find(|(_, known)| *known == worst) {
             Some((names, _)) => names.push(name),
             None => rows.push((vec![name], worst)),
         }
+    }
+    for (names, _) in rows.iter_mut().filter(|(names, _)| zones.len() > 1 && names.starts_with(&zones)) {
+        names.splice(..zones.len(), ["any zone".to_owned()]);
     }
     rows.sort_by_key(|(_, worst)| !worst.harmful);
     rows
@@ -109,10 +114,11 @@ pub fn outcome(w: &World<'_>, figures: &[Figure], lost: &[Part]) -> Outcome {
     for s in w.services() {
         let zones = places.then(|| s.zones(&mut Trace::new())).flatten().unwrap_or_default();
         let left = zones.iter().filter(|zone| !lost.iter().any(|part| part.contains(zone))).count();
-        if lost.contains(&Part::Service(*s.id)) || (left == 0 && !zones.is_empty()) {
+        let (of, gone) = (zones.len() as u64, (zones.len() - left) as u64);
+        let factor = if gone == 0 { 1.0 } else { s.growth_without(gone, of, &mut Trace::new()) };
+        if lost.contains(&Part::Service(*s.id)) || factor.is_infinite() {
             down.push(*s.id);
-        } else if left < zones.len() {
-            let factor = zones.len() as f64 / left as f64;
+        } else if gone > 0 {
             let known = s.stated().util_peak().is_some() || s.stated().capacity().is_some();
             load.extend(
                 utilisation(&s, &mut Trace::new()).filter(|_| known).map(|(now, _)| (*s.id, now, now * factor)),
@@ -120,8 +126,10 @@ pub fn outcome(w: &World<'_>, figures: &[Figure], lost: &[Part]) -> Outcome {
             growth = growth.max(factor);
         }
     }
+    let mut optional = false;
     for x in w.workloads() {
         let Some(needs) = dependencies(w, &x) else { continue };
+        optional |= down.iter().any(|id| needs.soft.contains(&id.text()));
         let shares = || needs.services.iter().filter(|n| down.contains(n.service.id)).map(|n| n.share);
         let of = if w.stated().workload().len() == 1 { String::new() } else { format!(" of {}", x.id) };
         if shares().any(|share| share >= 1.0) {
@@ -137,10 +145,8 @@ pub fn outcome(w: &World<'_>, figures: &[Figure], lost: &[Part]) -> Outcome {
         note(true, format!("{id} has no instance left"));
     }
     load.sort_by(|a, b| b.2.total_cmp(&a.2));
-    if let Some((id, _, used)) = load.first() {
-        note(*used > 1.0, format!("{id} runs at {:.0}% of its capacity", (100.0 * used).round()));
-    } else if growth > 1.0 {
-        note(false, format!("the other zones get up to {:.0}% more load", 100.0 * (growth - 1.0)));
+    for d in w.datasets().filter(|d| places || lost.contains(&Part::Leader(*d.id))) {
+        replicas(&d, figures, lost, &mut note);
     }
     for q in w.queues() {
         if lost.contains(&Part::Queue(*q.id)) {
@@ -149,14 +155,32 @@ pub fn outcome(w: &World<'_>, figures: &[Figure], lost: &[Part]) -> Outcome {
             note(false, format!("messages wait in {}", q.id));
         }
     }
-    for d in w.datasets().filter(|d| places || lost.contains(&Part::Leader(*d.id))) {
-        replicas(&d, figures, lost, &mut note);
+    if let Some(more) = more_load(&load, growth) {
+        // Data that stops is worse than an overload, but load says more than a spare replica.
+        all.insert(if more.harmful { all.len() } else { 0 }, more);
     }
     if all.is_empty() {
-        all.push(Consequence { text: "no stated request depends on it".into(), harmful: false });
+        let text =
+            if optional { "no request fails: its callers answer without it" } else { "no stated request needs it" };
+        all.push(Consequence { text: text.into(), harmful: false });
     }
     all.sort_by_key(|c| !c.harmful);
     Outcome { consequences: all, load }
+}
+
+/// The busiest service after a loss, or how much the load grows where no utilisation is known.
+fn more_load(load: &[(Id, f64, f64)], growth: f64) -> Option<Consequence> {
+    let Some(((id, _, used), rest)) = load.split_first() else {
+        let text = format!("the other zones get up to {:.0}% more load", 100.0 * (growth - 1.0));
+        return (growth > 1.0).then_some(Consequence { text, harmful: false });
+    };
+    let others = match rest.iter().filter(|(.., used)| *used > 1.0).count() {
+        0 => String::new(),
+        1 => "; 1 more service is overloaded".to_owned(),
+        n => format!("; {n} more services are overloaded"),
+    };
+    let text = format!("{id} runs at {:.0}% of its capacity{others}", (100.0 * used).round());
+    Some(Consequence { text, harmful: *used > 1.0 })
 }
 
 /// Notes the quorums and the failover of a dataset.
@@ -182,28 +206,48 @@ fn replicas(d: &DatasetView<'_>, figures: &[Figure], lost: &[Part], note: &mut i
     match missed(&up).as_slice() {
         _ if left == 0 => return note(true, format!("the data of {id} has no replica left")),
         [] => {}
+        _ if r.scheme().value == Some(Scheme::LeaderlessQuorum) && *r.stated().sloppy_quorum() == Some(true) => {
+            return note(true, format!("{id} keeps {count}; with its sloppy quorum, reads can miss recent writes"));
+        }
         missed => {
-            let what = match missed.iter().filter(|q| **q == Quorum::Read).count() {
-                0 => "writes to",
-                reads if reads == missed.len() => "reads from",
-                _ => "reads and writes of",
+            let writes = missed.iter().any(|q| *q != Quorum::Read);
+            let reads = missed.contains(&Quorum::Read) || d.operations().any(|o| o.reads() && needs_leader(&o));
+            let what = match (reads, writes) {
+                (true, true) => "reads and writes of",
+                (true, false) => "reads from",
+                (false, _) => "writes to",
             };
             return note(true, format!("{what} {id} stop: {count} is no quorum"));
         }
     }
-    if !up[home] && r.scheme().value.is_some_and(crate::brief::Scheme::has_leader) {
+    if !up[home] && r.scheme().value.is_some_and(Scheme::has_leader) {
         let longest = figures.iter().find(|f| f.id == "D14" && f.part == "longest" && f.at == d.at);
         match longest.filter(|f| matches!(f.amount, Amount::Ms(_))) {
+            // The monitors that decide a failover usually run beside the replicas, but a brief does not place them.
+            Some(_) if 2 * left < up.len() && r.scheme().value.is_some_and(Scheme::is_single_leader) => {
+                note(true, format!("writes to {id} stop if its failover needs a majority of the replicas"));
+            }
             Some(time) => note(false, format!("writes to {id} fail for up to {}", time.shown())),
             None => note(true, format!("writes to {id} stop until a new leader is promoted")),
         }
-        if r.scheme().value == Some(crate::brief::Scheme::SingleLeaderAsync) {
-            note(true, format!("{id} can lose its most recent writes"));
+        if r.scheme().value == Some(Scheme::SingleLeaderAsync) {
+            let rebuilt = *d.stated().system_of_record() == Some(false);
+            note(!rebuilt, format!("{id} can lose its most recent writes"));
         }
     }
     let without = |i: usize| -> Vec<bool> { up.iter().enumerate().map(|(k, up)| *up && k != i).collect() };
     let last = left == 1 || (0..up.len()).any(|i| !missed(&without(i)).is_empty());
     note(false, format!("{id} keeps {count}{}", if last { "; the next loss can stop it" } else { "" }));
+}
+
+/// Whether a read stops together with the writes: it is stated to fail, or a consensus group has to confirm its leader.
+fn needs_leader(read: &OperationView<'_>) -> bool {
+    let confirmed =
+        matches!(read.read_path().value, Some(ReadPath::ReadIndex | ReadPath::LeaderLease | ReadPath::Quorum));
+    match (read.dataset.replication().scheme().value, *read.stated().under_partition()) {
+        (Some(scheme), Some(stated)) => scheme.has_leader() && stated == UnderPartition::Fail,
+        (scheme, _) => confirmed && scheme.is_some_and(Scheme::is_consensus),
+    }
 }
 
 /// Whether the brief plans for a loss and tests it.
@@ -268,17 +312,40 @@ mod tests {
 
     #[test]
     fn losses_add_up_unless_one_contains_the_other() {
-        let stopped = "writes to orders stop: 1 of 3 replicas is no quorum";
-        assert_eq!(lose(DEMO, &["zone home/a", "zone home/b"]), ["orders runs at 113% of its capacity", stopped]);
+        let stopped = "reads and writes of orders stop: 1 of 3 replicas is no quorum";
+        assert_eq!(lose(DEMO, &["zone home/a", "zone home/b"]), [stopped, "orders runs at 113% of its capacity"]);
         assert_eq!(lose(DEMO, &["zone home/b", "leader of orders"])[0], stopped);
         assert_eq!(lose(DEMO, &["zone home/a", "leader of orders"]), lose(DEMO, &["zone home/a"]));
+    }
+
+    #[test]
+    fn the_largest_zone_is_lost_and_all_overloads_are_counted() {
+        let service = |name, replicas| {
+            format!("[service.{name}]\nreplicas = {replicas}\nutil_peak = 0.7\nplacement = [\"eu/*\"]\n")
+        };
+        let zones = "schema = 1\n[region.eu.zone]\na = {}\nb = {}\nc = {}\n";
+        let text = format!("{zones}{}{}", service("even", 6), service("uneven", 4));
+        assert_eq!(lose(&text, &["zone eu/c"]), ["uneven runs at 140% of its capacity; 1 more service is overloaded"]);
+        let rows = summary(&crate::session::facts::of(&crate::brief::read(&text).unwrap(), None));
+        assert_eq!(rows[0].0, ["any zone"]);
+    }
+
+    #[test]
+    fn what_a_design_does_without_a_part_is_named() {
+        let preset = |name| crate::templates::preset(name).unwrap().text;
+        let two = ["zone home/a", "zone home/b"];
+        assert!(lose(preset("dynamo-cart"), &two)[0].contains("sloppy quorum"));
+        assert!(lose(preset("redis-sentinel"), &two)[0].contains("if its failover needs a majority"));
+        let soft = "schema = 1\n[workload.w]\nentry_service = \"a\"\n[service.a]\n[service.b]\n\
+                    [call.ab]\nfrom = \"a\"\nto = \"b\"\nfallback = \"cached\"\n";
+        assert_eq!(lose(soft, &["b"]), ["no request fails: its callers answer without it"]);
     }
 
     #[test]
     fn regions_and_asynchronous_leaders_can_be_lost() {
         let preset = |name| crate::templates::preset(name).unwrap().text;
         let east = lose(preset("spanner-f1"), &["region east"]);
-        assert!(east.contains(&"writes to ads stop: 2 of 5 replicas is no quorum".to_owned()), "{east:?}");
+        assert!(east.contains(&"reads and writes of ads stop: 2 of 5 replicas is no quorum".to_owned()), "{east:?}");
         assert_eq!(
             lose(preset("redis-sentinel"), &["leader of sessions"])[0],
             "sessions can lose its most recent writes"

@@ -34,6 +34,8 @@ pub struct Step {
     pub follow_up: bool,
     /// Text of the empty field that the question begins with; the options are examples.
     pub line: Option<&'static str>,
+    /// How to give each of several entities its own value.
+    pub example: Option<String>,
     pub options: Vec<Opt>,
     /// How a free answer is read.
     pub hint: String,
@@ -197,6 +199,35 @@ pub struct Delta {
     pub target: String,
     /// It misses that target afterwards.
     pub missed: bool,
+    /// How far beyond its target it is afterwards, as a share of the target.
+    pub beyond: f64,
+    /// The change that would bring it below its target.
+    pub needs: Option<&'static str>,
+}
+
+impl Delta {
+    /// "mail: worst-case load".
+    pub fn label(&self) -> String {
+        match about(&self.place) {
+            of if of.is_empty() => self.name.clone(),
+            of => format!("{of}: {}", self.name),
+        }
+    }
+
+    /// "mail: worst-case load 97200/s to 5400/s; misses 2000/s".
+    pub fn words(&self) -> String {
+        let verdict = match (self.missed, self.improved) {
+            (true, _) => format!("; misses {}", self.target),
+            (_, Some(false)) => "; worse".to_owned(),
+            _ => String::new(),
+        };
+        format!("{} {} to {}{verdict}", self.label(), self.before, self.after)
+    }
+}
+
+/// What a number is about, without the kind in front: `orders`, `orders.place`.
+pub fn about(place: &str) -> String {
+    place.split('.').skip(1).filter(|s| *s != "operation" && *s != "zone").collect::<Vec<_>>().join(".")
 }
 
 /// What would change.
@@ -216,7 +247,31 @@ pub struct Difference {
 }
 
 impl Difference {
-    /// The written fields, those of one entity together: `slo.main-latency` and `objective 99%, threshold 300ms`.
+    /// The numbers that exist before and after, bad news first: those furthest beyond their targets, then those that get worse.
+    pub fn ranked(&self) -> Vec<&Delta> {
+        let mut moved: Vec<_> = self.numbers.iter().filter(|n| !n.before.is_empty() && !n.after.is_empty()).collect();
+        let class = |n: &Delta| (!n.missed, n.improved != Some(false), n.target.is_empty());
+        moved.sort_by(|a, b| class(a).cmp(&class(b)).then(b.beyond.total_cmp(&a.beyond)));
+        moved
+    }
+
+    /// What is still needed where a number keeps missing its target.
+    pub fn still_needed(&self) -> Option<String> {
+        let ranked = self.ranked();
+        let needs = ranked.iter().find_map(|n| n.needs)?;
+        let of: Vec<String> = ranked.iter().filter(|n| n.needs == Some(needs)).map(|n| about(&n.place)).collect();
+        Some(format!("Still needed: {needs} for {}.", crate::decision::prose::names(&of, 3).replace('`', "")))
+    }
+
+    /// The first new finding of each rule that has more findings than before. A rule that lists only its worst cases shows
+    /// the next one when one is fixed, and that is not caused by the fix.
+    pub fn caused(&self) -> Vec<&Found> {
+        let count = |rows: &[Found], rule: &str| rows.iter().filter(|f| f.rule == rule).count();
+        let rules = self.appear.chunk_by(|a, b| a.rule == b.rule).map(|of| &of[0]);
+        rules.filter(|f| count(&self.appear, &f.rule) > count(&self.go, &f.rule)).collect()
+    }
+
+    /// The written fields, those of one entity together: `slo.main-latency` and `objective = 99%, threshold = 300ms`.
     pub fn written(&self) -> Vec<(String, String)> {
         let mut out: Vec<(String, String)> = Vec::new();
         for (path, value) in &self.writes {
@@ -227,7 +282,7 @@ impl Difference {
                 ("", "") => "removed".to_owned(),
                 ("", _) => "added".to_owned(),
                 (field, "") => format!("{field} removed"),
-                (field, value) => format!("{field} {value}"),
+                (field, value) => format!("{field} = {value}"),
             };
             match out.iter_mut().find(|(of, _)| of == entity) {
                 Some((_, texts)) => {

@@ -211,7 +211,7 @@ fn losses_are_combined_and_lead_to_their_failure() {
     press(&mut app, "<space>j");
     let screen = shown(&mut app, 80, 24);
     assert!(
-        screen.contains("Without zone home/b, zone home/c") && screen.contains("writes to orders stop"),
+        screen.contains("Without zone home/b, zone home/c") && screen.contains("reads and writes of orders stop"),
         "{screen}"
     );
     press(&mut app, "<cr>");

@@ -111,3 +111,52 @@ fn the_capacity_that_a_service_needs_causes_no_finding() {
         }
     }
 }
+
+const ZONES: &str = "[region.eu.zone]\na = {}\nb = {}\nc = {}\n[failure.zone]\nmode = \"zone_loss\"\nstance = \"tolerate_transparent\"\n";
+
+#[test]
+fn uneven_zones_lose_more_and_one_key_adds_instances_to_all_services() {
+    let service = |name| format!("[service.{name}]\nreplicas = 4\nutil_peak = 0.5\nplacement = [\"eu/*\"]\n");
+    let mut app = app_with(&format!("schema = 1\n{ZONES}{}{}", service("a"), service("b")));
+    let zone_down = |app: &dsbench::tui::app::App| app.session.facts.overview().services[0].zone_down.clone().unwrap();
+    assert_eq!(zone_down(&app).text, "100%", "two of four instances are in one zone");
+    press(&mut app, "4/PRT-09<cr>gj");
+    let offer = shown(&mut app, 200, 40);
+    assert!(offer.contains("fix all 2") && offer.contains("replicas 4 to 6"), "{offer}");
+    press(&mut app, "f");
+    assert!(app.session.facts.keys.open.iter().all(|k| k.rule.id != "PRT-09"));
+    assert_eq!(zone_down(&app).text, "51%");
+}
+
+#[test]
+fn a_service_in_one_zone_is_marked() {
+    let app = app_with(&format!("schema = 1\n{ZONES}[service.a]\nplacement = [\"eu/c\"]\n"));
+    let zone_down = app.session.facts.overview().services[0].zone_down.clone().unwrap();
+    assert_eq!((zone_down.text.as_str(), zone_down.missed), ("down", true));
+}
+
+#[test]
+fn a_fix_shows_first_what_it_leaves_above_capacity() {
+    let call = |(from, to)| format!("[call.{from}-{to}]\nfrom = \"{from}\"\nto = \"{to}\"\nattempts = 3\n");
+    let mut app = app_with(&format!(
+        "schema = 1\n[workload.main]\nentry_service = \"web\"\nrate_peak = \"100/s\"\n[service.web]\n\
+         [service.api]\ncapacity = \"200/s\"\n[service.mail]\ncapacity = \"200/s\"\n{}",
+        [("web", "api"), ("api", "mail")].map(call).concat()
+    ));
+    let left = "mail: worst-case load 900/s to 300/s; misses 200/s";
+    assert_eq!(app.session.facts.overview().effect[0].words(), left);
+    press(&mut app, "4");
+    let screen = shown(&mut app, 80, 24);
+    assert!(screen.contains("Still needed: a retry budget or more capacity for mail."), "{screen}");
+    press(&mut app, "f");
+    assert!(app.session.status.text.contains(left), "{}", app.session.status.text);
+}
+
+#[test]
+fn a_value_for_several_services_is_asked_for_with_their_names() {
+    let mut app = app_with(&diamond());
+    press(&mut app, "4/capacity<cr>gf");
+    let screen = shown(&mut app, 80, 24);
+    assert!(screen.contains("For auth, web, a, b.") && screen.contains("auth: 1200/s, web: ..."), "{screen}");
+    assert!(!screen.contains("of service"), "{screen}");
+}

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::numbers::capacity::{MAX_AFTER_FAILURE, arrivals, utilisation};
-use crate::numbers::facts::CallView;
+use crate::numbers::facts::{CallView, ServiceView};
 use crate::numbers::{Amount, Figure, Trace, World};
 
 /// A value as it is shown, and how it compares with its limit.
@@ -41,7 +41,7 @@ pub struct Service {
 }
 
 impl Service {
-    /// Whether the peak, a lost zone or retries can overload it.
+    /// Whether the peak, a lost zone or retries can overload or stop it.
     pub fn endangered(&self) -> bool {
         self.used.is_some_and(|(used, _)| used > 1.0) || self.zone_down.iter().chain(&self.worst).any(|m| m.missed)
     }
@@ -92,7 +92,7 @@ pub(super) fn services(w: &World<'_>, figures: &[Figure]) -> Vec<Service> {
                     && measured("D23", "storm", s.at).is_some_and(|m| !m.missed),
                 capacity: s.stated().capacity().map_or_else(String::new, |c| c.to_string()),
                 used,
-                zone_down: measured("D19", "lost", s.at).filter(|_| measured_here),
+                zone_down: measured("D19", "lost", s.at).filter(|_| measured_here).or_else(|| down(&s)),
                 worst,
                 notes: queues.chain(data).collect(),
                 name: s.id.to_string(),
@@ -101,6 +101,15 @@ pub(super) fn services(w: &World<'_>, figures: &[Figure]) -> Vec<Service> {
         })
         .collect();
     as_tree(w, all)
+}
+
+/// The mark of a service that has all its instances in one of several zones.
+fn down(s: &ServiceView<'_>) -> Option<Measured> {
+    let several = s.world.stated().region().values().map(|r| r.zone.len()).sum::<usize>() > 1;
+    let mut inputs = Trace::new();
+    let zones = several.then(|| s.zones(&mut inputs))??.len() as u64;
+    let gone = s.growth_without(1, zones, &mut inputs).is_infinite();
+    gone.then(|| Measured { text: "down".into(), missed: true, assumed: inputs.any_assumed() })
 }
 
 /// Each service below the first one that calls it.

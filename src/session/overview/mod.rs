@@ -9,7 +9,7 @@ pub use load::{Measured, Service};
 use std::collections::{HashMap, HashSet};
 
 use super::facts::{self, Facts, UNSTATED};
-use super::rows::Found;
+use super::rows::{Delta, Difference, Found};
 use crate::decision::{Design, lost_at_once, most_important};
 use crate::numbers::achievable::{Verdict, achievable};
 use crate::numbers::{At, Figure, World};
@@ -33,10 +33,12 @@ pub struct Overview {
     pub objectives: Vec<Objective>,
     /// The most harmful finding, with a fix that works.
     pub first: Option<Found>,
-    /// Numbers beyond their target that the fix changes: "orders: worst-case load 2700/s -> 900/s".
-    pub effect: Vec<String>,
+    /// The two numbers that say most about the fix, bad news first.
+    pub effect: Vec<Delta>,
     /// Other open errors.
     pub more: usize,
+    /// Protections that do not exist yet.
+    pub absent: usize,
     pub next: Option<Next>,
     /// The failure that reaches everything, where there is nothing to fix.
     pub risk: Option<String>,
@@ -67,7 +69,8 @@ pub fn of(facts: &Facts) -> Overview {
     let found = first.map(|key| {
         let Some(finding) = facts.in_full(&[key]).pop() else { return facts::named(key, false) };
         let fix = facts.first_fix(&finding).map(|(fix, after)| {
-            effect = improved(facts, &after);
+            let difference = Difference { numbers: facts::deltas(&facts.figures, &after), ..Difference::default() };
+            effect = difference.ranked().into_iter().take(2).cloned().collect();
             super::rows::Fix { text: fix.text.clone(), edits: fix.edits.clone(), touches: fix.touches }
         });
         Found { fix, ..facts::found(&finding, false) }
@@ -82,6 +85,7 @@ pub fn of(facts: &Facts) -> Overview {
         effect,
         objectives: objectives(&world, &facts.figures),
         more: facts.keys.contradictions().filter(|k| Some(*k) != first).count(),
+        absent: facts.counts().absent,
         first: found,
         next: design
             .as_ref()
@@ -164,20 +168,6 @@ fn about(field: &str, entities: &str) -> String {
     if entities.is_empty() { format!("the {name}") } else { format!("the {name} of {entities}") }
 }
 
-/// The numbers that miss their targets and that a fix changes.
-fn improved(facts: &Facts, after: &[Figure]) -> Vec<String> {
-    let beyond = |f: &Figure| f.distance().is_some_and(|d| d > 0.0);
-    let changes = crate::numbers::changes(&facts.figures, after);
-    let missed = changes.iter().filter_map(|c| Some((c.before.filter(|f| beyond(f))?, c.after?)));
-    missed
-        .map(|(before, after)| {
-            let target = if beyond(after) { "; still beyond its target" } else { "" };
-            let name = before.at.id.map_or_else(String::new, |id| id.to_string());
-            format!("{name}: {} {} to {}{target}", before.label, before.shown(), after.shown())
-        })
-        .collect()
-}
-
 fn objectives(w: &World<'_>, figures: &[Figure]) -> Vec<Objective> {
     let judged = achievable(w, figures);
     let rows = w.slos().zip(judged).filter_map(|(slo, judged)| {
@@ -228,6 +218,8 @@ mod tests {
         let first = seen.first.expect("a finding");
         assert_eq!(first.rule, "RTY-02");
         assert!(first.fix.is_some() && seen.more == 0);
+        let effect: Vec<String> = seen.effect.iter().map(Delta::words).collect();
+        assert_eq!(effect, ["orders: worst-case load 2700/s to 900/s", "payments: worst-case load 2430/s to 810/s"]);
         assert!(seen.objectives[0].text.starts_with("availability 99.9%: expected "), "{:?}", seen.objectives);
     }
 

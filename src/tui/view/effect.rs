@@ -5,17 +5,13 @@ use std::collections::HashMap;
 use ratatui::text::{Line, Span};
 
 use super::found_sign;
+pub(super) use crate::session::rows::about;
 use crate::session::rows::{Difference, Found, Number};
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 
 /// Numbers beyond so many lines are counted, not listed.
 const MOVED: usize = 8;
-
-/// What a number is about, without the kind in front: `orders`, `orders.place`.
-pub(super) fn about(place: &str) -> String {
-    place.split('.').skip(1).filter(|s| *s != "operation" && *s != "zone").collect::<Vec<_>>().join(".")
-}
 
 /// A name with its entity in front (`front: utilisation, zone lost`) filled or cut to exactly `cells`. Rows of one entity stand
 /// together and differ in their names, so the entity gives way first.
@@ -117,14 +113,9 @@ pub(super) fn difference_beside(d: &Difference, named: &[String], cells: u16, t:
     if moved.is_empty() {
         out.push(muted(" No numbers change".into()));
     }
-    if d.settled + d.asked > 0 {
-        let words = |n: usize| if n == 1 { "1 required answer".to_owned() } else { format!("{n} required answers") };
-        let text = match (d.settled, d.asked) {
-            (n, 0) => format!("gives {}", words(n)),
-            (0, n) => format!("needs {} more", words(n)),
-            (n, more) => format!("gives {}, needs {more} more", words(n)),
-        };
-        out.extend(super::hanging(" ", &text, cells, Role::Muted, t));
+    if d.settled != d.asked {
+        let more = if d.asked > d.settled { "more" } else { "fewer" };
+        out.push(muted(format!(" Missing answers: {} {more}", d.settled.abs_diff(d.asked))));
     }
     // One line where nothing comes or goes leaves room for the chart of the question.
     if d.appear.is_empty() && d.go.is_empty() {
@@ -189,9 +180,7 @@ mod tests {
             name: name.into(),
             before: "1".into(),
             after: "2".into(),
-            improved: None,
-            target: String::new(),
-            missed: false,
+            ..Delta::default()
         }
     }
 
@@ -217,6 +206,6 @@ mod tests {
         let theme = Theme::new(Palette::Mono, &Abilities::default());
         let d = Difference { settled: 2, asked: 1, ..Difference::default() };
         let text: Vec<String> = difference_lines(&d, 40, &theme).iter().map(ToString::to_string).collect();
-        assert!(text.contains(&" gives 2 required answers, needs 1 more".to_owned()), "{text:?}");
+        assert!(text.contains(&" Missing answers: 1 fewer".to_owned()), "{text:?}");
     }
 }

@@ -283,10 +283,12 @@ fn all_fixed(app: &mut App, row: &Row, found: &Found, cells: u16, room: usize, t
     if plan.edits.is_empty() {
         return wrapped("No automatic fix for all of them. Enter lists the findings.", cells, Role::Muted, t);
     }
-    let Plan { edits, fixed, difference, .. } = plan;
+    let Plan { edits, fixed, difference, touches, .. } = plan;
     let all = row.of.len();
-    let how_many = if *fixed < all { format!("fix {fixed} of {all}") } else { format!("fix all {all}") };
-    let mut lines = wrapped(&format!("{press}  {how_many}: {}", fixes::in_words(&brief, edits)), cells, Role::Good, t);
+    let how_many = if *fixed < all { format!("{fixed} of {all}") } else { format!("all {all}") };
+    let text = format!("fix {how_many}: {}{}", fixes::in_words(&brief, edits), touches.says());
+    let role = if *touches == Touches::Design { Role::Good } else { Role::Warn };
+    let mut lines = hanging(&format!("{press}  "), &text, cells, role, t);
     let left = room.saturating_sub(lines.len());
     lines.extend(effect(difference, &found.rule, cells, left, t));
     lines
@@ -334,20 +336,14 @@ const NUMBERS: usize = 6;
 /// The effect of a fix: new findings, then numbers, those that get worse or miss their target first.
 fn effect(d: &Difference, rule: &str, cells: u16, room: usize, t: &Theme) -> Vec<Line<'static>> {
     let mut lines = Vec::new();
-    let names = |rows: &[Found]| {
-        let mut names: Vec<&str> = rows.iter().map(|f| f.rule.as_str()).filter(|id| *id != rule).collect();
-        names.dedup();
-        names.join(", ")
-    };
-    let appear = names(&d.appear);
+    let appear = d.caused().iter().map(|f| f.rule.as_str()).collect::<Vec<_>>().join(", ");
     if !appear.is_empty() {
         lines.extend(wrapped(&format!(" causes {appear}"), cells, Role::Danger, t));
     }
     let others = d.go.iter().filter(|f| f.rule != rule && f.rule != UNPLANNED).count();
-    let settles = (others > 0).then(|| format!(" also settles {}", counted(others, "finding", "findings")));
-    let mut numbers: Vec<_> = d.numbers.iter().filter(|n| !n.before.is_empty() && !n.after.is_empty()).collect();
-    numbers.sort_by_key(|n| (n.improved != Some(false), !n.missed, n.target.is_empty()));
-    let room = room.saturating_sub(lines.len() + usize::from(settles.is_some()));
+    let needed = d.still_needed().map_or_else(Vec::new, |text| hanging(" ", &text, cells, Role::Warn, t));
+    let numbers = d.ranked();
+    let room = room.saturating_sub(lines.len() + needed.len());
     let (end, mut shown) = (lines.len() + room.saturating_sub(1), 0);
     for n in numbers.iter().take(NUMBERS) {
         let judged = |sign: &str| format!("  {sign} target {}", n.target);
@@ -357,19 +353,22 @@ fn effect(d: &Difference, rule: &str, cells: u16, room: usize, t: &Theme) -> Vec
             _ if n.target.is_empty() => (Role::Text, String::new()),
             _ => (Role::Good, judged(t.glyphs.good)),
         };
-        let of = super::effect::about(&n.place);
-        let name = if of.is_empty() { n.name.clone() } else { format!("{of}: {}", n.name) };
         let values = format!("{} {} {}{verdict}", n.before, t.glyphs.arrow, n.after);
-        let row = super::effect::pair(&name, &values, role, cells, t);
+        let row = super::effect::pair(&n.label(), &values, role, cells, t);
         if lines.len() + row.len() > end {
             break;
         }
         lines.extend(row);
         shown += 1;
     }
-    if numbers.len() > shown {
-        lines.extend(wrapped(&format!(" and {} more", numbers.len() - shown), cells, Role::Muted, t));
+    let rest = [
+        (numbers.len() > shown).then(|| counted(numbers.len() - shown, "more number changes", "more numbers change")),
+        (others > 0).then(|| format!("also settles {}", counted(others, "finding", "findings"))),
+    ];
+    let rest: Vec<String> = rest.into_iter().flatten().collect();
+    if !rest.is_empty() {
+        lines.extend(hanging(" ", &rest.join("; "), cells, Role::Muted, t));
     }
-    lines.extend(settles.into_iter().flat_map(|text| wrapped(&text, cells, Role::Muted, t)));
+    lines.extend(needed);
     lines
 }

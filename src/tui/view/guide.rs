@@ -34,6 +34,8 @@ fn question(app: &mut App, frame: &mut Frame, area: Rect, focus: bool) {
     let t = app.theme.clone();
     let g = &app.session.guide;
     let title = match g.step() {
+        // Questions about a single field have no code.
+        Some(step) if !step.id.starts_with('Q') => step.header.clone(),
         Some(step) => format!("{} {}", step.header, step.id),
         None => "Done".into(),
     };
@@ -86,6 +88,7 @@ fn question(app: &mut App, frame: &mut Frame, area: Rect, focus: bool) {
         if let Some(why) = line.as_ref().and_then(|entry| entry.error.as_deref()) {
             lines.extend(wrapped(why, cells, Role::Danger, &t));
         }
+        lines.extend(step.example.iter().flat_map(|example| wrapped(example, cells, Role::Muted, &t)));
         lines.push(Line::default());
     }
     let mut items: Vec<Item> = step

@@ -66,7 +66,8 @@ pub(super) fn summary(rows: &[(Vec<String>, Consequence)], cells: u16, t: &Theme
         return hanging(" ", losses::NOTHING, cells, Role::Muted, t);
     }
     let of = |names: &[String]| match names {
-        [first, rest @ ..] if rest.len() > 1 => format!("{first} or one of {} others: ", rest.len()),
+        [a, b, c] => format!("{a}, {b} or {c}: "),
+        [a, b, rest @ ..] if !rest.is_empty() => format!("{a}, {b} or one of {} more: ", rest.len()),
         _ => format!("{}: ", names.join(" or ")),
     };
     rows.iter().flat_map(|(names, worst)| consequence(&of(names), worst, cells, t)).collect()

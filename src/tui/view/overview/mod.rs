@@ -126,7 +126,12 @@ fn first_lines(seen: &Overview, brief: &Brief, cells: u16, t: &Theme) -> Vec<Lin
     let (mut out, cells) = (Vec::new(), cells.saturating_sub(1));
     match &seen.first {
         None => {
-            out.extend(wrapped("Nothing: the stated values fit together.", cells, Role::Good, t));
+            let absent = match seen.absent {
+                0 => String::new(),
+                1 => " 1 protection is missing: press 4.".to_owned(),
+                n => format!(" {n} protections are missing: press 4."),
+            };
+            out.extend(wrapped(&format!("No contradictions.{absent}"), cells, Role::Good, t));
             if let Some(risk) = &seen.risk {
                 out.extend(wrapped(&format!("Largest risk: {risk}"), cells, Role::Text, t));
             }
@@ -142,8 +147,9 @@ fn first_lines(seen: &Overview, brief: &Brief, cells: u16, t: &Theme) -> Vec<Lin
             out.extend(wrapped(found.text.lines().next().unwrap_or_default(), cells, Role::Text, t));
             if let Some(fix) = &found.fix {
                 out.extend(offered("f", fix, brief, cells, t));
-                for effect in seen.effect.iter().take(2) {
-                    out.extend(hanging("   ", effect, cells, Role::Changed, t));
+                for n in &seen.effect {
+                    let role = if n.missed || n.improved == Some(false) { Role::Danger } else { Role::Changed };
+                    out.extend(hanging("   ", &n.words(), cells, role, t));
                 }
             } else if let Some(advice) = found.text.lines().find_map(|line| line.strip_prefix("Or: ")) {
                 out.extend(wrapped(&format!("To do: {}", advice.trim_end_matches('.')), cells, Role::Text, t));

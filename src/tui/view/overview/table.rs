@@ -91,7 +91,7 @@ pub(super) fn lines(seen: &Overview, cursor: &Cursor, (width, rows): (u16, usize
     if !fits {
         let endangered = match all[..top].iter().chain(&all[top + count..]).filter(|s| s.endangered()).count() {
             0 => String::new(),
-            n => format!(", of which {n} can be overloaded"),
+            n => format!(", {n} of them at risk"),
         };
         out.extend(note(&format!("{} more services{endangered}; Down scrolls, / finds one", all.len() - count)));
     } else if out.len() < rows {
