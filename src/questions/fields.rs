@@ -170,14 +170,15 @@ pub fn in_words(fields: &[String]) -> Option<String> {
     Some(if listed.is_empty() { format!("{doc}?") } else { format!("{doc}?\nFor {}.", listed.join(", ")) })
 }
 
-/// How a different value is typed for each entity, with their names.
+/// How a value is typed, and a different one for each of several entities.
 pub fn example(fields: &[String]) -> Option<String> {
-    let [a, b, ..] = fields else { return None };
-    let value = match (field_at(a)?.ty)() {
-        Ty::Quantity { example, .. } => example,
-        _ => "...",
+    let field = field_at(fields.first()?);
+    let [a, b, ..] = fields else { return Some(format!("Expected: {}", hint(field))) };
+    let (first, value) = match (field?.ty)() {
+        Ty::Quantity { example, .. } => (String::new(), example),
+        _ => (format!("Expected: {}. ", hint(field)), "..."),
     };
-    Some(format!("One value for all, or one each:\n{}: {value}, {}: ...", named(a), named(b)))
+    Some(format!("{first}One value for all, or one each:\n{}: {value}, {}: ...", named(a), named(b)))
 }
 
 fn text(text: &str) -> &'static str {
@@ -228,6 +229,8 @@ fn hint(field: Option<&Field>) -> String {
 
 /// The label for a value that stays open.
 pub const UNKNOWN: &str = "Not known yet";
+/// What that option does.
+pub const OPENS: &str = "Records an open question.";
 
 /// Two to four options: the usual values or the words of the field, then that it is not known or does not apply.
 fn options(brief: &Brief, field: Option<&Field>, path: &str) -> Vec<Choice> {
@@ -268,9 +271,7 @@ fn options(brief: &Brief, field: Option<&Field>, path: &str) -> Vec<Choice> {
     }
     if out.len() < 4 {
         let hint = hint(field);
-        let what = format!(
-            "Records an open question. To answer, type {hint}. Different values: \"NAME: VALUE, NAME: VALUE\"."
-        );
+        let what = format!("{OPENS} To answer, type {hint}. Different values: \"NAME: VALUE, NAME: VALUE\".");
         out.push(Choice::new(UNKNOWN, text(&what)).opens(&["open_question"]));
     }
     if out.len() < 4 {

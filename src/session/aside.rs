@@ -5,6 +5,7 @@ use super::msg::Effect;
 use super::rows::{Reply, Step};
 use super::status::Status;
 use super::{Screen, Session};
+use crate::import::report::count;
 
 /// Whether a reply says that the value is not known yet.
 fn left_open(reply: &Reply) -> bool {
@@ -42,24 +43,31 @@ impl Session {
 
     /// Gives an answer about a few fields; after the last one come the findings.
     pub(super) fn give_aside(&mut self, step: &Step, reply: &Reply) -> Result<Vec<Effect>, Error> {
-        let before = self.facts.keys.open.len();
+        let (before, asked) = (self.facts.counts(), self.guide.asking.fields_of(&step.key));
         let (effects, _, problems) = self.give_to_all(step, reply)?;
+        // Entities that the answer left out are not asked about again at once.
+        self.guide.asking.fields.retain(|field| !asked.contains(field));
+        if self.guide.asking.fields.is_empty() {
+            self.guide.steps.clear();
+        } else {
+            self.refresh_steps();
+        }
         self.guide.drafts.remove(&step.key);
         self.guide.at = self.guide.open_from(0);
         self.settle();
         if self.guide.step().is_none() {
             self.go(self.asked_on);
         }
-        let settled = before.saturating_sub(self.facts.keys.open.len());
+        let after = self.facts.counts();
+        let said = |what: String| format!("{}: {what}. Press z to undo.", step.header);
+        let (errors, settled) =
+            (after.errors.saturating_sub(before.errors), before.on_defaults.saturating_sub(after.on_defaults));
         self.status = match problems.first() {
             Some(why) => Status::problem(format!("{}: not applied everywhere: {why}", step.header)),
-            None if left_open(reply) => Status::plain(format!("{}: left open. Press z to undo.", step.header)),
-            None if settled == 0 => Status::good(format!("{}: stated. Press z to undo.", step.header)),
-            None => Status::good(format!(
-                "{}: {} fewer. Press z to undo.",
-                step.header,
-                if settled == 1 { "1 finding".to_owned() } else { format!("{settled} findings") }
-            )),
+            None if left_open(reply) => Status::plain(said("left open".into())),
+            None if errors > 0 => Status::plain(said(format!("stated; this shows {}", count(errors, "error")))),
+            None if settled > 0 => Status::good(said(format!("{} fewer", count(settled, "finding")))),
+            None => Status::good(said("stated".into())),
         };
         Ok(effects)
     }

@@ -67,6 +67,11 @@ impl Asking {
         self.route.as_ref().and_then(|r| r.step(key)).ok_or_else(|| Error::NotAsked(key.to_owned()))
     }
 
+    /// The fields that a question is about, if it was made for them.
+    pub(super) fn fields_of(&self, key: &str) -> Vec<String> {
+        self.asked(key).map(|step| step.names.fields.clone()).unwrap_or_default()
+    }
+
     /// What an answer would do, or why it does not read. Changes nothing.
     pub fn answer(&self, brief: &Brief, facts: &Facts, key: &str, reply: &Reply) -> Result<Answered, Error> {
         let step = self.asked(key)?;
@@ -205,7 +210,9 @@ fn row(known: &Known, walk: &Walk, step: &questions::Step) -> Step {
         .options()
         .map(|o| Opt {
             label: o.label.to_owned(),
-            description: o.description.to_owned(),
+            // The screen shows how to type a value beside its field.
+            description: if o.label == questions::fields::UNKNOWN { questions::fields::OPENS } else { o.description }
+                .to_owned(),
             recommended: recommended.contains(o.label),
             chosen: chosen.contains(o.label),
             exclusive: step.question.exclusive.contains(&o.label),

@@ -326,8 +326,8 @@ pub(super) fn deltas(before: &[Figure], after: &[Figure]) -> Vec<Delta> {
             let (was, is) = (shown(change.before), shown(change.after));
             // A change too small to be seen is none.
             (was != is).then(|| {
-                let (figure, beyond) = (change.figure(), change.after.map_or(0.0, beyond));
-                let retried = beyond > 0.0 && figure.id == "D20" && !budgeted.contains(&figure.at);
+                let (figure, missed) = (change.figure(), change.after.is_some_and(|f| beyond(f) > 0.0));
+                let retried = missed && figure.id == "D20" && !budgeted.contains(&figure.at);
                 Delta {
                     id: figure.id.to_owned(),
                     place: figure.at.to_string(),
@@ -337,8 +337,8 @@ pub(super) fn deltas(before: &[Figure], after: &[Figure]) -> Vec<Delta> {
                     after: is,
                     improved: change.improved(),
                     target: change.after.and_then(|f| f.target.as_ref()).map(ToString::to_string).unwrap_or_default(),
-                    missed: beyond > 0.0,
-                    beyond,
+                    missed,
+                    beyond: change.before.map_or(0.0, beyond),
                     needs: retried.then_some("a retry budget or more capacity"),
                 }
             })

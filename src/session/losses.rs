@@ -69,6 +69,8 @@ pub struct Outcome {
     pub consequences: Vec<Consequence>,
     /// Services with their utilisation before and after, the highest first.
     pub load: Vec<(Id, f64, f64)>,
+    /// The share of requests that still succeed, if lost services fail some of them.
+    succeeding: Option<f64>,
 }
 
 /// Everything that can be lost.
@@ -90,9 +92,11 @@ pub fn summary(facts: &Facts) -> Vec<(Vec<String>, Consequence)> {
     let mut rows: Vec<(Vec<String>, Consequence)> = Vec::new();
     let parts = parts(&w);
     let zones: Vec<String> = parts.iter().filter(|part| matches!(part, Part::Zone(_))).map(Part::name).collect();
-    for part in parts {
-        let name = part.name();
-        let Some(worst) = outcome(&w, &facts.figures, &[part]).consequences.into_iter().next() else { continue };
+    let mut outcomes: Vec<_> =
+        parts.into_iter().map(|part| (part.name(), outcome(&w, &facts.figures, &[part]))).collect();
+    outcomes.sort_by(|(_, a), (_, b)| a.succeeding.unwrap_or(0.0).total_cmp(&b.succeeding.unwrap_or(0.0)));
+    for (name, outcome) in outcomes {
+        let Some(worst) = outcome.consequences.into_iter().next() else { continue };
         match rows.iter_mut().find(|(_, known)| *known == worst) {
             Some((names, _)) => names.push(name),
             None => rows.push((vec![name], worst)),
@@ -126,20 +130,23 @@ pub fn outcome(w: &World<'_>, figures: &[Figure], lost: &[Part]) -> Outcome {
             growth = growth.max(factor);
         }
     }
-    let mut optional = false;
+    let (mut optional, mut succeeding) = (false, None);
     for x in w.workloads() {
         let Some(needs) = dependencies(w, &x) else { continue };
         optional |= down.iter().any(|id| needs.soft.contains(&id.text()));
-        let shares = || needs.services.iter().filter(|n| down.contains(n.service.id)).map(|n| n.share);
+        let shares = needs.services.iter().filter(|n| down.contains(n.service.id)).map(|n| n.share);
+        let Some((most, sum)) = shares.map(|share| (share, share)).reduce(|a, b| (a.0.max(b.0), a.1 + b.1)) else {
+            continue;
+        };
         let of = if w.stated().workload().len() == 1 { String::new() } else { format!(" of {}", x.id) };
-        if shares().any(|share| share >= 1.0) {
-            note(true, format!("all requests{of} fail"));
-        } else if shares().next().is_some() {
-            note(
-                true,
-                format!("up to {}% of the requests{of} fail", show_short(100.0 * shares().sum::<f64>().min(1.0))),
-            );
-        }
+        let failing = sum.min(1.0);
+        let requests = if most >= 1.0 {
+            "all requests".to_owned()
+        } else {
+            format!("up to {}% of the requests", show_short(100.0 * failing))
+        };
+        note(true, format!("{requests}{of} fail"));
+        succeeding.get_or_insert(1.0 - failing);
     }
     for id in down.iter().filter(|id| !lost.contains(&Part::Service(**id))) {
         note(true, format!("{id} has no instance left"));
@@ -160,12 +167,11 @@ pub fn outcome(w: &World<'_>, figures: &[Figure], lost: &[Part]) -> Outcome {
         all.insert(if more.harmful { all.len() } else { 0 }, more);
     }
     if all.is_empty() {
-        let text =
-            if optional { "no request fails: its callers answer without it" } else { "no stated request needs it" };
+        let text = if optional { "no request fails; callers answer without it" } else { "no stated request needs it" };
         all.push(Consequence { text: text.into(), harmful: false });
     }
     all.sort_by_key(|c| !c.harmful);
-    Outcome { consequences: all, load }
+    Outcome { consequences: all, load, succeeding }
 }
 
 /// The busiest service after a loss, or how much the load grows where no utilisation is known.
@@ -338,7 +344,7 @@ mod tests {
         assert!(lose(preset("redis-sentinel"), &two)[0].contains("if its failover needs a majority"));
         let soft = "schema = 1\n[workload.w]\nentry_service = \"a\"\n[service.a]\n[service.b]\n\
                     [call.ab]\nfrom = \"a\"\nto = \"b\"\nfallback = \"cached\"\n";
-        assert_eq!(lose(soft, &["b"]), ["no request fails: its callers answer without it"]);
+        assert_eq!(lose(soft, &["b"]), ["no request fails; callers answer without it"]);
     }
 
     #[test]

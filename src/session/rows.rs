@@ -199,7 +199,7 @@ pub struct Delta {
     pub target: String,
     /// It misses that target afterwards.
     pub missed: bool,
-    /// How far beyond its target it is afterwards, as a share of the target.
+    /// How far beyond its target it was before, as a share of the target.
     pub beyond: f64,
     /// The change that would bring it below its target.
     pub needs: Option<&'static str>,
@@ -247,12 +247,16 @@ pub struct Difference {
 }
 
 impl Difference {
-    /// The numbers that exist before and after, bad news first: those furthest beyond their targets, then those that get worse.
+    /// The numbers that exist before and after, bad news first: those that miss their targets, then those that get worse. Among
+    /// them, the worst problem before the change comes first, and each entity once before any comes again.
     pub fn ranked(&self) -> Vec<&Delta> {
         let mut moved: Vec<_> = self.numbers.iter().filter(|n| !n.before.is_empty() && !n.after.is_empty()).collect();
         let class = |n: &Delta| (!n.missed, n.improved != Some(false), n.target.is_empty());
         moved.sort_by(|a, b| class(a).cmp(&class(b)).then(b.beyond.total_cmp(&a.beyond)));
-        moved
+        let mut met = foldhash::HashSet::default();
+        let mut moved: Vec<_> = moved.into_iter().map(|n| (!met.insert(&n.place), n)).collect();
+        moved.sort_by_key(|(again, _)| *again);
+        moved.into_iter().map(|(_, n)| n).collect()
     }
 
     /// What is still needed where a number keeps missing its target.

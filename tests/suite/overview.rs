@@ -160,3 +160,16 @@ fn a_value_for_several_services_is_asked_for_with_their_names() {
     assert!(screen.contains("For auth, web, a, b.") && screen.contains("auth: 1200/s, web: ..."), "{screen}");
     assert!(!screen.contains("of service"), "{screen}");
 }
+
+#[test]
+fn capacities_of_some_services_stay_when_the_others_are_answered() {
+    let mut app = app_with(&diamond());
+    press(&mut app, "4/capacity<cr>gfauth: 100/s, web: 2000/s, a: 20000/s of which");
+    assert!(shown(&mut app, 80, 24).contains("a: 20000/s of which"), "a long line stays in sight");
+    press(&mut app, "<ctrl-u>auth: 100/s, web: 2000/s<cr>");
+    assert_eq!(app.session.screen, Screen::Findings);
+    assert!(app.session.status.text.contains("1 error"), "{}", app.session.status.text);
+    press(&mut app, "Gf500/s<cr>");
+    let stated = app.session.doc.brief().service.values().map(|s| s.capacity.unwrap().to_string());
+    assert_eq!(stated.collect::<Vec<_>>(), ["100/s", "2000/s", "500/s", "500/s"]);
+}

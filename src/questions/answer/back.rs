@@ -17,7 +17,8 @@ use super::{SkipReason, Work, note_path, unsure};
 
 /// Takes back what the last answer wrote and nobody changed since.
 pub(super) fn take_back(known: &Known, walk: &Walk, step: &Step, work: &mut Work) -> Result<(), Vec<Error>> {
-    let remembered = walk.get(&step.key());
+    // A question about one field returns under the same key for other entities, whose answer replaces nothing.
+    let remembered = walk.get(&step.key()).filter(|_| step.names.fields.is_empty());
     let done = remembered.map_or_else(|| inferred(known, step), |r| r.done.clone());
     for done in done.iter().rev() {
         let now = work.brief.get(&done.path);

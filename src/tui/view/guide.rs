@@ -24,7 +24,9 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
         && text::width(&line.draft) + 3 > usize::from(regions.main.width)
     {
         let whole = regions.main.union(regions.third.take().unwrap_or(*side));
-        (regions.main, *side) = cut_top(whole, if line.error.is_some() { 7 } else { 5 });
+        let rows = |text: &str| wrapped(text, whole.width.saturating_sub(2), Role::Text, &app.theme).len() as u16;
+        let above = app.session.guide.step().map_or(1, |step| rows(&step.text));
+        (regions.main, *side) = cut_top(whole, above + line.error.as_deref().map_or(0, rows) + 4);
     }
     question(app, frame, regions.main, focus);
     side::draw(app, frame, &regions);
