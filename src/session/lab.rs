@@ -9,12 +9,12 @@ use super::msg::Effect;
 use super::status::Status;
 use super::variants::Variant;
 use super::{Screen, Session, lists};
-use crate::brief::record::{Fields, Inside, Slot};
-use crate::brief::{Brief, Edit, Field, Ty, Value};
+use crate::brief::{Brief, Edit, Value};
 use crate::numbers::sensitivity::again;
 use crate::numbers::{Amount, At, Figure, by_distance};
+use crate::whatif::fields::stated;
 pub use crate::whatif::nudge::nudge;
-use crate::whatif::steps::{Step, steps};
+use crate::whatif::steps::{MOST_TRIED, Step, steps};
 
 /// What stands for a value that is not there.
 const NOT_STATED: &str = "not stated";
@@ -30,6 +30,8 @@ pub struct Lab {
     pub knobs: Vec<Knob>,
     /// Fields without an effect are listed, too.
     pub unfolded: bool,
+    /// Each field was tried on the number; in a very large brief only its inputs are.
+    pub all_tried: bool,
     steps: Steps,
     pub cursor: usize,
     pub filter: String,
@@ -92,61 +94,12 @@ impl Knob {
     }
 }
 
+/// With more fields than this, trying each of them takes longer than a frame.
+const QUICK: usize = 120;
+
 fn knobs(brief: &Brief) -> Vec<Knob> {
-    let mut all = Vec::new();
-    gather(brief, &mut String::new(), DEEP, &mut all);
-    all
-}
-
-/// Levels below a table of the brief that are looked into.
-const DEEP: usize = 3;
-
-fn gather(record: &dyn Fields, path: &mut String, deep: usize, all: &mut Vec<Knob>) {
-    for (i, field) in record.table().iter().enumerate() {
-        let slot = record.slot(i);
-        let aside = path.is_empty() && ["notes", "schema"].contains(&field.name);
-        if slot.is_set() && !aside {
-            step(path, field.name, &mut |path| below(slot, field, path, deep, all));
-        }
-    }
-}
-
-fn below(slot: &dyn Slot, field: &Field, path: &mut String, deep: usize, all: &mut Vec<Knob>) {
-    match slot.inside() {
-        Inside::Fields(record) if deep > 0 => gather(record, path, deep - 1, all),
-        Inside::Entities(_) if deep > 0 => {
-            for (id, one) in slot.entities() {
-                step(path, id, &mut |path| below(one, field, path, deep - 1, all));
-            }
-        }
-        // Shares have names of their own, but no path to each.
-        Inside::Leaf if numeric(&(field.ty)()) => all.extend(slot.value().and_then(|value| knob(path, &value))),
-        _ => {}
-    }
-}
-
-/// One step down a path, and back.
-fn step(path: &mut String, name: &str, there: &mut dyn FnMut(&mut String)) {
-    let end = path.len();
-    if end > 0 {
-        path.push('.');
-    }
-    path.push_str(name);
-    there(path);
-    path.truncate(end);
-}
-
-fn numeric(ty: &Ty) -> bool {
-    match ty {
-        Ty::Int | Ty::Number | Ty::Quantity { .. } => true,
-        Ty::Either(a, _) => matches!(**a, Ty::Int | Ty::Number | Ty::Quantity { .. }),
-        _ => false,
-    }
-}
-
-fn knob(path: &str, value: &Value) -> Option<Knob> {
-    nudge(value, true)?;
-    Some(Knob { stated: entry::shown(value), ..Knob::new(path) })
+    let knob = |(path, value): &(String, Value)| Knob { stated: entry::shown(value), ..Knob::new(path) };
+    stated(brief).iter().map(knob).collect()
 }
 
 impl Session {
@@ -206,8 +159,9 @@ impl Session {
         let Some(figure) = facts.figures.iter().find(|f| Some(number_of(f)) == self.lab.number) else { return };
         let of = (self.state, self.lab.number);
         if self.lab.steps.of != of {
-            // Of a large brief a worker is asked.
-            let found = (!self.works_beside()).then(|| steps(self.doc.brief(), figure));
+            self.lab.all_tried = all.len() <= MOST_TRIED;
+            let slow = self.works_beside() || (self.beside && all.len() > QUICK);
+            let found = (!slow).then(|| steps(self.doc.brief(), figure));
             self.lab.steps = Steps { of, found, asked: false };
         }
         let found = self.lab.steps.found.as_deref().unwrap_or_default();
@@ -240,6 +194,11 @@ impl Session {
             return lab.knobs.len();
         }
         lab.knobs.iter().rposition(Knob::matters).map_or(0, |last| last + 1)
+    }
+
+    /// The number of fields, those that the filter hides included.
+    pub fn lab_fields(&self) -> usize {
+        self.lab.knobs.len() + self.lab.hidden.len()
     }
 
     /// The highlighted field.
@@ -397,6 +356,7 @@ impl Session {
 mod tests {
     use super::*;
     use crate::brief::field_at;
+    use crate::whatif::fields::numeric;
 
     /// The fields of the Lab are the numbers among everything that is stated, found by a shorter way.
     #[test]

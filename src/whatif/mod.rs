@@ -5,6 +5,7 @@
 pub mod axis;
 pub mod cost;
 mod error;
+pub(crate) mod fields;
 pub mod goal;
 pub mod nudge;
 pub mod search;

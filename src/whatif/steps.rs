@@ -1,5 +1,8 @@
-//! The effect of one step of each input on a number, the largest first.
+//! The effect of one step of each field on a number, the largest first.
 
+use std::collections::HashSet;
+
+use super::fields;
 use super::nudge::nudge;
 use crate::brief::{Brief, Edit, Value, apply, field_at};
 use crate::numbers::sensitivity::again;
@@ -19,14 +22,22 @@ pub struct Step {
     pub effect: f64,
 }
 
-/// The inputs of a number whose steps change it: improvements first, the largest on top.
+/// In a brief with more numeric fields, trying all of them takes seconds, so only the inputs of the number are tried.
+pub const MOST_TRIED: usize = 500;
+
+/// A smaller relative change is an error of rounding.
+const NOISE: f64 = 1e-12;
+
+/// The fields whose steps change a number: improvements first, the largest on top.
 pub fn steps(brief: &Brief, figure: &Figure) -> Vec<Step> {
+    let inputs = figure.trace.inputs.iter().filter_map(|input| field(brief, input));
+    // A number may name only its main inputs, such as the worst of several paths.
+    let others = Some(fields::stated(brief)).filter(|all| all.len() <= MOST_TRIED).unwrap_or_default();
+    let (mut seen, mut trial) = (HashSet::new(), brief.clone());
     let mut out: Vec<Step> = Vec::new();
-    for input in &figure.trace.inputs {
-        if let Some((path, value, stated)) = field(brief, input)
-            && !out.iter().any(|s| s.path == path)
-        {
-            let tried = [false, true].into_iter().filter_map(|up| step(brief, figure, &path, &value, stated, up));
+    for (path, value, stated) in inputs.chain(others.into_iter().map(|(path, value)| (path, value, true))) {
+        if seen.insert(path.clone()) {
+            let tried = [false, true].into_iter().filter_map(|up| step(&mut trial, figure, &path, &value, stated, up));
             out.extend(tried.max_by(|a, b| a.effect.total_cmp(&b.effect)));
         }
     }
@@ -34,17 +45,19 @@ pub fn steps(brief: &Brief, figure: &Figure) -> Vec<Step> {
     out
 }
 
-fn step(brief: &Brief, figure: &Figure, path: &str, value: &Value, stated: bool, up: bool) -> Option<Step> {
+/// Tries one step and undoes it.
+fn step(brief: &mut Brief, figure: &Figure, path: &str, value: &Value, stated: bool, up: bool) -> Option<Step> {
     let next = nudge(value, up).filter(|next| next != value)?;
-    let mut changed = brief.clone();
-    apply(&mut changed, &[Edit::set(path, next.clone())]).ok()?;
-    let result = again(&changed, figure)?.amount;
+    let undo = apply(brief, &[Edit::set(path, next.clone())]).ok()?;
+    let result = again(brief, figure);
+    apply(brief, &undo).ok()?;
+    let result = result?.amount;
     let (before, after) = (size(&figure.amount)?, size(&result)?);
     let change = if before == 0.0 { after } else { after / before - 1.0 };
     // Nines are compared by what is missing to them.
     let lower = figure.better == Better::Lower || matches!(figure.amount, Amount::Availability { .. });
     let effect = if lower { -change } else { change };
-    (change != 0.0).then(|| Step { path: path.to_owned(), value: value.clone(), stated, next, result, effect })
+    (change.abs() > NOISE).then(|| Step { path: path.to_owned(), value: value.clone(), stated, next, result, effect })
 }
 
 /// What is compared of an amount: of an availability the part that is missing, where nines hide the change.
@@ -95,6 +108,22 @@ mod tests {
         // Two attempts in the place of three.
         let change = attempts.result.number().unwrap() / load.amount.number().unwrap();
         assert!((change - 2.0 / 3.0).abs() < 1e-9, "{attempts:?}");
+    }
+
+    #[test]
+    fn a_field_on_a_second_path_changes_the_load_and_one_on_no_path_does_not() {
+        let call = |id: &str| format!("[call.{id}]\nfrom = \"{}\"\nto = \"{}\"\nattempts = 3\n", &id[..1], &id[1..]);
+        let text = format!(
+            "schema = 1\n[workload.w]\nentry_service = \"a\"\nrate_peak = \"10/s\"\n[service.a]\n[service.b]\n\
+             [service.c]\n[service.d]\n{}",
+            ["ab", "bc", "ac", "ad"].map(call).concat()
+        );
+        let brief = crate::brief::read(&text).unwrap();
+        let figures = derive(&brief);
+        let found = steps(&brief, figures.iter().find(|f| f.key() == "D20/service.c#load").unwrap());
+        let result = |path: &str| found.iter().find(|s| s.path == path).and_then(|s| s.result.number());
+        // 10/s x (3 x 3 + 2) in the place of 10/s x (3 x 3 + 3).
+        assert_eq!((result("call.ac.attempts"), result("call.ad.attempts")), (Some(110.0), None));
     }
 
     #[test]
