@@ -225,7 +225,10 @@ impl Session {
         let world = World::new(self.doc.brief());
         self.charts_beside().find_map(|chart| {
             let mut all = chart.entities(&world);
-            all.sort_by_key(|at| !(about.starts_with(&at.to_string()) || about == at.to_string()));
+            // The chart of another entity would pass for that of this one.
+            if let Some(own) = all.iter().find(|at| format!("{about}.").starts_with(&format!("{at}."))) {
+                all = vec![*own];
+            }
             all.iter().take(3).find_map(|at| chart.draw(&world, at)).map(|p| (chart, p))
         })
     }

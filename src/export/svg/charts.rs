@@ -80,10 +80,10 @@ fn alt(chart: &Chart, p: &Shown) -> String {
 }
 
 fn plot(canvas: &mut Canvas, chart: &Chart, p: &Shown) -> f64 {
-    let Drawn::Lines(lines) = &p.drawn else { return TOP };
+    let lines = &p.in_sight(chart);
     let points = || lines.iter().flat_map(|l| l.points.iter().copied());
     let here = p.here.as_ref().map(|h| (h.x, h.y));
-    let xs = Scale::new(points().chain(here).map(|q| q.0), chart.x.log);
+    let xs = Scale::new(p.places().chain(here.map(|q| q.0)), chart.x.log);
     let ys = Scale::new(points().chain(here).map(|q| q.1).chain(p.limit.as_ref().map(|l| l.value)), chart.y.log);
     let (Some(xs), Some(ys)) = (xs, ys) else { return TOP };
     let (x, y) = (|part: f64| LEFT + part * WIDE, |part: f64| TOP + (1.0 - part) * TALL);

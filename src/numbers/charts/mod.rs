@@ -119,7 +119,31 @@ pub struct Limit {
 /// A change of less than this share of the largest value is not visible.
 const VISIBLE: f64 = 0.05;
 
+/// An axis ends at this multiple of the limit, so that the place where a line crosses the limit stays visible.
+const HEADROOM: f64 = 3.0;
+
 impl Picture {
+    /// The lines as they are drawn: one that rises far above the limit is cut, and its name says how far it rises.
+    pub fn in_sight(&self, chart: &Chart) -> Vec<Line> {
+        let Drawn::Lines(lines) = &self.drawn else { return Vec::new() };
+        let Some(limit) = self.limit.as_ref().filter(|_| !chart.y.log) else { return lines.clone() };
+        let starts = lines.iter().filter_map(|l| l.points.first()).map(|p| p.1);
+        let top = HEADROOM * starts.chain(self.here.as_ref().map(|h| h.y)).fold(limit.value, f64::max);
+        let cut = |line: &Line| {
+            let most = line.points.iter().map(|p| p.1).fold(0.0, f64::max);
+            let Some(x) = reaches(&line.points, top).filter(|_| most > top) else { return line.clone() };
+            let points = line.points.iter().copied().take_while(|p| p.1 < top).chain([(x, top)]).collect();
+            Line { name: format!("{}, up to {}", line.name, chart.y.unit.show(most)), points }
+        };
+        lines.iter().map(cut).collect()
+    }
+
+    /// The places across of all points, also of those that are cut.
+    pub fn places(&self) -> impl Iterator<Item = f64> {
+        let lines = if let Drawn::Lines(lines) = &self.drawn { lines.as_slice() } else { &[] };
+        lines.iter().flat_map(|l| l.points.iter().map(|p| p.0))
+    }
+
     /// Whether it has no visible change: then it shows nothing that one number does not.
     pub fn is_flat(&self) -> bool {
         match &self.drawn {
@@ -218,8 +242,15 @@ pub struct Here {
 }
 
 /// Every chart.
-pub static CHARTS: &[&Chart] =
-    &[&retries::LOAD, &load::WAIT, &load::SHARDS, &quorums::QUORUM_SIZES, &staleness::FRESHNESS, &money::BUDGET];
+pub static CHARTS: &[&Chart] = &[
+    &retries::LOAD,
+    &load::WAIT,
+    &load::SHARDS,
+    &quorums::QUORUM_SIZES,
+    &quorums::ELECTION_SIZES,
+    &staleness::FRESHNESS,
+    &money::BUDGET,
+];
 
 /// Steps of a line that is looked at.
 const FINE: u32 = 40;

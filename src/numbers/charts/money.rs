@@ -52,7 +52,8 @@ fn draw(w: &World<'_>, at: &At, _: u32) -> Option<Picture> {
     let result = format!("{causes} use {total} of the error budget{largest}.");
     let notes =
         if without.is_empty() { Vec::new() } else { vec![format!("Availability unknown: {}.", without.join(", "))] };
-    let limit = Some(Limit { value: 1.0, name: "error budget" });
+    // A limit far beyond the longest bar would leave all bars empty.
+    let limit = (bars[0].1 >= 0.25).then_some(Limit { value: 1.0, name: "error budget" });
     Some(Picture { at: *at, result, drawn: Drawn::Bars(bars), here: None, limit, used: sum, notes })
 }
 
@@ -74,6 +75,16 @@ mod tests {
         let picture = draw(&world, &world.slo("checkout-success").unwrap().at, 1).unwrap();
         assert_eq!(picture.result, "The known causes use 55.4% of the error budget.");
         assert_eq!(picture.notes, ["Availability unknown: gateway, cart."]);
+    }
+
+    #[test]
+    fn bars_far_below_the_budget_are_compared_with_each_other() {
+        let limit = |objective: &str| {
+            let brief = example(&[Edit::set("slo.checkout-success.objective", objective)]);
+            let world = World::new(&brief);
+            draw(&world, &world.slo("checkout-success").unwrap().at, 1).unwrap().limit.is_some()
+        };
+        assert_eq!((limit("99.95%"), limit("99%")), (true, false));
     }
 
     #[test]

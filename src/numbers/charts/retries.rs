@@ -71,7 +71,7 @@ fn result(at: &At, free: &[(f64, f64)], held: Option<&[(f64, f64)]>, limit: Opti
             format!("Even with retry budgets, {share}% failed calls are enough to overload {name}.")
         }
         (Some(share), None) => {
-            format!("{share}% failed calls are enough to overload {name}: {} of {}.", show(last), show(cap))
+            format!("{share}% failed calls are enough to overload {name}. Its capacity is {}.", show(cap))
         }
     }
 }
@@ -113,11 +113,24 @@ mod tests {
     }
 
     fn result_of(attempts: u32, budget: &str, capacity: &str) -> String {
+        picture_of(attempts, budget, capacity).result
+    }
+
+    fn picture_of(attempts: u32, budget: &str, capacity: &str) -> Picture {
         let text = format!(
             "schema = 1\n[workload.w]\nentry_service = \"a\"\nrate_peak = \"100/s\"\n[service.a]\n[service.b]\n{capacity}\n\
              [call.ab]\nfrom = \"a\"\nto = \"b\"\nattempts = {attempts}\n{budget}\n"
         );
-        pictures(&text).remove(0).0.result
+        pictures(&text).remove(0).0
+    }
+
+    #[test]
+    fn a_line_far_above_the_limit_is_cut_and_says_where_it_ends() {
+        let seen = |attempts| picture_of(attempts, "", "capacity = \"200/s\"").in_sight(&LOAD).remove(0);
+        let (cut, whole) = (seen(10), seen(5));
+        let (x, y) = *cut.points.last().unwrap();
+        assert!(cut.name == "now, up to 1000/s" && y == 600.0 && (0.85..0.9).contains(&x), "{cut:?}");
+        assert_eq!((whole.name.as_str(), whole.points.last()), ("now", Some(&(1.0, 500.0))));
     }
 
     #[test]
@@ -125,7 +138,7 @@ mod tests {
         let budget = "retry_budget = { kind = \"ratio\", fraction = 0.1 }";
         let cap = |n: u32| format!("capacity = \"{n}/s\"");
         // Two attempts: 1 + q times the load.
-        assert_eq!(result_of(2, "", &cap(150)), "50% failed calls are enough to overload b: 200/s of 150/s.");
+        assert_eq!(result_of(2, "", &cap(150)), "50% failed calls are enough to overload b. Its capacity is 150/s.");
         let held = "Without retry budgets, 50% failed calls are enough to overload b.";
         assert_eq!(result_of(2, budget, &cap(150)), held);
         let late = "Even with retry budgets, 5% failed calls are enough to overload b.";

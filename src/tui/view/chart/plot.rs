@@ -62,10 +62,13 @@ fn drawn(
     let points = || series.iter().flat_map(|l| l.points.iter().copied());
     // A length is compared from nothing on; a logarithm has no nothing.
     let zero = (!chart.y.log).then_some(0.0);
-    let xs = Scale::new(points().map(|q| q.0), chart.x.log)?;
+    let xs = Scale::new(p.places(), chart.x.log)?;
     let ys = Scale::new(points().map(|q| q.1).chain(p.limit.as_ref().map(|l| l.value)).chain(zero), chart.y.log)?;
     let height = rows.checked_sub(2)?;
-    let row_of = |y: f64| ys.place(y).map(|part| ((1.0 - part) * (height.max(1) - 1) as f64).round() as usize);
+    // The row of the dot that the canvas sets, so that a label is level with its line.
+    let dots = if braille(t) { 4 } else { 1 };
+    let row_at = |part: f64| ((1.0 - part) * (height.max(1) * dots - 1) as f64).round() as usize / dots;
+    let row_of = |y: f64| ys.place(y).map(row_at);
     let mut labels = vec![String::new(); height];
     for (row, value) in [(0, ys.value(1.0)), (height.saturating_sub(1), ys.value(0.0))] {
         if let Some(label) = labels.get_mut(row) {
@@ -96,10 +99,11 @@ fn drawn(
         series.iter().map(|l| l.points.iter().filter_map(|q| place(*q)).collect()).collect();
     draw(&mut buffer, &curves, limit.as_ref().and_then(|(_, l)| ys.place(l.value)), t);
     let mut names = Names { taken: taken(&buffer), curves: curves.iter().map(|c| rows_of(c, width, height)).collect() };
-    if let Some((column, row)) =
-        p.here.as_ref().and_then(|h| place((h.x, h.y))).map(|(x, y)| {
-            ((x * (width - 1) as f64).round() as usize, ((1.0 - y) * (height - 1) as f64).round() as usize)
-        })
+    if let Some((column, row)) = p
+        .here
+        .as_ref()
+        .and_then(|h| place((h.x, h.y)))
+        .map(|(x, y)| ((x * (width - 1) as f64).round() as usize, row_at(y)))
     {
         buffer.set_string(column as u16, row as u16, t.glyphs.point[1], t.style(Role::Changed));
         names.taken[row][column] = true;
@@ -191,8 +195,12 @@ fn rows_of(curve: &[(f64, f64)], width: usize, height: usize) -> Vec<f64> {
         let (a, b) = (curve[after.saturating_sub(1)], curve[after]);
         if b.0 > a.0 { a.1 + (b.1 - a.1) * ((x - a.0) / (b.0 - a.0)).clamp(0.0, 1.0) } else { b.1 }
     };
-    let row = |column: usize| (1.0 - at(column as f64 / (width - 1) as f64)) * (height - 1) as f64;
-    if curve.is_empty() { vec![0.0; width] } else { (0..width).map(row).collect() }
+    // Behind its end a line is out of reach for names.
+    let row = |column: usize| match column as f64 / (width - 1) as f64 {
+        x if curve.last().is_none_or(|end| x > end.0 + 1e-9) => -2.0 * FURTHEST,
+        x => (1.0 - at(x)) * (height - 1) as f64,
+    };
+    (0..width).map(row).collect()
 }
 
 /// Rows between a line and its name, at most.
