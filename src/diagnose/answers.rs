@@ -84,7 +84,7 @@ impl Asked {
             Self::First(_, a, b) => {
                 format!("Which came first? Answer yes if {} came before {}, no if it came after.", a.onset, b.onset)
             }
-            Self::Number(_, h) => format!("Check this measurement. Is it true? {}", h.confirmed_by),
+            Self::Number(_, h) => format!("Do the measurements show {}?", h.confirmed_by.trim_end_matches('.')),
         }
     }
 

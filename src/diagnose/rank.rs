@@ -63,6 +63,11 @@ impl Standing {
         self.score - i32::from(self.hypothesis.prior)
     }
 
+    /// The score in words: "-1 point", "3 points".
+    pub fn points(&self) -> String {
+        format!("{} {}", self.score, if self.score.abs() == 1 { "point" } else { "points" })
+    }
+
     /// What speaks for it.
     pub fn speaks_for(&self) -> impl Iterator<Item = &Evidence> {
         self.evidence.iter().filter(|e| e.weight > 0)

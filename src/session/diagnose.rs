@@ -7,13 +7,15 @@ use super::status::Status;
 use super::{Action, Screen, Session};
 use crate::brief::{Edit, Symptom};
 use crate::diagnose::{
-    Answer, Answers, Asked, Diagnosis, Evidence, Opened, Ranking, Standing, TREES, confirm, edits, incident, symptoms,
+    Answer, Answers, Asked, Entry, Evidence, Hypothesis, Opened, Ranking, Standing, TREES, confirm, edits, incident,
+    symptoms,
 };
 
 /// What the diagnose mode remembers.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Diagnosing {
     pub cursor: usize,
+    pub filter: String,
 }
 
 /// What a row is about.
@@ -47,6 +49,18 @@ pub struct Line {
     pub detail: String,
 }
 
+impl Line {
+    fn new(about: About, group: &str, label: &str, detail: String) -> Line {
+        let (group, label) = (group.to_owned(), label.to_owned());
+        Line { about, group, label, state: String::new(), next: false, marked: false, points: None, detail }
+    }
+
+    /// Whether a filter leaves it.
+    pub fn fits(&self, filter: &str) -> bool {
+        super::lists::matches(filter, &[&self.label, &self.state])
+    }
+}
+
 /// The first action.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct First {
@@ -55,11 +69,20 @@ pub struct First {
     pub remark: String,
 }
 
-/// The first step where no cause fits.
-const UNDO: &str = "Undo the last change: deployment, configuration, scaling.";
+/// The first steps where no cause fits.
+const NO_CAUSE: &str = "1. Undo the last change: deployment, configuration, scaling.\n\
+    2. Shed low-priority load until errors stop, then admit it in steps of 10%.\n\
+    3. Keep the evidence: logs, traces and metrics from before the start.";
+
+/// The heading of the general questions where no cause fits.
+const CHECK_NEXT: &str = "Check next";
 
 /// The state of a hypothesis whose number holds.
 const CONFIRMED: &str = "confirmed";
+/// Of one whose number does not hold.
+const RULED_OUT: &str = "ruled out";
+/// Of one whose signs were looked for and not seen.
+const UNLIKELY: &str = "unlikely";
 
 /// The order of trees by what is at stake: no writes at all, two histories, then slow or failing requests.
 fn urgency(ranking: &Ranking) -> usize {
@@ -90,15 +113,21 @@ impl Session {
     /// The first action, from the first symptom on.
     pub fn do_first(&self) -> Option<First> {
         let diagnosis = incident::of(self.doc.brief());
-        let ranking =
-            &diagnosis.trees.iter().min_by_key(|t| (t.ranking.confirmed().is_none(), urgency(&t.ranking)))?.ranking;
+        let order = |r: &&Ranking| (r.confirmed().is_none(), r.none_fits(), urgency(r));
+        let ranking = diagnosis.trees.iter().map(|t| &t.ranking).min_by_key(order)?;
         let tree = format!("{} {}", ranking.tree.id, ranking.tree.name);
         let (action, remark) = match ranking.confirmed() {
             _ if ranking.none_fits() => {
-                (UNDO.to_owned(), format!("{tree}: the observations rule out each of its causes."))
+                let out = ranking.standings.iter().filter(|s| s.ruled_out()).count();
+                let counts = [(ranking.standings.len() - out, UNLIKELY), (out, RULED_OUT)];
+                let counts = counts.iter().filter(|(n, _)| *n > 0).map(|(n, word)| format!("{n} {word}"));
+                (
+                    NO_CAUSE.to_owned(),
+                    format!("No cause of {} fits: {}.", ranking.tree.id, counts.collect::<Vec<_>>().join(", ")),
+                )
             }
             Some(s) => {
-                let cause = format!("{} {}", s.hypothesis.short(), s.hypothesis.name);
+                let cause = name(s.hypothesis);
                 (sentence(s.hypothesis.first), format!("Reversible. Helps if the cause is {cause}."))
             }
             None => (ranking.tree.first.to_owned(), format!("Reversible, whatever the cause. {tree}.")),
@@ -106,8 +135,15 @@ impl Session {
         Some(First { action, remark })
     }
 
-    /// The rows: symptoms, questions before any tree, then each open tree with what to ask next and its hypotheses.
+    /// The rows that the filter leaves.
     pub fn diagnose_rows(&self) -> Vec<Line> {
+        let mut rows = self.diagnose_lines();
+        rows.retain(|l| l.fits(&self.diagnose.filter));
+        rows
+    }
+
+    /// All rows: each open tree with its next question and its causes, then the symptoms and the general questions.
+    pub fn diagnose_lines(&self) -> Vec<Line> {
         let brief = self.doc.brief();
         let answers = incident::answers(brief);
         let diagnosis = incident::of(brief);
@@ -116,73 +152,67 @@ impl Session {
             self.tree_lines(opened, &answers, diagnosis.trees.len(), &mut out);
         }
         let seen = incident::incident(brief).and_then(|i| i.symptoms.clone()).unwrap_or_default();
-        out.extend(Symptom::ALL.iter().map(|s| symptom_line(*s, seen.contains(s))));
-        out.extend(entry_lines(&diagnosis, &answers));
+        let heading = if seen.is_empty() { "Select what you see. Space selects several symptoms." } else { "Symptoms" };
+        out.extend(Symptom::ALL.iter().map(|s| symptom_line(*s, seen.contains(s), heading)));
+        out.extend(entry_lines(&answers, if diagnosis.none_fits() { CHECK_NEXT } else { "Check in any case" }));
+        if diagnosis.none_fits() {
+            // The result comes first, then the questions that open other trees.
+            out.sort_by_key(|l| (!matches!(l.about, About::Nothing(_)), l.group != CHECK_NEXT));
+        }
         out
     }
 
     fn tree_lines(&self, opened: &Opened, answers: &Answers, trees: usize, out: &mut Vec<Line>) {
         let ranking = &opened.ranking;
         let group = format!("{} {}", ranking.tree.id, ranking.tree.name);
-        let line = |about, label: String| Line {
-            about,
-            group: group.clone(),
-            label,
-            state: String::new(),
-            next: false,
-            marked: false,
-            points: None,
-            detail: String::new(),
-        };
-        if let Some(next) = &opened.next {
+        let line = |about, label: &str, detail: String| Line::new(about, &group, label, detail);
+        let fits = !ranking.none_fits();
+        // Measurements for causes without any sign are not asked for one after the other.
+        if let Some(next) = opened.next.as_ref().filter(|_| fits) {
             let look = next.asked.look();
-            let look = if look.is_empty() { String::new() } else { format!("\n\nWhere to look: {look}") };
-            let about = About::Question(next.asked.id());
-            let mut detail = format!("{}{look}\n\nWhy this question: {}.", next.asked.text(), next.why.text());
-            // While the number is looked up, what can be done first is what counts.
+            let look = if look.is_empty() { String::new() } else { format!("Where to look: {look}\n\n") };
+            let mut detail = format!("{look}Why this question: {}.", next.why.text());
             if let Asked::Number(_, h) = next.asked
                 && let Some(s) = ranking.standings.iter().find(|s| s.hypothesis.id == h.id)
             {
-                detail = format!("{detail}\n\nReversible first step: {}\n\n{}", h.first, self.standing_detail(s));
+                detail = format!("Yes confirms {}; no rules it out.\n\n{}", name(h), self.standing_detail(s));
             }
-            out.push(Line { next: true, detail, ..line(about, next.asked.text()) });
+            out.push(Line { next: true, ..line(About::Question(next.asked.id()), &next.asked.text(), detail) });
         }
-        let fits = !ranking.none_fits();
         if fits && !ranking.supported() {
             let text = "There is no strong evidence yet. Answer the next question. The cause may not be in this list.";
-            out.push(Line { detail: text.to_owned(), ..line(About::Note, "No cause is likely yet".to_owned()) });
+            out.push(line(About::Note, "No cause is likely yet", text.to_owned()));
         } else if fits && ranking.close() {
-            let text = "Answer the question that separates them.";
             let label =
                 if ranking.tied() { "Two causes are equally likely" } else { "Two causes are almost equally likely" };
-            out.push(Line { detail: text.to_owned(), ..line(About::Note, label.to_owned()) });
+            out.push(line(About::Note, label, "Answer the question that separates them.".to_owned()));
         }
-        for s in &ranking.standings {
-            let mut l =
-                line(About::Hypothesis(s.hypothesis.id), format!("{} {}", s.hypothesis.short(), s.hypothesis.name));
-            l.state = match s.number {
-                Some(true) => CONFIRMED.to_owned(),
-                Some(false) => "ruled out".to_owned(),
-                None => points(s.score),
-            };
-            l.marked = s.supported && !s.ruled_out();
-            l.points = s.number.is_none().then_some(s.score);
-            l.detail = self.standing_detail(s);
+        let mut standings: Vec<&Standing> = ranking.standings.iter().collect();
+        standings.sort_by_key(|s| s.contradicted);
+        for s in standings {
+            let h = s.hypothesis;
+            let question = Asked::Number(ranking.tree, h).text();
+            let mut detail =
+                format!("{question} Yes confirms this cause; no rules it out.\n\n{}", self.standing_detail(s));
             if trees > 1 {
-                l.detail.push_str("\n\nScores from different trees are not comparable.");
+                detail.push_str("\n\nScores from different trees are not comparable.");
             }
-            out.push(l);
+            out.push(Line {
+                state: verdict(s).map_or_else(|| s.points(), str::to_owned),
+                marked: s.supported && !s.ruled_out(),
+                points: verdict(s).is_none().then_some(s.score),
+                ..line(About::Hypothesis(h.id), &name(h), detail)
+            });
         }
-        let nothing = line(About::Nothing(ranking.tree.id), "None of these causes fits".to_owned());
-        out.push(Line { marked: ranking.none_fits(), detail: nothing_detail(ranking.tree.id), ..nothing });
+        let record = format!("f adds an open question to the brief: \"{}\".", unknown(ranking, answers));
+        let detail = if fits { format!("Do first:\n{NO_CAUSE}\n\n{record}") } else { record };
+        out.push(Line { marked: !fits, ..line(About::Nothing(ranking.tree.id), "None of these causes fits", detail) });
         // What was answered stays in sight, so that it can be corrected.
-        for q in ranking.tree.questions {
-            let asked = Asked::Question(ranking.tree, q);
+        for asked in ranking.tree.questions.iter().map(|q| Asked::Question(ranking.tree, q)) {
             if let Some(answer) = answers.get(&asked) {
-                let mut l = line(About::Question(asked.id()), asked.text());
-                answer.word().clone_into(&mut l.state);
-                l.detail = format!("{}\n\nAnswer: {}. Press y, n or u to change it.", asked.text(), answer.word());
-                out.push(l);
+                let detail = format!("Answer: {}. Press y, n or u to change it.", answer.word());
+                let row = line(About::Question(asked.id()), &asked.text(), detail);
+                out.push(Line { state: answer.word().to_owned(), ..row });
             }
         }
     }
@@ -192,7 +222,7 @@ impl Session {
         let mut out = format!(
             "{}\n\nScore: {} ({} before any answer). A score is an estimate, not a measurement.",
             h.meaning,
-            points(s.score),
+            s.points(),
             h.prior
         );
         let evidence = |e: &Evidence| format!("\n{:+} {} ({})", e.weight, e.asked.text(), e.answer.word());
@@ -203,9 +233,9 @@ impl Session {
                 out.push_str(&format!("\n\n{heading}{text}"));
             }
         }
-        out.push_str(&format!("\n\nConfirmed only by: {}", h.confirmed_by));
-        for b in confirm(h, &self.facts.figures).into_iter().take(MOST_FIGURES) {
+        for (i, b) in confirm(h, &self.facts.figures).into_iter().take(MOST_FIGURES).enumerate() {
             let f = b.figure;
+            out.push_str(if i == 0 { "\n\nCurrent design:" } else { "" });
             out.push_str(&format!("\n{} {} of {} = {}: {}", f.id, f.label, f.at, f.shown(), b.says.text()));
         }
         let open: Vec<String> = self
@@ -217,7 +247,7 @@ impl Session {
             .map(crate::rules::Finding::key)
             .collect();
         if !open.is_empty() {
-            out.push_str(&format!("\nOpen findings: {}", open.join(", ")));
+            out.push_str(&format!("\n\nOpen findings: {}", open.join(", ")));
         }
         out.push_str(&format!(
             "\n\nReversible first step: {}\n\nPermanent fix: {}\n\nFields in the brief: {}",
@@ -282,20 +312,21 @@ impl Session {
                 self.ask_unknown(tree);
                 Vec::new()
             }
-            (Action::Why, About::Question(id)) => self.diagnose_page(id, None),
-            (Action::Why, About::Hypothesis(id)) => self.diagnose_page(id, Some(&row.detail)),
+            (Action::Why, About::Question(id)) => self.diagnose_page(id, &row),
+            (Action::Why, About::Hypothesis(id)) => self.diagnose_page(id, &row),
             _ => Vec::new(),
         }
     }
 
     /// The page of a question, or of a hypothesis as this incident stands with it.
-    fn diagnose_page(&mut self, id: &str, here: Option<&str>) -> Vec<Effect> {
-        if let Some(mut text) = crate::diagnose::explain(id) {
-            if let Some(here) = here {
-                text = format!("{}\n\n{}", text.lines().next().unwrap_or_default(), as_markdown(here));
-            }
-            self.dialogs.push(Dialog::Pager(super::dialog::Pager { title: id.to_owned(), text }));
-        }
+    fn diagnose_page(&mut self, id: &str, row: &Line) -> Vec<Effect> {
+        let body = match Asked::find(id) {
+            Some((Asked::Entry(_) | Asked::Number(..), _)) => Some(as_markdown(&row.detail)),
+            // The heading of the page names the id, which only the command line needs.
+            _ => crate::diagnose::explain(id).and_then(|page| Some(page.split_once("\n\n")?.1.to_owned())),
+        };
+        let text = format!("# {}\n\n{}", row.label, body.unwrap_or_default());
+        self.dialogs.push(Dialog::Pager(super::dialog::Pager { title: row.group.clone(), text }));
         Vec::new()
     }
 
@@ -311,7 +342,8 @@ impl Session {
         if let (Asked::Number(_, h), Answer::Yes) = (&asked, answer) {
             changes.push(Edit::set("brief.incident.cause", h.id));
         }
-        let effects = self.change_or_say(&format!("answer to {id}"), &changes);
+        let effects = self.change_or_say(&format!("answer {} to \"{}\"", answer.word(), asked.text()), &changes);
+        self.diagnose.filter.clear();
         let tree = asked.tree().map(|t| t.id);
         let moved = self.diagnose_to(|l| l.next && tree.is_none_or(|t| l.group.starts_with(t)));
         if !moved {
@@ -319,11 +351,13 @@ impl Session {
         }
         if !effects.is_empty() {
             self.status = match (&asked, answer) {
-                (Asked::Number(..), Answer::Yes) => {
-                    Status::good(format!("{id} is confirmed. Press f to add the consequences to the brief."))
+                (Asked::Number(_, h), Answer::Yes) => {
+                    Status::good(format!("{} is confirmed. Press f to add it to the brief.", name(h)))
                 }
-                (Asked::Number(..), Answer::No) => Status::good(format!("{id} is ruled out. Press z to undo.")),
-                _ => Status::good(format!("{id}: {}. Press z to undo.", answer.word())),
+                (Asked::Number(_, h), Answer::No) => {
+                    Status::good(format!("{} is ruled out. Press z to undo.", name(h)))
+                }
+                _ => Status::good(format!("Answered {}. Press z to undo.", answer.word())),
             };
         }
         effects
@@ -334,7 +368,7 @@ impl Session {
         let Some((Asked::Number(_, hypothesis), _)) = Asked::find(id) else { return };
         let mut changes = edits(hypothesis, self.doc.brief());
         if changes.is_empty() {
-            self.status = Status::plain(format!("The brief already contains the changes for {id}"));
+            self.status = Status::plain(format!("The brief already contains the changes for {}", name(hypothesis)));
             return;
         }
         let new: Vec<&str> = changes
@@ -351,7 +385,7 @@ impl Session {
         self.dialogs.push(Dialog::Confirm(Confirm {
             title: "Add to the brief?".into(),
             text,
-            yes: Consequence::Edit { what: format!("changes for {id}"), edits: changes },
+            yes: Consequence::Edit { what: format!("changes for {}", name(hypothesis)), edits: changes },
         }));
     }
 
@@ -360,12 +394,7 @@ impl Session {
         let diagnosis = incident::of(self.doc.brief());
         let Some(opened) = diagnosis.trees.iter().find(|t| t.ranking.tree.id == tree) else { return };
         let answers = incident::answers(self.doc.brief());
-        let asked = opened.ranking.tree.questions.iter().map(|q| Asked::Question(opened.ranking.tree, q));
-        let seen = asked.filter(|a| answers.get(a).is_some()).count();
-        let out = opened.ranking.standings.iter().filter(|s| s.ruled_out() || s.contradicted);
-        let out: Vec<&str> = out.map(|s| s.hypothesis.name).collect();
-        let ruled = if out.is_empty() { String::new() } else { format!("; ruled out: {}", out.join(", ")) };
-        let text = format!("Cause of the incident unknown ({seen} observations{ruled})");
+        let text = unknown(&opened.ranking, &answers);
         let mut row = toml::Table::new();
         row.insert("path".into(), "brief.incident.cause".into());
         row.insert("text".into(), text.clone().into());
@@ -388,25 +417,41 @@ impl Session {
         at.is_some()
     }
 
-    /// The cursor on what to ask next, else on the cause that was found, else on the symptoms.
+    /// The cursor on what to ask next, else on the result, else on the symptoms.
     fn diagnose_settle(&mut self) {
+        self.diagnose.filter.clear();
         let _ = self.diagnose_to(|l| l.next)
             || self.diagnose_to(|l| l.state == CONFIRMED)
+            || self.diagnose_to(|l| l.marked && matches!(l.about, About::Nothing(_)))
             || self.diagnose_to(|l| matches!(l.about, About::Symptom(_)));
     }
 }
 
-/// Actions where no cause of a tree fits.
-fn nothing_detail(tree: &str) -> String {
-    let mut out = format!(
-        "Do first:\n1. {UNDO}\n2. Shed low-priority load until errors stop, then admit it in steps of 10%.\n3. Keep the \
-         evidence: logs, traces and metrics from before the start.\n\nCheck next:"
-    );
-    for e in crate::diagnose::ENTRIES.iter().filter(|e| e.opens != tree) {
-        out.push_str(&format!("\n- {} Yes opens {}.", e.text, e.opens));
+/// "H2 Cold cache loop".
+fn name(h: &Hypothesis) -> String {
+    format!("{} {}", h.short(), h.name)
+}
+
+/// The state of a cause in the place of its points. Only a measurement confirms it or rules it out.
+fn verdict(s: &Standing) -> Option<&'static str> {
+    match s.number {
+        Some(true) => Some(CONFIRMED),
+        Some(false) => Some(RULED_OUT),
+        None => s.contradicted.then_some(UNLIKELY),
     }
-    out.push_str("\n- Another symptom opens another list of causes.");
-    out
+}
+
+/// The open question about an unknown cause, with the state of the causes that were checked.
+fn unknown(ranking: &Ranking, answers: &Answers) -> String {
+    let seen = ranking.tree.questions.iter().filter(|q| answers.get(&Asked::Question(ranking.tree, q)).is_some());
+    let seen = seen.count();
+    let mut parts = vec![format!("{seen} {}", if seen == 1 { "observation" } else { "observations" })];
+    for word in [RULED_OUT, UNLIKELY] {
+        let causes = ranking.standings.iter().filter(|s| verdict(s) == Some(word));
+        let names: Vec<&str> = causes.map(|s| s.hypothesis.name).collect();
+        parts.extend((!names.is_empty()).then(|| format!("{word}: {}", names.join(", "))));
+    }
+    format!("Cause of the incident unknown ({})", parts.join("; "))
 }
 
 /// A step as a sentence.
@@ -424,17 +469,13 @@ fn as_markdown(detail: &str) -> String {
     detail.split("\n\n").map(paragraph).collect::<Vec<_>>().join("\n\n")
 }
 
-fn points(n: i32) -> String {
-    format!("{n} {}", if n == 1 { "point" } else { "points" })
-}
-
 /// A symptom goes by a word of the trade; what is meant stands behind it.
 fn plainly(symptom: Symptom) -> &'static str {
     match symptom {
         Symptom::TwoLeaders => "",
         Symptom::DivergedData => ": replicas differ",
         Symptom::HotShard => ": one shard at its limit, low average",
-        Symptom::LoadStaysHigh => ": load stays high after the cause is gone",
+        Symptom::LoadStaysHigh => " after the cause is gone",
         Symptom::TailSpike => ": high p99, normal median",
         Symptom::QuorumLost => ": no writes can commit",
         Symptom::Herd => ": many simultaneous requests",
@@ -443,42 +484,25 @@ fn plainly(symptom: Symptom) -> &'static str {
     }
 }
 
-fn symptom_line(symptom: Symptom, seen: bool) -> Line {
+fn symptom_line(symptom: Symptom, seen: bool, heading: &str) -> Line {
     let mut looks: Vec<&str> = Vec::new();
     let mut opens: Vec<String> = Vec::new();
     for tree in symptoms::trees_of(symptom) {
         looks.extend(tree.looks);
         opens.push(format!("{} {}", tree.id, tree.name));
     }
-    Line {
-        about: About::Symptom(symptom),
-        group: "Which symptoms do you see?".to_owned(),
-        label: format!("{}{}", symptom.in_prose(), plainly(symptom)),
-        state: if seen { "seen".to_owned() } else { String::new() },
-        next: false,
-        marked: seen,
-        points: None,
-        detail: format!("Typical signs:\n- {}\n\nOpens {}.", looks.join("\n- "), opens.join(", ")),
-    }
+    let label = format!("{}{}", symptom.in_prose(), plainly(symptom));
+    let detail = format!("Typical signs:\n- {}\n\nOpens {}.", looks.join("\n- "), opens.join(", "));
+    let state = if seen { "seen" } else { "" }.to_owned();
+    Line { state, marked: seen, ..Line::new(About::Symptom(symptom), heading, &label, detail) }
 }
 
-fn entry_lines(diagnosis: &Diagnosis, answers: &Answers) -> Vec<Line> {
-    let open = |id: &str| diagnosis.entries.iter().any(|e| e.id == id);
-    crate::diagnose::ENTRIES
-        .iter()
-        .map(|e| {
-            let answer = answers.get(&Asked::Entry(e)).map_or("", Answer::word);
-            let tree = TREES.iter().find(|t| t.id == e.opens).map_or(e.opens, |t| t.name);
-            Line {
-                about: About::Question(e.id.to_owned()),
-                group: "Check in any case".to_owned(),
-                label: e.text.to_owned(),
-                state: if open(e.id) { String::new() } else { answer.to_owned() },
-                next: false,
-                marked: false,
-                points: None,
-                detail: format!("{}\n\nAnswering yes opens {} {tree}.", e.text, e.opens),
-            }
-        })
-        .collect()
+fn entry_lines(answers: &Answers, heading: &str) -> Vec<Line> {
+    let line = |e: &'static Entry| {
+        let tree = TREES.iter().find(|t| t.id == e.opens).map_or(e.opens, |t| t.name);
+        let detail = format!("Answering yes opens {} {tree}.", e.opens);
+        let state = answers.get(&Asked::Entry(e)).map_or("", Answer::word).to_owned();
+        Line { state, ..Line::new(About::Question(e.id.to_owned()), heading, e.text, detail) }
+    };
+    crate::diagnose::ENTRIES.iter().map(line).collect()
 }

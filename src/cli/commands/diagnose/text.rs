@@ -74,7 +74,7 @@ fn tree(opened: &Opened, beside: Option<&Beside>, out: &mut Out) -> io::Result<(
         writeln!(out, "  No cause is likely yet. Answer the next question.")?;
         for s in ranking.standings.iter().filter(|s| s.supported && !s.ruled_out()) {
             let h = s.hypothesis;
-            writeln!(out, "  {} {} has strong evidence, but a lower score: {} points.", h.short(), h.name, s.score)?;
+            writeln!(out, "  {} {} has strong evidence, but a lower score: {}.", h.short(), h.name, s.points())?;
         }
     }
     if let Some(next) = &opened.next {
@@ -131,8 +131,7 @@ fn hypothesis(s: &Standing, place: usize, full: bool, beside: Option<&Beside>, o
         None => "",
     };
     let name = out.paint(Style::Bold, &format!("{} {}", h.short(), h.name));
-    let unit = if s.score.abs() == 1 { "point" } else { "points" };
-    writeln!(out, "  {place}. {name}: {} {unit}{number}", s.score)?;
+    writeln!(out, "  {place}. {name}: {}{number}", s.points())?;
     if !full {
         return Ok(());
     }
