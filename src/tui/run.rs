@@ -105,8 +105,10 @@ fn prepare(options: Options, named: Option<PathBuf>, keymap: Keymap, theme: Them
     (session.beside, session.opening) = (true, true);
     session.templates = crate::store::templates::read(&options.dirs)
         .map_err(|error| Trouble::Told(format!("{error}\n{}", error.hint())))?;
-    if named.is_none() {
-        session.start.offer(&unsaved(&options.dirs));
+    if named == missing {
+        let mut found = unsaved(&options.dirs);
+        found.sort_by_key(|(file, ..)| file.file_name() != missing.as_deref().and_then(std::path::Path::file_name));
+        session.start.offer(&found);
     }
     let mut app = App::new(session, keymap, theme);
     let mut files = Files::new(options.dirs, marks);

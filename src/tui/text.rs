@@ -47,7 +47,7 @@ pub fn visible(text: &str) -> Cow<'_, str> {
     Cow::Owned(out)
 }
 
-/// Pasted text without terminal codes and other control characters; line ends and tabs stay.
+/// Pasted text without terminal codes and other hidden characters; line ends and tabs stay.
 pub fn pasted(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut chars = text.chars().peekable();
@@ -55,7 +55,7 @@ pub fn pasted(text: &str) -> String {
         if c == '\u{1b}' && chars.next_if_eq(&'[').is_some() {
             // A sequence ends with its first letter or sign from `@` on.
             while chars.next().is_some_and(|c| !('@'..='~').contains(&c)) {}
-        } else if !c.is_control() || matches!(c, '\n' | '\t') {
+        } else if !hidden(c) || matches!(c, '\n' | '\t') {
             out.push(c);
         }
     }
@@ -205,6 +205,7 @@ mod tests {
     fn a_paste_brings_no_terminal_codes() {
         assert_eq!(pasted("\u{1b}[31mred\u{1b}[0m\u{7} shop\n\tx"), "red shop\n\tx");
         assert_eq!(pasted("a\u{1b}b\u{9b}c\u{e9}"), "abc\u{e9}");
+        assert_eq!(pasted("pay\u{202e}lld\u{200b}\u{feff}"), "paylld");
     }
 
     #[test]

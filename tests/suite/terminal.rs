@@ -95,6 +95,22 @@ fn a_signal_restores_the_terminal_and_the_work_is_offered_again() {
     }
 }
 
+#[test]
+fn work_for_a_removed_file_is_offered_when_that_file_is_named() {
+    let home = home_with_brief();
+    let mut terminal = Terminal::start(home.path(), &["orders.brief.toml"], &[]);
+    change_a_timeout(&mut terminal);
+    terminal.signal("KILL");
+    terminal.end();
+    std::fs::remove_file(home.path().join("orders.brief.toml")).expect("the brief goes");
+    let mut terminal = Terminal::start(home.path(), &["orders.brief.toml"], &[]);
+    terminal.wait_for("1 answer not saved to the file; the file is gone");
+    terminal.press("\r");
+    terminal.wait_for("The last session ended unexpectedly");
+    terminal.press("nq");
+    assert_eq!(terminal.end().0, 0);
+}
+
 /// Opens the brief again, takes what is offered and saves it.
 fn take_back(home: &Path) {
     let mut terminal = Terminal::start(home, &["orders.brief.toml"], &[]);
