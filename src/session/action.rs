@@ -104,12 +104,38 @@ actions! {
     OtherFixes = "other-fixes",
     Yes = "yes",
     No = "no",
+    NextMatch = "next-match",
 }
 
 impl Action {
     /// The action of that name.
     pub fn named(word: &str) -> Option<Action> {
         Action::ALL.iter().copied().find(|a| a.word() == word)
+    }
+
+    /// Whether it works on every screen, but not while a dialog is open.
+    pub(super) fn needs_screen(self) -> bool {
+        use Action::{
+            Answers, Copy, Editor, Export, History, Import, Lose, New, OpenCoverage, OpenDiagnose, OpenReview, Redo,
+            Save, Undo,
+        };
+        [
+            Answers,
+            Copy,
+            Editor,
+            Export,
+            History,
+            Import,
+            Lose,
+            New,
+            OpenCoverage,
+            OpenDiagnose,
+            OpenReview,
+            Redo,
+            Save,
+            Undo,
+        ]
+        .contains(&self)
     }
 
     /// The digit of the screen that an action opens.

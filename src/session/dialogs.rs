@@ -48,8 +48,10 @@ impl Session {
                 self.refresh_preview();
             }
             // The filter hides every row, also the highlighted one.
-            (Dialog::Pick(_) | Dialog::Answers { .. } | Dialog::History { .. }, Action::Accept | Action::Toggle)
-                if self.rows_over().is_empty() => {}
+            (
+                Dialog::Pick(_) | Dialog::Answers { .. } | Dialog::History { .. } | Dialog::Explored { .. },
+                Action::Accept | Action::Toggle,
+            ) if self.rows_over().is_empty() => {}
             (Dialog::Pick(pick), Action::Accept) => return self.picked(&pick),
             (Dialog::Pick(_), Action::Toggle) => self.tick(),
             (Dialog::Compare { .. }, Action::Back) => self.compare_move(-1),
@@ -84,6 +86,12 @@ impl Session {
             }
             (_, Action::Help) => self.dialogs.push(Dialog::Help),
             (_, Action::Search) => self.ask_filter(),
+            // A key that was just looked up works at once.
+            (Dialog::Help, action) if action.needs_screen() => {
+                self.dialogs.pop();
+                return self.act(action);
+            }
+            (_, action) if action.needs_screen() => self.status = Status::plain("Close this dialog first: press Esc."),
             (_, action) => self.move_in_dialog(action),
         }
         Vec::new()
@@ -109,14 +117,10 @@ impl Session {
             _ => 0,
         };
         match self.dialogs.last_mut() {
-            Some(Dialog::Pick(Pick { cursor, .. }) | Dialog::Answers { cursor } | Dialog::History { cursor }) => {
-                *cursor = among(&shown, *cursor, by);
-            }
             Some(Dialog::Palette { cursor, .. }) => *cursor = lists::moved(*cursor, by, lines),
             Some(Dialog::Compare { .. }) => self.compare_scroll(by),
-            Some(Dialog::Explored { .. }) => self.explored_move(by),
             Some(Dialog::Export(_)) => self.export_move(by),
-            _ => {}
+            over => over.and_then(Dialog::row).into_iter().for_each(|cursor| *cursor = among(&shown, *cursor, by)),
         }
     }
 
@@ -148,11 +152,11 @@ impl Session {
         match self.dialogs.last() {
             Some(
                 Dialog::Pick(Pick { cursor, .. })
-                | Dialog::Palette { cursor, .. }
                 | Dialog::Answers { cursor }
                 | Dialog::History { cursor }
                 | Dialog::Explored { cursor },
-            ) => Some(*cursor),
+            ) => Some(self.rows_over().iter().position(|row| row == cursor).unwrap_or(*cursor)),
+            Some(Dialog::Palette { cursor, .. }) => Some(*cursor),
             Some(Dialog::Export(panel)) => Some(panel.cursor),
             Some(_) => None,
             None => match self.screen {

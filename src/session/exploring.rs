@@ -6,7 +6,7 @@ use super::effect_list;
 
 use super::msg::Effect;
 use super::status::Status;
-use super::{Error, Session, lists};
+use super::{Error, Session};
 use crate::brief::Edit;
 use crate::whatif::nudge::around;
 use crate::whatif::{self, Axis, LIMIT, Outcome, Plan, Point, cost};
@@ -208,12 +208,5 @@ impl Session {
         }
         self.lab_take(&edits);
         self.status = Status::plain("Loaded as trial values. Press Enter to keep them, p to pin them.");
-    }
-
-    pub(super) fn explored_move(&mut self, by: isize) {
-        let rows = self.lab.job.as_ref().map_or(0, |j| j.rows().len());
-        if let Some(Dialog::Explored { cursor }) = self.dialogs.last_mut() {
-            *cursor = lists::moved(*cursor, by, rows);
-        }
     }
 }

@@ -1,6 +1,7 @@
-//! Filters: `/` narrows the list that has the keys while a text is typed, Enter keeps the filter, Esc clears it.
+//! Filters: `/` narrows the list that has the keys, or finds text in the page. Enter keeps the filter, Esc clears it.
 
-use super::dialog::{Dialog, Entry, Purpose};
+use super::dialog::{Dialog, Entry, Pick, Purpose};
+use super::exporting::Panel;
 use super::lists::{matches, moved};
 use super::{Screen, Session};
 
@@ -8,6 +9,19 @@ impl Entry {
     /// Whether a filter is being typed: then the list below it stays in sight.
     pub fn filters(&self) -> bool {
         self.purpose == Purpose::Filter
+    }
+}
+
+impl Dialog {
+    /// The highlighted row, among all rows, of a list that [`Session::rows_over`] filters.
+    pub(super) fn row(&mut self) -> Option<&mut usize> {
+        match self {
+            Dialog::Pick(Pick { cursor, .. })
+            | Dialog::Answers { cursor }
+            | Dialog::History { cursor }
+            | Dialog::Explored { cursor } => Some(cursor),
+            _ => None,
+        }
     }
 }
 
@@ -28,12 +42,11 @@ impl Session {
         self.dialogs.iter().rfind(|d| !matches!(d, Dialog::Entry(e) if e.filters()))
     }
 
-    /// The filter of the list that has the keys; nothing where there is no list.
+    /// The filter of the list or page that has the keys; nothing where there is neither.
     pub fn filter(&self) -> Option<&String> {
         match (self.over(), self.screen) {
-            (Some(Dialog::Pick(_) | Dialog::Answers { .. } | Dialog::History { .. } | Dialog::Help), _) => {
-                Some(&self.over_filter)
-            }
+            (Some(Dialog::Entry(_) | Dialog::Confirm(_) | Dialog::Palette { .. }), _) | (None, Screen::Guide) => None,
+            (Some(_), _) => Some(&self.over_filter),
             (None, Screen::Start) => Some(&self.start.filter),
             (None, Screen::Overview) => Some(&self.overview.filter),
             (None, Screen::Workbench) => Some(&self.outline.filter),
@@ -42,7 +55,9 @@ impl Session {
             (None, Screen::Findings) => Some(&self.findings.filter),
             (None, Screen::Lab) => Some(&self.lab.filter),
             (None, Screen::Reference) => Some(&self.reference.filter),
-            (Some(_), _) | (None, Screen::Guide | Screen::Brief | Screen::Review | Screen::Diagnose) => None,
+            (None, Screen::Brief) => Some(&self.paper_filter),
+            (None, Screen::Review) => Some(&self.review.filter),
+            (None, Screen::Diagnose) => Some(&self.diagnose.filter),
         }
     }
 
@@ -55,13 +70,9 @@ impl Session {
             self.over_filter = text;
             let first = self.rows_over().first().copied().unwrap_or(0);
             let over = self.dialogs.iter_mut().rfind(|d| !matches!(d, Dialog::Entry(e) if e.filters()));
-            if let Some(
-                Dialog::Pick(super::dialog::Pick { cursor, .. })
-                | Dialog::Answers { cursor }
-                | Dialog::History { cursor },
-            ) = over
-            {
-                *cursor = first;
+            match over {
+                Some(Dialog::Compare { top, .. } | Dialog::Export(Panel { top, .. })) => *top = 0,
+                over => over.and_then(Dialog::row).into_iter().for_each(|cursor| *cursor = first),
             }
             return;
         }
@@ -86,6 +97,9 @@ impl Session {
                 self.lab.filter = text;
                 self.refresh_lab();
             }
+            Screen::Brief => self.paper_filter = text,
+            Screen::Review => (self.review.filter, self.review.cursor) = (text, 0),
+            Screen::Diagnose => (self.diagnose.filter, self.diagnose.cursor) = (text, 0),
             _ => {
                 if let Some((list, _)) = self.list_mut() {
                     (list.filter, list.cursor) = (text, 0);
@@ -113,6 +127,10 @@ impl Session {
                 let first = "initial state".to_owned();
                 fit(std::iter::once(first).chain(self.doc.changes().into_iter().map(str::to_owned)).collect())
             }
+            Some(Dialog::Explored { .. }) => {
+                let job = self.lab.job.iter();
+                fit(job.flat_map(|job| job.rows().into_iter().map(|point| job.words(point).0)).collect())
+            }
             _ => Vec::new(),
         }
     }
@@ -124,7 +142,8 @@ impl Session {
             self.dialogs.push(Dialog::Answers { cursor: self.guide.at });
             self.over_filter.clear();
         }
-        let Some(draft) = self.filter().cloned() else { return };
+        // The field also opens where there is nothing to search, so that the next letters do not run as commands.
+        let draft = self.filter().cloned().unwrap_or_default();
         let hint = "Words that must occur".to_owned();
         let entry = self.entry("Filter".into(), hint, draft, Purpose::Filter);
         self.dialogs.push(Dialog::Entry(entry));

@@ -200,6 +200,8 @@ pub struct Session {
     asked_on: Screen,
     pub side: Side,
     pub paper: Paper,
+    /// The text that is searched for in it.
+    pub paper_filter: String,
     pub guide: guide::Guide,
     pub outline: outline::Outline,
     pub numbers: List,
@@ -244,6 +246,8 @@ pub struct Session {
     pub pictures: bool,
     /// Ctrl-C was the last key: again means quit.
     cancelled: bool,
+    /// The last attempt to save failed.
+    save_failed: bool,
     /// Files that were read for an import.
     importing: Option<importing::Importing>,
     /// The last question was just answered: Enter exports.
@@ -278,6 +282,8 @@ impl Session {
         (self.overview, self.lab, self.review, self.diagnose) = Default::default();
         (self.numbers, self.findings, self.facts, self.plan) = Default::default();
         self.drafts.clear();
+        self.paper_filter.clear();
+        self.save_failed = false;
         self.exported = None;
         self.guide = guide::Guide { path: "trigger".into(), ..guide::Guide::default() };
         self.opening &= self.describes_something();
@@ -320,7 +326,7 @@ impl Session {
 
     /// What takes them once the help is closed.
     pub fn focus_below(&self) -> Focus {
-        self.focus_of(self.dialogs.iter().rfind(|d| **d != Dialog::Help))
+        self.focus_of(self.dialogs.iter().take_while(|d| **d != Dialog::Help).last())
     }
 
     fn focus_of(&self, dialog: Option<&Dialog>) -> Focus {

@@ -29,6 +29,8 @@ pub enum Msg {
     ChangedOutside,
     /// Something failed: the reason, and what to do.
     Trouble(String),
+    /// The file could not be saved: the reason, and what to do.
+    NotSaved(String),
     /// The file could not be saved because another program changed it.
     Conflict,
     /// The export would write over something that is not ours, or was edited by hand.

@@ -18,6 +18,7 @@ use crate::rules::Finding;
 pub struct Reviewing {
     pub cursor: usize,
     pub by: String,
+    pub filter: String,
 }
 
 /// What a row is about.
@@ -49,6 +50,13 @@ pub struct Line {
     pub found: Option<Found>,
 }
 
+impl Line {
+    /// Whether a filter leaves it.
+    pub fn fits(&self, filter: &str) -> bool {
+        super::lists::matches(filter, &[self.group, &self.label, &self.state])
+    }
+}
+
 /// The groups of findings, in their order.
 const GROUPS: [&str; 3] = ["Findings", "Findings based only on defaults", "Waived"];
 
@@ -77,7 +85,7 @@ impl Session {
     }
 
     /// The rows: what contradicts, what was fixed is gone, what a person judges, what others said, the verdict.
-    pub fn review_rows(&self) -> Vec<Line> {
+    pub fn review_lines(&self) -> Vec<Line> {
         let review = review::review(self.doc.brief(), self.facts.report(), self.today);
         let mut out = Vec::new();
         if review.missing > 0 {
@@ -102,6 +110,13 @@ impl Session {
         out.extend(review.points.iter().map(point_line));
         out.push(verdict_line(&review));
         out
+    }
+
+    /// The rows that the filter leaves.
+    pub fn review_rows(&self) -> Vec<Line> {
+        let mut rows = self.review_lines();
+        rows.retain(|l| l.fits(&self.review.filter));
+        rows
     }
 
     fn review_row(&self) -> Option<Line> {
@@ -321,6 +336,7 @@ impl Session {
         let order = (at + from..rows.len()).chain(0..rows.len().min(at));
         match order.into_iter().find(|i| rows[*i].waits) {
             Some(i) => self.review.cursor = i,
+            None if !self.review.filter.is_empty() => self.status = Status::plain("No other match is undecided."),
             None => self.status = Status::good("No decisions left. Press r to write the report."),
         }
     }

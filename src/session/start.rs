@@ -254,7 +254,7 @@ impl Session {
         items.extend(briefs.iter().map(|path| (name(path), String::new())));
         self.dialogs.push(Dialog::Pick(Pick {
             title: "Another brief".into(),
-            hint: "This brief is saved first.".into(),
+            hint: if self.open { "This brief is saved first." } else { "The briefs of this folder." }.into(),
             items,
             cursor: 0,
             ticks: None,

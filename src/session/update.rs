@@ -39,7 +39,9 @@ impl Session {
             Msg::Do(action) => return self.act(action),
             Msg::Draft(text) => self.draft(text),
             Msg::Point(row) => return self.point(row),
+            Msg::NotSaved(why) => (self.save_failed, self.status) = (true, Status::problem(why)),
             Msg::Saved => {
+                self.save_failed = false;
                 self.doc.mark_saved();
                 self.status = Status::good(format!("Saved {}", self.name));
             }
@@ -70,6 +72,7 @@ impl Session {
                 }
             },
             Msg::Merged(text) => {
+                self.save_failed = false;
                 // The text was read before it was saved.
                 let _ = self.doc.replace("changes by another program", &text);
                 self.doc.mark_saved();
@@ -198,7 +201,11 @@ impl Session {
         self.cancelled = true;
         self.keep_draft();
         self.dialogs.pop();
-        self.status = Status::plain("Press Ctrl-C again to save and quit");
+        self.status = Status::plain(match (self.doc.dirty() && self.doc.worked_on(), self.save_failed) {
+            (true, true) => "Saving failed. Ctrl-C tries it again; :quit! leaves without saving.",
+            (true, false) => "Press Ctrl-C again to save and quit",
+            (false, _) => "Press Ctrl-C again to quit",
+        });
         Vec::new()
     }
 
@@ -217,14 +224,14 @@ impl Session {
             Action::Redo => return self.travel(false),
             Action::New => return effect_list(Effect::LookBriefs),
             Action::Import => self.ask_import(),
-            Action::Save if self.open => return effect_list(Effect::Save { over: false }),
-            Action::Export if self.open => return effect_list(Effect::Export { force: false }),
-            Action::Editor if self.open => return effect_list(Effect::Editor),
-            Action::Answers if self.open => self.dialogs.push(Dialog::Answers { cursor: self.guide.at }),
+            Action::Save => return effect_list(Effect::Save { over: false }),
+            Action::Export => return effect_list(Effect::Export { force: false }),
+            Action::Editor => return effect_list(Effect::Editor),
+            Action::Answers => self.dialogs.push(Dialog::Answers { cursor: self.guide.at }),
             Action::Help => self.dialogs.push(Dialog::Help),
-            Action::History if self.open => self.dialogs.push(Dialog::History { cursor: self.doc.at() }),
-            Action::Charts if self.open => return self.open_charts(),
-            Action::Verify if self.open => return self.verify(),
+            Action::History => self.dialogs.push(Dialog::History { cursor: self.doc.at() }),
+            Action::Charts => return self.open_charts(),
+            Action::Verify => return self.verify(),
             Action::Quit => return effect_list(Effect::Quit { discard: false }),
             Action::Search => self.ask_filter(),
             Action::Copy => return self.copy(),
@@ -273,6 +280,9 @@ impl Session {
             Action::Answers => Some("The list of answers"),
             Action::History => Some("The list of changes"),
             Action::OpenCoverage => Some("The list of claims"),
+            Action::Lose => Some("Losing a part"),
+            Action::Charts => Some("A chart"),
+            Action::Verify | Action::Explore | Action::ExploreAll => Some("A search"),
             _ => None,
         }
     }
@@ -280,14 +290,14 @@ impl Session {
     /// What only the present screen knows.
     fn on(&mut self, action: Action) -> Vec<Effect> {
         match (self.screen, action) {
+            (_, Action::Lose) => self.ask_loss(),
             (_, Action::OpenReview) => self.open_review(),
             (_, Action::OpenDiagnose) => self.open_diagnose(),
-            (_, Action::OpenCoverage) if self.open => self.open_coverage(),
+            (_, Action::OpenCoverage) => self.open_coverage(),
             (Screen::Review, action) => return self.review_on(action),
             (Screen::Diagnose, action) => return self.diagnose_on(action),
             (Screen::Start, Action::Accept) => return self.start_accept(),
             (Screen::Start, Action::Example) => return Session::start_example(),
-            (Screen::Overview, Action::Lose) => self.ask_loss(),
             (Screen::Overview, Action::Apply) => return self.fix_first(),
             (Screen::Overview, Action::NextAnswer) => self.answer_next(),
             (Screen::Overview, Action::Accept) => self.overview_accept(),
@@ -333,7 +343,7 @@ impl Session {
                 self.numbers.sorted = !self.numbers.sorted;
                 self.numbers.cursor = 0;
             }
-            (_, Action::Explore | Action::ExploreAll) if self.open => {
+            (_, Action::Explore | Action::ExploreAll) => {
                 self.go(Screen::Lab);
                 self.ask_explore(action == Action::ExploreAll);
             }

@@ -154,6 +154,8 @@ impl Origin {
     pub fn words(self) -> String {
         match self {
             Self::Product(maker) => format!("default of {} ({})", maker.name(), maker.source()),
+            Self::Assumed => "default".to_owned(),
+            Self::NotApplicable => "not applicable".to_owned(),
             _ => self.word().to_owned(),
         }
     }

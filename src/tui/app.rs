@@ -33,6 +33,10 @@ pub struct App {
     untold: bool,
     /// First visible row of each scrolled region, by name.
     pub offsets: HashMap<&'static str, usize>,
+    /// The search in each page, by its name.
+    pub(super) finds: HashMap<&'static str, super::view::Find>,
+    /// The title of the page that is open over the screen.
+    title: Option<String>,
     /// Highest first row of the page on screen, known once it was drawn.
     pub page_end: usize,
     /// Rows of the page on screen.
@@ -111,6 +115,8 @@ impl App {
             entry: None,
             untold: false,
             offsets: HashMap::new(),
+            finds: HashMap::new(),
+            title: None,
             page_end: 0,
             page_rows: 0,
             spots: Vec::new(),
@@ -211,7 +217,8 @@ impl App {
     /// A key that only types is taken into the field that has the focus; [`App::tell`] passes the text on once for all
     /// keys that arrived together. False: the key means something else.
     pub fn types(&mut self, key: Key) -> bool {
-        if self.keymap.find(self.contexts(), key).is_some() {
+        // A terminal without bracketed paste sends a paste as keys.
+        if self.keymap.find(self.contexts(), key).is_some() || key.typed().is_some_and(super::text::hidden) {
             return false;
         }
         let typed = match self.session.focus() {
@@ -291,18 +298,23 @@ impl App {
         if paged && self.scroll(action) {
             return Vec::new();
         }
-        if action == Action::Help && self.session.dialogs.is_empty() {
-            self.offsets.insert("page", 0);
+        if action == Action::Help {
+            self.offsets.insert("help", 0);
         }
         self.session.update(Msg::Do(action))
     }
 
     fn scroll(&mut self, action: Action) -> bool {
-        let name = match (self.session.dialogs.is_empty(), self.session.paper) {
-            (false, _) => "page",
-            (true, Paper::Document) => "brief",
-            (true, _) => "drawing",
+        let name = match (self.session.focus(), self.session.paper) {
+            (Focus::Help, _) => "help",
+            (Focus::Pager, _) => "page",
+            (_, Paper::Document) => "brief",
+            _ => "drawing",
         };
+        if action == Action::NextMatch {
+            self.finds.entry(name).or_default().skip += 1;
+            return true;
+        }
         let at = self.offsets.entry(name).or_default();
         let rows = self.page_rows.saturating_sub(1).max(1);
         let to = match action {
@@ -318,8 +330,16 @@ impl App {
         true
     }
 
-    /// Fills the text field for the entry that has the focus now, when it is another one than before.
+    /// Starts a new page at its top, and fills the text field for a new entry.
     pub(super) fn sync(&mut self) {
+        let title = self.session.dialogs.iter().rev().find_map(|dialog| match dialog {
+            Dialog::Pager(pager) => Some(&pager.title),
+            _ => None,
+        });
+        if title != self.title.as_ref() {
+            self.title = title.cloned();
+            self.offsets.insert("page", 0);
+        }
         let now = match self.session.focus() {
             Focus::Text(id) | Focus::Area(id) => Some(id),
             Focus::Palette => Some(0),
@@ -334,13 +354,7 @@ impl App {
             Some(Dialog::Entry(entry)) if entry.suggests() => self.field = Field::suggested(entry.draft.clone()),
             Some(Dialog::Entry(entry)) => self.field = Field::new(entry.draft.clone()),
             Some(Dialog::Palette { query, .. }) => self.field = Field::new(query.clone()),
-            Some(Dialog::Pager(_)) => {
-                self.offsets.insert("page", 0);
-            }
             _ => {}
-        }
-        if now.is_none() {
-            self.offsets.insert("page", 0);
         }
     }
 }
@@ -349,14 +363,15 @@ impl App {
 fn contexts(focus: Focus) -> &'static [Context] {
     use Context::{
         Always, Area, Brief, Changes, Compared, Confirm, Diagnose, Explored, ExportPanel, Findings, Global, Guide, Lab,
-        List, Numbers, Outline, Overview, Pager, PaletteBox, Pick, Reference, Review, Sheet, Start, Text,
+        List, Numbers, Outline, Overview, Page, Pager, PaletteBox, Pick, Reference, Review, Sheet, Start, Text,
     };
     match focus {
         Focus::Text(_) => &[Text, Always],
         Focus::Area(_) => &[Area, Always],
         Focus::Palette => &[PaletteBox, Always],
         Focus::Confirm => &[Confirm, Global, Always],
-        Focus::Pager | Focus::Help => &[Pager, List, Global, Always],
+        Focus::Pager => &[Page, Pager, List, Global, Always],
+        Focus::Help => &[Pager, List, Global, Always],
         Focus::Pick => &[Pick, List, Pager, Global, Always],
         Focus::Answers => &[Start, List, Pager, Global, Always],
         Focus::Compare => &[Compared, List, Pager, Global, Always],
@@ -371,7 +386,7 @@ fn contexts(focus: Focus) -> &'static [Context] {
         Focus::Screen(Screen::Numbers) => &[Numbers, List, Global, Always],
         Focus::Screen(Screen::Findings) => &[Findings, List, Global, Always],
         Focus::Screen(Screen::Lab) => &[Lab, List, Global, Always],
-        Focus::Screen(Screen::Brief) => &[Brief, List, Global, Always],
+        Focus::Screen(Screen::Brief) => &[Brief, Page, List, Global, Always],
         Focus::Screen(Screen::Review) => &[Review, List, Global, Always],
         Focus::Screen(Screen::Diagnose) => &[Diagnose, List, Global, Always],
         Focus::Screen(Screen::Reference) => &[Reference, List, Global, Always],

@@ -326,14 +326,14 @@ impl Files {
         let text = match app.session.doc.text() {
             Ok(text) => text,
             Err(why) => {
-                app.update(Msg::Trouble(format!("not saved: {why}; your answers are kept in the journal")));
+                app.update(Msg::NotSaved(format!("not saved: {why}; your answers are kept in the journal")));
                 return;
             }
         };
         if let Some(old) = self.older.take()
             && let Err(error) = crate::store::backup(&document.path, &old)
         {
-            app.update(Msg::Trouble(format!("not saved: cannot back up the old file: {error}; {}", error.hint())));
+            app.update(Msg::NotSaved(format!("not saved: cannot back up the old file: {error}; {}", error.hint())));
             self.older = Some(old);
             return;
         }
@@ -357,7 +357,7 @@ impl Files {
                 app.update(Msg::Conflict);
             }
             Err(error) => {
-                app.update(Msg::Trouble(format!("{error}; {}", error.hint())));
+                app.update(Msg::NotSaved(format!("{error}; {}", error.hint())));
             }
         }
     }

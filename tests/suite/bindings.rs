@@ -272,6 +272,8 @@ const CASES: &[Case] = &[
         s.journalled() && !s.after.brief.contains("[dataset.cart]")
     }),
     ("confirm.close", On::Example, ":dataset.cart.class<cr><left>d", Seen::closed),
+    ("page.next-match", On::Example, "6/orders<cr>", |s| s.after.frame.contains("\"orders\": 2 of ")),
+    ("global.lose", On::Example, "3", |s| s.opened(pick) && s.after.frame.contains("Without zone")),
     ("pager.close", On::Example, "?", Seen::closed),
     ("text.accept", On::Example, ":call.gateway-orders.timeout<cr><cr><ctrl-u>300ms", |s| {
         s.journalled() && s.after.brief.contains("timeout = \"300ms\"")

@@ -389,7 +389,7 @@ fn charts_are_walked_and_read_as_tables_with_the_design_marked() {
     let mut titles = Vec::new();
     loop {
         let chart = shown(&mut app, 80, 24);
-        let title = chart.lines().nth(3).unwrap_or_default().to_owned();
+        let title = chart.lines().nth(2).unwrap_or_default().to_owned();
         assert!(!titles.contains(&title), "{title} comes twice");
         titles.push(title);
         press(&mut app, "t");

@@ -49,6 +49,8 @@ mod json_page;
 #[cfg(feature = "tui")]
 mod keymap;
 #[cfg(feature = "tui")]
+mod keys;
+#[cfg(feature = "tui")]
 mod lab;
 mod mistakes;
 #[cfg(feature = "tui")]

@@ -219,7 +219,7 @@ fn an_incident_is_walked_from_a_symptom_to_a_brief_with_a_change_list() {
             break;
         }
         let yes = ["attempts per", "trigger gone"].iter().any(|sign| row.label.contains(sign));
-        let confirms = row.label.starts_with("Check this measurement");
+        let confirms = row.label.starts_with("Do the measurements show");
         press(&mut app, if yes || confirms { "y" } else { "n" });
         answered += 1;
         if confirms {
@@ -229,14 +229,14 @@ fn an_incident_is_walked_from_a_symptom_to_a_brief_with_a_change_list() {
     let brief = app.session.doc.brief();
     let incident = dsbench::diagnose::incident::incident(brief).expect("an incident");
     assert_eq!(incident.cause.as_deref(), Some("5.3.h1"), "{:?}", incident.evidence);
-    assert!(shown(&mut app, 80, 24).contains("5.3.h1 is confirmed. Press f to add the consequences to the brief."));
+    assert!(shown(&mut app, 80, 24).contains("H1 Retry amplification is confirmed. Press f to add it to the brief."));
     let at = app.session.diagnose_rows().iter().position(|l| l.state == "confirmed").expect("a confirmed cause");
     app.session.diagnose.cursor = at;
     // The page says what the narrow pane beside the list has no room for.
     press(&mut app, "w");
     let page = shown(&mut app, 80, 60);
     for want in
-        ["5.3.h1 Retry amplification", "Permanent fix:", "For:", "+3 Are there more than 1.5 times as many attempts"]
+        ["H1 Retry amplification", "Permanent fix:", "For:", "+3 Are there more than 1.5 times as many attempts"]
     {
         assert!(page.contains(want), "{want} is not on the page:\n{page}");
     }
@@ -263,6 +263,28 @@ fn an_incident_is_walked_from_a_symptom_to_a_brief_with_a_change_list() {
     app.update(Msg::Opened { name: "storm.brief.toml".into(), text: before });
     assert_eq!(app.session.screen, Screen::Guide);
     assert_eq!(app.session.status.text, "This brief responds to an incident. Press D to open its diagnosis.");
+}
+
+#[test]
+fn only_a_measurement_rules_a_cause_out() {
+    let mut app = app_with(dsbench::templates::DEMO);
+    press(&mut app, "D/stays high<cr><cr>");
+    for _ in 0..7 {
+        let screen = shown(&mut app, 80, 24) + &shown(&mut app, 120, 40);
+        assert!(!["5.3.q", "5.3.h", "-1 points"].iter().any(|odd| screen.contains(odd)), "{screen}");
+        press(&mut app, "n");
+    }
+    let screen = shown(&mut app, 80, 24);
+    for want in ["1. Undo the last change", "3. Keep the evidence", "No cause of 5.3 fits: 6 unlikely.", "Check next"] {
+        assert!(screen.contains(want), "{want} is not in\n{screen}");
+    }
+    assert!(!shown(&mut app, 120, 60).contains("ruled out"));
+    assert_eq!(press(&mut app, "nnn"), [], "no measurement is answered by the way");
+    press(&mut app, "/plain overload<cr>n");
+    assert_eq!(app.session.status.text, "H5 Plain overload is ruled out. Press z to undo.");
+    assert!(shown(&mut app, 80, 24).contains("fits: 5 unlikely, 1 ruled out."));
+    press(&mut app, "f<cr>");
+    assert!(text(&app).contains("(7 observations; ruled out: Plain overload; unlikely: Retry"), "{}", text(&app));
 }
 
 #[test]

@@ -303,6 +303,8 @@ fn a_file_that_cannot_be_written_is_named_and_the_session_goes_on() {
     terminal.press("q");
     terminal.wait_for("cannot save");
     terminal.wait_for(":quit!");
+    terminal.press("\u{3}");
+    terminal.wait_for("Saving failed. Ctrl-C tries it again; :quit! leaves without saving.");
     set(&folder, 0o755);
     set(&file, 0o644);
     terminal.press("\u{13}");

@@ -53,7 +53,8 @@ contexts! {
     Pick = "pick", "Selection list";
     List = "list", "Lists";
     Confirm = "confirm", "Confirmation";
-    Pager = "pager", "Text page";
+    Page = "page", "Pages and the document";
+    Pager = "pager", "Dialogs";
     Text = "text", "Text field";
     Area = "area", "Multi-line text field";
     PaletteBox = "palette", "Palette";
@@ -126,12 +127,13 @@ impl Keymap {
 
     /// What the key means when these contexts are asked in turn.
     pub fn find(&self, contexts: &[Context], key: Key) -> Option<Action> {
-        contexts.iter().find_map(|context| {
-            self.rows
-                .iter()
-                .find(|(row, keys)| row.context == *context && keys.contains(&key))
-                .map(|(row, _)| row.action)
-        })
+        self.binding(contexts, key).map(|row| row.action)
+    }
+
+    fn binding(&self, contexts: &[Context], key: Key) -> Option<&Binding> {
+        let of =
+            |context: &Context| self.rows.iter().find(|(row, keys)| row.context == *context && keys.contains(&key));
+        contexts.iter().find_map(of).map(|(row, _)| row)
     }
 
     /// The bindings of these contexts that a key reaches: a row whose every key is taken by an inner context is left out.
@@ -145,7 +147,7 @@ impl Keymap {
     }
 
     fn reaches(&self, contexts: &[Context], row: &Binding, keys: &[Key]) -> bool {
-        keys.iter().any(|key| self.find(contexts, *key) == Some(row.action))
+        keys.iter().any(|key| self.binding(contexts, *key).is_some_and(|found| found.context == row.context))
     }
 
     /// The hints of the footer, most specific first: the first key of each binding that has a short text.

@@ -3,18 +3,20 @@
 use ratatui::Frame;
 use ratatui::layout::Rect;
 
-use super::{document, drawing, focused, page, pane, wrapped};
+use super::{drawing, focused, note, page, pane};
 use crate::numbers::World;
 use crate::session::Paper;
 use crate::tui::app::{App, Preview};
-use crate::tui::theme::Role;
-use crate::tui::widget::scroll;
 
 pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     let focus = focused(app);
     let t = app.theme.clone();
     let inner = pane(frame, area, app.session.paper.title(), focus, &t);
-    let cells = usize::from(inner.width);
+    let (cells, s) = (usize::from(inner.width), &app.session);
+    if !s.describes_something() && s.guide.progress().0 == 0 {
+        return note(frame, inner, "The document appears with the first answers.", &t);
+    }
+    let sought = s.paper_filter.clone();
     if app.session.paper != Paper::Document {
         let world = World::new(app.session.doc.brief());
         let lines = match app.session.paper {
@@ -22,7 +24,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
             _ => drawing::calls(&world, cells, &t),
         };
         drop(world);
-        return page(app, frame, inner, "drawing", &lines);
+        return page::draw(app, frame, inner, ("drawing", &sought), lines.len(), |at| lines[at].clone());
     }
     let state = app.session.state();
     app.paper_missed = None;
@@ -38,8 +40,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     }
     // Until the new one is there, the one before stands, as long as it fits the page.
     if app.preview.as_ref().is_none_or(|p| p.cells != cells) {
-        let text = "Creating the document ...";
-        return scroll::draw(frame, inner, &wrapped(text, inner.width, Role::Muted, &t), 0, &t);
+        return note(frame, inner, "Creating the document ...", &t);
     }
     let Some(mut preview) = app.preview.take() else { return };
     if preview.shown != app.session.touched {
@@ -48,7 +49,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
             app.offsets.insert("brief", line.saturating_sub(2));
         }
     }
-    document(app, frame, inner, "brief", &preview.rendered);
+    page::draw(app, frame, inner, ("brief", &sought), preview.rendered.len(), |at| preview.rendered.line(at));
     app.preview = Some(preview);
 }
 

@@ -42,7 +42,9 @@ pub(super) fn header(app: &App, frame: &mut Frame, area: Rect) {
         }
         let unsaved = if s.doc.dirty() { " *" } else { "" };
         let room = usize::from(area.width.saturating_sub(width)).saturating_sub(11 + unsaved.len());
-        let name = text::truncate(&text::visible(&s.name), room, t.glyphs.ellipsis).into_owned();
+        let name = text::visible(&s.name);
+        let short = name.strip_suffix(".brief.toml").filter(|_| text::width(&name) > room);
+        let name = text::truncate(short.unwrap_or(&name), room, t.glyphs.ellipsis);
         spans.push(Span::raw(format!("  {name}{unsaved}")));
         frame.buffer_mut().set_line(area.x, area.y, &Line::from(spans), area.width.saturating_sub(width));
     } else {
@@ -92,7 +94,7 @@ pub(super) fn tabs(app: &mut App, frame: &mut Frame, area: Rect) {
 
 /// The groups of the path with what is done, or the filter of a list.
 pub(super) fn strip(app: &App, frame: &mut Frame, area: Rect) {
-    let (s, t) = (&app.session, &app.theme);
+    let s = &app.session;
     if s.screen == Screen::Numbers && !s.charts.open && s.numbers.filter.is_empty() {
         return number(app, frame, area);
     }
@@ -102,18 +104,26 @@ pub(super) fn strip(app: &App, frame: &mut Frame, area: Rect) {
         _ => {}
     }
     if let Some(filter) = screen_filter(app) {
-        let line = Line::from(vec![
-            Span::styled(" filter ", t.style(Role::Muted)),
-            Span::styled(text::visible(filter).into_owned(), t.style(Role::Match)),
-            Span::styled("  (Esc clears the filter)", t.style(Role::Muted)),
-        ]);
-        frame.buffer_mut().set_line(area.x, area.y, &line, area.width);
+        kept(app, frame, area, filter);
     }
+}
+
+/// A filter that is in force.
+fn kept(app: &App, frame: &mut Frame, area: Rect, filter: &str) {
+    let t = &app.theme;
+    let line = Line::from(vec![
+        Span::styled(" filter ", t.style(Role::Muted)),
+        Span::styled(text::visible(filter).into_owned(), t.style(Role::Match)),
+        Span::styled("  (Esc clears the filter)", t.style(Role::Muted)),
+    ]);
+    frame.buffer_mut().set_line(area.x, area.y, &line, area.width);
 }
 
 /// Whether there is something to say between the tabs and the panes.
 pub(super) fn has_strip(app: &App) -> bool {
-    matches!(app.session.screen, Screen::Guide | Screen::Numbers | Screen::Brief) || screen_filter(app).is_some()
+    let s = &app.session;
+    let numbers = s.screen == Screen::Numbers && !s.charts.open;
+    numbers || matches!(s.screen, Screen::Guide | Screen::Brief) || screen_filter(app).is_some()
 }
 
 /// The filter of the list on the screen itself, where one is set.
@@ -121,11 +131,24 @@ fn screen_filter(app: &App) -> Option<&String> {
     app.session.filter().filter(|f| !f.trim().is_empty() && app.session.over().is_none())
 }
 
-/// The filter that is being typed, in the place of the message.
+/// In the place of the message: the filter that is being typed, else that of the list in a dialog.
 pub(super) fn filter(app: &App, frame: &mut Frame, area: Rect) {
-    let t = &app.theme;
+    let (s, t) = (&app.session, &app.theme);
+    match s.dialogs.last() {
+        Some(Dialog::Entry(entry)) if entry.filters() => {}
+        // A page shows its search itself.
+        None | Some(Dialog::Pager(_)) => return,
+        Some(_) => {
+            let filter = s.filter().filter(|f| !f.trim().is_empty() && s.status.text.is_empty());
+            return filter.into_iter().for_each(|filter| kept(app, frame, area, filter));
+        }
+    }
     Clear.render(area, frame.buffer_mut());
     frame.buffer_mut().set_style(area, t.base());
+    if s.filter().is_none() {
+        let text = " Nothing to search here. Press Esc.";
+        return frame.buffer_mut().set_string(area.x, area.y, text, t.style(Role::Muted));
+    }
     frame.buffer_mut().set_string(area.x, area.y, " /", t.style(Role::Key));
     let room = Rect { x: area.x + 2, width: area.width.saturating_sub(2), ..area };
     app.field.draw(frame, room, true, None, t);
@@ -141,10 +164,10 @@ fn number(app: &App, frame: &mut Frame, area: Rect) {
         vec![Span::styled(format!(" [{}]", row.group), t.style(Role::Focus)), Span::raw(format!("  {}", row.name))];
     if let Some(target) = &figure.target {
         let (word, role) = match row.slack {
-            Some(slack) if slack < 0.0 => ("misses", Role::Danger),
-            _ => ("meets", Role::Good),
+            Some(slack) if slack < 0.0 => ("missed", Role::Danger),
+            _ => ("met", Role::Good),
         };
-        spans.push(Span::styled(format!("  {word} its target {target}"), t.style(role)));
+        spans.push(Span::styled(format!("  target {target} {word}"), t.style(role)));
     }
     frame.buffer_mut().set_line(area.x, area.y, &Line::from(spans), area.width);
 }
@@ -281,6 +304,9 @@ pub(super) fn footer(app: &App, frame: &mut Frame, area: Rect) {
 /// Whether an action would do anything now, for the footer.
 fn works(app: &App, action: Action) -> bool {
     let s = &app.session;
+    if action == Action::NextMatch {
+        return s.filter().is_some_and(|sought| !sought.trim().is_empty());
+    }
     if !s.dialogs.is_empty() {
         return in_dialog(app, action);
     }
@@ -356,6 +382,7 @@ fn works(app: &App, action: Action) -> bool {
 fn in_dialog(app: &App, action: Action) -> bool {
     match (app.session.dialogs.last(), action) {
         (Some(Dialog::Pick(pick)), Action::Toggle) => pick.ticks.is_some(),
+        (Some(Dialog::History { .. }), Action::Accept | Action::Search) => app.session.doc.worked_on(),
         (Some(Dialog::Export(panel)), Action::Apply) => panel.targets.iter().any(|t| t.there.refused()),
         (Some(Dialog::Export(panel)), Action::Accept) => !panel.targets.iter().any(|t| t.there.refused()),
         (Some(Dialog::Compare { cursor, .. }), Action::Remove) => *cursor > 0,

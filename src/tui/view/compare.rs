@@ -4,9 +4,10 @@ use ratatui::Frame;
 use ratatui::text::{Line, Span};
 
 use super::effect::{about, fitted, found_lines};
-use super::{AWAITED, difference_lines, marked, popup, rows, wrapped};
+use super::{AWAITED, difference_lines, marked, no_match, note, popup, rows, wrapped};
 use crate::rules::Severity;
 use crate::session::exploring::{Job, Progress};
+use crate::session::lists::matches;
 use crate::tui::app::{App, Moves};
 use crate::tui::layout;
 use crate::tui::text;
@@ -21,8 +22,7 @@ pub(super) fn draw(app: &App, frame: &mut Frame, cursor: usize, top: usize) {
     let t = &app.theme;
     let area = frame.area();
     let inner = popup(frame, area.width, area.height.saturating_sub(2), "Variants side by side", t);
-    // The last column is for the bar that says there is more.
-    let cells = usize::from(inner.width).saturating_sub(1);
+    let cells = usize::from(inner.width);
     let pins = &app.session.lab.pins;
     let columns = pins.len() + 1;
     let width = (cells.saturating_sub(NAME) / columns).saturating_sub(1).clamp(6, 16);
@@ -92,6 +92,7 @@ pub(super) fn draw(app: &App, frame: &mut Frame, cursor: usize, top: usize) {
     let compared = app.session.comparison();
     let lines: Vec<Line<'static>> = compared
         .iter()
+        .filter(|r| matches(&app.session.over_filter, &[&r.name, &r.place]))
         .map(|r| {
             let mut values = vec![(r.now.clone(), Role::Number)];
             values.extend(r.values.iter().map(|(v, improved)| {
@@ -106,6 +107,9 @@ pub(super) fn draw(app: &App, frame: &mut Frame, cursor: usize, top: usize) {
             row(&if of.is_empty() { r.name.clone() } else { format!("{of}: {}", r.name) }, values, Role::Text)
         })
         .collect();
+    if lines.is_empty() && !compared.is_empty() {
+        note(frame, table, &no_match(&app.session.over_filter, compared.len(), "numbers"), t);
+    }
     let top = top.min(lines.len().saturating_sub(usize::from(table.height)));
     scroll::draw(frame, table, &lines, top, t);
     let (_, foot) = layout::cut_top(foot, 1);
@@ -136,16 +140,20 @@ pub(super) fn draw_explored(app: &mut App, frame: &mut Frame, cursor: usize) {
     let goals: Vec<&str> = job.plan.goals.iter().map(|g| g.text.as_str()).collect();
     let goal = text::visible(&format!("goal: {}", goals.join(" and "))).into_owned();
     let goal = text::truncate(&goal, cells, t.glyphs.ellipsis).into_owned();
-    let found: Vec<Line<'static>> =
-        job.rows().into_iter().map(|point| explored_line(job, point, cells.saturating_sub(1), &t)).collect();
+    let found: Vec<Line<'static>> = job.rows().into_iter().map(|point| explored_line(job, point, cells, &t)).collect();
     let ticket = job.ticket;
     let inner = popup(frame, area.width, area.height.saturating_sub(2), title, &t);
     frame.buffer_mut().set_stringn(inner.x, inner.y, goal, cells, t.style(Role::Muted));
     let (_, rest) = layout::cut_top(inner, 1);
-    let list_rows = (found.len().max(1) as u16).min(rest.height / 2);
+    let shown = app.session.rows_over();
+    if shown.is_empty() && !found.is_empty() {
+        return note(frame, rest, &no_match(&app.session.over_filter, found.len(), "results"), &t);
+    }
+    let here = shown.iter().position(|row| *row == cursor).unwrap_or(0);
+    let list_rows = (shown.len().max(1) as u16).min(rest.height / 2);
     let (list, detail) = layout::cut_top(rest, list_rows);
-    rows(app, frame, list, "explored", (found.len(), cursor), |_, i| {
-        found.get(i).map(|line| marked(line.clone(), i == cursor, true, &t)).unwrap_or_default()
+    rows(app, frame, list, "explored", (shown.len(), here), |_, i| {
+        marked(found[shown[i]].clone(), i == here, true, &t)
     });
     let (_, detail) = layout::cut_top(detail, 1);
     let edits = app.session.explored_edits(cursor);

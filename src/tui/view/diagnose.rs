@@ -4,7 +4,7 @@ use ratatui::Frame;
 use ratatui::layout::Rect;
 
 use super::walk::{self, Row, Walk};
-use super::{focused, pane, wrapped};
+use super::{focused, no_match, pane, wrapped};
 use crate::session::diagnose::{About, Line as Shown};
 use crate::tui::app::App;
 use crate::tui::layout::Regions;
@@ -13,20 +13,24 @@ use crate::tui::widget::scroll;
 
 pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
     let t = app.theme.clone();
-    let shown = app.session.diagnose_rows();
+    let mut shown = app.session.diagnose_lines();
+    let all = shown.len();
+    shown.retain(|l| l.fits(&app.session.diagnose.filter));
     let at = app.session.diagnose.cursor.min(shown.len().saturating_sub(1));
     let rows: Vec<Row> = shown.iter().map(|l| row(l, &t)).collect();
     let focus = focused(app);
-    let walk = Walk { name: "diagnose", title: "Diagnose", rows: &rows, at, focus };
+    let none = &no_match(&app.session.diagnose.filter, all, "rows");
+    let walk = Walk { name: "diagnose", title: "Diagnose", rows: &rows, at, focus, none };
     let regions = &Regions { main: first(app, frame, regions.main, &t), ..*regions };
     let area = walk::draw(app, frame, regions, &walk);
     let Some(line) = shown.get(at) else { return };
     let title = match &line.about {
-        About::Question(id) => id.clone(),
-        About::Hypothesis(id) => (*id).to_owned(),
-        _ => line.group.clone(),
+        About::Question(_) => "About this question",
+        About::Symptom(_) => "About this symptom",
+        About::Nothing(_) => "For the record",
+        About::Hypothesis(_) | About::Note => &line.label,
     };
-    walk::detail(app, frame, area, &title, &line.detail, Vec::new());
+    walk::detail(app, frame, area, title, &line.detail, Vec::new());
 }
 
 /// Draws what to do first above the rest; returns the area below.
@@ -54,8 +58,8 @@ fn bar(points: i32, t: &Theme) -> String {
 fn row(l: &Shown, t: &Theme) -> Row {
     let (mark, role) = match (&l.about, l.next, l.marked) {
         (_, true, _) => ("?", Role::Warn),
+        (About::Note, ..) | (About::Nothing(_), _, true) => (t.glyphs.warn, Role::Warn),
         (_, _, true) => (t.glyphs.good, Role::Good),
-        (About::Note, ..) => (t.glyphs.warn, Role::Warn),
         _ => (" ", Role::Text),
     };
     Row {

@@ -4,11 +4,12 @@ use ratatui::Frame;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use super::{chrome, compare, cover, document, help, history, list, marked, no_match, page, popup, rows, wrapped};
+use super::{chrome, compare, cover, help, history, list, marked, no_match, note, page, popup, rows, wrapped};
 use crate::session::Screen;
 use crate::session::dialog::{Confirm, Dialog, Entry, Pager, Pick};
 use crate::session::rows::State;
 use crate::tui::app::App;
+use crate::tui::keymap::Context;
 use crate::tui::layout::{self, Regions};
 use crate::tui::markdown;
 use crate::tui::text;
@@ -17,16 +18,16 @@ use crate::tui::widget::choice::{self, Item};
 use crate::tui::widget::scroll;
 
 pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
-    if matches!(app.session.dialogs.last(), Some(Dialog::Entry(e)) if e.filters()) {
-        chrome::filter(app, frame, regions.message);
-    }
     match app.session.over().cloned() {
         None => {}
         // The screen has drawn it.
         Some(Dialog::Entry(entry)) if entry.inline => {}
         Some(Dialog::Entry(entry)) => draw_entry(app, frame, &entry, regions),
         Some(Dialog::Pick(pick)) => match &pick.purpose {
-            crate::session::dialog::Purpose::Lose(parts) => super::losses::draw(app, frame, regions.main, &pick, parts),
+            crate::session::dialog::Purpose::Lose(parts) => {
+                let body = regions.side.into_iter().chain(regions.third).fold(regions.main, Rect::union);
+                super::losses::draw(app, frame, body, &pick, parts);
+            }
             _ => draw_pick(app, frame, &pick),
         },
         Some(Dialog::Confirm(confirm)) => draw_confirm(app, frame, &confirm),
@@ -40,10 +41,11 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
         Some(Dialog::Help) => {
             let t = app.theme.clone();
             let inner = popup(frame, 76, u16::MAX, "Keys", &t);
-            let lines = help::lines(app, usize::from(inner.width));
-            page(app, frame, inner, "page", &lines);
+            let lines = help::lines(app, inner.width);
+            page::draw(app, frame, inner, ("help", ""), lines.len(), |at| lines[at].clone());
         }
     }
+    chrome::filter(app, frame, regions.message);
 }
 
 /// Wide enough for a sentence, narrow enough to leave the screen in sight.
@@ -100,7 +102,7 @@ fn draw_pick(app: &mut App, frame: &mut Frame, pick: &Pick) {
     let cells = width.saturating_sub(2);
     let at = shown.iter().position(|i| *i == pick.cursor).unwrap_or(usize::MAX);
     // Descriptions of all where there is room, else of the highlighted line.
-    let compact = items.len() * 2 + 6 > usize::from(frame.area().height);
+    let compact = items.len() * 2 + 7 > usize::from(frame.area().height);
     let drawn = choice::lines(&items, at, usize::from(cells), true, compact, &t);
     let hint = match items.len() {
         0 => wrapped(&no_match(&app.session.over_filter, pick.items.len(), "items"), cells, Role::Muted, &t),
@@ -120,7 +122,7 @@ fn draw_confirm(app: &App, frame: &mut Frame, confirm: &Confirm) {
     let lines = wrapped(&confirm.text, width.saturating_sub(2), Role::Text, t);
     let inner = popup(frame, width, 4 + lines.len() as u16, &text::visible(&confirm.title), t);
     scroll::draw(frame, inner, &lines, 0, t);
-    let hints = app.keymap.hints(app.contexts(), |_| true);
+    let hints = app.keymap.hints(&[Context::Confirm], |_| true);
     let mut spans = Vec::new();
     for (key, short) in hints.into_iter().take(2) {
         spans.push(Span::styled(key, t.style(Role::Key)));
@@ -137,7 +139,8 @@ fn draw_pager(app: &mut App, frame: &mut Frame, pager: &Pager) {
     let area: Rect = frame.area();
     let inner = popup(frame, area.width.min(96), area.height.saturating_sub(2), &text::visible(&pager.title), &t);
     let rendered = markdown::render(&pager.text, usize::from(inner.width), &t);
-    document(app, frame, inner, "page", &rendered);
+    let sought = app.session.over_filter.clone();
+    page::draw(app, frame, inner, ("page", &sought), rendered.len(), |at| rendered.line(at));
 }
 
 fn draw_palette(app: &mut App, frame: &mut Frame, query: &str, cursor: usize) {
@@ -150,7 +153,7 @@ fn draw_palette(app: &mut App, frame: &mut Frame, query: &str, cursor: usize) {
     let cells = usize::from(rest.width);
     let found = app.session.palette_lines(query);
     if found.is_empty() {
-        scroll::draw(frame, rest, &wrapped("No matches", rest.width, Role::Muted, &t), 0, &t);
+        note(frame, rest, "No match. Try a field name such as timeout.", &t);
     }
     rows(app, frame, rest, "palette", (found.len(), cursor), |_, i| {
         let Some(line) = found.get(i) else { return Line::default() };
@@ -168,7 +171,7 @@ fn draw_answers(app: &mut App, frame: &mut Frame, cursor: usize) {
     let shown = app.session.rows_over();
     if shown.is_empty() {
         let text = no_match(&app.session.over_filter, app.session.guide.steps.len(), "answers");
-        return scroll::draw(frame, inner, &wrapped(&text, inner.width, Role::Muted, &t), 0, &t);
+        return note(frame, inner, &text, &t);
     }
     let cursor = shown.iter().position(|i| *i == cursor).unwrap_or(0);
     rows(app, frame, inner, "answers", (shown.len(), cursor), |app, i| {

@@ -1,38 +1,55 @@
-//! Help: the keys that work where it was asked for, those of this view before those of everywhere.
+//! Help: the keys that work where it was asked for, those of this view first, and the meaning of the counts in the header.
 
 use ratatui::text::{Line, Span};
 
+use super::{no_match, wrapped};
 use crate::session::lists::matches;
 use crate::tui::app::App;
-use crate::tui::key::Key;
-use crate::tui::keymap::{Binding, label};
+use crate::tui::keymap::label;
 use crate::tui::text;
 use crate::tui::theme::Role;
 
+/// A heading, and rows of keys or counts with their meaning.
+type Section = (&'static str, Vec<(String, &'static str)>);
+
+fn sections(app: &App) -> Vec<Section> {
+    let (contexts, glyphs) = (app.contexts_below(), &app.theme.glyphs);
+    let section = |context| {
+        let rows = app.keymap.reachable(contexts).filter(|(row, _)| row.context == context);
+        let rows = rows.map(|(row, keys)| (keys.iter().map(|k| label(*k)).collect::<Vec<_>>().join(", "), row.long));
+        (context.title(), rows.collect())
+    };
+    let mut all: Vec<Section> = contexts.iter().copied().map(section).collect();
+    if app.session.open {
+        let counts = vec![
+            (format!("{} errors", glyphs.error), "Contradictions in stated values"),
+            (format!("{} warnings", glyphs.warn), "Risks in stated values"),
+            ("~ on defaults".to_owned(), "Findings that a stated value may settle"),
+            ("? missing".to_owned(), "Required answers and protections not yet stated"),
+        ];
+        all.insert(1, ("Counts in the header", counts));
+    }
+    all
+}
+
 /// The lines of help for the screen below the dialog.
-pub(super) fn lines(app: &App, cells: usize) -> Vec<Line<'static>> {
-    let contexts = app.contexts_below();
-    let t = &app.theme;
-    let mut out = Vec::new();
-    for context in contexts {
-        let fits = |row: &Binding, keys: &[Key]| {
-            let keys: Vec<String> = keys.iter().map(|k| label(*k)).collect();
-            matches(&app.session.over_filter, &[row.long, &keys.join(" ")])
-        };
-        let of = app.keymap.reachable(contexts).filter(|(row, keys)| row.context == *context && fits(row, keys));
-        let mut of = of.peekable();
-        if of.peek().is_none() {
+pub(super) fn lines(app: &App, width: u16) -> Vec<Line<'static>> {
+    let (t, filter, cells) = (&app.theme, &app.session.over_filter, usize::from(width));
+    let (mut out, mut all) = (Vec::new(), 0);
+    for (title, mut rows) in sections(app) {
+        all += rows.len();
+        rows.retain(|(keys, meaning)| matches(filter, &[keys, meaning]));
+        if rows.is_empty() {
             continue;
         }
         if !out.is_empty() {
             out.push(Line::default());
         }
-        out.push(Line::from(Span::styled(context.title(), t.style(Role::Heading))));
-        for (row, keys) in of {
-            let keys: Vec<String> = keys.iter().map(|k| label(*k)).collect();
-            let keys = text::pad(&keys.join(", "), 18.min(cells / 2), t.glyphs.ellipsis);
+        out.push(Line::from(Span::styled(title, t.style(Role::Heading))));
+        for (keys, meaning) in rows {
+            let keys = text::pad(&keys, 18.min(cells / 2), t.glyphs.ellipsis);
             let room = cells.saturating_sub(text::width(&keys) + 3).max(1);
-            for (i, part) in text::wrap(row.long, room).into_iter().enumerate() {
+            for (i, part) in text::wrap(meaning, room).into_iter().enumerate() {
                 let lead = if i == 0 { keys.clone() } else { " ".repeat(text::width(&keys)) };
                 out.push(Line::from(vec![
                     Span::styled(format!(" {lead}"), t.style(Role::Key)),
@@ -41,5 +58,5 @@ pub(super) fn lines(app: &App, cells: usize) -> Vec<Line<'static>> {
             }
         }
     }
-    out
+    if out.is_empty() { wrapped(&no_match(filter, all, "keys"), width, Role::Muted, t) } else { out }
 }

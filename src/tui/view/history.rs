@@ -3,8 +3,9 @@
 use ratatui::Frame;
 use ratatui::text::{Line, Span};
 
-use super::{marked, no_match, popup, rows, wrapped};
+use super::{marked, no_match, note, popup, rows, wrapped};
 use crate::session::exporting::{Panel, There};
+use crate::session::lists::matches;
 use crate::tui::app::{App, Spot};
 use crate::tui::layout;
 use crate::tui::text;
@@ -21,9 +22,11 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, cursor: usize) {
     let inner = popup(frame, area.width.saturating_sub(4).min(76), height, "Changes of this session", &t);
     let cells = usize::from(inner.width);
     let shown = app.session.rows_over();
+    if names.is_empty() {
+        return note(frame, inner, "No changes yet.", &t);
+    }
     if shown.is_empty() {
-        let text = no_match(&app.session.over_filter, names.len() + 1, "changes");
-        return scroll::draw(frame, inner, &wrapped(&text, inner.width, Role::Muted, &t), 0, &t);
+        return note(frame, inner, &no_match(&app.session.over_filter, names.len(), "changes"), &t);
     }
     let here = shown.iter().position(|i| *i == cursor).unwrap_or(0);
     rows(app, frame, inner, "history", (shown.len(), here), |_, row| {
@@ -74,20 +77,25 @@ pub(super) fn draw_export(app: &mut App, frame: &mut Frame, panel: &Panel) {
     app.spots.push((list, Spot::Rows(offset)));
     let (_, rest) = layout::cut_top(rest, 1);
     let Some(target) = panel.targets.get(panel.cursor) else { return };
+    let filter = &app.session.over_filter;
+    let shown: Vec<&str> = target.difference.lines().filter(|line| matches(filter, &[line])).collect();
+    let top = panel.top.min(shown.len().saturating_sub(1));
     let lines = match &target.there {
         There::Same => wrapped("No changes.", rest.width, Role::Muted, t),
         There::Unreadable(why) => wrapped(why, rest.width, Role::Danger, t),
-        _ => diff_lines(&target.difference, cells, panel.top, usize::from(rest.height), t),
+        _ if shown.is_empty() && !filter.is_empty() => {
+            wrapped(&no_match(filter, target.difference.lines().count(), "lines"), rest.width, Role::Muted, t)
+        }
+        _ => diff_lines(&shown[top..], cells, usize::from(rest.height), t),
     };
     scroll::draw(frame, rest, &lines, 0, t);
-    scroll::bar(frame, rest, target.difference.lines().count(), panel.top, t);
+    scroll::bar(frame, rest, shown.len(), top, t);
 }
 
 /// The lines of a difference that are in sight: what went, what came, what stays.
-fn diff_lines(difference: &str, cells: usize, top: usize, height: usize, t: &Theme) -> Vec<Line<'static>> {
+fn diff_lines(difference: &[&str], cells: usize, height: usize, t: &Theme) -> Vec<Line<'static>> {
     difference
-        .lines()
-        .skip(top)
+        .iter()
         .take(height)
         .map(|line| {
             let role = match line.as_bytes().first() {

@@ -6,7 +6,7 @@ use ratatui::text::{Line, Span};
 
 use super::compare::progress_lines;
 use super::effect::about;
-use super::{AWAITED, marked, rows, stack, wrapped};
+use super::{AWAITED, marked, no_match, note, rows, stack, wrapped};
 use crate::numbers::{Better, Figure};
 use crate::session::entry;
 use crate::session::lab::Knob;
@@ -29,6 +29,10 @@ const MEASURED: usize = 30;
 pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
     let t = app.theme.clone();
     let area = regions.main;
+    if app.session.lab_fields() == 0 {
+        let inner = stack::panes(frame, area, (0, 0), &[("Lab", 0)], &t)[0];
+        return note(frame, inner, "No values to try yet. State the load first: press 1.", &t);
+    }
     let nudges = app.session.nudges();
     let outcome = if nudges.is_empty() {
         None
@@ -103,7 +107,7 @@ fn name(figure: &Figure) -> String {
 /// The number, its value with the trial values, and its target.
 fn number_lines(app: &App, cells: u16, t: &Theme) -> Vec<Line<'static>> {
     let Some(figure) = app.session.lab_figure() else {
-        return wrapped("No values to try yet. State the load first: press 1.", cells, Role::Muted, t);
+        return wrapped("No numbers yet. They appear with the first answers: press 1.", cells, Role::Muted, t);
     };
     let after = app.session.lab.after.as_ref();
     let distance = after.unwrap_or(figure).distance();
@@ -137,11 +141,7 @@ fn field_rows(app: &mut App, frame: &mut Frame, area: Rect, t: &Theme) {
     let (head, body) = layout::cut_top(area, 1);
     let (listed, total) = (app.session.lab_listed(), app.session.lab_rows());
     if app.session.lab.knobs.is_empty() {
-        let text = match app.session.lab.filter.as_str() {
-            "" => "No values to try yet. State the load first: press 1.".to_owned(),
-            filter => format!("No match for \"{filter}\". Esc clears the filter."),
-        };
-        return scroll::draw(frame, area, &wrapped(&text, area.width, Role::Muted, t), 0, t);
+        return note(frame, area, &no_match(&app.session.lab.filter, app.session.lab_fields(), "fields"), t);
     }
     let figure = app.session.lab_figure().map(Figure::shown).unwrap_or_default();
     let heads = ["field", "value", "one step", "result"].map(String::from);
@@ -176,7 +176,13 @@ fn field_rows(app: &mut App, frame: &mut Frame, area: Rect, t: &Theme) {
             row(sign, &parts(knob, &figure, t), [Role::Text, value, Role::Muted, Role::Text], &widths, t)
         } else {
             let folded = app.session.lab.knobs.len() - listed;
-            let text = format!(" {folded} fields do not change it (Right lists them)");
+            let text = match folded {
+                _ if !app.session.lab.all_tried => {
+                    format!(" {folded} other fields, too many to try (Right lists them)")
+                }
+                1 => " 1 field does not change it (Right lists it)".to_owned(),
+                _ => format!(" {folded} fields do not change it (Right lists them)"),
+            };
             Line::from(Span::styled(text::pad(&text, cells, t.glyphs.ellipsis), t.style(Role::Muted)))
         };
         marked(line, i == at, focus, t)

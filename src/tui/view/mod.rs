@@ -18,6 +18,7 @@ mod losses;
 mod numbers;
 mod outline;
 mod overview;
+mod page;
 mod reference;
 mod review;
 mod side;
@@ -34,10 +35,10 @@ use ratatui::text::{Line, Span};
 use ratatui::widgets::{Block, Clear, Widget};
 
 use effect::difference_lines;
+pub(super) use page::Find;
 
 use super::app::{App, Spot};
 use super::layout::{self, Regions, SMALLEST};
-use super::markdown::Rendered;
 use super::text;
 use super::theme::{Role, Theme};
 use super::widget::scroll;
@@ -100,8 +101,7 @@ fn screen(app: &mut App, frame: &mut Frame, regions: &Regions) {
     match app.session.screen {
         Screen::Start => start::draw(app, frame, regions.main),
         // The losses cover all of it.
-        Screen::Overview
-            if matches!(app.session.over(), Some(Dialog::Pick(Pick { purpose: Purpose::Lose(_), .. }))) => {}
+        _ if matches!(app.session.over(), Some(Dialog::Pick(Pick { purpose: Purpose::Lose(_), .. }))) => {}
         Screen::Overview => overview::draw(app, frame, regions.main),
         Screen::Guide => guide::draw(app, frame, regions),
         Screen::Workbench => outline::draw(app, frame, regions),
@@ -147,9 +147,10 @@ fn pane(frame: &mut Frame, area: Rect, title: &str, focus: bool, theme: &Theme) 
     layout::inside(area)
 }
 
-/// A box over everything else, in the middle; returns its inside.
+/// A box in the middle that leaves the header, the message line and the keys in sight; returns its inside.
 fn popup(frame: &mut Frame, width: u16, height: u16, title: &str, theme: &Theme) -> Rect {
-    let area = layout::centred(frame.area(), width, height);
+    let all = frame.area();
+    let area = layout::centred(Rect { y: all.y + 1, height: all.height.saturating_sub(3), ..all }, width, height);
     cover(frame, area, title, theme)
 }
 
@@ -222,34 +223,19 @@ fn rows(
     scroll::bar(frame, area, total, offset, &app.theme);
 }
 
-/// Said in place of a list of which the filter leaves nothing.
+/// Said in place of a list of which the filter leaves nothing; `what` is a plural in "s".
 fn no_match(filter: &str, all: usize, what: &str) -> String {
+    let what = if all == 1 { what.trim_end_matches('s') } else { what };
     format!("No match for \"{}\" in {all} {what}. Esc clears the filter.", filter.trim())
+}
+
+/// Draws a remark in the place of the content of a pane.
+fn note(frame: &mut Frame, area: Rect, text: &str, theme: &Theme) {
+    scroll::draw(frame, area, &wrapped(text, area.width, Role::Muted, theme), 0, theme);
 }
 
 /// Stands where a worker's result is going to stand.
 const AWAITED: &str = "Calculating ...";
-
-/// Draws lines as a page that scrolls by itself.
-fn page(app: &mut App, frame: &mut Frame, area: Rect, name: &'static str, lines: &[Line]) {
-    app.page_rows = usize::from(area.height);
-    app.page_end = lines.len().saturating_sub(app.page_rows);
-    let offset = app.offsets.get(name).copied().unwrap_or(0).min(app.page_end);
-    app.offsets.insert(name, offset);
-    scroll::draw(frame, area, lines, offset, &app.theme);
-}
-
-/// Like [`page`] for a rendered document: only the lines in sight are made.
-fn document(app: &mut App, frame: &mut Frame, area: Rect, name: &'static str, rendered: &Rendered) {
-    app.page_rows = usize::from(area.height);
-    app.page_end = rendered.len().saturating_sub(app.page_rows);
-    let offset = app.offsets.get(name).copied().unwrap_or(0).min(app.page_end);
-    app.offsets.insert(name, offset);
-    let sight = offset..rendered.len().min(offset + app.page_rows);
-    let lines: Vec<Line> = sight.map(|at| rendered.line(at)).collect();
-    scroll::draw(frame, area, &lines, 0, &app.theme);
-    scroll::bar(frame, area, rendered.len(), offset, &app.theme);
-}
 
 /// The sign and role of a finding: only contradictions in stated values are errors or warnings.
 fn found_sign(found: &Found, theme: &Theme) -> (&'static str, Role) {

@@ -4,7 +4,7 @@ use ratatui::Frame;
 use ratatui::text::Line;
 
 use super::walk::{self, Row, Walk};
-use super::{AWAITED, difference_lines, focused, found_sign, sign, wrapped};
+use super::{AWAITED, difference_lines, focused, found_sign, no_match, sign, wrapped};
 use crate::session::Action;
 use crate::session::review::{About, Line as Shown};
 use crate::tui::app::{App, Moves};
@@ -13,16 +13,21 @@ use crate::tui::theme::{Role, Theme};
 
 pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
     let t = app.theme.clone();
-    let shown = app.session.review_rows();
+    let mut shown = app.session.review_lines();
     let waits = shown.iter().filter(|r| r.waits).count();
+    let found = shown.iter().any(|r| matches!(r.about, About::Finding(_)));
+    let none = &no_match(&app.session.review.filter, shown.len(), "rows");
+    shown.retain(|l| l.fits(&app.session.review.filter));
     let at = app.session.review.cursor.min(shown.len().saturating_sub(1));
     let title = match waits {
         0 => "Review: all decided".to_owned(),
+        1 if !found => "No findings to review. 1 item needs a person.".to_owned(),
+        n if !found => format!("No findings to review. {n} items need a person."),
         n => format!("Review: {n} undecided"),
     };
     let rows: Vec<Row> = shown.iter().map(|l| row(l, &t)).collect();
     let focus = focused(app);
-    let area = walk::draw(app, frame, regions, &Walk { name: "review", title: &title, rows: &rows, at, focus });
+    let area = walk::draw(app, frame, regions, &Walk { name: "review", title: &title, rows: &rows, at, focus, none });
     let Some(line) = shown.get(at) else { return };
     let cells = area.width.saturating_sub(2);
     let mut more = fix_lines(app, line, cells, &t);

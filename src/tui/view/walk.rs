@@ -5,7 +5,7 @@ use ratatui::Frame;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use super::{clickable, list, marked, pane, wrapped};
+use super::{clickable, list, marked, note, pane, wrapped};
 use crate::tui::app::App;
 use crate::tui::layout::Regions;
 use crate::tui::text;
@@ -32,6 +32,8 @@ pub(super) struct Walk<'a> {
     pub rows: &'a [Row],
     pub at: usize,
     pub focus: bool,
+    /// Shown in the place of rows that the filter hides.
+    pub none: &'a str,
 }
 
 /// Draws the list; returns the area that is left for the highlighted row.
@@ -45,7 +47,11 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions, walk: &W
         (Rect { height: top, ..regions.main }, below)
     };
     let t = app.theme.clone();
+    let main = if walk.rows.is_empty() { main.union(beside) } else { main };
     let inner = pane(frame, main, walk.title, walk.focus, &t);
+    if walk.rows.is_empty() {
+        note(frame, inner, walk.none, &t);
+    }
     let cells = usize::from(inner.width);
     let mut lines: Vec<Line<'static>> = Vec::new();
     let mut spans = Vec::new();

@@ -54,13 +54,13 @@ fn put(buffer: &mut Buffer, row: Rect, line: &Line) {
     }
 }
 
-/// The bar alone: nothing when everything fits.
+/// The bar alone, on the border to the right of the area, where it covers no text; nothing when everything fits.
 pub fn bar(frame: &mut Frame, area: Rect, total: usize, offset: usize, theme: &Theme) {
     let height = usize::from(area.height);
-    if total <= height || height < 2 || area.width < 8 {
+    if total <= height || height < 2 || area.width < 8 || area.right() >= frame.area().right() {
         return;
     }
-    let x = area.right() - 1;
+    let x = area.right();
     let style = theme.style(Role::Muted);
     let mut put = |y: u16, sign: &str| {
         frame.buffer_mut().set_string(x, area.y + y, sign, style);

@@ -9,7 +9,7 @@ use ratatui::Frame;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use super::{pane, wrapped};
+use super::{no_match, note, pane, wrapped};
 use crate::numbers::charts::{Chart, Drawn, Picture};
 use crate::tui::app::App;
 use crate::tui::text;
@@ -28,9 +28,9 @@ pub(super) fn screen(app: &mut App, frame: &mut Frame, area: Rect) {
         let inner = pane(frame, area, "Charts", true, &t);
         let text = match app.session.charts.list.filter.as_str() {
             "" => "No chart: no number changes within its range. c shows the table.".to_owned(),
-            filter => format!("No match for \"{filter}\". Esc clears the filter."),
+            filter => no_match(filter, app.session.charts_listed().shown.len(), "charts"),
         };
-        return scroll::draw(frame, inner, &wrapped(&text, inner.width, Role::Muted, &t), 0, &t);
+        return note(frame, inner, &text, &t);
     };
     let title = format!("{}  {} of {total}", text::visible(&chart.title_of(&of)), at + 1);
     let inner = pane(frame, area, &title, true, &t);
@@ -38,7 +38,7 @@ pub(super) fn screen(app: &mut App, frame: &mut Frame, area: Rect) {
     let (values, top) = (app.session.charts.values, app.session.charts.top);
     let Some(picture) = app.sheet(chart, of) else {
         let text = "Calculating by simulation; the result appears when it is ready.";
-        return scroll::draw(frame, inner, &wrapped(text, inner.width, Role::Muted, &t), 0, &t);
+        return note(frame, inner, text, &t);
     };
     let (cells, rows) = (usize::from(inner.width), usize::from(inner.height));
     let lines = if values { table(chart, picture, cells, &t) } else { lines(chart, picture, cells, rows, &t) };
@@ -75,7 +75,7 @@ pub(super) fn lines(chart: &Chart, p: &Picture, cells: usize, rows: usize, t: &T
     }
     let room = (cells, rows.saturating_sub(out.len()));
     out.extend(match &p.drawn {
-        Drawn::Lines(series) => plot::lines(chart, p, series, room, t).unwrap_or_default(),
+        Drawn::Lines(_) => plot::lines(chart, p, &p.in_sight(chart), room, t).unwrap_or_default(),
         Drawn::Heat(heat) => heat::lines(chart, heat, p.here.as_ref(), room, t),
         Drawn::Bars(bars) => bars::lines(chart, bars, p.limit.as_ref(), room, t),
     });
@@ -185,6 +185,28 @@ mod tests {
             assert!(text.iter().any(|l| l.contains(limit.name)), "{text:#?}");
         });
         assert!(seen > 2, "{seen} charts with a limit");
+    }
+
+    #[test]
+    fn the_limit_lies_in_the_row_of_its_label_and_clear_of_the_axis() {
+        for capacity in (101..=300).step_by(7) {
+            let text = format!(
+                "schema = 1\n[workload.w]\nentry_service = \"a\"\nrate_peak = \"100/s\"\n[service.a]\n[service.b]\n\
+                 [service.c]\ncapacity = \"{capacity}/s\"\n[call.ab]\nfrom = \"a\"\nto = \"b\"\nattempts = 5\n\
+                 [call.bc]\nfrom = \"b\"\nto = \"c\"\nattempts = 5\n"
+            );
+            let brief = crate::brief::read(&text).unwrap();
+            let world = World::new(&brief);
+            let p = CHARTS[0].draw(&world, &world.service("c").unwrap().at).unwrap();
+            for rows in 12..22 {
+                let text: Vec<String> =
+                    lines(CHARTS[0], &p, 76, rows, &theme(true)).iter().map(Line::to_string).collect();
+                let at = text.iter().position(|l| l.trim_start().starts_with(&format!("{capacity}/s"))).unwrap();
+                let dashed = text[at].chars().rev().take(6).filter(|c| *c != ' ').count() == 3;
+                assert!(dashed && at + 4 < text.len(), "{text:#?}");
+                assert!(text.iter().any(|l| l.contains("now, up to 2500/s")), "{text:#?}");
+            }
+        }
     }
 
     /// Without colours, the words alone have to say which choice is good.
