@@ -46,6 +46,7 @@ const PROMISES: &[(&str, &str)] = &[
     ("slo", "objective"),
     ("slo", "sla_external"),
     ("slo", "threshold"),
+    ("workload", "deadline"),
 ];
 
 /// Fields that say what is so.

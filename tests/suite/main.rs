@@ -21,6 +21,7 @@ mod cli_brief;
 mod cli_support;
 mod contributing;
 mod coverage;
+mod deadlines;
 mod dependencies;
 mod designs;
 mod diagnose;

@@ -1,20 +1,15 @@
 //! DDL-02: the attempts take longer than the deadline.
 
-use super::{callee_p99, down, source, waits};
-use crate::formulas::deadline::{attempts_that_fit, timeout_that_fits};
+use super::fit::with_fixes;
+use super::{checks_remaining, waits};
 use crate::rules::prelude::*;
 use crate::system::wait::{Wait, left_for, waits as waits_of};
 
 rule!("DDL-02" "attempts-exceed-deadline" Error Justified, "the attempts take longer than the deadline");
 
 fn check(rule: &'static Rule, w: &World<'_>, out: &mut Out<'_>) {
-    for (c, known) in w.calls().zip(waits_of(w)).filter(|(c, _)| waits(c)) {
-        let checked = c.stated().deadline().as_ref().is_some_and(|d| d.min_remaining.is_some());
-        // A client that checks the remaining time does not start an attempt that cannot finish.
-        if checked && source(&c) == DeadlineSource::Inherit {
-            continue;
-        }
-        let Some((wait @ Wait { attempts, timeout: Some(timeout), backoff, .. }, inputs)) = known else { continue };
+    for (c, known) in w.calls().zip(waits_of(w)).filter(|(c, _)| waits(c) && !checks_remaining(c)) {
+        let Some((wait @ Wait { attempts, timeout: Some(timeout), .. }, inputs)) = known else { continue };
         let (attempts, timeout, mut t) = (*attempts, *timeout, out.trace());
         t.extend(inputs);
         let mut above = out.trace();
@@ -47,33 +42,7 @@ fn check(rule: &'static Rule, w: &World<'_>, out: &mut Out<'_>) {
             for input in &above.inputs {
                 finding = finding.because(input.at);
             }
-            let p99 = callee_p99(&c);
-            let fit = if left > 0.0 { attempts_that_fit(left, timeout, backoff, attempts).unwrap_or(0) } else { 0 };
-            if fit >= 1 {
-                finding = finding.set(0, format!("attempts = {fit}"), "attempts", i64::from(fit));
-            } else if let Some(only) = down(0.9 * left).filter(|s| s.get() > p99) {
-                // A tenth is left for the caller itself, as DDL-01 requires.
-                let edits = vec![set(&c.at, "attempts", 1), set(&c.at, "timeout", only.to_string())];
-                finding = finding.fix(0, format!("attempts = 1, timeout = {only}"), edits);
-            }
-            if attempts > 1
-                && left > 0.0
-                && let Ok(Some(each)) = timeout_that_fits(left, attempts, backoff)
-                && let Some(each) = down(each).filter(|s| s.get() > p99)
-            {
-                finding = finding.set(
-                    0,
-                    format!("timeout = {each}, so that all {attempts} attempts fit"),
-                    "timeout",
-                    each.to_string(),
-                );
-            }
-            let remaining = vec![
-                set(&c.at, "deadline.source", "inherit"),
-                set(&c.at, "deadline.propagate", true),
-                set(&c.at, "deadline.min_remaining", "5ms"),
-            ];
-            finding.fix(2, "start an attempt only if enough time remains", remaining)
+            with_fixes(finding, w, &c, timeout)
         });
     }
 }

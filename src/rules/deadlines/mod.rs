@@ -2,6 +2,7 @@
 
 mod attempts_too_long;
 mod expired_messages;
+mod fit;
 mod healthy;
 mod not_propagated;
 mod outlives_caller;
@@ -31,6 +32,16 @@ fn waits(c: &CallView<'_>) -> bool {
 /// Where the deadline of a call comes from; nowhere if it is not stated.
 fn source(c: &CallView<'_>) -> DeadlineSource {
     c.stated().deadline().as_ref().and_then(|d| d.source).unwrap_or(DeadlineSource::None)
+}
+
+/// Whether the client starts no attempt that cannot finish in the remaining time.
+fn checks_remaining(c: &CallView<'_>) -> bool {
+    source(c) == DeadlineSource::Inherit && c.stated().deadline().as_ref().is_some_and(|d| d.min_remaining.is_some())
+}
+
+/// Whether a request can involve both calls.
+fn meet(above: &CallView<'_>, c: &CallView<'_>) -> bool {
+    c.stated().workloads().as_ref().is_none_or(|mine| mine.iter().any(|x| above.made_for(&x.id)))
 }
 
 /// The timeout of one attempt, ms: stated or default; None for "none".

@@ -1,11 +1,11 @@
 //! DDL-03: a call has no timeout.
 
+use super::fit::{fewer_attempts, may_shorten};
 use super::healthy::generous;
 use super::{callee_p99, down, waits};
-use crate::formulas::backoff::Backoff;
 use crate::formulas::deadline::timeout_that_fits;
 use crate::rules::prelude::*;
-use crate::system::wait::{backoff_of, left_for};
+use crate::system::wait::{left_for, wait_of};
 
 rule!("DDL-03" "call-without-timeout" Error Never, "a call has no timeout"; absence);
 
@@ -13,15 +13,14 @@ rule!("DDL-03" "call-without-timeout" Error Never, "a call has no timeout"; abse
 fn suggested(w: &World<'_>, c: &CallView<'_>) -> (Span, String) {
     let (usual, why) = generous(w, c);
     let mut t = Trace::new();
-    let attempts = c.retry().attempts;
-    let backoff = if attempts > 1 { backoff_of(c, &mut t) } else { Some(Backoff::NONE) };
-    let left = left_for(w, c, &mut t);
-    let each = left.as_ref().zip(backoff).and_then(|((ms, _), b)| timeout_that_fits(0.9 * ms, attempts, &b).ok()?);
-    let p99 = callee_p99(c);
-    match (each.and_then(down).filter(|s| s.get() < usual.get() && s.get() > p99), left) {
-        (Some(fits), Some((_, who))) => (fits, who.words(w)),
-        _ => (usual, why.to_owned()),
-    }
+    let (Some(wait), Some((left, who))) = (wait_of(c, &mut t), left_for(w, c, &mut t)) else {
+        return (usual, why.to_owned());
+    };
+    let each = timeout_that_fits(0.9 * left, wait.attempts, &wait.backoff).ok().flatten().and_then(down);
+    let each = each.filter(|each| may_shorten(w, c, usual.get(), each.get()));
+    // No attempt is of use once the caller has given up.
+    let fits = each.or_else(|| down(0.9 * left).filter(|one| one.get() > callee_p99(c)));
+    fits.filter(|fits| fits.get() < usual.get()).map_or((usual, why.to_owned()), |fits| (fits, who.words(w)))
 }
 
 /// Whether a deadline limits the call with all its attempts: its own, or an inherited one.
@@ -57,12 +56,13 @@ fn check(rule: &'static Rule, w: &World<'_>, out: &mut Out<'_>) {
                 _ => " and can wait forever".to_owned(),
             };
             let (timeout, why) = suggested(w, &c);
-            finding.says(format!("{} {missing}{effect}", c.id)).fields(["timeout"]).set(
-                0,
-                format!("timeout = {timeout} ({why})"),
-                "timeout",
-                timeout.to_string(),
-            )
+            let mut text = format!("timeout = {timeout} ({why})");
+            let mut edits = vec![set(&c.at, "timeout", timeout.to_string())];
+            if let Some(n) = fewer_attempts(w, &c, timeout.get()) {
+                text = format!("attempts = {n}, {text}");
+                edits.push(set(&c.at, "attempts", i64::from(n)));
+            }
+            finding.says(format!("{} {missing}{effect}", c.id)).fields(["timeout"]).fix(0, text, edits)
         });
     }
 }
