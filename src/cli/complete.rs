@@ -11,10 +11,11 @@ use clap_complete::env::Shells;
 
 use super::args::Cli;
 use super::briefs::load;
+use super::commands::explain::with_names;
 use super::error::{Outcome, Verdict};
 use super::output::Out;
 use crate::brief::path::{Named, named};
-use crate::brief::{Brief, Symptom, Trigger, Ty};
+use crate::brief::{Brief, Field, Symptom, Trigger, Ty};
 use crate::numbers::{NUMBERS, World};
 use crate::questions::table::QUESTIONS;
 use crate::reference::PAGES;
@@ -29,7 +30,7 @@ pub const VARIABLE: &str = "DSBENCH_COMPLETE";
 /// Answers the script of a shell. None where no shell asks.
 pub fn answer(args: &[OsString], out: &mut Out) -> Option<Outcome> {
     let shell = std::env::var(VARIABLE).ok()?;
-    let words: Vec<OsString> = args.iter().skip_while(|a| *a != "--").skip(1).cloned().collect();
+    let words = typed(args.iter().cloned());
     let shells = Shells::builtins();
     let completer = shells.completer(&shell).filter(|_| !words.is_empty())?;
     let folder = std::env::current_dir().ok();
@@ -37,6 +38,20 @@ pub fn answer(args: &[OsString], out: &mut Out) -> Option<Outcome> {
     let mut command = if dash { Cli::command() } else { without_options(Cli::command()) };
     let written = completer.write_complete(&mut command, words, folder.as_deref(), out);
     Some(written.map(|()| Verdict::Yes).map_err(Into::into))
+}
+
+/// The words of the command line. Bash, zsh and fish pass them with the quotes and backslashes that were typed.
+fn typed(args: impl Iterator<Item = OsString>) -> Vec<OsString> {
+    let quoting = std::env::var(VARIABLE).is_ok_and(|shell| matches!(shell.as_str(), "bash" | "zsh" | "fish"));
+    let plain = |word: OsString| word.to_str().filter(|_| quoting).map(unquoted).map_or(word, OsString::from);
+    args.skip_while(|a| a != "--").skip(1).map(plain).collect()
+}
+
+fn unquoted(word: &str) -> String {
+    if let Some(quote) = word.chars().next().filter(|c| matches!(c, '"' | '\'')) {
+        return word.trim_matches(quote).to_owned();
+    }
+    word.split("\\\\").map(|part| part.replace('\\', "")).collect::<Vec<_>>().join("\\")
 }
 
 /// Names come before options: without a dash, these are suggested only where nothing else fits.
@@ -113,12 +128,14 @@ pub fn claims() -> ArgValueCandidates {
     })
 }
 
-/// Everything that can be explained: pages and questions, and after a dot the fields and entities of the brief.
+/// Everything that can be explained: pages and questions, and after a dot fields, and the entities of the brief.
 pub fn topics() -> ArgValueCompleter {
     ArgValueCompleter::new(|current: &OsStr| {
         let current = current.to_string_lossy();
-        if current.contains('.') {
-            return stated().into_iter().filter(|path| path.starts_with(&*current)).map(|p| candidate(p, "")).collect();
+        if let Some((table, _)) = current.rsplit_once('.') {
+            let fields = fields_of(table).iter().map(|field| format!("{table}.{}", field.name));
+            let paths: BTreeSet<String> = stated().into_iter().chain(fields).collect();
+            return paths.into_iter().filter(|path| path.starts_with(&*current)).map(|p| candidate(p, "")).collect();
         }
         let pages = PAGES.iter().map(|p| candidate(p.name(), p.title()));
         let questions = QUESTIONS.iter().map(|q| candidate(q.id, q.header));
@@ -128,6 +145,18 @@ pub fn topics() -> ArgValueCompleter {
         };
         pages.chain(questions).filter(fits).collect()
     })
+}
+
+/// The fields of a table, with or without the name of an entity: `call`, `call.a-b`, `call.backoff`.
+fn fields_of(table: &str) -> &'static [Field] {
+    match named(&with_names(table)) {
+        Ok(Named::Entity { fields, .. }) => fields,
+        Ok(Named::Field(field)) => match (field.ty)() {
+            Ty::Map(fields) => fields,
+            other => other.fields().unwrap_or_default(),
+        },
+        _ => &[],
+    }
 }
 
 /// Pages and their folders.
@@ -153,7 +182,7 @@ pub fn varied() -> ArgValueCandidates {
 
 /// The briefs that the command names, or else those in this folder.
 fn files() -> Vec<PathBuf> {
-    let typed = std::env::args_os().skip_while(|a| a != "--").skip(1).map(PathBuf::from);
+    let typed = typed(std::env::args_os()).into_iter().map(PathBuf::from);
     let typed: Vec<PathBuf> = typed.filter(|word| word.is_file() && is_brief(word)).collect();
     if !typed.is_empty() {
         return typed;

@@ -217,6 +217,10 @@ fn shells_complete_commands_files_and_names() {
     assert_eq!(complete("new b.brief.toml --preset dyn"), ["dynamo-cart"]);
     assert_eq!(complete("explain rty-02"), ["RTY-02"]);
     assert_eq!(complete("explain call.gateway-orders.att"), ["call.gateway-orders.attempts"]);
+    assert_eq!(complete("explain call.timeo"), ["call.timeout"]);
+    assert_eq!(complete("explain call.backoff.jit"), ["call.backoff.jitter"]);
+    assert_eq!(complete("explain call.gateway-orders.hed"), ["call.gateway-orders.hedge"], "not stated");
+    assert_eq!(w.run(&["explain", "call.timeout", "--json"]).json()["fields"][0]["path"], "call.NAME.timeout");
     assert_eq!(complete("explore a.brief.toml --vary call.gateway-orders.att"), ["call.gateway-orders.attempts="]);
     assert!(complete("verify a.brief.toml --claim ").contains(&"dataset.orders".to_owned()));
     assert!(complete("review a.brief.toml --waive ").iter().any(|key| key.starts_with("RTY-02/call.")));

@@ -88,6 +88,8 @@ mod rules_flow;
 mod running;
 mod saving;
 mod session;
+#[cfg(all(feature = "tui", unix))]
+mod shells;
 #[cfg(feature = "tui")]
 mod standing;
 mod store;

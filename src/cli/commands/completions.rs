@@ -27,6 +27,22 @@ pub struct Args {
     pub shell: Shell,
 }
 
+/// Bash splits `--rule=ID` into three words, and quotes only what it is told to be a file.
+const BASH: &str = r#"
+_dsbench() {
+    local word IFS= typed=("${COMP_WORDS[@]:0:COMP_CWORD}")
+    local COMP_WORDS=() COMP_CWORD
+    for word in "${typed[@]}"; do [[ $word == = ]] || COMP_WORDS+=("$word"); done
+    COMP_CWORD=${#COMP_WORDS[@]}
+    COMP_WORDS+=("$2")
+    _clap_complete_dsbench "$@"
+    if [[ -e ${COMPREPLY-} && ${COMPREPLY[*]} == *[^[:alnum:]_./-]* ]]; then compopt -o filenames 2> /dev/null; fi
+}
+"#;
+
+/// As a file in `fpath`, the script itself is the first completion.
+const ZSH: &str = "if [[ $funcstack[1] == _dsbench ]]; then _clap_dynamic_completer_dsbench \"$@\"; fi\n";
+
 pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let name = match args.shell {
         Shell::Bash => "bash",
@@ -37,6 +53,13 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     };
     let shells = Shells::builtins();
     let shell = shells.completer(name).ok_or_else(|| Failure::new(format_args!("no completion for {name}")))?;
-    shell.write_registration(VARIABLE, "dsbench", "dsbench", "dsbench", &mut context.out)?;
+    let mut script = Vec::new();
+    shell.write_registration(VARIABLE, "dsbench", "dsbench", "dsbench", &mut script)?;
+    let script = String::from_utf8_lossy(&script);
+    match args.shell {
+        Shell::Bash => write!(context.out, "{BASH}{}", script.replace("-F _clap_complete_dsbench", "-F _dsbench"))?,
+        Shell::Zsh => write!(context.out, "{script}{ZSH}")?,
+        _ => write!(context.out, "{script}")?,
+    }
     Ok(Verdict::Yes)
 }

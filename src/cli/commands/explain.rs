@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use strsim::jaro_winkler;
 
 use crate::brief::path::{Named, named, tables_with};
-use crate::brief::{Field, Symptom, field_at};
+use crate::brief::{Field, Symptom, Ty, field_at};
 use crate::cli::{Context, Failure, Out, Outcome, Style, Verdict, complete};
 use crate::diagnose::symptoms::tree;
 use crate::model_check::models::Property;
@@ -107,8 +107,10 @@ fn explained(id: &str) -> Option<Explained> {
     if let Some((kind, found)) = words.into_iter().find_map(|(kind, text)| Some((kind, text?))) {
         return text(kind, found);
     }
-    if let Some(field) = field_at(id) {
-        return Some(Explained { kind: "field", text: String::new(), fields: vec![about(id.to_owned(), field)] });
+    if let Some((field, path)) =
+        [id.to_owned(), with_names(id)].into_iter().find_map(|path| Some((field_at(&path)?, path)))
+    {
+        return Some(Explained { kind: "field", text: String::new(), fields: vec![about(path, field)] });
     }
     if let Ok(Named::Entity { fields, .. }) = named(id) {
         let kind = id.rsplit_once('.').and_then(|(kind, _)| field_at(kind));
@@ -131,6 +133,19 @@ fn explained(id: &str) -> Option<Explained> {
     };
     let text: Vec<String> = terms.iter().map(ToString::to_string).chain(source).collect();
     Some(Explained { kind, text: text.join("\n\n"), fields })
+}
+
+/// A path with NAME where it leaves out the name of an entity: `call.timeout` is `call.NAME.timeout`.
+pub fn with_names(path: &str) -> String {
+    let mut steps: Vec<&str> = Vec::new();
+    for step in path.split('.') {
+        let table = field_at(&steps.join(".")).map(|field| (field.ty)());
+        if matches!(table, Some(Ty::Map(fields)) if fields.iter().any(|field| field.name == step)) {
+            steps.push("NAME");
+        }
+        steps.push(step);
+    }
+    steps.join(".")
 }
 
 /// An entry of the catalogue of metrics: its row, with what each column is.
