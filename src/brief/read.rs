@@ -24,6 +24,15 @@ const MAX_PROBLEMS: usize = 200;
 
 /// Reads a brief. On failure: all problems, in the order of the text.
 pub fn read(text: &str) -> Result<Brief, Vec<Problem>> {
+    parsed(text).map(|(brief, ..)| brief)
+}
+
+/// The same, and the lines of its paths without a second parse.
+pub fn with_lines(text: &str) -> Result<(Brief, Lines<'_>), Vec<Problem>> {
+    parsed(text).map(|(brief, body, root)| (brief, Lines::new(body, root)))
+}
+
+fn parsed(text: &str) -> Result<(Brief, &str, Node<'_>), Vec<Problem>> {
     if text.len() > MAX_BYTES {
         let help = "split the system into several briefs".to_owned();
         return Err(located(text, vec![raw(0..0, "", "a file of more than 8 MiB", "at most 8 MiB", Some(help))]));
@@ -64,7 +73,7 @@ pub fn read(text: &str) -> Result<Brief, Vec<Problem>> {
     for (path, found, expected) in sums::broken(&brief) {
         problems.push(raw(span_of(&node, &path).unwrap_or(0..0), &path, found, expected, None));
     }
-    if problems.is_empty() { Ok(brief) } else { Err(located(body, problems)) }
+    if problems.is_empty() { Ok((brief, body, node)) } else { Err(located(body, problems)) }
 }
 
 /// A file of a later format is refused by name, not by a heap of unknown keys.
@@ -209,9 +218,18 @@ impl<'t> Lines<'t> {
     /// Of a text; what cannot be parsed of it has no line.
     pub fn of(text: &'t str) -> Self {
         let (root, _) = DeTable::parse_recoverable(text);
-        let root = toml::Spanned::new(root.span(), DeValue::Table(root.into_inner()));
+        Self::new(text, toml::Spanned::new(root.span(), DeValue::Table(root.into_inner())))
+    }
+
+    fn new(text: &'t str, root: Node<'t>) -> Self {
         let starts = std::iter::once(0).chain(text.match_indices('\n').map(|(i, _)| i + 1)).collect();
         Self { text, root, starts }
+    }
+
+    /// The text of a 1-based line.
+    pub fn source(&self, line: usize) -> &'t str {
+        let start = self.starts.get(line.wrapping_sub(1));
+        start.and_then(|start| self.text[*start..].lines().next()).unwrap_or_default()
     }
 
     /// The 1-based line at which a path stands, or its nearest table.

@@ -42,12 +42,19 @@ pub struct Cli {
 }
 
 impl Cli {
-    /// The command lines that open the session, read without building the parser: nothing, a file, or `demo`.
-    pub fn session(args: &[OsString]) -> Option<Self> {
+    /// The most frequent command lines, read without building the parser: nothing, a file, `demo`, and `check` of files.
+    pub fn without_options(args: &[OsString]) -> Option<Self> {
         let (file, command) = match args {
             [_] => (None, None),
             [_, word] if word == "demo" => (None, Some(Command::Demo(c::demo::Args { out: None }))),
             [_, file] if names_a_file(&file.to_string_lossy()) => (Some(PathBuf::from(file)), None),
+            [_, word, files @ ..] if word == "check" && !files.is_empty() => {
+                let files = files.iter().map(|file| names_a_file(&file.to_string_lossy()).then(|| file.into()));
+                (
+                    None,
+                    Some(Command::Check(c::check::Args { files: files.collect::<Option<_>>()?, ..Default::default() })),
+                )
+            }
             _ => return None,
         };
         Some(Self { file, plain: false, color: ColorChoice::default(), as_of: None, command })
@@ -213,18 +220,31 @@ mod tests {
     #[test]
     fn a_file_alone_is_read_as_the_parser_reads_it() {
         let words = |line: &str| line.split(' ').map(OsString::from).collect::<Vec<_>>();
-        for line in ["dsbench", "dsbench demo", "dsbench a.brief.toml", "dsbench ./demo", "dsbench docs/a b.md"] {
+        for line in [
+            "dsbench",
+            "dsbench demo",
+            "dsbench a.brief.toml",
+            "dsbench ./demo",
+            "dsbench check . a.toml",
+            "dsbench docs/a b.md",
+        ] {
             let args: Vec<OsString> = match line.strip_prefix("dsbench docs/") {
                 Some(rest) => vec!["dsbench".into(), format!("docs/{rest}").into()],
                 None => words(line),
             };
-            let (own, parsed) = (Cli::session(&args).unwrap(), Cli::try_parse_from(&args).unwrap());
+            let (own, parsed) = (Cli::without_options(&args).unwrap(), Cli::try_parse_from(&args).unwrap());
             assert_eq!(format!("{own:?}"), format!("{parsed:?}"), "{line}");
         }
-        for line in
-            ["dsbench demo -h", "dsbench --plain", "dsbench -h", "dsbench a.toml --plain", "dsbench --as-of=a.b"]
-        {
-            assert!(Cli::session(&words(line)).is_none(), "{line}");
+        for line in [
+            "dsbench demo -h",
+            "dsbench --plain",
+            "dsbench check",
+            "dsbench check a.toml --all",
+            "dsbench -h",
+            "dsbench a.toml --plain",
+            "dsbench --as-of=a.b",
+        ] {
+            assert!(Cli::without_options(&words(line)).is_none(), "{line}");
         }
         for command in Cli::command().get_subcommands() {
             assert!(!names_a_file(command.get_name()), "{}", command.get_name());

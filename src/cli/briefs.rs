@@ -5,6 +5,8 @@ use std::path::{Path, PathBuf};
 
 use super::Context;
 use super::error::Failure;
+use super::output::clipped;
+use crate::brief::read::Lines;
 use crate::brief::{self, Brief, Edit, Migrated, Problem};
 use crate::export::{self, Standing, brief_hash, origin};
 use crate::store::{self, Text, error::shown, export_target::Existing};
@@ -33,21 +35,28 @@ pub struct Unread {
 #[derive(Debug)]
 enum Why {
     Store(store::Error),
-    Problems(Vec<Problem>),
+    /// With the text that they are in.
+    Problems(Vec<Problem>, String),
 }
 
 impl From<Unread> for Failure {
     fn from(unread: Unread) -> Self {
         match unread.why {
             Why::Store(error) => error.into(),
-            Why::Problems(problems) => {
-                let failure = Self::at(problems.iter().map(|p| line(&unread.name, p)).collect());
-                if is_configuration(&unread.name) {
-                    let name = &unread.name;
-                    return failure
-                        .hint(format_args!("a brief is TOML; `dsbench import {name}` makes one from this file"));
-                }
-                failure
+            Why::Problems(problems, _) if is_configuration(&unread.name) => {
+                let name = &unread.name;
+                Self::at(problems.iter().map(|p| line(name, p)).collect())
+                    .hint(format_args!("a brief is TOML; `dsbench import {name}` makes one from this file"))
+            }
+            Why::Problems(problems, text) => {
+                let lines: Vec<&str> = text.lines().collect();
+                let quoted = |p: &Problem| match lines.get(p.line.wrapping_sub(1)).filter(|l| !l.trim().is_empty()) {
+                    Some(source) => {
+                        format!("{}\n{}", line(&unread.name, p), clipped(&format!("  {} | ", p.line), source))
+                    }
+                    None => line(&unread.name, p),
+                };
+                Self::at(problems.iter().map(quoted).collect())
             }
         }
     }
@@ -64,7 +73,7 @@ impl Unread {
     pub fn problems(&self) -> Vec<(Option<&Problem>, String)> {
         match &self.why {
             Why::Store(error) => vec![(None, format!("{error}; {}", error.hint()))],
-            Why::Problems(problems) => problems.iter().map(|p| (Some(p), p.words())).collect(),
+            Why::Problems(problems, _) => problems.iter().map(|p| (Some(p), p.words())).collect(),
         }
     }
 }
@@ -75,22 +84,47 @@ pub fn load(path: &Path) -> Result<Loaded, Failure> {
 }
 
 fn read(path: &Path) -> Result<Loaded, Unread> {
-    let stdin = path == Path::new("-");
-    // CI systems compare names with those of the repository.
-    let name = if stdin { "<stdin>".to_owned() } else { shown(path.strip_prefix(".").unwrap_or(path)) };
-    let text =
-        if stdin { store::load::read_from(io::stdin().lock(), Path::new("<stdin>")) } else { store::load::read(path) };
-    let mut text = match text {
-        Ok(text) => text,
-        Err(error) => return Err(Unread { name, why: Why::Store(error) }),
-    };
-    let migrated = brief::migrate(&text.body);
-    if let Some(new) = &migrated {
-        text.body.clone_from(&new.text);
+    let source = Source::of(path)?;
+    let (brief, _) = source.read()?;
+    Ok(Loaded { name: source.name, text: source.text, brief, migrated: source.migrated })
+}
+
+/// The text of a file that may be a brief.
+#[derive(Debug)]
+pub struct Source {
+    /// The file, as the user named it.
+    pub name: String,
+    text: Text,
+    migrated: Option<Migrated>,
+}
+
+impl Source {
+    /// Reads a file; `-` is stdin.
+    pub fn of(path: &Path) -> Result<Self, Unread> {
+        let stdin = path == Path::new("-");
+        // CI systems compare names with those of the repository.
+        let name = if stdin { "<stdin>".to_owned() } else { shown(path.strip_prefix(".").unwrap_or(path)) };
+        let text = if stdin {
+            store::load::read_from(io::stdin().lock(), Path::new("<stdin>"))
+        } else {
+            store::load::read(path)
+        };
+        let mut text = match text {
+            Ok(text) => text,
+            Err(error) => return Err(Unread { name, why: Why::Store(error) }),
+        };
+        let migrated = brief::migrate(&text.body);
+        if let Some(new) = &migrated {
+            text.body.clone_from(&new.text);
+        }
+        Ok(Self { name, text, migrated })
     }
-    match brief::read(&text.body) {
-        Ok(brief) => Ok(Loaded { name, text, brief, migrated }),
-        Err(problems) => Err(Unread { name, why: Why::Problems(problems) }),
+
+    /// The brief in the text, and the lines of its paths.
+    pub fn read(&self) -> Result<(Brief, Lines<'_>), Unread> {
+        let unread =
+            |problems| Unread { name: self.name.clone(), why: Why::Problems(problems, self.text.body.clone()) };
+        brief::read::with_lines(&self.text.body).map_err(unread)
     }
 }
 

@@ -39,7 +39,7 @@ pub enum Kind {
 pub struct Failure {
     /// Decides the exit code.
     pub kind: Kind,
-    /// One problem a line.
+    /// One problem each; a second line quotes the file.
     pub lines: Vec<String>,
     /// What to do next, each an imperative.
     pub hints: Vec<String>,
@@ -106,6 +106,14 @@ impl Failure {
         for hint in &self.hints {
             let _ = writeln!(err, "hint: {}", clean(hint));
         }
+    }
+
+    /// The JSON document of a command that failed.
+    pub fn document(&self, command: &str) -> serde_json::Value {
+        let messages: Vec<&str> = self.lines.iter().map(|line| line.strip_prefix("error: ").unwrap_or(line)).collect();
+        serde_json::json!({
+            "schema": format!("dsbench/{command}/1"), "error": { "messages": messages, "hints": self.hints },
+        })
     }
 
     /// The exit code.

@@ -23,7 +23,7 @@ use std::io::Write;
 use std::path::Path;
 use std::process::ExitCode;
 
-use clap::{CommandFactory, FromArgMatches};
+use clap::{CommandFactory, FromArgMatches, Subcommand};
 
 use crate::import::report::count;
 use args::Cli;
@@ -79,13 +79,19 @@ pub fn run(args: impl IntoIterator<Item = OsString>) -> ExitCode {
         let command = Cli::command().color(choice.for_clap());
         command.try_get_matches_from(&args).and_then(|m| Cli::from_arg_matches(&m))
     };
-    let cli = match Cli::session(&args).map_or_else(parse, Ok) {
+    let cli = match Cli::without_options(&args).map_or_else(parse, Ok) {
         Ok(cli) => cli,
         Err(e) => {
             // A misspelt command with arguments looks like a file with a command behind it.
             let first = args.get(1).filter(|a| e.use_stderr() && !a.to_string_lossy().starts_with('-'));
             return match first.map(|a| commands::session::not_a_command(Path::new(a))) {
                 Some(Err(failure)) if e.kind() == clap::error::ErrorKind::ArgumentConflict => finish(Err(failure)),
+                _ if e.use_stderr() => {
+                    let text = e.render().to_string();
+                    let reason = text.split("\n\n").next().unwrap_or_default().split_whitespace();
+                    as_json(&Failure::at(vec![reason.collect::<Vec<_>>().join(" ")]), &args, &mut out);
+                    usage(&e)
+                }
                 _ => usage(&e),
             };
         }
@@ -96,7 +102,21 @@ pub fn run(args: impl IntoIterator<Item = OsString>) -> ExitCode {
         context.out.flush()?;
         Ok(verdict)
     });
-    finish(outcome.map_err(|failure| failure.after(&context.written)))
+    let outcome = outcome.map_err(|failure| failure.after(&context.written));
+    finish(outcome.inspect_err(|failure| as_json(failure, &args, &mut context.out)))
+}
+
+/// Prints a failure as the document of a command that was asked for one and has printed none. It reads the raw arguments,
+/// because they may be what is wrong.
+fn as_json(failure: &Failure, args: &[OsString], out: &mut Out) {
+    let words: Vec<&str> = args.iter().skip(1).filter_map(|a| a.to_str()).take_while(|a| *a != "--").collect();
+    let asked = words.iter().any(|word| matches!(*word, "--json" | "--format=json"))
+        || words.windows(2).any(|pair| pair == ["--format", "json"]);
+    let command = words.iter().find(|word| args::Command::has_subcommand(word));
+    if let Some(command) = command.filter(|_| asked && !out.has_json) {
+        // The failure itself is reported on stderr, also where stdout is closed.
+        let _ = out.json(&failure.document(command)).and_then(|()| out.flush());
+    }
 }
 
 fn finish(outcome: Outcome) -> ExitCode {

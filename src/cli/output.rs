@@ -7,6 +7,7 @@ use std::io::{self, BufWriter, IsTerminal, Stdout, Write};
 
 use clap::ValueEnum;
 use serde::Serialize;
+use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 /// When to use colour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
@@ -95,13 +96,15 @@ impl Style {
 pub struct Out {
     to: BufWriter<Stdout>,
     colour: bool,
+    /// Whether a JSON document was written.
+    pub(super) has_json: bool,
 }
 
 impl Out {
     pub(super) fn stdout(choice: ColorChoice) -> Self {
         let stdout = io::stdout();
         let colour = choice.decide(stdout.is_terminal(), |name| std::env::var_os(name));
-        Self { to: BufWriter::new(stdout), colour }
+        Self { to: BufWriter::new(stdout), colour, has_json: false }
     }
 
     /// Text set off with a style where colour is on, made harmless in any case.
@@ -116,6 +119,7 @@ impl Out {
 
     /// One JSON document and a line end.
     pub fn json(&mut self, value: &impl Serialize) -> io::Result<()> {
+        self.has_json = true;
         serde_json::to_writer_pretty(&mut self.to, value)?;
         self.to.write_all(b"\n")
     }
@@ -161,6 +165,37 @@ pub fn clean(text: &str) -> Cow<'_, str> {
         }
     }
     Cow::Owned(out)
+}
+
+/// The columns that prose is fitted to. It is fixed, so that a terminal and a log show the same lines.
+pub const WIDTH: usize = 80;
+
+/// Words as lines of at most [`WIDTH`] columns; lines after the first are indented further. A word is never split.
+pub fn wrapped<S: AsRef<str>>(indent: usize, words: impl IntoIterator<Item = S>) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in words {
+        let word = clean(word.as_ref());
+        match lines.last_mut() {
+            Some(line) if line.width() + word.width() < WIDTH => line.extend([" ", &word]),
+            Some(_) => lines.push(format!("{:indent$}  {word}", "")),
+            None => lines.push(format!("{:indent$}{word}", "")),
+        }
+    }
+    lines
+}
+
+/// A line of a file behind its place, cut at [`WIDTH`] columns; a long place leaves it 30.
+pub fn clipped(place: &str, source: &str) -> String {
+    let source = clean(source.trim());
+    let mut room = WIDTH.saturating_sub(place.width()).max(30);
+    if source.width() <= room {
+        return format!("{place}{source}");
+    }
+    let fits = |c: &char| {
+        room = room.saturating_sub(c.width().unwrap_or(1));
+        room >= 3
+    };
+    format!("{place}{}...", source.chars().take_while(fits).collect::<String>())
 }
 
 #[cfg(test)]

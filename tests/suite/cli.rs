@@ -44,7 +44,7 @@ fn wrong_words_are_answered_with_the_nearest_right_one() {
 }
 
 #[test]
-fn every_problem_of_a_file_is_one_line_with_its_place() {
+fn every_problem_of_a_file_is_one_line_with_its_place_and_its_source() {
     let w = World::new();
     w.write(
         "bad.brief.toml",
@@ -52,8 +52,9 @@ fn every_problem_of_a_file_is_one_line_with_its_place() {
     );
     let err = w.run(&["derive", "bad.brief.toml"]).wrong();
     let lines: Vec<&str> = err.lines().collect();
-    assert!(lines.len() >= 3, "{err}");
-    for line in &lines {
+    let quoted: Vec<&str> = lines.iter().copied().skip(1).step_by(2).collect();
+    assert_eq!(quoted, ["  3 | title = 3", "  5 | owners = \"b\"", "  7 | objective = \"99.9\""], "{err}");
+    for line in lines.iter().step_by(2) {
         assert!(line.starts_with("bad.brief.toml:") && line.contains("expected"), "{line}");
     }
     assert!(lines[0].starts_with("bad.brief.toml:3:9: brief.title"), "{}", lines[0]);

@@ -136,6 +136,7 @@ reference --json
 reference RTY-02 --json
 calc quorum --n 3 --r 2 --w 2 --json
 calc --list --json
+explain nothing-known --json
 ";
 
 #[test]
@@ -163,7 +164,7 @@ fn every_key_is_described_and_every_described_key_is_printed() {
         let command = line.split(' ').next().unwrap();
         let name = document["schema"].as_str().map_or(command, |schema| schema.split('/').nth(1).unwrap());
         assert!(name.starts_with(command), "{line}: {name}");
-        page.object(name, "", &document);
+        page.object(if ran.code == 2 && command != "check" { "Failure" } else { name }, "", &document);
     }
     for (section, keys) in &page.shapes {
         let unseen = keys.keys().filter(|key| !page.seen.contains(&(section.clone(), (*key).clone())));
@@ -173,11 +174,14 @@ fn every_key_is_described_and_every_described_key_is_printed() {
 }
 
 #[test]
-fn a_command_that_fails_prints_no_document() {
+fn a_command_that_fails_prints_one_document_with_the_error() {
     let w = World::new();
     w.write("a.brief.toml", dsbench::templates::DEMO)
         .write("none.json", r#"{"answers": {"Nobody asked this?": "yes"}}"#);
     for line in [
+        "check a.brief.toml --baseline none.json --format json",
+        "fix none.json --json",
+        "fix --json",
         "derive none.brief.toml --json",
         "fix a.brief.toml --rule RTY-99 --json",
         "answer a.brief.toml none.json --json",
@@ -187,6 +191,12 @@ fn a_command_that_fails_prints_no_document() {
         "presets nothing-known --json",
         "reference nothing-known --json",
     ] {
-        assert!(!w.run(&line.split(' ').collect::<Vec<_>>()).wrong().is_empty(), "{line}");
+        let words: Vec<&str> = line.split(' ').collect();
+        let ran = w.run(&words);
+        let document: Value = serde_json::from_str(&ran.out).unwrap_or_else(|e| panic!("{line}: {e}: {}", ran.out));
+        assert_eq!((ran.code, &document["schema"]), (2, &format!("dsbench/{}/1", words[0]).into()), "{line}");
+        let first = document["error"]["messages"][0].as_str().unwrap().split(": ").next().unwrap();
+        assert!(!first.is_empty() && ran.err.contains(first), "{line}: {document}\n{}", ran.err);
     }
+    assert!(w.run(&["explain", "--", "--json"]).wrong().contains("--json"), "a name is no flag");
 }

@@ -65,11 +65,12 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     for text in &applied.says {
         context.say(text);
     }
-    for why in &applied.refused {
-        context.say(&format!("{name}: {why}"));
-    }
+    let refused: Vec<String> = applied.refused.iter().map(|why| format!("{name}: {why}")).collect();
     if failed {
-        return Err(Failure::new(unchanged));
+        return Err(Failure::at(refused).and(Failure::new(unchanged)));
+    }
+    for line in &refused {
+        context.say(line);
     }
     if applied.answered.is_empty() {
         context.say(&unchanged);

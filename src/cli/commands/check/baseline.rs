@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Checked;
 use crate::cli::prelude::*;
-use crate::rules::Finding;
+use crate::rules::Key;
 use crate::store::{self};
 
 const SCHEMA: &str = "dsbench/baseline/1";
@@ -19,12 +19,12 @@ pub struct Baseline {
 }
 
 impl Baseline {
-    pub fn of(checked: &[Checked]) -> Self {
+    pub fn of(checked: &[Checked<'_>]) -> Self {
         let mut findings: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for c in checked {
-            let mut keys: Vec<String> = c.report.open.iter().map(Finding::key).collect();
+            let mut keys: Vec<String> = c.facts.keys.open.iter().map(Key::text).collect();
             keys.sort();
-            findings.insert(c.loaded.name.clone(), keys);
+            findings.insert(c.name.to_owned(), keys);
         }
         Self { schema: SCHEMA.to_owned(), findings }
     }

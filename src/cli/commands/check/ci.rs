@@ -2,8 +2,7 @@
 
 use std::fmt::Write as _;
 
-use super::{Seen, json::line};
-use crate::brief::read::Lines;
+use super::{Seen, place};
 use crate::cli::prelude::*;
 use crate::export::svg::escaped;
 use crate::rules::{RULES, Severity};
@@ -12,6 +11,7 @@ use crate::rules::{RULES, Severity};
 struct Row<'c> {
     file: &'c str,
     line: usize,
+    column: usize,
     rule: &'static str,
     key: String,
     severity: Severity,
@@ -22,18 +22,19 @@ fn rows<'c>(seen: &Seen<'c>) -> Vec<Row<'c>> {
     let mut all = Vec::new();
     for one in seen.unread {
         all.extend(one.problems().into_iter().map(|(at, text)| {
-            let line = at.map_or(1, |p| p.line);
+            let (line, column) = at.map_or((1, 1), |p| (p.line, p.column));
             let key = format!("unreadable/{line}");
-            Row { file: &one.name, line, rule: "unreadable", key, severity: Severity::Error, text }
+            Row { file: &one.name, line, column, rule: "unreadable", key, severity: Severity::Error, text }
         }));
     }
     for c in seen.checked {
-        let lines = Lines::of(&c.loaded.text.body);
         for f in seen.new_in(c) {
             let fix = f.fixes.first().map_or_else(String::new, |fix| format!("\nFix: {}", fix.says()));
+            let (line, column) = place(f, &c.lines).unwrap_or((1, 1));
             all.push(Row {
-                file: &c.loaded.name,
-                line: line(f, &lines).unwrap_or(1),
+                file: c.name,
+                line,
+                column,
                 rule: f.rule.id,
                 key: f.key(),
                 severity: f.severity,
@@ -73,7 +74,7 @@ pub fn sarif(seen: &Seen<'_>, out: &mut Out) -> io::Result<()> {
                 "message": { "text": row.text },
                 "locations": [{ "physicalLocation": {
                     "artifactLocation": { "uri": uri(row.file) },
-                    "region": { "startLine": row.line },
+                    "region": { "startLine": row.line, "startColumn": row.column },
                 } }],
                 "partialFingerprints": { "finding/v1": row.key },
             })
@@ -84,6 +85,7 @@ pub fn sarif(seen: &Seen<'_>, out: &mut Out) -> io::Result<()> {
         "version": "2.1.0",
         "runs": [{
             "tool": { "driver": { "name": "dsbench", "version": env!("CARGO_PKG_VERSION"), "rules": rules } },
+            "columnKind": "unicodeCodePoints",
             "results": results,
         }],
     }))
@@ -126,7 +128,7 @@ pub fn junit(seen: &Seen<'_>, denied: Severity, out: &mut Out) -> io::Result<()>
     let failed: Vec<Row<'_>> = rows(seen).into_iter().filter(|r| r.severity >= denied).collect();
     writeln!(out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>")?;
     writeln!(out, "<testsuites name=\"dsbench check\" failures=\"{}\">", failed.len())?;
-    let files = seen.unread.iter().map(|u| u.name.as_str()).chain(seen.checked.iter().map(|c| c.loaded.name.as_str()));
+    let files = seen.unread.iter().map(|u| u.name.as_str()).chain(seen.checked.iter().map(|c| c.name));
     for file in files {
         let of: Vec<&Row<'_>> = failed.iter().filter(|row| row.file == file).collect();
         let name = escaped(&clean(file));
@@ -140,8 +142,8 @@ pub fn junit(seen: &Seen<'_>, denied: Severity, out: &mut Out) -> io::Result<()>
             let title = text.lines().next().unwrap_or_default();
             writeln!(
                 out,
-                "      <failure type=\"{}\" message=\"{title}\">{name}:{}: {text}</failure>",
-                row.rule, row.line
+                "      <failure type=\"{}\" message=\"{title}\">{name}:{}:{}: {text}</failure>",
+                row.rule, row.line, row.column
             )?;
             writeln!(out, "    </testcase>")?;
         }

@@ -1,6 +1,6 @@
-//! Findings as annotations of a GitHub workflow: `::error file=F,line=N,title=KEY::TEXT`.
+//! Findings as annotations of a GitHub workflow: `::error file=F,line=N,col=N,title=KEY::TEXT`.
 
-use super::{Seen, json::line};
+use super::{Seen, place};
 use crate::cli::prelude::*;
 use crate::rules::Severity;
 
@@ -12,19 +12,18 @@ pub fn write(seen: &Seen<'_>, out: &mut Out) -> io::Result<()> {
         }
     }
     for c in seen.checked {
-        let lines = crate::brief::read::Lines::of(&c.loaded.text.body);
         for f in seen.new_in(c) {
             let command = match f.severity {
                 Severity::Error => "error",
                 Severity::Warn => "warning",
                 Severity::Info => "notice",
             };
-            let at = line(f, &lines).map_or_else(String::new, |n| format!(",line={n}"));
+            let at = place(f, &c.lines).map_or_else(String::new, |(line, column)| format!(",line={line},col={column}"));
             let text = match f.fixes.first() {
                 Some(fix) => format!("{}: {}\nfix: {}", f.rule.title, f.text, fix.says()),
                 None => format!("{}: {}", f.rule.title, f.text),
             };
-            let (file, title) = (property(&c.loaded.name), property(&f.key()));
+            let (file, title) = (property(c.name), property(&f.key()));
             writeln!(out, "::{command} file={file}{at},title={title}::{}", data(&text))?;
         }
     }

@@ -1,12 +1,13 @@
 //! Findings as one JSON document.
 
-use super::Seen;
+use super::summary::Counts;
+use super::{Seen, ordered, place};
 use crate::brief::Problem;
 use crate::brief::read::Lines;
 use crate::cli::briefs::Unread;
 use crate::cli::commands::derive::input;
 use crate::cli::prelude::*;
-use crate::rules::{Finding, Fix, Severity};
+use crate::rules::{Finding, Fix, Group, Listed, Severity};
 
 pub(super) fn document(seen: &Seen<'_>) -> Value {
     let mut findings = Vec::new();
@@ -15,17 +16,16 @@ pub(super) fn document(seen: &Seen<'_>) -> Value {
     let mut counts = [0; 3];
     let mut gone = Vec::new();
     for c in seen.checked {
-        let name = &c.loaded.name;
-        let lines = Lines::of(&c.loaded.text.body);
+        let (name, lines) = (c.name, &c.lines);
         gone.extend(c.gone.iter().map(|m| json!({ "file": name, "change": m.change, "target": m.target })));
-        for f in &c.report.open {
+        for f in ordered(&c.report.open) {
             counts[f.severity as usize] += 1;
-            let mut one = finding(f, name, &lines);
-            one["in_baseline"] = (seen.known)(name, &f.key()).into();
+            let mut one = finding(f, name, lines);
+            one["in_baseline"] = seen.known(c, || f.key()).into();
             findings.push(one);
         }
         for (f, row) in &c.report.waived {
-            let mut one = finding(f, name, &lines);
+            let mut one = finding(f, name, lines);
             one["waiver"] = json!(format!("waiver[{row}]"));
             waived.push(one);
         }
@@ -49,6 +49,7 @@ pub(super) fn document(seen: &Seen<'_>) -> Value {
             "warn": counts[Severity::Warn as usize],
             "info": counts[Severity::Info as usize],
             "waived": waived.len(),
+            "groups": Counts::of(seen.checked.iter().flat_map(|c| &c.report.open)),
         },
     })
 }
@@ -64,25 +65,22 @@ fn problems(unread: &Unread) -> Vec<Value> {
     unread.problems().into_iter().map(one).collect()
 }
 
-/// The line of the file that a finding is best shown at.
-pub fn line(f: &Finding, lines: &Lines<'_>) -> Option<usize> {
-    place(f, lines).map(|(line, _)| line)
-}
-
-/// The same with the column.
-pub fn place(f: &Finding, lines: &Lines<'_>) -> Option<(usize, usize)> {
-    f.paths.iter().chain(&f.at).find_map(|at| lines.place(&at.to_string()))
-}
-
 /// A finding of a file, for every command that prints some.
 pub fn finding(f: &Finding, file: &str, lines: &Lines<'_>) -> Value {
+    let (line, column) = place(f, lines).unzip();
     json!({
         "file": file,
-        "line": line(f, lines),
+        "line": line,
+        "column": column,
         "key": f.key(),
         "rule": f.rule.id,
         "name": f.rule.slug,
         "severity": f.severity.word(),
+        "group": match f.group() {
+            Group::Stated => "stated",
+            Group::Defaults => "defaults",
+            Group::Missing => "missing",
+        },
         "title": f.rule.title,
         "entities": f.at.iter().map(ToString::to_string).collect::<Vec<_>>(),
         "text": f.text,
