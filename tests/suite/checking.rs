@@ -226,3 +226,12 @@ fn several_files_start_with_their_names_and_end_with_a_total() {
     assert!(ran.out.ends_with("\n\n3 files: 2 errors, 1 invalid file (--all lists everything)\n"), "{}", ran.out);
     assert!(ran.err.ends_with("\n  3 | capacity = 5\n"), "{}", ran.err);
 }
+
+#[test]
+fn fix_names_each_change_and_each_resolved_rule_once_in_short_lines() {
+    let out = nine().run(&["fix", "nine.brief.toml", "--dry-run"]).ok();
+    assert!(out.lines().all(|l| l.chars().count() <= 100), "{out}");
+    for once in ["call.web-gateway.attempts = 1", "error RTY-02", "warning RTY-09"] {
+        assert_eq!(out.matches(once).count(), 1, "{once}: {out}");
+    }
+}

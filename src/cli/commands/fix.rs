@@ -1,9 +1,13 @@
 //! `dsbench fix`: applies the smallest reversible suggestion of each finding that has one, comments in the file kept.
 
+use std::collections::HashMap;
+
+use crate::cli::output::wrapped;
 use crate::cli::prelude::*;
 use crate::rules::{RULES, rule};
 use crate::session::facts::{self, Facts};
 use crate::session::fixing::{self, Fixed, Made, Which};
+use crate::session::rows::Found;
 
 /// Apply the suggested fix of each finding
 #[derive(Debug, clap::Args)]
@@ -42,7 +46,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     };
     let (_, Fixed { before, after, made }) =
         if args.dry_run { fixed(&loaded)? } else { change(loaded, &args.file, context, fixed)? };
-    let difference = facts::difference(&before, &after);
+    let mut difference = facts::difference(&before, &after);
     if args.json {
         let (numbers, findings) = effects::json(&difference);
         let fixes = made.iter().flat_map(|together| &together.fixes);
@@ -58,8 +62,22 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     }
     report(&made, &args.file, (only, args.dry_run), context)?;
     left(&after, only, &mut context.out)?;
+    (difference.appear, difference.go) = (by_rule(&difference.appear), by_rule(&difference.go));
     effects::write(&difference, &mut context.out)?;
     Ok(Verdict::Yes)
+}
+
+/// One row for each rule, because a fix often settles dozens of findings.
+fn by_rule(found: &[Found]) -> Vec<Found> {
+    let row = |of: &[Found]| match of {
+        [one] => Found { key: one.rule.clone(), ..one.clone() },
+        _ => Found { key: format!("{} x{}", of[0].rule, of.len()), ..of[0].clone() },
+    };
+    found.chunk_by(|a, b| a.rule == b.rule).map(row).collect()
+}
+
+fn paragraph(indent: usize, text: &str, out: &mut Out) -> io::Result<()> {
+    writeln!(out, "{}", wrapped(indent, text.split(' ')).join("\n"))
 }
 
 /// Rules with suggestions that are applied only on request.
@@ -73,12 +91,12 @@ fn left(known: &Facts, only: Option<&str>, out: &mut Out) -> std::io::Result<()>
     if rules.is_empty() {
         return Ok(());
     }
-    writeln!(
-        out,
+    let text = format!(
         "not applied: {}. These fixes need code or topology changes, state a fact, weaken a requirement or cause another \
          error; choose one with --rule ID.",
         rules.join(", ")
-    )
+    );
+    paragraph(0, &text, out)
 }
 
 fn report(made: &[Made], file: &Path, (only, dry): (Option<&str>, bool), context: &mut Context) -> std::io::Result<()> {
@@ -87,16 +105,14 @@ fn report(made: &[Made], file: &Path, (only, dry): (Option<&str>, bool), context
         let rule = only.map(|id| format!(" for {id}")).unwrap_or_default();
         return writeln!(out, "{name}: no automatic fixes{rule}");
     }
-    for together in made {
-        for (key, text, edits) in &together.fixes {
-            let key = out.paint(Style::Bold, key);
-            writeln!(out, "{} {key}: {}", if dry { "would fix" } else { "fixed" }, clean(text))?;
-            for edit in edits {
-                writeln!(out, "  {}", clean(&edit.to_string()))?;
-            }
-        }
-        for line in &together.effect {
-            writeln!(out, "  {}", clean(line))?;
+    // Fixes can share edits.
+    let mut printed = HashMap::new();
+    for (key, text, edits) in made.iter().flat_map(|together| &together.fixes) {
+        let key = out.paint(Style::Bold, key);
+        writeln!(out, "{} {key}", if dry { "would fix" } else { "fixed" })?;
+        paragraph(2, text, out)?;
+        for edit in edits.iter().filter(|edit| printed.insert(edit.path(), *edit) != Some(*edit)) {
+            paragraph(4, &edit.to_string(), out)?;
         }
     }
     let n = made.iter().map(|together| together.fixes.len()).sum::<usize>();
