@@ -3,7 +3,6 @@
 use std::collections::{HashMap, HashSet, VecDeque};
 
 use super::facts::{self, Facts};
-use super::rows::{Difference, Found};
 use crate::brief::{Brief, Date, Edit, apply, misfits};
 use crate::numbers::At;
 use crate::rules::{Finding, Fix, Ids, Key, Rule, Touches, new_errors};
@@ -20,8 +19,6 @@ type Planned = (Key, Fix);
 pub struct Made {
     /// The findings with the texts of their fixes and their edits.
     pub fixes: Vec<(String, String, Vec<Edit>)>,
-    /// Their effect on the numbers and on the other findings, in a few lines.
-    pub effect: Vec<String>,
 }
 
 /// Results of a brief before and after its fixes, and the fixes.
@@ -115,8 +112,7 @@ fn attempt(fixed: &mut Fixed, batch: Vec<Planned>, today: Option<Date>) {
             waiting.extend((!batch.is_empty()).then_some(batch));
         } else {
             let fixes: Vec<_> = batch.into_iter().map(|(key, fix)| (key.text(), fix.text, fix.edits)).collect();
-            let effect = effect(&fixes, &facts::difference(&fixed.after, &after));
-            fixed.made.push(Made { fixes, effect });
+            fixed.made.push(Made { fixes });
             fixed.after = after;
         }
     }
@@ -233,34 +229,4 @@ pub fn left(known: &Facts) -> Vec<&'static str> {
         .collect();
     rules.dedup();
     rules
-}
-
-/// The effect of fixes, in a few lines: the first numbers that change, and the other findings that they cause or resolve.
-fn effect(fixes: &[(String, String, Vec<Edit>)], d: &Difference) -> Vec<String> {
-    const SHOWN: usize = 3;
-    let mut out = Vec::new();
-    let moved: Vec<String> = d
-        .numbers
-        .iter()
-        .filter(|n| !n.before.is_empty() && !n.after.is_empty())
-        .map(|n| format!("{} of {} {} -> {}", n.name, n.place, n.before, n.after))
-        .collect();
-    if !moved.is_empty() {
-        let more = if moved.len() > SHOWN { format!(", and {} more", moved.len() - SHOWN) } else { String::new() };
-        out.push(format!("numbers: {}{more}", moved[..moved.len().min(SHOWN)].join(", ")));
-    }
-    let settled: HashSet<&str> = fixes.iter().map(|(key, ..)| key.as_str()).collect();
-    let keys = |list: &[Found]| {
-        let keys = list
-            .iter()
-            .filter(|f| !settled.contains(f.key.as_str()))
-            .map(|f| format!("{} {}", f.severity.word(), f.key));
-        keys.collect::<Vec<_>>().join(", ")
-    };
-    for (word, list) in [("also resolves", keys(&d.go)), ("causes", keys(&d.appear))] {
-        if !list.is_empty() {
-            out.push(format!("{word}: {list}"));
-        }
-    }
-    out
 }
