@@ -308,7 +308,7 @@ impl Slot for Notes {
         };
         for (key, value) in table {
             let path: &str = key.get_ref();
-            reader.within(&format!("\"{path}\""), |r| {
+            reader.within(&["\"", path, "\""].concat(), |r| {
                 r.refer(key.span(), &["path"], path);
                 let mut note = super::Note::default();
                 read_record(&mut note, value, r);

@@ -90,32 +90,27 @@ fn newer(node: &Node<'_>) -> Option<RawProblem> {
 
 /// The byte at which brackets nest too deep, outside strings and comments; so that no file can exhaust the stack.
 fn too_deep(text: &str) -> Option<usize> {
-    let mut depth = 0usize;
-    let mut in_string: Option<u8> = None;
-    let mut in_comment = false;
-    let bytes = text.as_bytes();
-    let mut i = 0;
-    while i < bytes.len() {
-        let c = bytes[i];
-        match (in_comment, in_string, c) {
-            (true, _, b'\n') => in_comment = false,
-            (true, ..) => {}
-            (_, Some(b'"'), b'\\') => i += 1,
-            (_, Some(q), c) if c == q || c == b'\n' => in_string = None,
-            (_, None, b'"' | b'\'') => in_string = Some(c),
-            (_, None, b'#') => in_comment = true,
-            (_, None, b'[' | b'{') => {
-                depth += 1;
-                if depth > MAX_DEPTH {
-                    return Some(i);
+    fn next(bytes: &[u8], from: usize, wanted: impl Fn(u8) -> bool) -> Option<usize> {
+        Some(from + bytes.get(from..)?.iter().position(|c| wanted(*c))?)
+    }
+    let (bytes, mut depth, mut i) = (text.as_bytes(), 0usize, 0);
+    loop {
+        i = next(bytes, i, |c| matches!(c, b'"' | b'\'' | b'#' | b'[' | b'{' | b']' | b'}'))?;
+        match bytes[i] {
+            b'#' => i = next(bytes, i, |c| c == b'\n')?,
+            b'[' | b'{' if depth == MAX_DEPTH => return Some(i),
+            b'[' | b'{' => depth += 1,
+            b']' | b'}' => depth = depth.saturating_sub(1),
+            quote => loop {
+                i = next(bytes, i + 1, |c| c == quote || c == b'\n' || (c == b'\\' && quote == b'"'))?;
+                if bytes[i] != b'\\' {
+                    break;
                 }
-            }
-            (_, None, b']' | b'}') => depth = depth.saturating_sub(1),
-            _ => {}
+                i += 1;
+            },
         }
         i += 1;
     }
-    None
 }
 
 fn raw(

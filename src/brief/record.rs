@@ -395,7 +395,13 @@ pub fn record_value(record: &dyn Fields) -> Value {
 pub fn read_defaults(record: &mut dyn Fields) {
     let fields = record.table();
     for (i, field) in fields.iter().enumerate().filter(|(_, field)| !field.default.is_empty()) {
-        if let Ok(node) = DeValue::parse(field.default) {
+        // Most defaults are a plain text or a flag, which need no parser; every start reads 200 of them.
+        let text =
+            field.default.strip_prefix('"').and_then(|t| t.strip_suffix('"')).filter(|t| !t.contains(['"', '\\']));
+        let plain =
+            text.map(|t| DeValue::String(t.into())).or_else(|| field.default.parse().ok().map(DeValue::Boolean));
+        let plain = plain.map(|value| toml::Spanned::new(0..field.default.len(), value));
+        if let Some(node) = plain.or_else(|| DeValue::parse(field.default).ok()) {
             record.slot_mut(i).read_into(&node, field, &mut Reader::default());
         }
     }

@@ -112,7 +112,9 @@ const TABLES: [&str; 6] = ["brief", "clock", "topology", "validation", "replicat
 /// `depth` counts the entities around a record: 0 for the file, 1 for a dataset, 2 for its operation.
 fn plan(fields: &'static [Field], above: &str, depth: u8) -> Vec<Node> {
     let node = |(place, field): (usize, &'static Field)| {
-        let path = if above.is_empty() { field.name.to_owned() } else { format!("{above}.{}", field.name) };
+        let path = LazyCell::new(|| {
+            if above.is_empty() { field.name } else { Id::from(format!("{above}.{}", field.name)).text() }
+        });
         let what = match (field.ty)() {
             Ty::Map(_) if field.name == "notes" => return None,
             Ty::Map(inner) => What::Entities(plan(inner, "", depth + 1)),
@@ -125,9 +127,9 @@ fn plan(fields: &'static [Field], above: &str, depth: u8) -> Vec<Node> {
                     _ => None,
                 };
                 let usual = |main: &str| inner.iter().find(|f| f.name == main).map_or("", |f| f.suggested);
-                let main = main.map(|m| (Id::from(format!("{path}.{m}")).text(), usual(m)));
+                let main = main.map(|m| (Id::from(format!("{}.{m}", *path)).text(), usual(m)));
                 // A table of the file is an entity itself.
-                What::Table { inner: plan(inner, if depth == 0 { "" } else { &path }, depth.max(1)), main }
+                What::Table { inner: plan(inner, if depth == 0 { "" } else { *path }, depth.max(1)), main }
             }
             _ if field.need == Need::H && field.name != "schema" && field.name != "notes" => What::Field,
             _ => return None,
@@ -135,7 +137,7 @@ fn plan(fields: &'static [Field], above: &str, depth: u8) -> Vec<Node> {
         if matches!(&what, What::Entities(inner) if inner.is_empty()) {
             return None;
         }
-        Some(Node { place, field, path: Id::from(path).text(), what })
+        Some(Node { place, field, path: *path, what })
     };
     fields.iter().enumerate().filter_map(node).collect()
 }

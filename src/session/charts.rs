@@ -76,7 +76,7 @@ impl Session {
 
     /// One chart, for the brief as it is; nothing where an input is missing.
     pub fn sheet(&self, chart: &'static Chart, at: &At) -> Option<Shown> {
-        let world = World::new(self.doc.brief());
+        let world = if self.old { World::new(self.doc.brief()) } else { self.facts.world() };
         if !chart.slow {
             let mut picture = chart.draw(&world, at)?;
             self.add_fix(chart, &mut picture);

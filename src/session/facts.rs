@@ -311,14 +311,15 @@ impl Facts {
     }
 }
 
-/// The numbers that differ, in the order of the second set, those that went last.
-pub(super) fn deltas(before: &[Figure], after: &[Figure]) -> Vec<Delta> {
+/// The wanted ones of the numbers that differ, in the order of the second set, those that went last.
+pub(super) fn deltas(before: &[Figure], after: &[Figure], wanted: fn(&numbers::Change<'_>) -> bool) -> Vec<Delta> {
     let beyond = |f: &Figure| f.distance().unwrap_or_default().max(0.0);
     // The worst-case load ignores retry budgets; the load of a storm counts them.
     let storms = after.iter().filter(|f| f.id == "D23" && f.part == "storm" && beyond(f) == 0.0);
     let budgeted: foldhash::HashSet<_> = storms.map(|f| f.at).collect();
     numbers::changes(before, after)
         .into_iter()
+        .filter(wanted)
         // What takes sampling is not worked out for a choice that is only looked at; that it is missing says nothing.
         .filter(|change| change.after.is_some() || !change.before.is_some_and(numbers::staleness::is_sampled))
         .filter_map(|change| {
@@ -348,7 +349,7 @@ pub(super) fn deltas(before: &[Figure], after: &[Figure]) -> Vec<Delta> {
 
 /// What differs between two sets of facts, findings without their words.
 pub fn difference(before: &Facts, after: &Facts) -> Difference {
-    let numbers = deltas(&before.figures, &after.figures);
+    let numbers = deltas(&before.figures, &after.figures, |_| true);
     let (appear, go) = rules::moved(&before.keys, &after.keys);
     let count = |list: &[&Key]| list.iter().filter(|k| k.rule.id == UNSTATED).count();
     let (asked, settled) = (count(&appear), count(&go));

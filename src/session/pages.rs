@@ -2,8 +2,18 @@
 
 use crate::reference::{self, PAGES};
 
-/// What has to be read, in the order of its tiers.
-const MUST_READ: [&str; 3] = ["compact-mcp-list", "web-research", "sourcegraph"];
+/// What has to be read, in the order of its tiers, as positions in `PAGES`.
+const MUST_READ: [usize; 3] =
+    [position("compact-mcp-list"), position("mcps-by-category/web-research"), position("mcp-deep-dives/sourcegraph")];
+
+/// Found by the compiler, because a search at start-up would load the memory of every page.
+const fn position(path: &str) -> usize {
+    let mut i = 0;
+    while !PAGES[i].path.as_bytes().eq_ignore_ascii_case(path.as_bytes()) {
+        i += 1;
+    }
+    i
+}
 
 /// A page to read. Its words are put together when a list shows them.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -35,9 +45,9 @@ impl Page {
 
 /// Every page; those in `read` no longer carry the unread mark. Only must-read pages are ever unread.
 pub fn all(read: &[String]) -> Vec<Page> {
-    let must = MUST_READ.iter().filter_map(|name| reference::page(name));
+    let must = MUST_READ.iter().map(|i| &PAGES[*i]);
     let must = must.map(|page| Page { page, must: true, unread: !read.iter().any(|r| r == page.path) });
-    let rest = PAGES.iter().filter(|p| !MUST_READ.contains(&p.name()));
+    let rest = PAGES.iter().enumerate().filter(|(i, _)| !MUST_READ.contains(i)).map(|(_, page)| page);
     must.chain(rest.map(|page| Page { page, must: false, unread: false })).collect()
 }
 

@@ -53,6 +53,8 @@ pub(crate) struct Memo {
     pub calls_of_one: OnceLock<Option<Vec<Vec<f64>>>>,
     /// How often each zone is up, by its name.
     pub zones: OnceLock<HashMap<Id, Known<Fraction>>>,
+    /// The name of every zone, `eu/a`, in the order of the file.
+    pub zone_names: OnceLock<Vec<Id>>,
     /// Every zone of the first region, where services run when nobody said.
     pub home: OnceLock<Option<Vec<Ref<ToZone>>>>,
 }

@@ -96,7 +96,7 @@ impl Inputs {
         let parts = Arc::make_mut(self.parts.get_or_insert_default());
         // Most lists are short, and a large brief has some ten thousand.
         if parts.len() == parts.capacity() {
-            parts.reserve_exact(parts.len().max(1));
+            parts.reserve_exact(parts.len().max(3));
         }
         parts.push(part);
     }

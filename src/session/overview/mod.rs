@@ -69,7 +69,8 @@ pub fn of(facts: &Facts) -> Overview {
     let found = first.map(|key| {
         let Some(finding) = facts.in_full(&[key]).pop() else { return facts::named(key, false) };
         let fix = facts.first_fix(&finding).map(|(fix, after)| {
-            let difference = Difference { numbers: facts::deltas(&facts.figures, &after), ..Difference::default() };
+            let difference =
+                Difference { numbers: facts::deltas(&facts.figures, &after, matters), ..Difference::default() };
             effect = difference.ranked().into_iter().take(2).cloned().collect();
             super::rows::Fix { text: fix.text.clone(), edits: fix.edits.clone(), touches: fix.touches }
         });
@@ -166,6 +167,12 @@ fn next(facts: &Facts, report: &Report) -> Option<Next> {
 fn about(field: &str, entities: &str) -> String {
     let name = crate::brief::record::in_prose(field.rsplit('.').next().unwrap_or(field));
     if entities.is_empty() { format!("the {name}") } else { format!("the {name} of {entities}") }
+}
+
+/// Whether a number gets worse, or misses its target before or after a fix.
+fn matters(change: &crate::numbers::Change<'_>) -> bool {
+    let missed = |f: &Figure| f.distance().is_some_and(|d| d > 0.0);
+    change.improved() == Some(false) || change.before.into_iter().chain(change.after).any(missed)
 }
 
 fn objectives(w: &World<'_>, figures: &[Figure]) -> Vec<Objective> {

@@ -5,12 +5,15 @@ use super::prelude::*;
 impl World<'_> {
     /// How often a zone is up, by its name `eu/a`.
     pub fn zone_availability(&self, zone: &str) -> Known<Fraction> {
-        let all = self.memo.zones.get_or_init(|| {
-            let regions = self.brief.region.iter();
-            let names = regions.flat_map(|(r, region)| region.zone.keys().map(move |z| Id::from(format!("{r}/{z}"))));
-            names.map(|name| (name, self.zone_fact(&name))).collect()
-        });
+        let all = self.memo.zones.get_or_init(|| self.zone_names().iter().map(|z| (*z, self.zone_fact(z))).collect());
         all.get(zone).cloned().unwrap_or_else(|| self.zone_fact(zone))
+    }
+
+    fn zone_names(&self) -> &[Id] {
+        self.memo.zone_names.get_or_init(|| {
+            let regions = self.brief.region.iter();
+            regions.flat_map(|(r, region)| region.zone.keys().map(move |z| Id::from(format!("{r}/{z}")))).collect()
+        })
     }
 
     fn zone_fact(&self, zone: &str) -> Known<Fraction> {
@@ -42,14 +45,11 @@ impl World<'_> {
     pub fn zones_of(&self, names: &[Ref<ToZone>]) -> Vec<Id> {
         let mut zones = Vec::with_capacity(names.len());
         for name in names {
-            match name.split_once('/') {
-                Some((region, "*")) => {
-                    let regions = self.brief.region.iter().filter(|(id, _)| region == "*" || ***id == *region);
-                    let inside =
-                        regions.flat_map(|(id, r)| r.zone.keys().map(move |z| [id.text(), z.text()].join("/")));
-                    zones.extend(inside.map(Id::from));
+            match name.strip_suffix("/*") {
+                Some(region) => {
+                    zones.extend(self.zone_names().iter().filter(|z| region == "*" || region_of(z) == region));
                 }
-                _ => zones.push(name.id),
+                None => zones.push(name.id),
             }
         }
         zones

@@ -232,9 +232,14 @@ impl Names {
         }
         let distance = |rows: &[f64], y: usize| rows.iter().map(|r| (r - y as f64).abs()).fold(f64::INFINITY, f64::min);
         let mut best: Option<(f64, usize, usize)> = None;
-        for x in 0..width - length {
-            let span = x..x + length;
-            let aside = near.map_or_else(|| (width - length - x) / 8, |near| near.abs_diff(x) / 2) as f64;
+        let aside = |x: usize| near.map_or_else(|| (width - length - x) / 8, |near| near.abs_diff(x) / 2);
+        let mut columns: Vec<usize> = (0..width - length).collect();
+        columns.sort_by_key(|x| aside(*x));
+        for x in columns {
+            let (span, aside) = (x..x + length, aside(x) as f64);
+            if best.is_some_and(|(least, ..)| aside >= least) {
+                break;
+            }
             let (top, bottom) = rows[span.clone()].iter().fold((f64::MAX, 0.0), |(a, b), r| (r.min(a), r.max(b)));
             let close = self.taken.iter().enumerate().take(((bottom + FURTHEST) as usize).saturating_add(1));
             for (y, taken) in close.skip((top - FURTHEST).ceil() as usize) {
