@@ -92,6 +92,9 @@ const TRIGGERS: &[(&str, &str, &str)] = &[
     ("Before an idempotency key", "pre_idempotency", "Safe retries of writes, and how long keys are kept."),
 ];
 
+/// The file that `dsbench demo` writes.
+pub const EXAMPLE_FILE: &str = "demo.brief.toml";
+
 /// Said below the example until the first key.
 pub const EXAMPLE_HINT: &str = "This example has one deliberate mistake: f fixes it, 6 shows the document.";
 

@@ -14,6 +14,7 @@ pub mod markdown;
 mod papers;
 pub mod perform;
 pub mod run;
+mod runs;
 mod sampler;
 pub mod terminal;
 pub mod text;

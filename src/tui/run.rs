@@ -2,7 +2,7 @@
 //! It blocks when nothing happens, draws only when something did, and leaves the terminal as it found it.
 
 use std::io::{self, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::mpsc::{self, Receiver};
 use std::time::{Duration, Instant};
@@ -20,9 +20,11 @@ use super::theme::{ASCII, Abilities, Palette, Theme, UNICODE};
 use super::view;
 use crate::brief::Date;
 use crate::session::Session;
+use crate::session::start::EXAMPLE_FILE;
 use crate::session::status::Status;
 use crate::store::marks::Marks;
-use crate::store::{Dirs, config, recent};
+use crate::store::{Dirs, config, load, recent};
+use crate::templates::DEMO;
 
 /// How often at most the file is looked at for changes of other programs, while keys are pressed.
 const LOOK_EVERY: Duration = Duration::from_secs(2);
@@ -43,11 +45,20 @@ pub struct Options {
 }
 
 /// Runs the session. Exit code 0 after quitting, 2 when it could not start, 128 and the signal's number after a signal.
+#[allow(clippy::needless_pass_by_value)] // A released signature.
 pub fn run(options: Options) -> ExitCode {
-    ExitCode::from(session(options))
+    ExitCode::from(session(&options, None))
 }
 
-fn session(options: Options) -> u8 {
+/// Writes the file of the example and returns its path.
+type MakeExample<'a> = &'a dyn Fn() -> Result<PathBuf, String>;
+
+/// The same on the example, which is on the screen before its file is made.
+pub(crate) fn example(options: &Options, make: MakeExample<'_>) -> ExitCode {
+    ExitCode::from(session(options, Some(make)))
+}
+
+fn session(options: &Options, example: Option<MakeExample<'_>>) -> u8 {
     if let Some(why) = terminal::refusal() {
         return fail(&why);
     }
@@ -68,8 +79,7 @@ fn session(options: Options) -> u8 {
         "unicode" => theme.glyphs = UNICODE,
         _ => {}
     }
-    let named = options.file.clone().or_else(|| only_brief(std::path::Path::new(".")));
-    match on_screen(options, named, keymap, theme, config.mouse) {
+    match on_screen(options, example, keymap, theme, config.mouse) {
         Ok(code) => code,
         Err(Trouble::Told(why)) => fail(&why),
         Err(Trouble::Terminal(error)) => {
@@ -91,39 +101,38 @@ impl From<io::Error> for Trouble {
     }
 }
 
-/// What the session starts with, read and worked out.
-fn prepare(options: Options, named: Option<PathBuf>, keymap: Keymap, theme: Theme) -> Result<(App, Files), Trouble> {
+impl From<crate::store::Error> for Trouble {
+    fn from(error: crate::store::Error) -> Trouble {
+        Trouble::Told(format!("{error}\n{}", error.hint()))
+    }
+}
+
+/// A session without a brief. `start` lists what can be opened, for a brief that is `missing` or for none.
+fn prepare(
+    options: &Options,
+    start: bool,
+    missing: Option<&Path>,
+    keymap: Keymap,
+    theme: Theme,
+) -> Result<(App, Files), Trouble> {
     let (marks, _) = Marks::load(&options.dirs);
     let read: Vec<String> = marks.pages_read.iter().cloned().collect();
-    // What is there and cannot be read, such as a link to itself, is no new brief.
-    let is_missing = |p: &PathBuf| std::fs::metadata(p).is_err_and(|e| e.kind() == io::ErrorKind::NotFound);
-    let missing = named.clone().filter(is_missing);
-    // Only the start screen lists them.
-    let recent = if named == missing { recent::list(&options.dirs).0 } else { Vec::new() };
+    let recent = if start { recent::list(&options.dirs).0 } else { Vec::new() };
     let recent: Vec<PathBuf> = recent.into_iter().filter(recent::Recent::exists).map(|r| r.path).collect();
-    let mut session = Session::new(options.today, &recent, missing.clone(), &read);
+    let mut session = Session::new(options.today, &recent, missing.map(Path::to_path_buf), &read);
     (session.beside, session.opening) = (true, true);
-    session.templates = crate::store::templates::read(&options.dirs)
-        .map_err(|error| Trouble::Told(format!("{error}\n{}", error.hint())))?;
-    if named == missing {
+    session.templates = crate::store::templates::read(&options.dirs)?;
+    if start {
         let mut found = unsaved(&options.dirs);
-        found.sort_by_key(|(file, ..)| file.file_name() != missing.as_deref().and_then(std::path::Path::file_name));
+        found.sort_by_key(|(file, ..)| file.file_name() != missing.and_then(Path::file_name));
         session.start.offer(&found);
     }
-    let mut app = App::new(session, keymap, theme);
-    let mut files = Files::new(options.dirs, marks);
-    if let Some(path) = named.filter(|_| missing.is_none()) {
-        if let Err(error) = files.open(&mut app, &path, None) {
-            return Err(Trouble::Told(format!("{error}\n{}", error.hint())));
-        }
-        if !app.session.open {
-            return Err(Trouble::Told(files.problems().join("\n")));
-        }
-    }
-    if let Some(hint) = options.hint {
-        app.session.status = Status::plain(hint);
-    }
-    Ok((app, files))
+    Ok((App::new(session, keymap, theme), Files::new(options.dirs.clone(), marks)))
+}
+
+fn open(app: &mut App, files: &mut Files, path: &Path) -> Result<(), Trouble> {
+    files.open(app, path, None)?;
+    if app.session.open { Ok(()) } else { Err(Trouble::Told(files.problems().join("\n"))) }
 }
 
 /// Unsaved work of sessions that did not end well. The journals are let go again: opening the file takes them.
@@ -151,31 +160,50 @@ fn fail(why: &str) -> u8 {
 
 /// Draws the first frame and works until the session ends. An error is told where the session was started.
 fn on_screen(
-    options: Options,
-    named: Option<PathBuf>,
+    options: &Options,
+    example: Option<MakeExample<'_>>,
     keymap: Keymap,
     theme: Theme,
     mouse: bool,
 ) -> Result<u8, Trouble> {
     let (sender, receiver) = mpsc::channel();
-    // Signals are kept before the terminal is taken: whoever sees a frame may already send one.
-    let large = named.as_deref().filter(|p| std::fs::metadata(p).is_ok_and(|m| m.len() > LARGE));
-    let (mut app, mut files, mut screen) = if let Some(path) = large {
-        Signals::keep()?.listen(sender.clone())?;
-        let name = path.file_name().unwrap_or_default().to_string_lossy();
-        let mut screen = Screen::open(mouse)?;
-        screen.draw(|frame| view::opening(&name, &theme, frame))?;
-        let (mut app, files) = prepare(options, named, keymap, theme)?;
-        screen.draw(|frame| view::draw(&mut app, frame))?;
-        (app, files, screen)
-    } else {
-        let (mut app, files) = prepare(options, named, keymap, theme)?;
-        let signals = Signals::keep()?;
-        let mut screen = Screen::open(mouse)?;
-        screen.draw(|frame| view::draw(&mut app, frame))?;
-        signals.listen(sender.clone())?;
-        (app, files, screen)
+    let named = options.file.clone().or_else(|| example.is_none().then(|| only_brief(Path::new(".")))?);
+    // What is there and cannot be read, such as a link to itself, is no new brief.
+    let (path, missing, size) = match named.as_deref().map(|path| (path, std::fs::metadata(path))) {
+        Some((path, Err(error))) if error.kind() == io::ErrorKind::NotFound => (None, Some(path), 0),
+        Some((path, found)) => (Some(path), None, found.map_or(0, |file| file.len())),
+        None => (None, None, 0),
     };
+    let (mut app, mut files) = prepare(options, path.is_none() && example.is_none(), missing, keymap, theme)?;
+    let hint = |app: &mut App| options.hint.iter().for_each(|hint| app.session.status = Status::plain(hint));
+    let large = size > LARGE;
+    let name = path.map_or(EXAMPLE_FILE.into(), |path| path.file_name().unwrap_or_default().to_string_lossy());
+    let text = match path {
+        Some(path) if !large => load::read(path).ok().map(|text| text.body),
+        _ => example.map(|_| DEMO.to_owned()),
+    };
+    // The overview needs only the text; the lock and the search for unsaved work can follow it.
+    let early = text.is_some_and(|text| app.session.open(&name, &text).is_ok() && app.session.opening);
+    if let Some(path) = path.filter(|_| !early && !large) {
+        open(&mut app, &mut files, path)?;
+    }
+    hint(&mut app);
+    // Signals are kept before the terminal is taken: whoever sees a frame may already send one.
+    let signals = Signals::keep()?;
+    let mut screen = Screen::showing(mouse, |frame| {
+        if large { view::opening(&name, &app.theme, frame) } else { view::draw(&mut app, frame) }
+    })?;
+    let made = example.map(|make| make()).transpose().map_err(Trouble::Told)?;
+    signals.listen(sender.clone())?;
+    if let Some(path) = made.as_deref().or(path).filter(|_| early || large) {
+        let shown = (app.session.doc.shared(), app.session.status.clone());
+        open(&mut app, &mut files, path)?;
+        hint(&mut app);
+        let s = &app.session;
+        if large || !s.dialogs.is_empty() || shown != (s.doc.shared(), s.status.clone()) {
+            screen.draw(|frame| view::draw(&mut app, frame))?;
+        }
+    }
     let beside = Beside::start()?;
     files.worker.connect(beside.clone(), sender.clone());
     app.session.complete();

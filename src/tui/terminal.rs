@@ -18,11 +18,13 @@ use crossterm::terminal::{
     EnterAlternateScreen, LeaveAlternateScreen, disable_raw_mode, enable_raw_mode,
 };
 use crossterm::{execute, queue};
-use ratatui::backend::CrosstermBackend;
+use ratatui::backend::{Backend, CrosstermBackend};
+use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
-use ratatui::{Frame, Terminal};
+use ratatui::{Frame, Terminal, TerminalOptions, Viewport};
 
 use super::input::Event;
+use super::runs::runs;
 
 /// Whether the modes are ours at this moment. The hook and the guard may both run; the second finds nothing to do.
 static TAKEN: AtomicBool = AtomicBool::new(false);
@@ -77,6 +79,14 @@ struct FrameBuffer {
     bytes: Rc<RefCell<Vec<u8>>>,
 }
 
+impl FrameBuffer {
+    fn send(&self) -> io::Result<()> {
+        let mut out = device();
+        out.write_all(&self.bytes.take())?;
+        out.flush()
+    }
+}
+
 impl Write for FrameBuffer {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.bytes.borrow_mut().extend_from_slice(bytes);
@@ -88,10 +98,12 @@ impl Write for FrameBuffer {
     }
 }
 
+type Device = Terminal<CrosstermBackend<FrameBuffer>>;
+
 /// The terminal while it is ours. Dropping it gives the terminal back.
 #[derive(Debug)]
 pub struct Screen {
-    terminal: Terminal<CrosstermBackend<FrameBuffer>>,
+    terminal: Device,
     frame: FrameBuffer,
     /// Nothing has been shown since the terminal was taken over or its content was lost.
     stale: bool,
@@ -103,6 +115,36 @@ impl Screen {
     /// Takes the terminal over: raw mode, alternate screen, bracketed paste, and the mouse where it is asked for. On an error
     /// everything is undone.
     pub fn open(mouse: bool) -> io::Result<Screen> {
+        Screen::take(mouse, |frame| Terminal::new(CrosstermBackend::new(frame.clone())))
+    }
+
+    /// The same with a first frame, which is sent before the buffers for comparing frames exist. `paint` has to take its size
+    /// from the buffer: the frame has none.
+    pub(super) fn showing(mouse: bool, paint: impl FnOnce(&mut Frame)) -> io::Result<Screen> {
+        Screen::take(mouse, |frame| {
+            let options = TerminalOptions { viewport: Viewport::Fixed(Rect::ZERO) };
+            let mut first = Terminal::with_options(CrosstermBackend::new(frame.clone()), options)?;
+            *first.current_buffer_mut() = Buffer::empty(first.size()?.into());
+            paint(&mut first.get_frame());
+            let shown = std::mem::take(first.current_buffer_mut());
+            let backend = first.backend_mut();
+            queue!(backend, BeginSynchronizedUpdate)?;
+            backend.draw(runs(&shown).iter().map(|(x, y, run)| (*x, *y, run)))?;
+            queue!(backend, EndSynchronizedUpdate)?;
+            frame.send()?;
+            let mut terminal = Terminal::new(CrosstermBackend::new(frame.clone()))?;
+            if terminal.current_buffer_mut().area == shown.area {
+                *terminal.current_buffer_mut() = shown;
+                terminal.swap_buffers();
+            } else {
+                // The window was resized in between.
+                queue!(terminal.backend_mut(), Clear(ClearType::All))?;
+            }
+            Ok(terminal)
+        })
+    }
+
+    fn take(mouse: bool, start: impl FnOnce(&FrameBuffer) -> io::Result<Device>) -> io::Result<Screen> {
         HOOK.call_once(install_panic_hook);
         MOUSE.store(mouse, Ordering::SeqCst);
         // The library's own reading of NO_COLOR turns a colour command into a full reset, which erases bold and
@@ -110,7 +152,7 @@ impl Screen {
         crossterm::style::force_color_output(true);
         let mut frame = FrameBuffer::default();
         enter(&mut frame)?;
-        match Terminal::new(CrosstermBackend::new(frame.clone())) {
+        match start(&frame) {
             Ok(terminal) => Ok(Screen { terminal, frame, stale: false, resumed: false }),
             Err(error) => {
                 restore();
@@ -129,8 +171,7 @@ impl Screen {
         }
         self.terminal.draw(paint)?;
         queue!(self.terminal.backend_mut(), EndSynchronizedUpdate)?;
-        let bytes = std::mem::take(&mut *self.frame.bytes.borrow_mut());
-        self.send(&bytes)
+        self.frame.send()
     }
 
     /// The next frame is painted from nothing: after a suspend, an editor, or when something else wrote on the screen.

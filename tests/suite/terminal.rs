@@ -272,3 +272,21 @@ fn a_file_that_a_change_names_and_that_is_not_there_is_said_in_the_session() {
     terminal.press("q");
     assert_eq!(terminal.end().0, 0);
 }
+
+#[test]
+fn the_demo_saves_in_a_temporary_folder_or_says_why_it_cannot() {
+    let home = tempfile::tempdir().expect("a folder");
+    let folder = home.path().join("tmp");
+    let start = || Terminal::start(home.path(), &["demo"], &[("TMPDIR", folder.to_str().expect("a name"))]);
+    let (code, written) = start().end();
+    assert_eq!(code, 2);
+    assert!(String::from_utf8_lossy(written.as_ref()).contains("choose a folder with --out"));
+    std::fs::create_dir(&folder).expect("a folder");
+    let mut terminal = start();
+    terminal.wait_for("one deliberate mistake");
+    terminal.press("fq");
+    assert_eq!(terminal.end().0, 0);
+    let made = std::fs::read_dir(&folder).expect("a folder").flatten().next().expect("the folder of the demo");
+    let saved = std::fs::read_to_string(made.path().join("demo.brief.toml")).expect("the brief");
+    assert_eq!(saved, dsbench::templates::DEMO.replacen("attempts = 3", "attempts = 1", 1));
+}

@@ -8,6 +8,7 @@ use crate::cli::commands::export::files;
 use crate::cli::prelude::*;
 use crate::questions::{Route, State, Walk};
 use crate::session::facts::{self, Facts};
+use crate::session::start::EXAMPLE_FILE;
 use crate::store::create_new;
 use crate::store::export_target::OutDir;
 use crate::templates::DEMO;
@@ -27,18 +28,11 @@ pub struct Args {
 
 pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let today = context.today()?;
-    let dir = folder(args.out.as_deref())?;
-    let path = dir.path.join("demo.brief.toml");
-    if args.out.is_some() {
-        create_new(&path, DEMO.as_bytes(), true)?;
-    } else {
-        // A temporary copy of the example need not wait for the disk.
-        std::fs::write(&path, DEMO).map_err(|e| crate::store::Error::io("save", &path, e))?;
-    }
-    context.wrote(&path);
-    if let Some(verdict) = session(&path, context)? {
+    if let Some(verdict) = session(args, context)? {
         return Ok(verdict);
     }
+    let (dir, path) = write(args)?;
+    context.wrote(&path);
     let loaded = load(&path)?;
     let before = facts::of(&loaded.brief, Some(today));
     let out = &mut context.out;
@@ -58,6 +52,19 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     Ok(Verdict::Yes)
 }
 
+/// Writes the example into its folder.
+fn write(args: &Args) -> Result<(OutDir, PathBuf), Failure> {
+    let dir = folder(args.out.as_deref())?;
+    let path = dir.path.join(EXAMPLE_FILE);
+    if args.out.is_some() {
+        create_new(&path, DEMO.as_bytes(), true)?;
+    } else {
+        // A temporary copy of the example need not wait for the disk.
+        std::fs::write(&path, DEMO).map_err(|e| crate::store::Error::io("save", &path, e))?;
+    }
+    Ok((dir, path))
+}
+
 fn folder(out: Option<&Path>) -> Result<OutDir, Failure> {
     if let Some(path) = out {
         return Ok(OutDir::make(path)?);
@@ -71,24 +78,27 @@ fn folder(out: Option<&Path>) -> Result<OutDir, Failure> {
 
 /// In a terminal the demo is the session on the same brief.
 #[cfg(feature = "tui")]
-fn session(path: &Path, context: &mut Context) -> Result<Option<Verdict>, Failure> {
+fn session(args: &Args, context: &mut Context) -> Result<Option<Verdict>, Failure> {
     use crate::tui::{run, terminal};
     if terminal::refusal().is_some() {
         return Ok(None);
     }
     let options = run::Options {
         dirs: crate::store::Dirs::from_env()?,
-        file: Some(path.to_path_buf()),
+        // A folder of the user may hold unsaved work, which the first frame has to offer.
+        file: args.out.as_ref().map(|_| write(args)).transpose()?.map(|(_, path)| path),
         today: context.today()?,
         no_color: context.no_color,
         hint: Some(crate::session::start::EXAMPLE_HINT.to_owned()),
     };
-    Ok(Some(Verdict::Session(run::run(options))))
+    let said = |failure: Failure| [failure.lines, failure.hints].concat().join("\n").replacen("error: ", "", 1);
+    let make = || write(args).map(|(_, path)| path).map_err(said);
+    Ok(Some(Verdict::Session(if options.file.is_some() { run::run(options) } else { run::example(&options, &make) })))
 }
 
 #[cfg(not(feature = "tui"))]
 #[allow(clippy::unnecessary_wraps)]
-fn session(_: &Path, _: &mut Context) -> Result<Option<Verdict>, Failure> {
+fn session(_: &Args, _: &mut Context) -> Result<Option<Verdict>, Failure> {
     Ok(None)
 }
 

@@ -241,7 +241,7 @@ pub(super) fn message(app: &App, frame: &mut Frame, area: Rect) {
         rows[most - 1] = text::truncate(&format!("{last} {mark}"), cells, mark).into_owned();
     }
     let top = area.y + 1 - (rows.len().max(1) as u16);
-    let over = Rect { y: top, height: area.y + 1 - top, ..area }.intersection(frame.area());
+    let over = Rect { y: top, height: area.y + 1 - top, ..area }.intersection(frame.buffer_mut().area);
     if rows.len() > 1 {
         Clear.render(over, frame.buffer_mut());
         frame.buffer_mut().set_style(over, app.theme.base());

@@ -51,7 +51,7 @@ const WIDE: u16 = 110;
 
 /// Draws everything.
 pub fn draw(app: &mut App, frame: &mut Frame) {
-    let area = frame.area();
+    let area = frame.buffer_mut().area;
     app.spots.clear();
     if app.theme.base() != ratatui::style::Style::new() {
         frame.buffer_mut().set_style(area, app.theme.base());
@@ -84,7 +84,7 @@ pub fn draw(app: &mut App, frame: &mut Frame) {
 
 /// The frame while a large file is read: the name of the program and of the file.
 pub fn opening(name: &str, theme: &Theme, frame: &mut Frame) {
-    let area = frame.area();
+    let area = frame.buffer_mut().area;
     frame.buffer_mut().set_style(area, theme.base());
     let name = Span::raw(format!("  {}", text::visible(name)));
     let line = Line::from(vec![Span::styled(" dsbench", theme.style(Role::Heading)), name]);
@@ -149,14 +149,14 @@ fn pane(frame: &mut Frame, area: Rect, title: &str, focus: bool, theme: &Theme) 
 
 /// A box in the middle that leaves the header, the message line and the keys in sight; returns its inside.
 fn popup(frame: &mut Frame, width: u16, height: u16, title: &str, theme: &Theme) -> Rect {
-    let all = frame.area();
+    let all = frame.buffer_mut().area;
     let area = layout::centred(Rect { y: all.y + 1, height: all.height.saturating_sub(3), ..all }, width, height);
     cover(frame, area, title, theme)
 }
 
 /// A box over what stands in an area; returns its inside.
 fn cover(frame: &mut Frame, area: Rect, title: &str, theme: &Theme) -> Rect {
-    let area = area.intersection(frame.area());
+    let area = area.intersection(frame.buffer_mut().area);
     Clear.render(area, frame.buffer_mut());
     frame.buffer_mut().set_style(area, theme.base());
     pane(frame, area, title, true, theme)

@@ -25,7 +25,7 @@ pub fn follow(offset: usize, height: usize, total: usize, first: usize, last: us
 
 /// Draws the window of `lines` that starts at `offset`, with a bar at the right edge when not everything fits.
 pub fn draw(frame: &mut Frame, area: Rect, lines: &[Line], offset: usize, theme: &Theme) {
-    let area = area.intersection(frame.area());
+    let area = area.intersection(frame.buffer_mut().area);
     let height = usize::from(area.height);
     for (y, line) in lines.iter().skip(offset).take(height).enumerate() {
         let row = Rect { y: area.y + y as u16, height: 1, ..area };
@@ -57,7 +57,7 @@ fn put(buffer: &mut Buffer, row: Rect, line: &Line) {
 /// The bar alone, on the border to the right of the area, where it covers no text; nothing when everything fits.
 pub fn bar(frame: &mut Frame, area: Rect, total: usize, offset: usize, theme: &Theme) {
     let height = usize::from(area.height);
-    if total <= height || height < 2 || area.width < 8 || area.right() >= frame.area().right() {
+    if total <= height || height < 2 || area.width < 8 || area.right() >= frame.buffer_mut().area.right() {
         return;
     }
     let x = area.right();
