@@ -54,7 +54,8 @@ fn findings(heading: &str, style: Style, found: &[Found], out: &mut Out) -> io::
     for f in found {
         let key = out.paint(style, &f.key);
         let title = out.paint(Style::Dim, &f.title);
-        writeln!(out, "  {} {key}  {title}", f.severity.word())?;
+        let word = if f.group == crate::rules::Group::Missing { "missing" } else { f.severity.word() };
+        writeln!(out, "  {word} {key}  {title}")?;
     }
     Ok(())
 }

@@ -38,8 +38,8 @@ fn a_call_that_may_write_keeps_its_timeout() {
 }
 
 #[test]
-fn a_read_and_an_idempotent_write_to_a_fast_callee_are_shortened() {
-    for what in ["operations = [\"d.get\"]", "idempotency = { mode = \"keyed\" }"] {
+fn a_read_a_soft_call_and_an_idempotent_write_to_a_fast_callee_are_shortened() {
+    for what in ["operations = [\"d.get\"]", "idempotency = { mode = \"keyed\" }", "fallback = \"cached\""] {
         let text = chain("10s", &format!("timeout = \"2s\"\nattempts = 1\n{what}"));
         assert_eq!(first(&text, "DDL-02"), ["call.pay.timeout = \"450ms\""]);
     }

@@ -30,6 +30,10 @@ pub(super) fn with_fixes(finding: Finding, w: &World<'_>, c: &CallView<'_>, own:
 /// Whether the timeout of a call may fall from `from` to `to` ms.
 pub(super) fn may_shorten(w: &World<'_>, c: &CallView<'_>, from: f64, to: f64) -> bool {
     let (p99, carried) = (callee_p99(c), c.carried());
+    // A caller that answers without the call must not wait longer for it.
+    if c.client_avail_dependency().value == Some(CallClientAvailDependency::Soft) {
+        return to > p99;
+    }
     if !carried.is_empty() && carried.iter().all(|o| o.stated().kind().is_some() && !o.writes()) {
         return to > p99 && (p99 > 0.0 || 2.0 * to >= from);
     }

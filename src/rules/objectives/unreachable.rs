@@ -106,7 +106,8 @@ fn check(rule: &'static Rule, w: &World<'_>, out: &mut Out<'_>) {
                 }
             }
             if let Some(text) = objective_text(down) {
-                finding = finding.set(0, format!("lower the objective to {text}"), "objective", text);
+                let rest = if stated.unstated.is_empty() { "" } else { " at most: some availabilities are not stated" };
+                finding = finding.set(0, format!("lower the objective to {text}{rest}"), "objective", text);
             }
             finding.advise("remove dependencies, or make them ten times more reliable than the objective")
         });

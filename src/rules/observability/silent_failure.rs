@@ -19,7 +19,9 @@ fn detector(mode: FailureMode, w: &World<'_>) -> (&'static str, &'static str, &'
         M::ProcessCrash | M::OsCrash | M::NodeLoss | M::MembershipChange => {
             ("voters_alive - majority", "K14", "0: the next loss is an outage")
         }
-        M::ZoneLoss | M::PowerLoss | M::RegionLoss => ("utilisation by zone", "K10", "90% of (Z-1)/Z"),
+        M::ZoneLoss | M::PowerLoss | M::RegionLoss => {
+            ("utilisation by zone", "K10", "the remaining zones would exceed 90%")
+        }
         M::DiskLoss => ("under_replicated_groups", "K31", "above 0 for 15min"),
         M::DiskStall => ("fsync_p99", "K17", "above the heartbeat"),
         M::BitRot | M::Byzantine => ("rows that differ between replicas", "K18", "above 0 twice"),

@@ -171,7 +171,7 @@ fn moved(finding: Finding, d: &DatasetView<'_>, quorums: &Quorums, kind: &str, p
         return finding.advise(if most == 0 {
             "add replicas: the dataset tolerates no loss".to_owned()
         } else {
-            format!("add a {kind}, with at most {most} replicas in each")
+            format!("use {} {kind}s, with at most {most} in each", quorums.count.div_ceil(most))
         });
     };
     // The leader needs a zone with a replica.
