@@ -153,6 +153,12 @@ pub fn in_short(design: &Design<'_>) -> Option<String> {
 }
 
 fn placement(d: &Design<'_>) -> String {
+    let open: Vec<&String> = d.missing.iter().filter(|path| path.ends_with(".placement")).collect();
+    let services: Option<Vec<&str>> =
+        open.iter().map(|path| path.strip_prefix("service.")?.strip_suffix(".placement")).collect();
+    if let Some(services) = services.filter(|all| !all.is_empty()) {
+        return format!("Placement of the instances of {}", prose::names(&services, 3));
+    }
     let replicas = d.data.as_ref().map(|d| (d.replication().n(), d.id)).and_then(|(n, id)| {
         let stated = n.stated();
         Some((n.value.filter(|n| *n > 1 && stated)?, id))

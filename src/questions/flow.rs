@@ -84,7 +84,9 @@ impl Route {
         if path.walked() == "quick" && known.brief.dataset.len() > 1 {
             let asked = on_path(path).into_iter().filter(|q| q.scope == Scope::Dataset);
             let all = asked.flat_map(|q| steps_of(known, walk, q, "full")).filter(|s| !s.is_follow_up());
-            route.beyond = all.filter(|s| route.step(&s.key()).is_none()).collect();
+            // A corrected answer counts for the same datasets as the first one did.
+            let again = |s: Step| if walk.get(&s.key()).is_some() { Step { state: State::Open, ..s } } else { s };
+            route.beyond = all.filter(|s| route.step(&s.key()).is_none()).map(again).collect();
         }
         Ok(route)
     }

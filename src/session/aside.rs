@@ -23,6 +23,7 @@ impl Session {
         self.go(Screen::Guide);
         self.guide.aside = Some(self.guide.at);
         self.guide.asking.fields = fields;
+        self.guide.left.clear();
         self.refresh_steps();
         self.guide.at = 0;
         self.settle();
@@ -59,12 +60,14 @@ impl Session {
             self.go(self.asked_on);
         }
         let after = self.facts.counts();
-        let said = |what: String| format!("{}: {what}. Press z to undo.", step.header);
+        // In the text field of the next question, z is a letter.
+        let undo = if self.screen == Screen::Guide { "" } else { " Press z to undo." };
+        let said = |what: String| format!("{}: {what}.{undo}", step.header);
         let (errors, settled) =
             (after.errors.saturating_sub(before.errors), before.on_defaults.saturating_sub(after.on_defaults));
         self.status = match problems.first() {
             Some(why) => Status::problem(format!("{}: not applied everywhere: {why}", step.header)),
-            None if left_open(reply) => Status::plain(said("left open".into())),
+            None if left_open(reply) => Status::plain(said("recorded as an open question".into())),
             None if errors > 0 => Status::plain(said(format!("stated; this shows {}", count(errors, "error")))),
             None if settled > 0 => Status::good(said(format!("{} fewer", count(settled, "finding")))),
             None => Status::good(said("stated".into())),

@@ -29,11 +29,17 @@ impl Session {
                     _ => self.back_to_reason(&entry),
                 }
             }
+            (Dialog::Entry(entry), Action::Close) if entry.inline && self.guide.aside.is_some() => {
+                self.go(self.asked_on);
+            }
             (Dialog::Entry(entry), Action::Close | Action::NextField | Action::Down) if entry.inline => {
                 self.leave_line();
                 // Only Down chooses an example; otherwise the next Enter would replace what was typed.
-                if action != Action::Down && !entry.draft.trim().is_empty() {
-                    self.guide_move(isize::MAX / 2);
+                match (action == Action::Down, entry.draft.trim().is_empty()) {
+                    (false, false) => self.guide_move(isize::MAX / 2),
+                    // Below an empty field, an example is highlighted already.
+                    (true, true) => self.guide_move(1),
+                    _ => {}
                 }
             }
             (Dialog::Entry(entry), Action::Close | Action::NextField) => {

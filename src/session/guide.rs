@@ -289,43 +289,6 @@ impl Session {
         }
     }
 
-    /// The text field on the screen itself, while it has the keys.
-    pub fn line(&self) -> Option<&Entry> {
-        match self.dialogs.last() {
-            Some(Dialog::Entry(entry)) if entry.inline => Some(entry),
-            _ => None,
-        }
-    }
-
-    /// A question that is answered with a line of text begins with its field, until the person leaves it.
-    pub(super) fn offer_line(&mut self) {
-        // Who comes back to a brief finds the list, as for all other questions, unless a value is asked for in between.
-        let begun = self.start.from.is_some() || self.guide.aside.is_some();
-        let open = self.screen == Screen::Guide && self.dialogs.is_empty() && begun;
-        let Some(step) = self.guide.step().filter(|s| open && s.line.is_some() && s.state == State::Open) else {
-            return;
-        };
-        if self.guide.left != step.key {
-            self.open_line();
-        }
-    }
-
-    fn open_line(&mut self) {
-        let Some(step) = self.guide.step() else { return };
-        let (title, hint) = (step.text.clone(), step.hint.clone());
-        let draft = self.guide.drafts.get(&step.key).unwrap_or(&step.words).clone();
-        let entry = self.entry(title, hint, draft, Purpose::Other { stands: false });
-        self.dialogs.push(Dialog::Entry(Entry { inline: true, ..entry }));
-        self.refresh_preview();
-    }
-
-    /// Leaves the field for the list below it.
-    pub(super) fn leave_line(&mut self) {
-        self.dialogs.pop();
-        self.guide.left = self.guide.step().map(|s| s.key.clone()).unwrap_or_default();
-        self.refresh_preview();
-    }
-
     pub(super) fn guide_move(&mut self, by: isize) {
         if let Some(step) = self.guide.step() {
             if step.line.is_some() && by == -1 && self.guide.cursor == 0 {
@@ -460,7 +423,7 @@ impl Session {
             return self.give_aside(&step, reply);
         }
         let keeps = self.guide.keeps(reply);
-        let effects = if keeps {
+        let mut effects = if keeps {
             Vec::new()
         } else if self.answered_too().is_empty() {
             self.give_to(&step, reply)?
@@ -472,6 +435,9 @@ impl Session {
             self.status = Status::plain(format!("{}: unchanged", step.header));
         }
         self.guide_next(&step.key);
+        if self.finished && self.doc.dirty() {
+            effects.push(Effect::Save { over: false });
+        }
         Ok(effects)
     }
 

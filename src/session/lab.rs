@@ -174,10 +174,8 @@ impl Session {
             });
         }
         all.sort_by_key(|k| place.get(k.path.as_str()).copied().unwrap_or(usize::MAX));
-        for (knob, step) in all.iter_mut().zip(found) {
-            if knob.path == step.path {
-                knob.step = Some((step.next.clone(), step.result.clone()));
-            }
+        for knob in all {
+            knob.step = place.get(knob.path.as_str()).map(|i| (found[*i].next.clone(), found[*i].result.clone()));
         }
     }
 

@@ -42,6 +42,7 @@ pub mod rows;
 pub mod searching;
 pub mod start;
 pub mod status;
+mod text_field;
 mod update;
 pub mod variants;
 mod waive;

@@ -214,10 +214,10 @@ impl Delta {
         }
     }
 
-    /// "mail: worst-case load 97200/s to 5400/s; misses 2000/s".
+    /// "mail: worst-case load 97200/s to 5400/s; target 2000/s missed".
     pub fn words(&self) -> String {
         let verdict = match (self.missed, self.improved) {
-            (true, _) => format!("; misses {}", self.target),
+            (true, _) => format!("; target {} missed", self.target),
             (_, Some(false)) => "; worse".to_owned(),
             _ => String::new(),
         };

@@ -43,7 +43,10 @@ impl Session {
             Msg::Saved => {
                 self.save_failed = false;
                 self.doc.mark_saved();
-                self.status = Status::good(format!("Saved {}", self.name));
+                // The end of the questions says what to do next.
+                if !self.finished {
+                    self.status = Status::good(format!("Saved {}", self.name));
+                }
             }
             Msg::Trouble(why) => self.status = Status::problem(why),
             Msg::Exported(Written { path, beside }) => {

@@ -103,7 +103,7 @@ impl Files {
             ));
         }
         if let Some(holder) = other {
-            app.update(Msg::Trouble(format!("{}: saving asks before it overwrites the file", holder.words())));
+            app.update(Msg::Trouble(format!("{}: saving asks before it overwrites its changes", holder.words())));
         } else if let Some(error) = trouble.first() {
             app.update(Msg::Trouble(error.to_string()));
         }

@@ -143,7 +143,7 @@ fn a_fix_shows_first_what_it_leaves_above_capacity() {
          [service.api]\ncapacity = \"200/s\"\n[service.mail]\ncapacity = \"200/s\"\n{}",
         [("web", "api"), ("api", "mail")].map(call).concat()
     ));
-    let left = "mail: worst-case load 900/s to 300/s; misses 200/s";
+    let left = "mail: worst-case load 900/s to 300/s; target 200/s missed";
     assert_eq!(app.session.facts.overview().effect[0].words(), left);
     press(&mut app, "4");
     let screen = shown(&mut app, 80, 24);
@@ -159,6 +159,50 @@ fn a_value_for_several_services_is_asked_for_with_their_names() {
     let screen = shown(&mut app, 80, 24);
     assert!(screen.contains("For auth, web, a, b.") && screen.contains("auth: 1200/s, web: ..."), "{screen}");
     assert!(!screen.contains("of service"), "{screen}");
+}
+
+#[test]
+fn esc_leaves_a_value_that_is_asked_for_and_its_field_is_ready_the_next_time() {
+    let mut app = app_with(&diamond());
+    press(&mut app, "0/auth<cr><cr><esc>");
+    assert_eq!(app.session.screen, Screen::Overview);
+    press(&mut app, "<cr>500/s<cr>");
+    assert_eq!(app.session.doc.brief().get("service.auth.capacity"), Some("500/s".into()));
+}
+
+#[test]
+fn a_corrected_answer_counts_for_all_datasets_and_the_last_one_saves() {
+    let mut app = fresh();
+    press(&mut app, "kShop<cr>oapi -> cassandra, redis<cr><cr><cr><cr>");
+    assert_eq!(app.session.guide.step().unwrap().id, "Q18");
+    let stances = |app: &dsbench::tui::app::App| -> Vec<String> {
+        app.session.doc.brief().dataset.values().map(|d| d.cap_on_partition.unwrap().to_string()).collect()
+    };
+    press(&mut app, "gjj<cr>");
+    assert_eq!(stances(&app), ["AP", "AP"]);
+    press(&mut app, "<left>g<cr>");
+    assert_eq!(stances(&app), ["CP", "per_operation"], "with a recommendation, the cache gets its own");
+    let effects = press(&mut app, &"<cr>".repeat(5));
+    assert!(app.session.finished && effects.last() == Some(&Effect::Save { over: false }), "{effects:?}");
+}
+
+#[test]
+fn a_warning_on_stated_values_comes_before_a_missing_protection() {
+    let app =
+        app_with(&format!("schema = 1\n{ZONES}[dataset.d]\n[service.a]\nutil_peak = 0.8\nplacement = [\"eu/*\"]\n"));
+    assert_eq!(app.session.facts.overview().first.as_ref().unwrap().rule, "PRT-09");
+}
+
+#[test]
+fn the_lab_of_the_demo_lists_the_peak_rate_and_a_narrow_header_keeps_the_errors() {
+    let mut app = app_with(DEMO);
+    press(&mut app, "5");
+    assert!(shown(&mut app, 80, 24).contains("workload.checkout.rate_peak"));
+    let narrow = shown(&mut app_with(&diamond()), 40, 12);
+    assert!(
+        narrow.lines().next().is_some_and(|header| header.contains("dsbench") && header.contains(" error")),
+        "{narrow}"
+    );
 }
 
 #[test]

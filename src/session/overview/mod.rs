@@ -64,7 +64,8 @@ pub fn of(facts: &Facts) -> Overview {
         Group::Defaults => k.rule.severity == Severity::Error,
         Group::Stated => k.severity != Severity::Info,
     };
-    let first = rules::worst(facts.keys.open.iter().filter(harmful));
+    let open = || facts.keys.open.iter().filter(harmful);
+    let first = rules::worst(open().filter(|k| k.group() == Group::Stated)).or_else(|| rules::worst(open()));
     let mut effect = Vec::new();
     let found = first.map(|key| {
         let Some(finding) = facts.in_full(&[key]).pop() else { return facts::named(key, false) };

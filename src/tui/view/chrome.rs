@@ -14,6 +14,9 @@ use crate::tui::app::{App, Spot};
 use crate::tui::text;
 use crate::tui::theme::Role;
 
+/// Cells that the header keeps for the names of the program and the brief.
+const NAME: usize = 16;
+
 /// The name, whether it is saved, and the counts.
 pub(super) fn header(app: &App, frame: &mut Frame, area: Rect) {
     let (s, t) = (&app.session, &app.theme);
@@ -34,6 +37,10 @@ pub(super) fn header(app: &App, frame: &mut Frame, area: Rect) {
             for span in &mut right {
                 span.style = t.style(Role::Muted);
             }
+        }
+        // In a narrow terminal, the last counts make room for the name.
+        while right.len() > 1 && right.iter().map(Span::width).sum::<usize>() + NAME > usize::from(area.width) {
+            right.pop();
         }
         let line = Line::from(right);
         let width = line.width() as u16;

@@ -324,7 +324,7 @@ pub(super) fn offered(press: &str, fix: &Fix, brief: &Brief, cells: u16, t: &The
         Touches::Promise => hanging(&key, &format!("weaken the requirement: {whole}"), cells, Role::Warn, t),
         Touches::Fact => {
             let mut lines = wrapped(&format!("To do: {}", fix.text), cells, Role::Text, t);
-            lines.extend(hanging(&key, &format!("once that is true, state {edits}"), cells, Role::Assumed, t));
+            lines.extend(hanging(&key, &format!("once that is true, record it: {edits}"), cells, Role::Assumed, t));
             lines
         }
     }
