@@ -63,6 +63,12 @@ pub fn read_from(stream: impl Read, name: &Path) -> Result<Text, Error> {
     decode(name, limited(stream, name, 0, LIMIT)?)
 }
 
+/// Only the body of such a file, for a reader that will not write it back.
+#[cfg(feature = "tui")]
+pub(crate) fn body(path: &Path) -> Result<String, Error> {
+    utf8(path, bytes(path, LIMIT)?).map(|(_, body)| body)
+}
+
 /// The bytes of an ordinary file of at most `limit` bytes.
 pub(crate) fn bytes(path: &Path, limit: u64) -> Result<Vec<u8>, Error> {
     // Asked before opening: opening a pipe waits for somebody to write to it.
@@ -89,13 +95,18 @@ fn limited(stream: impl Read, name: &Path, expected: u64, limit: u64) -> Result<
 
 fn decode(path: &Path, bytes: Vec<u8>) -> Result<Text, Error> {
     let hash = sha256(&bytes);
-    let whole = String::from_utf8(bytes).map_err(|e| not_text(path, e.as_bytes(), e.utf8_error().valid_up_to()))?;
-    let (bom, body) = match whole.strip_prefix(BOM) {
-        Some(rest) => (true, rest.to_string()),
-        None => (false, whole),
-    };
+    let (bom, body) = utf8(path, bytes)?;
     let line_end = line_end(&body);
     Ok(Text { body, bom, line_end, hash })
+}
+
+/// Whether the bytes start with a byte-order mark, and the text after it.
+fn utf8(path: &Path, bytes: Vec<u8>) -> Result<(bool, String), Error> {
+    let whole = String::from_utf8(bytes).map_err(|e| not_text(path, e.as_bytes(), e.utf8_error().valid_up_to()))?;
+    Ok(match whole.strip_prefix(BOM) {
+        Some(rest) => (true, rest.to_string()),
+        None => (false, whole),
+    })
 }
 
 fn line_end(body: &str) -> LineEnd {

@@ -179,7 +179,7 @@ fn on_screen(
     let large = size > LARGE;
     let name = path.map_or(EXAMPLE_FILE.into(), |path| path.file_name().unwrap_or_default().to_string_lossy());
     let text = match path {
-        Some(path) if !large => load::read(path).ok().map(|text| text.body),
+        Some(path) if !large => load::body(path).ok(),
         _ => example.map(|_| DEMO.to_owned()),
     };
     // The overview needs only the text; the lock and the search for unsaved work can follow it.
