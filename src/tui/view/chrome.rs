@@ -196,7 +196,8 @@ fn groups(app: &App, frame: &mut Frame, area: Rect) {
     let (g, t) = (&app.session.guide, &app.theme);
     let here = g.steps.get(g.at).map(|s| s.group);
     let (done, all) = g.progress();
-    let right = format!("{done} of {all} answered ");
+    // Questions about a few fields leave the list once they are answered.
+    let right = if g.aside.is_some() { format!("{} left ", all - done) } else { format!("{done} of {all} answered ") };
     let room = usize::from(area.width).saturating_sub(text::width(&right) + 1);
     let mut spans = vec![Span::raw(" ")];
     for (i, (name, open)) in g.groups().iter().enumerate() {
