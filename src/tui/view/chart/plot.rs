@@ -1,6 +1,6 @@
 //! Line charts: lines in braille over the whole area, the limit as a dashed line, and the names on the lines.
 
-use ratatui::buffer::Buffer;
+use ratatui::buffer::{Buffer, Cell};
 use ratatui::layout::Rect;
 use ratatui::style::Color;
 use ratatui::symbols::Marker;
@@ -122,13 +122,13 @@ fn drawn(
     }
     let mut out: Vec<Line<'static>> = labels
         .iter()
-        .enumerate()
-        .map(|(y, label)| {
+        .zip(buffer.content.chunks(width))
+        .map(|(label, row)| {
             let mut spans = vec![
                 Span::styled(text::pad_left(label, lead, t.glyphs.ellipsis), t.style(Role::Muted)),
                 Span::styled(format!(" {}", t.glyphs.border.vertical_left), t.style(Role::Border)),
             ];
-            spans.extend(row_spans(&buffer, y as u16));
+            spans.extend(row_spans(row));
             Line::from(spans)
         })
         .collect();
@@ -184,8 +184,8 @@ fn draw(buffer: &mut Buffer, curves: &[Vec<(f64, f64)>], limit: Option<f64>, t: 
 
 /// The cells that are drawn on.
 fn taken(buffer: &Buffer) -> Vec<Vec<bool>> {
-    let cell = |x: u16, y: u16| !matches!(buffer[(x, y)].symbol(), " " | "\u{2800}");
-    (0..buffer.area.height).map(|y| (0..buffer.area.width).map(|x| cell(x, y)).collect()).collect()
+    let rows = buffer.content.chunks(usize::from(buffer.area.width));
+    rows.map(|row| row.iter().map(|cell| shown(cell) != " ").collect()).collect()
 }
 
 /// The row of a line in each column.
@@ -266,18 +266,19 @@ impl Names {
 }
 
 /// The cells of a row, neighbours of one style together.
-fn row_spans(buffer: &Buffer, y: u16) -> Vec<Span<'static>> {
-    let mut spans: Vec<Span<'static>> = Vec::new();
-    for x in 0..buffer.area.width {
-        let cell = &buffer[(x, y)];
-        let symbol = if cell.symbol() == "\u{2800}" { " " } else { cell.symbol() };
-        let style = ratatui::style::Style::new().fg(cell.fg).add_modifier(cell.modifier);
-        match spans.last_mut() {
-            Some(last) if last.style == style => last.content.to_mut().push_str(symbol),
-            _ => spans.push(Span::styled(symbol.to_owned(), style)),
-        }
+fn row_spans(row: &[Cell]) -> impl Iterator<Item = Span<'static>> {
+    row.chunk_by(|a, b| a.fg == b.fg && a.modifier == b.modifier).map(|run| {
+        let text: String = run.iter().map(shown).collect();
+        Span::styled(text, ratatui::style::Style::new().fg(run[0].fg).add_modifier(run[0].modifier))
+    })
+}
+
+/// A braille character without dots is a space.
+fn shown(cell: &Cell) -> &str {
+    match cell.symbol() {
+        "\u{2800}" => " ",
+        symbol => symbol,
     }
-    spans
 }
 
 /// The ends of the horizontal axis, and its name between them.
