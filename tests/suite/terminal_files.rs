@@ -101,8 +101,8 @@ fn a_brief_of_an_older_format_is_read_as_the_present_one_and_the_old_file_is_kep
 
     // Now it is a brief like any other.
     let mut terminal = Terminal::start(home.path(), &[NAME], &[]);
-    terminal.wait_for("Overview");
-    assert!(!terminal.shows("Schema 0"), "{}", terminal.text());
+    terminal.wait_until_open();
+    assert!(terminal.shows("Overview") && !terminal.shows("Schema 0"), "{}", terminal.text());
     terminal.press("q");
     assert_eq!(terminal.end().0, 0);
 }

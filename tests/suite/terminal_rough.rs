@@ -264,7 +264,8 @@ fn a_kill_at_any_byte_of_the_screen_loses_no_answer_that_was_shown() {
         }
         dsbench::brief::read(&read(file)).unwrap_or_else(|p| panic!("round {round}: the file is torn: {p:?}"));
         let mut terminal = Terminal::start(home.path(), &["shop.brief.toml"], &[]);
-        terminal.until("the brief is open", |t| t.whole() && t.shows("missing"));
+        terminal.wait_until_open();
+        assert!(terminal.shows("missing"), "round {round}: {}", terminal.text());
         if terminal.text().contains("ended unexpectedly") {
             terminal.press("\r");
             terminal.until("answers are back", |t| t.shows("restored"));
@@ -321,7 +322,7 @@ fn a_folder_that_vanishes_is_named_and_the_work_is_saved_once_it_is_back() {
     std::fs::create_dir(&folder).expect("a folder");
     std::fs::write(folder.join(NAME), EXAMPLE).expect("a brief");
     let mut terminal = Terminal::start(home.path(), &["away/orders.brief.toml"], &[]);
-    terminal.wait_for("1 Guide");
+    terminal.wait_until_open();
     std::fs::rename(&folder, home.path().join("gone")).expect("the folder can go");
     set_timeout(&mut terminal, "300ms");
     terminal.press("\u{13}");
@@ -348,7 +349,7 @@ fn a_full_disk_is_named_and_nothing_is_lost_once_there_is_room() {
     let mut shell = CommandBuilder::new("sh");
     shell.args(["-c", "trap '' XFSZ; exec \"$0\" \"$@\"", env!("CARGO_BIN_EXE_dsbench"), NAME]);
     let mut terminal = Terminal::run(at_home(shell, home.path()), 80, 24);
-    terminal.wait_for("1 Guide");
+    terminal.wait_until_open();
     let room = |terminal: &Terminal, bytes: &str| {
         let limit = format!("--fsize={bytes}:unlimited");
         let done = std::process::Command::new("prlimit").args(["--pid", &terminal.pid(), &limit]).status();

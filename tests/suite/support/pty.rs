@@ -142,6 +142,14 @@ impl Terminal {
         self.until(&format!("{text:?} shows"), |t| t.whole() && t.shows(text));
     }
 
+    /// Waits until the brief is locked and its unsaved work is found. That follows the first frame and precedes any other, so
+    /// a key without a meaning (F12) asks for one.
+    pub fn wait_until_open(&mut self) {
+        self.until("the first frame", Terminal::whole);
+        self.press("\u{1b}[24~");
+        self.until("a second frame", |t| t.whole() && String::from_utf8_lossy(&t.raw).matches(FRAME_END).count() > 1);
+    }
+
     /// Waits for a text that is written outside frames.
     pub fn wait_for_written(&mut self, text: &str) {
         self.until(&format!("{text:?} is written"), |t| String::from_utf8_lossy(&t.raw).contains(text));
