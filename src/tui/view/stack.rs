@@ -2,6 +2,8 @@
 
 use ratatui::Frame;
 use ratatui::layout::Rect;
+use ratatui::text::{Line, Span};
+use ratatui::widgets::{Block, Widget};
 
 use crate::tui::layout;
 use crate::tui::text;
@@ -9,29 +11,18 @@ use crate::tui::theme::{Role, Theme};
 
 /// Draws the border of one of the panes, with a line to the one above it; returns its inside.
 fn pane(frame: &mut Frame, area: Rect, title: &str, (joined, focus): (bool, bool), t: &Theme) -> Rect {
-    let set = t.glyphs.border;
-    let (left, right) = if joined { t.glyphs.joint } else { (set.top_left, set.top_right) };
-    let (buffer, border) = (frame.buffer_mut(), t.style(Role::Border));
-    let shown = area.intersection(buffer.area);
-    if shown.width < 2 || shown.is_empty() {
-        return layout::inside(area);
+    let mut set = t.glyphs.border;
+    if joined {
+        (set.top_left, set.top_right) = t.glyphs.joint;
     }
-    // A `Block` also visits every cell inside, which is a tenth of the time of a frame.
-    for y in shown.top()..shown.bottom() {
-        let (first, between, last) = match y {
-            _ if y == shown.top() => (left, Some(set.horizontal_top), right),
-            _ if y + 1 == shown.bottom() => (set.bottom_left, Some(set.horizontal_bottom), set.bottom_right),
-            _ => (set.vertical_left, None, set.vertical_right),
-        };
-        let between =
-            between.into_iter().flat_map(|line| (shown.left() + 1..shown.right() - 1).map(move |x| (x, line)));
-        for (x, symbol) in between.chain([(shown.left(), first), (shown.right() - 1, last)]) {
-            buffer[(x, y)].set_symbol(symbol).set_style(border);
-        }
-    }
-    let title = text::truncate(title, usize::from(shown.width.saturating_sub(4)), t.glyphs.ellipsis);
+    let room = usize::from(area.width.saturating_sub(4));
+    let title = text::truncate(title, room, t.glyphs.ellipsis).into_owned();
     let heading = t.style(if focus { Role::Focus } else { Role::Heading });
-    buffer.set_stringn(shown.x + 1, shown.y, format!(" {title} "), usize::from(shown.width - 2), heading);
+    Block::bordered()
+        .border_set(set)
+        .border_style(t.style(Role::Border))
+        .title(Line::from(Span::styled(format!(" {title} "), heading)))
+        .render(area, frame.buffer_mut());
     layout::inside(area)
 }
 
