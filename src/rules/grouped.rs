@@ -37,6 +37,33 @@ pub trait Listed {
     }
 }
 
+/// Findings as the header of the session and `check` count them; notes do not count.
+#[derive(Debug, Default, serde::Serialize)]
+pub(crate) struct Counts {
+    pub errors: usize,
+    pub warnings: usize,
+    pub on_defaults: usize,
+    pub missing_answers: usize,
+    pub missing_protections: usize,
+}
+
+impl Counts {
+    pub fn of<T: Listed>(findings: impl IntoIterator<Item = T>) -> Self {
+        let mut n = Self::default();
+        for f in findings {
+            match (f.group(), f.severity()) {
+                (Group::Missing, _) if f.rule().id == super::UNSTATED => n.missing_answers += 1,
+                (Group::Missing, _) => n.missing_protections += 1,
+                (Group::Defaults, _) => n.on_defaults += 1,
+                (Group::Stated, Severity::Error) => n.errors += 1,
+                (Group::Stated, Severity::Warn) => n.warnings += 1,
+                (Group::Stated, Severity::Info) => {}
+            }
+        }
+        n
+    }
+}
+
 /// The rule about the share of defaults in all inputs.
 const MANY_DEFAULTS: &str = "MET-03";
 

@@ -33,6 +33,7 @@ mod trial;
 
 pub use experiments::{CONTRADICTED, injection};
 pub use fix::{Fix, Touches};
+pub(crate) use grouped::Counts;
 pub use grouped::{Answer, Answers, Group, Listed, answers, by_rule, worst};
 pub(crate) use keys::Ids;
 pub use keys::{Key, Keys, Places, check_first, in_full, keys, moved};

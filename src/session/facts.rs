@@ -11,7 +11,7 @@ use crate::questions::facts::entity_of;
 use crate::questions::other::services;
 use crate::questions::skeleton;
 pub use crate::rules::UNSTATED;
-use crate::rules::{self, Finding, Group, Key, Keys, Listed, Report};
+use crate::rules::{self, Finding, Key, Keys, Listed, Report};
 use crate::system::running::Running;
 
 /// Everything that follows from one state of a brief. The words of findings are worked out when somebody looks at them, from the
@@ -244,19 +244,15 @@ impl Facts {
     /// Counts for a header.
     pub fn counts(&self) -> Counts {
         *self.counts.get_or_init(|| {
-            let mut counts =
-                Counts { assumed: self.figures.iter().filter(|f| f.assumed()).count(), ..Counts::default() };
-            for key in &self.keys.open {
-                match (key.group(), key.severity) {
-                    (Group::Missing, _) if key.rule.id == UNSTATED => counts.to_state += 1,
-                    (Group::Missing, _) => counts.absent += 1,
-                    (Group::Defaults, _) => counts.on_defaults += 1,
-                    (Group::Stated, rules::Severity::Error) => counts.errors += 1,
-                    (Group::Stated, rules::Severity::Warn) => counts.warnings += 1,
-                    (Group::Stated, rules::Severity::Info) => {}
-                }
+            let n = rules::Counts::of(&self.keys.open);
+            Counts {
+                assumed: self.figures.iter().filter(|f| f.assumed()).count(),
+                to_state: n.missing_answers,
+                absent: n.missing_protections,
+                errors: n.errors,
+                warnings: n.warnings,
+                on_defaults: n.on_defaults,
             }
-            counts
         })
     }
 

@@ -2,7 +2,7 @@
 
 use crate::reference::{self, PAGES};
 
-/// What has to be read, in the order of its tiers, as positions in `PAGES`.
+/// The required reading, in order, as positions in `PAGES`.
 const MUST_READ: [usize; 3] =
     [position("compact-mcp-list"), position("mcps-by-category/web-research"), position("mcp-deep-dives/sourcegraph")];
 

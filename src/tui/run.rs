@@ -168,7 +168,7 @@ fn on_screen(
 ) -> Result<u8, Trouble> {
     let (sender, receiver) = mpsc::channel();
     let named = options.file.clone().or_else(|| example.is_none().then(|| only_brief(Path::new(".")))?);
-    // What is there and cannot be read, such as a link to itself, is no new brief.
+    // An unreadable path, such as a symlink loop, must not start a new brief.
     let (path, missing, size) = match named.as_deref().map(|path| (path, std::fs::metadata(path))) {
         Some((path, Err(error))) if error.kind() == io::ErrorKind::NotFound => (None, Some(path), 0),
         Some((path, found)) => (Some(path), None, found.map_or(0, |file| file.len())),

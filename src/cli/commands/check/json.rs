@@ -1,13 +1,12 @@
 //! Findings as one JSON document.
 
-use super::summary::Counts;
 use super::{Seen, ordered, place};
 use crate::brief::Problem;
 use crate::brief::read::Lines;
 use crate::cli::briefs::Unread;
 use crate::cli::commands::derive::input;
 use crate::cli::prelude::*;
-use crate::rules::{Finding, Fix, Group, Listed, Severity};
+use crate::rules::{Counts, Finding, Fix, Group, Listed, Severity};
 
 pub(super) fn document(seen: &Seen<'_>) -> Value {
     let mut findings = Vec::new();

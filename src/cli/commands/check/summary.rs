@@ -1,11 +1,10 @@
 //! Findings in sum: the counts, the next step, and the tables of defaults and missing answers.
 
 use indexmap::{IndexMap, IndexSet};
-use serde::Serialize;
 
 use super::text::{Page, heading};
 use crate::cli::prelude::*;
-use crate::rules::{Finding, Group, Key, Listed, Severity, UNSTATED, answers, by_rule};
+use crate::rules::{Counts, Finding, Key, Listed, UNSTATED, answers, by_rule};
 
 /// Fields that are named as the next to state.
 const NEXT: usize = 4;
@@ -13,43 +12,16 @@ const NEXT: usize = 4;
 const ROWS: usize = 5;
 const FIELDS: usize = 3;
 
-/// Findings as the session and the document count them; notes do not count.
-#[derive(Debug, Default, Serialize)]
-pub(super) struct Counts {
-    pub errors: usize,
-    warnings: usize,
-    on_defaults: usize,
-    missing_answers: usize,
-    missing_protections: usize,
-}
-
-impl Counts {
-    pub fn of<T: Listed>(findings: impl IntoIterator<Item = T>) -> Self {
-        let mut n = Self::default();
-        for f in findings {
-            match (f.group(), f.severity()) {
-                (Group::Missing, _) if f.rule().id == UNSTATED => n.missing_answers += 1,
-                (Group::Missing, _) => n.missing_protections += 1,
-                (Group::Defaults, _) => n.on_defaults += 1,
-                (Group::Stated, Severity::Error) => n.errors += 1,
-                (Group::Stated, Severity::Warn) => n.warnings += 1,
-                (Group::Stated, Severity::Info) => {}
-            }
-        }
-        n
-    }
-
-    /// The errors, and every other count above zero.
-    pub fn words(&self) -> Vec<String> {
-        let rest = [
-            (self.warnings, "warning", ""),
-            (self.on_defaults, "finding", " on defaults"),
-            (self.missing_answers, "missing answer", ""),
-            (self.missing_protections, "missing protection", ""),
-        ];
-        let rest = rest.into_iter().filter(|(n, ..)| *n > 0).map(|(n, word, more)| count(n, word) + more);
-        std::iter::once(count(self.errors, "error")).chain(rest).collect()
-    }
+/// The errors, and every other count above zero.
+pub(super) fn words(n: &Counts) -> Vec<String> {
+    let rest = [
+        (n.warnings, "warning", ""),
+        (n.on_defaults, "finding", " on defaults"),
+        (n.missing_answers, "missing answer", ""),
+        (n.missing_protections, "missing protection", ""),
+    ];
+    let rest = rest.into_iter().filter(|(n, ..)| *n > 0).map(|(n, word, more)| count(n, word) + more);
+    std::iter::once(count(n.errors, "error")).chain(rest).collect()
 }
 
 /// The next step once the errors are fixed: the fields that settle most findings on defaults, or else the missing answers.

@@ -4,13 +4,13 @@ use indexmap::{IndexMap, IndexSet};
 use unicode_width::UnicodeWidthStr;
 
 use super::plan::Plan;
-use super::summary::{self, Counts};
+use super::summary;
 use super::{Checked, Seen, place};
 use crate::brief::Date;
 use crate::cli::output::{WIDTH, clipped, wrapped};
 use crate::cli::prelude::*;
 use crate::numbers::{Figure, by_distance, changes};
-use crate::rules::{Finding, Group, Key, Listed, Severity, UNPLANNED, UNSTATED, by_rule};
+use crate::rules::{Counts, Finding, Group, Key, Listed, Severity, UNPLANNED, UNSTATED, by_rule};
 use crate::session::findings::Part;
 
 /// Rows for a file with errors: a terminal of 24 rows, less the prompt.
@@ -75,7 +75,7 @@ pub(super) fn write(seen: &Seen<'_>, all: bool, today: Date, out: &mut Out) -> i
     let mut every = Vec::new();
     for c in seen.checked {
         let keys = seen.new_keys(c);
-        let mut parts = Counts::of(&keys).words();
+        let mut parts = summary::words(&Counts::of(&keys));
         let set_aside =
             [(c.facts.keys.waived.len(), "waived"), (c.facts.keys.open.len() - keys.len(), "in the baseline")];
         parts.extend(set_aside.iter().filter(|(n, _)| *n > 0).map(|(n, word)| format!("{n} {word}")));
@@ -91,7 +91,7 @@ pub(super) fn write(seen: &Seen<'_>, all: bool, today: Date, out: &mut Out) -> i
         body.print(out)?;
         every.extend(keys);
     }
-    let mut parts = Counts::of(&every).words();
+    let mut parts = summary::words(&Counts::of(&every));
     parts.extend((!seen.unread.is_empty()).then(|| count(seen.unread.len(), "invalid file")));
     if files > 1 { sum(&count(files, "file"), parts, !all && !every.is_empty()).print(out) } else { Ok(()) }
 }
