@@ -83,6 +83,7 @@ fn people_read_contradictions_first_and_everything_on_request() {
     w.run(&["fix", "cart.brief.toml", "--rule", "QUO-06"]).ok();
     let then = w.run(&["check", "cart.brief.toml"]).out;
     assert!(then.contains("\nMissing: ") && !then.contains("Next:"), "{then}");
+    assert!(then.contains(": 0 errors") && then.contains("The check fails until the errors in this group"), "{then}");
     let all = w.run(&["check", "cart.brief.toml", "--all"]).out;
     assert!(all.lines().count() > short.lines().count(), "{all}");
 }

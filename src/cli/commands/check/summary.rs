@@ -4,7 +4,7 @@ use indexmap::{IndexMap, IndexSet};
 
 use super::text::{Page, heading};
 use crate::cli::prelude::*;
-use crate::rules::{Counts, Finding, Key, Listed, UNSTATED, answers, by_rule};
+use crate::rules::{Counts, Finding, Key, Listed, Severity, UNSTATED, answers, by_rule};
 
 /// Fields that are named as the next to state.
 const NEXT: usize = 4;
@@ -96,6 +96,9 @@ pub(super) fn missing(page: &mut Page, file: &str, keys: &[&Key]) {
         if tables.len() > ROWS {
             page.say(4, &format!("{:<10} {:>4}", "other", tables.values().skip(ROWS).map(|(n, _)| n).sum::<usize>()));
         }
+    }
+    if keys.iter().any(|k| k.severity == Severity::Error) {
+        page.say(2, "The check fails until the errors in this group are resolved.");
     }
     page.gap();
 }
