@@ -106,6 +106,9 @@ pub fn number(figure: &Figure) -> Number {
     }
 }
 
+/// Leads the first advice of a finding that has no fix to apply.
+pub(crate) const TO_DO: &str = "To do: ";
+
 /// A finding as a row.
 pub fn found(finding: &Finding, waived: bool) -> Found {
     let mut text = finding.text.clone();
@@ -116,8 +119,9 @@ pub fn found(finding: &Finding, waived: bool) -> Found {
         _ => format!("Based on defaults: {}.", rests.join(", ")),
     };
     let doable = finding.fixes.iter().find(|f| !f.edits.is_empty());
-    for advice in finding.fixes.iter().filter(|f| f.edits.is_empty()) {
-        let _ = write!(text, "\nOr: {}.", advice.text.trim_end_matches('.'));
+    for (i, advice) in finding.fixes.iter().filter(|f| f.edits.is_empty()).enumerate() {
+        let lead = if i == 0 && doable.is_none() { TO_DO } else { "Or: " };
+        let _ = write!(text, "\n{lead}{}.", advice.text.trim_end_matches('.'));
     }
     Found {
         key: finding.key(),

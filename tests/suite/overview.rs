@@ -163,6 +163,14 @@ fn a_value_for_several_services_is_asked_for_with_their_names() {
 }
 
 #[test]
+fn advice_without_a_fix_is_not_offered_as_an_alternative() {
+    let mut app = fresh();
+    press(&mut app, &format!("kShop{}4j", "<cr>".repeat(12)));
+    let screen = shown(&mut app, 80, 24);
+    assert!(screen.contains("To do: measure or state the inputs") && !screen.contains("Or: "), "{screen}");
+}
+
+#[test]
 fn esc_leaves_a_value_that_is_asked_for_and_its_field_is_ready_the_next_time() {
     let mut app = app_with(&diamond());
     press(&mut app, "0/auth<cr><cr><esc>");

@@ -15,6 +15,7 @@ use super::{WIDE, chart, focused, hanging, losses, marked, wrapped};
 use crate::brief::Brief;
 use crate::numbers::achievable::Verdict;
 use crate::numbers::charts::Chart;
+use crate::session::facts::TO_DO;
 use crate::session::overview::{Overview, Pane};
 use crate::tui::app::App;
 use crate::tui::text;
@@ -151,8 +152,8 @@ fn first_lines(seen: &Overview, brief: &Brief, cells: u16, t: &Theme) -> Vec<Lin
                     let role = if n.missed || n.improved == Some(false) { Role::Danger } else { Role::Changed };
                     out.extend(hanging("   ", &n.words(), cells, role, t));
                 }
-            } else if let Some(advice) = found.text.lines().find_map(|line| line.strip_prefix("Or: ")) {
-                out.extend(wrapped(&format!("To do: {}", advice.trim_end_matches('.')), cells, Role::Text, t));
+            } else if let Some(advice) = found.text.lines().find(|line| line.starts_with(TO_DO)) {
+                out.extend(wrapped(advice.trim_end_matches('.'), cells, Role::Text, t));
             }
         }
     }
