@@ -1,6 +1,8 @@
 //! Services, queues and datasets as one line of text describes them: `web -> orders -> payments, postgres`. Reads text only;
 //! `other::system` compares the result with a brief.
 
+mod sentences;
+
 use std::fmt::Write as _;
 
 use crate::brief::{Error, StoreProduct, is_id, to_id};
@@ -218,7 +220,7 @@ impl Graph {
     /// Reads a text. `known` gives the kind of names that a brief already has.
     pub fn read(text: &str, known: &dyn Fn(&str) -> Option<Kind>) -> Result<Self, Error> {
         let mut graph = Self::default();
-        for steps in names(&unfolded(text))? {
+        for steps in names(&unfolded(&sentences::as_arrows(text)))? {
             let among =
                 |data: bool| steps[0].iter().filter(|n| data == (n.data || kind(&n.id) == Kind::Dataset)).count();
             if steps.len() == 1 && among(false) > 1 && among(true) > 0 {

@@ -27,6 +27,20 @@ fn one_line_names_services_calls_and_data() {
 }
 
 #[test]
+fn sentences_mean_the_same_as_arrows() {
+    for (text, same) in [
+        ("web calls api, which writes to postgres", "web -> api -> postgres"),
+        ("The web app calls the API. The API reads and writes MySQL.", "web app -> api -> mysql"),
+        ("web calls api and reads from redis", "web -> api, redis"),
+        ("web calls orders and search; orders -> db", "web -> orders, search; orders -> db"),
+        ("shop publishes to kafka, which feeds mail", "shop -> kafka -> mail"),
+    ] {
+        assert_eq!(arrows(text), arrows(same), "{text}");
+    }
+    assert_eq!(arrows("web -> video calls api"), ["web>video-calls-api"]);
+}
+
+#[test]
 fn arrows_lists_and_paths_are_written_in_many_ways() {
     let want = arrows("web -> api -> db");
     for text in [
