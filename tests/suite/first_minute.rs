@@ -203,6 +203,18 @@ fn another_text_changes_names_and_keeps_what_was_answered() {
 }
 
 #[test]
+fn a_service_that_is_added_runs_where_all_others_run() {
+    let (first, _) = walk(new_brief(), &on("Q50", Given::Other("web -> orders -> postgres".into())));
+    let everywhere = first.get("service.web.placement").expect("zones");
+    let text = "web -> orders -> mail, postgres";
+    assert_eq!(services(&first, text).get("service.mail.placement"), Some(everywhere));
+    let mut unequal = first.clone();
+    brief::apply(&mut unequal, &[Edit::unset("service.orders.placement")]).expect("applies");
+    let unequal = services(&unequal, text);
+    assert_eq!(["mail", "orders"].map(|id| unequal.has(&format!("service.{id}.placement"))), [false; 2]);
+}
+
+#[test]
 fn losses_are_combined_and_lead_to_their_failure() {
     use crate::support::app::{app_with, press, shown};
     let mut app = app_with(dsbench::templates::DEMO);

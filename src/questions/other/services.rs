@@ -338,6 +338,11 @@ impl Work<'_> {
                 self.preset(format!("queue.{queue}.operations"), list(operations));
             }
         }
+        if let Some(zones) = self.common_placement() {
+            for service in graph.of(Kind::Service).filter(|name| known(self.known.brief, name).is_none()) {
+                self.preset(format!("service.{service}.placement"), zones.clone());
+            }
+        }
         let tracing = if graph.calls().is_empty() { &[][..] } else { &TRACING[..3 + usize::from(!queues.is_empty())] };
         for (paths, fields) in [(calls, &CALL[..]), (queues, &QUEUE[..]), (vec!["validation".to_owned()], tracing)] {
             for path in paths {
@@ -348,6 +353,15 @@ impl Work<'_> {
                 }
             }
         }
+    }
+
+    /// Where all earlier services run; new ones are expected there too.
+    fn common_placement(&self) -> Option<Value> {
+        let brief = self.known.brief;
+        let own = brief.service.keys().filter(|id| !outside(brief, id));
+        let mut all = own.map(|id| brief.get(&format!("service.{id}.placement")));
+        let first = all.next()??;
+        all.all(|other| other.as_ref() == Some(&first)).then_some(first)
     }
 
     fn names(&self) -> crate::questions::names::Names {
