@@ -215,6 +215,14 @@ fn a_service_that_is_added_runs_where_all_others_run() {
 }
 
 #[test]
+fn recommended_quorum_reads_are_not_promised_during_a_partition() {
+    for (text, id, does) in [("api -> cassandra", "cassandra", "fail"), ("api -> postgres", "postgres", "stale_read")] {
+        let (brief, _) = walk(new_brief(), &on("Q50", Given::Other(text.into())));
+        assert_eq!(brief.get(&format!("dataset.{id}.operation.read.under_partition")), Some(does.into()), "{text}");
+    }
+}
+
+#[test]
 fn losses_are_combined_and_lead_to_their_failure() {
     use crate::support::app::{app_with, press, shown};
     let mut app = app_with(dsbench::templates::DEMO);

@@ -23,6 +23,9 @@ mod prelude {
 const CRITICAL_DATA: &str = r#"dataset.{dataset}.class in ["money", "inventory", "identity"] or dataset.{dataset}.semantics in ["lock", "sequence"]"#;
 const STRONG_OPERATIONS: &str = r#"any(dataset.{dataset}.operation.*.consistency in ["strict_serializable", "serializable", "snapshot", "linearizable", "sequential"])"#;
 
+/// Leaderless products, whose recommended reads wait for a quorum.
+const QUORUM_PRODUCT: &str = r#"dataset.{dataset}.product in ["cassandra", "scylladb"]"#;
+
 /// Operations that change data.
 const WRITES: &str = r#"kind in ["write", "cas", "rmw", "multi_write", "delete"]"#;
 

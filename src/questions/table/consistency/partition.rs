@@ -20,7 +20,11 @@ pub static QUESTION: Question = Question {
     why: "Without a decision, the behaviour during a partition is accidental.",
     shows: &["D54"],
     rules: &["CON-01", "CON-11", "CON-13"],
-    recommend: &[Recommend::when(CRITICAL_DATA, &["Refuse writes"]), Recommend::always(&["Serve stale reads"])],
+    recommend: &[
+        Recommend::when(CRITICAL_DATA, &["Refuse writes"]),
+        Recommend::when(QUORUM_PRODUCT, &["Refuse writes"]),
+        Recommend::always(&["Serve stale reads"]),
+    ],
     sets: &[OptionSet {
         name: "operation",
         after: &["Decide per operation"],
@@ -50,6 +54,8 @@ pub static QUESTION: Question = Question {
             text("dataset.{dataset}.operation.*.under_partition", "stale_read").pick(WEAK_READS),
             text("dataset.{dataset}.operation.*.under_partition", "fail").pick(WRITES),
             text("dataset.{dataset}.operation.*.under_partition", "fail").pick(STRONG_READS),
+            text("dataset.{dataset}.degraded_mode", "reject").when(QUORUM_PRODUCT),
+            text("dataset.{dataset}.operation.*.under_partition", "fail").when(QUORUM_PRODUCT).pick(READS),
         ]),
         Choice::new("Serve stale reads", "The minority side rejects writes; all reads continue and may be stale.")
             .writes(&[

@@ -45,7 +45,7 @@ pub static QUESTION: Question = Question {
             name: "usual",
             recommend: &[
                 Recommend::when(r#"dataset.{dataset}.cap_on_partition = "AP""#, &["Leaderless"]),
-                Recommend::when(r#"dataset.{dataset}.product in ["cassandra", "scylladb"]"#, &["Leaderless"]),
+                Recommend::when(QUORUM_PRODUCT, &["Leaderless"]),
                 Recommend::when(
                     r#"dataset.{dataset}.product in ["postgresql", "postgres", "patroni", "cloudnative_pg", "mysql", "mariadb", "oracle", "sql_server", "aurora", "rds", "rds_multi_az"]"#,
                     &["Leader with sync standby"],
@@ -109,8 +109,7 @@ pub static QUESTION: Question = Question {
             set("dataset.{dataset}.replication.w", Int(2)),
             text("dataset.{dataset}.conflict_policy", "vector_clock_siblings"),
             // They keep the write with the latest timestamp.
-            text("dataset.{dataset}.conflict_policy", "lww")
-                .when(r#"dataset.{dataset}.product in ["cassandra", "scylladb"]"#),
+            text("dataset.{dataset}.conflict_policy", "lww").when(QUORUM_PRODUCT),
         ]]),
         Choice::new("Multi-leader", "Each site accepts writes locally; conflicts are part of the design.")
             .of(&["usual", "copies"])
