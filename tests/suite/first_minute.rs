@@ -223,6 +223,22 @@ fn recommended_quorum_reads_are_not_promised_during_a_partition() {
 }
 
 #[test]
+fn the_fix_for_an_overload_also_survives_the_loss_of_a_zone() {
+    let (mut brief, _) = walk(new_brief(), &|_| None);
+    let overload = [Edit::set("workload.main.rate_peak", "800/s"), Edit::set("service.api.capacity", "700/s")];
+    brief::apply(&mut brief, &overload).expect("applies");
+    let about_capacity = |brief: &Brief| -> Vec<Finding> {
+        check_brief(brief, None).open.into_iter().filter(|f| ["OVL-02", "PRT-09"].contains(&f.rule.id)).collect()
+    };
+    let found = about_capacity(&brief);
+    assert_eq!(found.iter().map(|f| f.rule.id).collect::<Vec<_>>(), ["OVL-02", "PRT-09"]);
+    brief::apply(&mut brief, &found[0].fixes[0].edits).expect("applies");
+    // Two of three zones carry 800/s at 90%.
+    assert_eq!(brief.get("service.api.capacity"), Some("1334/s".into()));
+    assert_eq!(about_capacity(&brief), []);
+}
+
+#[test]
 fn losses_are_combined_and_lead_to_their_failure() {
     use crate::support::app::{app_with, press, shown};
     let mut app = app_with(dsbench::templates::DEMO);

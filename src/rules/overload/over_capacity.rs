@@ -1,6 +1,7 @@
 //! OVL-02: peak load exceeds the capacity.
 
 use crate::numbers::capacity::{Beside, arrivals, beside, busiest_first};
+use crate::rules::partitioning::highest_safe_utilisation;
 use crate::rules::prelude::*;
 
 rule!("OVL-02" "utilisation-of-one" Error Never, "peak load exceeds the capacity");
@@ -8,11 +9,18 @@ rule!("OVL-02" "utilisation-of-one" Error Never, "peak load exceeds the capacity
 /// Highest utilisation at the peak that a fix plans for.
 const PLANNED: f64 = 0.7;
 
+/// The utilisation that a fix plans for a service, with the reason where it is lower than usual.
+fn planned(w: &World<'_>, s: &ServiceView<'_>) -> (f64, &'static str) {
+    let most = highest_safe_utilisation(w, s).map_or(PLANNED, |most| most.min(PLANNED));
+    let reserve = if most < PLANNED { ", to survive the tolerated failures" } else { "" };
+    (most, reserve)
+}
+
 fn check(rule: &'static Rule, w: &World<'_>, out: &mut Out<'_>) {
     for s in busiest_first(w) {
         let mut t = out.trace();
         if let Some(rates) = beside(&s, &mut t).filter(|x| x.stated < 1.0 && x.by_rates() >= 1.0) {
-            out.report(rule, &[&s.at], t, |finding| contradicted(&s, &rates, finding));
+            out.report(rule, &[&s.at], t, |finding| contradicted(w, &s, &rates, finding));
         } else {
             service(rule, w, &s, out);
         }
@@ -82,8 +90,10 @@ fn service(rule: &'static Rule, w: &World<'_>, s: &ServiceView<'_>, out: &mut Ou
     };
     let Some(util) = util.filter(|u| *u >= 1.0) else { return };
     out.report(rule, &[&s.at], t, |finding| {
+        let (most, why) = planned(w, s);
+        let percent = show_short(most * 100.0);
         let finding = if let Some((load, capacity)) = rates {
-            let need = format!("{:.0}/s", (load / PLANNED).ceil());
+            let need = format!("{:.0}/s", (load / most).ceil());
             let sheds = w.stated().shed().values().any(|shed| shed.on.as_ref().is_some_and(|on| on.id == *s.id));
             let effect = if sheds {
                 format!("{}% of its requests are rejected", show_short((1.0 - capacity.get() / load) * 100.0))
@@ -97,7 +107,7 @@ fn service(rule: &'static Rule, w: &World<'_>, s: &ServiceView<'_>, out: &mut Ou
                     show_short(load)
                 ))
                 .fields(["capacity"])
-                .set(1, format!("provide capacity for 70% utilisation: {need}"), "capacity", need)
+                .set(1, format!("provide capacity for {percent}% utilisation{why}: {need}"), "capacity", need)
         } else {
             finding
                 .says(format!(
@@ -106,16 +116,17 @@ fn service(rule: &'static Rule, w: &World<'_>, s: &ServiceView<'_>, out: &mut Ou
                     show_short(util * 100.0)
                 ))
                 .fields(["util_peak"])
-                .set(1, "add capacity until peak utilisation is 70%", "util_peak", PLANNED)
+                .set(1, format!("add capacity until peak utilisation is {percent}%{why}"), "util_peak", most)
         };
         finding.advise("shed the lowest priority first")
     });
 }
 
 /// A stated utilisation that is too low for the stated rates.
-fn contradicted(s: &ServiceView<'_>, rates: &Beside, finding: Finding) -> Finding {
+fn contradicted(w: &World<'_>, s: &ServiceView<'_>, rates: &Beside, finding: Finding) -> Finding {
     let (arrive, capacity) = (show_short(rates.arrivals), show_short(rates.capacity));
-    let need = format!("{:.0}/s", (rates.arrivals / PLANNED).ceil());
+    let (most, why) = planned(w, s);
+    let (need, percent) = (format!("{:.0}/s", (rates.arrivals / most).ceil()), show_short(most * 100.0));
     let mut finding = finding
         .says(format!(
             "{}: peak utilisation is stated as {}%, but {arrive}/s with a capacity of {capacity}/s are {}%",
@@ -127,7 +138,7 @@ fn contradicted(s: &ServiceView<'_>, rates: &Beside, finding: Finding) -> Findin
         .because(s.at.field("capacity"))
         .fix(
             1,
-            format!("remove util_peak, and provide capacity for 70% utilisation: {need}"),
+            format!("remove util_peak, and provide capacity for {percent}% utilisation{why}: {need}"),
             vec![Edit::unset(s.at.field("util_peak").to_string()), set(&s.at, "capacity", need)],
         );
     if rates.stated > 0.0 {

@@ -12,6 +12,8 @@ mod rebuild;
 mod survivors;
 mod uneven_ring;
 
+pub(super) use survivors::highest_safe_utilisation;
+
 use super::Rule;
 use crate::rules::prelude::*;
 

@@ -1,6 +1,6 @@
 //! PRT-09: too little capacity remains after a tolerated failure.
 
-use std::collections::HashSet;
+use foldhash::HashSet;
 
 use super::node_use;
 use crate::numbers::capacity::{MAX_AFTER_FAILURE, busiest_first};
@@ -72,19 +72,25 @@ fn losses(s: &ServiceView<'_>, failures: &[&FailureView<'_>], now: f64, t: &mut 
     found
 }
 
-fn check(rule: &'static Rule, w: &World<'_>, out: &mut Out<'_>) {
-    let tolerated: Vec<_> = w
-        .failures()
+/// The losses of instances, zones and regions that the brief tolerates.
+fn tolerated<'w>(w: &'w World<'w>) -> Vec<FailureView<'w>> {
+    use FailureMode::{NodeLoss, ProcessCrash, RegionLoss, ZoneLoss};
+    w.failures()
         .filter(|f| matches!(f.stance().value, Some(Stance::TolerateTransparent | Stance::TolerateDegraded)))
-        .filter(|f| {
-            matches!(
-                *f.stated().mode(),
-                Some(
-                    FailureMode::NodeLoss | FailureMode::ProcessCrash | FailureMode::ZoneLoss | FailureMode::RegionLoss
-                )
-            )
-        })
-        .collect();
+        .filter(|f| matches!(*f.stated().mode(), Some(NodeLoss | ProcessCrash | ZoneLoss | RegionLoss)))
+        .collect()
+}
+
+/// Highest utilisation at the peak, in whole percent, that leaves a service enough capacity after each tolerated loss.
+pub(in crate::rules) fn highest_safe_utilisation(w: &World<'_>, s: &ServiceView<'_>) -> Option<f64> {
+    let tolerated = tolerated(w);
+    let found = losses(s, &tolerated.iter().collect::<Vec<_>>(), 1.0, &mut Trace::new());
+    let growth = found.iter().map(|l| l.after).filter(|after| after.is_finite()).reduce(f64::max)?;
+    Some((MAX_AFTER_FAILURE / growth * 100.0 + 1e-9).floor() / 100.0).filter(|most| *most > 0.0)
+}
+
+fn check(rule: &'static Rule, w: &World<'_>, out: &mut Out<'_>) {
+    let tolerated = tolerated(w);
     if tolerated.is_empty() {
         return;
     }
