@@ -84,12 +84,15 @@ impl Risk<'_> {
     }
 }
 
-/// The place whose loss does most harm although no stated value is wrong: "The region `home` fails. It contains ...".
+/// The loss that does most harm although no stated value is wrong, to follow a colon: "an outage of region `home`. It ...".
 pub fn lost_at_once(design: &Design<'_>) -> Option<String> {
-    let risk = shared_places(design).into_iter().chain(lost_places(design)).next()?;
-    let advice = risk.place.map(|p| format!("Add replicas in another {}, or state that its loss is accepted.", p.kind));
-    let consequence = risk.words.consequence.replace(NOT_JUDGED, &advice.unwrap_or_default());
-    Some(format!("{}. {consequence}", capital(&risk.words.headline)))
+    if let Some(Risk { words, .. }) = shared_places(design).first() {
+        return Some(format!("{}. {}", words.headline.to_lowercase(), words.consequence));
+    }
+    let Risk { words, place, .. } = lost_places(design).into_iter().next()?;
+    let Place { kind, name, .. } = place?;
+    let advice = format!("Add replicas in another {kind}, or state that its loss is accepted.");
+    Some(format!("an outage of {kind} {}. {}", code(&name), words.consequence.replace(NOT_JUDGED, &advice)))
 }
 
 /// Said of a place whose loss no failure of the brief describes.

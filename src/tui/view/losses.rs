@@ -67,7 +67,7 @@ pub(super) fn summary(rows: &[(Vec<String>, Consequence)], cells: u16, t: &Theme
     }
     let of = |names: &[String]| match names {
         [a, b, c] => format!("{a}, {b} or {c}: "),
-        [a, b, rest @ ..] if !rest.is_empty() => format!("{a}, {b} or one of {} more: ", rest.len()),
+        [a, b, rest @ ..] if !rest.is_empty() => format!("{a}, {b} or any of {} others: ", rest.len()),
         _ => format!("{}: ", names.join(" or ")),
     };
     rows.iter().flat_map(|(names, worst)| consequence(&of(names), worst, cells, t)).collect()
