@@ -276,6 +276,8 @@ fn the_demo_shows_one_mistake_its_fix_and_a_document() {
         assert!(text.contains(part), "{part}: {text}");
     }
     assert!(text.contains(MISTAKE) && text.contains("9x -> 3x"), "{text}");
+    let opening = text.split("1. Questions").next().unwrap_or_default();
+    assert!(opening.contains("up to 9 calls") && opening.contains("fix: retry only at orders-payments"), "{text}");
     assert_eq!(w.read("here/demo.brief.toml"), DEMO);
     assert!(w.read("here/demo.md").starts_with("---\ndsbench: 2\n"));
     assert!(!text.contains('\u{1b}') && !w.exists("home"), "no terminal, no state");

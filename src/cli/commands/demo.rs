@@ -36,7 +36,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let loaded = load(&path)?;
     let before = facts::of(&loaded.brief, Some(today));
     let out = &mut context.out;
-    intro(&loaded, &path, out)?;
+    intro(&loaded, &path, &before, out)?;
     answers(&loaded, &before, out)?;
     numbers(&before, out)?;
     findings(&before, out)?;
@@ -107,11 +107,14 @@ fn heading(text: &str, out: &mut Out) -> io::Result<()> {
     writeln!(out, "\n{text}")
 }
 
-fn intro(loaded: &Loaded, path: &Path, out: &mut Out) -> io::Result<()> {
+fn intro(loaded: &Loaded, path: &Path, facts: &Facts, out: &mut Out) -> io::Result<()> {
     let title = loaded.brief.brief.as_ref().and_then(|b| b.title.as_deref()).unwrap_or("Untitled");
     let title = out.paint(Style::Bold, title);
     writeln!(out, "{title}: {}", shown(path))?;
-    writeln!(out, "A shop that takes orders and charges cards, with one deliberate mistake.")
+    writeln!(out, "A shop that takes orders and charges cards, with one deliberate mistake.")?;
+    let Some(found) = &facts.overview().first else { return Ok(()) };
+    writeln!(out, "  {}", clean(found.text.lines().next().unwrap_or_default()))?;
+    found.fix.iter().try_for_each(|fix| writeln!(out, "  fix: {}", clean(&fix.text)))
 }
 
 fn answers(loaded: &Loaded, facts: &Facts, out: &mut Out) -> Result<(), Failure> {
@@ -145,7 +148,7 @@ fn findings(facts: &Facts, out: &mut Out) -> io::Result<()> {
     heading("3. Findings", out)?;
     let (missing, others): (Vec<_>, Vec<_>) =
         facts.report().open.iter().partition(|f| f.rule.id == crate::rules::UNSTATED);
-    for f in others {
+    for f in others.into_iter().filter(|f| f.rule.id != crate::rules::UNPLANNED) {
         let word = out.paint(super::check::style(f.severity), f.severity.word());
         writeln!(out, "  {word} {}: {}", clean(&f.key()), clean(f.rule.title))?;
         if f.severity == crate::rules::Severity::Error {
