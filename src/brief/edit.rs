@@ -191,6 +191,7 @@ static ANY: Field = Field {
     remark: "",
     default: "",
     suggested: "",
+    repeated: false,
     ty: || Ty::Text,
 };
 

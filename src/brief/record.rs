@@ -44,6 +44,8 @@ pub struct Field {
     pub default: &'static str,
     /// The friendlier value offered beside the entry, with its source.
     pub suggested: &'static str,
+    /// Whether it holds entities or rows, each a table of its own in the file.
+    pub repeated: bool,
     /// Its type.
     pub ty: fn() -> Ty,
 }
@@ -445,6 +447,7 @@ macro_rules! record {
                         remark: concat!("" $(, $rm)?),
                         default: concat!("" $(, $def)?),
                         suggested: concat!("" $(, $sg)?),
+                        repeated: false,
                         ty: <$ty as $crate::brief::record::FieldValue>::ty,
                     }, )*
                     $( $( $crate::brief::record::Field {
@@ -460,6 +463,7 @@ macro_rules! record {
                         remark: "",
                         default: "",
                         suggested: "",
+                        repeated: true,
                         ty: <$mty>::ty,
                     }, )* )?
                 ];

@@ -1,13 +1,15 @@
 //! Which findings there are, without their words: all that a preview, a count or a list of rows has to know. Words are worked
 //! out for those that somebody looks at. The rules are the same and decide the same; they only stop earlier.
 
-use std::collections::{HashMap, HashSet, VecDeque};
+use std::collections::VecDeque;
 use std::ops::Deref;
+
+use foldhash::HashMap;
 
 use super::RULES;
 use super::out::{Detail, Finding, NotJudged, Out, Wanted};
 use super::rule::{Rule, Severity, Waivable};
-use super::run::{Report, accepted_by, redundant};
+use super::run::{Report, SUPPRESSING, accepted_by, redundant};
 use crate::brief::Date;
 use crate::numbers::share::between_two;
 use crate::numbers::{At, Figure, Trace, World};
@@ -128,8 +130,26 @@ const MANY: usize = 2_000;
 
 /// Runs every rule for what it finds and nothing else.
 pub fn keys(world: &World<'_>, figures: &[Figure], today: Option<Date>) -> Keys {
+    keys_of(world, figures, today, &|_| true)
+}
+
+/// The contradictions of a brief and the findings of one rule; other findings may be missing.
+pub(super) fn errors_and(rule: &Rule, world: &World<'_>, figures: &[Figure], today: Option<Date>) -> Keys {
+    let contradicts = |r: &Rule| r.severity == Severity::Error && !r.reports_missing();
+    keys_of(world, figures, today, &|r| rule.looks_back || r == rule || contradicts(r) || SUPPRESSING.contains(r.id))
+}
+
+fn keys_of(
+    world: &World<'_>,
+    figures: &[Figure],
+    today: Option<Date>,
+    wanted: &(dyn Fn(&Rule) -> bool + Sync),
+) -> Keys {
     let out = Out::with(figures, today, Detail::Keys);
     let run = |rule: &'static Rule, before: Vec<Key>| {
+        if !wanted(rule) {
+            return before;
+        }
         let mut out = out.apart(before);
         (rule.check)(rule, world, &mut out);
         out.keys
@@ -173,7 +193,7 @@ pub fn in_full(
     known: &Keys,
     wanted: &[&Key],
 ) -> Vec<Finding> {
-    let rules: HashSet<&'static str> = wanted.iter().map(|k| k.rule.id).collect();
+    let rules: foldhash::HashSet<&'static str> = wanted.iter().map(|k| k.rule.id).collect();
     let rules = RULES.iter().filter(|r| rules.contains(r.id));
     worded(world, figures, today, known, wanted, rules).0.into_iter().flatten().collect()
 }
@@ -183,7 +203,7 @@ pub fn in_full(
 /// alone or do not; accepted ones all have their words.
 /// `keys` is what the brief has.
 pub fn check_first(world: &World<'_>, figures: &[Figure], today: Option<Date>, keys: &Keys, most: usize) -> Report {
-    let mut met: HashMap<(&'static str, Severity, bool), usize> = HashMap::new();
+    let mut met: HashMap<(&'static str, Severity, bool), usize> = HashMap::default();
     let among_first = |key: &Key| {
         let met = met.entry((key.rule.id, key.severity, key.guessed)).or_default();
         *met += 1;
@@ -212,7 +232,7 @@ fn worded<'r>(
     wanted: &[&Key],
     rules: impl Iterator<Item = &'r &'static Rule>,
 ) -> (Vec<Option<Finding>>, Vec<NotJudged>) {
-    let mut of: Wanted<'_> = HashMap::new();
+    let mut of = Wanted::new();
     for key in wanted {
         of.entry(key.rule.id).or_default().insert(&*key.at);
     }
@@ -228,7 +248,7 @@ fn worded<'r>(
         }
         (rule.check)(rule, world, &mut out);
     }
-    let mut found: HashMap<(&'static str, Vec<At>), VecDeque<Finding>> = HashMap::new();
+    let mut found: HashMap<(&'static str, Vec<At>), VecDeque<Finding>> = HashMap::default();
     for mut finding in out.findings {
         super::fix::order(&mut finding.fixes, world.written());
         found.entry((finding.rule.id, finding.at.clone())).or_default().push_back(finding);
@@ -245,4 +265,27 @@ pub fn moved<'a>(before: &'a Keys, after: &'a Keys) -> (Vec<&'a Key>, Vec<&'a Ke
         these.open.iter().filter(|k| !others.contains(&k.id())).collect()
     };
     (only(after, before), only(before, after))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::templates::{DEMO, PRESETS};
+
+    #[test]
+    fn a_shortened_check_finds_the_same_errors_and_findings_of_its_rule() {
+        let full = include_str!("../../tests/data/briefs/full.brief.toml");
+        for text in PRESETS.iter().map(|preset| preset.text).chain([DEMO, full]) {
+            let brief = crate::brief::read(text).unwrap();
+            let world = World::new(&brief);
+            let figures = crate::numbers::staleness::split(&world).0;
+            let all = keys(&world, &figures, None);
+            for rule in all.open.iter().map(|k| k.rule) {
+                let some = errors_and(rule, &world, &figures, None);
+                let of_rule = |keys: &Keys| keys.open.iter().filter(|k| k.rule == rule).cloned().collect::<Vec<_>>();
+                assert!(some.contradictions().eq(all.contradictions()), "{}", rule.id);
+                assert_eq!(of_rule(&some), of_rule(&all));
+            }
+        }
+    }
 }

@@ -193,12 +193,33 @@ impl<'a> Out<'a> {
     /// The same with a severity and a waiver that differ from those of the rule.
     pub fn report_as(
         &mut self,
+        grade: (Severity, Waivable),
+        rule: &'static Rule,
+        at: &[&At],
+        inputs: Trace,
+        words: impl FnOnce(Finding) -> Finding,
+    ) {
+        if let Some(finding) = self.note(grade, rule, at, inputs) {
+            self.word(finding, words);
+        }
+    }
+
+    /// Keeps the code for messages out of the code that decides, which runs at each key press.
+    #[cold]
+    #[inline(never)]
+    fn word(&mut self, finding: Finding, words: impl FnOnce(Finding) -> Finding) {
+        self.findings.push(words(finding));
+    }
+
+    /// Notes a finding, and returns it if its words are wanted.
+    fn note(
+        &mut self,
         (severity, waivable): (Severity, Waivable),
         rule: &'static Rule,
         at: &[&At],
         mut inputs: Trace,
-        words: impl FnOnce(Finding) -> Finding,
-    ) {
+    ) -> Option<Finding> {
+        debug_assert!(severity <= rule.severity, "a finding of {} is worse than its rule", rule.id);
         let severity = rule.on_inputs(severity, &inputs);
         let wanted = match self.detail {
             Detail::Full => true,
@@ -212,10 +233,8 @@ impl<'a> Out<'a> {
                 wanted.get(rule.id).is_some_and(|of| of.contains(at.as_slice()))
             }
         };
-        if wanted {
-            inputs.missing.clear();
-            self.findings.push(words(Finding { severity, waivable, ..rule.finding(at, "", inputs) }));
-        }
+        inputs.missing.clear();
+        wanted.then(|| Finding { severity, waivable, ..rule.finding(at, "", inputs) })
     }
 
     /// What was found before a rule runs, for the few that look at it and say so.

@@ -2,8 +2,9 @@
 //! rule MET-02, the draft banner of the export and the header of the session count the same list.
 
 use std::cell::{LazyCell, OnceCell};
-use std::collections::HashSet;
 use std::sync::LazyLock;
+
+use foldhash::HashSet;
 
 #[allow(clippy::wildcard_imports)]
 use crate::brief::model::*;
@@ -139,7 +140,9 @@ fn plan(fields: &'static [Field], above: &str, depth: u8) -> Vec<Node> {
         }
         Some(Node { place, field, path: *path, what })
     };
-    fields.iter().enumerate().filter_map(node).collect()
+    // Types take time to build, and most fields are optional values.
+    let matters = |(_, f): &(usize, &Field)| f.need == Need::H || f.repeated || TABLES.contains(&f.name);
+    fields.iter().enumerate().filter(matters).filter_map(node).collect()
 }
 
 struct Walk<'a, 'w, 'f> {
@@ -277,7 +280,7 @@ impl Walk<'_, '_, '_> {
 
 /// The operations that retried calls carry: stated, else those of the datasets of the callee.
 fn retried(w: &World<'_>) -> HashSet<(usize, usize)> {
-    let mut found = HashSet::new();
+    let mut found = HashSet::default();
     let mut callees = vec![false; w.graph.services.len()];
     for c in w.calls().filter(|c| c.retry().attempts > 1) {
         match c.stated().operations() {

@@ -1,6 +1,8 @@
 //! Runs every rule, drops what another finding makes redundant, applies waivers, and orders the rest.
 
-use std::collections::HashSet;
+use std::sync::LazyLock;
+
+use foldhash::HashSet;
 
 use super::RULES;
 use super::out::{Finding, NotJudged, Out};
@@ -121,14 +123,15 @@ fn suppress(findings: Vec<Finding>) -> Vec<Finding> {
     findings.into_iter().zip(redundant).filter_map(|(f, gone)| (!gone).then_some(f)).collect()
 }
 
+/// The few rules that can make another one redundant.
+pub(super) static SUPPRESSING: LazyLock<HashSet<&str>> =
+    LazyLock::new(|| RULES.iter().flat_map(|r| r.suppressed_by.iter().copied()).collect());
+
 /// For each finding, whether another one on the same entity makes it redundant.
 pub(super) fn redundant(findings: &[(&'static Rule, &[At])]) -> Vec<bool> {
-    type Quick = foldhash::fast::RandomState;
-    // Few rules make another redundant: only their places are looked at.
-    let decisive: HashSet<&'static str, Quick> = RULES.iter().flat_map(|r| r.suppressed_by.iter().copied()).collect();
-    let present: HashSet<(&'static str, &At), Quick> = findings
+    let present: HashSet<(&'static str, &At)> = findings
         .iter()
-        .filter(|(rule, _)| decisive.contains(rule.id))
+        .filter(|(rule, _)| SUPPRESSING.contains(rule.id))
         .flat_map(|(rule, at)| at.iter().map(move |at| (rule.id, at)))
         .collect();
     let gone = |(rule, at): &(&'static Rule, &[At])| {

@@ -1,6 +1,6 @@
 //! Fixes are tried on the brief before they are offered: one that does not settle its finding, or brings up an error, is none.
 
-use super::keys::{Ids, Key, Keys, keys};
+use super::keys::{Ids, Key, Keys, errors_and};
 use super::out::Finding;
 use super::rule::Rule;
 use super::{Fix, Report};
@@ -53,7 +53,7 @@ impl<'a> Trial<'a> {
         }
         let world = World::new(&after);
         let figures = staleness::split(&world).0;
-        let after = keys(&world, &figures, self.today);
+        let after = errors_and(finding.rule, &world, &figures, self.today);
         let outcome = if !new_errors(self.before, &after, finding.rule, edits).is_empty() {
             Outcome::Harms
         } else if after.open.iter().any(|k| k.id() == finding.id()) {

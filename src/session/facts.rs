@@ -229,10 +229,12 @@ impl Facts {
 
     /// Some of the findings in full, in that order.
     pub fn in_full(&self, wanted: &[&Key]) -> Vec<Finding> {
-        if wanted.is_empty() {
-            return Vec::new();
-        }
-        rules::in_full(&self.world(), &self.figures, self.today, &self.keys, wanted)
+        if wanted.is_empty() { Vec::new() } else { self.in_full_of(&self.world(), wanted) }
+    }
+
+    /// The same for a caller that already has the world of these facts.
+    pub(super) fn in_full_of(&self, world: &World<'_>, wanted: &[&Key]) -> Vec<Finding> {
+        rules::in_full(world, &self.figures, self.today, &self.keys, wanted)
     }
 
     /// The overview, worked out when first asked for.

@@ -1,6 +1,6 @@
 //! The call graph of a brief: services as numbers, calls as links, and the flows of requests through them.
 
-use std::collections::HashMap;
+use foldhash::HashMap;
 
 use super::aside::Aside;
 use super::flow::{Calls, Flow, Link};
@@ -12,16 +12,13 @@ use crate::brief::units::Quantity;
 use crate::brief::{Brief, Call, Id, Service, Workload};
 use crate::formulas::retry::{Edge, Graph, GraphError, Loads};
 
-/// Names come from the brief in hand, so their hashes need not be guarded against whoever chose them.
-type Quick = foldhash::fast::RandomState;
-
 /// Who calls whom, and how much.
 #[derive(Debug)]
 pub struct CallGraph {
     /// Services in file order.
     pub services: Vec<Id>,
     /// The number of a service.
-    pub index: HashMap<Id, usize, Quick>,
+    pub index: HashMap<Id, usize>,
     /// Calls between services that exist, callers first; in file order where they form a cycle.
     pub links: Vec<Link>,
     /// Services that call each other in a cycle, in the direction of the calls; empty without a cycle.
@@ -109,7 +106,7 @@ impl CallGraph {
     pub fn new(brief: &Brief, running: Option<&Running>, aside: &Aside) -> Self {
         let brief = running.map_or(brief, |r| &r.brief);
         let services: Vec<Id> = brief.service.keys().copied().collect();
-        let index: HashMap<Id, usize, Quick> = services.iter().copied().enumerate().map(|(i, id)| (id, i)).collect();
+        let index: HashMap<Id, usize> = services.iter().copied().enumerate().map(|(i, id)| (id, i)).collect();
         let place = |call: &Call| {
             let (from, to) = call.from.as_ref().zip(call.to.as_ref())?;
             Some((*index.get(&from.id)?, *index.get(&to.id)?))
@@ -288,7 +285,7 @@ impl CallGraph {
 /// The services and datasets that each workload reaches.
 fn reach(
     brief: &Brief,
-    index: &HashMap<Id, usize, Quick>,
+    index: &HashMap<Id, usize>,
     ends: &[Option<(usize, usize)>],
     outgoing: &[Vec<usize>],
 ) -> Vec<Reach> {

@@ -2,8 +2,9 @@
 //! brief and never changed, so nothing here can be stale.
 
 use std::any::Any;
-use std::collections::HashMap;
 use std::sync::OnceLock;
+
+use foldhash::HashMap;
 
 use super::fact::Known;
 use super::trace::Trace;

@@ -1,7 +1,7 @@
 //! The share of a caller's requests that makes each call. Only stated values make a load smaller: the operations that a call
 //! carries with their shares, the mix of a workload, the hit ratio of a cache, calls per request.
 
-use std::collections::HashMap;
+use foldhash::HashMap;
 
 use super::fact::{Origin, Shown};
 use super::facts::{CacheView, CallView};
@@ -57,7 +57,7 @@ struct Arriving {
 impl<'a> Split<'a> {
     pub fn new(brief: &'a Brief) -> Self {
         let mut split = Self { brief, tracked: Vec::new(), made: Vec::new(), plain: true };
-        let mut known: HashMap<&Id, Option<usize>> = HashMap::new();
+        let mut known: HashMap<&Id, Option<usize>> = HashMap::default();
         let caches = caches(brief);
         for (id, call) in &brief.call {
             let hits = hits(brief, &caches, *id, call);

@@ -1,8 +1,9 @@
 //! The inputs of a result: noted during the calculation, listed when they are shown.
 
-use std::collections::HashSet;
 use std::fmt;
 use std::sync::Arc;
+
+use foldhash::HashSet;
 
 use super::fact::{At, Input, Known, Origin, Show, Shown};
 use crate::brief::units::{Dimension, Quantity};
@@ -33,7 +34,7 @@ const DEEPEST: u8 = 100;
 const SHORT: usize = 4;
 
 /// Lists that were walked already, by where they are kept.
-pub type Walked = HashSet<usize, foldhash::fast::RandomState>;
+pub type Walked = HashSet<usize>;
 
 impl Inputs {
     /// Whether there is none.
@@ -51,7 +52,7 @@ impl Inputs {
         let mut all = Vec::new();
         self.walk(&mut Walked::default(), &mut |input| all.push(input));
         if all.len() > 16 {
-            let mut met: HashSet<&Input, foldhash::fast::RandomState> = HashSet::default();
+            let mut met: HashSet<&Input> = HashSet::default();
             all.retain(|input| met.insert(input));
         } else {
             let mut once: Vec<&Input> = Vec::with_capacity(all.len());
@@ -216,7 +217,7 @@ impl Trace {
 
 /// The inputs of some results that nobody stated, each once, in the order of their first use.
 pub fn assumed_in<'a>(traces: impl IntoIterator<Item = &'a Trace>) -> Vec<&'a Input> {
-    let (mut walked, mut met) = (Walked::default(), HashSet::new());
+    let (mut walked, mut met) = (Walked::default(), HashSet::default());
     let mut all = Vec::new();
     for trace in traces {
         trace.inputs.walk(&mut walked, &mut |input| {

@@ -1,6 +1,6 @@
 //! The most amplified path to a service, with its inputs. D20 and D23 read it.
 
-use std::collections::HashMap;
+use foldhash::HashMap;
 
 use crate::numbers::prelude::*;
 use crate::system::flow::Path;
@@ -49,7 +49,7 @@ pub(super) struct PathInputs<'w> {
     world: &'w World<'w>,
     budgets: bool,
     /// For a flow and a call, those of the path down to this call.
-    begun: HashMap<(usize, usize), Trace, foldhash::fast::RandomState>,
+    begun: HashMap<(usize, usize), Trace>,
 }
 
 impl<'w> PathInputs<'w> {

@@ -1,6 +1,6 @@
 //! MET-03: many numbers are based on defaults.
 
-use std::collections::HashMap;
+use foldhash::HashMap;
 
 use crate::numbers::trace::Walked;
 use crate::rules::prelude::*;
@@ -23,7 +23,7 @@ fn check(rule: &'static Rule, _: &World<'_>, out: &mut Out<'_>) {
 /// Returns the number of distinct inputs of all figures, and how many of them are defaults.
 fn counted(figures: &[Figure]) -> (usize, usize) {
     let quick = foldhash::fast::RandomState::default();
-    let mut inputs: HashMap<&At, bool, _> = HashMap::with_capacity_and_hasher(3 * figures.len(), quick);
+    let mut inputs: HashMap<&At, bool> = HashMap::with_capacity_and_hasher(3 * figures.len(), quick);
     let mut walked = Walked::default();
     for figure in figures {
         figure.trace.inputs.walk(&mut walked, &mut |input| {

@@ -1,6 +1,6 @@
 //! CHG-05: an open finding is not addressed by any change.
 
-use std::collections::HashSet;
+use foldhash::HashSet;
 
 use crate::rules::keys::key_text;
 use crate::rules::prelude::*;

@@ -1,6 +1,6 @@
 //! DDL-06: messages are processed after their sender has given up.
 
-use std::collections::HashMap;
+use foldhash::HashMap;
 
 use super::{down, timeout_ms, waits};
 use crate::rules::prelude::*;
@@ -27,7 +27,7 @@ fn check(rule: &'static Rule, w: &World<'_>, out: &mut Out<'_>) {
     if w.stated().queue().is_empty() {
         return;
     }
-    let mut by_queue: HashMap<&str, Vec<usize>> = HashMap::new();
+    let mut by_queue: HashMap<&str, Vec<usize>> = HashMap::default();
     for (i, call) in w.stated().call().values().enumerate() {
         if let Some(q) = &call.queue {
             by_queue.entry(q).or_default().push(i);

@@ -1,6 +1,6 @@
 //! DUR-07: a multi-region design keeps all replicas in one region.
 
-use std::collections::HashSet;
+use foldhash::HashSet;
 
 use crate::rules::prelude::*;
 

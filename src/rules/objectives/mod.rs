@@ -15,7 +15,7 @@ mod server_only;
 mod shared_service;
 mod unreachable;
 
-use std::collections::HashMap;
+use foldhash::HashMap;
 
 use super::claims::set;
 use super::{Out, Rule};

@@ -1,6 +1,6 @@
 //! SLO-10: a discovery, configuration or coordination service is a single point of failure.
 
-use std::collections::HashSet;
+use foldhash::HashSet;
 
 use crate::rules::prelude::*;
 
@@ -9,7 +9,7 @@ rule!("SLO-10" "everything-leans-on-one-service" Warn Justified, "a shared servi
 /// A path from the tools that repair a service back to that service.
 fn cycle(w: &World<'_>, service: &ServiceView<'_>) -> Option<Vec<String>> {
     let tools = service.stated().recovery_depends_on().as_ref()?;
-    let mut seen: HashSet<&str> = HashSet::new();
+    let mut seen: HashSet<&str> = HashSet::default();
     let mut stack: Vec<Vec<&str>> = tools.iter().map(|x| vec![&**x]).collect();
     while let Some(path) = stack.pop() {
         let last = *path.last()?;

@@ -1,6 +1,6 @@
 //! OBS-03: a tolerated failure would not be detected.
 
-use std::collections::HashSet;
+use foldhash::HashSet;
 
 use crate::rules::prelude::*;
 

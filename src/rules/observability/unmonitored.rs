@@ -1,6 +1,6 @@
 //! OBS-04: replication is not fully monitored.
 
-use std::collections::HashSet;
+use foldhash::HashSet;
 
 use crate::rules::prelude::*;
 
@@ -15,7 +15,7 @@ const NEEDED: [(&str, &[&str], &str); 3] = [
 
 fn check(rule: &'static Rule, w: &World<'_>, out: &mut Out<'_>) {
     // A metric without `on` covers all datasets.
-    let mut covered: HashSet<(&str, &str)> = HashSet::new();
+    let mut covered: HashSet<(&str, &str)> = HashSet::default();
     for m in w.stated().metric().values() {
         if let Some(entry) = m.catalogue.as_deref() {
             covered.insert((m.on.as_ref().map_or("", |on| on.id.as_ref()), entry));

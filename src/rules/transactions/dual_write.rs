@@ -1,6 +1,6 @@
 //! TXN-02: one change is written to two stores without an outbox.
 
-use std::collections::HashSet;
+use foldhash::HashSet;
 
 use super::outbox;
 use crate::rules::prelude::*;
@@ -34,7 +34,7 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     let pair = match *x.stated().span() {
         Some(TxnSpan::CrossService) => {
             let mut all: Vec<&str> = services.iter().chain(&stores).chain(&brokers).copied().collect();
-            let mut seen = HashSet::new();
+            let mut seen = HashSet::default();
             all.retain(|name| seen.insert(*name));
             Some(if all.len() > 1 { all } else { vec!["several services"] })
         }

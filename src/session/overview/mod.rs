@@ -6,7 +6,7 @@ mod load;
 pub use cursor::{Cursor, Pane};
 pub use load::{Measured, Service};
 
-use std::collections::{HashMap, HashSet};
+use foldhash::{HashMap, HashSet};
 
 use super::facts::{self, Facts, UNSTATED};
 use super::rows::{Delta, Difference, Found};
@@ -68,7 +68,7 @@ pub fn of(facts: &Facts) -> Overview {
     let first = rules::worst(open().filter(|k| k.group() == Group::Stated)).or_else(|| rules::worst(open()));
     let mut effect = Vec::new();
     let found = first.map(|key| {
-        let Some(finding) = facts.in_full(&[key]).pop() else { return facts::named(key, false) };
+        let Some(finding) = facts.in_full_of(&world, &[key]).pop() else { return facts::named(key, false) };
         let fix = facts.first_fix(&finding).map(|(fix, after)| {
             let difference =
                 Difference { numbers: facts::deltas(&facts.figures, &after, matters), ..Difference::default() };
@@ -79,7 +79,7 @@ pub fn of(facts: &Facts) -> Overview {
     });
     // Of all findings, only those on defaults decide which answer comes next.
     let assumed: Vec<&Key> = facts.keys.open.iter().filter(|k| k.on_defaults && facts.is_small()).collect();
-    let report = Report { open: facts.in_full(&assumed), ..Report::default() };
+    let report = Report { open: facts.in_full_of(&world, &assumed), ..Report::default() };
     let needed = facts.is_small() && (first.is_none() || facts.counts().missing() > 0);
     let design = needed.then(|| Design::new(&world, &facts.figures, &report, &[], None));
     Overview {
@@ -135,7 +135,7 @@ fn next(facts: &Facts, report: &Report) -> Option<Next> {
     if facts.counts().missing() == 0 {
         return None;
     }
-    let mut used: HashMap<(&str, &str), usize> = HashMap::new();
+    let mut used: HashMap<(&str, &str), usize> = HashMap::default();
     for figure in &facts.figures {
         let fields: HashSet<_> = figure.trace.assumed().map(|input| (input.at.kind, input.at.field)).collect();
         for field in fields {

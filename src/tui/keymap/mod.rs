@@ -65,13 +65,13 @@ contexts! {
 /// The table with a person's own keys applied, ready to be asked.
 #[derive(Debug, Clone)]
 pub struct Keymap {
-    rows: Vec<(Binding, Vec<Key>)>,
+    rows: Vec<(&'static Binding, Vec<Key>)>,
 }
 
 impl Default for Keymap {
     fn default() -> Keymap {
         let parse = |keys: &[&str]| keys.iter().filter_map(|k| k.parse().ok()).collect();
-        Keymap { rows: BINDINGS.iter().map(|row| (*row, parse(row.keys))).collect() }
+        Keymap { rows: BINDINGS.iter().map(|row| (row, parse(row.keys))).collect() }
     }
 }
 
@@ -133,7 +133,7 @@ impl Keymap {
     fn binding(&self, contexts: &[Context], key: Key) -> Option<&Binding> {
         let of =
             |context: &Context| self.rows.iter().find(|(row, keys)| row.context == *context && keys.contains(&key));
-        contexts.iter().find_map(of).map(|(row, _)| row)
+        contexts.iter().find_map(of).map(|(row, _)| *row)
     }
 
     /// The bindings of these contexts that a key reaches: a row whose every key is taken by an inner context is left out.
@@ -143,7 +143,7 @@ impl Keymap {
 
     fn rows_of<'a>(&'a self, contexts: &'a [Context]) -> impl Iterator<Item = (&'a Binding, &'a [Key])> {
         let rows = contexts.iter().flat_map(|context| self.rows.iter().filter(|(row, _)| row.context == *context));
-        rows.map(|(row, keys)| (row, keys.as_slice()))
+        rows.map(|(row, keys)| (*row, keys.as_slice()))
     }
 
     fn reaches(&self, contexts: &[Context], row: &Binding, keys: &[Key]) -> bool {
