@@ -306,6 +306,7 @@ impl Slot for Notes {
             reader.wrong(node.span(), describe(node), "a table from paths to notes", None);
             return;
         };
+        self.0.reserve(table.len());
         for (key, value) in table {
             let path: &str = key.get_ref();
             reader.within(&["\"", path, "\""].concat(), |r| {

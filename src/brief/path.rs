@@ -21,40 +21,55 @@ pub enum Step {
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Path(pub Vec<Step>);
 
+/// A step that borrows its key from the text.
+#[derive(Clone, Copy)]
+enum Segment<'t> {
+    Key(&'t str),
+    Index(usize),
+}
+
+fn segments(text: &str) -> Result<Vec<Segment<'_>>, Error> {
+    let mut steps = Vec::with_capacity(6);
+    let mut rest = text;
+    let bad = |why| Err(Error::Path { path: text.to_owned(), why });
+    if text.is_empty() {
+        return bad("it is empty");
+    }
+    loop {
+        if let Some(quoted) = rest.strip_prefix('"') {
+            let Some(end) = quoted.find('"') else { return bad("a quotation mark is not closed") };
+            steps.push(Segment::Key(&quoted[..end]));
+            rest = &quoted[end + 1..];
+        } else {
+            let end = rest.bytes().position(|c| matches!(c, b'.' | b'[')).unwrap_or(rest.len());
+            if end == 0 {
+                return bad("a path segment is empty");
+            }
+            steps.push(Segment::Key(&rest[..end]));
+            rest = &rest[end..];
+        }
+        while let Some(bracket) = rest.strip_prefix('[') {
+            let Some(end) = bracket.find(']') else { return bad("a bracket is not closed") };
+            let Ok(i) = bracket[..end].parse() else { return bad("a list index must be a number") };
+            steps.push(Segment::Index(i));
+            rest = &bracket[end + 1..];
+        }
+        if rest.is_empty() {
+            return Ok(steps);
+        }
+        let Some(next) = rest.strip_prefix('.') else { return bad("path segments must be separated by dots") };
+        rest = next;
+    }
+}
+
 impl Path {
     /// Splits a text into its steps.
     pub fn parse(text: &str) -> Result<Self, Error> {
-        let mut steps = Vec::new();
-        let mut rest = text;
-        let bad = |why| Err(Error::Path { path: text.to_owned(), why });
-        if text.is_empty() {
-            return bad("it is empty");
-        }
-        loop {
-            if let Some(quoted) = rest.strip_prefix('"') {
-                let Some(end) = quoted.find('"') else { return bad("a quotation mark is not closed") };
-                steps.push(Step::Key(quoted[..end].to_owned()));
-                rest = &quoted[end + 1..];
-            } else {
-                let end = rest.find(['.', '[']).unwrap_or(rest.len());
-                if end == 0 {
-                    return bad("a path segment is empty");
-                }
-                steps.push(Step::Key(rest[..end].to_owned()));
-                rest = &rest[end..];
-            }
-            while let Some(bracket) = rest.strip_prefix('[') {
-                let Some(end) = bracket.find(']') else { return bad("a bracket is not closed") };
-                let Ok(i) = bracket[..end].parse() else { return bad("a list index must be a number") };
-                steps.push(Step::Index(i));
-                rest = &bracket[end + 1..];
-            }
-            if rest.is_empty() {
-                return Ok(Self(steps));
-            }
-            let Some(next) = rest.strip_prefix('.') else { return bad("path segments must be separated by dots") };
-            rest = next;
-        }
+        let step = |segment| match segment {
+            Segment::Key(key) => Step::Key(key.to_owned()),
+            Segment::Index(i) => Step::Index(i),
+        };
+        Ok(Self(segments(text)?.into_iter().map(step).collect()))
     }
 
     /// The keys before the first index, and what follows them.
@@ -96,24 +111,28 @@ pub enum Named {
 
 /// Looks a path up in the field tables. The error names the step that is not known and the nearest that is.
 pub fn named(text: &str) -> Result<Named, Error> {
-    let path = Path::parse(text)?;
     let mut fields = Brief::fields();
     let mut at: Option<Named> = None;
-    let mut steps = path.0.iter().peekable();
+    let mut steps = segments(text)?.into_iter().peekable();
     while let Some(step) = steps.next() {
         match step {
-            Step::Key(key) => {
+            Segment::Key(key) => {
                 let Some(field) = fields.iter().find(|f| f.name == key) else {
                     let near = nearest(key, fields.iter().map(|f| f.name));
-                    return Err(Error::UnknownField { path: text.to_owned(), key: key.clone(), near });
+                    return Err(Error::UnknownField { path: text.to_owned(), key: key.to_owned(), near });
                 };
+                if steps.peek().is_none() {
+                    return Ok(Named::Field(field));
+                }
                 let ty = record_of((field.ty)());
                 match ty {
                     Ty::Map(inner) => {
-                        if let Some(Step::Key(id)) = steps.peek() {
-                            at = Some(Named::Entity { kind: field.name, id: id.clone(), fields: inner });
-                            fields = inner;
+                        if let Some(&Segment::Key(id)) = steps.peek() {
                             steps.next();
+                            if steps.peek().is_none() {
+                                return Ok(Named::Entity { kind: field.name, id: id.to_owned(), fields: inner });
+                            }
+                            (at, fields) = (None, inner);
                             continue;
                         }
                     }
@@ -130,7 +149,7 @@ pub fn named(text: &str) -> Result<Named, Error> {
                 }
                 at = Some(Named::Field(field));
             }
-            Step::Index(_) => {
+            Segment::Index(_) => {
                 let list = if let Some(Named::Field(field)) = &at { list_of((field.ty)()) } else { None };
                 let of = list.ok_or_else(|| Error::unexpected(text, "a path: only a list has an index"))?;
                 if let Ty::Record(inner) = of {
@@ -221,16 +240,15 @@ impl Brief {
 
     /// Whether something stands at a path.
     pub fn has(&self, path: &str) -> bool {
-        let Ok(parsed) = Path::parse(path) else { return false };
-        let (keys, rest) = parsed.split_at_index();
-        if !rest.is_empty() {
-            return self.get(path).is_some();
-        }
+        let Ok(steps) = segments(path) else { return false };
         let mut slot: &dyn Slot = self;
-        for key in keys {
-            match slot.child(key) {
-                Some(next) => slot = next,
-                None => return self.get(path).is_some(),
+        for step in steps {
+            match step {
+                Segment::Key(key) if !matches!(slot.inside(), Inside::Leaf) => match slot.child(key) {
+                    Some(next) => slot = next,
+                    None => return false,
+                },
+                _ => return self.get(path).is_some(),
             }
         }
         slot.is_set()

@@ -207,6 +207,10 @@ pub trait Slot {
 pub trait Fields {
     /// What they are, in file order.
     fn table(&self) -> &'static [Field];
+    /// The index of a field in the table.
+    fn index_of(&self, name: &str) -> Option<usize> {
+        self.table().iter().position(|f| f.name == name)
+    }
     /// Field `i` as a place.
     fn slot(&self, i: usize) -> &dyn Slot;
     /// Field `i` as a place to change.
@@ -238,7 +242,7 @@ impl dyn Slot + '_ {
     pub fn child(&self, key: &str) -> Option<&dyn Slot> {
         match self.inside() {
             Inside::Leaf => None,
-            Inside::Fields(record) => Some(record.slot(place(record.table(), key)?)),
+            Inside::Fields(record) => Some(record.slot(record.index_of(key)?)),
             Inside::Entities(all) => Some(all.nth(all.find(key)?)),
         }
     }
@@ -247,7 +251,7 @@ impl dyn Slot + '_ {
         match self.inside_mut(create) {
             InsideMut::Leaf => None,
             InsideMut::Fields(record) => {
-                let i = place(record.table(), key)?;
+                let i = record.index_of(key)?;
                 Some(record.slot_mut(i))
             }
             InsideMut::Entities(all) => {
@@ -311,11 +315,6 @@ impl dyn Slot + '_ {
     }
 }
 
-/// The place of a field in its table.
-fn place(table: &[Field], key: &str) -> Option<usize> {
-    table.iter().position(|f| f.name == key)
-}
-
 impl<T: FieldValue> Slot for Option<T> {
     fn is_set(&self) -> bool {
         self.is_some()
@@ -355,6 +354,10 @@ impl<R> Clone for Stated<'_, R> {
 
 impl<R> Copy for Stated<'_, R> {}
 
+/// The defaults of a record, each read when it is first needed.
+#[derive(Debug)]
+pub struct Defaults<R>(std::marker::PhantomData<R>);
+
 /// A record: a table with fixed keys.
 pub trait Record: Fields + Default + Clone + std::fmt::Debug + PartialEq + 'static {
     /// Its fields, in file order.
@@ -372,7 +375,7 @@ pub fn read_record(into: &mut dyn Fields, node: &Node<'_>, reader: &mut Reader) 
     };
     for (key, value) in table {
         let name: &str = key.get_ref();
-        if let Some(i) = place(fields, name) {
+        if let Some(i) = into.index_of(name) {
             reader.needs(fields[i].since);
             reader.within(name, |r| into.slot_mut(i).read_into(value, &fields[i], r));
         } else {
@@ -393,19 +396,21 @@ pub fn record_value(record: &dyn Fields) -> Value {
     Value::Table(table)
 }
 
-/// Reads the machine-readable defaults of a record into it; called once per record.
+/// Reads all machine-readable defaults of a record into it.
 pub fn read_defaults(record: &mut dyn Fields) {
-    let fields = record.table();
-    for (i, field) in fields.iter().enumerate().filter(|(_, field)| !field.default.is_empty()) {
-        // Most defaults are a plain text or a flag, which need no parser; every start reads 200 of them.
-        let text =
-            field.default.strip_prefix('"').and_then(|t| t.strip_suffix('"')).filter(|t| !t.contains(['"', '\\']));
-        let plain =
-            text.map(|t| DeValue::String(t.into())).or_else(|| field.default.parse().ok().map(DeValue::Boolean));
-        let plain = plain.map(|value| toml::Spanned::new(0..field.default.len(), value));
-        if let Some(node) = plain.or_else(|| DeValue::parse(field.default).ok()) {
-            record.slot_mut(i).read_into(&node, field, &mut Reader::default());
-        }
+    for (i, field) in record.table().iter().enumerate().filter(|(_, field)| !field.default.is_empty()) {
+        read_default(record.slot_mut(i), field);
+    }
+}
+
+/// Reads the machine-readable default of one field.
+pub fn read_default(slot: &mut dyn Slot, field: &Field) {
+    // Most defaults are a plain text or a flag, which need no parser.
+    let text = field.default.strip_prefix('"').and_then(|t| t.strip_suffix('"')).filter(|t| !t.contains(['"', '\\']));
+    let plain = text.map(|t| DeValue::String(t.into())).or_else(|| field.default.parse().ok().map(DeValue::Boolean));
+    let plain = plain.map(|value| toml::Spanned::new(0..field.default.len(), value));
+    if let Some(node) = plain.or_else(|| DeValue::parse(field.default).ok()) {
+        slot.read_into(&node, field, &mut Reader::default());
     }
 }
 
@@ -429,6 +434,25 @@ macro_rules! record {
         impl<'a> $crate::brief::record::Stated<'a, $Name> {
             $( $crate::record!(@stated $field: $ty $(, $resolved)?); )*
             $( $( $(#[doc = $mdoc])* pub fn $map(self) -> &'a $mty { &self.0.$map } )* )?
+        }
+
+        impl $crate::brief::record::Defaults<$Name> {
+            $(
+                /// The value used when it is unstated.
+                #[inline]
+                pub fn $field() -> &'static Option<$ty> { $crate::record!(@default $Name.$field: $ty $(, $def)?) }
+            )*
+        }
+
+        impl $Name {
+            /// Compares with constants, because a search through the table misses the cache at each field.
+            fn field_index(name: &str) -> Option<usize> {
+                let mut at = 0;
+                $( if name == const { $crate::brief::record::plain(stringify!($field)) } { return Some(at); } at += 1; )*
+                $( $( if name == stringify!($map) { return Some(at); } at += 1; )* )?
+                let _ = at;
+                None
+            }
         }
 
         impl $crate::brief::record::Record for $Name {
@@ -483,6 +507,7 @@ macro_rules! record {
             fn table(&self) -> &'static [$crate::brief::record::Field] {
                 <Self as $crate::brief::record::Record>::fields()
             }
+            fn index_of(&self, name: &str) -> Option<usize> { Self::field_index(name) }
             fn slot(&self, i: usize) -> &dyn $crate::brief::record::Slot {
                 let mut at = 0;
                 $( if at == i { return &self.$field; } at += 1; )*
@@ -524,6 +549,17 @@ macro_rules! record {
     };
     (@or $default:expr) => { $default };
     (@or $default:expr, $given:expr) => { $given };
+    (@default $Name:ident.$field:ident: $ty:ty) => { &None };
+    (@default $Name:ident.$field:ident: $ty:ty, $def:literal) => {{
+        static VALUE: std::sync::LazyLock<Option<$ty>> = std::sync::LazyLock::new(|| {
+            let mut value = None;
+            if let Some(i) = $Name::field_index(const { $crate::brief::record::plain(stringify!($field)) }) {
+                $crate::brief::record::read_default(&mut value, &<$Name as $crate::brief::record::Record>::fields()[i]);
+            }
+            value
+        });
+        &VALUE
+    }};
     (@stated $field:ident: $ty:ty) => {
         /// What is stated.
         #[inline]

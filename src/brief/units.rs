@@ -327,7 +327,8 @@ pub fn split_number(text: &str) -> Option<(f64, &str)> {
             break;
         }
     }
-    let number: f64 = text[..end].replace('_', "").parse().ok()?;
+    let digits = &text[..end];
+    let number: f64 = digits.parse().or_else(|_| digits.replace('_', "").parse()).ok()?;
     number.is_finite().then_some((number, &text[end..]))
 }
 

@@ -77,8 +77,15 @@ impl At {
             self.sub.map(|_| self.nested()),
             self.sub.map(|id| id.text()),
         ];
-        let mut steps = entity.into_iter().flatten().chain(self.field.split('.'));
-        path.starts_with(self.kind) && path.split('.').all(|step| steps.next() == Some(step))
+        let mut rest = path;
+        for step in entity.into_iter().flatten() {
+            match rest.strip_prefix(step).map(|after| (after, after.strip_prefix('.'))) {
+                Some(("", _)) => return true,
+                Some((_, Some(after))) => rest = after,
+                _ => return false,
+            }
+        }
+        self.field.strip_prefix(rest).is_some_and(|below| below.is_empty() || below.starts_with('.'))
     }
 
     /// The table that nested entities stand in.
@@ -106,13 +113,15 @@ impl fmt::Display for At {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.kind)?;
         if let Some(id) = &self.id {
-            write!(f, ".{id}")?;
+            f.write_str(".")?;
+            f.write_str(id)?;
         }
         if let Some(id) = &self.sub {
             write!(f, ".{}.{id}", self.nested())?;
         }
         if !self.field.is_empty() {
-            write!(f, ".{}", self.field)?;
+            f.write_str(".")?;
+            f.write_str(self.field)?;
         }
         Ok(())
     }

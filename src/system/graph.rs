@@ -7,7 +7,7 @@ use super::flow::{Calls, Flow, Link};
 use super::retry::Retry;
 use super::running::Running;
 use super::split::Split;
-use crate::brief::record::Record;
+use crate::brief::record::Defaults;
 use crate::brief::units::Quantity;
 use crate::brief::{Brief, Call, Id, Service, Workload};
 use crate::formulas::retry::{Edge, Graph, GraphError, Loads};
@@ -60,7 +60,7 @@ pub struct Reach {
 /// The probability that one attempt of a call fails: the unavailability of its callee.
 fn failure_of(brief: &Brief, callee: usize) -> f64 {
     let callee = brief.service.get_index(callee).and_then(|(_, s)| s.availability);
-    callee.or(Service::defaults().availability).map_or(0.0, |a| 1.0 - a.get())
+    callee.or(*Defaults::<Service>::availability()).map_or(0.0, |a| 1.0 - a.get())
 }
 
 /// The peak rate used for a workload: stated, three times the average, or the upper end of a medium load.

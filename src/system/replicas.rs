@@ -3,7 +3,7 @@
 use super::fact::{At, Known, Origin, Shown};
 use super::facts::{DatasetView, OperationView, ReplicationView, ServiceView, majority, region_of, resolve};
 use super::trace::Trace;
-use crate::brief::record::Record;
+use crate::brief::record::Defaults;
 use crate::brief::{
     FailoverMode, Id, InSync, InSyncSet, OperationReplication, PromoteRule, QuorumScope, Scheme, StoreProduct,
 };
@@ -189,7 +189,7 @@ impl ReplicationView<'_> {
             return Known::derived(InSyncSet::Dynamic, self.at.field("replication.in_sync.min"));
         }
         let at = self.at.field("replication.in_sync.set");
-        resolve(self.world, at, stated.and_then(|s| s.set), || InSync::defaults().set)
+        resolve(self.world, at, stated.and_then(|s| s.set), || *Defaults::<InSync>::set())
     }
 
     /// One zone for each replica, with patterns expanded: stated, else in turn over the zones of the first region. An error

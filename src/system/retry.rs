@@ -5,7 +5,7 @@ use super::fact::{At, Origin};
 use super::facts::CallView;
 use super::running::Running;
 use super::trace::Trace;
-use crate::brief::record::Record;
+use crate::brief::record::Defaults;
 use crate::brief::units::Quantity;
 use crate::brief::{Call, Hedge, Id, Or, RetryBudget, RetryBudgetKind, RetryOn};
 
@@ -31,11 +31,11 @@ impl Retry {
         let skipped = |field| aside.origin(&At::entity("call", &id).field(field)) == Some(Origin::NotApplicable);
         let attempts = match call.attempts {
             None if skipped("attempts") => 1,
-            attempts => attempts.or(Call::defaults().attempts).unwrap_or(1).max(1),
+            attempts => attempts.or(*Defaults::<Call>::attempts()).unwrap_or(1).max(1),
         };
         // An unstated number of peers limits nothing.
         let attempts = attempts.min(call.peers.unwrap_or(attempts).max(1));
-        let hedges = call.hedge.as_ref().map_or(0, |h| h.max.or(Hedge::defaults().max).unwrap_or(1));
+        let hedges = call.hedge.as_ref().map_or(0, |h| h.max.or(*Defaults::<Hedge>::max()).unwrap_or(1));
         let share = call.hedge.as_ref().and_then(|h| match h.budget {
             Some(Or::A(share)) => Some(share.get()),
             _ => None,
@@ -66,7 +66,7 @@ fn budget(call: &Call) -> Option<f64> {
         return Some(0.0);
     }
     let budget = call.retry_budget.as_ref().filter(|b| b.kind.is_some_and(|k| k != RetryBudgetKind::None))?;
-    budget.fraction.or(RetryBudget::defaults().fraction).map(Quantity::get)
+    budget.fraction.or(*Defaults::<RetryBudget>::fraction()).map(Quantity::get)
 }
 
 impl CallView<'_> {

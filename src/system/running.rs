@@ -54,7 +54,7 @@ impl Maker {
 #[derive(Debug)]
 pub struct Running {
     pub brief: Brief,
-    filled: HashMap<(Id, &'static str), Maker>,
+    filled: HashMap<At, Maker>,
     /// Attempts that the products behind the first one make for each of its requests.
     behind: HashMap<Id, u32>,
 }
@@ -152,15 +152,14 @@ impl Running {
                 _ => Value::from(*default),
             };
             if !brief.has(&path) && apply(&mut self.brief, &[Edit::set(path, value)]).is_ok() {
-                self.filled.insert((id, field), maker);
+                self.filled.insert(At::entity("dataset", &id).field(field), maker);
             }
         }
     }
 
     /// The product whose default is used for a field.
     pub fn maker(&self, at: &At) -> Option<Maker> {
-        let id = at.id.as_ref().filter(|_| at.sub.is_none())?;
-        self.filled.get(&(*id, at.field)).copied()
+        self.filled.get(at).copied()
     }
 
     /// Attempts that the products behind the first one make for each request of a call.
@@ -211,14 +210,14 @@ pub fn attempts(p: &Product, servers: Option<u64>) -> u32 {
 /// Writes defaults into a call where nothing is stated.
 struct Fill<'a> {
     id: &'a Id,
-    filled: &'a mut HashMap<(Id, &'static str), Maker>,
+    filled: &'a mut HashMap<At, Maker>,
 }
 
 impl Fill<'_> {
     fn set<T>(&mut self, slot: &mut Option<T>, value: Option<T>, field: &'static str, by: &Product) {
         if slot.is_none() && value.is_some() {
             *slot = value;
-            self.filled.insert((*self.id, field), Maker::of(by));
+            self.filled.insert(At::entity("call", self.id).field(field), Maker::of(by));
         }
     }
 

@@ -1,7 +1,7 @@
 //! SLO-06: failovers and planned work use more than the error budget.
 
 use super::{availability, figures};
-use crate::brief::record::Record;
+use crate::brief::record::Defaults;
 use crate::formulas::failover::YEAR_MS;
 use crate::formulas::slo::budget_ms;
 use crate::rules::prelude::*;
@@ -16,7 +16,7 @@ fn planned(s: &SloView<'_>, t: &mut Trace) -> f64 {
     let at = s.at.field("budget_split");
     let (split, origin) = match s.stated().budget_split() {
         Some(split) => (Some(split), Origin::Stated),
-        None => (Slo::defaults().budget_split.as_ref(), Origin::Assumed),
+        None => (Defaults::<Slo>::budget_split().as_ref(), Origin::Assumed),
     };
     let share = |name: &str| split.and_then(|x| x.0.get(name)).map_or(0.0, |f| f.get());
     let sum = share("deploys") + share("chaos");

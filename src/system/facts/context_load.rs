@@ -21,7 +21,7 @@ impl<'a> WorkloadView<'a> {
     fn share(&self, field: &'static str, pick: fn(&Mix) -> Option<Fraction>) -> Known<Fraction> {
         let stated = self.raw.mix.as_ref().map(|m| pick(m).unwrap_or(Fraction::base(0.0)));
         resolve(self.world, self.at.field(field), stated, || {
-            Workload::defaults().mix.as_ref().map(|m| pick(m).unwrap_or(Fraction::base(0.0)))
+            Defaults::<Workload>::mix().as_ref().map(|m| pick(m).unwrap_or(Fraction::base(0.0)))
         })
     }
 

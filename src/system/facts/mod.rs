@@ -30,7 +30,7 @@ use crate::brief::record::Stated;
 mod prelude {
     pub use super::*;
     pub use crate::brief::model::*;
-    pub use crate::brief::record::Record;
+    pub use crate::brief::record::Defaults;
     pub use crate::brief::refs::*;
     pub use crate::brief::scalars::{Date, Or};
     pub use crate::brief::units::{Bandwidth, Drift, Fraction, Growth, Rate, Size, Span};
@@ -165,12 +165,12 @@ macro_rules! facts {
         }
     };
     (@get $s:ident, $Rec:ident, $text:literal, $f:ident) => {
-        resolve($s.world, $s.at.field($text), $s.raw.$f.clone(), || $Rec::defaults().$f.clone())
+        resolve($s.world, $s.at.field($text), $s.raw.$f.clone(), || Defaults::<$Rec>::$f().clone())
     };
     (@get $s:ident, $Rec:ident, $text:literal, $a:ident [$A:ident] . $f:ident) => {
-        resolve($s.world, $s.at.field($text), $s.raw.$a.as_ref().and_then(|x| x.$f.clone()), || $A::defaults().$f.clone())
+        resolve($s.world, $s.at.field($text), $s.raw.$a.as_ref().and_then(|x| x.$f.clone()), || Defaults::<$A>::$f().clone())
     };
     (@get $s:ident, $Rec:ident, $text:literal, $a:ident [$A:ident] . $b:ident [$B:ident] . $f:ident) => {
-        resolve($s.world, $s.at.field($text), $s.raw.$a.as_ref().and_then(|x| x.$b.as_ref()).and_then(|x| x.$f.clone()), || $B::defaults().$f.clone())
+        resolve($s.world, $s.at.field($text), $s.raw.$a.as_ref().and_then(|x| x.$b.as_ref()).and_then(|x| x.$f.clone()), || Defaults::<$B>::$f().clone())
     };
 }

@@ -20,7 +20,7 @@ impl World<'_> {
         let (region, name) = zone.split_once('/').unwrap_or((zone, ""));
         let at = At::entity("region", &region.into()).sub(&name.into()).field("availability");
         let stated = self.brief.region.get(region).and_then(|r| r.zone.get(name)).and_then(|z| z.availability);
-        resolve(self, at, stated, || Zone::defaults().availability)
+        resolve(self, at, stated, || *Defaults::<Zone>::availability())
     }
 
     /// Every zone of the first region.
@@ -58,5 +58,5 @@ impl World<'_> {
 
 /// The region of a zone name.
 pub fn region_of(zone: &str) -> &str {
-    zone.split_once('/').map_or(zone, |(region, _)| region)
+    zone.bytes().position(|c| c == b'/').map_or(zone, |slash| &zone[..slash])
 }
