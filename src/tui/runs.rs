@@ -1,7 +1,8 @@
 //! A frame for an empty screen in few pieces, because the backend formats and positions each cell that it is given.
 
 use ratatui::buffer::{Buffer, Cell};
-use unicode_width::UnicodeWidthStr;
+
+use super::text::width;
 
 /// A gap up to this length takes fewer bytes as spaces than as a move of the cursor.
 const GAP: usize = 6;
@@ -21,7 +22,7 @@ pub(super) fn runs(buffer: &Buffer) -> Vec<(u16, u16, Cell)> {
             x = start;
             while let Some(cell) = row.get(x).filter(|cell| same(cell, &row[start]) && gap <= GAP) {
                 let symbol = cell.symbol();
-                let width = if symbol.len() == 1 { 1 } else { symbol.width() };
+                let width = if symbol.len() == 1 { 1 } else { width(symbol) };
                 text.push_str(symbol);
                 (kept, gap) = if empty(cell) { (kept, gap + 1) } else { (text.len(), 0) };
                 x += width.max(1);

@@ -11,7 +11,22 @@ use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 /// Cells the text takes.
 pub fn width(text: &str) -> usize {
-    text.width()
+    match text {
+        _ if printable_ascii(text) => text.len(),
+        _ if text.chars().all(single) => text.chars().count(),
+        _ => text.width(),
+    }
+}
+
+/// Without an early exit, so that the compiler checks many bytes at once.
+fn printable_ascii(text: &str) -> bool {
+    text.bytes().fold(true, |all, c| all & matches!(c, b' '..=b'~'))
+}
+
+/// Whether a character is known to be a grapheme of its own that fills one cell: ASCII, and the signs that the screens draw.
+#[inline]
+pub(super) fn single(c: char) -> bool {
+    matches!(c, ' '..='~' | '\u{2022}' | '\u{2026}' | '\u{2713}' | '\u{2717}' | '\u{2190}'..='\u{2193}' | '\u{2500}'..='\u{259f}' | '\u{2800}'..='\u{28ff}')
 }
 
 /// Whether a character could steer the terminal or reorder what is read: control characters, bidirectional overrides,
@@ -26,7 +41,7 @@ pub fn hidden(c: char) -> bool {
 /// The text with a visible mark in the place of each hidden character: `^[` for escape, `<202E>` for an override.
 /// A tab becomes two spaces.
 pub fn visible(text: &str) -> Cow<'_, str> {
-    if !text.chars().any(hidden) {
+    if printable_ascii(text) || !text.chars().any(hidden) {
         return Cow::Borrowed(text);
     }
     let mut out = String::with_capacity(text.len() + 8);

@@ -5,6 +5,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use crate::tui::text::single;
 use crate::tui::theme::{Role, Theme};
 
 /// The first row to show so that rows `first..=last` are visible in a window of `height` rows, moved as little as possible
@@ -39,7 +40,6 @@ pub fn draw(frame: &mut Frame, area: Rect, lines: &[Line], offset: usize, theme:
 
 /// `Buffer::set_line`, without splitting into graphemes where each character is known to fill one cell.
 fn put(buffer: &mut Buffer, row: Rect, line: &Line) {
-    let single = |c| matches!(c, ' '..='~' | '\u{2022}' | '\u{2026}' | '\u{2713}' | '\u{2717}' | '\u{2190}'..='\u{2193}' | '\u{2500}'..='\u{259f}' | '\u{2800}'..='\u{28ff}');
     if row.is_empty() || !line.iter().all(|span| span.content.chars().all(single)) {
         buffer.set_line(row.x, row.y, line, row.width);
         return;

@@ -230,7 +230,8 @@ impl Names {
         if length == 0 || length + 1 > width {
             return false;
         }
-        let distance = |rows: &[f64], y: usize| rows.iter().map(|r| (r - y as f64).abs()).fold(f64::INFINITY, f64::min);
+        let less = |a: f64, b: f64| if b < a { b } else { a };
+        let distance = |rows: &[f64], y: usize| rows.iter().map(|r| (r - y as f64).abs()).fold(f64::INFINITY, less);
         let mut best: Option<(f64, usize, usize)> = None;
         let aside = |x: usize| near.map_or_else(|| (width - length - x) / 8, |near| near.abs_diff(x) / 2);
         let mut columns: Vec<usize> = (0..width - length).collect();
@@ -240,11 +241,12 @@ impl Names {
             if best.is_some_and(|(least, ..)| aside >= least) {
                 break;
             }
-            let (top, bottom) = rows[span.clone()].iter().fold((f64::MAX, 0.0), |(a, b), r| (r.min(a), r.max(b)));
+            let (top, bottom) =
+                rows[span.clone()].iter().fold((f64::MAX, 0.0_f64), |(a, b), r| (less(a, *r), -less(-b, -r)));
             let close = self.taken.iter().enumerate().take(((bottom + FURTHEST) as usize).saturating_add(1));
             for (y, taken) in close.skip((top - FURTHEST).ceil() as usize) {
                 // A blank on either side keeps names and lines apart.
-                if taken[x.saturating_sub(1)..=span.end].iter().any(|t| *t) {
+                if taken[x.saturating_sub(1)..=span.end].iter().fold(false, |any, t| any | t) {
                     continue;
                 }
                 let gap = distance(&rows[span.clone()], y);
