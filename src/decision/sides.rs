@@ -1,6 +1,7 @@
 //! Behaviour of operations on the minority side of a network partition: as the brief states it, as far as their quorums allow it.
 
-use crate::brief::{QuorumScope, ReadPath, Scheme, UnderPartition};
+use crate::brief::UnderPartition;
+use crate::numbers::Trace;
 use crate::numbers::facts::OperationView;
 
 /// The stated behaviour of an operation there.
@@ -15,17 +16,5 @@ pub fn allowed(o: &OperationView<'_>, wanted: UnderPartition) -> UnderPartition 
 
 /// Whether a read fails where too few replicas are left for a write.
 pub fn needs_quorum(o: &OperationView<'_>) -> bool {
-    let r = o.dataset.replication();
-    let path = o.read_path();
-    match r.scheme().value {
-        Some(Scheme::LeaderlessQuorum) => {
-            // Each region has a quorum of its own.
-            let apart = *r.stated().quorum_scope() == Some(QuorumScope::Local) && r.spans_regions();
-            !apart && *r.stated().sloppy_quorum() != Some(true) && o.r().value >= o.w().value.max(Some(2))
-        }
-        Some(scheme) if scheme.is_consensus() => {
-            path.stated() && matches!(path.value, Some(ReadPath::ReadIndex | ReadPath::Quorum | ReadPath::LeaderLease))
-        }
-        _ => false,
-    }
+    o.dataset.read_needs_quorum(Some(o), &mut Trace::new()).is_some()
 }

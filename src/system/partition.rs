@@ -1,10 +1,36 @@
 //! Replicas during a network partition: which sides accept writes, and what happens to concurrent ones.
 
-use super::facts::{DatasetView, majority};
+use super::fact::At;
+use super::facts::{DatasetView, OperationView, majority};
 use super::trace::Trace;
-use crate::brief::{CapStance, QuorumScope, Scheme, StoreProduct};
+use crate::brief::{CapStance, QuorumScope, ReadPath, Scheme, StoreProduct};
 
 impl DatasetView<'_> {
+    /// The field that makes a read fail where too few replicas are left for a write. Without an operation, the settings of
+    /// the dataset count.
+    pub fn read_needs_quorum(&self, read: Option<&OperationView<'_>>, t: &mut Trace) -> Option<At> {
+        let r = self.replication();
+        let path = read.map_or_else(|| r.read_path(), OperationView::read_path);
+        if !matches!(path.value, Some(ReadPath::ReadIndex | ReadPath::Quorum | ReadPath::LeaderLease)) {
+            return None;
+        }
+        match t.take(r.scheme())? {
+            Scheme::LeaderlessQuorum => {
+                // Each region has a quorum of its own.
+                let apart = *r.stated().quorum_scope() == Some(QuorumScope::Local) && r.spans_regions();
+                let (reads, writes) = read.map_or_else(|| (r.r(), r.w()), |o| (o.r(), o.w()));
+                let field = reads.at;
+                let strict = !apart && *r.stated().sloppy_quorum() != Some(true);
+                (strict && t.take(reads)? >= t.take(writes)?.max(2)).then_some(field)
+            }
+            scheme if scheme.is_consensus() && path.stated() => {
+                let field = path.at;
+                t.take(path).map(|_| field)
+            }
+            _ => None,
+        }
+    }
+
     /// The write quorum and the number of replicas, if only one side of a partition can accept writes.
     pub fn write_majority(&self, t: &mut Trace) -> Option<(u64, u64)> {
         let r = self.replication();

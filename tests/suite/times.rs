@@ -193,6 +193,8 @@ fn what_a_minority_is_to_do_is_held_against_the_quorum() {
         (read_only, "", format!("{quorum}r = 2\nw = 2"), 1),
         // One replica answers reads, and all three are needed for a write.
         (read_only, "", format!("{quorum}r = 1\nw = 3"), 0),
+        (read_only, "", format!("{quorum}r = 2\nw = 2\nsloppy_quorum = true"), 0),
+        (read_only, "", format!("{quorum}r = 1\nw = 1"), 0),
         ("", diverge, raft.to_owned(), 1),
         ("", diverge, format!("{quorum}r = 2\nw = 2"), 1),
         ("", diverge, format!("{quorum}r = 2\nw = 2\nsloppy_quorum = true"), 0),

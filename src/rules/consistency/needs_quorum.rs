@@ -1,29 +1,18 @@
 //! CON-18: the stated behaviour during a partition needs the quorum that is lost.
 
-use crate::brief::{CapStance, DegradedMode, Edit, QuorumScope, ReadPath, Scheme, UnderPartition};
-use crate::numbers::{DatasetView, Known, OperationView, World};
+use crate::brief::{CapStance, DegradedMode, Edit, Scheme, UnderPartition};
+use crate::numbers::{At, DatasetView, OperationView, Trace, World};
 use crate::rules::{Out, Rule, named, needs_contact, rule, set};
 
 rule!("CON-18" "partition-answer-needs-quorum" Error Justified, "the stated partition behaviour needs a quorum");
 
-/// Whether each read needs a quorum.
-fn needs_quorum(path: &Known<ReadPath>) -> bool {
-    path.stated() && matches!(path.value, Some(ReadPath::ReadIndex | ReadPath::Quorum | ReadPath::LeaderLease))
-}
-
-/// Whether a read needs at least as many replicas as a write, so that reads stop when writes stop.
-fn as_many(d: &DatasetView<'_>) -> bool {
-    let r = d.replication();
-    match r.scheme().value {
-        Some(Scheme::LeaderlessQuorum) => {
-            r.r().stated()
-                && r.w().stated()
-                && r.r().value >= r.w().value
-                && *r.stated().quorum_scope() != Some(QuorumScope::Local)
-        }
-        Some(scheme) => scheme.is_consensus(),
-        None => false,
-    }
+/// The field that makes a read stop with the writes. A read path or a quorum that nobody stated contradicts nothing.
+fn stops(d: &DatasetView<'_>, read: Option<&OperationView<'_>>, t: &mut Trace) -> Option<At> {
+    let mut inputs = Trace::new();
+    inputs.take(read.map_or_else(|| d.replication().read_path(), OperationView::read_path));
+    let field = d.read_needs_quorum(read, &mut inputs).filter(|_| !inputs.any_assumed())?;
+    t.extend(&inputs);
+    Some(field)
 }
 
 fn check(rule: &'static Rule, w: &World<'_>, out: &mut Out<'_>) {
@@ -43,23 +32,13 @@ fn check(rule: &'static Rule, w: &World<'_>, out: &mut Out<'_>) {
 /// Reads that are expected to continue without a quorum, although each needs one.
 fn degraded(rule: &'static Rule, w: &World<'_>, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let Some(mode @ (DegradedMode::ReadOnly | DegradedMode::StaleServe)) = *d.stated().degraded_mode() else { return };
-    let r = d.replication();
     let readers: Vec<_> = d.operations().filter(OperationView::reads).collect();
-    let stopped = if readers.is_empty() {
-        needs_quorum(&r.read_path())
-    } else {
-        readers.iter().all(|o| needs_quorum(&o.read_path()))
-    };
+    let mut t = out.trace();
+    let Some(field) = stops(d, readers.first(), &mut t) else { return };
+    let stopped = readers.iter().skip(1).all(|o| stops(d, Some(o), &mut Trace::new()).is_some());
     let cached = mode == DegradedMode::StaleServe
         && w.caches().any(|c| c.stated().store().as_ref().is_some_and(|store| store.id == *d.id));
-    if !stopped || cached || !as_many(d) || r.n().value.is_none_or(|n| n < 2) {
-        return;
-    }
-    let mut t = out.trace();
-    t.take(r.scheme());
-    let path = readers.first().map_or_else(|| r.read_path(), OperationView::read_path);
-    let field = path.at;
-    if t.take(path).is_none() {
+    if !stopped || cached || d.replication().n().value.is_none_or(|n| n < 2) {
         return;
     }
     t.take(d.degraded_mode());
@@ -69,11 +48,11 @@ fn degraded(rule: &'static Rule, w: &World<'_>, d: &DatasetView<'_>, out: &mut O
             .fields(["degraded_mode"])
             .because(field)
             .set(0, "reject reads without a quorum", "degraded_mode", "reject");
-        let relaxed: Vec<Edit> = readers.iter().filter(|o| may_be_old(o)).flat_map(|o| from_session(o)).collect();
+        let relaxed: Vec<Edit> = readers.iter().filter(|o| may_be_old(o)).flat_map(|o| without_quorum(o)).collect();
         if relaxed.is_empty() {
             return finding;
         }
-        finding.fix(2, "serve reads that may be stale from followers", relaxed)
+        finding.fix(2, format!("serve reads that may be stale from {}", source(d)), relaxed)
     });
 }
 
@@ -102,9 +81,24 @@ fn may_be_old(o: &OperationView<'_>) -> bool {
     o.stated().consistency().as_ref().is_some_and(|claim| !needs_contact(claim))
 }
 
-/// Reads from followers with a session token.
-fn from_session(o: &OperationView<'_>) -> [Edit; 2] {
-    [set(&o.at, "replication.read_path", "follower_session"), set(&o.at, "replication.session_token", "epoch_index")]
+fn leaderless(d: &DatasetView<'_>) -> bool {
+    d.replication().scheme().value == Some(Scheme::LeaderlessQuorum)
+}
+
+/// Who answers a read without a quorum.
+fn source(d: &DatasetView<'_>) -> &'static str {
+    if leaderless(d) { "one replica" } else { "followers" }
+}
+
+/// Reads from one replica, or from followers with a session token.
+fn without_quorum(o: &OperationView<'_>) -> Vec<Edit> {
+    if leaderless(&o.dataset) {
+        return vec![set(&o.at, "replication.r", 1)];
+    }
+    vec![
+        set(&o.at, "replication.read_path", "follower_session"),
+        set(&o.at, "replication.session_token", "epoch_index"),
+    ]
 }
 
 fn both_write(rule: &'static Rule, d: &DatasetView<'_>, o: &OperationView<'_>, out: &mut Out<'_>) {
@@ -127,22 +121,18 @@ fn both_write(rule: &'static Rule, d: &DatasetView<'_>, o: &OperationView<'_>, o
 
 fn no_stale_read(rule: &'static Rule, d: &DatasetView<'_>, o: &OperationView<'_>, out: &mut Out<'_>) {
     // CON-01 reports a claim that the minority side cannot meet.
-    if !needs_quorum(&o.read_path()) || !as_many(d) || !may_be_old(o) {
+    if !may_be_old(o) {
         return;
     }
     let mut t = out.trace();
-    let path = o.read_path();
-    let field = path.at;
     t.take(o.under_partition());
-    if t.take(path).is_none() {
-        return;
-    }
+    let Some(field) = stops(d, Some(o), &mut t) else { return };
     out.report(rule, &[&o.at], t, |finding| {
         finding
             .says(format!("{}: the minority side cannot serve stale reads, because each read needs a quorum", named(o)))
             .fields(["under_partition"])
             .because(field)
             .set(0, "reject reads on the minority side", "under_partition", "fail")
-            .fix(2, "read from followers", from_session(o).to_vec())
+            .fix(2, format!("read from {}", source(d)), without_quorum(o))
     });
 }
