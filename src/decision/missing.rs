@@ -1,9 +1,12 @@
 //! The missing answers of a draft in groups, those that most findings depend on first.
 
+use foldhash::HashSet;
+
 use super::design::Design;
 use super::prose;
 use crate::brief::escape::code;
 use crate::numbers::Trace;
+use crate::numbers::{ServiceView, dependencies};
 
 /// Missing answers that are given together.
 struct Group {
@@ -78,8 +81,8 @@ fn load(design: &Design<'_>) -> String {
 /// Whether a path ends in one of the fields of a group.
 fn belongs(path: &str, fields: &[&str]) -> bool {
     fields.iter().any(|field| {
-        // Most paths differ in their last letter.
-        if path.as_bytes().last() != field.as_bytes().last() {
+        // Most paths differ in their last three letters; no field has fewer.
+        if path.as_bytes().last_chunk::<3>() != field.as_bytes().last_chunk::<3>() {
             return false;
         }
         let (table, name) = field.rsplit_once('.').unwrap_or(("", field));
@@ -97,11 +100,24 @@ pub struct Wanted {
     pub paths: Vec<String>,
 }
 
+/// Services without a stated availability, except those that no request waits for.
+fn unrated(d: &Design<'_>) -> Vec<&'static str> {
+    let needs: Option<Vec<_>> = d.world.workloads().map(|x| dependencies(d.world, &x)).collect();
+    let awaited: Option<HashSet<_>> = needs
+        .filter(|all| !all.is_empty())
+        .map(|all| all.iter().flat_map(|of| &of.services).map(|need| need.service.id.address()).collect());
+    let counts = |s: &ServiceView<'_>| {
+        awaited.as_ref().is_none_or(|all| all.contains(&s.id.address()))
+            || d.missing.contains(&s.at.field("availability").to_string())
+    };
+    d.world.services().filter(|s| s.availability().absent() && counts(s)).map(|s| s.id.text()).collect()
+}
+
 /// The availability of services that lack it, in the group that names it: an objective needs it, a brief is complete without.
 fn unknown<'a>(design: &'a Design<'_>, fields: &[&str]) -> impl Iterator<Item = String> + 'a {
     let asked = fields.contains(&"service.availability");
-    let open = design.world.services().filter(move |s| asked && s.availability().absent());
-    open.map(|s| s.at.field("availability").to_string()).filter(|path| !design.missing.contains(path))
+    let open = if asked { unrated(design) } else { Vec::new() };
+    open.into_iter().map(|id| format!("service.{id}.availability")).filter(|path| !design.missing.contains(path))
 }
 
 /// A utilisation that follows once the capacity is known.
@@ -211,7 +227,7 @@ fn wait(d: &Design<'_>) -> Option<String> {
 }
 
 fn capacity(d: &Design<'_>) -> String {
-    let open: Vec<&str> = d.world.services().filter(|s| s.availability().absent()).map(|s| s.id.text()).collect();
+    let open = unrated(d);
     if open.is_empty() {
         "Capacity of the services".to_owned()
     } else {
@@ -220,7 +236,7 @@ fn capacity(d: &Design<'_>) -> String {
 }
 
 fn objective(d: &Design<'_>) -> Option<String> {
-    if d.world.services().all(|s| !s.availability().absent()) {
+    if unrated(d).is_empty() {
         return Some("Without it, nothing says whether the peak load can be handled.".to_owned());
     }
     let Some(stated) = d.objective().and_then(|slo| *slo.stated().objective()) else {

@@ -249,7 +249,9 @@ impl Walk<'_, '_, '_> {
             ("service", "placement") => {
                 w.tolerates(FailureMode::ZoneLoss, entity) || w.tolerates(FailureMode::RegionLoss, entity)
             }
-            ("service", "availability") => w.calls_to(id).any(|c| *c.stated().critical() != Some(false)),
+            ("service", "availability") => {
+                w.calls_to(id).any(|c| *c.stated().critical() != Some(false) && *c.stated().r#async() != Some(true))
+            }
             ("service", "local_copy") => w.service(id).is_some_and(|s| {
                 !matches!(*s.stated().role(), None | Some(ServiceRole::Request | ServiceRole::Client))
             }),

@@ -231,11 +231,21 @@ fn the_fix_for_an_overload_also_survives_the_loss_of_a_zone() {
         check_brief(brief, None).open.into_iter().filter(|f| ["OVL-02", "PRT-09"].contains(&f.rule.id)).collect()
     };
     let found = about_capacity(&brief);
-    assert_eq!(found.iter().map(|f| f.rule.id).collect::<Vec<_>>(), ["OVL-02", "PRT-09"]);
+    assert_eq!(found.iter().map(|f| f.rule.id).collect::<Vec<_>>(), ["OVL-02"], "one finding for one fix");
     brief::apply(&mut brief, &found[0].fixes[0].edits).expect("applies");
     // Two of three zones carry 800/s at 90%.
     assert_eq!(brief.get("service.api.capacity"), Some("1334/s".into()));
     assert_eq!(about_capacity(&brief), []);
+    brief::apply(&mut brief, &[Edit::set("service.api.capacity", "1300/s")]).expect("applies");
+    assert_eq!(about_capacity(&brief).iter().map(|f| f.rule.id).collect::<Vec<_>>(), ["PRT-09"]);
+}
+
+#[test]
+fn the_availability_of_a_service_behind_a_queue_is_not_asked_for() {
+    let (brief, _) = walk(new_brief(), &on("Q50", Given::Other("web -> api -> postgres; api -> kafka -> mail".into())));
+    let next = dsbench::session::facts::of(&brief, None).overview().next.clone().expect("an answer");
+    assert!(next.text.starts_with("Availability of web and api."), "{next:?}");
+    assert!(!next.fields.contains(&"service.mail.availability".to_owned()), "{next:?}");
 }
 
 #[test]
