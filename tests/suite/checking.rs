@@ -83,7 +83,16 @@ fn people_read_contradictions_first_and_everything_on_request() {
     w.run(&["fix", "cart.brief.toml", "--rule", "QUO-06"]).ok();
     let then = w.run(&["check", "cart.brief.toml"]).out;
     assert!(then.contains("\nMissing: ") && !then.contains("Next:"), "{then}");
-    assert!(then.contains(": 0 errors") && then.contains("The check fails until the errors in this group"), "{then}");
+    assert!(then.contains(": 0 errors") && !then.contains("error MET-02"), "{then}");
+    let failing = |out: &str| {
+        out.split_once("The check fails because of ")
+            .and_then(|(_, rest)| rest.split_once('.'))
+            .map(|(rules, _)| rules.to_owned())
+            .unwrap()
+    };
+    let strict = w.run(&["check", "cart.brief.toml", "--deny", "warn"]).out;
+    assert!(failing(&then).contains("MET-02") && !failing(&then).contains("OVL-04"), "{then}");
+    assert!(failing(&strict).contains("OVL-04"), "{strict}");
     let all = w.run(&["check", "cart.brief.toml", "--all"]).out;
     assert!(all.lines().count() > short.lines().count(), "{all}");
 }

@@ -174,7 +174,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let denied = args.deny.severity();
     let out = &mut context.out;
     match format {
-        Format::Text => text::write(&seen, args.all, today, out)?,
+        Format::Text => text::write(&seen, (args.all, denied), today, out)?,
         Format::Json => out.json(&json::document(&seen))?,
         Format::Github => github::write(&seen, out)?,
         Format::Sarif => ci::sarif(&seen, out)?,

@@ -2,7 +2,7 @@
 
 use indexmap::{IndexMap, IndexSet};
 
-use super::text::{Page, heading};
+use super::text::{Page, titled};
 use crate::cli::prelude::*;
 use crate::rules::{Counts, Finding, Key, Listed, Severity, UNSTATED, answers, by_rule};
 
@@ -69,8 +69,9 @@ pub(super) fn on_defaults(page: &mut Page, findings: &[&Finding]) {
     page.gap();
 }
 
-/// Each rule with its severity, because that decides the exit code; below the required answers, their fields by table.
-pub(super) fn missing(page: &mut Page, file: &str, keys: &[&Key]) {
+/// Each rule, and below the required answers their fields by table. The counts call none of this an error, so neither do
+/// these lines: the last one names what fails the check.
+pub(super) fn missing(page: &mut Page, file: &str, keys: &[&Key], denied: Severity) {
     if keys.is_empty() {
         return;
     }
@@ -79,7 +80,7 @@ pub(super) fn missing(page: &mut Page, file: &str, keys: &[&Key]) {
     let parts: Vec<String> = parts.into_iter().filter(|(n, _)| *n > 0).map(|(n, word)| count(n, word)).collect();
     page.words(0, [format!("Missing: {};", parts.join(", ")), format!("run `dsbench ask {file}`")]);
     for of in by_rule(keys) {
-        page.say(2, &heading(&of));
+        page.say(2, &titled(&of));
         let mut tables: IndexMap<&str, (usize, IndexSet<&str>)> = IndexMap::new();
         for at in of.iter().filter(|k| k.rule.id == UNSTATED).filter_map(|k| k.at.first()) {
             let (n, fields) = tables.entry(at.kind).or_default();
@@ -97,8 +98,9 @@ pub(super) fn missing(page: &mut Page, file: &str, keys: &[&Key]) {
             page.say(4, &format!("{:<10} {:>4}", "other", tables.values().skip(ROWS).map(|(n, _)| n).sum::<usize>()));
         }
     }
-    if keys.iter().any(|k| k.severity == Severity::Error) {
-        page.say(2, "The check fails until the errors in this group are resolved.");
+    let failing: IndexSet<&str> = keys.iter().filter(|k| k.severity >= denied).map(|k| k.rule.id).collect();
+    if !failing.is_empty() {
+        page.say(2, &format!("The check fails because of {}.", Vec::from_iter(failing).join(", ")));
     }
     page.gap();
 }

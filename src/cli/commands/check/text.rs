@@ -70,7 +70,7 @@ pub fn style(severity: Severity) -> Style {
 }
 
 /// One file ends with its counts. Of several, each starts with its counts, and the total ends the text.
-pub(super) fn write(seen: &Seen<'_>, all: bool, today: Date, out: &mut Out) -> io::Result<()> {
+pub(super) fn write(seen: &Seen<'_>, (all, denied): (bool, Severity), today: Date, out: &mut Out) -> io::Result<()> {
     let files = seen.checked.len() + seen.unread.len();
     let mut every = Vec::new();
     for c in seen.checked {
@@ -80,7 +80,7 @@ pub(super) fn write(seen: &Seen<'_>, all: bool, today: Date, out: &mut Out) -> i
             [(c.facts.keys.waived.len(), "waived"), (c.facts.keys.open.len() - keys.len(), "in the baseline")];
         parts.extend(set_aside.iter().filter(|(n, _)| *n > 0).map(|(n, word)| format!("{n} {word}")));
         let counts = sum(c.name, parts, files == 1 && !all && !keys.is_empty());
-        let file = File { c, today, all };
+        let file = File { c, today, all, denied };
         let mut body = if all { file.everything(&seen.new_in(c)) } else { file.short(&keys, counts.rows()) };
         if files == 1 {
             body.print(out)?;
@@ -104,11 +104,16 @@ fn sum(name: &str, mut parts: Vec<String>, hint: bool) -> Page {
 }
 
 /// The line above the findings of one rule.
-pub(super) fn heading<T: Listed>(of: &[T]) -> String {
-    let (rule, severity) = (of[0].rule(), of[0].severity());
+fn heading<T: Listed>(of: &[T]) -> String {
+    format!("{} {}", of[0].severity().word(), titled(of))
+}
+
+/// The same without the severity.
+pub(super) fn titled<T: Listed>(of: &[T]) -> String {
+    let rule = of[0].rule();
     let based = if of[0].group() == Group::Defaults { ", on defaults" } else { "" };
     let more = if of.len() > 1 { format!(" ({} findings)", of.len()) } else { String::new() };
-    format!("{} {}{based}: {}{more}", severity.word(), rule.id, rule.title)
+    format!("{}{based}: {}{more}", rule.id, rule.title)
 }
 
 /// The text of one file.
@@ -116,6 +121,7 @@ struct File<'a> {
     c: &'a Checked<'a>,
     today: Date,
     all: bool,
+    denied: Severity,
 }
 
 impl File<'_> {
@@ -137,7 +143,7 @@ impl File<'_> {
                 rules.splice(..0, harmful.into_iter().take(1));
             }
             summary::on_defaults(&mut end, &defaults);
-            summary::missing(&mut end, &self.argument(), &of(Group::Missing).collect::<Vec<_>>());
+            summary::missing(&mut end, &self.argument(), &of(Group::Missing).collect::<Vec<_>>(), self.denied);
         }
         let rows = if counts.errors > 0 { SCREEN } else { PAGE };
         let mut page = self.fitted(&rules, rows.saturating_sub(taken + end.rows()));
