@@ -157,7 +157,8 @@ pub fn outcome(w: &World<'_>, figures: &[Figure], lost: &[Part]) -> Outcome {
     }
     for q in w.queues() {
         if lost.contains(&Part::Queue(*q.id)) {
-            note(true, format!("producers cannot publish to {}", q.id));
+            let to = if lost.len() > 1 { format!(" to {}", q.id) } else { String::new() };
+            note(true, format!("producers cannot publish{to}"));
         } else if q.stated().on().as_ref().is_some_and(|on| down.contains(&on.id)) {
             note(false, format!("messages wait in {}", q.id));
         }

@@ -13,6 +13,8 @@ const INSIDE: usize = 16;
 const BOX: usize = INSIDE + 4;
 const ARROW: usize = 8;
 
+const NEEDS: &str = "Needs: the capacity for the peak while a zone is down, with headroom.";
+
 type Spans = Vec<Span<'static>>;
 
 /// The call tree, or nothing where it does not fit or the services are filtered or sorted.
@@ -59,6 +61,9 @@ pub(super) fn lines(
         out.extend(s.notes.iter().flat_map(|note| hanging(&lead, note, cells, Role::Muted, t)));
     }
     out.extend(worst_case(&all).iter().flat_map(|text| hanging(" ", text, cells, Role::Muted, t)));
+    if out.len() < rows && all.iter().any(|s| s.needs.is_some()) {
+        out.extend(hanging(" ", NEEDS, u16::MAX, Role::Muted, t));
+    }
     (out.len() <= rows).then_some(out)
 }
 
