@@ -136,15 +136,21 @@ fn focused(app: &App) -> bool {
 /// A bordered pane; returns its inside.
 fn pane(frame: &mut Frame, area: Rect, title: &str, focus: bool, theme: &Theme) -> Rect {
     let role = if focus { Role::Focus } else { Role::Border };
-    let title = text::truncate(title, usize::from(area.width.saturating_sub(4)), theme.glyphs.ellipsis).into_owned();
-    let heading = if focus { theme.style(Role::Focus) } else { theme.style(Role::Heading) };
     let mut block = Block::bordered().border_set(theme.glyphs.border).border_style(theme.style(role));
     block = block.merge_borders(MergeStrategy::Exact);
     if !title.is_empty() {
-        block = block.title(Line::from(Span::styled(format!(" {title} "), heading)));
+        block = block.title(titled(title, area, focus, theme));
     }
     block.render(area, frame.buffer_mut());
     layout::inside(area)
+}
+
+/// The title on the border of a pane.
+fn titled(title: &str, area: Rect, focus: bool, theme: &Theme) -> Line<'static> {
+    let title = text::truncate(title, usize::from(area.width.saturating_sub(4)), theme.glyphs.ellipsis);
+    let style = theme.style(if focus { Role::Focus } else { Role::Heading });
+    // It would keep the dimness of the border, and terminals disagree about text that is both dim and bold.
+    Line::from(Span::styled(format!(" {title} "), style.remove_modifier(ratatui::style::Modifier::DIM)))
 }
 
 /// A box in the middle that leaves the header, the message line and the keys in sight; returns its inside.

@@ -2,10 +2,8 @@
 
 use ratatui::Frame;
 use ratatui::layout::Rect;
-use ratatui::text::{Line, Span};
 
 use crate::tui::layout;
-use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 use crate::tui::widget::scroll;
 
@@ -15,9 +13,6 @@ fn pane(frame: &mut Frame, area: Rect, title: &str, (joined, focus): (bool, bool
     if joined {
         (set.top_left, set.top_right) = t.glyphs.joint;
     }
-    let room = usize::from(area.width.saturating_sub(4));
-    let title = text::truncate(title, room, t.glyphs.ellipsis).into_owned();
-    let heading = t.style(if focus { Role::Focus } else { Role::Heading });
     // `Block` would also visit each cell inside, to apply a style that is empty.
     let area = area.intersection(frame.buffer_mut().area);
     let (buffer, style) = (frame.buffer_mut(), t.style(Role::Border));
@@ -37,7 +32,7 @@ fn pane(frame: &mut Frame, area: Rect, title: &str, (joined, focus): (bool, bool
         end.set_symbol(last).set_style(style);
     }
     let row = Rect { x: area.x + 1, width: area.width.saturating_sub(2), height: 1, ..area };
-    scroll::draw(frame, row, &[Line::from(Span::styled(format!(" {title} "), heading))], 0, t);
+    scroll::draw(frame, row, &[super::titled(title, area, focus, t)], 0, t);
     layout::inside(area)
 }
 
