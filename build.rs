@@ -12,10 +12,8 @@ const ARCHIVES: [(&str, &str); 3] = [
     ("libc.so", "-l:libc.a -l:libgcc_eh.a -l:libgcc.a"),
 ];
 
-/// Crates, modules and functions that the first frame does not run. A wrong entry costs a page fault, nothing else.
+/// Modules and functions that the first frame does not run. A wrong entry costs a page fault, nothing else.
 const COLD: &str = "\
-    clap_builder clap_complete gimli granit_parser microlp minijinja pulldown_cmark rustc_demangle serde_json toml_edit \
-    serde_core::de Channel Debug sort::stable sort::unstable smallsort pivot \
     cli coverage diagnose export import model_check dsbench::questions dsbench::reference review whatif page \
     formulas::quorum formulas::staleness decision::choices decision::fixes decision::options headlines inputs variants \
     mistakes rewrite store::recovery Out::word \
@@ -24,9 +22,14 @@ const COLD: &str = "\
 
 /// Exceptions within `COLD`.
 const HOT: &str = "\
-    raw_vec Drop drop_slow btree::navigate insertion_sort_shift_left insert_tail keys_of Names::put \
-    export::scale questions::facts skeleton::untouched quorum::nwr \
-    cli::run cli::output without_options complete::answer commands::dispatch commands::session commands::demo";
+    keys_of Names::put export::scale questions::facts skeleton::untouched quorum::nwr commands::demo \
+    cli::run cli::output Context::today without_options complete::answer commands::dispatch commands::session";
+
+/// The same two lists for libraries.
+const COLD_LIBRARIES: &str = "\
+    clap_builder clap_complete gimli granit_parser microlp minijinja pulldown_cmark rustc_demangle serde_json toml_edit \
+    serde_core::de Channel Debug sort::stable sort::unstable smallsort pivot";
+const HOT_LIBRARIES: &str = "raw_vec Drop drop_slow btree::navigate insertion_sort_shift_left insert_tail";
 
 /// Needs all three libraries, and threads.
 const PROBE: &str = "fn main() { assert!(std::thread::spawn(|| std::hint::black_box(1f64).exp()).join().is_ok()); }";
@@ -50,7 +53,7 @@ fn main() -> std::io::Result<()> {
     }
     if var("PROFILE") == "release" {
         let script = out.join("order.ld");
-        let (hot, cold) = (functions(HOT), functions(COLD));
+        let (hot, cold) = (functions(HOT_LIBRARIES) + &functions(HOT), functions(COLD_LIBRARIES) + &functions(COLD));
         fs::write(
             &script,
             format!("SECTIONS {{ .text.kept : {{ {hot} }} .text.cold : {{ {cold} }} }} INSERT AFTER .text;\n"),

@@ -284,3 +284,25 @@ fn views_take_their_size_from_the_buffer() {
         assert!(!code(drawing).contains("frame.area()"), "{}: use frame.buffer_mut().area", path.display());
     }
 }
+
+/// A renamed module would silently slow down the first frame.
+#[test]
+fn the_link_order_names_modules_and_functions_that_exist() {
+    let all = sources("src");
+    let exists = |name: &str| {
+        let module = name.trim_start_matches("dsbench::").replace("::", "/");
+        let function = format!("fn {}", name.rsplit("::").next().unwrap());
+        let defines = |text: &str| text.contains(&format!("{function}(")) || text.contains(&format!("{function}<"));
+        let is_module =
+            |path: &Path| path.with_extension("").ends_with(&module) || path.ends_with(format!("{module}/mod.rs"));
+        all.iter().any(|(path, text)| is_module(path) || defines(text))
+    };
+    for list in ["COLD", "HOT"] {
+        let (_, rest) = include_str!("../../build.rs").split_once(&format!("const {list}: &str = \"")).unwrap();
+        let names: Vec<&str> =
+            rest.split('"').next().unwrap().split_whitespace().filter(|name| *name != "\\").collect();
+        let gone: Vec<&&str> = names.iter().filter(|name| !exists(name)).collect();
+        assert!(names.len() > 5 && gone.is_empty(), "{list} in build.rs: {gone:?}");
+    }
+    assert!(!exists("view::no_such_module"));
+}
