@@ -141,8 +141,12 @@ impl<D: Dimension> Quantity<D> {
             return Self::base(value);
         }
         let size = |u: &Unit| u.mul / u.div;
-        let usual =
-            || D::UNITS.iter().enumerate().filter(|(_, u)| !u.suffix.contains("iB") && !u.suffix.contains("bit"));
+        let usual = || {
+            D::UNITS
+                .iter()
+                .enumerate()
+                .filter(|(_, u)| !matches!(u.suffix.as_bytes(), [_, b'i', b'B', ..] | [_, b'b', b'i', b't', ..]))
+        };
         let fits = usual().filter(|(_, u)| value.abs() / size(u) >= 1.0).max_by(|a, b| size(a.1).total_cmp(&size(b.1)));
         let Some((i, u)) = fits.or_else(|| usual().min_by(|a, b| size(a.1).total_cmp(&size(b.1)))) else {
             return Self::base(value);

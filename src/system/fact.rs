@@ -276,9 +276,13 @@ impl<T: Show> Show for Vec<T> {
         match self.as_slice() {
             [one] => one.shown(),
             several => {
-                let mut text = String::new();
+                let mut text = String::with_capacity(8 * several.len());
                 for (i, value) in several.iter().enumerate() {
-                    let _ = write!(text, "{}{}", if i > 0 { ", " } else { "" }, value.shown());
+                    text.push_str(if i > 0 { ", " } else { "" });
+                    match value.shown() {
+                        Shown::Word(word) => text.push_str(word),
+                        other => _ = write!(text, "{other}"),
+                    }
                 }
                 Shown::Text(text.into())
             }

@@ -18,13 +18,13 @@ use crossterm::terminal::{
     EnterAlternateScreen, LeaveAlternateScreen, disable_raw_mode, enable_raw_mode,
 };
 use crossterm::{execute, queue};
-use ratatui::backend::{Backend, CrosstermBackend};
+use ratatui::backend::CrosstermBackend;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::{Frame, Terminal, TerminalOptions, Viewport};
 
+use super::first_frame::painted;
 use super::input::Event;
-use super::runs::runs;
 
 /// Whether the modes are ours at this moment. The hook and the guard may both run; the second finds nothing to do.
 static TAKEN: AtomicBool = AtomicBool::new(false);
@@ -129,7 +129,7 @@ impl Screen {
             let shown = std::mem::take(first.current_buffer_mut());
             let backend = first.backend_mut();
             queue!(backend, BeginSynchronizedUpdate)?;
-            backend.draw(runs(&shown).iter().map(|(x, y, run)| (*x, *y, run)))?;
+            backend.write_all(&painted(&shown)?)?;
             queue!(backend, EndSynchronizedUpdate)?;
             frame.send()?;
             let mut terminal = Terminal::new(CrosstermBackend::new(frame.clone()))?;

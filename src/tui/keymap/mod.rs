@@ -8,6 +8,7 @@ pub use table::{BINDINGS, Binding};
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
+use std::sync::OnceLock;
 
 use super::key::Key;
 
@@ -65,13 +66,25 @@ contexts! {
 /// The table with a person's own keys applied, ready to be asked.
 #[derive(Debug, Clone)]
 pub struct Keymap {
-    rows: Vec<(&'static Binding, Vec<Key>)>,
+    rows: Vec<Row>,
+}
+
+/// A binding with its keys, which are parsed when a screen first needs them.
+#[derive(Debug, Clone)]
+struct Row {
+    binding: &'static Binding,
+    keys: OnceLock<Vec<Key>>,
+}
+
+impl Row {
+    fn parts(&self) -> (&Binding, &[Key]) {
+        (self.binding, self.keys.get_or_init(|| self.binding.keys.iter().filter_map(|k| k.parse().ok()).collect()))
+    }
 }
 
 impl Default for Keymap {
     fn default() -> Keymap {
-        let parse = |keys: &[&str]| keys.iter().filter_map(|k| k.parse().ok()).collect();
-        Keymap { rows: BINDINGS.iter().map(|row| (row, parse(row.keys))).collect() }
+        Keymap { rows: BINDINGS.iter().map(|binding| Row { binding, keys: OnceLock::new() }).collect() }
     }
 }
 
@@ -89,18 +102,20 @@ impl Keymap {
                 problems.push(format!("keys.{name}: expected `context.action`, for example `guide.accept`"));
                 continue;
             };
-            let Some(row) = map.rows.iter_mut().find(|(b, _)| b.context.word() == context && b.action.word() == action)
+            let Some(row) =
+                map.rows.iter_mut().find(|r| r.binding.context.word() == context && r.binding.action.word() == action)
             else {
                 problems.push(format!("keys.{name}: unknown binding; reference/keys.md lists all of them"));
                 continue;
             };
-            row.1.clear();
+            let mut parsed = Vec::new();
             for key in keys {
                 match key.parse() {
-                    Ok(key) => row.1.push(key),
+                    Ok(key) => parsed.push(key),
                     Err(why) => problems.push(format!("keys.{name}: {why}")),
                 }
             }
+            row.keys = parsed.into();
         }
         problems.extend(map.clashes());
         if problems.is_empty() { Ok(map) } else { Err(problems) }
@@ -110,7 +125,7 @@ impl Keymap {
     fn clashes(&self) -> Vec<String> {
         let mut seen: BTreeMap<(Context, Key), Action> = BTreeMap::new();
         let mut out = Vec::new();
-        for (row, keys) in &self.rows {
+        for (row, keys) in self.rows.iter().map(Row::parts) {
             for key in keys {
                 if let Some(first) = seen.insert((row.context, *key), row.action) {
                     let context = row.context.word();
@@ -131,9 +146,12 @@ impl Keymap {
     }
 
     fn binding(&self, contexts: &[Context], key: Key) -> Option<&Binding> {
-        let of =
-            |context: &Context| self.rows.iter().find(|(row, keys)| row.context == *context && keys.contains(&key));
-        contexts.iter().find_map(of).map(|(row, _)| *row)
+        let of = |context: &Context| self.rows_in(*context).find(|(_, keys)| keys.contains(&key));
+        contexts.iter().find_map(of).map(|(row, _)| row)
+    }
+
+    fn rows_in(&self, context: Context) -> impl Iterator<Item = (&Binding, &[Key])> {
+        self.rows.iter().filter(move |row| row.binding.context == context).map(Row::parts)
     }
 
     /// The bindings of these contexts that a key reaches: a row whose every key is taken by an inner context is left out.
@@ -142,8 +160,7 @@ impl Keymap {
     }
 
     fn rows_of<'a>(&'a self, contexts: &'a [Context]) -> impl Iterator<Item = (&'a Binding, &'a [Key])> {
-        let rows = contexts.iter().flat_map(|context| self.rows.iter().filter(|(row, _)| row.context == *context));
-        rows.map(|(row, keys)| (*row, keys.as_slice()))
+        contexts.iter().flat_map(|context| self.rows_in(*context))
     }
 
     fn reaches(&self, contexts: &[Context], row: &Binding, keys: &[Key]) -> bool {
@@ -179,7 +196,7 @@ impl Keymap {
         );
         for context in Context::ALL {
             let _ = write!(out, "\n## {}\n\n| keys | action | name |\n|---|---|---|\n", context.title());
-            for (row, keys) in self.rows.iter().filter(|(row, _)| row.context == *context) {
+            for (row, keys) in self.rows_in(*context) {
                 let keys: Vec<String> = keys.iter().map(|k| format!("`{}`", label(*k).replace('|', "\\|"))).collect();
                 let _ = writeln!(
                     out,

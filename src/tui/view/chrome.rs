@@ -13,6 +13,7 @@ use crate::session::{Action, Focus, Paper, Screen};
 use crate::tui::app::{App, Spot};
 use crate::tui::text;
 use crate::tui::theme::Role;
+use crate::tui::widget::scroll;
 
 /// Cells that the header keeps for the names of the program and the brief.
 const NAME: usize = 16;
@@ -56,7 +57,7 @@ pub(super) fn header(app: &App, frame: &mut Frame, area: Rect) {
         frame.buffer_mut().set_line(area.x, area.y, &Line::from(spans), area.width.saturating_sub(width));
     } else {
         spans.push(Span::raw("  architecture briefs for distributed systems"));
-        frame.buffer_mut().set_line(area.x, area.y, &Line::from(spans), area.width);
+        scroll::put(frame.buffer_mut(), Rect { height: 1, ..area }, &Line::from(spans));
     }
 }
 
@@ -86,7 +87,7 @@ pub(super) fn tabs(app: &mut App, frame: &mut Frame, area: Rect) {
     };
     let full = line(false);
     let shown = if full.width() <= usize::from(area.width) + 2 { full } else { line(true) };
-    frame.buffer_mut().set_line(area.x, area.y, &shown, area.width);
+    scroll::put(frame.buffer_mut(), Rect { height: 1, ..area }, &shown);
     let mut x = area.x;
     for (i, span) in shown.spans.iter().enumerate() {
         let width = span.width() as u16;
@@ -123,7 +124,7 @@ fn kept(app: &App, frame: &mut Frame, area: Rect, filter: &str) {
         Span::styled(text::visible(filter).into_owned(), t.style(Role::Match)),
         Span::styled("  (Esc clears the filter)", t.style(Role::Muted)),
     ]);
-    frame.buffer_mut().set_line(area.x, area.y, &line, area.width);
+    scroll::put(frame.buffer_mut(), Rect { height: 1, ..area }, &line);
 }
 
 /// Whether there is something to say between the tabs and the panes.
@@ -176,7 +177,7 @@ fn number(app: &App, frame: &mut Frame, area: Rect) {
         };
         spans.push(Span::styled(format!("  target {target} {word}"), t.style(role)));
     }
-    frame.buffer_mut().set_line(area.x, area.y, &Line::from(spans), area.width);
+    scroll::put(frame.buffer_mut(), Rect { height: 1, ..area }, &Line::from(spans));
 }
 
 /// What the Brief screen can show.
@@ -189,7 +190,7 @@ fn papers(app: &App, frame: &mut Frame, area: Rect) {
         spans.push(Span::styled(name, t.style(if here { Role::Focus } else { Role::Muted })));
         spans.push(Span::raw("  "));
     }
-    frame.buffer_mut().set_line(area.x, area.y, &Line::from(spans), area.width);
+    scroll::put(frame.buffer_mut(), Rect { height: 1, ..area }, &Line::from(spans));
 }
 
 fn groups(app: &App, frame: &mut Frame, area: Rect) {
@@ -306,7 +307,7 @@ pub(super) fn footer(app: &App, frame: &mut Frame, area: Rect) {
         spans.push(Span::styled(key, t.style(Role::Key)));
         spans.push(Span::styled(format!(" {short}"), t.style(Role::Muted)));
     }
-    frame.buffer_mut().set_line(area.x, area.y, &Line::from(spans), area.width);
+    scroll::put(frame.buffer_mut(), Rect { height: 1, ..area }, &Line::from(spans));
 }
 
 /// Whether an action would do anything now, for the footer.

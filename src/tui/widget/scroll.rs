@@ -39,8 +39,11 @@ pub fn draw(frame: &mut Frame, area: Rect, lines: &[Line], offset: usize, theme:
 }
 
 /// `Buffer::set_line`, without splitting into graphemes where each character is known to fill one cell.
-fn put(buffer: &mut Buffer, row: Rect, line: &Line) {
-    if row.is_empty() || !line.iter().all(|span| span.content.chars().all(single)) {
+pub(crate) fn put(buffer: &mut Buffer, row: Rect, line: &Line) {
+    if row.is_empty()
+        || row.intersection(buffer.area) != row
+        || !line.iter().all(|span| span.content.chars().all(single))
+    {
         buffer.set_line(row.x, row.y, line, row.width);
         return;
     }
@@ -48,8 +51,15 @@ fn put(buffer: &mut Buffer, row: Rect, line: &Line) {
     let mut cells = buffer.content[start..][..usize::from(row.width)].iter_mut();
     for span in line {
         let style = line.style.patch(span.style);
+        let styled = style != ratatui::style::Style::new();
         for (c, cell) in span.content.chars().zip(&mut cells) {
-            cell.set_char(c).set_style(style);
+            // Half of a screen is spaces on cells that are still empty.
+            if c != ' ' || cell.symbol() != " " {
+                cell.set_char(c);
+            }
+            if styled {
+                cell.set_style(style);
+            }
         }
     }
 }
@@ -82,13 +92,14 @@ mod tests {
         use ratatui::style::Stylize;
         for text in [
             "",
-            "plain",
+            "a  b",
             "\u{2502}\u{2588}\u{28ff}\u{2192}\u{2022}\u{2026}\u{2713}\u{2717}",
             "e\u{301}\u{65e5}",
             "longer than the row",
         ] {
             let line = Line::from(vec![text.red(), "end".into()]).bold();
             let mut own = Buffer::empty(Rect::new(0, 0, 12, 2));
+            own.set_string(0, 1, "covered text", ratatui::style::Style::new());
             let mut expected = own.clone();
             put(&mut own, Rect::new(1, 1, 10, 1), &line);
             expected.set_line(1, 1, &line, 10);

@@ -230,7 +230,9 @@ impl Names {
         if length == 0 || length + 1 > width {
             return false;
         }
+        // Rows are never NaN, for which `f64::min` and `f64::max` pay.
         let less = |a: f64, b: f64| if b < a { b } else { a };
+        let more = |a: f64, b: f64| if b > a { b } else { a };
         let distance = |rows: &[f64], y: usize| rows.iter().map(|r| (r - y as f64).abs()).fold(f64::INFINITY, less);
         let mut best: Option<(f64, usize, usize)> = None;
         let aside = |x: usize| near.map_or_else(|| (width - length - x) / 8, |near| near.abs_diff(x) / 2);
@@ -241,12 +243,15 @@ impl Names {
             if best.is_some_and(|(least, ..)| aside >= least) {
                 break;
             }
-            let (top, bottom) =
-                rows[span.clone()].iter().fold((f64::MAX, 0.0_f64), |(a, b), r| (less(a, *r), -less(-b, -r)));
+            let (top, bottom) = rows[span.clone()].iter().fold((f64::MAX, 0.0), |(a, b), r| (less(a, *r), more(b, *r)));
             let close = self.taken.iter().enumerate().take(((bottom + FURTHEST) as usize).saturating_add(1));
             for (y, taken) in close.skip((top - FURTHEST).ceil() as usize) {
+                // No row of the line is closer than this.
+                let closest = more(top - y as f64, y as f64 - bottom);
                 // A blank on either side keeps names and lines apart.
-                if taken[x.saturating_sub(1)..=span.end].iter().fold(false, |any, t| any | t) {
+                if best.is_some_and(|(least, ..)| closest * 4.0 + aside >= least)
+                    || taken[x.saturating_sub(1)..=span.end].contains(&true)
+                {
                     continue;
                 }
                 let gap = distance(&rows[span.clone()], y);
@@ -270,7 +275,8 @@ impl Names {
 /// The cells of a row, neighbours of one style together.
 fn row_spans(row: &[Cell]) -> impl Iterator<Item = Span<'static>> {
     row.chunk_by(|a, b| a.fg == b.fg && a.modifier == b.modifier).map(|run| {
-        let text: String = run.iter().map(shown).collect();
+        let mut text = String::with_capacity(3 * run.len());
+        text.extend(run.iter().map(shown));
         Span::styled(text, ratatui::style::Style::new().fg(run[0].fg).add_modifier(run[0].modifier))
     })
 }
