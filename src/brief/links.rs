@@ -53,8 +53,8 @@ pub fn dangling(brief: &Brief, reference: &Reference) -> Option<(String, Option<
             if let Err(why) = named(target) {
                 Some(("a path of this file".to_owned(), Some(why.to_string())))
             } else {
-                let (top, rest) = first_step(target);
-                let (id, _) = first_step(rest);
+                let mut steps = target.splitn(3, '.');
+                let (top, id) = (steps.next().unwrap_or_default(), steps.next().unwrap_or_default());
                 let is_map = (brief as &dyn Slot).child(top).is_some_and(|s| matches!(s.inside(), Inside::Entities(_)));
                 if is_map && !id.is_empty() && !id.contains('[') {
                     entity_or_new(brief, reference, top, id)
@@ -77,11 +77,6 @@ pub fn dangling(brief: &Brief, reference: &Reference) -> Option<(String, Option<
         [] | ["quorum" | "percentile"] => None,
         kinds => entity(brief, kinds, target),
     }
-}
-
-/// What stands before the first dot, and after it.
-fn first_step(path: &str) -> (&str, &str) {
-    path.bytes().position(|c| c == b'.').map_or((path, ""), |dot| (&path[..dot], &path[dot + 1..]))
 }
 
 fn hint(target: &str, all: &[String]) -> Option<String> {

@@ -5,8 +5,7 @@ use foldhash::HashSet;
 use super::design::Design;
 use super::prose;
 use crate::brief::escape::code;
-use crate::numbers::Trace;
-use crate::numbers::{ServiceView, dependencies};
+use crate::numbers::{ServiceView, Trace, dependencies};
 
 /// Missing answers that are given together.
 struct Group {
@@ -81,8 +80,8 @@ fn load(design: &Design<'_>) -> String {
 /// Whether a path ends in one of the fields of a group.
 fn belongs(path: &str, fields: &[&str]) -> bool {
     fields.iter().any(|field| {
-        // Most paths differ in their last three letters; no field has fewer.
-        if path.as_bytes().last_chunk::<3>() != field.as_bytes().last_chunk::<3>() {
+        // Most paths differ in their last letter.
+        if path.as_bytes().last() != field.as_bytes().last() {
             return false;
         }
         let (table, name) = field.rsplit_once('.').unwrap_or(("", field));

@@ -230,7 +230,7 @@ impl Names {
         if length == 0 || length + 1 > width {
             return false;
         }
-        // Rows are never NaN, for which `f64::min` and `f64::max` pay.
+        // `f64::min` and `f64::max` are slower because they handle NaN, which no row is.
         let less = |a: f64, b: f64| if b < a { b } else { a };
         let more = |a: f64, b: f64| if b > a { b } else { a };
         let distance = |rows: &[f64], y: usize| rows.iter().map(|r| (r - y as f64).abs()).fold(f64::INFINITY, less);
