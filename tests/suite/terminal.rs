@@ -280,7 +280,7 @@ fn the_demo_saves_in_a_temporary_folder_or_says_why_it_cannot() {
     let start = || Terminal::start(home.path(), &["demo"], &[("TMPDIR", folder.to_str().expect("a name"))]);
     let (code, written) = start().end();
     assert_eq!(code, 2);
-    assert!(String::from_utf8_lossy(written.as_ref()).contains("choose a folder with --out"));
+    assert!(written.contains("choose a folder with --out"), "{written:?}");
     std::fs::create_dir(&folder).expect("a folder");
     let mut terminal = start();
     terminal.wait_for("one deliberate mistake");

@@ -68,7 +68,12 @@ impl Terminal {
         let closed = Arc::clone(&gate);
         std::thread::spawn(move || {
             let mut buffer = [0; 8192];
-            while let Ok(n @ 1..) = reader.read(&mut buffer) {
+            // The end can be reported before the last bytes of a program that writes and exits at once.
+            let mut read = |buffer: &mut [u8]| match reader.read(buffer) {
+                Ok(0) => reader.read(buffer),
+                other => other,
+            };
+            while let Ok(n @ 1..) = read(&mut buffer) {
                 if sender.send(buffer[..n].to_vec()).is_err() {
                     return;
                 }
