@@ -51,8 +51,13 @@ pub mod diagnose;
 pub mod export;
 #[doc(hidden)]
 pub mod formulas;
+pub(crate) mod generate;
 #[doc(hidden)]
 pub mod import;
+#[doc(hidden)]
+pub mod map;
+#[cfg(feature = "mcp")]
+pub(crate) mod mcp;
 #[doc(hidden)]
 pub mod model_check;
 #[doc(hidden)]
@@ -67,7 +72,11 @@ pub mod review;
 #[doc(hidden)]
 pub mod rules;
 #[doc(hidden)]
+pub mod scan;
+#[doc(hidden)]
 pub mod session;
+#[doc(hidden)]
+pub mod simulation;
 #[doc(hidden)]
 pub mod store;
 #[doc(hidden)]

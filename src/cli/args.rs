@@ -82,6 +82,8 @@ pub enum Command {
         "with --check, the files differ from the brief",
     ))]
     Import(c::import::Args),
+    #[command(after_help = c::scan::help())]
+    Scan(c::scan::Args),
     #[command(after_help = usage(&["ask checkout.brief.toml", "ask checkout.brief.toml --json --limit 2"], LATE))]
     Ask(c::ask::Args),
     #[command(after_help = usage(
@@ -105,6 +107,8 @@ pub enum Command {
         "a claim is violated",
     ))]
     Verify(c::verify::Args),
+    #[command(after_help = c::simulate::help())]
+    Simulate(c::simulate::Args),
     #[command(after_help = usage(&["fix checkout.brief.toml --dry-run", "fix checkout.brief.toml --rule RTY-02"], ""))]
     Fix(c::fix::Args),
     #[command(after_help = usage(
@@ -112,6 +116,8 @@ pub enum Command {
         "with --check, a document is missing or out of date; otherwise, only some documents were written",
     ))]
     Export(c::export::Args),
+    #[command(after_help = c::generate::help())]
+    Generate(c::generate::Args),
     #[command(after_help = usage(&["diff old.brief.toml checkout.brief.toml"], ""))]
     Diff(c::diff::Args),
     #[command(after_help = usage(
@@ -141,6 +147,9 @@ pub enum Command {
         "with --run, the client failed; the package was written",
     ))]
     Handoff(c::handoff::Args),
+    #[cfg(feature = "mcp")]
+    #[command(after_help = c::mcp::help())]
+    Mcp(c::mcp::Args),
     #[command(after_help = usage(&["explain RTY-02", "explain call.gateway-orders.timeout"], ""))]
     Explain(c::explain::Args),
     #[command(after_help = usage(&["calc --list", "calc quorum --n 5 --r 2 --w 4"], ""))]

@@ -15,11 +15,14 @@ pub(crate) mod explain;
 pub(crate) mod explore;
 pub(crate) mod export;
 pub(crate) mod fix;
+pub(crate) mod generate;
 pub(crate) mod handoff;
 pub(crate) mod new;
 pub(crate) mod presets;
 pub(crate) mod reference;
 pub(crate) mod review;
+pub(crate) mod scan;
+pub(crate) mod simulate;
 pub(crate) mod verify;
 
 // Parts that several commands share.

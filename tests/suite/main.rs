@@ -40,7 +40,9 @@ mod fixes;
 mod flow;
 #[cfg(feature = "tui")]
 mod frames;
+mod generate;
 mod golden_harness;
+mod guide;
 mod handoff;
 mod import;
 mod import_cli;
@@ -59,6 +61,7 @@ mod lab;
 mod layers;
 mod lifecycle;
 mod limits;
+mod map;
 mod mistakes;
 #[cfg(feature = "tui")]
 mod modes;
@@ -82,6 +85,7 @@ mod properties;
 mod proven;
 mod questions;
 mod quorum;
+mod readers;
 mod reference;
 mod remedies;
 mod review;
@@ -95,9 +99,11 @@ mod rules_flow;
 #[cfg(feature = "tui")]
 mod running;
 mod saving;
+mod scan;
 mod session;
 #[cfg(all(feature = "tui", unix))]
 mod shells;
+mod simulation;
 #[cfg(feature = "tui")]
 mod standing;
 mod store;

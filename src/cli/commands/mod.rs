@@ -12,17 +12,22 @@ pub mod explain;
 pub mod explore;
 pub mod export;
 pub mod fix;
+pub mod generate;
 #[cfg(test)]
 mod generated;
 pub mod handoff;
 pub mod import;
 pub mod man;
+#[cfg(feature = "mcp")]
+pub mod mcp;
 pub mod new;
 pub mod presets;
 pub mod reference;
 pub mod review;
+pub mod scan;
 pub mod schema;
 pub(super) mod session;
+pub mod simulate;
 pub mod verify;
 
 use super::Context;
@@ -54,6 +59,11 @@ pub fn dispatch(cli: Cli, context: &mut Context) -> Outcome {
         Some(Command::Presets(args)) => presets::run(&args, context),
         Some(Command::Schema(args)) => schema::run(&args, context),
         Some(Command::Completions(args)) => completions::run(&args, context),
+        Some(Command::Scan(args)) => scan::run(&args, context),
+        Some(Command::Simulate(args)) => simulate::run(&args, context),
+        Some(Command::Generate(args)) => generate::run(&args, context),
+        #[cfg(feature = "mcp")]
+        Some(Command::Mcp(args)) => mcp::run(&args, context),
         Some(Command::Man(args)) => man::run(&args, context),
     }
 }

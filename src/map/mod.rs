@@ -1,0 +1,1 @@
+//! The layout of a system as boxes and arrows.

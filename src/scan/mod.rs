@@ -1,0 +1,1 @@
+//! The findings that the configuration of a system proves.

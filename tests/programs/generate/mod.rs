@@ -1,0 +1,1 @@
+//! `dsbench generate` with the real programs.

@@ -1,0 +1,7 @@
+//! Tests that need other programs, which `.ci/run` installs. A test fails if its program is absent.
+
+#![allow(clippy::unwrap_used)]
+
+mod generate;
+mod mcp;
+mod scan;

@@ -1,0 +1,1 @@
+//! `dsbench mcp` with the real programs.

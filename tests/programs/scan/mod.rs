@@ -1,0 +1,1 @@
+//! `dsbench scan` with the real programs.

@@ -1,0 +1,1 @@
+//! The readers of configuration formats, against the behaviour of their products.
