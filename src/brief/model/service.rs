@@ -2,6 +2,20 @@
 
 use super::prelude::*;
 
+crate::words! {
+    /// What keeps the instances of a service apart.
+    Spread {
+        /// No rule: several may run on one machine.
+        None = "none",
+        /// A rule that the scheduler may break.
+        Preferred = "preferred",
+        /// They run on different machines.
+        Nodes = "nodes",
+        /// They run in different zones.
+        Zones = "zones",
+    }
+}
+
 record! {
     /// Part of a service: latency.
     Latency {
@@ -33,6 +47,8 @@ record! {
         delay: Span = O range (0.0, f64::INFINITY) default r#""0s""#;
         /// Services, datasets or queues without which the probe fails.
         depends_on: Vec<Ref<ToParticipant>> = O;
+        /// Whether the probe makes a different check than the readiness probe.
+        separate: bool = O;
     }
 }
 
@@ -41,6 +57,28 @@ record! {
     Readiness {
         /// Time of failed probes after which an instance gets no more requests: period times failure threshold.
         after: Span = O range (0.0, f64::INFINITY);
+        /// Whether there is a probe; without one, an instance gets requests as soon as its process starts.
+        enabled: bool = O;
+    }
+}
+
+record! {
+    /// Part of a service: rolling update.
+    RollingUpdate {
+        /// Additional instances during a rollout: a number, or a share that is rounded up.
+        surge: Or<u64, Fraction> = O;
+        /// Instances that a rollout stops before their replacements are ready: a number, or a share that is rounded down.
+        unavailable: Or<u64, Fraction> = O;
+    }
+}
+
+record! {
+    /// Part of a service: disruption budget.
+    DisruptionBudget {
+        /// Instances that must remain during maintenance: a number, or a share that is rounded up.
+        min_available: Or<u64, Fraction> = O;
+        /// Instances that maintenance may evict at once: a number, or a share that is rounded up.
+        max_unavailable: Or<u64, Fraction> = O;
     }
 }
 
@@ -99,6 +137,16 @@ record! {
         readiness: Readiness = O since 3 unstated "none";
         /// How an instance stops during a deployment or when the service scales in.
         shutdown: Shutdown = O since 3;
+        /// How a rollout replaces the instances.
+        update: RollingUpdate = O since 3;
+        /// Limit on evictions during planned maintenance of machines.
+        disruption: DisruptionBudget = O since 3;
+        /// Rule that keeps the instances on different machines or in different zones.
+        spread: Spread = O since 3;
+        /// Whether all instances use one volume that only one machine can mount, such as a ReadWriteOnce claim.
+        exclusive_volume: bool = O since 3;
+        /// Time after which the platform aborts the work on a request or message, such as the timeout of a function.
+        time_limit: Span = O since 3 range (0.001, f64::INFINITY);
         /// Datasets that the service reads or writes.
         datasets: Vec<Ref<ToDataset>> = H unstated "none";
         /// Role of the service for others: requests, names, configuration or locks.

@@ -24,6 +24,14 @@ facts! { ServiceView of Service {
     liveness_delay: Span = {liveness[Liveness].delay} "liveness.delay";
     liveness_depends_on: Vec<Ref<ToParticipant>> = {liveness[Liveness].depends_on} "liveness.depends_on";
     readiness_after: Span = {readiness[Readiness].after} "readiness.after";
+    readiness_enabled: bool = {readiness[Readiness].enabled} "readiness.enabled";
+    update_surge: Or<u64, Fraction> = {update[RollingUpdate].surge} "update.surge";
+    update_unavailable: Or<u64, Fraction> = {update[RollingUpdate].unavailable} "update.unavailable";
+    min_available: Or<u64, Fraction> = {disruption[DisruptionBudget].min_available} "disruption.min_available";
+    max_unavailable: Or<u64, Fraction> = {disruption[DisruptionBudget].max_unavailable} "disruption.max_unavailable";
+    spread: Spread = {spread} "spread";
+    exclusive_volume: bool = {exclusive_volume} "exclusive_volume";
+    time_limit: Span = {time_limit} "time_limit";
     shutdown_delay: Span = {shutdown[Shutdown].delay} "shutdown.delay";
     shutdown_grace: Span = {shutdown[Shutdown].grace} "shutdown.grace";
     shutdown_deregistration: Span = {shutdown[Shutdown].deregistration} "shutdown.deregistration";
