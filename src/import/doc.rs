@@ -37,6 +37,10 @@ pub struct Doc<'t> {
     nodes: Vec<(u32, Kind<'t>)>,
     /// Values that a format requested and that could not be taken literally.
     doubts: Mutex<Vec<(Place, Doubt)>>,
+    /// The lines of template expressions that stand alone and may add keys.
+    templates: Vec<u32>,
+    /// The nodes with a local tag such as `!Ref`, in ascending order.
+    tags: Vec<(u32, String)>,
 }
 
 /// Why a value cannot be taken literally.
@@ -80,7 +84,10 @@ impl<'t> Doc<'t> {
     pub fn parse(file: &Arc<str>, first: u32, text: &'t str) -> Result<Self, Unreadable> {
         let mut doc = match without_templates(text) {
             None => Self::tree(file, first, text)?,
-            Some(text) => Doc::tree(file, first, &text)?.into_owned(),
+            Some((text, lines)) => {
+                let templates = lines.into_iter().map(|line| first + line).collect();
+                Doc { templates, ..Doc::tree(file, first, &text)?.into_owned() }
+            }
         };
         doc.name_items();
         Ok(doc)
@@ -114,7 +121,8 @@ impl<'t> Doc<'t> {
 
     /// Names and values of a flat format, such as `.env`, as one map.
     pub fn flat(file: &Arc<str>, entries: impl Iterator<Item = (u32, Cow<'t, str>, Cow<'t, str>)>) -> Self {
-        let mut doc = Doc { file: file.clone(), nodes: vec![(1, Kind::Map(Vec::new()))], doubts: Mutex::default() };
+        let mut doc = Self::empty(file);
+        doc.add(1, Kind::Map(Vec::new()));
         let mut pairs = Vec::new();
         for (line, name, value) in entries {
             let key = doc.add(line, Kind::Text(name, true));
@@ -122,6 +130,10 @@ impl<'t> Doc<'t> {
         }
         doc.nodes[0].1 = Kind::Map(pairs);
         doc
+    }
+
+    fn empty(file: &Arc<str>) -> Self {
+        Doc { file: file.clone(), nodes: Vec::new(), doubts: Mutex::default(), templates: Vec::new(), tags: Vec::new() }
     }
 
     fn add(&mut self, line: u32, kind: Kind<'t>) -> u32 {
@@ -136,12 +148,12 @@ impl<'t> Doc<'t> {
             Kind::Map(pairs) => Kind::Map(pairs),
         };
         let nodes = self.nodes.into_iter().map(|(line, kind)| (line, owned(kind))).collect();
-        Doc { file: self.file, nodes, doubts: self.doubts }
+        Doc { file: self.file, nodes, doubts: self.doubts, templates: self.templates, tags: self.tags }
     }
 
     fn tree(file: &Arc<str>, first: u32, text: &'t str) -> Result<Self, Unreadable> {
         let limits = options! { flow_nesting_limit: DEPTH, block_nesting_limit: DEPTH, emit_unresolved_aliases: true };
-        let mut doc = Doc { file: file.clone(), nodes: Vec::new(), doubts: Mutex::default() };
+        let mut doc = Self::empty(file);
         // The node and expanded size of each anchor. An anchor is added at its end, so that no node can contain itself.
         let mut anchors: HashMap<usize, (u32, u64)> = HashMap::new();
         let mut open: Vec<Open> = Vec::new();
@@ -152,6 +164,13 @@ impl<'t> Doc<'t> {
                 reason: reason(e.info()),
             })?;
             let line = first + u32::try_from(span.start.line()).unwrap_or(1).saturating_sub(1);
+            if let Event::Scalar { tag: Some(tag), .. }
+            | Event::SequenceStart { tag: Some(tag), .. }
+            | Event::MappingStart { tag: Some(tag), .. } = &event
+                && tag.handle() == "!"
+            {
+                doc.tags.push((u32::try_from(doc.nodes.len()).unwrap_or(u32::MAX), tag.suffix().to_owned()));
+            }
             let (node, anchor, values) = match event {
                 Event::Scalar { value, style, anchor_id, .. } => {
                     (doc.add(line, Kind::Text(value, matches!(style, ScalarStyle::Plain { .. }))), anchor_id, 1)
@@ -209,7 +228,7 @@ impl<'t> Doc<'t> {
 
     /// The top of the document.
     pub fn root(&self) -> Node<'_> {
-        Node { doc: self, at: 0, label: None }
+        Node { doc: self, at: 0, label: None, any_case: false }
     }
 }
 
@@ -225,15 +244,15 @@ fn reason(message: String) -> String {
 }
 
 /// The text with each template expression replaced by [`UNKNOWN`]; nothing where there is none. Lines keep their
-/// numbers.
-fn without_templates(text: &str) -> Option<String> {
+/// numbers, and those that may add keys are listed from 0.
+fn without_templates(text: &str) -> Option<(String, Vec<u32>)> {
     // Terraform controls its templates with `%{ if … }`, Jinja with `{% if … %}`.
     let controls = |line: &str| line.trim_start().starts_with("%{") || line.trim_start().starts_with("{%");
     if !text.contains("{{") && !text.contains("%{") && !text.contains("{%") {
         return None;
     }
-    let mut out = String::with_capacity(text.len());
-    for line in text.split_inclusive('\n') {
+    let (mut out, mut adding) = (String::with_capacity(text.len()), Vec::new());
+    for (number, line) in (0..).zip(text.split_inclusive('\n')) {
         if controls(line) {
             out.push('\n');
             continue;
@@ -249,10 +268,14 @@ fn without_templates(text: &str) -> Option<String> {
         // A line of expressions alone controls the template and holds no value.
         if kept.contains(UNKNOWN) && kept.chars().all(|c| c == UNKNOWN || c.is_whitespace()) {
             "\n".clone_into(&mut kept);
+            let first = line.trim_start_matches(|c: char| !c.is_alphanumeric() && !matches!(c, '.' | '/' | '#'));
+            if !["if", "else", "end", "with", "range", "/", "#"].iter().any(|word| first.starts_with(word)) {
+                adding.push(number);
+            }
         }
         out.push_str(&kept);
     }
-    Some(out)
+    Some((out, adding))
 }
 
 /// A place in a document.
@@ -261,6 +284,7 @@ pub struct Node<'d> {
     doc: &'d Doc<'d>,
     at: u32,
     label: Option<&'d Arc<str>>,
+    any_case: bool,
 }
 
 impl<'d> Node<'d> {
@@ -276,6 +300,49 @@ impl<'d> Node<'d> {
     #[must_use]
     pub fn labelled(self, label: &'d Arc<str>) -> Self {
         Self { label: Some(label), ..self }
+    }
+
+    /// The same node, whose keys match in any case and with or without `_`, as in Protobuf's JSON.
+    #[must_use]
+    pub(crate) fn any_case(self) -> Self {
+        Self { any_case: true, ..self }
+    }
+
+    pub(crate) fn same_key(self, a: &str, b: &str) -> bool {
+        a == b || self.any_case && units::letters(a) == units::letters(b)
+    }
+
+    /// The local tag of the value without its `!`.
+    pub(crate) fn tag(self) -> Option<&'d str> {
+        let at = self.doc.tags.binary_search_by_key(&self.at, |(node, _)| *node).ok()?;
+        Some(&self.doc.tags[at].1)
+    }
+
+    pub(crate) fn is_null(self) -> bool {
+        matches!(self.kind(), Kind::Text(..)) && self.text().is_none()
+    }
+
+    pub(crate) fn is_list(self) -> bool {
+        matches!(self.kind(), Kind::List(_))
+    }
+
+    /// A template expression within this block that may add keys to it.
+    pub(crate) fn template_line(self) -> Option<Place> {
+        self.doc.templates.first()?;
+        let mut last = self;
+        while let Some(at) = match last.kind() {
+            Kind::Map(pairs) => pairs.last().map(|(key, value)| *key.max(value)),
+            Kind::List(items) => items.iter().max().copied(),
+            Kind::Text(..) => None,
+        }
+        .filter(|at| *at > last.at)
+        {
+            last = last.with(at);
+        }
+        let line_of = |at: u32| self.doc.nodes.get(at as usize).map(|(line, _)| *line);
+        let lines = line_of(self.at.saturating_sub(1))?..line_of(last.at + 1).unwrap_or(u32::MAX);
+        let line = *self.doc.templates.iter().find(|line| lines.contains(line))?;
+        Some(Place { line, ..self.place() })
     }
 
     /// The name of the file.
@@ -314,21 +381,23 @@ impl<'d> Node<'d> {
     /// A number or a time, with the defaults of its variables. A text that `parse` rejects is reported, without the
     /// text.
     pub(super) fn parsed<T>(self, parse: impl Fn(&str) -> Option<T>) -> Option<T> {
-        let text = self.text()?;
-        parse(text).or_else(|| {
-            let default = parse(&filled(text, &|_| None));
-            self.doc.doubt(self.place(), if default.is_some() { Doubt::Default } else { Doubt::NoNumber });
-            default
+        self.text()?;
+        self.with_defaults(parse).or_else(|| {
+            self.doc.doubt(self.place(), Doubt::NoNumber);
+            None
         })
+    }
+
+    /// The same without the report, for callers that keep the field open.
+    pub(super) fn with_defaults<T>(self, parse: impl Fn(&str) -> Option<T>) -> Option<T> {
+        let text = self.text()?;
+        parse(text)
+            .or_else(|| parse(&filled(text, &|_| None)).inspect(|_| self.doc.doubt(self.place(), Doubt::Default)))
     }
 
     /// `true` or `false`, in the spellings of YAML 1.1 as well.
     pub fn flag(self) -> Option<bool> {
-        match self.text()?.to_ascii_lowercase().as_str() {
-            "true" | "yes" | "on" | "enabled" => Some(true),
-            "false" | "no" | "off" | "disabled" => Some(false),
-            _ => None,
-        }
+        units::flag(self.text()?)
     }
 
     /// The elements of a list.
@@ -355,7 +424,7 @@ impl<'d> Node<'d> {
     fn search(self, key: &str, left: &mut usize) -> Option<Node<'d>> {
         let Kind::Map(pairs) = self.kind() else { return None };
         // The last of several equal keys counts, as in most parsers.
-        let found = pairs.iter().rev().find(|(k, _)| self.with(*k).key() == key);
+        let found = pairs.iter().rev().find(|(k, _)| self.same_key(self.with(*k).key(), key));
         if let Some((_, value)) = found {
             return Some(self.with(*value));
         }

@@ -37,9 +37,15 @@ pub(crate) fn may_be_latin_1(file: &str) -> bool {
     Flat::from_file_name(file).is_some()
 }
 
+/// Whether a file without one of the usual endings may hold a known format, by its name.
+pub(crate) fn has_format(name: &str) -> bool {
+    super::formats::PROJECTS.iter().any(|reader| (reader.owns)(name))
+}
+
 /// The documents of a file, each with its first line.
 pub(super) fn documents<'t>(file: &str, text: &'t str) -> Vec<(u32, &'t str)> {
     match Flat::from_file_name(file) {
+        _ if has_format(file) => Vec::new(),
         None => super::split::documents(text),
         // Spring separates the documents of a properties file with a comment.
         Some(Flat::Properties) => {

@@ -34,7 +34,7 @@ pub fn backoff(of: &Backoff) -> Value {
         table.insert("base".into(), span(of.base_ms).into());
     }
     if kind == "exponential" {
-        table.insert("factor".into(), Value::Integer(of.factor.round() as i64));
+        table.insert("factor".into(), if of.factor.fract() == 0.0 { whole(of.factor as u64) } else { of.factor.into() });
         table.insert("cap".into(), span(of.cap_ms).into());
     }
     table.insert("jitter".into(), jitter.into());
@@ -82,6 +82,25 @@ pub(super) fn number(text: &str) -> Option<f64> {
 /// The same without a fraction. The limit keeps every count exact, and sums of counts from overflowing.
 pub(super) fn count(text: &str) -> Option<u64> {
     number(text).filter(|n| n.fract() == 0.0 && (0.0..1e15).contains(n)).map(|n| n as u64)
+}
+
+/// `true` or `false`, in the spellings of YAML 1.1 as well.
+pub(super) fn flag(text: &str) -> Option<bool> {
+    match text.trim().to_ascii_lowercase().as_str() {
+        "true" | "yes" | "on" | "enabled" => Some(true),
+        "false" | "no" | "off" | "disabled" => Some(false),
+        _ => None,
+    }
+}
+
+/// A text in per cent as a fraction: `25%` is 0.25.
+pub(super) fn share(text: &str) -> Option<f64> {
+    Some(number(text.trim().strip_suffix('%')?)? / 100.0)
+}
+
+/// A key without its case and separators: `read-timeout`, `readTimeout` and `READ_TIMEOUT` are equal.
+pub(super) fn letters(key: &str) -> String {
+    key.chars().filter(|c| !matches!(c, '-' | '_')).map(|c| c.to_ascii_lowercase()).collect()
 }
 
 /// A share: `10%`.

@@ -9,7 +9,9 @@ mod istio;
 mod kubernetes;
 mod kustomize;
 mod linkerd;
+pub(super) mod lookup;
 pub(super) mod nginx;
+pub(super) mod open;
 mod operators;
 mod platform;
 pub(super) mod policies;
@@ -21,7 +23,11 @@ mod spring;
 mod strimzi;
 pub(super) mod traffic;
 
-use super::doc::{Node, UNKNOWN};
+use std::sync::Arc;
+
+use super::doc::{Node, UNKNOWN, Unreadable};
+use super::source::Place;
+use super::{File, Options};
 use super::join::System;
 use super::resources::{Fact, Name, Resources};
 
@@ -60,6 +66,42 @@ pub static FORMATS: &[Format] = &[
     linkerd::FORMAT,
     traffic::FORMAT,
 ];
+
+/// Files that only make sense together, such as a Terraform module with its variables.
+#[derive(Debug)]
+pub(crate) struct Project {
+    /// The start of its main file.
+    pub place: Place,
+    pub files: Vec<Arc<str>>,
+    /// The environment that it was read for, where its path does not name one.
+    pub environment: Option<String>,
+    pub found: Resources,
+    pub unreadable: Vec<(Arc<str>, Unreadable)>,
+}
+
+/// The reader of a format whose files form projects.
+pub(super) struct ProjectReader {
+    /// Whether a file has a syntax that only this reader knows, by its name.
+    pub owns: fn(&str) -> bool,
+    /// Finds the projects among all files, for the environment that the user chose.
+    read: fn(&[File<'_>], Option<&str>) -> Vec<Project>,
+}
+
+pub(super) static PROJECTS: &[ProjectReader] = &[];
+
+/// The projects among the files.
+pub(super) fn projects(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
+    let mut files = files.to_vec();
+    files.sort_by(|a, b| a.name.cmp(&b.name));
+    PROJECTS.iter().flat_map(|reader| (reader.read)(&files, environment)).collect()
+}
+
+/// Completes the resources that need several documents, before they are joined.
+pub(super) fn prepare(found: &mut Resources, options: &Options) {
+    traffic::settle(found);
+    prometheus::severities(found, &options.map.severity);
+    policies::allow(found);
+}
 
 /// For formats that consist of Kubernetes resources alone.
 fn never(_: Node<'_>) -> bool {
