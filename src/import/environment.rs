@@ -41,6 +41,10 @@ const NAMES: [&str; 15] = [
 const ABOVE: [&str; 5] = ["overlays", "environments", "envs", "env", "profiles"];
 
 impl Environment {
+    pub(super) fn new(name: String) -> Self {
+        Self { name, profile: false }
+    }
+
     /// The environment that a document names, or that its path does.
     pub fn of(node: Node<'_>) -> Option<Self> {
         let profile = ["spring.config.activate.on-profile", "spring.profiles"].iter().find_map(|key| node.text_at(key));

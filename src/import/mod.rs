@@ -155,11 +155,24 @@ pub fn import_with(files: &[File<'_>], options: &Options) -> Found {
         work();
     }
     let mut parts: Vec<Part> = parts.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let (mut in_projects, mut broken) = (HashMap::new(), Vec::new());
+    for project in formats::projects(&files, wanted) {
+        let formats::Project { place, files, environment, found, unreadable } = project;
+        broken.extend(unreadable);
+        if files.is_empty() {
+            continue;
+        }
+        let name = environment.or_else(|| environment::named(&place.file).map(ToOwned::to_owned));
+        let environment = name.map(environment::Environment::new);
+        in_projects.insert(place.file.clone(), files);
+        let (defines, doubts) = (String::new(), Vec::new());
+        parts.push(Part { defines, place, hash: 0, order: 0, environment, owner: None, doubts, found });
+    }
     // Sort, so that the result does not depend on argument order or thread timing.
     parts.sort_by(|a, b| (&a.place, a.order).cmp(&(&b.place, b.order)));
     let mut bad = failed.into_inner().unwrap_or_else(PoisonError::into_inner);
     bad.sort_by_key(|(i, ..)| *i);
-    let bad: Vec<_> = bad.into_iter().map(|(_, file, why)| (file, why)).collect();
+    let bad: Vec<_> = bad.into_iter().map(|(_, file, why)| (file, why)).chain(broken).collect();
     out.broken(&bad, |name| documents.iter().filter(|(file, ..)| &*file.name == name).count());
     environment::choose(&mut parts, wanted, &mut out.remarks);
     owners::fold(&mut parts);
@@ -167,7 +180,8 @@ pub fn import_with(files: &[File<'_>], options: &Options) -> Found {
     let given: HashSet<&str> = files.iter().filter(named).map(|f| &*f.name).collect();
     let parts = alternatives::choose(parts, &given, &mut out.remarks);
     let names: BTreeSet<Arc<str>> = parts.iter().map(|p| p.place.file.clone()).collect();
-    out.files = names.into_iter().collect();
+    let more = names.iter().filter_map(|name| in_projects.get(name)).flatten();
+    out.files = names.iter().chain(more).cloned().collect::<BTreeSet<_>>().into_iter().collect();
     doubts(&parts, &mut out.remarks);
     let mut found = together(parts, &mut out.remarks);
     for scaled in std::mem::take(&mut found.scaled) {
@@ -178,9 +192,7 @@ pub fn import_with(files: &[File<'_>], options: &Options) -> Found {
     }
     found.layer();
     expand::expand(&mut found);
-    formats::traffic::settle(&mut found);
-    formats::prometheus::severities(&mut found, &options.map.severity);
-    formats::policies::allow(&mut found);
+    formats::prepare(&mut found, options);
     let system = join::join(&mut found);
     let stated = std::mem::take(&mut found.facts);
     let mut facts = Vec::with_capacity(stated.len());
@@ -201,6 +213,7 @@ pub fn import_with(files: &[File<'_>], options: &Options) -> Found {
     // One setting may hold for several routes.
     out.remarks.dedup();
     ids::assign(&system, &mut facts, &mut out.remarks);
+    formats::open::resolve(&system, &mut facts, &mut out.remarks);
     out.values = settle::settle(&system, facts, &mut out.remarks);
     missing::missing(&out.values, &mut out.remarks);
     readable::keep(&mut out);

@@ -34,7 +34,8 @@ pub fn backoff(of: &Backoff) -> Value {
         table.insert("base".into(), span(of.base_ms).into());
     }
     if kind == "exponential" {
-        table.insert("factor".into(), if of.factor.fract() == 0.0 { whole(of.factor as u64) } else { of.factor.into() });
+        table
+            .insert("factor".into(), if of.factor.fract() == 0.0 { whole(of.factor as u64) } else { of.factor.into() });
         table.insert("cap".into(), span(of.cap_ms).into());
     }
     table.insert("jitter".into(), jitter.into());

@@ -183,6 +183,9 @@ impl Walk {
 
 /// Whether a file of a folder may hold a known format, by its name.
 fn counts(name: &str) -> bool {
+    if crate::import::text::has_format(name) {
+        return true;
+    }
     let name = name.to_ascii_lowercase();
     // `default.conf.template` is filled in when the program starts.
     let name = name.trim_end_matches(".template").trim_end_matches(".tmpl");

@@ -26,10 +26,10 @@ pub(super) mod traffic;
 use std::sync::Arc;
 
 use super::doc::{Node, UNKNOWN, Unreadable};
-use super::source::Place;
-use super::{File, Options};
 use super::join::System;
 use super::resources::{Fact, Name, Resources};
+use super::source::Place;
+use super::{File, Options};
 
 /// A format of configuration files.
 #[derive(Debug)]

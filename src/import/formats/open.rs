@@ -26,7 +26,13 @@ pub(crate) struct Writer<'o> {
 
 impl<'o> Writer<'o> {
     /// `because` is the line that shows that the product is in use.
-    pub(crate) fn new(facts: &'o mut Vec<Fact>, about: About, rank: Rank, product: &'static str, because: Place) -> Self {
+    pub(crate) fn new(
+        facts: &'o mut Vec<Fact>,
+        about: About,
+        rank: Rank,
+        product: &'static str,
+        because: Place,
+    ) -> Self {
         Self { facts, about, ranks: (rank, Rank::Default), product, because, unread: None }
     }
 
@@ -59,7 +65,12 @@ impl<'o> Writer<'o> {
 
     pub(crate) fn default(&mut self, field: &'static str, value: impl Into<Value>) {
         if let Some(open) = self.unread.clone() {
-            return self.add(field, table([(OPEN, open.why.into_owned().into())]), Source::at(open.place), self.ranks.1);
+            return self.add(
+                field,
+                table([(OPEN, open.why.into_owned().into())]),
+                Source::at(open.place),
+                self.ranks.1,
+            );
         }
         let source = Source::Default { product: self.product, because: self.because.clone() };
         self.add(field, value.into(), source, self.ranks.1);
