@@ -1,4 +1,4 @@
-//! What the files say about one setting: a value, nothing, or something that cannot be read.
+//! The statement of the files about one setting: a value, nothing, or something that cannot be read.
 //!
 //! Only [`Lookup::Absent`] allows the default of a product, and only [`Lookup::or`] decides on precedence.
 
