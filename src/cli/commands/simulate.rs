@@ -1,16 +1,88 @@
-//! `dsbench simulate`.
+//! `dsbench simulate`: an event simulation of faults. It exits with 1 if the system does not recover from one.
 
+use crate::cli::Progress;
 use crate::cli::prelude::*;
+use crate::simulation::{self, Control, Fault, Options, Request, parse_rate, parse_span};
+use crate::system::System;
 
 /// Simulate a fault and report whether the system recovers
 #[derive(Debug, clap::Args)]
-pub struct Args {}
+pub struct Args {
+    /// The brief; - reads stdin.
+    #[arg(add = complete::briefs())]
+    pub file: PathBuf,
 
-/// The examples and exit codes at the end of the help.
-pub(crate) fn help() -> String {
-    crate::cli::args::usage(&["simulate"], "")
+    /// The fault, as KIND:PART,KEY=VALUE; can be repeated. Default: the failures of the brief and an outage of each part.
+    #[arg(long, value_name = "FAULT")]
+    pub fault: Vec<String>,
+
+    /// Requests of all workloads together, such as 280/s. Default: their peak.
+    #[arg(long, value_name = "RATE", value_parser = parse_rate)]
+    pub load: Option<f64>,
+
+    /// Length of a run, such as 300s. Default: until it has recovered, at most about 5min.
+    #[arg(long, value_name = "TIME", value_parser = parse_span)]
+    pub duration: Option<f64>,
+
+    /// Number of runs for each fault, each with its own seed.
+    #[arg(long, value_name = "N", default_value_t = 10, value_parser = clap::value_parser!(u32).range(1..=1000))]
+    pub seeds: u32,
+
+    /// The service or queue whose attempts and backlog are measured.
+    #[arg(long, value_name = "SERVICE")]
+    pub watch: Option<String>,
+
+    /// Also print how many runs recover, by load and length of the fault.
+    #[arg(long)]
+    pub map: bool,
+
+    /// Print one JSON document instead of text.
+    #[arg(long)]
+    pub json: bool,
 }
 
-pub fn run(_: &Args, _: &mut Context) -> Outcome {
-    Err(Failure::new("this build has no command simulate"))
+/// The faults, examples and exit codes at the end of the help.
+pub(crate) fn help() -> String {
+    let examples = [
+        "simulate checkout.brief.toml",
+        "simulate checkout.brief.toml --fault capacity:payments,length=10s",
+        "simulate checkout.brief.toml --fault load,factor=3 --map",
+    ];
+    format!(
+        "Faults, each also with from=TIME and length=TIME:\n  {}\n\n{}",
+        simulation::kinds_help().join("\n  "),
+        crate::cli::args::usage(&examples, "the system does not recover from a fault")
+    )
+}
+
+impl From<simulation::Error> for Failure {
+    fn from(error: simulation::Error) -> Self {
+        Self::new(&error).hint(error.hint())
+    }
+}
+
+pub fn run(args: &Args, context: &mut Context) -> Outcome {
+    let loaded = load(&args.file)?;
+    let system = System::new(&loaded.brief);
+    let faults = args.fault.iter().map(|text| Fault::parse(&system, text)).collect::<Result<_, _>>()?;
+    let (load, duration_ms, watch) = (args.load, args.duration, args.watch.clone());
+    let options = Options { load, duration_ms, seeds: args.seeds, watch, ..Options::default() };
+    let study = {
+        let progress = Progress::start("simulating");
+        let control = Control { progress: &|done, total| progress.parts(done, total), ..Control::NONE };
+        simulation::study(&system, &Request { faults, options, map: args.map }, &control)?
+    };
+    if args.json {
+        context.out.json(&report::simulate::report(&loaded.name, &study))?;
+    } else {
+        let mut is_headline = true;
+        for line in report::simulate::lines(&study) {
+            is_headline &= !line.is_empty();
+            let line = clean(&line);
+            let style = if study.fails() { Style::Red } else { Style::Bold };
+            let line = if is_headline { context.out.paint(style, &line) } else { line.into_owned() };
+            writeln!(context.out, "{line}")?;
+        }
+    }
+    Ok(if study.fails() { Verdict::No } else { Verdict::Yes })
 }

@@ -1,0 +1,72 @@
+//! The mean rates of a model, which size a run before it starts.
+
+use crate::simulation::engine::model::{Dependency, Model, NEVER, Time};
+
+/// More attempts of one call rarely fit into a run.
+const MOST_ATTEMPTS: u32 = 100;
+
+#[derive(Debug, Clone, Default)]
+pub(in crate::simulation) struct Flow {
+    /// Requests per second at each station, with warm caches and without retries.
+    pub normal: Vec<f64>,
+    /// The same with empty caches, when every attempt fails.
+    pub worst: Vec<f64>,
+    /// The shortest timeout or deadline above each station.
+    pub patience: Vec<Time>,
+    /// Uses of each call per second before its cache, if the caches above it are empty.
+    pub lookups: Vec<f64>,
+}
+
+/// The stations, each before those that it calls.
+fn callers_first(model: &Model) -> Vec<usize> {
+    let mut callers = vec![0_usize; model.stations.len()];
+    let callees = |station: usize| model.stations[station].calls.iter().map(|call| model.calls[*call].to);
+    (0..callers.len()).flat_map(callees).for_each(|to| callers[to] += 1);
+    let mut order: Vec<usize> = (0..callers.len()).filter(|i| callers[*i] == 0).collect();
+    let mut next = 0;
+    while let Some(&station) = order.get(next) {
+        for to in callees(station) {
+            callers[to] -= 1;
+            order.extend((callers[to] == 0).then_some(to));
+        }
+        next += 1;
+    }
+    order
+}
+
+impl Flow {
+    pub fn new(model: &Model) -> Self {
+        let n = model.stations.len();
+        let (normal, worst, lookups) = (vec![0.0; n], vec![0.0; n], vec![0.0; model.calls.len()]);
+        let mut flow = Self { normal, worst, patience: vec![NEVER; n], lookups };
+        let order = callers_first(model);
+        for workload in &model.workloads {
+            let (mut normal, mut cold, mut worst) = (vec![0.0; n], vec![0.0; n], vec![0.0; n]);
+            let entry = workload.entry;
+            (normal[entry], cold[entry], worst[entry]) = (workload.per_s, workload.per_s, workload.per_s);
+            flow.patience[entry] = flow.patience[entry].min(workload.deadline);
+            for &from in &order {
+                worst[from] *= model.stations[from].broker.map_or(1.0, |b| b.deliveries.min(MOST_ATTEMPTS).into());
+                flow.normal[from] += normal[from];
+                flow.worst[from] += worst[from];
+                for &index in &model.stations[from].calls {
+                    let (call, used) = (&model.calls[index], workload.uses[index]);
+                    if cold[from] == 0.0 || used.per_request == 0.0 {
+                        continue;
+                    }
+                    let hits = call.cache.map_or(0.0, |cache| used.cacheable * model.caches[cache].warm);
+                    let attempts = call.attempts.saturating_mul(1 + call.hedge.map_or(0, |hedge| hedge.max));
+                    flow.lookups[index] += cold[from] * used.per_request;
+                    cold[call.to] += cold[from] * used.per_request;
+                    normal[call.to] += normal[from] * used.per_request * (1.0 - hits);
+                    let most = worst[from] * used.per_request * f64::from(attempts.min(MOST_ATTEMPTS));
+                    worst[call.to] = (worst[call.to] + most).min(1e100);
+                    let is_awaited = matches!(call.dependency, Dependency::Hard | Dependency::Soft);
+                    let above = if is_awaited { flow.patience[from] } else { NEVER };
+                    flow.patience[call.to] = flow.patience[call.to].min(above).min(call.timeout).min(call.deadline.own);
+                }
+            }
+        }
+        flow
+    }
+}

@@ -1,0 +1,83 @@
+//! The differences between a brief and its model: stated settings that have no effect, and defaults that have one.
+
+use super::Design;
+use super::stations::{gate_of, resource_gate};
+use crate::brief::{LimiterKind, Or, ResourceLimitKind, SkewKind, entry};
+use crate::simulation::engine::model::Dependency;
+use crate::system::fact::Show;
+use crate::system::{Known, System};
+
+/// A setting that can affect recovery but is not modelled: its table, its field, and which values count.
+type Setting = (&'static str, &'static str, fn(&str) -> bool);
+
+const SETTINGS: [Setting; 19] = [
+    ("workload", "arrival.kind", |kind| kind == "closed"),
+    ("workload", "fan_out", |calls| calls != "1"),
+    ("service", "max_replicas", |_| true),
+    ("service", "usl", |_| true),
+    ("service", "liveness", |_| true),
+    ("service", "readiness", |_| true),
+    ("service", "startup", |_| true),
+    ("service", "warmup", |_| true),
+    ("call", "connect_timeout", |_| true),
+    ("call", "honour_retry_after", |follows| follows == "true"),
+    ("call", "breaker.slow_rate", |_| true),
+    ("call", "outlier_ejection.interval", |_| true),
+    ("call", "reconnect_spread", |_| true),
+    ("queue", "discipline", |order| order == "priority"),
+    ("queue", "backlog", |_| true),
+    ("cache", "stampede_guard", |guard| guard == "xfetch"),
+    ("cache", "recompute", |_| true),
+    ("shed", "order", |_| true),
+    ("shed", "kind", |kind| kind == "client_quota"),
+];
+
+/// The paths of the stated settings that the model leaves out.
+pub(in crate::simulation) fn not_modelled(w: &System<'_>, design: &Design) -> Vec<String> {
+    let brief = w.written();
+    let mut all = Vec::new();
+    for (table, field, counts) in SETTINGS {
+        let paths = brief.ids(table).map(|id| format!("{table}.{id}.{field}"));
+        all.extend(paths.filter(|path| brief.get(path).is_some_and(|value| counts(&entry::shown(&value)))));
+    }
+    let is_skewed = |kind| !matches!(kind, SkewKind::Uniform | SkewKind::SingleKey) && !design.caches.is_empty();
+    let skews = w.workloads().map(|x| x.skew_kind()).filter(|skew| skew.stated() && skew.value.is_some_and(is_skewed));
+    let sized = w.queues().map(|q| q.bound()).filter(|bound| matches!(bound.value, Some(Or::B(Or::B(Or::A(_))))));
+    let is_inactive = |kind| matches!(kind, Some(LimiterKind::None | LimiterKind::AdaptiveGradient));
+    let limiters = w.limiters().filter(|l| gate_of(l).is_none() && !is_inactive(l.kind().value));
+    let limits =
+        w.limits().filter(|l| resource_gate(l).is_none() && l.kind().value != Some(ResourceLimitKind::Partition));
+    let places = (skews.map(|skew| skew.at).chain(sized.map(|bound| bound.at)))
+        .chain(limiters.map(|l| l.at))
+        .chain(limits.map(|l| l.at))
+        .chain(w.caches().filter(|c| !design.caches.contains(c.id)).map(|c| c.at))
+        .chain(w.calls().filter(|c| !design.calls.contains(c.id)).map(|c| c.at))
+        .chain(w.workloads().filter(|x| !design.workloads.contains(x.id)).map(|x| x.at));
+    all.extend(places.map(|at| at.to_string()));
+    all
+}
+
+fn default_of<T: Show>(known: &Known<T>) -> Option<String> {
+    known.value.as_ref().filter(|_| known.origin.assumed()).map(|value| format!("{} = {}", known.at, value.shown()))
+}
+
+/// The defaults that can decide whether the system recovers, as `path = value`.
+pub(in crate::simulation) fn defaults(w: &System<'_>, design: &Design) -> Vec<String> {
+    let mut all: Vec<_> = design.workloads.iter().filter_map(|id| default_of(&w.workload(id)?.rate_peak())).collect();
+    for ((id, call), lookups) in design.calls.iter().zip(&design.model.calls).zip(&design.flow.lookups) {
+        let Some(c) = w.call(id).filter(|_| *lookups > 0.0 && call.dependency != Dependency::Message) else { continue };
+        let cancels = c.cancel_propagation().map(|cancels| cancels.to_string());
+        let retry_on = c.retry_on().map(|on| format!("[{}]", on.shown()));
+        let retry_on = default_of(&retry_on).filter(|_| call.attempts > 1);
+        all.extend(
+            [default_of(&cancels), default_of(&c.timeout()), default_of(&c.attempts()), retry_on].into_iter().flatten(),
+        );
+    }
+    for c in design.caches.iter().filter_map(|id| w.cache(id)) {
+        all.extend(default_of(&c.hit_ratio()));
+        if w.workloads().all(|x| x.key_count().value.is_none()) {
+            all.push(format!("keys of cache {} = at most the lookups of 10s", c.id));
+        }
+    }
+    all
+}

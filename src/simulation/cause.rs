@@ -1,0 +1,217 @@
+//! The reason why a run does not recover, or recovers slowly, read from its counts.
+
+use std::ops::Range;
+
+use super::build::Design;
+use super::engine::model::{Budget, NEVER, Plan, SECOND, Time};
+use super::engine::{Counts, LAST_SECONDS, Log, Tally};
+use super::measured::{has_backlog, recovers, recovery_ms};
+use super::{amount, percent, roughly};
+use crate::brief::Id;
+use crate::brief::units::show_ms;
+
+/// The part that keeps the system from working, which decides the changes that are worth a trial.
+#[derive(Debug, Clone, PartialEq)]
+pub(super) enum Culprit {
+    None,
+    /// Stations that cannot keep up, the most overloaded first.
+    Overloaded(Vec<usize>),
+    /// A backlog that shrinks.
+    Draining(usize),
+    Breaker(Id),
+    /// A call whose timeout is too short even without a backlog.
+    Timeout(Id),
+}
+
+pub(super) struct Cause {
+    pub culprit: Culprit,
+    pub text: String,
+}
+
+impl Culprit {
+    pub fn stations(&self) -> &[usize] {
+        match self {
+            Self::Overloaded(stations) => stations,
+            Self::Draining(station) => std::slice::from_ref(station),
+            _ => &[],
+        }
+    }
+}
+
+/// Some seconds of a run.
+struct Window<'a> {
+    design: &'a Design,
+    log: &'a Log,
+    seconds: Range<usize>,
+}
+
+fn shown(time: Time) -> String {
+    show_ms(time as f64 / 1e6)
+}
+
+/// The mean of a count over some seconds, rounded to the accuracy of one run.
+fn rate(per_s: f64) -> String {
+    let step = 10_f64.powf(per_s.max(1.0).log10().floor() - 1.0);
+    amount((per_s / step).round() * step)
+}
+
+pub(super) fn cause(design: &Design, plan: &Plan, log: &Log) -> Cause {
+    let end = log.seconds.len();
+    let last = Window { design, log, seconds: end.saturating_sub(LAST_SECONDS)..end };
+    if !recovers(design, log) {
+        return last.backlog().or_else(|| last.breaker()).or_else(|| last.limit()).unwrap_or_else(|| last.lateness());
+    }
+    if let Some(Cause { culprit, text }) = last.backlog() {
+        return Cause { culprit, text: format!("Requests succeed again, but not every part has recovered. {text}") };
+    }
+    let from = ((plan.fault.1 / SECOND) as usize).clamp(1, end) - 1;
+    let until = (from + 1 + (recovery_ms(plan, log) / 1000.0) as usize).min(end);
+    let after = Window { design, log, seconds: from..until };
+    let breaker = after.breaker().filter(|_| until > from + 3);
+    breaker.or_else(|| after.drained(plan)).unwrap_or(Cause { culprit: Culprit::None, text: String::new() })
+}
+
+impl Window<'_> {
+    /// The rate of a count in the real system.
+    fn per_s(&self, series: &[Counts], count: fn(&Counts) -> u32) -> f64 {
+        let sum: f64 = series[self.seconds.clone()].iter().map(|counts| f64::from(count(counts))).sum();
+        sum * self.design.scale / self.seconds.len().max(1) as f64
+    }
+
+    fn at(&self, station: usize, count: fn(&Counts) -> u32) -> f64 {
+        self.per_s(&self.log.stations[station].seconds, count)
+    }
+
+    fn on(&self, call: usize, count: fn(&Counts) -> u32) -> f64 {
+        self.per_s(&self.log.calls[call], count)
+    }
+
+    /// The call with the highest rate of a count, if that affects more than one in twenty of its attempts.
+    fn call_with_most(&self, count: fn(&Counts) -> u32) -> Option<(usize, f64)> {
+        let share = |i| self.on(i, count) / self.on(i, |c| c.attempts + c.stopped + c.rejected).max(1e-9);
+        let calls = (0..self.design.calls.len()).filter(|i| share(*i) > 0.05);
+        calls.max_by(|a, b| self.on(*a, count).total_cmp(&self.on(*b, count))).map(|i| (i, share(i)))
+    }
+
+    fn backlog(&self) -> Option<Cause> {
+        let design = self.design;
+        let pressure = |i: usize| self.at(i, |c| c.attempts) / design.capacity(i).unwrap_or(f64::MAX);
+        let mut stuck: Vec<usize> = design.reached().collect();
+        stuck.retain(|i| pressure(*i) > 1.05 || has_backlog(design, *i, &self.log.stations[*i].seconds));
+        stuck.sort_by(|a, b| pressure(*b).total_cmp(&pressure(*a)));
+        let station = *stuck.first()?;
+        let (name, capacity) = (design.stations[station].name(), design.capacity(station)?);
+        let waiting = |second: usize| f64::from(self.log.stations[station].seconds[second].waiting) * design.scale;
+        let left = waiting(self.seconds.end - 1);
+        if pressure(station) < 0.99 && left < waiting(self.seconds.start) {
+            let spare = capacity * (1.0 - pressure(station));
+            let (left, time, spare) = (rate(left), roughly(left / spare * 1000.0), rate(spare));
+            let text =
+                format!("{name} still has a backlog of {left}. At {spare}/s it needs about {time} more to drain.");
+            return Some(Cause { culprit: Culprit::Draining(station), text });
+        }
+        let (attempts, capacity) = (rate(self.at(station, |c| c.attempts)), amount(capacity));
+        let text = if design.stations[station].is_broker {
+            format!(
+                "{name} receives {attempts} messages/s, and its consumers can do {capacity}/s, so its backlog stays."
+            )
+        } else {
+            format!("{name} receives {attempts} attempts/s and can do {capacity}/s. {}", self.feedback(station))
+        };
+        Some(Cause { culprit: Culprit::Overloaded(stuck), text })
+    }
+
+    /// The loop that keeps a service overloaded.
+    fn feedback(&self, station: usize) -> String {
+        let design = self.design;
+        let (attempts, normal) = (self.at(station, |c| c.attempts), design.flow.normal[station] * design.scale);
+        let patience = design.flow.patience[station];
+        let is_late = patience < NEVER && self.at(station, |c| c.timeouts.max(c.wasted)) > 0.25 * attempts;
+        if design.utilisation(station) >= 1.0 {
+            return format!("Its load exceeds its capacity even without retries: {}/s.", amount(normal));
+        }
+        for call in design.calls_to(station) {
+            let Some(cache) = design.model.calls[call].cache else { continue };
+            let (hits, misses) = (self.on(call, |c| c.hits), self.on(call, |c| c.first));
+            if misses > 1.5 * normal {
+                let (cache, hits) = (design.caches[cache], percent(hits / (hits + misses)));
+                let late = format!("Answers after the timeout of {} fill no entry", shown(patience));
+                let reason = if is_late { &late } else { "Too few answers fill its entries" };
+                return format!("{reason}, so cache {cache} answers only {hits} of the lookups.");
+            }
+        }
+        let times = match attempts / normal.max(1e-9) {
+            x if x < 1.15 => return "It has no spare capacity to work off its backlog.".to_owned(),
+            x if (x - 2.0).abs() < 0.1 => "twice".to_owned(),
+            x if (x - x.round()).abs() < 0.05 * x => format!("{} times", x.round()),
+            x => format!("{x:.1} times"),
+        };
+        let mut text = if is_late {
+            format!("Requests wait longer than the timeout of {}, so each is sent {times}.", shown(patience))
+        } else {
+            format!("Failed requests are retried, so each is sent {times}.")
+        };
+        for call in design.calls_to(station).filter(|call| self.on(*call, |c| c.attempts - c.first) > 0.5 * normal) {
+            let model = &design.model.calls[call];
+            if let Some(Budget::Ratio { min_per_s, .. }) = model.guards.budget {
+                let (id, free) = (design.calls[call], amount(min_per_s * f64::from(model.clients) * design.scale));
+                text +=
+                    &format!(" The retry budget of {id} always allows {free}/s: its min_rate counts for each client.");
+            }
+        }
+        text
+    }
+
+    fn breaker(&self) -> Option<Cause> {
+        let (call, _) = self.call_with_most(|c| c.stopped)?;
+        let (id, guards) = (self.design.calls[call], &self.design.model.calls[call].guards);
+        Some(match (guards.breaker, guards.ejection) {
+            (Some(breaker), _) => Cause {
+                culprit: Culprit::Breaker(id),
+                text: format!("The breaker of {id} opens and then stops the calls for {}.", shown(breaker.open)),
+            },
+            (None, ejection) => Cause {
+                culprit: Culprit::None,
+                text: format!("{id} ejects all its hosts, each for {}.", shown(ejection?.length)),
+            },
+        })
+    }
+
+    fn limit(&self) -> Option<Cause> {
+        let design = self.design;
+        let share = |i: usize| self.at(i, |c| c.rejected) / self.at(i, |c| c.attempts).max(1e-9);
+        let station = design.reached().filter(|i| share(*i) > 0.05).max_by(|a, b| share(*a).total_cmp(&share(*b)));
+        let (name, share, culprit) = match station {
+            Some(i) => (design.stations[i].name(), share(i), Culprit::Overloaded(vec![i])),
+            None => {
+                self.call_with_most(|c| c.rejected).map(|(i, x)| (design.calls[i].to_string(), x, Culprit::None))?
+            }
+        };
+        Some(Cause { culprit, text: format!("A limit of {name} rejects {} of the attempts.", percent(share)) })
+    }
+
+    fn lateness(&self) -> Cause {
+        let Some((call, share)) = self.call_with_most(|c| c.timeouts) else {
+            let late = percent(1.0 - Tally::sum(&self.log.seconds[self.seconds.clone()]).share());
+            return Cause { culprit: Culprit::None, text: format!("{late} of the requests get no answer in time.") };
+        };
+        let (id, model) = (self.design.calls[call], &self.design.model.calls[call]);
+        let limit = shown(self.design.flow.patience[model.to]);
+        let text = format!("{} of the attempts of {id} get no answer within {limit}.", percent(share));
+        Cause { culprit: Culprit::Timeout(id), text }
+    }
+
+    /// The backlog of the fault that takes longest to drain.
+    fn drained(&self, plan: &Plan) -> Option<Cause> {
+        let seconds = |i: usize| {
+            let series = &self.log.stations[i].seconds;
+            (self.seconds.start..series.len()).take_while(|end| has_backlog(self.design, i, &series[..=*end])).count()
+        };
+        let station = self.design.reached().max_by_key(|i| seconds(*i)).filter(|i| seconds(*i) > 2)?;
+        let log = &self.log.stations[station];
+        let ms = log.drained.map_or(seconds(station) as f64 * 1000.0, |at| (at - plan.fault.1) as f64 / 1e6);
+        let (name, peak) = (self.design.stations[station].name(), rate(f64::from(log.peak_queue) * self.design.scale));
+        let text = format!("{name} builds a backlog of {peak}, which drains in about {}.", roughly(ms));
+        Some(Cause { culprit: Culprit::Draining(station), text })
+    }
+}

@@ -1,0 +1,182 @@
+//! The state that each client keeps for a call, and the decision whether an attempt may be sent.
+
+use std::collections::VecDeque;
+
+use super::call::OpenCall;
+use super::model::{Failure, Guards, Time};
+use super::policies::{self, BreakerState, BudgetState, Meter, Throttle};
+use super::slab::Handle;
+use super::station::{Job, State};
+use super::{Engine, Outcome};
+
+/// The client of a call without guards.
+pub(super) const NO_CLIENT: u32 = u32::MAX;
+
+/// The hosts that a client tries before it gives up, which bounds the time of one attempt in a large fleet.
+const HOSTS_TRIED: u32 = 32;
+
+#[derive(Default)]
+pub(super) struct Client {
+    budget: BudgetState,
+    breaker: BreakerState,
+    throttle: Throttle,
+    meters: Vec<Meter>,
+    in_flight: u32,
+    /// Attempts that wait for a place in the pool; may hold handles of attempts that have ended.
+    pending: VecDeque<Handle>,
+    waiting: u32,
+    retries: u32,
+    /// The ends of its present ejections, in order.
+    ejections: VecDeque<Time>,
+}
+
+/// The view that one client has of one replica.
+#[derive(Default)]
+pub(super) struct Host {
+    breaker: BreakerState,
+    errors: u32,
+    ejected_until: Time,
+}
+
+/// The permission to send an attempt.
+pub(super) struct Permit {
+    pub replica: u32,
+    pub epoch: u32,
+    /// Whether it has to wait for a place in the pool.
+    pub waits: bool,
+}
+
+fn watches_hosts(guards: &Guards) -> bool {
+    guards.ejection.is_some() || guards.breaker.is_some_and(|breaker| breaker.per_host)
+}
+
+impl Engine<'_> {
+    /// Draws the client of a new call. Clients are created on first use, because a call may have very many.
+    pub(super) fn draw_client(&mut self, call: usize) -> u32 {
+        let c = &mut self.calls[call];
+        let guards = &c.model.guards;
+        let client = *c.clients.entry(self.random.below(c.model.clients)).or_insert_with(|| {
+            self.clients.push(Client { meters: policies::meters(&guards.gates), ..Client::default() });
+            self.clients.len() as u32 - 1
+        });
+        if let Some(budget) = &guards.budget {
+            self.clients[client as usize].budget.note_call(budget, self.now);
+        }
+        client
+    }
+
+    /// Applies the guards to an attempt for a replica; None if one of them stops it.
+    pub(super) fn permit(&mut self, open: &OpenCall, replica: u32) -> Option<Permit> {
+        let (c, client) = (&mut self.calls[open.call as usize], &mut self.clients[open.client as usize]);
+        let guards = &c.model.guards;
+        let waits = guards.pool.is_some_and(|pool| client.in_flight >= pool.size);
+        let unanswered = client.in_flight + client.waiting;
+        if guards.throttle.is_some_and(|k| self.random.chance(client.throttle.rejection(k, self.now, unanswered)))
+            || waits && guards.pool.is_some_and(|pool| client.waiting >= pool.pending)
+            || policies::enter(&guards.gates, &mut client.meters, &mut c.meters, self.now).is_err()
+        {
+            c.counts.rejected += 1;
+            return None;
+        }
+        let (first, n) = self.stations[c.model.to].in_rotation();
+        let mut pass = |replica: u32| {
+            let mut breaker = &mut client.breaker;
+            if watches_hosts(guards) {
+                let host = self.hosts.entry((open.client, replica)).or_default();
+                if self.now < host.ejected_until {
+                    return None;
+                }
+                if guards.breaker.is_some_and(|policy| policy.per_host) {
+                    breaker = &mut host.breaker;
+                }
+            }
+            let epoch = guards.breaker.as_ref().map_or(Some(0), |policy| breaker.pass(policy, self.now))?;
+            Some(Permit { replica, epoch, waits })
+        };
+        let permit = pass(replica).or_else(|| {
+            let others = if watches_hosts(guards) && n > 1 { n.min(HOSTS_TRIED) } else { 0 };
+            let start = self.random.below(n);
+            (0..others).find_map(|i| pass(first + (start + i) % n))
+        });
+        match permit {
+            Some(_) if waits => client.waiting += 1,
+            Some(_) => client.in_flight += 1,
+            None => {
+                c.counts.stopped += 1;
+                policies::leave(&guards.gates, &mut client.meters, &mut c.meters);
+            }
+        }
+        permit
+    }
+
+    pub(super) fn wait_for_pool(&mut self, client: u32, attempt: Handle) {
+        let client = &mut self.clients[client as usize];
+        if client.pending.len() > 2 * client.waiting as usize + 64 {
+            client.pending.retain(|pending| self.jobs.holds(*pending));
+        }
+        client.pending.push_back(attempt);
+    }
+
+    /// Tells the guards that an attempt has ended; without an outcome it was withdrawn.
+    pub(super) fn return_permit(&mut self, open: &OpenCall, attempt: &Job, outcome: Option<Outcome>) {
+        let (c, client) = (&mut self.calls[open.call as usize], &mut self.clients[open.client as usize]);
+        let (guards, now, failed) = (&c.model.guards, self.now, outcome.map(|outcome| outcome.is_err()));
+        policies::leave(&guards.gates, &mut client.meters, &mut c.meters);
+        if outcome == Some(Ok(())) {
+            client.throttle.note_accept();
+            if let Some(budget) = &guards.budget {
+                client.budget.note_success(budget, open.attempt > 1);
+            }
+        }
+        let mut breaker = &mut client.breaker;
+        if watches_hosts(guards) {
+            let host = self.hosts.entry((open.client, attempt.replica)).or_default();
+            if let Some(policy) = guards.ejection.filter(|_| now >= host.ejected_until) {
+                match outcome {
+                    Some(Ok(())) => host.errors = 0,
+                    None | Some(Err(Failure::Throttled)) => {}
+                    Some(Err(_)) => host.errors += 1,
+                }
+                while client.ejections.front().is_some_and(|until| *until <= now) {
+                    client.ejections.pop_front();
+                }
+                if host.errors >= policy.consecutive && client.ejections.len() < policy.most as usize {
+                    (host.errors, host.ejected_until) = (0, now + policy.length);
+                    client.ejections.push_back(host.ejected_until);
+                }
+            }
+            if guards.breaker.is_some_and(|policy| policy.per_host) {
+                breaker = &mut host.breaker;
+            }
+        }
+        if let Some(policy) = &guards.breaker {
+            breaker.note(policy, now, attempt.mark, failed);
+        }
+        if attempt.state == State::Pending {
+            client.waiting -= 1;
+            return;
+        }
+        match std::iter::from_fn(|| client.pending.pop_front()).find(|next| self.jobs.holds(*next)) {
+            Some(next) => {
+                client.waiting -= 1;
+                self.deliver_pending(next);
+            }
+            None => client.in_flight -= 1,
+        }
+    }
+
+    /// Charges a retry to the limits of its client, if they allow it.
+    pub(super) fn take_retry(&mut self, open: &OpenCall) -> bool {
+        let (guards, client) = (&self.calls[open.call as usize].model.guards, &mut self.clients[open.client as usize]);
+        // A call that is retrying already keeps its place among the concurrent retries.
+        let is_new = open.attempt == 1;
+        let allowed = !(is_new && guards.max_retries.is_some_and(|most| client.retries >= most))
+            && guards.budget.as_ref().is_none_or(|budget| client.budget.take(budget, self.now));
+        client.retries += u32::from(allowed && is_new);
+        allowed
+    }
+
+    pub(super) fn end_retries(&mut self, client: u32) {
+        self.clients[client as usize].retries -= 1;
+    }
+}
