@@ -5,8 +5,6 @@
 //! A command gathers its inputs, calls `report` and prints the result.
 
 pub mod args;
-pub mod asking;
-pub mod briefs;
 pub mod calc;
 pub mod commands;
 pub mod complete;
@@ -14,8 +12,9 @@ pub mod effects;
 pub mod error;
 pub mod output;
 pub mod plain;
-pub mod progress;
 pub mod table;
+#[path = "../tasks/mod.rs"]
+pub(crate) mod tasks;
 pub mod today;
 
 use std::ffi::OsString;
@@ -25,6 +24,7 @@ use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Subcommand};
 
+pub use crate::cli::tasks::{asking, briefs, progress};
 use crate::text::count;
 use args::Cli;
 use error::{Failure, Outcome, Verdict};
@@ -64,6 +64,12 @@ impl Context {
     /// Prints a note to stderr, and ignores write errors.
     pub fn say(&mut self, text: &str) {
         let _ = writeln!(std::io::stderr().lock(), "{}", clean(text));
+    }
+}
+
+impl briefs::WriteLog for Context {
+    fn wrote(&mut self, path: &Path) {
+        Self::wrote(self, path);
     }
 }
 

@@ -7,9 +7,11 @@ use std::io::{self, BufWriter, IsTerminal, Stdout, Write};
 
 use clap::ValueEnum;
 use serde::Serialize;
-use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
+use unicode_width::UnicodeWidthStr;
 
 use super::progress::Progress;
+pub(crate) use crate::cli::tasks::escape::escaped_json;
+pub use crate::cli::tasks::escape::{WIDTH, clean, clipped};
 
 /// When to use colour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
@@ -150,16 +152,6 @@ impl Write for Out {
     }
 }
 
-/// A text with control and direction characters as visible escapes; line ends and tabs stay.
-pub fn clean(text: &str) -> Cow<'_, str> {
-    escaped(text, |c| c.escape_unicode().to_string())
-}
-
-/// JSON with the same characters escaped. The serialiser leaves DEL and the C1 controls raw, and terminals obey U+009B.
-pub(crate) fn escaped_json(json: &str) -> Cow<'_, str> {
-    escaped(json, |c| format!("\\u{:04x}", u32::from(c)))
-}
-
 /// Applies [`escaped_json`] to a stream. `serde_json` writes whole characters, so each write is valid UTF-8.
 struct EscapingWriter<W>(W);
 
@@ -179,28 +171,6 @@ impl<W: Write> Write for EscapingWriter<W> {
     }
 }
 
-fn escaped(text: &str, escape: fn(char) -> String) -> Cow<'_, str> {
-    let bad = |c: char| {
-        (c.is_control() && !matches!(c, '\n' | '\t'))
-            || matches!(c, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
-    };
-    if !text.contains(bad) {
-        return Cow::Borrowed(text);
-    }
-    let mut out = String::with_capacity(text.len() + 8);
-    for c in text.chars() {
-        if bad(c) {
-            out.push_str(&escape(c));
-        } else {
-            out.push(c);
-        }
-    }
-    Cow::Owned(out)
-}
-
-/// The columns that prose is fitted to. It is fixed, so that a terminal and a log show the same lines.
-pub const WIDTH: usize = 80;
-
 /// Words as lines of at most [`WIDTH`] columns; lines after the first are indented further. A word is never split.
 pub fn wrapped<S: AsRef<str>>(indent: usize, words: impl IntoIterator<Item = S>) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
@@ -213,20 +183,6 @@ pub fn wrapped<S: AsRef<str>>(indent: usize, words: impl IntoIterator<Item = S>)
         }
     }
     lines
-}
-
-/// A source line after its position, cut at [`WIDTH`] columns but given at least 30.
-pub fn clipped(place: &str, source: &str) -> String {
-    let source = clean(source.trim());
-    let mut room = WIDTH.saturating_sub(place.width()).max(30);
-    if source.width() <= room {
-        return format!("{place}{source}");
-    }
-    let fits = |c: &char| {
-        room = room.saturating_sub(c.width().unwrap_or(1));
-        room >= 3
-    };
-    format!("{place}{}...", source.chars().take_while(fits).collect::<String>())
 }
 
 #[cfg(test)]

@@ -2,8 +2,7 @@
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
 
-use super::flag::Need;
-use super::{CALCULATORS, Calculator};
+use super::{CALCULATORS, Calculator, Need};
 use crate::cli::args::usage;
 
 /// The arguments after `calc`.

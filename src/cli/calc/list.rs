@@ -2,8 +2,7 @@
 
 use std::io::{self, Write};
 
-use super::flag::{Kind, Need};
-use super::{CALCULATORS, Calculator, Flag};
+use super::{CALCULATORS, Calculator, Flag, Kind, Need};
 use crate::cli::Context;
 use crate::cli::output::Style;
 use crate::cli::table::Table;

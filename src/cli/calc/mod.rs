@@ -1,124 +1,15 @@
-//! `dsbench calc`: one question answered without a brief. A calculator is one record: its flags, its results, the
-//! numbers whose pages explain it, and a function that calls `formulas`. Command line, help, `--list`, completion and
-//! JSON follow from the records.
+//! `dsbench calc`: one calculation without a brief, as a table or as JSON.
 
-mod answer;
 mod args;
-mod burst;
-mod compare;
-mod data;
-mod delay;
-mod distance;
-mod flag;
-mod inputs;
 mod list;
-mod overload;
-mod quorum;
-mod reliability;
-mod retry;
-mod shards;
-mod staleness;
-mod strategy;
-mod tail;
-mod timing;
 
-pub use answer::{Cell, Results};
 pub use args::Args;
-pub use flag::{Flag, Kind, Need, optional, required, with_default};
-pub use inputs::Inputs;
 
-use super::Context;
-use super::error::{Failure, Outcome, Verdict};
-use crate::formulas::OutOfDomain;
-
-/// Imports that all calculators share.
-mod prelude {
-    pub use super::Kind::{Count, Drift, Number, PerYear, Rate, Share, Size, Span, Text, Words};
-    pub use super::*;
-    pub use crate::cli::progress::Progress;
-    pub use crate::numbers::Amount;
-}
-
-/// A calculator.
-#[derive(Debug)]
-pub struct Calculator {
-    /// Its name: `quorum`.
-    pub name: &'static str,
-    /// One line on what it answers.
-    pub about: &'static str,
-    /// Its flags.
-    pub flags: &'static [Flag],
-    /// Its possible results: key in JSON, unit, label in the table. Which of them depends on the flags.
-    pub results: &'static [(&'static str, &'static str, &'static str)],
-    /// The numbers it computes; their pages give formula, assumptions and source.
-    pub numbers: &'static [&'static str],
-    /// Flags that work, for help and tests.
-    pub example: &'static str,
-    /// Runs the calculation.
-    pub run: fn(&Inputs, &mut Results) -> Result<(), Failure>,
-}
-
-impl Calculator {
-    /// The results for some inputs.
-    fn results(&self, inputs: &Inputs) -> Result<Results, Failure> {
-        let mut results = Results { declared: self.results, all: Vec::new() };
-        (self.run)(inputs, &mut results)?;
-        Ok(results)
-    }
-}
-
-/// Every calculator, in the order of the list.
-pub static CALCULATORS: &[&Calculator] = &[
-    &quorum::QUORUM,
-    &strategy::SEARCH,
-    &compare::COMPARE,
-    &staleness::STALENESS,
-    &reliability::SLO,
-    &reliability::AVAILABILITY,
-    &retry::RETRY,
-    &retry::BACKOFF,
-    &retry::DEADLINE,
-    &tail::TAIL,
-    &tail::HEDGE,
-    &tail::QUEUE,
-    &burst::BURST,
-    &tail::CONCURRENCY,
-    &tail::USL,
-    &shards::HOT_KEY,
-    &shards::RING,
-    &shards::BINS,
-    &shards::REBALANCE,
-    &timing::LEASE,
-    &timing::FAILOVER,
-    &reliability::DURABILITY,
-    &overload::BUDGET,
-    &overload::TIMELINE,
-    &overload::CONTENTION,
-    &overload::METASTABLE,
-    &overload::EJECTION,
-    &overload::HERD,
-    &overload::CACHE,
-    &overload::BREAKER,
-    &distance::COMMIT,
-    &distance::SUSPICION,
-    &distance::ZONES,
-    &distance::PARTITION,
-    &distance::REGIONS,
-    &data::RPO,
-    &data::CONFLICT,
-    &data::REPAIR,
-    &data::FOLLOWER,
-    &data::LOG,
-    &data::TRANSACTION,
-    &data::DEDUP,
-    &data::CANARY,
-];
-
-impl From<OutOfDomain> for Failure {
-    fn from(e: OutOfDomain) -> Self {
-        Self::new(e)
-    }
-}
+use crate::cli::prelude::*;
+pub use crate::cli::tasks::calc::{
+    CALCULATORS, Calculator, Cell, Flag, Inputs, Kind, Need, Results, optional, required, with_default,
+};
+use crate::report::calc;
 
 pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let Some(calculator) = args.calculator else {
@@ -130,43 +21,24 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     for flag in inputs.unused() {
         context.say(&format!("--{flag} has no effect here; see `dsbench calc {} --help`", calculator.name));
     }
-    answer::write(calculator, &inputs, &results, args.json, context)?;
+    write(calculator, &inputs, &results, args.json, context)?;
     Ok(Verdict::Yes)
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_example_runs_and_gives_only_declared_results() {
-        for c in CALCULATORS {
-            let inputs = inputs::tests::from_example(c);
-            let results = c.results(&inputs).unwrap_or_else(|e| panic!("{}: {:?}", c.name, e.lines));
-            assert!(!results.all.is_empty(), "{} gives nothing for its example", c.name);
-            for (key, cell) in &results.all {
-                assert!(c.results.iter().any(|r| r.0 == *key), "{}: {key} is not among its results", c.name);
-                assert!(cell.finite(), "{}: {key} is not finite", c.name);
-            }
-        }
+fn write(c: &Calculator, inputs: &Inputs, results: &Results, json: bool, context: &mut Context) -> io::Result<()> {
+    let out = &mut context.out;
+    if json {
+        let results = results.all.iter().map(|(key, cell)| (*key, cell.for_report())).collect();
+        return out.json(&calc::report(c.name, c.numbers, inputs.for_report(), results));
     }
-
-    #[test]
-    fn names_are_unique_and_pages_exist() {
-        for (i, c) in CALCULATORS.iter().enumerate() {
-            assert!(CALCULATORS[..i].iter().all(|o| o.name != c.name), "two calculators are called {}", c.name);
-            for id in c.numbers {
-                assert!(crate::reference::page(id).is_some(), "{}: no page for {id}", c.name);
-            }
-            for (j, flag) in c.flags.iter().enumerate() {
-                assert!(c.flags[..j].iter().all(|o| o.name != flag.name), "{}: two flags --{}", c.name, flag.name);
-                assert!(
-                    !flag.doc.is_empty() && !flag.doc.ends_with('.'),
-                    "{} --{}: one line, no full stop",
-                    c.name,
-                    flag.name
-                );
-            }
-        }
+    let mut table = Table::new();
+    for (label, value) in results.rows() {
+        table.row([label, &value]);
     }
+    table.write(out, 0, Some((1, Style::Cyan)))?;
+    if let [first, others @ ..] = c.numbers {
+        let others = if others.is_empty() { String::new() } else { format!(" (also {})", others.join(", ")) };
+        writeln!(out, "\nFormulas, assumptions and sources: dsbench reference {first}{others}")?;
+    }
+    Ok(())
 }

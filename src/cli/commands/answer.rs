@@ -1,10 +1,9 @@
 //! `dsbench answer`: applies the output of AskUserQuestion, and lists the invalid answers and the effect of the others.
 
-use crate::cli::asking::known;
+use crate::cli::asking::read_answers;
 use crate::cli::commands::ask::load_or_say;
 use crate::cli::prelude::*;
-use crate::questions::Walk;
-use crate::questions::askuser::{Applied, apply_answers};
+use crate::questions::askuser::Applied;
 use crate::review::handoff;
 use crate::session::analysis;
 use crate::session::view_model::Difference;
@@ -30,7 +29,7 @@ pub struct Args {
 
 pub fn run(args: &Args, context: &mut Context) -> Outcome {
     not_stdin(&args.file)?;
-    let today = Some(context.today()?);
+    let today = context.today()?;
     let loaded = load_or_say(&args.file)?;
     let stdin = Path::new("-");
     let (name, text) = if args.answers == stdin {
@@ -45,13 +44,11 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         })
     })?;
     let (after, (before, applied)) = change(loaded, &args.file, context, |loaded| {
-        let before = analysis::of(&loaded.brief, today);
-        let figure = |id: &str, place: &str| before.figure(id, place);
-        let applied = apply_answers(&known(&loaded.brief, &before, &figure), &Walk::default(), &document)
+        let (before, applied) = read_answers(loaded, &document, today)
             .map_err(|all| Failure::at(all.iter().map(|p| format!("{name}: {p}")).collect()))?;
         Ok((loaded.edited(&applied.edits)?, (before, applied)))
     })?;
-    let difference = analysis::difference(&before, &analysis::of(&after.brief, today));
+    let difference = analysis::difference(&before, &analysis::of(&after.brief, Some(today)));
     let unchanged = format!("no question was answered; {} is unchanged", after.name);
     // Answers that change nothing must fail, or a client that loops until nothing is open would never end.
     let given = document["answers"].as_object().is_some_and(|answers| !answers.is_empty());

@@ -1,6 +1,6 @@
 //! `dsbench ask`: the next questions, as AskUserQuestion input or as line prompts.
 
-use crate::cli::asking::{PathName, known, route, seen, start};
+use crate::cli::asking::{PathName, drop_seen, known, route, start};
 use crate::cli::plain;
 use crate::cli::prelude::*;
 use crate::questions::Walk;
@@ -41,13 +41,10 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let known = known(&loaded.brief, &facts, &figure);
     let walk = Walk::default();
     let mut route = route(&known, &walk, args.path)?;
-    let all = route.steps.len();
-    if route.again {
-        route.steps.retain(|step| !seen(&known, step));
-    }
+    let dropped = drop_seen(&known, &mut route);
     let steps = batch(&known, &route, usize::from(args.limit));
     context.out.json(&report::ask::report(&known, &walk, &facts, &steps, today))?;
-    if steps.is_empty() && all > route.steps.len() {
+    if steps.is_empty() && dropped {
         let name = shown(&args.file);
         context.say(&format!("no new questions; `dsbench ask {name}` asks those again that are still open"));
     }

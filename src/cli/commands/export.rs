@@ -1,13 +1,12 @@
 //! `dsbench export`: the brief as a markdown document.
 
-use crate::cli::briefs::{all_read, document_name, judge, load_each};
+use crate::cli::briefs::{all_read, document_name, load_each};
 use crate::cli::prelude::*;
-use crate::cli::progress::sampled;
-use crate::export::{self, Overrides, RECORD, format_of, origin};
-use crate::numbers::System;
+use crate::cli::tasks::export::{Rendered, render, write_files};
+use crate::export::{RECORD, format_of, origin};
 use crate::report::export::{ExportedFile, FileState};
-use crate::store::export_target::{OutDir, Written};
-use crate::store::{Error, source_of};
+use crate::store::Error;
+use crate::store::export_target::OutDir;
 
 /// Export briefs as Markdown documents
 ///
@@ -48,14 +47,6 @@ pub enum With {
     Svg,
 }
 
-/// A file that is rendered but not yet written.
-struct Rendered<'a> {
-    /// The brief.
-    from: &'a Path,
-    name: String,
-    text: String,
-}
-
 pub fn run(args: &Args, context: &mut Context) -> Outcome {
     reject_name_clashes(&args.files)?;
     let (loaded, unread) = load_each(&args.files);
@@ -94,17 +85,10 @@ fn print(files: &[StatusLine], json: bool, context: &mut Context) -> io::Result<
     files.iter().filter(|file| !file.hidden).try_for_each(|file| writeln!(context.out, "{}", clean(&file.line)))
 }
 
-/// The files of an export by name, the document first. No date goes in, so that the same brief always gives the same
-/// bytes.
+/// The files of an export by name, the document first, with the templates of the user.
 pub fn files(loaded: &Loaded, path: &Path, folder: &Path, pictures: bool) -> Result<Vec<(String, String)>, Failure> {
-    let world = System::new(&loaded.brief);
-    let figures = sampled(&world);
-    let _progress = Progress::start("exporting");
-    let report = export::report(&world, &figures, None);
-    let source = source_of(folder, path);
-    let overrides: Overrides = crate::store::templates::read(&crate::store::Dirs::from_env()?)?;
-    let name = document_name(path);
-    export::files(&world, &figures, &report, &source, &overrides, &name, pictures).map_err(Failure::new)
+    let overrides = crate::store::templates::read(&crate::store::Dirs::from_env()?)?;
+    render(loaded, path, folder, &overrides, pictures)
 }
 
 /// Fails if two briefs would be exported to the same document.
@@ -116,13 +100,6 @@ fn reject_name_clashes(files: &[PathBuf]) -> Result<(), Failure> {
         }
     }
     Ok(())
-}
-
-impl Rendered<'_> {
-    /// Fails if the existing file was edited by hand, is foreign, or belongs to another brief.
-    fn check_replaceable(&self, dir: &OutDir) -> Result<(), Error> {
-        dir.look(self.from, &self.name, &self.text, |old| judge(&self.name, old))
-    }
 }
 
 fn check(rendered: &[Rendered<'_>], out: &Path, context: &mut Context) -> Result<Vec<StatusLine>, Failure> {
@@ -184,29 +161,11 @@ fn write(
     force: bool,
     context: &mut Context,
 ) -> Result<Vec<StatusLine>, Failure> {
-    if let Some(dir) = OutDir::find(out)?.filter(|_| !force) {
-        // All files that cannot be replaced are reported at once.
-        let refused = rendered.iter().filter_map(|r| r.check_replaceable(&dir).err()).map(Failure::from);
-        refused.reduce(Failure::and).map_or(Ok(()), Err)?;
-    }
-    let files: Vec<(&Path, &str, &str)> = rendered.iter().map(|r| (r.from, r.name.as_str(), r.text.as_str())).collect();
     let mut all: Vec<StatusLine> = Vec::new();
-    for (r, (path, written)) in rendered.iter().zip(OutDir::make(out)?.write_all(&files, force, judge)?) {
-        if written != Written::Unchanged {
-            context.wrote(&path);
-        }
-        let (state, word) = match written {
-            Written::Created => (FileState::Created, "wrote"),
-            Written::Replaced => (FileState::Replaced, "wrote"),
-            Written::Unchanged => (FileState::Unchanged, "unchanged"),
-        };
+    for (r, file) in rendered.iter().zip(write_files(rendered, out, force, context)?) {
+        let word = if file.state == FileState::Unchanged { "unchanged" } else { "wrote" };
         let hidden = is_record(&r.name) && all.last().is_some_and(|document| document.line.starts_with(word));
-        let file = shown(&path);
-        all.push(StatusLine {
-            line: format!("{word} {file}"),
-            file: ExportedFile { brief: shown(r.from), file, state },
-            hidden,
-        });
+        all.push(StatusLine { line: format!("{word} {}", file.file), file, hidden });
     }
     Ok(all)
 }

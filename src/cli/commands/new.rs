@@ -1,6 +1,5 @@
 //! `dsbench new`: writes a commented, valid brief.
 
-use std::ffi::OsStr;
 use std::str::FromStr;
 
 use crate::brief::reader::did_you_mean;
@@ -8,8 +7,8 @@ use crate::brief::schema::with_directive;
 use crate::brief::{Edit, Trigger, rewrite};
 use crate::cli::commands::presets::unknown;
 use crate::cli::prelude::*;
+use crate::cli::tasks::new::{create, title};
 use crate::questions::skeleton;
-use crate::store::{create_new, schema_beside};
 use crate::templates;
 
 /// Create a new brief with a comment on each table
@@ -46,9 +45,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         edits.push(Edit::set("brief.trigger", trigger.word()));
     }
     let text = rewrite(text, &edits).map_err(Failure::new)?;
-    create_new(&args.file, text.as_bytes(), args.force)?;
-    context.wrote(&args.file);
-    let schema = schema_beside(&args.file, &text)?;
+    let schema = create(&args.file, &text, args.force, context)?;
     let schema = schema.as_deref().map(shown);
     if args.json {
         context.out.json(&report::new::report(&shown(&args.file), args.preset.as_deref(), schema.as_deref()))?;
@@ -61,17 +58,6 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     Ok(Verdict::Yes)
 }
 
-/// A title from the file's name: `order-service.brief.toml` is "Order service".
-fn title(name: Option<&OsStr>) -> String {
-    let name = name.unwrap_or_default().to_string_lossy();
-    let stem = name.strip_suffix(".toml").unwrap_or(&name);
-    let stem = stem.strip_suffix(".brief").unwrap_or(stem);
-    let words: String = stem.chars().map(|c| if matches!(c, '-' | '_' | '.') { ' ' } else { c }).collect();
-    let words: String = words.split_whitespace().collect::<Vec<_>>().join(" ").chars().take(80).collect();
-    let mut chars = words.chars().filter(|c| !c.is_control());
-    chars.next().map_or_else(|| "Untitled".to_owned(), |first| first.to_uppercase().chain(chars).collect())
-}
-
 fn not_a_trigger(word: &str) -> Failure {
     let words = Trigger::ALL.iter().map(|t| t.word());
     let failure = Failure::new(format_args!(
@@ -81,17 +67,5 @@ fn not_a_trigger(word: &str) -> Failure {
     match did_you_mean(word, words) {
         Some(hint) => failure.hint(hint),
         None => failure,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn titles_come_from_file_names() {
-        assert_eq!(title(Some(OsStr::new("order-service.brief.toml"))), "Order service");
-        assert_eq!(title(Some(OsStr::new(".brief.toml"))), "Untitled");
-        assert_eq!(title(None), "Untitled");
     }
 }

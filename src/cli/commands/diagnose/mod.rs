@@ -2,10 +2,9 @@
 
 mod text;
 
-use crate::brief::Symptom;
-use crate::brief::reader::did_you_mean;
 use crate::cli::prelude::*;
-use crate::diagnose::{Answer, Answers, Asked, Hypothesis, TREES, Tree, diagnose, edits, symptoms};
+use crate::cli::tasks::diagnosis::{observe, set_answer, stated_symptoms, suggestion};
+use crate::diagnose::{Answers, Asked, Hypothesis, diagnose, edits};
 use crate::report::diagnose::AffectedSystem;
 
 /// Find the likely causes of an incident, and what to check and do next
@@ -37,7 +36,7 @@ pub struct Args {
 
 pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let answers = parse_answers(&args.answer)?;
-    let mut observed = parse_symptoms(&args.symptom)?;
+    let mut observed = observe(&args.symptom, "`dsbench diagnose` lists the symptoms")?;
     let to_apply = args.apply.as_deref().map(hypothesis).transpose()?;
     let mut system = None;
     if let Some(path) = &args.file {
@@ -46,10 +45,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         }
         let loaded = load(path)?;
         if observed.is_empty() {
-            let incident = loaded.brief.brief.as_ref().and_then(|b| b.incident.as_ref());
-            let stated = incident.and_then(|i| i.symptoms.as_ref());
-            observed
-                .extend(stated.into_iter().flatten().map(|s| (s.word().to_owned(), symptoms::trees_of(*s).collect())));
+            observed = stated_symptoms(&loaded.brief);
         }
         system = Some(AffectedSystem::analyse(loaded.brief, context.today()?));
     }
@@ -71,38 +67,12 @@ fn parse_answers(given: &[String]) -> Result<Answers, Failure> {
             wrong.push(format!("error: --answer {text}: expected ID=ANSWER, such as 5.3.q2=yes"));
             continue;
         };
-        match word.trim().parse::<Answer>() {
-            Ok(answer) if answers.set(id, answer) => {}
-            Ok(_) => {
-                wrong.push(format!("error: --answer {text}: unknown question \"{}\"{}", id.trim(), suggestion(id)));
-            }
-            Err(why) => wrong.push(format!("error: --answer {text}: {why}")),
-        }
+        wrong.extend(set_answer(&mut answers, id, word).err().map(|why| format!("error: --answer {text}: {why}")));
     }
     if wrong.is_empty() {
         return Ok(answers);
     }
     Err(Failure::at(wrong).hint("`dsbench diagnose --symptom ID` lists the questions of its trees"))
-}
-
-fn suggestion(id: &str) -> String {
-    let ids = TREES.iter().flat_map(|t| t.questions.iter().map(|q| q.id).chain(t.hypotheses.iter().map(|h| h.id)));
-    did_you_mean(id.trim(), ids).map_or(String::new(), |hint| format!("; {hint}"))
-}
-
-/// Each symptom with the trees that it opens.
-fn parse_symptoms(given: &[String]) -> Result<Vec<(String, Vec<&'static Tree>)>, Failure> {
-    let mut observed = Vec::new();
-    for text in given {
-        let trees = symptoms::find(text);
-        if trees.is_empty() {
-            let failure = Failure::new(format_args!("no diagnosis tree matches \"{text}\""));
-            let names = TREES.iter().map(|t| t.slug).chain(Symptom::ALL.iter().map(|s| s.word()));
-            return Err(failure.near(text, names, "`dsbench diagnose` lists the symptoms"));
-        }
-        observed.push((text.clone(), trees));
-    }
-    Ok(observed)
 }
 
 fn hypothesis(id: &str) -> Result<&'static Hypothesis, Failure> {

@@ -1,7 +1,6 @@
 //! `dsbench handoff`: writes the package for an external reviewer, and on request runs a read-only client on it. The
 //! reply is saved unchanged; `review --reply` imports it.
 
-mod owner;
 mod process;
 
 use std::time::Duration;
@@ -9,13 +8,11 @@ use std::time::Duration;
 use clap::ValueEnum;
 
 use crate::brief::Span;
-use crate::cli::briefs::{Behind, document_name, judge};
-use crate::cli::output::escaped_json;
+use crate::cli::briefs::{Behind, judge};
 use crate::cli::prelude::*;
-use crate::numbers::{System, derive_in};
-use crate::report::check::{CheckRun, CheckedBrief, json};
-use crate::review::handoff::{self, About, CLIENTS, Input, Package, Role, package};
-use crate::rules;
+use crate::cli::tasks::escape::escaped_json;
+use crate::cli::tasks::handoff::{PreparedPackage, Request, default_folder, write_package};
+use crate::review::handoff::{self, About, CLIENTS, Role};
 use crate::store::export_target::OutDir;
 use crate::store::{Dirs, config};
 
@@ -75,15 +72,9 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let path = Behind::of(&args.file)?.path;
     not_stdin(&path)?;
     let loaded = load(&path)?;
-    let prepared = prepare(&loaded, &path, args, (about, role), context)?;
-    let dir = OutDir::make(&prepared.folder)?;
-    owner::claim(&dir, &path, &loaded)?;
-    context.wrote(&prepared.folder);
-    for (name, content) in &prepared.package.files {
-        let json = Path::new(name).extension().is_some_and(|end| end == "json");
-        let content = if json { escaped_json(content) } else { content.into() };
-        dir.write(&path, name, &content, true, |old| judge(name, old))?;
-    }
+    let folder = args.out.clone().unwrap_or_else(|| default_folder(&path));
+    let request = Request { about, role, cli: &args.cli, folder, today: context.today()? };
+    let prepared = write_package(&loaded, &path, request, context)?;
     writeln!(context.out, "wrote {}", clean(&shown(&prepared.folder)))?;
     for (name, _) in &prepared.package.files {
         writeln!(context.out, "  {}", clean(name))?;
@@ -98,44 +89,6 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let reply = shown(&prepared.folder.join("reply.json"));
     writeln!(context.out, "To import the reply: dsbench review {} --reply {}", clean(&file), clean(&reply))?;
     Ok(Verdict::Yes)
-}
-
-/// A package and its output folder.
-struct PreparedPackage {
-    package: Package,
-    folder: PathBuf,
-}
-
-fn prepare(
-    loaded: &Loaded,
-    path: &Path,
-    args: &Args,
-    (about, role): (About, Role),
-    context: &Context,
-) -> Result<PreparedPackage, Failure> {
-    let world = System::new(&loaded.brief);
-    let figures = derive_in(&world);
-    let report = rules::check(&world, &figures, Some(context.today()?));
-    let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-    // The findings leave this machine, so they name the file without its folder.
-    let checked = [CheckedBrief::from_report(&name, &loaded.brief, &loaded.text.body, report.clone())];
-    let findings = serde_json::to_string_pretty(&json::report(CheckRun::unfiltered(&checked)))? + "\n";
-    let stem = document_name(path).trim_end_matches(".md").to_owned();
-    let folder = args.out.clone().unwrap_or_else(|| Path::new("handoff").join(stem));
-    let absolute = std::path::absolute(&folder).map_err(|e| Failure::new(format_args!("{}: {e}", shown(&folder))))?;
-    let input = Input {
-        brief: &loaded.brief,
-        figures: &figures,
-        report: &report,
-        name: &name,
-        text: &loaded.text.body,
-        findings: &findings,
-        about,
-        cli: &args.cli,
-        role,
-    };
-    let package = package(&input, &absolute.to_string_lossy()).map_err(Failure::new)?;
-    Ok(PreparedPackage { package, folder })
 }
 
 /// The command that the user configured for a client.

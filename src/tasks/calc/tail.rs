@@ -1,6 +1,6 @@
 //! Calculators about load and latency: fan-out, hedging, queues, concurrency, scalability.
 
-use crate::cli::calc::prelude::*;
+use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::concurrency::{self, Usl, UslPeak};
 use crate::formulas::{queueing, tail};
 

@@ -2,7 +2,7 @@
 //! quorums to choose at all.
 
 use crate::brief::Fraction;
-use crate::cli::calc::prelude::*;
+use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::quorum::search::{MOST_NODES, Wanted, search};
 use crate::formulas::quorum::{Error, Limits, Mix, Objective, Profile, Strategy, System, sets};
 

@@ -1,7 +1,11 @@
 //! Records the brief of a package, because briefs of the same name in different folders share a default package folder.
 
+use std::path::Path;
+
+use super::briefs::Loaded;
+use super::failure::Failure;
 use crate::brief;
-use crate::cli::prelude::*;
+use crate::store::error::shown;
 use crate::store::export_target::{Existing, OutDir};
 use crate::store::sources::relative;
 

@@ -4,7 +4,7 @@ use super::inputs::missing;
 use super::strategy;
 use super::strategy::{MIX, READ_CAPACITY, READ_FRACTION, WRITE_CAPACITY};
 use crate::brief::Fraction;
-use crate::cli::calc::prelude::*;
+use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::quorum::{self, Fates, Group, System, nwr, parse::parse};
 
 impl From<quorum::Error> for Failure {

@@ -1,7 +1,7 @@
 //! Calculators for distributed replicas: commits over distances, partitions, prices of regions, spare zones, failure
 //! detectors.
 
-use crate::cli::calc::prelude::*;
+use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::{capacity, latency, replicas, suspicion};
 
 /// `calc commit`.

@@ -1,7 +1,7 @@
 //! Calculators about overload: retry budgets, timeouts across tiers, thundering herds, cold caches, breakers, and
 //! metastable failures.
 
-use crate::cli::calc::prelude::*;
+use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::backoff::{Backoff, Growth, Jitter};
 use crate::formulas::ejection::{self, Ejection};
 use crate::formulas::retry::budget;

@@ -3,14 +3,24 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use super::Context;
-use super::error::Failure;
-use super::output::clipped;
+use super::escape::clipped;
+use super::failure::Failure;
 use crate::brief::read::Lines;
 use crate::brief::{self, Brief, Edit, Migrated, Problem};
 use crate::export::{self, Standing, brief_hash, origin};
 use crate::report::check::{MissingTarget, ReadProblem, UnreadableFile};
 use crate::store::{self, Text, error::shown, export_target::Existing};
+
+/// Receives the files that a task writes, so that a later failure can name them.
+pub trait WriteLog {
+    fn wrote(&mut self, path: &Path);
+}
+
+impl WriteLog for Vec<String> {
+    fn wrote(&mut self, path: &Path) {
+        self.push(shown(path));
+    }
+}
 
 /// A brief with the text it came from.
 #[derive(Debug)]
@@ -234,7 +244,7 @@ impl Loaded {
 
     /// Saves the text with the file's line endings. Returns false and writes nothing if the file changed since it was
     /// read.
-    pub fn save(&mut self, path: &Path, context: &mut Context) -> Result<bool, Failure> {
+    pub fn save(&mut self, path: &Path, log: &mut dyn WriteLog) -> Result<bool, Failure> {
         let alone = store::saving(path);
         let there = store::load::read(path)?;
         if there.hash != self.text.hash {
@@ -247,7 +257,7 @@ impl Loaded {
         store::write_atomic(path, &bytes)?;
         drop(alone);
         self.text.hash = store::sha256(&bytes);
-        context.wrote(path);
+        log.wrote(path);
         Ok(true)
     }
 }
@@ -257,12 +267,12 @@ impl Loaded {
 pub fn change<T>(
     mut loaded: Loaded,
     path: &Path,
-    context: &mut Context,
+    log: &mut dyn WriteLog,
     mut make: impl FnMut(&Loaded) -> Result<(Loaded, T), Failure>,
 ) -> Result<(Loaded, T), Failure> {
     loop {
         let (mut after, made) = make(&loaded)?;
-        if after.text.body == loaded.text.body || after.save(path, context)? {
+        if after.text.body == loaded.text.body || after.save(path, log)? {
             return Ok((after, made));
         }
         loaded = load(path)?;

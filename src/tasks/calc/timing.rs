@@ -1,6 +1,6 @@
 //! Calculators about time: leases and failover.
 
-use crate::cli::calc::prelude::*;
+use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::failover::{self, Election};
 use crate::formulas::{consensus, lease};
 

@@ -1,7 +1,7 @@
 //! Calculators about data that is lost, diverges or comes twice: lag, conflicts, tombstones, followers, logs,
 //! deduplication, transactions over several parties, canaries.
 
-use crate::cli::calc::prelude::*;
+use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::dedup::{self, Redelivery};
 use crate::formulas::rpo::{self, Lost};
 use crate::formulas::{canary, commit, conflict, consensus, lease, replicas};

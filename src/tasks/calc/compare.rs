@@ -1,7 +1,7 @@
 //! `calc compare`: quorum systems side by side.
 
 use super::strategy::{MIX, READ_CAPACITY, READ_FRACTION, WRITE_CAPACITY, mix};
-use crate::cli::calc::prelude::*;
+use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::quorum::{Error, Limits, Objective, Profile, System};
 
 /// `calc compare`.

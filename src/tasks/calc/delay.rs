@@ -2,7 +2,7 @@
 //! 0.6*exp(5ms)`, and `samples(FILE)`. The distributions are in `formulas::staleness`.
 
 use crate::brief::Span;
-use crate::cli::error::Failure;
+use crate::cli::tasks::failure::Failure;
 use crate::formulas::staleness::Delay;
 
 /// The accepted syntax, for error messages.

@@ -1,6 +1,6 @@
 //! Calculators about calls: retries over layers, backoff schedules, deadlines.
 
-use crate::cli::calc::prelude::*;
+use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::backoff::{self, Backoff, Delays, Growth, Jitter, Polly};
 use crate::formulas::retry::layer::{self, Layer};
 use crate::formulas::retry::product::{NAMES, product};

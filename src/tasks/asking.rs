@@ -1,14 +1,16 @@
-//! Selects the next questions for a brief: the requested path, then the paths that follow it.
+//! Selects the next questions for a brief, and applies answers to it.
 
 use std::path::Path;
 
 use clap::ValueEnum;
 
-use super::error::Failure;
-use crate::brief::Brief;
+use super::briefs::Loaded;
+use super::failure::Failure;
+use crate::brief::{Brief, Date};
+use crate::questions::askuser::{Applied, apply_answers};
 use crate::questions::{Known, Route, Step, Walk};
 use crate::rules::Severity;
-use crate::session::analysis::Facts;
+use crate::session::analysis::{self, Facts};
 
 /// The path through the questions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -60,6 +62,27 @@ pub fn seen(known: &Known<'_>, step: &Step) -> bool {
     let open = brief.open_question.iter().filter_map(|q| q.path.as_deref());
     let rows: Vec<&str> = open.chain(brief.skipped.iter().filter_map(|s| s.path.as_deref())).collect();
     step.key_paths(known).iter().all(|path| rows.contains(&path.as_str()))
+}
+
+/// Drops the steps that a client without state has asked before. Returns whether there were any.
+pub(crate) fn drop_seen(known: &Known<'_>, route: &mut Route) -> bool {
+    let all = route.steps.len();
+    if route.again {
+        route.steps.retain(|step| !seen(known, step));
+    }
+    all > route.steps.len()
+}
+
+/// Reads a document in the shape of AskUserQuestion output. Returns the facts before the answers, and their edits.
+pub(crate) fn read_answers(
+    loaded: &Loaded,
+    document: &serde_json::Value,
+    today: Date,
+) -> Result<(Facts, Applied), Vec<crate::questions::Error>> {
+    let before = analysis::of(&loaded.brief, Some(today));
+    let figure = |id: &str, place: &str| before.figure(id, place);
+    let applied = apply_answers(&known(&loaded.brief, &before, &figure), &Walk::default(), document)?;
+    Ok((before, applied))
 }
 
 /// The hint for a brief that does not exist.

@@ -1,6 +1,6 @@
 //! Calculators about objectives: budgets, burn rates, availability of compositions, durability.
 
-use crate::cli::calc::prelude::*;
+use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::availability as avail;
 use crate::formulas::durability::{self, Repair};
 use crate::formulas::{alert_windows, slo};

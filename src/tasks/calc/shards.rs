@@ -1,6 +1,6 @@
 //! Calculators about shards: hot keys, rings, moving data.
 
-use crate::cli::calc::prelude::*;
+use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::placement::{Skewed, fullest_shard};
 use crate::formulas::{bins, rebalance, ring, zipf};
 

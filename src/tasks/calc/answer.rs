@@ -1,11 +1,5 @@
-//! The results of a calculator, as a table or as JSON.
+//! The results of a calculator.
 
-use std::io::{self, Write};
-
-use super::{Calculator, Inputs};
-use crate::cli::Context;
-use crate::cli::output::Style;
-use crate::cli::table::Table;
 use crate::formulas::availability::Availability;
 use crate::numbers::Amount;
 use crate::report::calc::{self, OneOrMany};
@@ -40,7 +34,7 @@ impl Cell {
         }
     }
 
-    fn for_report(&self) -> OneOrMany<'_> {
+    pub(crate) fn for_report(&self) -> OneOrMany<'_> {
         match self {
             Self::One(a) => OneOrMany::One(calc::amount(a)),
             Self::Many(all) => OneOrMany::Many(all.iter().map(calc::amount).collect()),
@@ -119,6 +113,12 @@ impl Results {
         self.declared.iter().find(|r| r.0 == key).map_or("", |r| r.1)
     }
 
+    /// The label of each result, with its value in words.
+    pub(crate) fn rows(&self) -> impl Iterator<Item = (&'static str, String)> {
+        let label = |key: &'static str| self.declared.iter().find(|r| r.0 == key).map_or(key, |r| r.2);
+        self.all.iter().map(move |(key, cell)| (label(key), cell.shown()))
+    }
+
     /// Adds a value, if there is one.
     pub fn put(&mut self, key: &'static str, value: impl Given) {
         self.all.extend(value.amount(self.unit(key)).map(|amount| (key, Cell::One(amount))));
@@ -134,23 +134,4 @@ impl Results {
     pub fn texts(&mut self, key: &'static str, texts: Vec<String>) {
         self.all.push((key, Cell::Texts(texts)));
     }
-}
-
-pub fn write(c: &Calculator, inputs: &Inputs, results: &Results, json: bool, context: &mut Context) -> io::Result<()> {
-    let out = &mut context.out;
-    if json {
-        let results = results.all.iter().map(|(key, cell)| (*key, cell.for_report())).collect();
-        return out.json(&calc::report(c.name, c.numbers, inputs.for_report(), results));
-    }
-    let mut table = Table::new();
-    for (key, cell) in &results.all {
-        let label = c.results.iter().find(|r| r.0 == *key).map_or(*key, |r| r.2);
-        table.row([label, &cell.shown()]);
-    }
-    table.write(out, 0, Some((1, Style::Cyan)))?;
-    if let [first, others @ ..] = c.numbers {
-        let others = if others.is_empty() { String::new() } else { format!(" (also {})", others.join(", ")) };
-        writeln!(out, "\nFormulas, assumptions and sources: dsbench reference {first}{others}")?;
-    }
-    Ok(())
 }

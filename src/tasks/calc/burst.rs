@@ -1,6 +1,6 @@
 //! The burst calculator: backlog, and requests rejected by a limit.
 
-use crate::cli::calc::prelude::*;
+use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::queueing::{burst, held, limited};
 
 /// `calc burst`.
