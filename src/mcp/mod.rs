@@ -1,1 +1,16 @@
-//! The Model Context Protocol server.
+//! The server for coding agents: a shell that offers tasks and reports over the Model Context Protocol.
+//!
+//! Only `server` knows the protocol and runs asynchronously. A tool is a record in `tools` with an ordinary function from
+//! its arguments to a JSON object.
+
+mod arguments;
+mod edits;
+mod form;
+mod pages;
+mod prompts;
+mod result;
+mod root;
+mod server;
+mod tools;
+
+pub(crate) use server::serve;

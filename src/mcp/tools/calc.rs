@@ -1,0 +1,91 @@
+//! The tool `calc`: one calculation without a brief.
+
+use super::prelude::*;
+use crate::brief::reader::did_you_mean;
+use crate::cli::tasks::calc::{CALCULATORS, Calculator, Inputs, Need};
+use crate::mcp::arguments::Object;
+use crate::mcp::result::clip;
+
+pub(super) static CALC: Tool = Tool {
+    name: "calc",
+    title: "Run one calculation",
+    description: "Calculate without a brief: quorums, retry amplification, error budgets, queues, tail latency, leases, \
+                  hot keys and more. Without `inputs` it describes the calculator; without `calculator` it lists all.",
+    access: Access::Reads,
+    parameters: &[
+        optional("calculator", Kind::Word(|| CALCULATORS.iter().map(|c| c.name).collect()), "The calculator."),
+        optional("inputs", Kind::Object, "Inputs by name, with units. For quorum: {\"n\": 3, \"r\": 1, \"w\": 1}."),
+    ],
+    run,
+};
+
+fn run(call: &Call) -> Outcome {
+    let Some(calculator) = CALCULATORS.iter().find(|c| Some(c.name) == call.arguments.text("calculator")) else {
+        let all: Object = CALCULATORS.iter().map(|c| (c.name.to_owned(), c.about.into())).collect();
+        return done(json!({ "calculators": all }));
+    };
+    let Some(given) = call.arguments.object("inputs") else {
+        return done(
+            json!({ "about": calculator.about, "inputs": described(calculator), "example": example(calculator) }),
+        );
+    };
+    // The messages of calculators name an input as a flag.
+    let with_help = |mut failure: Failure| {
+        failure.lines.iter_mut().chain(&mut failure.hints).for_each(|line| *line = line.replace("--", ""));
+        let names: Vec<&str> = calculator.flags.iter().map(|flag| flag.name).collect();
+        failure.hint(format_args!("the inputs are {}; for example {}", names.join(", "), example(calculator)))
+    };
+    let inputs = read(calculator, given).map_err(with_help)?;
+    let results = calculator.results(&inputs).map_err(with_help)?;
+    let rows: Vec<String> = results.rows().map(|(label, value)| format!("{label}: {}", clip(&value, 400))).collect();
+    let report =
+        report::to_value(&report::calc::report(calculator.name, calculator.numbers, inputs.for_report(), [].into()));
+    let unused: Vec<&str> = inputs.unused().collect();
+    done(
+        json!({ "results": rows, "unused_inputs": unused, "assumptions": report["provenance"][0]["assumptions"], "pages": calculator.numbers }),
+    )
+}
+
+fn read(calculator: &Calculator, given: &Object) -> Result<Inputs, Failure> {
+    let typed: Vec<(String, String)> =
+        given.iter().map(|(name, value)| (name.trim_start_matches('-').replace('_', "-"), text(value))).collect();
+    let names = || calculator.flags.iter().map(|flag| flag.name);
+    let unknown = typed.iter().filter(|(name, _)| names().all(|known| known != name)).map(|(name, _)| {
+        format!(
+            "{name}: unknown input{}",
+            did_you_mean(name, names()).map(|hint| format!("; {hint}")).unwrap_or_default()
+        )
+    });
+    let missing =
+        calculator.flags.iter().filter(|f| f.need == Need::Required && typed.iter().all(|(name, _)| name != f.name));
+    let wrong: Vec<String> =
+        unknown.chain(missing.map(|flag| format!("{} is missing: {}", flag.name, flag.doc))).collect();
+    if wrong.is_empty() { Inputs::read(calculator.flags, &typed) } else { Err(Failure::at(wrong)) }
+}
+
+fn text(value: &Value) -> String {
+    match value {
+        Value::String(text) => text.clone(),
+        Value::Array(items) => items.iter().map(text).collect::<Vec<_>>().join(","),
+        other => other.to_string(),
+    }
+}
+
+fn described(calculator: &Calculator) -> Object {
+    let flags = calculator.flags.iter().map(|flag| {
+        let list = if flag.list { "; one or a list" } else { "" };
+        let need = match flag.need {
+            Need::Required => "; required".to_owned(),
+            Need::Optional => String::new(),
+            Need::Default(value) => format!("; default {value}"),
+        };
+        (flag.name.to_owned(), format!("{} ({}{list}{need})", flag.doc.replace("--", ""), flag.kind.words()).into())
+    });
+    flags.collect()
+}
+
+/// The example of the command line as inputs.
+fn example(calculator: &Calculator) -> Value {
+    let flags = calculator.example.split("--").filter_map(|flag| flag.trim().split_once(' '));
+    flags.map(|(name, value)| (name.to_owned(), value.trim_matches(['\'', '"']).into())).collect::<Object>().into()
+}

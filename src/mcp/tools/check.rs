@@ -1,0 +1,113 @@
+//! The tool `check`: the verdict on a brief, and its findings with their fixes.
+
+use super::prelude::*;
+use crate::brief::read::Lines;
+use crate::mcp::result::{effect, verdict};
+use crate::rules::{self, Counts, Finding, Grade, Listed, UNSTATED, Unchecked, by_rule};
+use crate::session::analysis::Facts;
+
+/// Fixes of one finding; the smallest comes first.
+const FIXES: usize = 2;
+
+pub(super) static CHECK: Tool = Tool {
+    name: "check",
+    title: "Check a design",
+    description: "Judge the design in a brief. Returns the verdict and the findings, worst first, each with its numbers \
+                  and its smallest fixes. Errors and warnings are proven by stated values; an open point depends on a \
+                  default, and `waits_for` names the fields that settle it.",
+    access: Access::Reads,
+    parameters: &[
+        BRIEF,
+        optional(
+            "scope",
+            Kind::Word(|| vec!["design", "advice", "review"]),
+            "design (default) lists the problems of the system, advice the possible improvements, and review the answers, \
+             tests and alerts that are missing.",
+        ),
+        WHAT_IF,
+        OFFSET,
+    ],
+    run,
+};
+
+fn run(call: &Call) -> Outcome {
+    let loaded = call.load()?;
+    let tried = call.tried(&loaded)?;
+    let facts = analysis::of(&tried.as_ref().unwrap_or(&loaded).brief, Some(call.today));
+    let scope = call.arguments.text("scope").unwrap_or("design");
+    let report = facts.report();
+    let in_scope = report.open.iter().filter(|f| scope_of(f) == scope);
+    let (unstated, listed): (Vec<&Finding>, Vec<&Finding>) = in_scope.partition(|f| f.rule.id == UNSTATED);
+    let lines = Lines::of(&loaded.text.body);
+    let (findings, mut following) = call.page(&listed, |f| finding(f, &facts, &loaded.name, &lines))?;
+    if call.arguments.count("offset").is_some_and(|offset| offset > 0) {
+        return done(json!({ "findings": findings, "next": following }));
+    }
+    let mut head = json!({ "verdict": verdict(&facts) });
+    if tried.is_some() {
+        head["what_if"] = effect(&analysis::of(&loaded.brief, Some(call.today)), &facts);
+    } else {
+        following.splice(0..0, after_check(&loaded.name, &facts, scope == "design"));
+    }
+    let unchecked =
+        (scope == "design").then(|| Unchecked::sentences(&rules::unchecked(&facts.world(), &report.not_judged)));
+    let advice = by_rule(report.open.iter().filter(|f| scope == "design" && f.grade() == Grade::Advice));
+    let advice = advice.iter().map(|group| format!("{} {}", group[0].rule.id, group[0].rule.title));
+    let body = json!({
+        "not_stated": first(unstated.iter().flat_map(|f| &f.at).map(ToString::to_string), 4 * LISTED),
+        "findings": findings,
+        "advice": first(advice, LISTED),
+        "waived": first(report.waived.iter().map(|(f, _)| f.key()), LISTED),
+        "not_checked": unchecked,
+        "next": following,
+    });
+    done(merged(head, body))
+}
+
+fn scope_of(finding: &Finding) -> &'static str {
+    match finding.grade() {
+        Grade::Missing => "review",
+        Grade::Advice => "advice",
+        Grade::Error | Grade::Warning | Grade::Open => "design",
+    }
+}
+
+fn finding(f: &Finding, facts: &Facts, file: &str, lines: &Lines<'_>) -> Value {
+    let report = report::finding::Finding::new(f, file, lines);
+    let fixes = facts.fixes(&f.key());
+    let fixes = fixes.iter().take(FIXES).map(|fix| compact(json!({ "text": fix.says(), "edits": fix.edits })));
+    let keys = ["key", "grade", "title", "text", "line", "condition", "waits_for"];
+    merged(pick(&report, &keys), json!({ "fixes": fixes.collect::<Vec<_>>() }))
+}
+
+fn after_check(brief: &str, facts: &Facts, of_design: bool) -> Vec<Value> {
+    let n = Counts::of(&facts.keys.open);
+    let mut out = Vec::new();
+    if of_design && n.errors + n.warnings > 0 {
+        out.push(next(
+            "set",
+            json!({ "brief": brief }),
+            "apply the `edits` of a fix, with the source of that decision",
+        ));
+    }
+    if n.required > 0 {
+        out.push(next("ask", json!({ "brief": brief, "path": "required" }), "get the missing answers"));
+    }
+    if n.errors == 0 {
+        out.push(next("export", json!({ "brief": brief }), "write the document; it names the open points"));
+    }
+    out
+}
+
+/// The calls that follow a change of a brief.
+pub(super) fn after_change(brief: &str, facts: &Facts) -> Vec<Value> {
+    let n = Counts::of(&facts.keys.open);
+    let problems = n.errors + n.warnings + n.open_points > 0;
+    let arguments = || json!({ "brief": brief });
+    let mut out = Vec::from_iter(problems.then(|| next("check", arguments(), "see the findings with their fixes")));
+    out.push(match n.required {
+        0 => next("export", arguments(), "write the document"),
+        _ => next("ask", arguments(), "get the open answers"),
+    });
+    out
+}

@@ -1,0 +1,139 @@
+//! The tool `diagnose`: likely causes of an incident, and the observations that separate them.
+
+use super::prelude::*;
+use crate::cli::tasks::briefs::Loaded;
+use crate::cli::tasks::diagnosis::{observe, set_answer, stated_symptoms};
+use crate::diagnose::{Answers, Asked, Diagnosis, Opened, Standing, TREES, confirm, diagnose, edits};
+use crate::mcp::arguments::Object;
+use crate::report::diagnose::AffectedSystem;
+
+/// Supported causes that come with their mitigation and fix.
+const IN_FULL: usize = 2;
+/// Numbers of the brief for one cause.
+const NUMBERS: usize = 3;
+
+pub(super) static DIAGNOSE: Tool = Tool {
+    name: "diagnose",
+    title: "Diagnose an incident",
+    description: "Rank the causes of an incident: retry storm, split brain, hot partition, tail latency, divergence, quorum \
+                  loss, thundering herd or backlog. Returns a safe first step and the questions that separate the causes. \
+                  It keeps no state: repeat the symptoms and all answers in each call.",
+    access: Access::Reads,
+    parameters: &[
+        optional(
+            "symptoms",
+            Kind::Texts,
+            "Each a short description or an id such as retry_storm. Without any, the ids are listed.",
+        ),
+        optional("answers", Kind::Object, "Observations by question id: {\"5.3.q2\": \"yes\"}; yes, no or unknown."),
+        optional("brief", Kind::Text, "Brief of the affected system; adds its numbers and findings."),
+        OFFSET,
+    ],
+    run,
+};
+
+fn run(call: &Call) -> Outcome {
+    let answers = answers(call.arguments.object("answers"))?;
+    let ids = TREES.iter().map(|tree| tree.slug).collect::<Vec<_>>().join(", ");
+    let mut observed = observe(&call.arguments.texts("symptoms"), &format!("use one of {ids}"))?;
+    let loaded = call.arguments.text("brief").map(|_| call.load()).transpose()?;
+    if let Some(loaded) = loaded.as_ref().filter(|_| observed.is_empty()) {
+        observed = stated_symptoms(&loaded.brief);
+    }
+    let diagnosis = diagnose(&observed, &answers);
+    if diagnosis.trees.is_empty() {
+        let symptoms: Object = TREES.iter().map(|tree| (tree.slug.to_owned(), tree.looks.join(" ").into())).collect();
+        return done(json!({ "symptoms": symptoms, "general_questions": general_questions(&diagnosis) }));
+    }
+    let system = loaded.as_ref().map(|loaded| AffectedSystem::analyse(loaded.brief.clone(), call.today));
+    let affected = loaded.as_ref().zip(system.as_ref());
+    let (trees, more) = call.page(&diagnosis.trees, |opened| tree(opened, &answers, affected))?;
+    let mut following = Vec::new();
+    if diagnosis.trees.iter().any(|opened| opened.next.is_some()) {
+        let same = call.arguments.with("answers", call.arguments.object("answers").cloned().unwrap_or_default());
+        following.push(next("diagnose", same, "add the answers that you can observe; ask the user for the others"));
+    }
+    following.extend(more);
+    done(json!({
+        "trees": trees,
+        "general_questions": diagnosis.none_fits().then(|| general_questions(&diagnosis)),
+        "caveat": "Scores are estimates, and not comparable between trees. Only a measurement confirms a cause.",
+        "next": following,
+    }))
+}
+
+fn answers(given: Option<&Object>) -> Result<Answers, Failure> {
+    let mut answers = Answers::default();
+    let mut wrong = Vec::new();
+    for (id, value) in given.into_iter().flatten() {
+        let word = match value {
+            Value::Bool(yes) => if *yes { "yes" } else { "no" }.to_owned(),
+            Value::String(word) => word.clone(),
+            other => other.to_string(),
+        };
+        wrong.extend(set_answer(&mut answers, id, &word).err().map(|why| format!("answers.{id}: {why}")));
+    }
+    if wrong.is_empty() { Ok(answers) } else { Err(Failure::at(wrong)) }
+}
+
+fn general_questions(diagnosis: &Diagnosis) -> Object {
+    diagnosis.entries.iter().map(|entry| (entry.id.to_owned(), entry.text.into())).collect()
+}
+
+fn tree(opened: &Opened, answers: &Answers, affected: Option<(&Loaded, &AffectedSystem)>) -> Value {
+    let ranking = &opened.ranking;
+    let leader = ranking.leader().filter(|_| ranking.supported()).map(|leader| leader.hypothesis.name);
+    let state = match (leader, ranking.second()) {
+        _ if ranking.none_fits() => {
+            "None of these causes fits. Look at the last change, or try another symptom.".to_owned()
+        }
+        (None, _) => "No cause is likely yet.".to_owned(),
+        (Some(name), _) if ranking.confirmed().is_some() => format!("Confirmed: {name}."),
+        (Some(name), Some(second)) if ranking.close() => format!("Close: {name} or {}.", second.hypothesis.name),
+        (Some(name), _) => format!("Most likely: {name}."),
+    };
+    let causes = ranking.standings.iter().enumerate().map(|(place, standing)| {
+        if leader.is_some() && place < IN_FULL && standing.supported && !standing.ruled_out() {
+            return cause(standing, affected, place == 0 && ranking.confirmed().is_some());
+        }
+        let ruled_out = if standing.ruled_out() { ", ruled out" } else { "" };
+        format!("{} {}: {}{ruled_out}", standing.hypothesis.id, standing.hypothesis.name, standing.points()).into()
+    });
+    // Before a cause leads, all questions come at once, because an agent can often answer several from one dashboard.
+    let best = opened.next.as_ref().map(|next| next.asked);
+    let others = ranking.tree.questions.iter().map(|question| Asked::Question(ranking.tree, question));
+    let others = others.filter(|asked| (leader.is_none() || ranking.close()) && answers.get(asked).is_none());
+    let question = |asked: Asked| {
+        let look = if asked.look().is_empty() { String::new() } else { format!(" Look at: {}", asked.look()) };
+        (asked.id(), format!("{}{look}", asked.text()).into())
+    };
+    compact(json!({
+        "name": ranking.tree.name,
+        "state": state,
+        "safe_first_step": leader.is_none().then_some(ranking.tree.first),
+        "causes": causes.collect::<Vec<Value>>(),
+        "questions": best.into_iter().chain(others).map(question).collect::<Object>(),
+        "afterwards": ranking.confirmed().map(|_| ranking.tree.afterwards),
+    }))
+}
+
+fn cause(standing: &Standing, affected: Option<(&Loaded, &AffectedSystem)>, confirmed: bool) -> Value {
+    let hypothesis = standing.hypothesis;
+    let evidence = |e: &crate::diagnose::Evidence| format!("{} {}", e.asked.text(), e.answer.word());
+    let numbers = affected.map(|(_, system)| confirm(hypothesis, &system.figures)).unwrap_or_default();
+    let numbers = numbers.iter().take(NUMBERS).map(|n| format!("{}; {}", super::derive::line(n.figure), n.says.text()));
+    compact(json!({
+        "id": hypothesis.id,
+        "name": hypothesis.name,
+        "score": standing.score,
+        "meaning": hypothesis.meaning,
+        "mitigation": hypothesis.first,
+        "for": standing.speaks_for().map(evidence).collect::<Vec<_>>(),
+        "against": standing.speaks_against().map(evidence).collect::<Vec<_>>(),
+        "confirmed_by": hypothesis.confirmed_by,
+        "numbers": numbers.collect::<Vec<_>>(),
+        "findings": affected.map(|(_, system)| first(system.findings(hypothesis).into_iter().map(Into::into), LISTED)),
+        "permanent_fix": hypothesis.lasting,
+        "edits": affected.filter(|_| confirmed).map(|(loaded, _)| edits(hypothesis, &loaded.brief)),
+    }))
+}

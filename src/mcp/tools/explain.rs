@@ -1,0 +1,120 @@
+//! The tool `explain`: reference pages, the fields of a table, and the values that a brief states.
+
+use super::prelude::*;
+use crate::brief::path::{Named, named};
+use crate::brief::record::Record;
+use crate::brief::{Brief, Field, Ty, differences};
+use crate::mcp::result::PAGE_BYTES;
+use crate::reference::{PAGES, terms};
+use crate::report::explain::with_names;
+
+pub(super) static EXPLAIN: Tool = Tool {
+    name: "explain",
+    title: "Look something up",
+    description: "Look up a rule (RTY-02), number (D22), pattern, reference page (compact-mcp-list), setting of a product \
+                  (min.insync.replicas), field (call.timeout) or the fields of a table (call, dataset.replication). \
+                  With `brief`, it shows the stated values below `name` instead. Without arguments, it lists the tables.",
+    access: Access::Reads,
+    parameters: &[
+        optional("name", Kind::Text, "An id, a page, a setting, or a path in a brief."),
+        optional("brief", Kind::Text, "A brief whose stated values to show, each with its source."),
+        OFFSET,
+    ],
+    run,
+};
+
+fn run(call: &Call) -> Outcome {
+    let name = call.arguments.text("name").unwrap_or_default().trim();
+    let table = table(name);
+    if call.arguments.text("brief").is_some() && (table.is_some() || named(name).is_ok()) {
+        return stated(call, name);
+    }
+    if let Some((path, fields)) = table {
+        let (fields, more) = call.page(fields, |field| field_line(field).into())?;
+        return done(json!({ "table": path, "fields": fields, "next": more }));
+    }
+    let Some(report) = report::explain::report(name) else { return folder(call, name) };
+    let explanation = report.explanation;
+    let parts = parts(&explanation.text);
+    let (mut text, more) = call.page(&parts, |part| (*part).into())?;
+    let text: String = text.iter_mut().filter_map(|part| part.as_str()).collect();
+    let fields = explanation.fields.iter().take(LISTED).map(|field| compact(report::to_value(field)));
+    done(json!({ "kind": explanation.kind, "text": text, "fields": fields.collect::<Vec<_>>(), "next": more }))
+}
+
+/// The full path and the fields of a table, whether or not `name` has the names of its entities.
+fn table(name: &str) -> Option<(String, &'static [Field])> {
+    fn fields(ty: Ty) -> Option<(&'static str, &'static [Field])> {
+        match ty {
+            Ty::Record(fields) => Some(("", fields)),
+            Ty::Map(fields) => Some((".NAME", fields)),
+            Ty::List(of) => fields(*of).map(|(_, fields)| ("[]", fields)),
+            Ty::Either(a, b) => fields(*a).or_else(|| fields(*b)),
+            _ => None,
+        }
+    }
+    if name.is_empty() {
+        return Some((String::new(), Brief::fields()));
+    }
+    let path = with_names(name);
+    match named(&path).ok()? {
+        Named::Entity { fields, .. } => Some((path, fields)),
+        Named::Field(field) => fields((field.ty)()).map(|(suffix, fields)| (path + suffix, fields)),
+        Named::Element(ty) => fields(ty).map(|(_, fields)| (path, fields)),
+    }
+}
+
+/// "timeout: Time limit of one attempt. [a duration; default 1s]".
+fn field_line(field: &Field) -> String {
+    let default = field.when_unstated().map(|default| format!("; default {default}")).unwrap_or_default();
+    format!("{}: {} [{}{default}]", field.name, field.doc.trim(), (field.ty)().words())
+}
+
+fn stated(call: &Call, name: &str) -> Outcome {
+    let loaded = call.load()?;
+    let below = |path: &str| {
+        name.is_empty() || path.strip_prefix(name).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+    };
+    let mut values = differences(&Brief::default(), &loaded.brief);
+    values.retain(|field| field.after.is_some() && below(&field.path) && !field.path.starts_with("notes"));
+    let (lines, more) = call.page(&values, |field| {
+        let note = loaded.brief.notes.get(&field.path);
+        let source = note.and_then(|note| note.source).map(|source| source.word());
+        let note: Vec<&str> = source.into_iter().chain(note.and_then(|note| note.text.as_deref())).collect();
+        let note = if note.is_empty() { String::new() } else { format!(" # {}", note.join(": ")) };
+        let value = field.after.as_deref().filter(|value| *value != "present").unwrap_or("{}");
+        format!("{} = {value}{note}", field.path).into()
+    })?;
+    done(json!({ "summary": format!("{} stated", count(values.len(), "value")), "values": lines, "next": more }))
+}
+
+/// The pages of a folder of the reference, such as `patterns`.
+fn folder(call: &Call, name: &str) -> Outcome {
+    let pages = report::reference::report(Some(name)).pages;
+    if pages.is_empty() {
+        let names =
+            PAGES.iter().map(crate::reference::Page::name).chain(Brief::fields().iter().map(|field| field.name));
+        let names: Vec<&str> = names.chain(terms::all().flat_map(terms::Term::names)).collect();
+        let failure = match named(&with_names(name)) {
+            Err(why) if name.split_once('.').is_some_and(|(head, _)| table(head).is_some()) => Failure::new(why),
+            _ => Failure::new(format_args!("there is nothing called \"{name}\" to explain")),
+        };
+        return Err(failure.near(name, names, "the names patterns, rules, numbers and experiments list their pages"));
+    }
+    let (pages, more) = call.page(&pages, |page| format!("{} {}", page.name, page.title).into())?;
+    done(json!({ "pages": pages, "next": more }))
+}
+
+/// Splits a text between lines into parts of which two fill a page.
+fn parts(text: &str) -> Vec<&str> {
+    let (mut parts, mut start, mut end) = (Vec::new(), 0, 0);
+    for line in text.split_inclusive('\n') {
+        if end > start && end + line.len() - start > PAGE_BYTES * 9 / 20 {
+            parts.push(&text[start..end]);
+            start = end;
+        }
+        end += line.len();
+    }
+    parts.push(&text[start..]);
+    parts
+}

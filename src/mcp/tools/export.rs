@@ -1,0 +1,98 @@
+//! The tools `export` and `handoff`: the document for a review, and the package for an external reviewer.
+
+use super::prelude::*;
+use crate::cli::tasks::export::{Rendered, render, write_files};
+use crate::cli::tasks::handoff::{Request, default_folder, write_package};
+use crate::export::Overrides;
+use crate::mcp::result::verdict;
+use crate::review::handoff::{About, CLIENTS};
+use crate::store::error::shown;
+
+pub(super) static EXPORT: Tool = Tool {
+    name: "export",
+    title: "Write the document",
+    description: "Write the Markdown document for a design review (architecture brief, design, risks, rollout, change \
+                  list) and its record with all values and formulas. A document that was edited by hand is not replaced.",
+    access: Access::Creates,
+    parameters: &[
+        BRIEF,
+        optional("out", Kind::Text, "Output folder. Default: docs."),
+        optional("diagrams", Kind::Flag, "Also write diagrams as SVG."),
+    ],
+    run: export,
+};
+
+pub(super) static HANDOFF: Tool = Tool {
+    name: "handoff",
+    title: "Prepare an external review",
+    description: "Write the package for a second opinion from another model through the MCP tool clink: the prompt, the \
+                  brief and its findings. It starts no reviewer and sends nothing.",
+    access: Access::Creates,
+    parameters: &[
+        BRIEF,
+        optional(
+            "about",
+            Kind::Word(|| About::ALL.iter().map(|(_, word)| *word).collect()),
+            "The subject: algorithm (protocol, quorums, leases), design (default) or changes.",
+        ),
+        optional(
+            "cli",
+            Kind::Word(|| CLIENTS.iter().map(|client| client.name).collect()),
+            "The client that clink starts.",
+        ),
+        optional("out", Kind::Text, "Output folder. Default: handoff/NAME."),
+    ],
+    run: handoff,
+};
+
+/// The templates of the user are outside the folder of the server, so the built-in ones apply.
+fn export(call: &Call) -> Outcome {
+    let (loaded, path) = (call.load()?, call.brief_path()?);
+    let out = call.root.admit(call.arguments.text("out").unwrap_or("docs"))?;
+    let files = render(&loaded, &path, &out, &Overrides::default(), call.arguments.flag("diagrams") == Some(true))?;
+    let rendered: Vec<Rendered<'_>> =
+        files.into_iter().map(|(name, text)| Rendered { from: &path, name, text }).collect();
+    call.unless_cancelled()?;
+    let written = write_files(&rendered, &out, false, &mut Vec::<String>::new()).map_err(in_terms_of_tools)?;
+    let files = written.iter().take(LISTED).map(|file| pick(file, &["file", "state"]));
+    let facts = analysis::of_own(loaded.brief, Some(call.today));
+    done(json!({ "files": files.collect::<Vec<_>>(), "verdict": verdict(&facts) }))
+}
+
+fn handoff(call: &Call) -> Outcome {
+    let (loaded, path) = (call.load()?, call.brief_path()?);
+    let folder = call.root.admit(call.arguments.text("out").map_or_else(|| default_folder(&path), Into::into))?;
+    // The package replaces files of the same name without a check, so it needs a folder of its own.
+    if !folder.join("clink.json").exists() && std::fs::read_dir(&folder).is_ok_and(|mut files| files.next().is_some()) {
+        return Err(Failure::new(format_args!("{} holds other files", shown(&folder))).hint("give a new folder as out"));
+    }
+    let about = About::ALL.iter().find(|(_, word)| Some(*word) == call.arguments.text("about"));
+    let about = about.map_or(About::Design, |(about, _)| *about);
+    let cli = call.arguments.text("cli").unwrap_or(CLIENTS[0].name);
+    call.unless_cancelled()?;
+    let request = Request { about, role: about.role(), cli, folder, today: call.today };
+    let mut wrote = Vec::new();
+    let prepared =
+        write_package(&loaded, &path, request, &mut wrote).map_err(|e| in_terms_of_tools(e).after(&wrote))?;
+    let file = |name: &str| shown(&prepared.folder.join(name));
+    done(json!({
+        "folder": shown(&prepared.folder),
+        "steps": [
+            "Ask the user first: the review sends the brief to another model.",
+            format!("Call clink with the arguments in {}.", file("clink.json")),
+            format!("Save its whole reply as {}.", file("reply.json")),
+            format!("The user imports the comments with: dsbench review {} --reply {}", loaded.name, file("reply.json")),
+        ],
+    }))
+}
+
+/// Replaces the hints that name flags of the command line. No tool can overwrite the work of a person.
+fn in_terms_of_tools(mut failure: Failure) -> Failure {
+    let before = failure.hints.len();
+    failure.hints.retain(|hint| !hint.contains("--"));
+    if failure.hints.len() < before {
+        failure.hint("give another folder as out, or ask the user to move the file")
+    } else {
+        failure
+    }
+}

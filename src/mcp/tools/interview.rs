@@ -1,0 +1,245 @@
+//! The tools `ask` and `answer`: the guided questions, in forms for the person or as data for the agent.
+
+use serde::{Deserialize, Serialize};
+
+use super::Reply;
+use super::prelude::*;
+use crate::cli::tasks::asking::{self, PathName};
+use crate::mcp::arguments::{Object, Parameter};
+use crate::mcp::edits;
+use crate::mcp::form::{self, Filled, Form, Question};
+use crate::mcp::result::{clip, effect, verdict};
+use crate::questions::askuser::{Applied, batch};
+use crate::questions::{Route, Walk};
+use crate::session::analysis::Facts;
+
+/// Clients repeat a call at most ten times.
+const FORMS_PER_CALL: usize = 8;
+/// The limit of AskUserQuestion.
+const QUESTIONS_AT_ONCE: usize = 4;
+
+const PATH: Parameter = optional(
+    "path",
+    Kind::Word(|| vec!["trigger", "required", "full"]),
+    "Which questions: trigger (default; about a dozen that decide most), required (those that a review still needs) or full.",
+);
+
+pub(super) static ASK: Tool = Tool {
+    name: "ask",
+    title: "Interview the user",
+    description: "Get the next open questions of a brief to the user. Where the client has forms, the user answers them \
+                  directly and the answers are saved. Otherwise it returns up to four `questions` as input for \
+                  AskUserQuestion; pass the replies to answer.",
+    access: Access::Asks,
+    parameters: &[
+        BRIEF,
+        PATH,
+        optional("forms", Kind::Flag, "false returns the questions as data, even if the client has forms."),
+    ],
+    run: ask,
+};
+
+pub(super) static ANSWER: Tool = Tool {
+    name: "answer",
+    title: "Answer questions",
+    description: "Save answers to questions from ask. Returns their effect and the next questions, so ask need not be \
+                  called again. Valid answers are saved even if others are not.",
+    access: Access::Replaces,
+    parameters: &[
+        BRIEF,
+        required(
+            "source",
+            Kind::Word(|| vec!["user", "agent"]),
+            "Who chose these answers: user, or agent for your own choices. Use one call for each.",
+        ),
+        required(
+            "answers",
+            Kind::Object,
+            "Answers by the exact text of the question: a label (several joined by commas), a typed value, \"unsure\" or \
+             \"skip: reason\".",
+        ),
+        PATH,
+    ],
+    run: answer,
+};
+
+/// The state between the forms of one call. The client may hold it, so it grants nothing that `answer` does not.
+#[derive(Default, Serialize, Deserialize)]
+struct Interview {
+    shown: Vec<Question>,
+    forms: usize,
+    answered: Object,
+}
+
+fn ask(call: &Call) -> Outcome {
+    let mut interview = Interview::default();
+    let mut use_forms = call.has_forms && call.arguments.flag("forms") != Some(false);
+    let (mut remarks, mut unanswered) = (Vec::new(), false);
+    if let Some(Filled { state, content }) = &call.filled {
+        interview = serde_json::from_str(state).map_err(|_| {
+            Failure::new("requestState is not the state of this tool").hint("call ask again without it")
+        })?;
+        let answers = content.as_ref().map(|content| form::answers(&interview.shown, content)).unwrap_or_default();
+        unanswered = answers.is_empty();
+        use_forms &= !unanswered;
+        if !unanswered {
+            let saved = save(call, &answers, false)?;
+            let refused = saved.applied.refused.iter().map(|why| format!("Not saved: {why}"));
+            remarks = refused.chain(saved.applied.says.iter().cloned()).collect();
+            let new = effect(&saved.before, &saved.after)["new_findings"][0].as_str().map(|text| format!("New {text}"));
+            remarks.extend(new);
+            let taken = |text: &String| {
+                let header = interview.shown.iter().find(|question| question.text == *text).map(|q| q.header.as_str());
+                saved.applied.answered.iter().any(|(_, answered, _)| Some(*answered) == header)
+            };
+            interview.answered.extend(answers.into_iter().filter(|(text, _)| taken(text)));
+        }
+    }
+    let loaded = call.load()?;
+    let facts = analysis::of_own(loaded.brief, Some(call.today));
+    let open = Open::of(call, &facts)?;
+    if use_forms && !open.is_empty() && interview.forms < FORMS_PER_CALL {
+        interview.shown = open.for_form()?;
+        interview.forms += 1;
+        remarks.push(format!("{} left for {}.", count(open.left, "question"), loaded.name));
+        let schema = form::schema(&interview.shown);
+        return Ok(Reply::Form(Form {
+            message: remarks.join("\n"),
+            schema,
+            state: serde_json::to_string(&interview)?,
+        }));
+    }
+    if unanswered {
+        remarks
+            .push("The form came back without answers. Ask in the conversation, unless the user wants to stop.".into());
+    }
+    let verdict = (open.is_empty() || !interview.answered.is_empty()).then(|| verdict(&facts));
+    let head = json!({ "user_answered": interview.answered, "remarks": remarks, "verdict": verdict });
+    if use_forms && !open.is_empty() {
+        let again = next("ask", arguments(call, &loaded.name), "continue the interview");
+        return done(merged(head, json!({ "questions_left": open.left, "next": [again] })));
+    }
+    done(merged(head, open.as_data(call, &loaded.name)))
+}
+
+fn answer(call: &Call) -> Outcome {
+    let answers = call.arguments.object("answers").cloned().unwrap_or_default();
+    let saved = save(call, &answers, call.arguments.text("source") != Some("user"))?;
+    let Saved { name, before, after, applied } = &saved;
+    let invalid = applied.refused.iter().map(ToString::to_string);
+    if applied.answered.is_empty() {
+        let unanswered = applied.unanswered.iter().map(|text| format!("not answered: {text}"));
+        let lines = invalid.chain(unanswered).chain([format!("no question was answered; {name} is unchanged")]);
+        return Err(Failure::at(lines.collect()).hint("\"unsure\" is a valid answer to every question"));
+    }
+    let edits = applied.edits.iter().filter(|edit| !edit.path().starts_with("notes."));
+    let head = json!({
+        "invalid": first(invalid.map(|why| clip(&why, 600)), LISTED),
+        "unanswered": first(applied.unanswered.iter().map(|text| clip(text, 200)), LISTED),
+        "remarks": first(applied.says.iter().cloned(), LISTED),
+        "wrote": first(edits.map(|edit| clip(&edit.to_string(), 120)), LISTED),
+    });
+    let open = Open::of(call, after)?;
+    let verdict = json!({ "verdict": open.is_empty().then(|| verdict(after)) });
+    done([effect(before, after), verdict, open.as_data(call, name)].into_iter().fold(head, merged))
+}
+
+/// The brief before and after some answers.
+struct Saved {
+    name: String,
+    before: Facts,
+    after: Facts,
+    applied: Applied,
+}
+
+/// Saves the valid answers; the others are in `applied.refused`.
+fn save(call: &Call, answers: &Object, by_agent: bool) -> Result<Saved, Failure> {
+    let document = json!({ "answers": answers });
+    let (after, (before, applied)) = call.change(|loaded| {
+        let (before, applied) = asking::read_answers(loaded, &document, call.today).unwrap_or_else(|refused| {
+            (analysis::of(&loaded.brief, Some(call.today)), Applied { refused, ..Applied::default() })
+        });
+        let mut all = applied.edits.clone();
+        if by_agent {
+            edits::chosen_by_agent(&loaded.brief, &mut all);
+        }
+        Ok((all, (before, applied)))
+    })?;
+    Ok(Saved { name: after.name, before, after: analysis::of_own(after.brief, Some(call.today)), applied })
+}
+
+/// The arguments that continue on the same path.
+fn arguments(call: &Call, brief: &str) -> Value {
+    compact(json!({ "brief": brief, "path": call.arguments.text("path") }))
+}
+
+/// The next questions of the requested path.
+struct Open {
+    /// The input of AskUserQuestion.
+    questions: Vec<Value>,
+    /// For each question, a hint on typed answers.
+    examples: Vec<&'static str>,
+    /// Open questions on the path, these included; answers can add and remove some.
+    left: usize,
+}
+
+impl Open {
+    fn of(call: &Call, facts: &Facts) -> Result<Self, Failure> {
+        let figure = |id: &str, place: &str| facts.figure(id, place);
+        let (known, walk) = (asking::known(facts.brief(), facts, &figure), Walk::default());
+        let route = match call.arguments.text("path") {
+            Some("required") => Route::required(&known, &walk),
+            Some("full") => asking::route(&known, &walk, Some(PathName::Full))?,
+            _ => asking::route(&known, &walk, Some(PathName::Trigger))?,
+        };
+        let steps = batch(&known, &route, QUESTIONS_AT_ONCE);
+        let report = report::to_value(&report::ask::report(&known, &walk, facts, &steps, call.today));
+        let mut questions = report["questions"].as_array().cloned().unwrap_or_default();
+        questions.iter_mut().for_each(drop_equal_previews);
+        let examples = steps.iter().map(|step| if step.is_follow_up() { "" } else { step.question.other.hint });
+        Ok(Self { questions, examples: examples.collect(), left: route.open().count() })
+    }
+
+    fn is_empty(&self) -> bool {
+        self.questions.is_empty()
+    }
+
+    fn for_form(&self) -> Result<Vec<Question>, Failure> {
+        let question = |(question, example): (&Value, &&str)| {
+            let mut question = Question::deserialize(question)?;
+            question.example = (*example).to_owned();
+            Ok(question)
+        };
+        self.questions.iter().zip(&self.examples).map(question).collect()
+    }
+
+    fn as_data(&self, call: &Call, brief: &str) -> Value {
+        if self.is_empty() {
+            let check = next("check", json!({ "brief": brief }), "this path has no open question; see the findings");
+            return json!({ "questions_left": 0, "next": [check] });
+        }
+        let headers = self.questions.iter().map(|question| question["header"].as_str().unwrap_or_default().to_owned());
+        let examples: Object = headers.zip(self.examples.iter().map(|example| Value::from(*example))).collect();
+        let mut following =
+            vec![next("answer", arguments(call, brief), "add the answers by question text, and their source")];
+        if call.has_forms && call.filled.is_none() {
+            following.push(next("ask", arguments(call, brief), "or let the user answer in a form"));
+        }
+        json!({
+            "questions": self.questions,
+            "typed_answers": compact(examples.into()),
+            "questions_left": self.left,
+            "next": following,
+        })
+    }
+}
+
+/// A preview that all options share does not help to choose.
+fn drop_equal_previews(question: &mut Value) {
+    let Some(options) = question["options"].as_array_mut() else { return };
+    if options.windows(2).all(|pair| pair[0]["preview"] == pair[1]["preview"]) {
+        for option in options.iter_mut().filter_map(Value::as_object_mut) {
+            option.shift_remove("preview");
+        }
+    }
+}
