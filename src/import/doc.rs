@@ -309,7 +309,7 @@ impl<'d> Node<'d> {
     }
 
     pub(crate) fn same_key(self, a: &str, b: &str) -> bool {
-        a == b || self.any_case && units::letters(a) == units::letters(b)
+        a == b || self.any_case && units::same_letters(a, b)
     }
 
     /// The local tag of the value without its `!`.
@@ -356,6 +356,11 @@ impl<'d> Node<'d> {
             Some(label) => Place { file: label.clone(), line: 0 },
             None => Place { file: self.doc.file.clone(), line: self.doc.nodes[self.at as usize].0 },
         }
+    }
+
+    /// The line of the key of this value; a block starts on the line after it.
+    pub(crate) fn key_place(self) -> Place {
+        self.with(self.at.saturating_sub(1)).place()
     }
 
     /// The text of a value; none for a list, a map or `null`.

@@ -102,6 +102,11 @@ pub fn variable(line: &str) -> Option<(&str, Cow<'_, str>)> {
     Some((name, Cow::Borrowed(value)))
 }
 
+/// The folder of a file; empty at the top.
+pub(super) fn folder_of(file: &str) -> &str {
+    file.rsplit_once('/').map_or("", |(folder, _)| folder)
+}
+
 /// Resolves a path that a file in `folder` names, following `..`.
 pub fn below(folder: &str, path: &str) -> String {
     let mut parts: Vec<&str> = folder.split('/').filter(|p| !p.is_empty()).collect();

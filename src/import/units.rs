@@ -101,7 +101,15 @@ pub(super) fn share(text: &str) -> Option<f64> {
 
 /// A key without its case and separators: `read-timeout`, `readTimeout` and `READ_TIMEOUT` are equal.
 pub(super) fn letters(key: &str) -> String {
-    key.chars().filter(|c| !matches!(c, '-' | '_')).map(|c| c.to_ascii_lowercase()).collect()
+    significant(key).collect()
+}
+
+pub(super) fn same_letters(a: &str, b: &str) -> bool {
+    significant(a).eq(significant(b))
+}
+
+fn significant(key: &str) -> impl Iterator<Item = char> {
+    key.chars().filter(|c| !matches!(c, '-' | '_')).map(|c| c.to_ascii_lowercase())
 }
 
 /// A share: `10%`.

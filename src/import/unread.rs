@@ -48,6 +48,8 @@ impl Found {
                 what: format!("{file}:{}:{}", why.line, why.column),
                 text: match reason {
                     TOO_DEEP | TOO_MANY_ALIASES => format!("{reason}{rest}"),
+                    // The reason has its own advice.
+                    _ if reason.contains("; import ") => format!("{reason}{rest}"),
                     _ => format!("{reason}. Correct this line{rest}"),
                 },
                 question: None,

@@ -1,5 +1,7 @@
 //! The formats that are read: one file and one record each.
 
+mod cloud;
+mod cloudformation;
 mod compose;
 mod env;
 mod envoy;
@@ -21,6 +23,7 @@ mod resilience4j;
 mod slo;
 mod spring;
 mod strimzi;
+mod terraform;
 pub(super) mod traffic;
 
 use std::sync::Arc;
@@ -53,6 +56,8 @@ pub static FORMATS: &[Format] = &[
     gateway::FORMAT,
     kustomize::FORMAT,
     compose::FORMAT,
+    terraform::FORMAT,
+    cloudformation::FORMAT,
     envoy::FORMAT,
     nginx::FORMAT,
     env::FORMAT,
@@ -79,6 +84,18 @@ pub(crate) struct Project {
     pub unreadable: Vec<(Arc<str>, Unreadable)>,
 }
 
+impl Project {
+    fn new(main: &Arc<str>) -> Self {
+        let (place, files) = (Place { file: main.clone(), line: 1 }, vec![main.clone()]);
+        Self { place, files, environment: None, found: Resources::default(), unreadable: Vec::new() }
+    }
+}
+
+/// The record of a format that only its [`ProjectReader`] reads.
+const fn in_projects(name: &'static str, values: fn(&System, &Resources, &mut Vec<Fact>)) -> Format {
+    Format { name, kinds: &[], fits: never, read: |_, _| (), values }
+}
+
 /// The reader of a format whose files form projects.
 pub(super) struct ProjectReader {
     /// Whether a file has a syntax that only this reader knows, by its name.
@@ -87,7 +104,7 @@ pub(super) struct ProjectReader {
     read: fn(&[File<'_>], Option<&str>) -> Vec<Project>,
 }
 
-pub(super) static PROJECTS: &[ProjectReader] = &[];
+pub(super) static PROJECTS: &[ProjectReader] = &[terraform::READER, cloudformation::READER];
 
 /// The projects among the files.
 pub(super) fn projects(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
@@ -98,6 +115,7 @@ pub(super) fn projects(files: &[File<'_>], environment: Option<&str>) -> Vec<Pro
 
 /// Completes the resources that need several documents, before they are joined.
 pub(super) fn prepare(found: &mut Resources, options: &Options) {
+    cloud::prepare(found);
     traffic::settle(found);
     prometheus::severities(found, &options.map.severity);
     policies::allow(found);

@@ -22,6 +22,7 @@ pub(crate) struct Writer<'o> {
     product: &'static str,
     because: Place,
     unread: Option<Open>,
+    confidence: Confidence,
 }
 
 impl<'o> Writer<'o> {
@@ -33,7 +34,15 @@ impl<'o> Writer<'o> {
         product: &'static str,
         because: Place,
     ) -> Self {
-        Self { facts, about, ranks: (rank, Rank::Default), product, because, unread: None }
+        Self {
+            facts,
+            about,
+            ranks: (rank, Rank::Default),
+            product,
+            because,
+            unread: None,
+            confidence: Confidence::High,
+        }
     }
 
     /// Gives defaults another rank than [`Rank::Default`].
@@ -50,8 +59,13 @@ impl<'o> Writer<'o> {
         self
     }
 
+    #[must_use]
+    pub(crate) fn confidence(self, confidence: Confidence) -> Self {
+        Self { confidence, ..self }
+    }
+
     fn add(&mut self, field: &'static str, value: Value, source: Source, rank: Rank) {
-        let (about, confidence) = (self.about.clone(), Confidence::High);
+        let (about, confidence) = (self.about.clone(), self.confidence);
         self.facts.push(Fact { about, field: field.into(), value, source, confidence, rank });
     }
 

@@ -1,0 +1,151 @@
+//! CloudFormation and the Serverless Application Model. Each template that no other one nests is a project.
+
+mod sam;
+mod template;
+
+use std::collections::{HashMap, HashSet};
+
+use self::template::{Expansion, declared, is_stack, nested};
+use super::cloud::{self, Stack, Tool, Val};
+use super::{Format, Project, ProjectReader};
+use crate::import::File;
+use crate::import::doc::{Doc, Node};
+use crate::import::resources::{Remark, RemarkKind};
+use crate::import::source::Place;
+use crate::import::text::folder_of;
+
+pub const FORMAT: Format = super::in_projects("CloudFormation and SAM", super::nothing_more);
+
+pub(super) const READER: ProjectReader = ProjectReader { owns, read };
+
+fn owns(name: &str) -> bool {
+    // `default.conf.template` is a template of another format.
+    let plain =
+        name.rsplit('/').next().and_then(|name| name.strip_suffix(".template")).is_some_and(|stem| !stem.contains('.'));
+    plain || name.ends_with("samconfig.toml")
+}
+
+fn read(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
+    let (mut docs, mut projects) = (Vec::new(), Vec::new());
+    let has_resources = |text: &str| {
+        text.contains("AWS::") && (text.contains("\"Resources\"") || text.lines().any(|l| l.starts_with("Resources:")))
+    };
+    let is_document =
+        |name: &str| [".yaml", ".yml", ".json", ".template", "stdin"].iter().any(|end| name.ends_with(end));
+    for file in files.iter().filter(|file| is_document(&file.name) && has_resources(file.text)) {
+        match Doc::parse(&file.name, 1, file.text) {
+            Ok(doc) => docs.push(doc),
+            // Other files are reported as YAML.
+            Err(why) if owns(&file.name) => {
+                projects.push(Project {
+                    files: Vec::new(),
+                    unreadable: vec![(file.name.clone(), why)],
+                    ..Project::new(&file.name)
+                });
+            }
+            Err(_) => {}
+        }
+    }
+    let templates: Vec<Node<'_>> = docs.iter().map(Doc::root).collect();
+    let stacks = templates.iter().flat_map(|root| declared(*root)).filter(|(_, node)| is_stack(*node));
+    let inner: HashSet<&str> = stacks.filter_map(|(_, stack)| nested(&templates, stack)).map(Node::file).collect();
+    let sets = if templates.is_empty() { Vec::new() } else { files.iter().flat_map(parameter_sets).collect() };
+    for root in templates.iter().filter(|root| !inner.contains(root.file())) {
+        let mut project = Project::new(&root.place().file);
+        let inputs = inputs(*root, &sets, environment, &mut project);
+        let expansion = Expansion::new(&templates, *root, inputs, environment);
+        project.files.extend(expansion.files());
+        let stack = Stack::new(Tool::CloudFormation, expansion.resources, Vec::new());
+        let space = Some(folder_of(root.file())).filter(|_| root.file().contains("/template."));
+        project.found =
+            cloud::read(&stack, space.unwrap_or_else(|| root.file().rsplit_once('.').map_or("", |(stem, _)| stem)));
+        projects.push(project);
+    }
+    without_variants(projects)
+}
+
+/// Of root templates that nest mostly the same templates, one is deployed: the largest.
+fn without_variants(mut all: Vec<Project>) -> Vec<Project> {
+    all.sort_by_key(|project| std::cmp::Reverse(project.files.len()));
+    let mut kept: Vec<Project> = Vec::new();
+    for project in all {
+        let shared = |other: &Project| project.files.iter().filter(|file| other.files.contains(file)).count();
+        match kept.iter_mut().find(|other| shared(other) > 2 && 2 * shared(other) > project.files.len()) {
+            Some(other) => other.found.remarks.push(Remark {
+                kind: RemarkKind::LeftOut,
+                what: project.place.file.to_string(),
+                text: format!("{} nests the same templates, and was read instead", other.place.file),
+                question: None,
+            }),
+            None => kept.push(project),
+        }
+    }
+    kept
+}
+
+/// Values of parameters for one deployment.
+struct Parameters {
+    file: std::sync::Arc<str>,
+    /// The file, or the environment of `samconfig.toml`.
+    label: String,
+    values: Vec<(String, Val)>,
+}
+
+/// The parameters in a file for the AWS CLI, for CodePipeline or for the SAM CLI.
+fn parameter_sets(file: &File<'_>) -> Vec<Parameters> {
+    let set = |label: &str, values| Parameters { file: file.name.clone(), label: label.to_owned(), values };
+    if file.name.ends_with("samconfig.toml") {
+        let Ok(config) = file.text.parse::<toml::Table>() else { return Vec::new() };
+        let overrides = |(label, commands): (&String, &toml::Value)| {
+            let all = ["deploy", "global"]
+                .iter()
+                .find_map(|command| commands.get(command)?.get("parameters")?.get("parameter_overrides"))?;
+            let texts =
+                all.as_array().map_or(std::slice::from_ref(all), Vec::as_slice).iter().filter_map(toml::Value::as_str);
+            let after = file.text.find(&format!("[{label}.")).unwrap_or_default();
+            let pair = |(name, value): (&str, &str)| {
+                let at = file.text[after..].find(&format!("{name}=")).map_or(after, |at| after + at);
+                let line = u32::try_from(file.text[..at].matches('\n').count() + 1).unwrap_or(1);
+                (name.to_owned(), Val::text(value.trim_matches(['"', '\'']), Place { file: file.name.clone(), line }))
+            };
+            Some(set(
+                label,
+                texts.flat_map(str::split_whitespace).filter_map(|word| word.split_once('=')).map(pair).collect(),
+            ))
+        };
+        return config.iter().filter_map(overrides).collect();
+    }
+    let named =
+        file.text.contains("ParameterKey") || file.text.contains("\"Parameters\"") && !file.text.contains("AWS::");
+    let Some(doc) = named.then(|| Doc::parse(&file.name, 1, file.text).ok()).flatten() else { return Vec::new() };
+    let root = Val::from_node(doc.root());
+    let all = root.get("Parameters").unwrap_or(&root);
+    let listed = all
+        .items()
+        .iter()
+        .filter_map(|one| Some((one.get("ParameterKey")?.scalar()?, one.get("ParameterValue")?.clone())));
+    vec![set(&file.name, listed.chain(all.entries().iter().cloned()).collect())]
+}
+
+/// The parameters of a root stack. One that only other environments set is unknown.
+fn inputs(root: Node<'_>, sets: &[Parameters], wanted: Option<&str>, project: &mut Project) -> HashMap<String, Val> {
+    let declares = |name: &str| root.get("Parameters").is_some_and(|all| all.get(name).is_some());
+    // CloudFormation rejects a set with a parameter that the template lacks.
+    let fits = |set: &&Parameters| {
+        let beside = !set.file.ends_with("samconfig.toml") || folder_of(&set.file) == folder_of(root.file());
+        beside && !set.values.is_empty() && set.values.iter().all(|(name, _)| declares(name))
+    };
+    let sets: Vec<&Parameters> = sets.iter().filter(fits).collect();
+    let labels: Vec<&str> = sets.iter().map(|set| set.label.as_str()).collect();
+    let chosen = cloud::choose(&labels, wanted);
+    project.environment = chosen.and(wanted).map(ToOwned::to_owned);
+    let only = (sets.len() == 1 && crate::import::environment::named(labels[0]).is_none()).then_some(0);
+    if let Some(set) = chosen.or(only).map(|i| sets[i]) {
+        project.files.push(set.file.clone());
+        return set.values.iter().cloned().collect();
+    }
+    let open = |(name, value): &(String, Val)| {
+        (name.clone(), Val::unknown(format!("{name} depends on the environment"), value.place.clone()))
+    };
+    sets.iter().flat_map(|set| &set.values).map(open).collect()
+}

@@ -1,0 +1,194 @@
+//! Terraform and OpenTofu for AWS. Each root module is a project; nothing is executed or downloaded.
+
+mod expression;
+mod functions;
+mod graph;
+mod registry;
+mod state;
+mod syntax;
+
+use std::collections::{BTreeMap, HashSet};
+use std::sync::Arc;
+
+use self::graph::{Graph, Scope, Sources};
+use self::syntax::{Lines, Module};
+use super::cloud::{self, Stack, Tool, Val};
+use super::lookup::Open;
+use super::{Format, Project, ProjectReader};
+use crate::import::File;
+use crate::import::doc::{Doc, Node, Unreadable};
+use crate::import::resources::{Remark, RemarkKind, Resources};
+use crate::import::source::Place;
+use crate::import::text::{below, folder_of};
+use crate::text::{count, some_of};
+
+pub const FORMAT: Format =
+    Format { name: "Terraform", kinds: &[], fits: state::fits, read: shown, values: cloud::values };
+
+pub(super) const READER: ProjectReader = ProjectReader { owns, read };
+
+const ENDINGS: [&str; 9] =
+    [".tf", ".tofu", ".tf.json", ".tfvars", ".tfvars.json", ".tftpl", ".json.tpl", ".json.tmpl", "terragrunt.hcl"];
+
+fn owns(name: &str) -> bool {
+    ENDINGS.iter().any(|end| name.ends_with(end))
+}
+
+fn shown(node: Node<'_>, out: &mut Resources) {
+    let stack = Stack::new(Tool::TerraformState, state::resources(node), Vec::new());
+    out.extend(cloud::read(&stack, folder_of(node.file())));
+}
+
+fn read(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
+    let mut modules: BTreeMap<String, Module> = BTreeMap::new();
+    for file in files.iter().filter(|file| ENDINGS[..3].iter().any(|end| file.name.ends_with(end))) {
+        let folder = folder_of(&file.name);
+        let module = modules
+            .entry(folder.to_owned())
+            .or_insert_with(|| Module { folder: folder.to_owned(), ..Module::default() });
+        if file.name.ends_with(ENDINGS[2]) {
+            let reason = "the JSON syntax of Terraform is not read; import the output of `terraform show -json`".into();
+            module.files.push(file.name.clone());
+            module.unreadable.push((file.name.clone(), Unreadable { line: 1, column: 1, reason }));
+        } else {
+            module.add(&file.name, file.text);
+        }
+    }
+    if modules.is_empty() {
+        return Vec::new();
+    }
+    let local = |module: &Module| -> Vec<String> {
+        let calls = module.calls().filter(|(_, source)| source.starts_with('.'));
+        calls.map(|(_, source)| below(&module.folder, source)).filter(|folder| *folder != module.folder).collect()
+    };
+    let called: HashSet<String> = modules.values().flat_map(local).collect();
+    let used: Vec<String> =
+        modules.values().flat_map(Module::calls).filter_map(|(_, source)| registry::name(source)).collect();
+    let registry = registry::outlines(|name| used.iter().any(|one| name.starts_with(one)));
+    let sources = Sources { modules: &modules, registry: &registry, files, environment };
+    let roots = modules.values().filter(|module| !called.contains(&module.folder));
+    let (mut projects, mut empty): (Vec<_>, Vec<_>) =
+        roots.map(|root| project(&sources, root)).partition(|project| !cloud::is_empty(&project.found));
+    // A module of a library that no root module calls is not deployed.
+    let in_library = |project: &Project| folder_of(&project.place.file).split('/').any(|folder| folder == "modules");
+    if !projects.iter().all(in_library) {
+        projects.retain(|project| !in_library(project));
+    }
+    let without: Vec<&Project> =
+        empty.iter().filter(|p| p.unreadable.is_empty() && p.found.remarks.is_empty()).collect();
+    let folders = without.iter().map(|p| Some(folder_of(&p.place.file)).filter(|f| !f.is_empty()).unwrap_or("."));
+    let what = format!(
+        "{} in {}",
+        count(without.iter().map(|p| p.files.len()).sum::<usize>(), "Terraform file"),
+        some_of(folders, 2)
+    );
+    if !without.is_empty() {
+        let text = "no service or store of AWS in them".to_owned();
+        empty[0].found.remarks.push(Remark { kind: RemarkKind::LeftOut, what, text, question: None });
+    }
+    projects.append(&mut empty);
+    projects
+}
+
+fn project(sources: &Sources<'_>, root: &Module) -> Project {
+    let main = root.files.iter().min_by_key(|file| (!file.ends_with("main.tf"), file.len())).unwrap_or(&root.files[0]);
+    let mut project = Project::new(main);
+    let mut graph = Graph::new(sources, root);
+    inputs(&mut graph, root, &mut project);
+    let unread_inputs = project.unreadable.first().map(|(file, _)| file.clone());
+    if let Some(file) = &unread_inputs {
+        let unknown = Val::unknown("a file that was not read may set it", Place { file: file.clone(), line: 1 });
+        graph.inputs.extend(
+            root.blocks.keys().filter_map(|name| Some((name.strip_prefix("var.")?.to_owned(), unknown.clone()))),
+        );
+    }
+    graph.expand();
+    let mut folders = HashSet::new();
+    for module in graph.modules().filter(|module| folders.insert(&module.folder)) {
+        project.files.extend(module.files.iter().cloned());
+        project.unreadable.extend(module.unreadable.iter().cloned());
+    }
+    project.files.append(&mut graph.read);
+    project.files.sort_unstable();
+    project.files.dedup();
+    if graph.fuel == 0 {
+        let reason = "the module is too large to evaluate; import the output of `terraform show -json`".to_owned();
+        project.unreadable.push((main.clone(), Unreadable { line: 1, column: 1, reason }));
+    }
+    let unread = |(file, why): &(Arc<str>, Unreadable)| {
+        let folder = Some(folder_of(file)).filter(|folder| *folder != root.folder).unwrap_or_default();
+        (
+            folder.to_owned(),
+            Open::new(Place { file: file.clone(), line: why.line }, "a file that was not read may set it"),
+        )
+    };
+    let unread = project.unreadable.iter().map(unread).collect();
+    let stack = Stack::new(Tool::Terraform, graph.resources, unread);
+    project.found = cloud::read(&stack, &root.folder);
+    project
+}
+
+/// The root module that a file of variables is for: the nearest one above it, else one beside its folder.
+fn is_for(file: &str, root: &Module, sources: &Sources<'_>) -> bool {
+    let mut folders =
+        std::iter::successors(Some(folder_of(file)), |folder| (!folder.is_empty()).then(|| folder_of(folder)));
+    match folders.clone().find(|folder| sources.modules.contains_key(*folder)) {
+        Some(folder) => folder == root.folder,
+        None => folders.any(|folder| folder == folder_of(&root.folder)),
+    }
+}
+
+/// Sets the variables of a root module in the order of Terraform: `terraform.tfvars`, `*.auto.tfvars`, `-var-file`.
+fn inputs(graph: &mut Graph<'_>, root: &Module, project: &mut Project) {
+    let sources = graph.sources;
+    let all =
+        sources.files.iter().filter(|f| f.name.contains(".tfvars") && owns(&f.name) && is_for(&f.name, root, sources));
+    let short =
+        |file: &File<'_>| file.name.strip_prefix(&root.folder).unwrap_or(&file.name).trim_start_matches('/').to_owned();
+    let automatic =
+        |name: &str| !name.contains('/') && (name.starts_with("terraform.tfvars") || name.contains(".auto.tfvars"));
+    let (mut read, mut others): (Vec<&File<'_>>, Vec<_>) = all.partition(|file| automatic(&short(file)));
+    read.sort_by_key(|file| file.name.contains(".auto."));
+    others.retain(|file| !["example", "sample", "backend"].iter().any(|word| short(file).contains(word)));
+    let labels: Vec<String> = others.iter().map(|file| short(file)).collect();
+    if let Some(chosen) = cloud::choose(&labels.iter().map(String::as_str).collect::<Vec<_>>(), sources.environment) {
+        read.push(others[chosen]);
+        project.environment = sources.environment.map(ToOwned::to_owned);
+        others.retain(|file| {
+            crate::import::environment::named(&file.name).is_none() && file.name != read[read.len() - 1].name
+        });
+    }
+    let mut set = Vec::new();
+    for file in read {
+        project.files.push(file.name.clone());
+        match assignments(graph, &file.name, file.text) {
+            Ok(pairs) => set.push((file, pairs)),
+            Err(why) => project.unreadable.push((file.name.clone(), why)),
+        }
+    }
+    let chosen = set.pop_if(|(file, _)| !automatic(&short(file)));
+    graph.inputs.extend(set.into_iter().flat_map(|(_, pairs)| pairs));
+    // A deployment may pass any other file, and Terragrunt passes its inputs.
+    others.extend(sources.files.iter().filter(|file| file.name.ends_with("terragrunt.hcl")));
+    for file in others {
+        for (line, text) in (1..).zip(file.text.lines()) {
+            let name = text.split(['=', ':']).next().unwrap_or_default().trim().trim_matches('"');
+            if root.blocks.contains_key(&format!("var.{name}")) {
+                let why = format!("var.{name} depends on the environment");
+                graph.inputs.insert(name.to_owned(), Val::unknown(why, Place { file: file.name.clone(), line }));
+            }
+        }
+    }
+    graph.inputs.extend(chosen.into_iter().flat_map(|(_, pairs)| pairs));
+}
+
+fn assignments(graph: &mut Graph<'_>, file: &Arc<str>, text: &str) -> Result<Vec<(String, Val)>, Unreadable> {
+    if file.ends_with(ENDINGS[4]) {
+        return Ok(Val::from_node(Doc::parse(file, 1, text)?.root()).entries().to_vec());
+    }
+    let scope = Scope { instance: 0, lines: Lines::new(file, text), names: Vec::new() };
+    Ok(syntax::parse(text)?
+        .attributes()
+        .map(|one| (one.key.as_str().to_owned(), graph.eval(&one.value, &scope)))
+        .collect())
+}

@@ -1,0 +1,2 @@
+api_tasks = 3
+standby   = true
