@@ -58,6 +58,11 @@ fn moot(w: &System<'_>, at: &FieldRef) -> bool {
     let id = at.id.as_deref().unwrap_or_default();
     match (at.kind, at.field) {
         ("call", "timeout" | "attempts") => w.call(id).is_some_and(|c| *c.stated().r#async() == Some(true)),
+        // The capacity of an unsharded store is stated as that of its only shard.
+        ("dataset", "partitioning.shard_key" | "partitioning.shards") => w.dataset(id).is_some_and(|d| {
+            let bare = |p: &Partitioning| Partitioning { shard_cap: None, ..p.clone() } == Partitioning::default();
+            d.stated().partitioning().as_ref().is_some_and(|p| p.shard_cap.is_some() && bare(p))
+        }),
         ("dataset", "cap_on_partition" | "pacelc_else" | "degraded_mode") => w.dataset(id).is_some_and(|d| {
             d.replication().scheme().value == Some(Scheme::None) || d.replication().n().value == Some(1)
         }),
@@ -131,7 +136,8 @@ pub fn state(w: &System<'_>, open_errors: usize) -> &'static str {
     if approval.is_some_and(|a| a.by.is_some() && a.on.is_some()) { "approved" } else { "honest" }
 }
 
-fn skipped(w: &System<'_>, at: &FieldRef) -> bool {
+/// Whether a field is marked as not applicable.
+pub(super) fn skipped(w: &System<'_>, at: &FieldRef) -> bool {
     let path = LazyCell::new(|| at.to_string());
     let skips = w.stated().skipped().iter().filter(|s| s.reason == Some(SkippedReason::NotApplicable));
     let mut skips = skips.filter_map(|s| Some(s.path.as_ref()?.id.text())).filter(|p| p.starts_with(at.kind));

@@ -216,6 +216,14 @@ impl QueueView<'_> {
             let entering = w.workloads().filter(|x| x.raw.entry_service.as_ref().is_some_and(|s| s.id == on.id));
             entering.for_each(|x| sum.add(&Load::from_workload(&x)));
         }
+        // Each consumer of a topic gets every message, so a producer counts once, unless shares divide its messages.
+        let mut producers = foldhash::HashSet::default();
+        let divided = |c: &CallView<'_>| c.raw.per_request.is_some() || c.raw.workloads.is_some();
+        senders.retain(|c| {
+            c.buffer().is_none_or(|q| q.id != self.id)
+                || divided(c)
+                || producers.insert(c.raw.from.as_ref().map(|from| from.id))
+        });
         senders.iter().filter_map(CallView::admitted).for_each(|load| sum.add(load));
         (sum.peak > 0.0).then_some(sum)
     }

@@ -47,7 +47,7 @@ fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
             .fields(["consistency"])
             .fix(
                 1,
-                format!("use overlapping quorums: r = {m}, w = {m}"),
+                format!("use overlapping quorums: r = {m}, w = {m}; each request then waits for {m} of {n} replicas and fails if {} are down", n - m + 1),
                 vec![counted(o, "replication.r", m), counted(o, "replication.w", m)],
             )
             .set(2, "send a session token with each request", "replication.session_token", "epoch_index")

@@ -12,6 +12,7 @@ mod single_replica;
 mod slow;
 mod stale_leader;
 mod unfenced;
+mod visible;
 mod vote_rule;
 
 use super::Rule;
@@ -32,6 +33,7 @@ pub(super) const RULES: &[&Rule] = &[
     &vote_rule::RULE,
     &no_failover::RULE,
     &managed::RULE,
+    &visible::RULE,
 ];
 
 /// Edits that fence the old leader and then promote the most up-to-date replica.

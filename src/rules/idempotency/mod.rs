@@ -1,6 +1,7 @@
 //! Idempotency keys and duplicate deliveries (IDM).
 
 mod expired_keys;
+mod external_effect;
 mod fragile_keys;
 mod key_per_attempt;
 mod not_atomic;
@@ -20,6 +21,7 @@ pub(super) const RULES: &[&Rule] = &[
     &redelivered::RULE,
     &fragile_keys::RULE,
     &without_key::RULE,
+    &external_effect::RULE,
 ];
 
 /// Whether a call relies on idempotency keys: by its stated mode, or because it retries operations that use them.

@@ -15,6 +15,7 @@ mod other_window;
 mod server_only;
 mod shared_service;
 mod slow_steering;
+mod unknown_provider;
 mod unreachable;
 
 use foldhash::HashMap;
@@ -40,6 +41,7 @@ pub(super) const RULES: &[&Rule] = &[
     &one_failure::RULE,
     &slow_steering::RULE,
     &lag_above_rpo::RULE,
+    &unknown_provider::RULE,
 ];
 
 /// Availability objectives with their workloads.

@@ -102,6 +102,14 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 }
                 let leaf = w.calls_from(service.id).next().is_none()
                     && service.stated().datasets().as_ref().is_none_or(Vec::is_empty);
+                if service.is_external() {
+                    finding = replace_provider(
+                        w,
+                        service,
+                        down_without(w, &x, service).is_some_and(|left| left <= allowed),
+                        finding,
+                    );
+                }
                 if leaf && spares(w, service) && down_without(w, &x, service).is_some_and(|left| left <= allowed) {
                     finding = finding.fix(
                         2,
@@ -117,4 +125,26 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             finding.advise("remove dependencies, or make them ten times more reliable than the objective")
         });
     }
+}
+
+/// The fixes for a provider that is too weak: a queue in front of it if that is `enough`, and a second provider.
+fn replace_provider(w: &System<'_>, provider: &ServiceView<'_>, enough: bool, mut finding: Finding) -> Finding {
+    let queue = format!("{}-queue", provider.id);
+    if enough && is_id(&queue) && w.queue(&queue).is_none() {
+        let mut edits = vec![
+            Edit::set(format!("queue.{queue}.on"), &**provider.id),
+            Edit::set(format!("queue.{queue}.kind"), "db_outbox"),
+            Edit::set(format!("queue.{queue}.idempotency.mode"), "keyed"),
+        ];
+        for c in w.calls_to(provider.id).filter(CallView::is_awaited) {
+            edits.extend([
+                set(&c.at, "async", true),
+                set(&c.at, "queue", queue.as_str()),
+                set(&c.at, "idempotency.mode", "keyed"),
+            ]);
+        }
+        let words = format!("queue the call to {}, with an idempotency key: confirm the request first", provider.id);
+        finding = finding.fix(3, words, edits);
+    }
+    finding.advise(format!("add a second provider, and switch to it while {} is down", provider.id))
 }

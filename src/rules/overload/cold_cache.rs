@@ -20,6 +20,7 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
     let found = backing.as_ref().map_or(Err(c.at.field("store")), |b| b.capacity().map(|capacity| (b, capacity)));
     let (backing, capacity) = match found {
         Ok(found) => found,
+        Err(field) if backing.is_some() => return unknown_capacity(rule, c, cold.peak, field, out),
         Err(field) => return out.unjudged(rule, &[c.at], &Provenance { missing: vec![field], ..Provenance::new() }),
     };
     let mut t = capacity.trace.clone();
@@ -36,7 +37,7 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
         }
         // Writes pass the cache, so the load that the store has is more than the misses.
         let served = backing.service.as_ref().and_then(ServiceView::load_peak).filter(|warm| *warm < load);
-        let warm = hits.map(|hits| format!(" instead of {}", per_s(served.unwrap_or(load * (1.0 - hits.get())))));
+        let warm = hits.map(|hits| instead_of(load, served.unwrap_or(load * (1.0 - hits.get()))));
         let (store, most) = (capacity.of, per_s(capacity.per_s));
         let finding = finding
             .says(format!(
@@ -53,5 +54,37 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
             return finding;
         }
         finding.fix(3, format!("scale {store} to {}", enough(load)), vec![set(&capacity.at, "capacity", enough(load))])
+    });
+}
+
+/// " instead of 90/s (33 times as much)".
+fn instead_of(cold: f64, warm: f64) -> String {
+    if warm <= 0.0 {
+        return " instead of nothing".to_owned();
+    }
+    format!(" instead of {} ({} times as much)", per_s(warm), show_short(cold / warm))
+}
+
+/// The open point of a store whose capacity is not stated.
+fn unknown_capacity(rule: &'static Rule, c: &CacheView<'_>, cold: f64, capacity: FieldRef, out: &mut Out<'_>) {
+    let Some(store) = capacity.id.filter(|_| *c.stated().cold_tested() != Some(true)) else { return };
+    let mut t = out.trace();
+    let hits = t.mention(c.hit_ratio()).filter(|_| c.hit_ratio().stated());
+    t.take(c.on());
+    t.wait_for(capacity);
+    let rated = c.world.workloads().all(|x| x.stated().rate_peak().is_some());
+    out.report(rule, &[&c.at], t, |finding| {
+        let (load, condition) = if rated {
+            let warm = hits.map(|hits| instead_of(cold, cold * (1.0 - hits.get()))).unwrap_or_default();
+            (format!("{}{warm}", per_s(cold)), format!("it can handle less than {}", per_s(cold)))
+        } else {
+            ("every request".to_owned(), "it is sized for the misses only".to_owned())
+        };
+        let edits = vec![set(&c.at, "cold_tested", true), set(&c.at, "stampede_guard", "single_flight")];
+        finding
+            .says(format!("while {} is cold, {store} receives {load}", c.id))
+            .fields(["cold_tested", "stampede_guard"])
+            .condition(condition)
+            .fix(2, "coalesce and limit cache misses, and test a cold start", edits)
     });
 }

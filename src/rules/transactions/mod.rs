@@ -9,8 +9,10 @@ mod inside_store;
 mod late_marker;
 mod participants;
 mod saga;
+mod shared_database;
 mod two_phase_commit;
 mod visible_state;
+mod write_and_publish;
 
 use super::Rule;
 use super::claims::set;
@@ -27,6 +29,8 @@ pub(super) const RULES: &[&Rule] = &[
     &inside_store::RULE,
     &blind_retry::RULE,
     &late_marker::RULE,
+    &write_and_publish::RULE,
+    &shared_database::RULE,
 ];
 
 /// Edits that write the event in the same transaction as the change.

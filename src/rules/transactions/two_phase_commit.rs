@@ -7,6 +7,9 @@ use crate::rules::prelude::*;
 
 rule!("TXN-01" "two-phase-commit-on-hot-path" Error Justified Outage, "two-phase commit across services on the hot path");
 
+/// The availability of a participant that states none: the default of a service.
+const USUAL: f64 = 0.999;
+
 fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     let two = matches!(
         *x.stated().protocol(),
@@ -23,9 +26,11 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
         return;
     }
     t.include(&reach, protocol != TxnProtocol::TwoPcXa);
-    let (mut ups, mut cost) = (Vec::new(), out.trace());
-    for s in x.stated().participants().iter().flatten().filter_map(|p| x.world.service(p)) {
-        ups.extend(cost.num(s.availability()));
+    let (mut ups, mut cost, mut assumed) = (Vec::new(), out.trace(), false);
+    for name in x.stated().participants().iter().flatten() {
+        let known = x.world.service(name).map(|s| s.availability());
+        assumed |= known.as_ref().is_none_or(|known| !known.stated());
+        ups.push(known.and_then(|known| cost.num(known)).unwrap_or(USUAL));
     }
     let held = hold(x.world, x, &mut cost);
     t.mention_all(&cost);
@@ -36,7 +41,12 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
         {
             let up = serial(&each);
             let share = show_availability(up.up(), up.down());
-            costs.push(format!("all {} participants are available only {share} of the time", ups.len()));
+            let each = if assumed {
+                format!(" (at {} each, where not stated)", show_availability(USUAL, 1.0 - USUAL))
+            } else {
+                String::new()
+            };
+            costs.push(format!("all {} participants are available only {share} of the time{each}", ups.len()));
         }
         if let Some(ms) = held {
             costs.push(format!("locks limit each key to {}", Amount::PerSecond(1000.0 / ms)));
