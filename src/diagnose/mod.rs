@@ -9,6 +9,7 @@ pub mod incident;
 pub mod next;
 pub mod rank;
 pub mod record;
+pub(crate) mod shedding;
 pub mod symptoms;
 pub mod table;
 

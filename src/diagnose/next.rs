@@ -52,6 +52,12 @@ pub fn next(ranking: &Ranking, answers: &Answers) -> Option<Next> {
     if leader.number == Some(true) {
         return None;
     }
+    // Whether the trigger is gone decides if waiting can end a storm, so it comes before the search for its cause.
+    let trigger = ranking.tree.questions.first().filter(|_| ranking.tree.id == super::shedding::TREE);
+    if let Some(asked) = trigger.map(|q| Asked::Question(ranking.tree, q)).filter(|asked| answers.get(asked).is_none())
+    {
+        return Some(Next { asked, why: Why::Separates });
+    }
     let open: Vec<&Standing> = ranking.standings.iter().filter(|s| !s.ruled_out()).collect();
     if !ranking.supported() {
         return most_informative(ranking, answers, &open)

@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use super::figure::Figure;
 use crate::brief::{Brief, Date, Edit};
+use crate::diagnose::shedding::{self, Shedding};
 use crate::diagnose::{self, Answers, Asked, Diagnosis, Next, Opened, Standing, TREES, confirm, edits};
 use crate::numbers::{self, derive};
 use crate::rules::check_brief;
@@ -12,6 +13,7 @@ use crate::rules::check_brief;
 pub(crate) struct AffectedSystem {
     brief: Brief,
     pub figures: Vec<numbers::Figure>,
+    pub shedding: Option<Shedding>,
     /// The rule and the key of each open finding.
     findings: Vec<(&'static str, String)>,
 }
@@ -20,7 +22,7 @@ impl AffectedSystem {
     pub fn analyse(brief: Brief, today: Date) -> Self {
         let findings = check_brief(&brief, Some(today)).open.iter().map(|f| (f.rule.id, f.key())).collect();
         let figures = derive(&brief);
-        Self { brief, figures, findings }
+        Self { shedding: Shedding::of(&brief), brief, figures, findings }
     }
 
     /// The keys of the findings whose rule is related to a hypothesis.
@@ -76,6 +78,9 @@ struct Tree<'a> {
     hypotheses: Vec<Hypothesis<'a>>,
     next: Option<NextQuestion>,
     afterwards: &'static str,
+    /// Requests per second to admit in a retry storm.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    shed_to: Option<f64>,
 }
 
 #[derive(Serialize)]
@@ -163,6 +168,10 @@ fn tree<'a>(opened: &'a Opened, system: Option<&'a AffectedSystem>) -> Tree<'a> 
         hypotheses: ranking.standings.iter().map(|ranked| hypothesis(ranked, system)).collect(),
         next: opened.next.as_ref().map(next_question),
         afterwards: ranking.tree.afterwards,
+        shed_to: system
+            .filter(|_| ranking.tree.id == shedding::TREE)
+            .and_then(|system| system.shedding.as_ref())
+            .map(Shedding::rate),
     }
 }
 

@@ -45,6 +45,10 @@ record! {
         evidence: Vec<String> = O unstated "none";
         /// Id of the hypothesis that was acted on.
         cause: String = O range (1.0, 40.0);
+        /// Requests per second that the overloaded service handles when it is healthy.
+        capacity: Rate = O since 3 range (1e-9, f64::INFINITY);
+        /// Attempts that reach the overloaded service for each request of a user.
+        attempts: f64 = O since 3 range (1.0, 1000000.0);
     }
 }
 
