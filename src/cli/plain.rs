@@ -93,7 +93,7 @@ you enter a new one. u: not sure. s, or s REASON: skip. w: why this matters. q: 
 
 fn new_brief(path: &Path) -> Result<Loaded, Failure> {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let body = skeleton("early_design", name.split('.').next().unwrap_or(&name));
+    let body = skeleton::blank("early_design", name.split('.').next().unwrap_or(&name));
     let brief = crate::brief::read(&body).map_err(|p| Failure::at(p.iter().map(ToString::to_string).collect()))?;
     Ok(Loaded { name: shown(path), text: Text { body, ..Text::default() }, brief, migrated: None })
 }
@@ -134,9 +134,15 @@ impl Prompt<'_> {
         let recommended = self.with(|known| step.recommended(known));
         for (i, option) in step.options().enumerate() {
             let mark = if recommended.contains(&option.label) { RECOMMENDED } else { "" };
-            writeln!(out, "  {}. {}{mark}: {}", i + 1, clean(option.label), clean(option.description))?;
+            writeln!(
+                out,
+                "  {}. {}{mark}: {}",
+                i + 1,
+                clean(option.label),
+                clean(&step.describe(&self.loaded.brief, option))
+            )?;
         }
-        writeln!(out, "  Or in your own words: {}", clean(step.question.other.hint))?;
+        writeln!(out, "  Or in your own words: {}", clean(&step.hint(&self.loaded.brief)))?;
         let what = if step.multi() { "numbers, with commas" } else { "number" };
         match self.current_answer(step) {
             Some(now) => {

@@ -82,8 +82,8 @@ fn label(step: &Step, text: &str) -> Option<&'static str> {
     let plain = plain.strip_suffix(RECOMMENDED.trim_start()).unwrap_or(plain);
     let same = |o: &&'static Choice| o.label.eq_ignore_ascii_case(plain.trim());
     let like = |label: &str| bare(label) == bare(plain);
-    let near = || step.options().find(|o| like(o.label) || former_label(o.label).is_some_and(like));
-    step.options().find(same).or_else(near).map(|o| o.label)
+    let near = || step.accepted().into_iter().find(|o| like(o.label) || former_label(o.label).is_some_and(like));
+    step.accepted().into_iter().find(same).or_else(near).map(|o| o.label)
 }
 
 fn bare(text: &str) -> String {
@@ -118,11 +118,11 @@ fn nearly(step: &Step, text: &str) -> Option<&'static str> {
         }
         given.iter().all(|w| label.contains(w))
     };
-    let mut fitting = step.options().filter(fits);
-    match (fitting.next(), fitting.next()) {
-        (Some(only), None) => Some(only.label),
+    let only = |options: Vec<&'static Choice>| match options.into_iter().filter(fits).collect::<Vec<_>>()[..] {
+        [only] => Some(only.label),
         _ => None,
-    }
+    };
+    only(step.options().collect()).or_else(|| only(step.accepted()))
 }
 
 /// The text that a client sends for an unanswered question.
@@ -144,6 +144,7 @@ pub fn shortcut(text: &str) -> Option<Given> {
             | "don't know yet"
             | "no idea"
             | "tbd"
+            | "not known"
     ) {
         return Some(Given::Unsure);
     }

@@ -25,6 +25,8 @@ pub fn parse(kind: EntryKind, text: &str, measured: Option<bool>) -> Result<Valu
         EntryKind::Rate => quantity::<Rate>(text).map(|v| Value::String(v.to_string())),
         EntryKind::Size => quantity::<Size>(text).map(|v| Value::String(v.to_string())),
         EntryKind::Fraction => fraction(text),
+        EntryKind::Ratio => fraction(text)
+            .map(|share| Value::Float(text.parse().map_or(share.as_float().unwrap_or_default(), Fraction::get))),
         EntryKind::Count => count(text).map(Value::Integer),
         EntryKind::Fields => Ok(texts(list(text))),
         EntryKind::Ids => ids(text).map(texts),
@@ -37,7 +39,7 @@ pub fn parse(kind: EntryKind, text: &str, measured: Option<bool>) -> Result<Valu
 pub fn expected(kind: EntryKind) -> &'static str {
     match kind {
         EntryKind::Rate => "a rate such as 1200/s",
-        EntryKind::Fraction => "a share such as 25% or 0.25",
+        EntryKind::Fraction | EntryKind::Ratio => "a share such as 25% or 0.25",
         EntryKind::Duration => "a duration such as 300ms, 5s or 1min",
         EntryKind::Count => "a whole number",
         EntryKind::Size => "a size such as 10 GB",
@@ -53,7 +55,10 @@ pub fn expected(kind: EntryKind) -> &'static str {
 pub fn quantity<T: FromStr<Err = String>>(text: &str) -> Result<T, Error> {
     match two_ways(text) {
         Some(why) => Err(why),
-        None => spoken(text).parse().map_err(|e: String| Error::unexpected(text, e)),
+        None => spoken(text)
+            .parse()
+            .or_else(|e| counted(text).map_or(Err(()), |(rate, _)| rate.parse().map_err(drop)).map_err(|()| e))
+            .map_err(|e: String| Error::unexpected(text, e)),
     }
 }
 
@@ -72,6 +77,14 @@ fn spoken(text: &str) -> String {
         _ => return text.replace(" requests a ", " requests per "),
     };
     format!("{number}{symbol}")
+}
+
+/// A rate without the thing that it counts, and that thing: `800 writes/s` is `800/s` and `writes`.
+pub(crate) fn counted(text: &str) -> Option<(String, &str)> {
+    let (amount, period) = [" per ", " a ", "/"].iter().find_map(|mark| text.rsplit_once(mark))?;
+    let (number, thing) = amount.trim().rsplit_once(' ')?;
+    let between = if text.contains('/') { "/" } else { " per " };
+    thing.chars().all(char::is_alphabetic).then(|| (format!("{number}{between}{}", period.trim()), thing))
 }
 
 /// A whole number, as people write it.

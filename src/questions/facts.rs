@@ -32,6 +32,16 @@ pub trait Missing {
     fn gaps(&self) -> Vec<&'static str> {
         Vec::new()
     }
+
+    /// The paths that open points wait for.
+    fn awaited(&self) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// The edits of the first suggested fix of each finding of a rule.
+    fn fixes(&self, _rule: &str) -> Vec<crate::brief::Edit> {
+        Vec::new()
+    }
 }
 
 /// A brief with its numbers and findings. Conditions on results that were not computed are unknown.
@@ -93,8 +103,14 @@ impl Facts for Known<'_> {
         (self.figure)(id, entity)
     }
 
-    fn findings(&self, severity: &str) -> Option<usize> {
-        if severity == "error" { self.errors } else { None }
+    fn findings(&self, kind: &str) -> Option<usize> {
+        let gaps = |rule| self.missing.map_or(0, |missing| missing.gaps().iter().filter(|gap| **gap == rule).count());
+        match kind {
+            "error" => self.errors,
+            "untested" => Some(gaps("CHA-01")),
+            "undetected" => Some(gaps("OBS-03")),
+            _ => None,
+        }
     }
 }
 

@@ -10,10 +10,12 @@ use super::{
     condition::Facts,
     facts::{Known, Missing},
     fields,
-    names::{MAIN, Names},
+    names::Names,
     paths::{self, PathOf},
+    quick,
     record::{Group, OptionSet, Question, Scope},
     step::{State, Step},
+    subjects::{joined, subjects},
     table::QUESTIONS,
     writes,
 };
@@ -56,8 +58,7 @@ impl Walk {
 pub struct Route {
     pub path: &'static PathOf,
     pub steps: Vec<Step>,
-    /// The questions about datasets that the quick path leaves out: its answers count for them, too.
-    beyond: Vec<Step>,
+
     /// Everything else is answered: these were left open before.
     pub again: bool,
     /// The place of each step by its key.
@@ -73,22 +74,16 @@ impl Route {
             return Err(Error::UnknownPath { path: path.to_owned(), paths });
         };
         let mut steps = Vec::new();
-        for question in on_path(path) {
-            steps.extend(steps_of(known, walk, question, path.walked()));
+        if path.walked() == "quick" {
+            steps = quick::steps(known, walk);
+        } else {
+            steps.extend(on_path(path).into_iter().flat_map(|question| steps_of(known, walk, question, path.walked())));
         }
         if path.walked() == "full" && !steps.iter().any(|s| s.state == State::Open) {
             steps.extend(fields::steps(known, false));
             steps.extend(fields::optional(known, false));
         }
-        let mut route = Self::from_steps(path, steps);
-        if path.walked() == "quick" && known.brief.dataset.len() > 1 {
-            let asked = on_path(path).into_iter().filter(|q| q.scope == Scope::Dataset);
-            let all = asked.flat_map(|q| steps_of(known, walk, q, "full")).filter(|s| !s.is_follow_up());
-            // A corrected answer counts for the same datasets as the first one did.
-            let again = |s: Step| if walk.get(&s.key()).is_some() { Step { state: State::Open, ..s } } else { s };
-            route.beyond = all.filter(|s| route.step(&s.key()).is_none()).map(again).collect();
-        }
-        Ok(route)
+        Ok(Self::from_steps(path, steps))
     }
 
     /// The questions that `check` still needs answered: for required fields, then for other required parts of the
@@ -131,7 +126,7 @@ impl Route {
         for (i, step) in steps.iter().enumerate() {
             places.entry(step.key()).or_insert(i);
         }
-        Self { path, steps, again: false, places, beyond: Vec::new() }
+        Self { path, steps, again: false, places }
     }
 
     /// The first step that is open.
@@ -171,8 +166,7 @@ impl Route {
     /// Open steps of the same question about other entities: what "same for the others" answers.
     pub fn others<'a>(&'a self, step: &'a Step) -> impl Iterator<Item = &'a Step> {
         let follow = step.set.filter(|s| s.follows()).map(|s| s.name);
-        let beyond = self.beyond.iter().filter(|s| s.state == State::Open);
-        self.open().chain(beyond).filter(move |s| {
+        self.open().filter(move |s| {
             s.question.id == step.question.id
                 && s.set.filter(|s| s.follows()).map(|s| s.name) == follow
                 && s.names.entity != step.names.entity
@@ -216,13 +210,13 @@ pub fn on_path(path: &PathOf) -> Vec<&'static Question> {
     path.questions.iter().filter_map(|id| QUESTIONS.into_iter().find(|q| q.id == *id)).collect()
 }
 
-/// The steps of one question on a path: one for each entity, each followed by its follow-ups.
+/// The steps of one question on a path: one for each entity, each followed by its follow-ups. On the quick path, alike
+/// entities share a step.
 pub fn steps_of(known: &Known, walk: &Walk, question: &'static Question, path: &str) -> Vec<Step> {
-    let mut out = Vec::new();
-    for names in subjects(known, question.scope, path == "quick") {
-        let step = Step::main(known, question, names);
-        let follow_ups = follow_ups(known, walk, &step, path);
-        let mut step = step;
+    let (mut out, quick) = (Vec::new(), path == "quick");
+    let steps = subjects(known, question, quick).into_iter().map(|names| Step::main(known, question, names)).collect();
+    for mut step in if quick { joined(known, steps) } else { steps } {
+        let follow_ups: Vec<Step> = step.members().iter().flat_map(|one| follow_ups(known, walk, one, path)).collect();
         // An answer that only opens a follow-up leaves no trace where the file has no place for it.
         if step.state == State::Open && !follow_ups.is_empty() {
             step.state = State::Answered;
@@ -231,43 +225,6 @@ pub fn steps_of(known: &Known, walk: &Walk, question: &'static Question, path: &
         out.extend(follow_ups);
     }
     out
-}
-
-/// The entities a question is repeated for; the one it would create where there is none.
-fn subjects(known: &Known, scope: Scope, quick: bool) -> Vec<Names> {
-    let first = Names::first(known.brief);
-    let each = |table: &str, scope: Scope| {
-        let mut ids = known.ids(table);
-        if quick {
-            ids.truncate(1);
-        }
-        if ids.is_empty() {
-            ids.push(MAIN.into());
-        }
-        ids.iter().map(|id| first.about(scope, id)).collect::<Vec<_>>()
-    };
-    match scope {
-        Scope::Brief => vec![first],
-        Scope::Workload => each("workload", scope),
-        Scope::Call => each("call", scope),
-        Scope::Lock => each("lock", scope),
-        Scope::Queue => each("queue", scope),
-        Scope::Service => each("service", scope),
-        Scope::Dataset => each("dataset", scope),
-        Scope::Operation => {
-            let mut out = Vec::new();
-            for names in each("dataset", Scope::Dataset) {
-                let mut ids = known.ids(&format!("dataset.{}.operation", names.dataset));
-                if ids.is_empty() {
-                    ids.push(MAIN.into());
-                } else if quick {
-                    ids = vec!["*".into()];
-                }
-                out.extend(ids.iter().map(|id| names.about(scope, id)));
-            }
-            out
-        }
-    }
 }
 
 /// The follow-ups an answered step opens, and theirs.

@@ -1,6 +1,6 @@
 //! The guided questions: what to ask next, what each option writes, and the AskUserQuestion JSON.
 //!
-//! [`table`] holds the 51 records, [`flow`] the steps of a path for a brief, [`answer()`] turns one answer into edits.
+//! [`table`] holds the records, [`flow`] the steps of a path for a brief, [`answer()`] turns one answer into edits.
 
 pub mod answer;
 pub mod answer_text;
@@ -12,16 +12,19 @@ pub mod entry;
 mod error;
 pub mod facts;
 pub mod fields;
-mod fit;
+
 pub mod flow;
 pub mod free_text;
 pub mod graph;
 mod legacy_texts;
 pub mod names;
+mod parts;
 pub mod paths;
+mod quick;
 pub mod record;
 pub mod skeleton;
 pub mod step;
+mod subjects;
 pub mod table;
 pub mod writes;
 

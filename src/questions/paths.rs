@@ -25,22 +25,28 @@ const fn path(
 const FULL: Option<&str> = Some("full");
 
 const EVERY: &[&str] = &[
-    "Q49", "Q50", "Q02", "Q03", "Q04", "Q05", "Q09", "Q10", "Q11", "Q08", "Q13", "Q51", "Q16", "Q17", "Q12", "Q18",
-    "Q20", "Q21", "Q14", "Q15", "Q27", "Q22", "Q23", "Q19", "Q24", "Q25", "Q26", "Q28", "Q29", "Q31", "Q32", "Q33",
-    "Q30", "Q34", "Q35", "Q36", "Q38", "Q06", "Q07", "Q39", "Q40", "Q41", "Q37", "Q42", "Q46", "Q45", "Q43", "Q44",
-    "Q47", "Q48",
+    "Q49", "Q50", "Q02", "Q03", "Q04", "Q05", "Q52", "Q09", "Q53", "Q54", "Q10", "Q11", "Q08", "Q13", "Q51", "Q16",
+    "Q17", "Q12", "Q18", "Q20", "Q21", "Q61", "Q14", "Q15", "Q27", "Q22", "Q23", "Q19", "Q24", "Q25", "Q26", "Q28",
+    "Q29", "Q31", "Q32", "Q33", "Q30", "Q60", "Q63", "Q34", "Q35", "Q62", "Q36", "Q38", "Q06", "Q07", "Q39", "Q40",
+    "Q41", "Q37", "Q55", "Q56", "Q57", "Q42", "Q58", "Q59", "Q46", "Q45", "Q64", "Q65", "Q43", "Q44", "Q47", "Q48",
 ];
-const QUICK: &[&str] = &["Q49", "Q50", "Q05", "Q09", "Q51", "Q18", "Q02", "Q10", "Q13", "Q22", "Q29", "Q43"];
+/// `quick` chooses twelve of these.
+const QUICK: &[&str] = &super::quick::IDS;
 const REGIONS: &[&str] = &[
-    "Q02", "Q14", "Q15", "Q10", "Q16", "Q17", "Q18", "Q20", "Q22", "Q23", "Q19", "Q24", "Q25", "Q26", "Q27", "Q43",
-    "Q44", "Q45",
+    "Q49", "Q50", "Q02", "Q14", "Q15", "Q10", "Q16", "Q17", "Q18", "Q20", "Q22", "Q23", "Q19", "Q24", "Q25", "Q26",
+    "Q27", "Q43", "Q44", "Q45",
 ];
-const DIVERGENCE: &[&str] = &["Q04", "Q16", "Q17", "Q18", "Q20", "Q22", "Q23", "Q19", "Q24", "Q26", "Q37"];
-const SPLIT_BRAIN: &[&str] = &["Q04", "Q16", "Q17", "Q18", "Q20", "Q22", "Q23", "Q19", "Q24", "Q25", "Q26", "Q37"];
-const SURGE: &[&str] = &["Q04", "Q28", "Q29", "Q31", "Q32", "Q33", "Q30", "Q34", "Q35", "Q36"];
-const HOT_PARTITION: &[&str] = &["Q04", "Q05", "Q06", "Q07", "Q38", "Q39", "Q40", "Q41"];
-const SLO_MISS: &[&str] = &["Q04", "Q05", "Q10", "Q06", "Q07", "Q08", "Q12", "Q28", "Q31", "Q34", "Q35", "Q36"];
-const BEFORE_WRITES: &[&str] = &["Q21", "Q30", "Q42", "Q16", "Q17"];
+const DIVERGENCE: &[&str] =
+    &["Q04", "Q49", "Q50", "Q16", "Q17", "Q18", "Q20", "Q22", "Q23", "Q19", "Q24", "Q26", "Q37"];
+const SPLIT_BRAIN: &[&str] =
+    &["Q04", "Q49", "Q50", "Q16", "Q17", "Q18", "Q20", "Q22", "Q23", "Q19", "Q24", "Q25", "Q26", "Q37"];
+const SURGE: &[&str] = &["Q04", "Q49", "Q50", "Q28", "Q29", "Q31", "Q32", "Q33", "Q30", "Q34", "Q35", "Q36"];
+const HOT_PARTITION: &[&str] = &["Q04", "Q49", "Q50", "Q05", "Q06", "Q07", "Q38", "Q39", "Q40", "Q41"];
+const SLO_MISS: &[&str] =
+    &["Q04", "Q49", "Q50", "Q05", "Q10", "Q06", "Q07", "Q08", "Q12", "Q28", "Q31", "Q34", "Q35", "Q36"];
+const LOCK: &[&str] = &["Q49", "Q50", "Q37", "Q55", "Q56", "Q57"];
+const TRANSACTION: &[&str] = &["Q49", "Q50", "Q42", "Q58", "Q59", "Q21"];
+const IDEMPOTENCY: &[&str] = &["Q49", "Q50", "Q16", "Q29", "Q30", "Q60", "Q59"];
 
 /// The questions for some fields: no path that is walked from its start.
 pub(super) static FIELDS: PathOf = path("fields", None, &[], &[]);
@@ -57,16 +63,16 @@ pub static PATHS: [PathOf; 19] = [
     path("multi_region", FULL, &[], REGIONS),
     path("incident_divergence", FULL, &["5.5"], DIVERGENCE),
     path("split_brain", FULL, &["5.1", "5.5"], SPLIT_BRAIN),
-    path("incident_quorum_loss", FULL, &["5.6"], &["Q04", "Q14", "Q22", "Q23", "Q25"]),
+    path("incident_quorum_loss", FULL, &["5.6"], &["Q04", "Q49", "Q50", "Q14", "Q22", "Q23", "Q25"]),
     path("incident_herd", FULL, &["5.7", "5.3"], SURGE),
     path("retry_storm", FULL, &["5.3", "5.7"], SURGE),
     path("hot_partition", FULL, &["5.2"], HOT_PARTITION),
     path("slo_miss_tail", FULL, &["5.4"], SLO_MISS),
     path("slo_miss_backlog", FULL, &["5.8"], SLO_MISS),
     path("slo_miss_saturation", FULL, &["5.8"], SLO_MISS),
-    path("pre_lock", FULL, &[], &["Q37", "Q21", "Q13", "Q30", "Q26"]),
-    path("pre_txn", FULL, &[], BEFORE_WRITES),
-    path("pre_idempotency", FULL, &[], BEFORE_WRITES),
+    path("pre_lock", FULL, &[], LOCK),
+    path("pre_txn", FULL, &[], TRANSACTION),
+    path("pre_idempotency", FULL, &[], IDEMPOTENCY),
     PathOf { name: "review", same_as: FULL, then: None, diagnose: &[], questions: EVERY },
     // Resolved by the trigger the brief states; `early_design` where it states none.
     PathOf { name: "trigger", same_as: Some("{brief.trigger}"), then: None, diagnose: &[], questions: &[] },

@@ -6,7 +6,7 @@
 /// One guided question.
 #[derive(Debug)]
 pub struct Question {
-    /// Stable public code, `Q01` to `Q51`.
+    /// Stable public code, such as `Q23`.
     pub id: &'static str,
     /// Readable name, unique, `[a-z-]`.
     pub slug: &'static str,
@@ -87,6 +87,32 @@ pub enum Scope {
     Lock,
     Queue,
     Service,
+    /// The first call to each external service that requests wait for.
+    Provider,
+    /// Each call to an external service that can be repeated.
+    Effect,
+    /// Each service that writes and publishes.
+    Publisher,
+    /// Each dataset that several services write.
+    SharedDataset,
+    /// Each cache in front of a store.
+    Cache,
+}
+
+impl Scope {
+    /// The table of its entities.
+    pub(crate) const fn table(self) -> &'static str {
+        match self {
+            Self::Brief => "brief",
+            Self::Workload => "workload",
+            Self::Dataset | Self::Operation | Self::SharedDataset => "dataset",
+            Self::Call | Self::Provider | Self::Effect => "call",
+            Self::Lock => "lock",
+            Self::Queue => "queue",
+            Self::Service | Self::Publisher => "service",
+            Self::Cache => "cache",
+        }
+    }
 }
 
 /// Chapter of the guide, in the order of the full path.
@@ -192,6 +218,9 @@ impl OptionSet {
     }
 }
 
+/// The set of options that are not listed, but accepted when their label is typed.
+pub(crate) const UNLISTED: &str = "unlisted";
+
 /// One option.
 #[derive(Debug)]
 #[must_use]
@@ -201,7 +230,8 @@ pub struct Choice {
     pub label: &'static str,
     pub description: &'static str,
     pub writes: &'static [Write],
-    /// Accompanying values, written where nothing is stated. They are ignored when detecting the chosen option.
+    /// Further values that its description names, written where nothing is stated. They are ignored when detecting the
+    /// chosen option.
     pub with: &'static [&'static [Write]],
     /// Its description is read as if it was typed under Other.
     pub typed: bool,
@@ -209,7 +239,7 @@ pub struct Choice {
     pub skip: Option<Skip>,
     /// Diagnose trees, or `open_question`.
     pub opens: &'static [&'static str],
-    /// The action that it starts; such an option writes nothing.
+    /// The action that it starts, or `fix RULE` for the suggested fixes of a rule; such an option has no writes.
     pub action: Option<&'static str>,
     /// Goes to `[notes]` instead of preset or user.
     pub source: Option<&'static str>,
@@ -313,6 +343,8 @@ pub use Literal::{Bool, Int, List, Num, Table, Text};
 pub enum EntryKind {
     Rate,
     Fraction,
+    /// A share for a field that holds a plain number.
+    Ratio,
     Duration,
     Count,
     Size,

@@ -12,10 +12,19 @@ const TEMPLATE: &str = include_str!("../../templates/skeleton.brief.toml");
 /// A commented, valid brief. `trigger` is a word of `brief.trigger`; the title is cut to its 80 characters, and a blank
 /// one becomes "Untitled".
 pub fn skeleton(trigger: &str, title: &str) -> String {
+    filled(TEMPLATE, trigger, title)
+}
+
+/// The same without entities, for the guide, which asks for them first.
+pub(crate) fn blank(trigger: &str, title: &str) -> String {
+    filled(include_str!("../../templates/blank.brief.toml"), trigger, title)
+}
+
+fn filled(template: &str, trigger: &str, title: &str) -> String {
     let title: String = title.trim().chars().filter(|c| !c.is_control()).take(80).collect();
     let title = if title.trim().is_empty() { UNTITLED.to_string() } else { title };
     let title = Value::String(title).to_string();
-    TEMPLATE.replace("\"{title}\"", &title).replace("{trigger}", trigger)
+    template.replace("\"{title}\"", &title).replace("{trigger}", trigger)
 }
 
 /// Whether an entity still has exactly the fields of the skeleton and no note. The entities that it refers to may have

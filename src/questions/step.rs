@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use crate::brief::{Brief, Value};
+use crate::brief::{Brief, NoteSource, Value};
 
 use super::{
     condition::{Context, Expr, Facts, Truth, parsed, why_false},
@@ -10,9 +10,12 @@ use super::{
     fields,
     free_text::{self, services::describes},
     names::Names,
-    record::{Choice, OptionSet, Question, Recommend, Scope, Skip},
+    record::{Choice, OptionSet, Question, Recommend, Scope, Skip, UNLISTED},
     writes::{self, Planned, What},
 };
+
+/// The most entities that a question names.
+const NAMED: usize = 6;
 
 /// The state of a step, derived from the brief alone.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -82,7 +85,50 @@ impl Step {
 
     /// The question in full, about its entities.
     pub fn text(&self, brief: &Brief) -> String {
-        self.names.fill(brief, self.template())
+        self.fill(brief, self.template())
+    }
+
+    /// The description of an option, about the entities of this step.
+    pub(crate) fn describe(&self, brief: &Brief, choice: &Choice) -> String {
+        self.names.fill(brief, choice.description)
+    }
+
+    /// How free text is typed, with the names of the brief.
+    pub(crate) fn hint(&self, brief: &Brief) -> String {
+        self.names.fill(brief, self.question.other.hint)
+    }
+
+    fn fill(&self, brief: &Brief, template: &str) -> String {
+        if self.names.also.is_empty() {
+            let several = self.names.fields.len() > 1;
+            return self.names.fill(brief, &if several { about_several(template) } else { template.to_owned() });
+        }
+        let scope = self.question.scope;
+        let all = std::iter::once(self.names.id(scope)).chain(self.names.also.iter().map(String::as_str));
+        let each = format!("each of {}", crate::text::some_of(all, NAMED));
+        self.names.fill(brief, &template.replace(&format!("{{{}}}", scope.table()), &each))
+    }
+
+    /// One step for each of the entities that share this one.
+    pub(crate) fn members(&self) -> Vec<Self> {
+        let first = Names { also: Vec::new(), ..self.names.clone() };
+        let others = self.names.also.iter().map(|id| first.about(self.question.scope, id)).collect::<Vec<_>>();
+        std::iter::once(first).chain(others).map(|names| Self { names, state: self.state.clone(), ..*self }).collect()
+    }
+
+    /// The fields of its answer that were only suggested: a recommendation was accepted, and not confirmed since.
+    pub(crate) fn suggested(&self, known: &Known) -> Vec<String> {
+        if self.state != State::Answered || known.brief.notes.is_empty() {
+            return Vec::new();
+        }
+        let chosen = self.chosen(known);
+        let written = |one: &Self| {
+            let options = one.options().filter(|option| chosen.contains(&option.label));
+            options.flat_map(|option| [one.plan(known, option), one.beside(known, option)].concat()).collect::<Vec<_>>()
+        };
+        let preset =
+            |path: &String| known.brief.notes.get(path).is_some_and(|note| note.source == Some(NoteSource::Preset));
+        self.members().iter().flat_map(written).map(|planned| planned.path).filter(preset).collect()
     }
 
     /// The question as shown on screen. Unlike `text`, it omits the id of a single workload, which the user may never
@@ -90,9 +136,9 @@ impl Step {
     pub fn spoken(&self, brief: &Brief) -> String {
         let template = &self.template().replace(" along {chain}", "");
         if brief.workload.len() > 1 {
-            return self.names.fill(brief, template);
+            return self.fill(brief, template);
         }
-        self.names.fill(brief, &template.replace("{workload}", "the system"))
+        self.fill(brief, &template.replace("{workload}", "the system"))
     }
 
     /// The question with its placeholders.
@@ -114,9 +160,20 @@ impl Step {
         })
     }
 
+    /// The options on offer, then those that are accepted when their label is typed.
+    pub(crate) fn accepted(&self) -> Vec<&'static Choice> {
+        let mut all: Vec<_> = self.options().collect();
+        for option in self.question.options.iter().filter(|o| !self.is_follow_up() && o.sets.contains(&UNLISTED)) {
+            if !all.iter().any(|listed| listed.label == option.label) {
+                all.push(option);
+            }
+        }
+        all
+    }
+
     /// The option of that label.
     pub fn option(&self, label: &str) -> Option<&'static Choice> {
-        self.options().find(|o| o.label == label)
+        self.accepted().into_iter().find(|o| o.label == label)
     }
 
     /// The recommended label, or the recommended ticks.
@@ -160,7 +217,7 @@ impl Step {
         if !self.is_follow_up()
             && let Some(path) = self.question.open_at
         {
-            return path.to_string();
+            return self.names.fill(known.brief, path);
         }
         if let Some(first) = self.uses(known).into_iter().next() {
             return first.path;
@@ -428,4 +485,15 @@ impl Step {
 /// Whether a row about `row` also covers `path`.
 pub fn covers(row: &str, path: &str) -> bool {
     path == row || path.strip_prefix(row).is_some_and(|rest| rest.starts_with('.'))
+}
+
+/// A question about several entities: "the lock {subject}" becomes "each of the locks {subject}".
+fn about_several(template: &str) -> String {
+    let Some((before, after)) = template.split_once("{subject}") else { return template.to_owned() };
+    match before.rsplit_once("the ").map(|(start, noun)| (start, noun.trim_end())) {
+        Some((start, noun)) if !noun.contains(' ') => {
+            format!("{start}each of the {} {{subject}}{after}", crate::text::plural(noun))
+        }
+        _ => format!("{before}each of {{subject}}{after}"),
+    }
 }

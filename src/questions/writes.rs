@@ -7,7 +7,7 @@ use super::{
     condition::{Context, Facts, Segment, parsed, pattern},
     entry,
     facts::Known,
-    names::{MAIN, Names},
+    names::{Names, proposed},
     record::{Act, EntryKind, Literal, Question, Write},
 };
 
@@ -123,7 +123,7 @@ pub fn targets(
                 Segment::Name(_) | Segment::Star => {
                     let mut ids = known.ids(prefix);
                     if ids.is_empty() && creates.is_some_and(|c| c.strip_suffix(".{new}") == Some(prefix)) {
-                        ids.push(MAIN.into());
+                        ids.push(proposed(known.brief, prefix));
                     }
                     let fits = |base: &String| pick.is_none_or(|p| holds(known, names, Some(base), p, true));
                     next.extend(ids.iter().map(|id| join(id)).filter(fits));
@@ -145,7 +145,18 @@ pub fn value(literal: &Literal, known: &Known, names: &Names) -> Option<Value> {
         Literal::Int(n) => Value::Integer(*n),
         Literal::Num(n) => Value::Float(*n),
         Literal::Bool(b) => Value::Boolean(*b),
-        Literal::List(items) => Value::Array(items.iter().filter_map(|i| value(i, known, names)).collect()),
+        Literal::List(items) => {
+            // A name in a list stands for all of its ids.
+            let each = |item: &Literal| match item {
+                Literal::Text(text)
+                    if text.starts_with('{') && text.ends_with('}') && text.matches('{').count() == 1 =>
+                {
+                    names.lookup(known.brief, &text[1..text.len() - 1]).into_iter().map(Value::String).collect()
+                }
+                item => value(item, known, names).into_iter().collect::<Vec<_>>(),
+            };
+            Value::Array(items.iter().flat_map(each).collect())
+        }
         Literal::Table(fields) => {
             let field = |(k, v): &(&'static str, Literal)| Some(((*k).to_string(), value(v, known, names)?));
             Value::Table(fields.iter().filter_map(field).collect())

@@ -6,7 +6,6 @@ use crate::questions::{
     Error,
     condition::Facts,
     facts::{Known, entity_of},
-    fit,
     flow::{Done, Walk},
     record::OptionSet,
     step::{State, Step},
@@ -58,7 +57,7 @@ fn inferred(known: &Known, step: &Step) -> Vec<Done> {
         let beside = step.beside(known, option).into_iter().filter(|p| writes::held(known, p));
         written.extend(beside.map(|p| p.path).filter(|path| noted(path, &["preset"])));
     }
-    written.extend(fit::held(step, known.brief).into_iter().filter(|path| noted(path, &["preset"])));
+
     let mut out = Vec::new();
     for path in written {
         let entity = entity_of(&path).unwrap_or_default().to_string();

@@ -9,7 +9,6 @@ use super::{
     Error, answer_text, current_answer, entry,
     error::each,
     facts::{Known, entity_of},
-    fit,
     flow::{Done, Record, Walk},
     free_text::{self, Reading},
     record::{Choice, EntryKind},
@@ -103,6 +102,9 @@ pub fn remarked(
     {
         return remarked(known, walk, step, &meant, remark);
     }
+    if !step.names.also.is_empty() {
+        return for_each(known, walk, step, given, remark);
+    }
     let mut work = PendingAnswer::new(known.brief, remark);
     // A description of all services is compared with the current ones, so the previous answer is not undone.
     if step.question.other.parses != "services" {
@@ -130,9 +132,7 @@ pub fn remarked(
             }
         }
     }
-    if !work.notes.is_empty() {
-        work.fit(fit::following(step, &work.brief))?;
-    }
+
     work.write_notes(step)?;
     back::leave_trace(&known, step, &mut work)?;
     work.left_over();
@@ -143,6 +143,31 @@ pub fn remarked(
     work.out.record.done = work.finish();
     work.out.record.renames.clone_from(&work.out.renamed);
     Ok((work.out, work.brief))
+}
+
+/// Gives each of the entities that share a step the same answer.
+fn for_each(
+    known: &Known,
+    walk: &Walk,
+    step: &Step,
+    given: &Given,
+    remark: &str,
+) -> Result<(Answered, Brief), Vec<Error>> {
+    let (mut all, mut brief) = (Answered::default(), known.brief.clone());
+    for member in step.members() {
+        let now = known.with(&brief);
+        let (one, next) = remarked(&now, walk, &member.refreshed(&now), given, remark)?;
+        brief = next;
+        all.edits.extend(one.edits);
+        all.record.done.extend(one.record.done);
+        (all.record.labels, all.says) = (one.record.labels, one.says);
+    }
+    Ok((all, brief))
+}
+
+/// The edits that mark the suggested values of an answer as the user's own.
+pub(crate) fn confirmed(known: &Known, step: &Step) -> Vec<Edit> {
+    step.suggested(known).iter().map(|path| Edit::set(format!("{}.source", note_path(path)), "user")).collect()
 }
 
 /// The brief as the answer leaves it, with the edits so far.
@@ -321,7 +346,7 @@ fn outer(entity: &str) -> String {
 fn valid_labels(step: &Step, labels: &[String], other: bool) -> Result<Vec<&'static Choice>, Error> {
     let question = step.header();
     let mut out = Vec::new();
-    for option in step.options() {
+    for option in step.accepted() {
         if labels.iter().any(|l| l == option.label) {
             out.push(option);
         }
@@ -441,7 +466,15 @@ fn choose(
                 work.out.opens.push(opened);
             }
         }
-        work.out.actions.extend(option.action);
+        match option.action.and_then(|action| action.strip_prefix("fix ")) {
+            Some(rule) => {
+                for edit in known.missing.map(|missing| missing.fixes(rule)).unwrap_or_default() {
+                    work.notes.push(Noted { path: edit.path().to_owned(), source: "preset", confidence: None });
+                    work.apply(edit)?;
+                }
+            }
+            None => work.out.actions.extend(option.action),
+        }
         if let Some(what) = option.action.and_then(|a| a.strip_prefix("handoff ")) {
             let about = if what == "planner" { "algorithm" } else { "design (or changes)" };
             work.out.says.push(format!("{}: dsbench handoff FILE --to clink --about {about}", option.label));
@@ -505,7 +538,10 @@ fn nearly(
 ) -> Result<(), Vec<Error>> {
     let Some((labels, tail)) = answer_text::meant(step, text) else {
         let options = step.options().map(|o| o.label).collect();
-        let example = if step.is_follow_up() { "" } else { step.question.other.hint };
+        // The hint is shown beside the question; one with names in it cannot be repeated here.
+        let example = Some(step.question.other.hint)
+            .filter(|hint| !step.is_follow_up() && !hint.contains('{'))
+            .unwrap_or_default();
         return Err(Error::Text { question: step.header(), why: Box::new(why), example, options }.into());
     };
     let typed = match labels.as_slice() {

@@ -30,6 +30,10 @@ pub fn batch<'a>(known: &Known, route: &'a Route, limit: usize) -> Vec<&'a Step>
         }
         written.extend(writes(known, step));
         out.push(step);
+        // These answers decide which entities there are.
+        if matches!(step.question.other.parses, "services" | "requests") {
+            break;
+        }
     }
     out
 }

@@ -122,7 +122,7 @@ fn unanswered(text: &str, value: &Value, notes: &Map<String, Value>) -> Option<S
 fn every_step(known: &Known, walk: &Walk) -> Vec<(String, Step)> {
     let mut steps: Vec<Step> = Vec::new();
     for question in QUESTIONS {
-        let paths = if question.scope == Scope::Operation { &["full", "quick"][..] } else { &["full"] };
+        let paths = if question.scope == Scope::Brief { &["full"][..] } else { &["full", "quick"] };
         for path in paths {
             let asked = steps_of(known, walk, question, path);
             // A follow-up may be answered in the same document as its question.
@@ -139,8 +139,16 @@ fn every_step(known: &Known, walk: &Walk) -> Vec<(String, Step)> {
     );
     // Where two share a text, the one that is open is meant.
     steps.sort_by_key(|s| s.state != State::Open);
-    let before = |s: &Step| Some((s.names.fill(known.brief, former(s.template())?), s.clone()));
-    let former: Vec<_> = steps.iter().filter_map(before).collect();
+    let before = |s: &Step| {
+        let texts = [former(s.template()).unwrap_or(s.template()), s.template()]
+            .map(|text| text.replace("{chain}", "{former_chain}"));
+        let texts = texts
+            .into_iter()
+            .chain(fields::former_text(s))
+            .filter(|text| text != s.template() && s.names.also.is_empty());
+        texts.map(|text| (s.names.fill(known.brief, &text), s.clone())).collect::<Vec<_>>()
+    };
+    let former: Vec<_> = steps.iter().flat_map(before).collect();
     steps.into_iter().map(|s| (s.text(known.brief), s)).chain(former).collect()
 }
 
@@ -150,7 +158,8 @@ fn unknown<'a>(text: &str, all: impl Iterator<Item = &'a str>) -> Error {
 }
 
 fn renamed(names: &mut Names, from: &str, to: &str) {
-    for (table, name) in [("service", &mut names.service), ("call", &mut names.call)] {
+    for (table, name) in [("workload", &mut names.workload), ("service", &mut names.service), ("call", &mut names.call)]
+    {
         if from.strip_prefix(table).and_then(|rest| rest.strip_prefix('.')) == Some(name) {
             to.clone_into(name);
             if names.entity == from {

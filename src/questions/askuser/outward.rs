@@ -40,14 +40,14 @@ fn question_json(known: &Known, step: &Step, preview: Option<PreviewOf>) -> Valu
 
 /// The description of an option, with how to type its values, because the client has no entry for them.
 fn described(known: &Known, step: &Step, option: &'static Choice) -> String {
-    let wanted = step.entries(known, option);
+    let (wanted, description) = (step.entries(known, option), step.describe(known.brief, option));
     if wanted.is_empty() {
-        return option.description.to_owned();
+        return description;
     }
     let how = if wanted.iter().any(|p| matches!(p.what, What::Fact(..))) {
         "Type the value behind the label"
     } else {
         "Without a value, it means"
     };
-    format!("{} {how}: \"{}\".", option.description, step.typed_as(known, option))
+    format!("{description} {how}: \"{}\".", step.typed_as(known, option))
 }

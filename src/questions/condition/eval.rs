@@ -170,7 +170,15 @@ impl Context<'_> {
 
     fn touches(&self, datasets: &[String]) -> Truth {
         let path = format!("{}.operations", self.base.unwrap_or_default());
-        let Some(Datum::List(operations)) = self.facts.value(&path) else { return Truth::Unknown };
+        let Some(Datum::List(operations)) = self.facts.value(&path) else {
+            // A call that names no operations performs those of its callee.
+            let callee = self.facts.value(&format!("{}.to", self.base.unwrap_or_default()));
+            let Some(Datum::Word(callee)) = callee else { return Truth::Unknown };
+            let Some(Datum::List(held)) = self.facts.value(&format!("service.{callee}.datasets")) else {
+                return Truth::Unknown;
+            };
+            return datasets.iter().any(|dataset| held.contains(&Datum::Word(dataset.clone()))).into();
+        };
         let of = |operation: &Datum| match operation {
             Datum::Word(name) => name.split_once('.').is_some_and(|(dataset, _)| datasets.iter().any(|d| d == dataset)),
             _ => false,

@@ -117,8 +117,8 @@ pub trait Facts {
     fn value(&self, path: &str) -> Option<Datum>;
     /// A number of the catalogue for an entity.
     fn figure(&self, id: &str, entity: &str) -> Option<f64>;
-    /// Open findings of a severity, when they are known.
-    fn findings(&self, severity: &str) -> Option<usize>;
+    /// Open findings of a kind (`error`, `untested`, `undetected`), when they are known.
+    fn findings(&self, kind: &str) -> Option<usize>;
 }
 
 /// A value as conditions see it.
@@ -141,7 +141,7 @@ pub fn parsed(text: &'static str) -> Option<&'static Expr> {
 
 /// Every condition text of the registry.
 pub fn all_texts() -> Vec<&'static str> {
-    let mut out = Vec::new();
+    let mut out: Vec<_> = super::quick::conditions().collect();
     for q in super::table::QUESTIONS {
         out.extend([q.asked_when, q.settled]);
         out.extend(q.recommend.iter().filter_map(|r| r.when));

@@ -1,26 +1,28 @@
-//! Questions generated from the field table, for required fields that no guided question covers. One question is about
-//! all entities that lack the field. They follow the guided questions.
+//! Questions about single fields that no guided question covers; `wording` has their texts. One question is about all
+//! entities that lack the field. They follow the guided questions.
+
+mod options;
+mod wording;
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::sync::{Mutex, PoisonError};
 
-use crate::brief::{Brief, Edit, Field, Ty, Value, apply, entry, field_at};
+use crate::brief::{Brief, Field, Ty, entry, field_at};
 
 use super::{
     facts::{Known, Missing, entity_of},
     names::{Names, named},
-    record::{self, Choice, Group, Literal, Other, Question, Recommend, Scope, Write},
+    record::{self, Choice, Group, Other, Question, Recommend, Scope, Write},
     step::{State, Step, covers},
+    subjects::marked,
     table::QUESTIONS,
-    writes::{Planned, What, shown},
+    writes::{Planned, What},
 };
+use options::{capital, options};
 
 /// The most entities in one question; the rest go into the next.
 const MOST: usize = 12;
-
-/// Entities that a question on screen names.
-const LISTED: usize = 8;
 
 /// The placeholder for the fields that a question is about.
 pub const FIELDS: &str = "{fields}";
@@ -112,6 +114,9 @@ fn guided(known: &Known, path: &str, writers: &[&'static Question], again: bool)
     let id = |i: usize| path.split('.').nth(i).unwrap_or(super::names::MAIN);
     let first = Names::first(known.brief);
     for question in writers {
+        if marked(known.brief, question.scope).is_some_and(|ids| !ids.iter().any(|marked| marked == id(1))) {
+            continue;
+        }
         let names = match question.scope {
             Scope::Brief => first.clone(),
             Scope::Operation => first.about(Scope::Dataset, id(1)).about(Scope::Operation, id(3)),
@@ -127,7 +132,7 @@ fn guided(known: &Known, path: &str, writers: &[&'static Question], again: bool)
             let left = matches!(step.state, State::Unsure | State::Skipped);
             if step.state != State::Answered
                 && (again || !left)
-                && step.options().all(|o| o.skip.is_some() || writes(o))
+                && step.options().all(|o| o.skip.is_some() || o.label == UNKNOWN || writes(o))
             {
                 step.state = State::Open;
                 return Some(step);
@@ -147,11 +152,10 @@ fn question(brief: &Brief, field: &str, path: &str) -> &'static Question {
 fn make(brief: &Brief, field: &str, path: &str) -> Question {
     let id = text(&field.replace(".*", ""));
     let record = field_at(path);
-    let doc = record.map_or("", |f| f.doc).trim().trim_end_matches('.');
-    let doc = if doc.is_empty() { "What it is" } else { doc };
-    let options = options(brief, record, path);
+    let wording = wording::find(id);
+    let options = options(brief, record, path, wording);
     // A fact about the system cannot be recommended, so recommend "Not known yet" if it is offered.
-    let labels = vec![options.iter().find(|o| o.label == UNKNOWN).unwrap_or(&options[0]).label];
+    let labels = vec![options.iter().find(|o| o.label == UNKNOWN && o.sets.is_empty()).unwrap_or(&options[0]).label];
     // A number or a text is typed; its options are an example at most.
     let typed = options[0].label == UNKNOWN || options[0].label.starts_with(|c: char| c.is_ascii_digit());
     let used = record.map(Field::used).filter(|u| !u.is_empty());
@@ -160,10 +164,10 @@ fn make(brief: &Brief, field: &str, path: &str) -> Question {
         id,
         slug: id,
         header: text(&header(field)),
-        text: text(&format!("{doc} ({FIELDS})?")),
+        text: wording.map_or_else(|| text(&plain_question(field, record)), |wording| wording.question),
         group: group(field),
         prompt: typed.then_some("type the value, or choose below"),
-        why: "Numbers and findings use the default until the field has a value or does not apply.",
+        why: record.map_or("A review needs at least one.", |f| f.doc.trim()),
         rules: &["MET-02"],
         recommend: vec![Recommend::always(labels.leak())].leak(),
         options: options.leak(),
@@ -174,14 +178,27 @@ fn make(brief: &Brief, field: &str, path: &str) -> Question {
     }
 }
 
-/// The question for a person, who needs no paths: "Owning team? For web, api.". Agents answer to `Step::text`.
+/// The question about a field without a wording of its own.
+fn plain_question(field: &str, record: Option<&Field>) -> String {
+    let name = field.split('.').skip(1).filter(|part| *part != "*").collect::<Vec<_>>().join(" ").replace('_', " ");
+    match record {
+        None => format!("Which {} does the system have?", crate::text::plural(field)),
+        Some(_) if field.contains('*') => format!("What is the {name} of {{subject}}?"),
+        Some(_) => format!("What is the {name} of the {}?", kind(field)),
+    }
+}
+
+/// The text of a step about fields in earlier releases, which programs may still answer.
+pub(super) fn former_text(step: &Step) -> Option<String> {
+    let doc = field_at(step.names.fields.first()?).map_or("", |f| f.doc).trim().trim_end_matches('.');
+    Some(format!("{} ({FIELDS})?", if doc.is_empty() { "What it is" } else { doc }))
+}
+
+/// The question about some fields, for a person.
 pub fn in_words(fields: &[String]) -> Option<String> {
-    let doc = field_at(fields.first()?)?.doc.trim().trim_end_matches('.');
-    let names: Vec<String> = fields.iter().map(|f| named(f)).filter(|name| !name.is_empty()).collect();
-    let more = format!("{} more", names.len().saturating_sub(LISTED));
-    let mut listed: Vec<&str> = names.iter().take(LISTED).map(String::as_str).collect();
-    listed.extend((names.len() > LISTED).then_some(more.as_str()));
-    Some(if listed.is_empty() { format!("{doc}?") } else { format!("{doc}?\nFor {}.", listed.join(", ")) })
+    let (brief, first) = (Brief::default(), fields.first()?);
+    let names = Names { fields: fields.to_vec(), ..Names::first(&brief) };
+    Some(Step { question: question(&brief, &general(first), first), set: None, names, state: State::Open }.text(&brief))
 }
 
 /// How a value is typed, and a different one for each of several entities.
@@ -246,115 +263,11 @@ pub const UNKNOWN: &str = "Not known yet";
 /// The description of that option.
 pub const OPENS: &str = "Records an open question.";
 
-/// Two to four options: the usual values or the words of the field, then that it is not known or does not apply.
-fn options(brief: &Brief, field: Option<&Field>, path: &str) -> Vec<Choice> {
-    let mut out: Vec<Choice> = Vec::new();
-    if path.ends_with(".placement") {
-        const ALL: &[Write] = &[record::set(FIELDS, Literal::List(&[Literal::Text("*/*")]))];
-        out.push(Choice::new("All zones", "Spread evenly over every zone of the brief.").writes(ALL));
-    }
-    let whole = field.map_or("", |f| f.suggested);
-    if let Some((field, at)) = field.and_then(|f| chosen(f, path)) {
-        let ty = (field.ty)();
-        let below = at.strip_prefix(path).unwrap_or_default();
-        let fits = |value: &Value| apply(&mut brief.clone(), &[Edit::set(&at, value.clone())]).is_ok();
-        let usual = [whole, field.suggested, field.default].into_iter().filter_map(|t| value(&ty, t)).filter(fits);
-        let words = entry::words(&ty).unwrap_or_default();
-        let rest = words.iter().filter_map(|w| entry::parse(&ty, w).ok());
-        let mut values: Vec<Value> = Vec::new();
-        for value in usual.chain(rest) {
-            if !values.contains(&value) {
-                values.push(value);
-            }
-        }
-        let most = if words.is_empty() { 2 } else { 4 };
-        let more: Vec<String> = values.iter().skip(most).map(shown).collect();
-        let told = if more.is_empty() { String::new() } else { format!(" Or type {}.", more.join(", ")) };
-        for value in values.into_iter().take(most) {
-            let shown = shown(&value);
-            let default = self::value(&ty, field.default).is_some_and(|v| v == value);
-            let what = if default { "The default." } else { "A value of the field." };
-            // A label is short and has no comma.
-            let (label, what) = match shown.split(' ').count() {
-                ..=5 if !shown.contains(',') => (label_of(&shown), what.to_owned()),
-                _ => ("The default".to_owned(), format!("{shown}.")),
-            };
-            let write = record::set(text(&format!("{FIELDS}{below}")), literal(value));
-            out.push(Choice::new(text(&label), text(&format!("{what}{told}"))).writes(vec![write].leak()));
-        }
-    }
-    if out.len() < 4 {
-        let hint = hint(field);
-        let what = format!("{OPENS} To answer, type {hint}. Different values: \"NAME: VALUE, NAME: VALUE\".");
-        out.push(Choice::new(UNKNOWN, text(&what)).opens(&["open_question"]));
-    }
-    if out.len() < 4 {
-        let what = "To record a reason, type \"Does not apply: REASON\".";
-        out.push(Choice::new("Does not apply", what).skips(FIELDS, "It does not apply."));
-    }
-    out
-}
-
-/// The field that the options set: for a table, its first enumeration.
-fn chosen<'a>(field: &'a Field, path: &str) -> Option<(&'a Field, String)> {
-    match (field.ty)().fields() {
-        None => Some((field, path.to_owned())),
-        Some(inner) => {
-            let main = inner.iter().find(|f| matches!((f.ty)(), Ty::Words(_)))?;
-            Some((main, format!("{path}.{}", main.name)))
-        }
-    }
-}
-
-/// Separators that end the value at the start of `Field::suggested`.
-const MARKS: [&str; 8] = [" (", " [", ";", ", ", " for ", " where ", " with ", " in "];
-
-/// The value at the start of `Field::suggested`: `0.6`, `30s (Amazon SQS)`, `"none" where no law binds`.
-fn value(ty: &Ty, text: &str) -> Option<Value> {
-    // For a text field, only a quoted start is a value; the rest is a description.
-    if matches!(ty, Ty::Text) {
-        return text.strip_prefix('"')?.split('"').next().map(Value::from);
-    }
-    let end = MARKS.iter().filter_map(|mark| text.find(mark)).min();
-    let text = text[..end.unwrap_or(text.len())].trim();
-    // The brief itself rejects a value of another type.
-    (!text.is_empty() && !matches!(ty, Ty::List(_) | Ty::Id(_))).then(|| entry::parse(ty, text).ok()).flatten()
-}
-
-fn literal(value: Value) -> Literal {
-    match value {
-        Value::String(s) => Literal::Text(s.leak()),
-        Value::Integer(n) => Literal::Int(n),
-        Value::Float(x) => Literal::Num(x),
-        Value::Boolean(b) => Literal::Bool(b),
-        other => Literal::Text(text(&other.to_string())),
-    }
-}
-
-/// A word of the file as a label: `catch_up_before_vote` is "Catch up before vote", `true` is "Yes".
-fn label_of(text: &str) -> String {
-    match text {
-        "true" => return "Yes".into(),
-        "false" => return "No".into(),
-        _ => {}
-    }
-    if !text.starts_with(|c: char| c.is_ascii_lowercase()) || text.contains(char::is_whitespace) {
-        return text.to_owned();
-    }
-    capital(&text.replace('_', " "))
-}
-
-fn capital(text: &str) -> String {
-    const SHORT: [&str; 9] = ["cas", "crdt", "dns", "ntp", "pacelc", "pitr", "rpo", "rto", "slo"];
-    let first = text.split(' ').next().unwrap_or(text);
-    let end = if SHORT.contains(&first) { first.len() } else { 1 };
-    text[..end].to_uppercase() + &text[end..]
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::brief::{Need, read, record::Record};
+    use crate::brief::{Need, apply, read, record::Record};
+    use crate::questions::writes::shown;
     use crate::questions::{Given, Walk, answer};
 
     struct All(Vec<String>);
@@ -417,6 +330,13 @@ mod tests {
             let text = step.text(&brief);
             assert!(text.ends_with('?') && !text.contains(['{', '}']), "{text}");
             assert!((1..=12).contains(&step.header().len()) && step.header().is_ascii(), "{path}: {}", step.header());
+            if !step.names.fields.is_empty() && wording::find(step.question.id).is_none() && !path.starts_with("waiver")
+            {
+                wrong.push(format!("{path} has no question of its own"));
+            }
+            if let Some(bare) = step.options().find(|o| o.description.starts_with("States ")) {
+                wrong.push(format!("{path}: `{}` is not explained", bare.label));
+            }
             let labels: Vec<_> = step.options().map(|o| o.label).collect();
             assert!((2..=4).contains(&labels.len()), "{path}: {labels:?}");
             assert!(labels.iter().all(|l| !l.contains(',') && l.split(' ').count() <= 5), "{path}: {labels:?}");
@@ -451,11 +371,8 @@ mod tests {
         let known = Known { missing: Some(&missing), ..Known::new(&brief) };
         let steps = steps(&known, false);
         assert_eq!(steps.len(), 1);
-        assert!(
-            steps[0].text(&brief).ends_with("(capacity of service front, back, store)?"),
-            "{}",
-            steps[0].text(&brief)
-        );
+        assert_eq!(steps[0].text(&brief), "How many requests per second can each of front, back and store handle?");
+        assert!(former_text(&steps[0]).is_some_and(|text| text.ends_with("together ({fields})?")));
         let after = |text: &str| {
             let done = answer(&known, &Walk::default(), &steps[0], &Given::Other(text.into()))?;
             let mut next = brief.clone();

@@ -16,6 +16,10 @@ const CALL: &str = "call.front-back";
 
 /// `front x3 > back > store`: services and the calls between them; xN gives the attempts of the call that leaves.
 pub(super) fn chain(at: &Subject) -> Result<Reading, Error> {
+    // A number alone gives the attempts of every call that its caller waits for.
+    if let Ok(attempts) = super::entry::count(at.text.trim_start_matches(['x', '×']).trim_end_matches(" attempts")) {
+        return Ok(at.only("call.{awaited_calls}.attempts", attempts));
+    }
     let hops = hops(at.text)?;
     let mut out = Reading { renames: renames(at.known.brief, &hops), ..Reading::default() };
     // The rest works on the brief with the renames applied.
@@ -32,7 +36,7 @@ pub(super) fn chain(at: &Subject) -> Result<Reading, Error> {
 
 fn hops(text: &str) -> Result<Vec<Hop>, Error> {
     let mut hops: Vec<Hop> = Vec::new();
-    for part in text.split('>') {
+    for part in text.replace("->", ">").split('>') {
         let mut words = part.split_whitespace();
         let name = id(words.next().ok_or_else(|| Error::malformed(text, "contains an empty entry"))?)?;
         let mut attempts = None;
@@ -88,6 +92,10 @@ fn write(known: &Known, hops: &[Hop], out: &mut Reading) {
     for (name, _) in hops {
         if !known.exists(&format!("service.{name}")) {
             out.create(format!("service.{name}"));
+            // A database at the end of the chain takes calls like a service, so that they can have attempts.
+            if known.brief.dataset.contains_key(name.as_str()) {
+                out.set(format!("service.{name}.datasets"), super::entry::texts([name]));
+            }
         }
     }
     for pair in hops.windows(2) {

@@ -2,7 +2,9 @@
 //! brief.
 
 mod chain;
+mod form;
 mod lists;
+mod requests;
 pub mod services;
 mod structure;
 mod values;
@@ -17,7 +19,6 @@ use entry::id;
 use super::{
     entry,
     facts::Known,
-    record::Choice,
     skeleton,
     step::Step,
     writes::{Planned, What, targets},
@@ -87,8 +88,8 @@ impl Subject<'_> {
 
     /// The writes of an option, for free text that is that option with another value.
     fn like(&self, label: &str, reading: &mut Reading) {
-        let all: Vec<&'static Choice> = self.step.question.options.iter().filter(|o| o.label == label).collect();
-        for option in all {
+        let unlisted = || self.step.question.options.iter().find(|o| o.label == label);
+        if let Some(option) = self.step.option(label).or_else(unlisted) {
             reading.writes.extend(self.step.plan(self.known, option));
             reading.presets.extend(self.step.beside(self.known, option));
         }
@@ -122,7 +123,7 @@ pub fn read(known: &Known, step: &Step, text: &str) -> Result<Reading, Error> {
 /// A kind of free text: its name in `parses`, its parser, and the function that turns stated values back into text.
 type Form = (&'static str, fn(&Subject) -> Result<Reading, Error>, fn(&Subject) -> Option<String>);
 
-const FORMS: [Form; 30] = [
+const FORMS: [Form; 35] = [
     ("trigger", values::trigger, |at| at.stated_text("brief.trigger")),
     ("text", structure::text, words::text),
     ("rate and mix", values::rate_and_mix, words::rate_and_mix),
@@ -153,6 +154,11 @@ const FORMS: [Form; 30] = [
     ("list of experiments", lists::experiments, |at| words::each(at, "experiment", "catalogue")),
     ("list of owners", lists::owners, words::owners),
     ("field", values::field, |_| None),
+    ("share of requests", values::share_of_requests, |at| at.first()),
+    ("form", form::form, form::words),
+    ("capacities", form::capacities, form::capacity_words),
+    ("requests", requests::requests, requests::words),
+    ("replication", structure::replication, |at| at.first()),
 ];
 
 fn form(parses: &str) -> Option<&'static Form> {

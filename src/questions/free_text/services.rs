@@ -1,45 +1,25 @@
-//! The whole system in one line of text, written to a brief: services, calls, queues and datasets take the names of the
-//! text. Entities that the text leaves out are removed, unless something else was stated about them.
+//! The whole system in one line of text, written to a brief: its parts and calls take the names of the
+//! text, and nothing else is written. Entities that the text leaves out are removed, unless something else was stated about them.
 
 use crate::brief::{self, Brief, Edit, Error, StoreProduct, Value};
 use crate::questions::{
     facts::{Known, ids},
     graph::{Edge, Graph, Kind, Node},
-    names::MAIN,
-    record::Literal::{self, Bool, Int, Num, Table, Text},
-    skeleton, writes,
+    names::proposed,
+    skeleton,
 };
 
 use super::{
-    Planned, Reading, Subject, What, answered,
+    Reading, Subject, answered,
     chain::{call_between, named_by},
 };
 
 /// Fields that the one-line description can express.
-const STRUCTURE: [&str; 8] = ["async", "datasets", "from", "kind", "on", "operations", "queue", "to"];
+const STRUCTURE: [&str; 11] =
+    ["async", "datasets", "external", "from", "kind", "on", "operation", "operations", "queue", "store", "to"];
 
-/// Safe initial values of a call and a queue.
-const CALL: [(&str, Literal); 3] = [
-    ("deadline", Table(&[("source", Text("inherit")), ("propagate", Bool(true))])),
-    ("fallback", Text("fail_fast")),
-    ("breaker", Table(&[("kind", Text("rate")), ("fail_rate", Num(0.5))])),
-];
-const QUEUE: [(&str, Literal); 7] = [
-    ("kind", Text("broker_queue")),
-    ("bound", Text("10min")),
-    ("max_age", Text("10min")),
-    ("delivery", Text("at_least_once")),
-    ("max_receives", Int(3)),
-    ("dlq", Bool(true)),
-    // Messages of the dead-letter queue can return for 14 days.
-    ("idempotency", Table(&[("mode", Text("keyed")), ("atomic_with_effect", Bool(true)), ("window", Text("15d"))])),
-];
-const TRACING: [(&str, Literal); 4] = [
-    ("propagation", Text("w3c")),
-    ("correlation_id", Text("traceparent")),
-    ("attempt_number_recorded", Bool(true)),
-    ("span_links_async", Bool(true)),
-];
+/// Brokers that keep their messages in a log; the others delete a message once it is handled.
+const LOGS: [&str; 8] = ["eventhub", "eventhubs", "kafka", "kinesis", "pulsar", "redpanda", "stream", "topic"];
 
 /// The database product that a name implies. Brokers are queues, so they have no dataset defaults.
 fn product(name: &str) -> Option<StoreProduct> {
@@ -62,9 +42,37 @@ fn known(brief: &Brief, name: &str) -> Option<Kind> {
         let path = format!("{table}.{name}");
         brief.has(&path) && !skeleton::untouched(brief, &path)
     };
-    [("service", Kind::Service), ("queue", Kind::Queue), ("dataset", Kind::Dataset)]
-        .into_iter()
-        .find_map(|(table, kind)| has(table).then_some(kind))
+    let kind = TABLES.into_iter().find(|kind| has(kind.table()))?;
+    Some(if kind == Kind::Service { service_kind(brief, name) } else { kind })
+}
+
+/// One kind for each table that a line describes.
+const TABLES: [Kind; 4] = [Kind::Service, Kind::Queue, Kind::Dataset, Kind::Cache];
+
+fn service_kind(brief: &Brief, service: &str) -> Kind {
+    if brief.service.get(service).is_some_and(|s| s.external == Some(true)) { Kind::External } else { Kind::Service }
+}
+
+/// Gives the name at the cursor its next kind, and returns the text with the new cursor.
+pub(crate) fn next_kind(brief: &Brief, text: &str, cursor: usize) -> Option<(String, usize)> {
+    let now = |name: &str| {
+        // A text that cannot be read yet still tells the kind of a name by itself.
+        let mut graphs = [text, &format!("app -> {name}")].map(|text| read(brief, text)).into_iter().flatten();
+        graphs.find_map(|graph| graph.nodes.iter().find(|n| n.name == name).map(|n| n.kind)).unwrap_or(Kind::Queue)
+    };
+    crate::questions::graph::next_kind(text, cursor, &now)
+}
+
+/// The caches that a line can express: the name in the line, the service, and the store. A cache that several services
+/// ask is one entity for each, and those after the first have the service's name appended.
+fn caches(brief: &Brief) -> Vec<[&str; 3]> {
+    let placed = brief.cache.iter().filter_map(|(id, cache)| {
+        let (on, store) = (cache.on.as_deref()?, cache.store.as_deref()?);
+        let shared = id.strip_suffix(on).and_then(|name| name.strip_suffix('-'));
+        let name = shared.filter(|name| brief.cache.get(*name).is_some_and(|first| first.store == cache.store));
+        brief.service.contains_key(on).then_some([name.unwrap_or(id), on, store])
+    });
+    placed.collect()
 }
 
 /// A text as a graph, read with the names of a brief in mind.
@@ -76,15 +84,24 @@ pub fn read(brief: &Brief, text: &str) -> Result<Graph, Error> {
 pub fn graph(brief: &Brief) -> Graph {
     let mut graph = Graph::default();
     let inside = |id: &str| !outside(brief, id);
+    let caches = caches(brief);
     let mut link = |from: (&str, Kind), to: (&str, Kind)| {
-        let [from, to] = [from, to].map(|(name, kind)| place(&mut graph.nodes, name, kind));
-        if from != to && !graph.edges.iter().any(|e| (e.from, e.to) == (from, to)) {
-            graph.edges.push(Edge { from, to, attempts: None });
+        let before = |[_, on, store]: &&[&str; 3]| from.1.takes_calls() && *on == from.0 && *store == to.0;
+        let cache = caches.iter().find(before).map(|[name, ..]| (*name, Kind::Cache));
+        let path: Vec<usize> = [Some(from), cache, Some(to)]
+            .into_iter()
+            .flatten()
+            .map(|(name, kind)| place(&mut graph.nodes, name, kind))
+            .collect();
+        for (from, to) in path.windows(2).map(|pair| (pair[0], pair[1])) {
+            if from != to && !graph.edges.iter().any(|e| (e.from, e.to) == (from, to)) {
+                graph.edges.push(Edge { from, to, attempts: None });
+            }
         }
     };
     for call in brief.call.values() {
         let (Some(from), Some(to)) = (call.from.as_deref(), call.to.as_deref()) else { continue };
-        let (from, to) = ((from, Kind::Service), (to, Kind::Service));
+        let (from, to) = ((from, service_kind(brief, from)), (to, service_kind(brief, to)));
         match call.queue.as_deref() {
             _ if !inside(from.0) => {}
             Some(queue) => {
@@ -96,11 +113,11 @@ pub fn graph(brief: &Brief) -> Graph {
     }
     for (id, service) in brief.service.iter().filter(|(id, _)| inside(id.as_ref())) {
         for dataset in service.datasets.iter().flatten() {
-            link((id.as_ref(), Kind::Service), (dataset.id.as_ref(), Kind::Dataset));
+            link((id.as_ref(), service_kind(brief, id)), (dataset.id.as_ref(), Kind::Dataset));
         }
     }
     for id in brief.service.keys().filter(|id| inside(id.as_ref())) {
-        place(&mut graph.nodes, id.as_ref(), Kind::Service);
+        place(&mut graph.nodes, id.as_ref(), service_kind(brief, id));
     }
     graph
 }
@@ -138,7 +155,8 @@ pub(super) fn services(at: &Subject) -> Result<Reading, Error> {
     let mut work = GraphWriter { known: at.known, brief: at.known.brief.clone(), out: Reading::default() };
     work.rename(&graph)?;
     work.write(&graph);
-    work.presets(&graph);
+    work.write_queues(&graph);
+    work.write_caches(&graph);
     work.remove(&graph)?;
     Ok(work.out)
 }
@@ -174,17 +192,18 @@ impl GraphWriter<'_> {
     fn rename(&mut self, graph: &Graph) -> Result<(), Error> {
         let now = self::graph(&self.brief);
         let mut lists: Vec<(&str, Kind, Vec<String>, Vec<&str>)> = Vec::new();
-        for (table, kind) in [("service", Kind::Service), ("queue", Kind::Queue), ("dataset", Kind::Dataset)] {
+        for (table, kind) in TABLES.map(|kind| (kind.table(), kind)) {
+            let drawn = |id: &String| kind != Kind::Cache || now.in_table(table).any(|name| name == id);
             let have: Vec<String> =
-                ids(&self.brief, table).into_iter().filter(|id| !outside(&self.brief, id)).collect();
-            let new: Vec<&str> = graph.of(kind).filter(|name| !have.iter().any(|id| id == name)).collect();
-            let gone = have.into_iter().filter(|id| !graph.of(kind).any(|name| name == id)).collect();
+                ids(&self.brief, table).into_iter().filter(|id| !outside(&self.brief, id) && drawn(id)).collect();
+            let new: Vec<&str> = graph.in_table(table).filter(|name| !have.iter().any(|id| id == name)).collect();
+            let gone = have.into_iter().filter(|id| !graph.in_table(table).any(|name| name == id)).collect();
             lists.push((table, kind, gone, new));
         }
         let in_order = |lists: &[(&str, Kind, Vec<String>, Vec<&str>)]| {
             let mut renamed = now.clone();
             for node in &mut renamed.nodes {
-                let list = lists.iter().find(|(_, kind, ..)| *kind == node.kind);
+                let list = lists.iter().find(|(_, kind, ..)| kind.table() == node.kind.table());
                 let name = list.and_then(|(.., gone, new)| Some(new[gone.iter().position(|id| *id == node.name)?]));
                 if let Some(name) = name {
                     name.clone_into(&mut node.name);
@@ -230,8 +249,14 @@ impl GraphWriter<'_> {
     }
 
     fn write(&mut self, graph: &Graph) {
-        for service in graph.of(Kind::Service) {
-            self.create(format!("service.{service}"));
+        for node in graph.nodes.iter().filter(|node| node.kind.takes_calls()) {
+            let path = format!("service.{}", node.name);
+            self.create(path.clone());
+            if node.kind == Kind::External {
+                self.set(format!("{path}.external"), true);
+            } else if service_kind(&self.brief, &node.name) == Kind::External {
+                self.unset(format!("{path}.external"));
+            }
         }
         for dataset in graph.of(Kind::Dataset) {
             let path = format!("dataset.{dataset}");
@@ -247,7 +272,7 @@ impl GraphWriter<'_> {
             }
         }
         let before = self.brief.clone();
-        for service in graph.of(Kind::Service) {
+        for service in graph.in_table("service") {
             let datasets = graph.datasets_of(service);
             let new = matches!(self.brief.get(&format!("service.{service}")), Some(Value::Table(t)) if t.is_empty());
             if new || !datasets.is_empty() || self.brief.has(&format!("service.{service}.datasets")) {
@@ -292,11 +317,15 @@ impl GraphWriter<'_> {
                 None => {}
             }
         }
-        let workload = ids(&self.brief, "workload").into_iter().next().unwrap_or_else(|| MAIN.into());
+        let workload =
+            ids(&self.brief, "workload").into_iter().next().unwrap_or_else(|| proposed(self.known.brief, "workload"));
         if let Some(entry) = graph.entry() {
             self.set(format!("workload.{workload}.entry_service"), entry);
         }
-        self.set(format!("workload.{workload}.datasets"), list(graph.reached()));
+        // Each kind of request has its own datasets.
+        if self.brief.workload.len() <= 1 {
+            self.set(format!("workload.{workload}.datasets"), list(graph.reached()));
+        }
     }
 
     fn free(&self, name: &str) -> String {
@@ -323,53 +352,31 @@ impl GraphWriter<'_> {
         }
     }
 
-    fn presets(&mut self, graph: &Graph) {
-        let calls: Vec<String> = graph
-            .calls()
-            .iter()
-            .filter_map(|c| call_between(&self.brief, c.from, c.to).map(|id| format!("call.{id}")))
-            .collect();
-        let queues: Vec<String> = graph.of(Kind::Queue).map(|id| format!("queue.{id}")).collect();
+    /// The kind of each queue, and the writes that its consumers make.
+    fn write_queues(&mut self, graph: &Graph) {
         for queue in graph.of(Kind::Queue) {
-            let consumers = graph.consumers(queue);
-            let datasets: Vec<&str> = consumers.iter().flat_map(|s| graph.datasets_of(s)).collect();
-            let operations = self.operations(&datasets, true);
-            if !operations.is_empty() {
-                self.preset(format!("queue.{queue}.operations"), list(operations));
+            if !self.brief.has(&format!("queue.{queue}.kind")) {
+                let log = queue.split('-').any(|word| LOGS.contains(&word));
+                self.set(format!("queue.{queue}.kind"), if log { "broker_log" } else { "broker_queue" });
             }
-        }
-        if let Some(zones) = self.common_placement() {
-            for service in graph.of(Kind::Service).filter(|name| known(self.known.brief, name).is_none()) {
-                self.preset(format!("service.{service}.placement"), zones.clone());
-            }
-        }
-        let tracing = if graph.calls().is_empty() { &[][..] } else { &TRACING[..3 + usize::from(!queues.is_empty())] };
-        for (paths, fields) in [(calls, &CALL[..]), (queues, &QUEUE[..]), (vec!["validation".to_owned()], tracing)] {
-            for path in paths {
-                for (field, literal) in fields {
-                    if let Some(value) = writes::value(literal, self.known, &self.names()) {
-                        self.preset(format!("{path}.{field}"), value);
-                    }
-                }
+            let datasets: Vec<&str> = graph.consumers(queue).iter().flat_map(|s| graph.datasets_of(s)).collect();
+            let mut operations = self.operations(&datasets, true);
+            operations.sort();
+            operations.dedup();
+            let path = format!("queue.{queue}.operations");
+            if !operations.is_empty() && answered_field(&self.brief, &path) {
+                self.set(path, list(operations));
             }
         }
     }
 
-    /// Where all earlier services run; new ones are expected there too.
-    fn common_placement(&self) -> Option<Value> {
-        let brief = self.known.brief;
-        let own = brief.service.keys().filter(|id| !outside(brief, id));
-        let mut all = own.map(|id| brief.get(&format!("service.{id}.placement")));
-        let first = all.next()??;
-        all.all(|other| other.as_ref() == Some(&first)).then_some(first)
-    }
-
-    fn names(&self) -> crate::questions::names::Names {
-        crate::questions::names::Names::first(&self.brief)
-    }
-
-    fn preset(&mut self, path: String, value: Value) {
-        self.out.presets.push(Planned { path, what: What::Set(value) });
+    fn write_caches(&mut self, graph: &Graph) {
+        let uses = graph.caches();
+        for (i, [name, on, store]) in uses.iter().enumerate() {
+            let id = cache_id(&uses[..i], name, on);
+            self.set(format!("cache.{id}.on"), *on);
+            self.set(format!("cache.{id}.store"), *store);
+        }
     }
 
     /// Removes entities that the text omits, except those with further values and the entities that these refer to.
@@ -382,8 +389,17 @@ impl GraphWriter<'_> {
         };
         let calls = ids(&self.brief, "call").into_iter().filter(|id| !wanted.contains(id) && inside(&self.brief, id));
         let mut left: Vec<String> = calls.map(|id| format!("call.{id}")).collect();
-        for (table, kind) in [("queue", Kind::Queue), ("service", Kind::Service), ("dataset", Kind::Dataset)] {
-            let gone = ids(&self.brief, table).into_iter().filter(|id| !graph.of(kind).any(|name| name == id));
+        let uses = graph.caches();
+        let kept: Vec<String> =
+            uses.iter().enumerate().map(|(i, [name, on, _])| cache_id(&uses[..i], name, on)).collect();
+        let drawn = self.brief.cache.iter().filter(|(_, cache)| {
+            cache.store.is_some() && cache.on.as_deref().is_some_and(|on| self.brief.service.contains_key(on))
+        });
+        left.extend(
+            drawn.map(|(id, _)| id.to_string()).filter(|id| !kept.contains(id)).map(|id| format!("cache.{id}")),
+        );
+        for table in ["queue", "service", "dataset"] {
+            let gone = ids(&self.brief, table).into_iter().filter(|id| !graph.in_table(table).any(|name| name == id));
             left.extend(
                 gone.filter(|id| table != "service" || !outside(&self.brief, id)).map(|id| format!("{table}.{id}")),
             );
@@ -417,4 +433,14 @@ impl GraphWriter<'_> {
 
 fn list<S: Into<String>>(names: impl IntoIterator<Item = S>) -> Value {
     crate::questions::entry::texts(names)
+}
+
+/// The id of one use of a cache, after the `earlier` uses.
+fn cache_id(earlier: &[[&str; 3]], name: &str, on: &str) -> String {
+    if earlier.iter().any(|[other, ..]| *other == name) { format!("{name}-{on}") } else { name.to_owned() }
+}
+
+/// Whether a field is not stated, or an answer wrote it.
+fn answered_field(brief: &Brief, path: &str) -> bool {
+    !brief.has(path) || brief.notes.get(path).is_some()
 }

@@ -103,6 +103,29 @@ pub(super) fn fields_and_scheme(at: &Subject) -> Result<Reading, Error> {
     Ok(out)
 }
 
+/// A word of `replication.scheme`, or a quorum, which implies the scheme: `N3 R1 W1`, `5 voters`, `any 1 of 2`.
+pub(super) fn replication(at: &Subject) -> Result<Reading, Error> {
+    let mut out = Reading::default();
+    match at.text.to_lowercase().trim_end_matches(" replication") {
+        "async" | "asynchronous" => at.like("Leader with async standby", &mut out),
+        "sync" | "synchronous" => at.like("Leader with sync standby", &mut out),
+        "raft" | "paxos" => at.like("Consensus group", &mut out),
+        _ => {
+            let Ok(numbers) = quorum(at) else { return super::values::word(at) };
+            let has = |field: &str| numbers.writes.iter().any(|planned| planned.path.ends_with(field));
+            let scheme = match () {
+                () if has(".voters") => "consensus_raft",
+                () if has(".k") => "single_leader_semisync",
+                () if has(".r") || has(".w") || has(".quorum.reads") => "leaderless_quorum",
+                () => return Err(Error::malformed(at.text, "say how many replicas must respond, as in N3 R2 W2")),
+            };
+            out = numbers;
+            at.put(&mut out, at.field(), scheme);
+        }
+    }
+    Ok(out)
+}
+
 /// `N5 W4 R2`, `6 voters w3 e4`, `any 2 of 3`, or `reads EXPR writes EXPR`.
 pub(super) fn quorum(at: &Subject) -> Result<Reading, Error> {
     let mut out = Reading::default();

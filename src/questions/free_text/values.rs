@@ -122,8 +122,30 @@ fn mix(text: &str) -> Result<Value, Error> {
     Ok(Value::Table(fields.map(|(k, s)| ((*k).to_string(), Value::Float(share(*s)))).collect()))
 }
 
+/// `800 writes/s` or `3000 reads/s, 800 writes/s`: the rate of both together, and their mix.
+fn reads_and_writes(text: &str) -> Option<(String, Value)> {
+    let (mut reads, mut writes) = (0.0, 0.0);
+    for part in parts(&text.replace(" and ", ", ")) {
+        let (rate, thing) = entry::counted(part)?;
+        let sum = match thing.to_lowercase().trim_end_matches('s') {
+            "read" => &mut reads,
+            "write" => &mut writes,
+            _ => return None,
+        };
+        *sum += entry::quantity::<Rate>(&rate).ok()?.get();
+    }
+    let all: f64 = reads + writes;
+    let read = (reads / all * 1e4).round() / 100.0;
+    Some((Rate::base(all).to_string(), mix(&format!("{read}/{}", 100.0 - read)).ok()?))
+}
+
 pub(super) fn rate_and_mix(at: &Subject) -> Result<Reading, Error> {
     let mut out = Reading::default();
+    if let Some((rate, mix)) = reads_and_writes(at.text) {
+        out.set(at.path("workload.{workload}.rate_peak"), rate);
+        out.set(at.path("workload.{workload}.mix"), mix);
+        return Ok(out);
+    }
     // The mix is the last word if it begins with a number; the rate may contain spaces.
     let shares = |t: &str| t.contains('/') && t.split('/').all(|p| p.starts_with(|c: char| c.is_ascii_digit()));
     let (rate_text, mix_text) = match at.text.rsplit_once(char::is_whitespace) {
@@ -155,8 +177,18 @@ pub(super) fn count(at: &Subject) -> Result<Reading, Error> {
     Ok(at.only(at.field(), entry::count(at.text)?))
 }
 
+/// The share of a caller's requests that make a call.
+pub(super) fn share_of_requests(at: &Subject) -> Result<Reading, Error> {
+    let mut out =
+        at.only("call.{call}.per_request", entry::parse(super::super::record::EntryKind::Ratio, at.text, None)?);
+    at.put(&mut out, "call.{call}.critical", true);
+    Ok(out)
+}
+
 pub(super) fn percent(at: &Subject) -> Result<Reading, Error> {
-    let share = entry::fraction(at.text)?;
+    // An availability is never meant as a fraction above 1.
+    let bare = matches!(at.step.question.id, "Q09" | "Q53") && at.text.parse::<f64>().is_ok_and(|n| n > 1.0);
+    let share = entry::fraction(&format!("{}{}", at.text, if bare { "%" } else { "" }))?;
     let mut out = Reading::default();
     match at.step.question.id {
         "Q09" => at.like("99.9%", &mut out),

@@ -1,33 +1,25 @@
-//! Parses a one-line description of services, queues and datasets: `web -> orders -> payments, postgres`.
+//! Parses a one-line description of a system: `web -> orders -> payments, postgres`.
 //! `free_text::services` compares the result with a brief.
 
+mod kinds;
 mod sentences;
+mod text;
 
 use std::fmt::Write as _;
 
-use crate::brief::{Error, StoreProduct, is_id, to_id};
+use crate::brief::{Error, is_id, to_id};
+
+pub use kinds::Kind;
+use kinds::guess as kind;
+pub(crate) use kinds::next_kind;
 
 /// The error for a queue without a consumer.
 const CONSUMER: &str = "no service takes its messages; name one behind an arrow, as in `queue -> worker`";
-/// Names whose last word is one of these hold data, like those that end in the name of a store in [`StoreProduct`].
-const STORES: &str = "bucket cache cockroach cosmos couchdb database datastore db dynamo elastic influx lake milvus mssql \
-    neon pg pgvector pinecone planetscale qdrant questdb redshift scylla snowflake solr sqlite storage supabase timescale \
-    timescaledb typesense warehouse weaviate yugabyte";
-/// The same for messages.
-const QUEUES: &str = "activemq broker eventbridge eventhub eventhubs mq queue redpanda servicebus sns stream topic";
 
 /// Names of users, who are not part of the system: `users -> web` begins at `web`.
 const PEOPLE: &str = "browser browsers client clients customer customers people user users visitor visitors";
 
-/// The kind of a name.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
-    Service,
-    Queue,
-    Dataset,
-}
-
-/// A service, a queue or a dataset.
+/// A part of the system.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Node {
     /// Legal as the id of an entity.
@@ -67,6 +59,8 @@ pub struct Name {
     pub attempts: Option<i64>,
     /// Written in brackets: `[catalog]` is a dataset, whatever its name.
     pub data: bool,
+    /// The kind that is written behind it.
+    pub(crate) kind: Option<Kind>,
 }
 
 /// The names of a text: paths, each a list of steps between arrows, each a list of names. Empty entries are left out.
@@ -127,13 +121,13 @@ fn listed(step: &str) -> Vec<String> {
 fn name(text: &str) -> Result<Name, Error> {
     let (mut name, mut attempts) = (text, None);
     if let Some((before, last)) = text.rsplit_once(' ')
-        && let Some(number) = last.strip_prefix(['x', '×'])
-        && number.starts_with(|c: char| c.is_ascii_digit())
+        && let Some(number) = attempts_in(last)
     {
         let number = number.parse::<i64>().ok().filter(|n| *n >= 1);
         attempts = Some(number.ok_or_else(|| Error::unexpected(last, "a number of attempts such as x3"))?);
         name = before.trim_end();
     }
+    let (name, written) = kinds::split(name)?;
     let bare = name.strip_prefix('[').and_then(|n| n.strip_suffix(']'));
     let data = bare.is_some();
     let name = bare.unwrap_or(name);
@@ -141,7 +135,7 @@ fn name(text: &str) -> Result<Name, Error> {
     if id.is_empty() {
         return Err(Error::Name { name: name.to_owned(), near: id });
     }
-    Ok(Name { id, attempts, data })
+    Ok(Name { id, attempts, data, kind: written.or(data.then_some(Kind::Dataset)) })
 }
 
 /// An id of a few words for a longer text; `brief` for a text without Latin letters.
@@ -201,26 +195,34 @@ fn plain(text: &str) -> String {
     out
 }
 
-/// The kind of a name by its end: `orders-db`, `mysql8` and `sql-server` hold data.
-fn kind(id: &str) -> Kind {
-    let last = id.rsplit('-').next().unwrap_or(id);
-    let bare = last.trim_end_matches(|c: char| c.is_ascii_digit());
-    let named = |words: &str| words.split(' ').any(|word| word == last || word == bare);
-    let product = [&id.replace('-', "_"), last, bare].into_iter().find_map(|name| name.parse::<StoreProduct>().ok());
-    match product {
-        Some(product) if product.carries_messages() => Kind::Queue,
-        Some(_) => Kind::Dataset,
-        None if named(STORES) => Kind::Dataset,
-        None if named(QUEUES) => Kind::Queue,
-        None => Kind::Service,
-    }
+/// The digits of `x3`.
+fn attempts_in(word: &str) -> Option<&str> {
+    word.strip_prefix(['x', '×']).filter(|number| number.starts_with(|c: char| c.is_ascii_digit()))
 }
 
 impl Graph {
     /// Reads a text. `known` gives the kind of names that a brief already has.
     pub fn read(text: &str, known: &dyn Fn(&str) -> Option<Kind>) -> Result<Self, Error> {
         let mut graph = Self::default();
-        for steps in names(&unfolded(&sentences::as_arrows(text)))? {
+        let paths = names(&unfolded(&sentences::as_arrows(text)))?;
+        let named = || paths.iter().flatten().flatten();
+        let callers = |steps: &Vec<Vec<Name>>| {
+            let ends = steps.iter().take(steps.len() - 1).enumerate();
+            ends.flat_map(|(i, step)| step[if i == 0 { 0 } else { step.len() - 1 }..].to_vec()).collect::<Vec<_>>()
+        };
+        let leading_on: Vec<Name> = paths.iter().flat_map(callers).collect();
+        let kind_of = |name: &Name| {
+            // `[orders]` beside the service `orders` is another part; any other written kind holds for the whole text.
+            let written = || named().filter(|other| other.id == name.id && !other.data).find_map(|other| other.kind);
+            name.kind.or_else(written).unwrap_or_else(|| match known(&name.id).unwrap_or_else(|| kind(&name.id)) {
+                Kind::Dataset if kinds::can_cache(&name.id) && leading_on.iter().any(|n| n.id == name.id) => {
+                    Kind::Cache
+                }
+                Kind::Cache if !leading_on.iter().any(|n| n.id == name.id) => Kind::Dataset,
+                kind => kind,
+            })
+        };
+        for steps in &paths {
             let among =
                 |data: bool| steps[0].iter().filter(|n| data == (n.data || kind(&n.id) == Kind::Dataset)).count();
             if steps.len() == 1 && among(false) > 1 && among(true) > 0 {
@@ -233,12 +235,10 @@ impl Graph {
             // All names in front of the first arrow call what follows; further on, an arrow starts at the name before
             // it.
             let mut callers: Vec<(usize, Option<i64>)> = Vec::new();
-            for (i, step) in steps.into_iter().enumerate() {
+            for (i, step) in steps.iter().enumerate() {
                 let mut next = Vec::new();
                 for name in step {
-                    let kind =
-                        if name.data { Kind::Dataset } else { known(&name.id).unwrap_or_else(|| kind(&name.id)) };
-                    let node = graph.node(&name.id, kind);
+                    let node = graph.node(&name.id, kind_of(name));
                     for (from, attempts) in &callers {
                         graph.link(*from, node, *attempts)?;
                     }
@@ -254,7 +254,59 @@ impl Graph {
             }
         }
         graph.leave_out_people(known);
+        let decided = |id: &str| known(id) == Some(Kind::Dataset) || named().any(|n| n.id == id && n.kind.is_some());
+        graph.place_caches(&|id| known(id) == Some(Kind::Cache) || kinds::is_cache(id) && !decided(id))?;
         graph.complete()
+    }
+
+    /// Puts each cache without an arrow in front of the database of its service, and removes the arrows that bypass a
+    /// cache. A store that `is_cache` stays a database if its service has no other.
+    fn place_caches(&mut self, is_cache: &dyn Fn(&str) -> bool) -> Result<(), Error> {
+        for i in 0..self.nodes.len() {
+            let Node { name, kind } = &self.nodes[i];
+            let named = *kind == Kind::Cache;
+            if !(named || *kind == Kind::Dataset && is_cache(name)) || self.edges.iter().any(|e| e.from == i) {
+                continue;
+            }
+            let user = self.edges.iter().find(|e| e.to == i).map(|e| e.from);
+            let beside = |e: &&Edge| Some(e.from) == user && e.to != i;
+            let database =
+                |to: &usize| self.nodes[*to].kind == Kind::Dataset && !kinds::can_cache(&self.nodes[*to].name);
+            match self.edges.iter().filter(beside).map(|e| e.to).find(database) {
+                Some(store) => {
+                    self.nodes[i].kind = Kind::Cache;
+                    self.edges.push(Edge { from: i, to: store, attempts: None });
+                }
+                None if named => {
+                    return Err(Error::malformed(
+                        name,
+                        format!("a cache needs a store behind it, as in `{name} -> db`"),
+                    ));
+                }
+                None => {}
+            }
+        }
+        let into_cache = |e: &&Edge| self.nodes[e.to].kind == Kind::Cache;
+        let bypasses: Vec<_> = self.edges.iter().filter(into_cache).map(|e| (e.from, self.behind(e.to))).collect();
+        self.edges.retain(|e| !bypasses.contains(&(e.from, e.to)));
+        Ok(())
+    }
+
+    /// The store behind a cache; any other part itself.
+    fn behind(&self, node: usize) -> usize {
+        let store = self.edges.iter().find(|e| e.from == node).filter(|_| self.nodes[node].kind == Kind::Cache);
+        store.map_or(node, |e| e.to)
+    }
+
+    /// Each use of a cache: the cache, the service that asks it, and the store behind it.
+    pub(crate) fn caches(&self) -> Vec<[&str; 3]> {
+        let uses = self.edges.iter().filter(|e| self.nodes[e.to].kind == Kind::Cache);
+        uses.map(|e| [e.to, e.from, self.behind(e.to)].map(|i| self.nodes[i].name.as_str())).collect()
+    }
+
+    /// The names in one table of a brief, in the order of the text.
+    pub(crate) fn in_table(&self, table: &str) -> impl Iterator<Item = &str> {
+        self.nodes.iter().filter(move |n| n.kind.table() == table).map(|n| n.name.as_str())
     }
 
     /// Leaves out people in front of services, unless the brief has a service of that name or the text gives their
@@ -300,7 +352,13 @@ impl Graph {
             (Kind::Dataset, _) => {
                 return Err(Error::malformed(&caller.name, "holds data and makes no calls; `;` starts another path"));
             }
-            (Kind::Queue, Kind::Dataset | Kind::Queue) => {
+            (Kind::Cache, Kind::Cache | Kind::Queue) => {
+                return Err(Error::malformed(&caller.name, "a database or a service must follow a cache"));
+            }
+            (Kind::Cache, _) if self.edges.iter().any(|e| e.from == from && e.to != to) => {
+                return Err(Error::malformed(&caller.name, "a cache has one store behind it; name a second cache"));
+            }
+            (Kind::Queue, Kind::Dataset | Kind::Queue | Kind::Cache) => {
                 return Err(Error::malformed(&caller.name, CONSUMER));
             }
             _ => {}
@@ -324,7 +382,7 @@ impl Graph {
         };
         for (i, node) in self.nodes.iter().enumerate() {
             match node.kind {
-                Kind::Dataset if !self.edges.iter().any(|e| e.to == i) => {
+                Kind::Dataset | Kind::Cache if !self.edges.iter().any(|e| e.to == i) => {
                     self.edges.push(Edge { from: first, to: i, attempts: None });
                 }
                 Kind::Queue if !self.edges.iter().any(|e| e.from == i) => {
@@ -346,12 +404,14 @@ impl Graph {
         let mut out = Vec::new();
         let name = |i: usize| self.nodes[i].name.as_str();
         for edge in &self.edges {
-            match (self.nodes[edge.from].kind, self.nodes[edge.to].kind) {
-                (Kind::Service, Kind::Service) => {
-                    let (from, to) = (name(edge.from), name(edge.to));
+            let to = self.behind(edge.to);
+            match self.nodes[to].kind {
+                _ if !self.nodes[edge.from].kind.takes_calls() => {}
+                Kind::Service | Kind::External => {
+                    let (from, to) = (name(edge.from), name(to));
                     out.push(Call { from, to, attempts: edge.attempts, queue: None });
                 }
-                (Kind::Service, Kind::Queue) => {
+                Kind::Queue => {
                     for behind in self.edges.iter().filter(|e| e.from == edge.to) {
                         let (from, to) = (name(edge.from), name(behind.to));
                         out.push(Call { from, to, attempts: edge.attempts, queue: Some(name(edge.to)) });
@@ -365,13 +425,16 @@ impl Graph {
 
     /// The datasets that a service uses.
     pub fn datasets_of(&self, service: &str) -> Vec<&str> {
-        let uses = |e: &&Edge| self.nodes[e.from].name == service && self.nodes[e.to].kind == Kind::Dataset;
-        self.edges.iter().filter(uses).map(|e| self.nodes[e.to].name.as_str()).collect()
+        let own = |e: &&Edge| self.nodes[e.from].name == service && self.nodes[e.from].kind.takes_calls();
+        let used = self.edges.iter().filter(own).map(|e| &self.nodes[self.behind(e.to)]);
+        let mut names: Vec<&str> = used.filter(|n| n.kind == Kind::Dataset).map(|n| n.name.as_str()).collect();
+        names.dedup();
+        names
     }
 
     /// The names that call something of a kind, and those that it calls.
     pub fn around(&self, name: &str, kind: Kind) -> (Vec<&str>, Vec<&str>) {
-        let here = |i: usize| self.nodes[i].name == name && self.nodes[i].kind == kind;
+        let here = |i: usize| self.nodes[i].name == name && self.nodes[i].kind.table() == kind.table();
         let list = |ends: &dyn Fn(&Edge) -> Option<usize>| {
             let mut names: Vec<&str> =
                 self.edges.iter().filter_map(ends).map(|i| self.nodes[i].name.as_str()).collect();
@@ -422,121 +485,9 @@ impl Graph {
 
     /// The service where requests enter.
     pub fn entry(&self) -> Option<&str> {
-        let service = |i: &usize| self.nodes[*i].kind == Kind::Service;
+        let service = |i: &usize| self.nodes[*i].kind.takes_calls();
         let first = self.roots().into_iter().find(service);
         first.map(|i| self.nodes[i].name.as_str()).or_else(|| self.of(Kind::Service).next())
-    }
-
-    /// The call graph as an indented tree, a line for each arrow. A service that several others call is unfolded once.
-    pub fn tree(&self) -> Vec<String> {
-        let mut out = Vec::new();
-        let mut seen = vec![false; self.nodes.len()];
-        for root in self.roots() {
-            // Depth first; each entry has the lines of its ancestors and whether it is the last child.
-            let mut open = vec![(root, String::new(), None)];
-            while let Some((at, indent, last)) = open.pop() {
-                let (mark, below) = match last {
-                    None => ("", ""),
-                    Some(true) => ("└ ", "  "),
-                    Some(false) => ("├ ", "│ "),
-                };
-                let mut line = format!("{indent}{mark}{}", self.nodes[at].name);
-                let again = std::mem::replace(&mut seen[at], true);
-                match self.nodes[at].kind {
-                    Kind::Dataset => {
-                        let _ = write!(line, ": {}", self.shared(at));
-                    }
-                    Kind::Queue if !again => line.push_str(" (asynchronous)"),
-                    _ if again && self.edges.iter().any(|e| e.from == at) => line.push_str(" (see above)"),
-                    _ => {}
-                }
-                out.push(line);
-                if !again {
-                    let below = format!("{indent}{below}");
-                    let mut callees = self.edges.iter().filter(|e| e.from == at).map(|e| e.to).rev();
-                    let last = callees.next().map(|to| (to, below.clone(), Some(true)));
-                    let rest: Vec<_> = callees.map(|to| (to, below.clone(), Some(false))).collect();
-                    open.extend(last);
-                    open.extend(rest);
-                }
-            }
-        }
-        out
-    }
-
-    /// The tree with its counts.
-    pub fn lines(&self) -> Vec<String> {
-        let mut out = self.tree();
-        out.extend([String::new(), format!("{}.", self.counts())]);
-        let entry = self.entry();
-        let others = self.roots().into_iter().map(|i| &self.nodes[i]).filter(|n| n.kind == Kind::Service);
-        let others: Vec<&str> = others.map(|n| n.name.as_str()).filter(|name| Some(*name) != entry).collect();
-        if let (Some(entry), false) = (entry, others.is_empty()) {
-            out.push(format!("Requests enter at {entry}; {} has no load yet.", others.join(", ")));
-        }
-        out
-    }
-
-    /// `data of orders`, `data of orders and search`.
-    fn shared(&self, dataset: usize) -> String {
-        let users = self.edges.iter().filter(|e| e.to == dataset).map(|e| self.nodes[e.from].name.as_str());
-        format!("data of {}", users.collect::<Vec<_>>().join(" and "))
-    }
-
-    /// `3 services, 2 calls, 1 dataset`.
-    pub fn counts(&self) -> String {
-        let count = |n: usize, one: &str| (n > 0).then(|| crate::text::count(n, one));
-        let parts = [
-            count(self.of(Kind::Service).count(), "service"),
-            count(self.calls().len(), "call"),
-            count(self.of(Kind::Queue).count(), "queue"),
-            count(self.of(Kind::Dataset).count(), "dataset"),
-        ];
-        parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
-    }
-
-    /// A text that reads as this graph. `known` is the same as for reading.
-    pub fn text(&self, known: &dyn Fn(&str) -> Option<Kind>) -> String {
-        let shown = |i: usize| {
-            let Node { name, kind: is } = &self.nodes[i];
-            let plain = known(name).unwrap_or_else(|| kind(name)) == Kind::Dataset;
-            if *is == Kind::Dataset && !plain { format!("[{name}]") } else { name.clone() }
-        };
-        let callees = |at: usize| self.edges.iter().filter(move |e| e.from == at).map(|e| e.to);
-        let mut paths: Vec<String> = Vec::new();
-        let mut written = vec![false; self.nodes.len()];
-        let mut open: std::collections::VecDeque<usize> = self.roots().into();
-        while let Some(mut at) = open.pop_front() {
-            if written[at] {
-                continue;
-            }
-            let mut path = shown(at);
-            loop {
-                written[at] = true;
-                let mut step: Vec<usize> = callees(at).collect();
-                if step.is_empty() {
-                    break;
-                }
-                // An arrow starts at the last name of a list.
-                let next = step.iter().position(|to| !written[*to] && callees(*to).next().is_some());
-                if let Some(next) = next {
-                    let next = step.remove(next);
-                    step.push(next);
-                }
-                open.extend(&step[..step.len() - 1]);
-                let names: Vec<String> = step.iter().map(|to| shown(*to)).collect();
-                let _ = write!(path, " -> {}", names.join(", "));
-                match next {
-                    Some(_) => at = step[step.len() - 1],
-                    None => break,
-                }
-            }
-            // A node without outgoing calls is already listed after an arrow.
-            if path.contains("->") || !self.edges.iter().any(|e| e.to == at) {
-                paths.push(path);
-            }
-        }
-        paths.join("; ")
     }
 
     /// Whether two graphs have the same names and arrows, in any order.

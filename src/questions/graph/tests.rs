@@ -21,9 +21,9 @@ fn arrows(text: &str) -> Vec<String> {
 fn one_line_names_services_calls_and_data() {
     assert_eq!(arrows("web -> orders -> payments, postgres"), ["web>orders", "orders>payments", "orders>[postgres]"]);
     let graph = read("web -> orders -> payments, postgres");
-    assert_eq!(graph.counts(), "3 services, 2 calls, 1 dataset");
+    assert_eq!(graph.counts(), "3 services, 2 calls, 1 database");
     assert_eq!(graph.entry(), Some("web"));
-    assert_eq!(graph.tree(), ["web", "└ orders", "  ├ payments", "  └ postgres: data of orders"]);
+    assert_eq!(graph.tree(), ["web", "└ orders", "  ├ payments", "  └ postgres: database"]);
 }
 
 #[test]
@@ -69,10 +69,10 @@ fn arrows_lists_and_paths_are_written_in_many_ways() {
         arrows("web -> orders, search -> elasticsearch"),
         ["web>orders", "web>search", "search>[elasticsearch]"]
     );
-    // Stores in parentheses belong to the service in front of them; anything else there is part of its name.
+    // Stores in parentheses belong to the service in front of them; `(external)` is a kind.
     assert_eq!(
         arrows("api -> trips (mysql, redis) -> payments (external)"),
-        ["api>trips", "trips>payments-external", "trips>[mysql]", "trips>[redis]"]
+        ["api>trips", "trips>payments", "trips>[mysql]", "trips>[redis]"]
     );
     // People are no part of the system; a service may have their name.
     assert_eq!(arrows("Users, browsers -> web -> api -> db"), ["web>api", "api>[db]"]);
@@ -122,7 +122,7 @@ fn names_of_products_hold_data_or_messages() {
     for name in ["kafka", "orders-queue", "redpanda", "sqs", "event-stream"] {
         assert_eq!(read(&format!("api -> {name} -> worker")).nodes[1].kind, Kind::Queue, "{name}");
     }
-    for name in ["store", "oracle-gateway", "kafka-consumer", "search", "auth0"] {
+    for name in ["store", "oracle-gateway", "kafka-consumer", "search", "upstream"] {
         assert_eq!(read(&format!("api -> {name}")).nodes[1].kind, Kind::Service, "{name}");
     }
 }
@@ -148,6 +148,9 @@ fn what_cannot_be_meant_is_said() {
         ("api -> queue", "`queue`: no service takes its messages"),
         ("api -> kafka -> s3", "`kafka`: no service takes its messages"),
         ("注文 -> api", "`注文` is not a valid name"),
+        ("api -> redis:cache", "`redis`: a cache needs a store behind it"),
+        ("api -> cache -> db, search", "`cache`: a cache has one store"),
+        ("api -> ledger:table", "`ledger:table`: a kind is service, external"),
         ("web -> api x3", "`api`: makes no calls there"),
         ("web x0 -> api", "`x0` is not a number of attempts"),
     ] {
@@ -166,6 +169,8 @@ fn a_graph_is_written_as_a_text_that_reads_as_the_same() {
         "web, admin -> api -> db; web -> api",
         "api -> queue -> worker, mail -> db; worker -> db",
         "a -> b -> c -> a",
+        "api -> redis -> db; api -> stripe, bank:external, stripe-proxy, jobs:queue -> worker",
+        "api -> edge:cache -> catalog -> memcached, db; catalog -> stripe:service",
         "shop -> [orders], orders -> [catalog]",
     ] {
         let graph = read(text);
@@ -181,4 +186,48 @@ fn a_long_text_gives_a_short_id() {
     assert_eq!(short_id("Bücher für Köln: a bookshop with delivery in two hours"), "bucher-fur-koln");
     assert_eq!(short_id("Patients book their clinic visits and pay for them"), "patients-book-their-clinic-visits");
     assert_eq!(short_id("書店"), "brief");
+}
+
+#[test]
+fn kinds_are_guessed_from_names_and_places_unless_they_are_written() {
+    let kind = |text: &str, name: &str| read(text).nodes.iter().find(|n| n.name == name).expect(name).kind;
+    for (text, name, want) in [
+        ("api -> Stripe API", "stripe-api", Kind::External),
+        ("api -> payment provider", "payment-provider", Kind::External),
+        ("api -> stripe:service", "stripe", Kind::Service),
+        ("api -> bank:ext; api -> bank", "bank", Kind::External),
+        ("api -> cache -> db", "cache", Kind::Cache),
+        ("api -> redis -> catalog", "redis", Kind::Cache),
+        ("api -> memcached, mysql", "memcached", Kind::Cache),
+        ("api -> memcached", "memcached", Kind::Dataset),
+        ("api -> redis, mysql", "redis", Kind::Dataset),
+        ("api -> redis:cache, mysql", "redis", Kind::Cache),
+    ] {
+        assert_eq!(kind(text, name), want, "{text}");
+    }
+    assert_eq!(arrows("api -> cache -> db"), ["api>[db]"]);
+    assert_eq!(arrows("api -> redis -> catalog"), ["api>catalog"]);
+    assert!(read("api -> memcached, mysql").same(&read("api -> memcached -> mysql")));
+}
+
+#[test]
+fn one_key_gives_the_name_at_the_cursor_its_next_kind() {
+    let next = |text: &str| {
+        let cursor = text.find('|').expect("a cursor");
+        let (mut text, end) = next_kind(&text.replace('|', ""), cursor, &kind)?;
+        text.insert(end, '|');
+        Some(text)
+    };
+    for (before, after) in [
+        ("api -> bank|", "api -> bank:external|"),
+        ("api -> bank:external|", "api -> bank:database|"),
+        ("api -> bank -> |", "api -> bank:external| -> "),
+        ("my-a|pi x3 -> db", "my-api:external| x3 -> db"),
+        ("bücher → |redis, db", "bücher → redis:cache|, db"),
+        ("api -> [jobs]|", "api -> jobs:cache|"),
+        ("api -> kafka|", "api -> kafka:service|"),
+    ] {
+        assert_eq!(next(before).as_deref(), Some(after));
+    }
+    assert_eq!(next("|"), None);
 }

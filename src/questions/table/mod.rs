@@ -1,4 +1,14 @@
-//! The records of the 51 questions, one file each in a folder for each group. Data only: no logic lives here.
+//! The records of the questions, one file each in a folder for each group. Data only: no logic lives here.
+
+/// The condition that a brief has a lock or speaks of one; with an argument, also that no conditional write replaces it.
+macro_rules! about_a_lock {
+    () => {
+        r#"(exists(lock.*) or brief.trigger is "pre_lock" or exists(service.{lock_part}) or stated(brief.purpose) and brief.purpose says ["lock", "lease", "mutex", "leader"])"#
+    };
+    ($more:literal) => {
+        concat!(about_a_lock!(), r#" and not (lock.{lock}.cas_suffices is true or transaction.{lock}.protocol is "cas")"#, $more)
+    };
+}
 
 mod baseline;
 mod calls;
@@ -11,13 +21,22 @@ mod replication;
 mod rollout;
 mod validation;
 
-use super::record::Question;
+use super::fields::{OPENS, UNKNOWN};
+use super::record::{Choice, Question};
 
 /// Imports that all questions share.
 mod prelude {
     pub use super::*;
+    pub(crate) use crate::questions::fields::UNKNOWN;
     pub use crate::questions::record::*;
 }
+
+/// The option for a fact that cannot be recommended.
+const NOT_KNOWN: Choice = Choice::new(UNKNOWN, OPENS).opens(&["open_question"]);
+
+pub(super) const ABOUT_A_LOCK: &str = about_a_lock!();
+pub(super) const ABOUT_A_TRANSACTION: &str =
+    r#"exists(transaction.{transaction}) or brief.purpose says ["2pc", "phase", "xa", "transaction", "atomic"]"#;
 
 /// Data that must not be lost, doubled or read out of order.
 const CRITICAL_DATA: &str = r#"dataset.{dataset}.class in ["money", "inventory", "identity"] or dataset.{dataset}.semantics in ["lock", "sequence"]"#;
@@ -30,7 +49,7 @@ const QUORUM_PRODUCT: &str = r#"dataset.{dataset}.product in ["cassandra", "scyl
 const WRITES: &str = r#"kind in ["write", "cas", "rmw", "multi_write", "delete"]"#;
 
 /// All questions, by id.
-pub static QUESTIONS: [&Question; 51] = [
+pub static QUESTIONS: [&Question; 65] = [
     &baseline::trigger::QUESTION,
     &baseline::criticality::QUESTION,
     &baseline::goal::QUESTION,
@@ -82,4 +101,18 @@ pub static QUESTIONS: [&Question; 51] = [
     &baseline::purpose::QUESTION,
     &baseline::services::QUESTION,
     &consistency::data_safety::QUESTION,
+    &baseline::request_kinds::QUESTION,
+    &baseline::provider::QUESTION,
+    &baseline::provider_use::QUESTION,
+    &locks::lock_provider::QUESTION,
+    &locks::lock_times::QUESTION,
+    &locks::fencing::QUESTION,
+    &locks::two_phase::QUESTION,
+    &locks::outbox::QUESTION,
+    &calls::external_effect::QUESTION,
+    &consistency::writers::QUESTION,
+    &overload::cache_load::QUESTION,
+    &overload::capacity::QUESTION,
+    &validation::failure_tests::QUESTION,
+    &validation::failure_alerts::QUESTION,
 ];

@@ -1,6 +1,6 @@
 //! Keys of the diagnosis: ticking symptoms, answering questions and adding the result to the brief.
 
-use super::{About, CONFIRMED, Line, cause_name, unknown_cause_question};
+use super::{About, CONFIRMED, Line, SHEDDING, cause_name, unknown_cause_question};
 use crate::brief::Edit;
 use crate::diagnose::{Answer, Asked, edits, incident};
 use crate::session::dialog::{Confirm, Consequence, Dialog, Pager};
@@ -28,6 +28,12 @@ impl Session {
     /// Whether an action would do something on the row under the cursor, for the footer.
     pub fn diagnose_works(&self, action: Action) -> bool {
         let about = self.diagnose_row().map(|r| r.about);
+        if matches!(&about, Some(About::Question(id)) if id == SHEDDING) {
+            return !matches!(
+                action,
+                Action::Yes | Action::No | Action::Unsure | Action::Toggle | Action::Apply | Action::Why
+            );
+        }
         match action {
             Action::Yes | Action::No | Action::Unsure => {
                 matches!(about, Some(About::Question(_) | About::Hypothesis(_)))
@@ -42,6 +48,10 @@ impl Session {
     pub(in crate::session) fn diagnose_on(&mut self, action: Action) -> Vec<Effect> {
         let Some(row) = self.diagnose_row() else { return Vec::new() };
         match (action, &row.about) {
+            (Action::Accept, About::Question(id)) if id == SHEDDING => {
+                self.ask_about(crate::diagnose::shedding::INPUTS.map(str::to_owned).to_vec());
+                Vec::new()
+            }
             // Enter on a ticked symptom moves on; only Space removes a tick.
             (Action::Accept, About::Symptom(_)) if row.marked => {
                 self.diagnose_focus_next();

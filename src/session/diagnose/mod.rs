@@ -5,6 +5,7 @@ mod input;
 
 use super::Session;
 use crate::brief::Symptom;
+use crate::diagnose::shedding::{self, Shedding};
 use crate::diagnose::{
     Answer, Answers, Asked, Entry, Evidence, Hypothesis, Opened, Ranking, Standing, TREES, confirm, incident, symptoms,
 };
@@ -73,6 +74,9 @@ const NO_CAUSE: &str = "1. Undo the last change: deployment, configuration, scal
     2. Shed low-priority load until errors stop, then admit it in steps of 10%.\n\
     3. Keep the evidence: logs, traces and metrics from before the start.";
 
+/// The id of the row that asks for the numbers of a retry storm.
+const SHEDDING: &str = "shedding";
+
 /// The heading of the general questions where no cause fits.
 const CHECK_NEXT: &str = "Check next";
 
@@ -115,7 +119,10 @@ impl Session {
             }
             None => (ranking.tree.first.to_owned(), format!("Reversible, whatever the cause. {tree}.")),
         };
-        Some(First { action, remark })
+        let shedding =
+            Shedding::of(self.doc.brief()).filter(|_| ranking.tree.id == shedding::TREE && !ranking.none_fits());
+        let Some(shedding) = shedding else { return Some(First { action, remark }) };
+        Some(First { action: shedding.sentence(), remark: "Then admit more in steps of 10%. Reversible.".to_owned() })
     }
 
     /// The rows that match the filter.
@@ -161,6 +168,12 @@ impl Session {
                 detail = format!("Yes confirms {}; no rules it out.\n\n{}", cause_name(h), self.standing_detail(s));
             }
             out.push(Line { next: true, ..line(About::Question(next.asked.id()), &next.asked.text(), detail) });
+        }
+        if fits && ranking.tree.id == shedding::TREE && Shedding::of(self.doc.brief()).is_none() {
+            let detail = "Enter asks for the capacity of the overloaded service and the attempts for each request.";
+            let row =
+                line(About::Question(SHEDDING.to_owned()), "To which rate must the load be shed?", detail.to_owned());
+            out.push(Line { next: opened.next.is_none(), ..row });
         }
         if fits && !ranking.supported() {
             let text = "There is no strong evidence yet. Answer the next question. The cause may not be in this list.";

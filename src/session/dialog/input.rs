@@ -25,6 +25,7 @@ impl Session {
                 self.dialogs.pop();
                 match entry.purpose {
                     Purpose::Other { .. } => self.guide_turn(false),
+                    Purpose::Wanted { index } => self.previous_value(index),
                     _ => self.back_to_reason(&entry),
                 }
             }

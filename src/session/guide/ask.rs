@@ -9,6 +9,9 @@ use crate::session::analysis::{Facts, UNSTATED};
 use crate::session::error::Error;
 use crate::session::view_model::{Opt, Reply, State, Step, Stop, Wanted};
 
+/// The fields of open points, the worst first, that have a say in the choice of questions.
+const AWAITED: usize = 64;
+
 /// The questions of the current path, with the answers given in this session.
 #[derive(Debug, Clone, Default)]
 pub struct Asking {
@@ -49,7 +52,8 @@ impl Asking {
     pub fn shown(&self, brief: &Brief, facts: &Facts, key: &str) -> String {
         let figure = questions::facts::figure_in(&facts.figures);
         let step = self.route.as_ref().and_then(|r| r.step(key));
-        step.map(|s| s.shown_answer(&question_context(brief, facts, &figure))).unwrap_or_default()
+        let known = question_context(brief, facts, &figure);
+        step.map(|s| marked(&known, s, s.shown_answer(&known))).unwrap_or_default()
     }
 
     pub fn text(&self, brief: &Brief, key: &str) -> String {
@@ -111,43 +115,30 @@ impl Asking {
         let Some((route, step)) = self.route.as_ref().and_then(|r| r.step(key).map(|s| (r, s))) else {
             return (Vec::new(), Vec::new());
         };
-        let known = question_context(brief, facts, &figure);
-        // On the quick path, accepting a recommendation accepts the one for each dataset.
-        let own = matches!(reply, Reply::Labels { preset: true, .. }) && self.fields.is_empty();
-        questions::for_others(&known, &self.walk, route, step, &|known, other| match other.recommended(known) {
-            [] => to_given(reply),
-            _ if !own || self.others(key).is_empty() => to_given(reply),
-            labels => Given::labels(labels),
-        })
+        questions::same_for_others(&question_context(brief, facts, &figure), &self.walk, route, step, &to_given(reply))
     }
 
-    /// The other entities for which another answer is recommended, with that answer.
-    pub fn differing(&self, brief: &Brief, facts: &Facts, key: &str) -> Vec<(&str, String)> {
-        let figure = questions::facts::figure_in(&facts.figures);
-        let known = question_context(brief, facts, &figure);
-        let Some((route, step)) = self.route.as_ref().and_then(|r| Some((r, r.step(key)?))) else { return Vec::new() };
-        if !self.fields.is_empty() || self.others(key).is_empty() {
-            return Vec::new();
-        }
-        let here = step.recommended(&known);
-        let others = route.others(step).map(|s| (s, s.refreshed(&known).recommended(&known)));
-        others
-            .filter(|(_, labels)| !labels.is_empty() && *labels != here)
-            .map(|(s, labels)| (s.names.entity.rsplit('.').next().unwrap_or_default(), labels.join(", ")))
-            .collect()
-    }
-
-    /// The other entities that an answer applies to: in field prompts, and on the quick path, which asks only about the
-    /// first dataset.
+    /// The other entities that the answer to a field prompt applies to.
     pub fn others(&self, key: &str) -> Vec<&str> {
-        let Some((route, step)) = self.route.as_ref().and_then(|r| Some((r, r.step(key)?))) else { return Vec::new() };
-        let dataset = step.question.scope == questions::record::Scope::Dataset && !step.is_follow_up();
-        if self.fields.is_empty() && !(dataset && route.path.walked() == "quick") {
-            return Vec::new();
-        }
-        let others = route.others(step);
+        let route = self.route.as_ref().filter(|_| !self.fields.is_empty());
+        let others = route.into_iter().filter_map(|route| Some(route.others(route.step(key)?))).flatten();
         others.map(|s| s.names.entity.rsplit('.').next().unwrap_or_default()).collect()
     }
+
+    /// The edits that confirm the suggested values of an answer.
+    pub(super) fn confirmed(&self, brief: &Brief, key: &str) -> Vec<crate::brief::Edit> {
+        self.asked(key).map(|step| questions::answer::confirmed(&Known::new(brief), step)).unwrap_or_default()
+    }
+
+    /// Whether a question takes the whole system as one line.
+    pub(super) fn takes_parts(&self, key: &str) -> bool {
+        self.asked(key).is_ok_and(|step| step.question.other.parses == "services")
+    }
+}
+
+/// An answer in words, marked if it was only suggested.
+fn marked(known: &Known, step: &questions::Step, answer: String) -> String {
+    if step.suggested(known).is_empty() { answer } else { format!("{answer} (suggested)") }
 }
 
 fn to_given(reply: &Reply) -> Given {
@@ -197,6 +188,16 @@ impl questions::Missing for Facts {
         };
         self.keys.open.iter().filter(required).map(|key| key.rule.id).filter(|id| *id != UNSTATED).collect()
     }
+
+    fn awaited(&self) -> Vec<String> {
+        self.keys.open.iter().flat_map(|key| key.waits_for.iter()).take(AWAITED).map(ToString::to_string).collect()
+    }
+
+    fn fixes(&self, rule: &str) -> Vec<crate::brief::Edit> {
+        let keys: Vec<_> = self.keys.open.iter().filter(|key| key.rule.id == rule).collect();
+        let first = |finding: crate::rules::Finding| finding.fixes.into_iter().find(|fix| !fix.edits.is_empty());
+        self.in_full(&keys).into_iter().filter_map(first).flat_map(|fix| fix.edits).collect()
+    }
 }
 
 fn state(state: &questions::State) -> State {
@@ -232,8 +233,11 @@ fn step_view(known: &Known, walk: &Walk, step: &questions::Step) -> Step {
         .map(|o| Opt {
             label: o.label.to_owned(),
             // The screen shows how to type a value beside its field.
-            description: if o.label == questions::fields::UNKNOWN { questions::fields::OPENS } else { o.description }
-                .to_owned(),
+            description: if o.label == questions::fields::UNKNOWN {
+                questions::fields::OPENS.to_owned()
+            } else {
+                step.describe(known.brief, o)
+            },
             recommended: recommended.contains(o.label),
             chosen: chosen.contains(o.label),
             exclusive: step.question.exclusive.contains(&o.label),
@@ -255,19 +259,22 @@ fn step_view(known: &Known, walk: &Walk, step: &questions::Step) -> Step {
         id: step.question.id.to_owned(),
         group: step.question.group.word().to_owned(),
         header: step.header().to_owned(),
-        text: questions::fields::in_words(&step.names.fields).unwrap_or_else(|| step.spoken(known.brief)),
+        text: step.spoken(known.brief),
         why: step.question.why.to_owned(),
         multi: step.multi(),
         follow_up: step.is_follow_up(),
         line: step.question.prompt.filter(|_| !step.is_follow_up()),
         options,
-        example: questions::fields::example(&step.names.fields),
-        hint: step.question.other.hint.to_owned(),
+        example: questions::fields::example(&step.names.fields).or_else(|| {
+            // A hint with names in it is an example for this system.
+            step.question.other.hint.contains('{').then(|| format!("Type {}.", step.hint(known.brief)))
+        }),
+        hint: step.hint(known.brief),
         state: state(&step.state),
         shows: words(step.question.shows),
         answer: match &now {
             Some(Stands::Words(words)) if step.state == questions::State::Answered => step.in_prose(words),
-            _ => step.shown_answer(known),
+            _ => marked(known, step, step.shown_answer(known)),
         },
         words: now.as_ref().map(|now| now.words().to_owned()).unwrap_or_default(),
         cost: step.question.cost_if_wrong.to_owned(),

@@ -80,11 +80,9 @@ impl Session {
         self.guide.step().map(|step| self.guide.asking.others(&step.key)).unwrap_or_default()
     }
 
-    /// The other entities with a different recommendation, which accepting this one also accepts: "redis: Nothing
-    /// critical".
+    /// Empty: entities with different recommendations get separate questions. It remains for earlier releases.
+    #[doc(hidden)]
     pub fn answered_apart(&self) -> Vec<(&str, String)> {
-        let preset = matches!(self.guide.reply_at(self.guide.cursor), Some(Reply::Labels { preset: true, .. }));
-        let Some(step) = self.guide.step().filter(|_| preset) else { return Vec::new() };
-        self.guide.asking.differing(self.doc.brief(), &self.facts, &step.key)
+        Vec::new()
     }
 }

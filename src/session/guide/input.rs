@@ -15,7 +15,7 @@ impl Session {
             Action::Toggle => self.guide_toggle(),
             Action::Unsure => return self.submit_or_report(&Reply::Unsure),
             Action::Skip if self.guide.step().is_some() => self.ask_skip(None),
-            Action::Back => self.guide_turn(false),
+            Action::Back | Action::PrevField => self.guide_turn(false),
             Action::Forward => self.guide_turn(true),
             Action::Other => self.open_other(),
             Action::Same => return self.guide_same(),
@@ -153,9 +153,11 @@ impl Session {
         let from = self.guide.steps.iter().position(|s| s.key == after).map_or(self.guide.at, |i| i + 1);
         self.guide.at = if self.guide.open_only { self.guide.open_from(from) } else { from };
         // An answer can add a question before this one.
-        if self.guide.open_only && self.guide.at == self.guide.steps.len() {
+        if self.guide.at == self.guide.steps.len() {
             let new = |s: &Stop| s.state == State::Open && !self.guide.visited.contains(&s.key);
-            self.guide.at = self.guide.steps.iter().position(new).unwrap_or(self.guide.at);
+            if let Some(at) = self.guide.steps.iter().position(new) {
+                (self.guide.at, self.guide.open_only) = (at, true);
+            }
         }
         self.show_question();
         if self.guide.step().is_none() && self.guide.aside.is_none() && !self.old && self.screen == Screen::Guide {
@@ -224,6 +226,17 @@ impl Session {
         self.submit_or_report(&pending.reply())
     }
 
+    /// Goes from one value of an option to the one before it; from the first, back to the options.
+    pub(in crate::session) fn previous_value(&mut self, index: usize) {
+        let Some(before) = index.checked_sub(1) else { return self.refresh_preview() };
+        let typed =
+            self.guide.pending.as_ref().and_then(|pending| pending.entries.get(before)).map(|(_, text)| text.clone());
+        self.ask_value(before);
+        if let (Some(Dialog::Entry(entry)), Some(typed)) = (self.dialogs.last_mut(), typed) {
+            entry.draft = typed;
+        }
+    }
+
     /// Opens the free-text entry with the earlier draft or the current answer.
     fn open_other(&mut self) {
         let Some(step) = self.guide.step() else { return };
@@ -248,7 +261,10 @@ impl Session {
             return self.submit_field_prompt(&step, reply);
         }
         let keeps = self.guide.keeps(reply);
-        let mut effects = if keeps {
+        let confirms = if keeps { self.guide.asking.confirmed(self.doc.brief(), &step.key) } else { Vec::new() };
+        let mut effects = if !confirms.is_empty() {
+            self.change(&format!("confirmation of {}", step.header), &confirms)?
+        } else if keeps {
             Vec::new()
         } else if self.answered_too().is_empty() {
             self.submit_one(&step, reply)?
@@ -257,7 +273,11 @@ impl Session {
         };
         self.guide.drafts.remove(&step.key);
         if keeps {
-            self.status = Status::plain(format!("{}: unchanged", step.header));
+            self.status = Status::plain(format!(
+                "{}: {}",
+                step.header,
+                if confirms.is_empty() { "unchanged" } else { "confirmed" }
+            ));
         }
         self.guide_next(&step.key);
         if self.finished && self.doc.dirty() {

@@ -35,6 +35,15 @@ impl Session {
         self.refresh_preview();
     }
 
+    /// The typed line of parts with the next kind for the name at `cursor`, and the new cursor, both in bytes.
+    pub(crate) fn next_kind(&self, cursor: usize) -> Option<(String, usize)> {
+        let Some(Dialog::Entry(entry @ Entry { purpose: Purpose::Other { .. }, .. })) = self.dialogs.last() else {
+            return None;
+        };
+        self.guide.step().filter(|step| self.guide.asking.takes_parts(&step.key))?;
+        crate::questions::free_text::services::next_kind(self.doc.brief(), &entry.draft, cursor)
+    }
+
     /// Leaves the field for the list below it.
     pub(in crate::session) fn leave_line(&mut self) {
         self.dialogs.pop();

@@ -20,7 +20,7 @@ pub struct Item {
 /// The template of a new brief.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum From {
-    /// The skeleton, with this trigger.
+    /// An empty brief with this trigger.
     Trigger(&'static str),
     Preset(&'static str),
     /// The example with its mistake.
@@ -102,7 +102,7 @@ pub const EXAMPLE_HINT: &str = "This example has one deliberate mistake: f fixes
 /// The text a new brief starts with.
 pub fn text(from: From, title: &str) -> String {
     match from {
-        From::Trigger(trigger) => crate::questions::skeleton(trigger, title),
+        From::Trigger(trigger) => crate::questions::skeleton::blank(trigger, title),
         From::Preset(name) => crate::templates::preset(name).map(|p| with_directive(p.text)).unwrap_or_default(),
         From::Example => crate::templates::DEMO.to_owned(),
     }

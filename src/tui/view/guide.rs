@@ -36,12 +36,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
 fn question(app: &mut App, frame: &mut Frame, area: Rect, focus: bool) {
     let t = app.theme.clone();
     let g = &app.session.guide;
-    let title = match g.step() {
-        // Questions about a single field have no code.
-        Some(step) if !step.id.starts_with('Q') => step.header.clone(),
-        Some(step) => format!("{} {}", step.header, step.id),
-        None => "Done".into(),
-    };
+    let title = g.step().map_or_else(|| "Done".into(), |step| step.header.clone());
     let inner = pane(frame, area, &title, focus, &t);
     let cells = inner.width;
     let mut lines: Vec<Line<'static>> = Vec::new();
@@ -60,12 +55,7 @@ fn question(app: &mut App, frame: &mut Frame, area: Rect, focus: bool) {
         return clickable(app, inner, "guide", spans(at, &drawn.starts, ends));
     };
     lines.extend(wrapped(&step.text, cells, Role::Heading, &t));
-    let apart = app.session.answered_apart();
-    let mut others = app.session.answered_too();
-    others.retain(|name| !apart.iter().any(|(other, _)| other == name));
-    for (name, answer) in &apart {
-        lines.extend(wrapped(&format!("{name} gets its own recommendation: {answer}."), cells, Role::Info, &t));
-    }
+    let others = app.session.answered_too();
     if !others.is_empty() {
         let text = format!("The answer also counts for {}.", some_of(&others, 6));
         lines.extend(wrapped(&text, cells, Role::Info, &t));

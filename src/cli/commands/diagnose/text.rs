@@ -1,7 +1,7 @@
 //! The text of `dsbench diagnose`: one list for each open tree, the smallest mitigation before the lasting fix.
 
 use crate::cli::prelude::*;
-use crate::diagnose::{Answers, Diagnosis, Evidence, Opened, Ranking, Standing, TREES, confirm};
+use crate::diagnose::{Answers, Diagnosis, Evidence, Opened, Ranking, Standing, TREES, confirm, shedding};
 use crate::report::diagnose::AffectedSystem;
 
 /// Hypotheses that are printed with their evidence and fixes.
@@ -21,6 +21,11 @@ pub(super) fn write(
     }
     for opened in &diagnosis.trees {
         tree(opened, system, out)?;
+    }
+    let storm =
+        diagnosis.trees.iter().any(|opened| opened.ranking.tree.id == shedding::TREE && !opened.ranking.none_fits());
+    if let Some(shedding) = system.filter(|_| storm).and_then(|system| system.shedding.as_ref()) {
+        writeln!(out, "{}\n", out.paint(Style::Bold, &shedding.sentence()))?;
     }
     if diagnosis.trees.len() > 1 {
         writeln!(out, "Scores from different trees are not comparable.")?;

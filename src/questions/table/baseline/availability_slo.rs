@@ -1,14 +1,6 @@
 //! Q09: Which availability objective does {workload} need over 30 days?
 
-use super::ALERT_PAIRS;
 use crate::questions::table::prelude::*;
-
-/// How the objective is measured and watched.
-const WATCHED: &[Write] = &[
-    text("slo.{availability_slo}.good_event", "HTTP status below 500"),
-    text("slo.{availability_slo}.measured_at", "edge_lb"),
-    set("slo.{availability_slo}.alert_pairs", ALERT_PAIRS),
-];
 
 const fn available(objective: &'static str) -> [Write; 4] {
     [
@@ -50,27 +42,22 @@ pub static QUESTION: Question = Question {
     options: &[
         Choice::new("99%", "Allows 432 minutes of full outage in 30 days.")
             .of(&["usual", "critical"])
-            .writes(&available("99%"))
-            .with(&[WATCHED]),
+            .writes(&available("99%")),
         Choice::new("99.5%", "Allows 216 minutes of full outage in 30 days.")
             .of(&["usual"])
-            .writes(&available("99.5%"))
-            .with(&[WATCHED]),
+            .writes(&available("99.5%")),
         Choice::new("99.9%", "Allows 43.2 minutes of full outage in 30 days.")
             .of(&["usual", "critical"])
-            .writes(&available("99.9%"))
-            .with(&[WATCHED]),
+            .writes(&available("99.9%")),
         Choice::new("99.95%", "Allows 21.6 minutes: too short for manual reactions to every failure.")
             .of(&["usual", "critical"])
-            .writes(&available("99.95%"))
-            .with(&[WATCHED]),
+            .writes(&available("99.95%")),
         Choice::new(
             "99.99%",
             "Allows 4.32 minutes: every failover must be automatic, and dependencies must be more reliable still.",
         )
         .of(&["critical"])
-        .writes(&available("99.99%"))
-        .with(&[WATCHED]),
+        .writes(&available("99.99%")),
     ],
     uses: &available("99.9%"),
     cost_if_wrong: "Without an objective there is no error budget and no burn-rate alert.",

@@ -1,15 +1,6 @@
 //! Q10: Which tail latency must {workload} meet?
 
-use super::ALERT_PAIRS;
 use crate::questions::table::prelude::*;
-
-/// How the objective is measured and watched. The deadline and the timeouts follow from it, see `fit`.
-const WATCHED: &[Write] = &[
-    text("slo.{latency_slo}.window", "30d"),
-    text("slo.{latency_slo}.good_event", "response within the threshold"),
-    text("slo.{latency_slo}.measured_at", "edge_lb"),
-    set("slo.{latency_slo}.alert_pairs", ALERT_PAIRS),
-];
 
 const fn within(threshold: &'static str) -> [Write; 4] {
     [
@@ -34,14 +25,11 @@ pub static QUESTION: Question = Question {
     recommend: &[Recommend::always(&["p99 300 ms"])],
     options: &[
         Choice::new("p99 100 ms", "Interactive, within one region; too short for a cross-region commit.")
-            .writes(&within("100ms"))
-            .with(&[WATCHED]),
+            .writes(&within("100ms")),
         Choice::new("p99 300 ms", "Typical for a page or an API call; allows one short cross-region round trip.")
-            .writes(&within("300ms"))
-            .with(&[WATCHED]),
-        Choice::new("p99 1 s", "Allows synchronous writes across regions.").writes(&within("1s")).with(&[WATCHED]),
+            .writes(&within("300ms")),
+        Choice::new("p99 1 s", "Allows synchronous writes across regions.").writes(&within("1s")),
         Choice::new("No latency objective", "Batch work: only throughput and data age matter.")
-            .with(&[&[text("workload.{workload}.deadline", "1min")]])
             .skips("slo.{latency_slo}", "Batch: no latency objective."),
     ],
     uses: &[

@@ -13,7 +13,7 @@ pub static QUESTION: Question = Question {
     why: "Most capacity calculations start from the peak rate. A range uses its upper end, so the results are conservative.",
     shows: &["D19", "D28", "D31", "D36"],
     rules: &["OVL-02", "OVL-03", "RTY-05"],
-    recommend: &[Recommend::always(&["Medium"])],
+    recommend: &[Recommend::always(&["Small"])],
     sets: &[OptionSet {
         name: "mix",
         after: &["*"],
@@ -36,16 +36,16 @@ pub static QUESTION: Question = Question {
             EntryKind::Rate,
             Text("5000000/s"),
         )]),
-        Choice::new("Mostly reads", "19 of 20 requests are reads.")
+        Choice::new("Mostly reads", "95% of the requests read, and 5% write.")
             .of(&["mix"])
             .writes(&[set("workload.{workload}.mix", Table(&[("read", Num(0.95)), ("write", Num(0.05))]))]),
-        Choice::new("Balanced", "Half of the requests are writes.")
+        Choice::new("Balanced", "50% of the requests read, and 50% write.")
             .of(&["mix"])
             .writes(&[set("workload.{workload}.mix", Table(&[("read", Num(0.5)), ("write", Num(0.5))]))]),
-        Choice::new("Mostly writes", "9 of 10 requests are writes.")
+        Choice::new("Mostly writes", "10% of the requests read, and 90% write.")
             .of(&["mix"])
             .writes(&[set("workload.{workload}.mix", Table(&[("read", Num(0.1)), ("write", Num(0.9))]))]),
-        Choice::new("Check then write", "A quarter of the requests read and write the same item atomically.")
+        Choice::new("Check then write", "25% read and write one item atomically; 70% only read, and 5% only write.")
             .of(&["mix"])
             .writes(&[set(
                 "workload.{workload}.mix",
@@ -59,7 +59,7 @@ pub static QUESTION: Question = Question {
     cost_if_wrong: "Shards, queues and retry limits are then sized for the wrong load.",
     other: Other {
         parses: "rate and mix",
-        hint: "400/s, or 400/s 70/30 for reads/writes",
+        hint: "400/s, 800 writes/s, or 400/s 70/30 for reads/writes",
         writes: &["workload.{workload}.rate_peak", "workload.{workload}.mix"],
     },
     prompt: Some("type the rate (400/s), or accept one"),

@@ -10,7 +10,7 @@ pub static QUESTION: Question = Question {
     settled: "exists(service.*) and not begun(service.front)",
     why: "Load, timeouts and retries are calculated along the calls between services.",
     shows: &["D19", "D20"],
-    rules: &["DDL-03", "OBS-01", "OVL-06"],
+    rules: &["DDL-03", "TXN-10", "TXN-11", "IDM-08", "SLO-16"],
     recommend: &[
         Recommend::when(r#"brief.purpose = "Orders or payments""#, &["Orders and payments"]),
         Recommend::when(r#"brief.purpose = "Event processing""#, &["Queue and workers"]),
@@ -24,10 +24,10 @@ pub static QUESTION: Question = Question {
         Choice::typed("One service", "app -> db"),
     ],
     open_at: Some("service"),
-    cost_if_wrong: "Numbers about load and retries then describe two services that do not exist.",
+    cost_if_wrong: "Without services there are no numbers about load and retries.",
     other: Other {
         parses: "services",
-        hint: "web -> orders -> payments, postgres; an arrow calls, a comma separates callees, [name] is data",
+        hint: "web -> orders -> payments, postgres; an arrow calls, a comma separates callees, bank:external names a kind",
         writes: &["service.*.datasets", "call.*.from", "call.*.to", "queue.*.on", "dataset.*.operation"],
     },
     prompt: Some("type your own, or accept an example"),

@@ -27,7 +27,7 @@ pub static QUESTION: Question = Question {
             text("call.{call}.queue", "{call}-later"),
             text("queue.{call}-later.on", "{call}"),
         ]),
-        Choice::new("Wait", "Every request waits for its timeout, so the outage spreads to the callers.")
+        Choice::new("Wait", "No breaker: every request waits for its timeout, so the outage spreads to the callers.")
             .writes(&[text("call.{call}.fallback", "block"), text("call.{call}.breaker.kind", "none")]),
     ],
     uses: &[text("call.{call}.fallback", "block"), text("call.{call}.breaker.kind", "none")],

@@ -2,6 +2,9 @@
 
 use crate::questions::table::prelude::*;
 
+/// Queues whose consumers write to the dataset.
+const DELIVERED: &str = "stated(operations) and touches({dataset})";
+
 pub static QUESTION: Question = Question {
     id: "Q30",
     slug: "idempotency",
@@ -28,20 +31,24 @@ pub static QUESTION: Question = Question {
         Choice::new("Naturally", "It sets a value or upserts: a repeat changes nothing.").writes(&[
             text("dataset.{dataset}.operation.*.idempotent", "natural").pick(WRITES),
             text("call.*.idempotency.mode", "natural").pick("touches({dataset})"),
+            text("queue.*.idempotency.mode", "natural").pick(DELIVERED),
         ]),
         Choice::new(
             "Key with stored result",
-            "The caller sends a key; the first result is stored with the effect and returned again.",
+            "The caller sends one key for each action; it is stored with the effect, and repeats are ignored.",
         )
         .writes(&[
             text("dataset.{dataset}.operation.*.idempotent", "keyed").pick(WRITES),
             text("call.*.idempotency.mode", "keyed").pick("touches({dataset})"),
             text("call.*.idempotency.key_source", "client_intent").pick("touches({dataset})"),
             set("call.*.idempotency.atomic_with_effect", Bool(true)).pick("touches({dataset})"),
+            text("queue.*.idempotency.mode", "keyed").pick(DELIVERED),
+            set("queue.*.idempotency.atomic_with_effect", Bool(true)).pick(DELIVERED),
         ]),
         Choice::new("No", "A repeat takes effect twice, so the write must not be retried once it was sent.").writes(&[
             text("dataset.{dataset}.operation.*.idempotent", "no").pick(WRITES),
             text("call.*.idempotency.mode", "none").pick("touches({dataset})"),
+            text("queue.*.idempotency.mode", "none").pick(DELIVERED),
         ]),
         Choice::new("Mixed by operation", "Different writes need different answers; one more question each."),
         Choice::new("Repeatable as is", "It sets a value or upserts; a repeat changes nothing.")

@@ -2,6 +2,7 @@
 
 pub mod backoff;
 pub mod breaker;
+pub mod external_effect;
 pub mod idempotency;
 pub mod retries;
 pub mod retry_cap;

@@ -3,20 +3,14 @@
 use crate::questions::table::prelude::*;
 
 /// Calls beside the chain.
-const OTHERS: &[Write] = &[set("call.*.attempts", Int(1))];
-const EXPONENTIAL: Literal = Table(&[("kind", Text("exponential")), ("jitter", Text("full"))]);
-const TENTH: Literal = Table(&[("kind", Text("ratio")), ("fraction", Num(0.1))]);
-const BACKOFF: Write = set("call.{first_call}.backoff", EXPONENTIAL);
-const BUDGET: Write = set("call.{first_call}.retry_budget", TENTH);
-const BACKOFF_OF_ALL: Write = set("call.{chain_calls}.backoff", EXPONENTIAL);
-const BUDGET_OF_ALL: Write = set("call.{chain_calls}.retry_budget", TENTH);
+const OTHERS: &[Write] = &[set("call.{awaited_calls}.attempts", Int(1))];
 
 pub static QUESTION: Question = Question {
     id: "Q29",
     slug: "retries",
     header: "Retries",
     text: "Which service along {chain} retries failed calls?",
-    asked_when: "exists(call.*)",
+    asked_when: "exists(call.{awaited_calls})",
     settled: "stated(call.{chain_calls}.attempts)",
     creates: Some("call.{new}"),
     why: "Retries at several layers multiply, and the last service receives the product while it is already failing.",
@@ -34,10 +28,10 @@ pub static QUESTION: Question = Question {
             set("call.{first_call}.retry_on", List(&[Text("connect_fail")])),
             set("call.{later_calls}.attempts", Int(1)),
         ])
-        .with(&[OTHERS, &[BACKOFF, BUDGET]]),
+        .with(&[OTHERS]),
         Choice::new("Several layers", "Each call makes up to 3 attempts; they multiply along the chain.")
             .writes(&[set("call.{chain_calls}.attempts", Int(3))])
-            .with(&[OTHERS, &[BACKOFF_OF_ALL, BUDGET_OF_ALL]]),
+            .with(&[&[set("call.{awaited_calls}.attempts", Int(3))]]),
         Choice::new(
             "Client or mobile app",
             "The client app makes up to 3 attempts and cannot be updated quickly; internal calls make one.",
@@ -50,7 +44,7 @@ pub static QUESTION: Question = Question {
             set("call.{chain_calls}.attempts", Int(1)),
         ])
         .with(&[OTHERS]),
-        Choice::new("Nobody", "A failed call fails the request; only queues deliver again.")
+        Choice::new("Nobody", "Each call makes one attempt; only queues deliver again.")
             .writes(&[set("call.{chain_calls}.attempts", Int(1))])
             .with(&[OTHERS]),
     ],
@@ -58,7 +52,7 @@ pub static QUESTION: Question = Question {
     cost_if_wrong: "During an outage the load grows by the product of all attempts.",
     other: Other {
         parses: "chain",
-        hint: "front > back > store; x3 behind a name gives the attempts of its call, as in front x3 > back > store",
+        hint: "3 for every call, or the attempts behind each caller, as in web x3 > api x2 > orders",
         writes: &["service.{new}.owner", "call.{new}.from", "call.{new}.to", "call.{new}.attempts"],
     },
     ..super::PLAIN

@@ -23,9 +23,9 @@ pub static QUESTION: Question = Question {
             set("call.{call}.retry_budget.tokens", Int(500)),
             set("call.{call}.retry_budget.cost", Int(14)),
         ]),
-        Choice::new("Breaker only", "Retries stop when the breaker opens; until then they multiply.")
+        Choice::new("Breaker only", "No budget: retries stop when the breaker opens; until then they multiply.")
             .writes(&[text("call.{call}.retry_budget.kind", "none"), text("call.{call}.breaker.kind", "rate")]),
-        Choice::new("Nothing", "Every failed call is retried up to its limit.")
+        Choice::new("Nothing", "No budget and no breaker: every failed call is retried up to its limit.")
             .writes(&[text("call.{call}.retry_budget.kind", "none"), text("call.{call}.breaker.kind", "none")]),
     ],
     uses: &[text("call.{call}.retry_budget.kind", "none")],

@@ -7,6 +7,7 @@ pub mod guarantee;
 pub mod invariants;
 pub mod loss_limit;
 pub mod partition;
+pub mod writers;
 
 use crate::questions::record::{Group, Question};
 

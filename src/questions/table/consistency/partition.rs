@@ -2,15 +2,20 @@
 
 use crate::questions::table::prelude::*;
 
-/// Without a partition, reads and writes wait for a quorum.
-const CONSISTENT: &[Write] = &[text("dataset.{dataset}.pacelc_else", "EC")];
-
 const READS: &str = r#"kind in ["read", "scan", "multi_read"]"#;
-const WEAK_READS: &str = r#"kind in ["read", "scan", "multi_read"] and not (consistency in ["strict_serializable", "serializable", "snapshot", "linearizable", "sequential"])"#;
-const STRONG_READS: &str = r#"kind in ["read", "scan", "multi_read"] and consistency in ["strict_serializable", "serializable", "snapshot", "linearizable", "sequential"]"#;
 
-/// Reads that stop on the minority side, like the writes.
-const QUORUM_READS: &str = r#"dataset.{dataset}.product in ["cassandra", "scylladb"] or dataset.{dataset}.replication.read_path = "read_index""#;
+/// Data without a promise that a stale read would break.
+const EVENTUAL: &str = r#"all(dataset.{dataset}.operation.*.consistency = "eventual")"#;
+
+/// The minority side stops, with this priority at other times.
+const fn refuse(otherwise: &'static str) -> [Write; 4] {
+    [
+        text("dataset.{dataset}.cap_on_partition", "CP"),
+        text("dataset.{dataset}.pacelc_else", otherwise),
+        text("dataset.{dataset}.degraded_mode", "reject"),
+        text("dataset.{dataset}.operation.*.under_partition", "fail"),
+    ]
+}
 
 pub static QUESTION: Question = Question {
     id: "Q18",
@@ -23,55 +28,61 @@ pub static QUESTION: Question = Question {
     why: "Without a decision, the behaviour during a partition is accidental.",
     shows: &["D54"],
     rules: &["CON-01", "CON-11", "CON-13"],
-    recommend: &[
-        Recommend::when(CRITICAL_DATA, &["Refuse writes"]),
-        Recommend::when(QUORUM_READS, &["Refuse writes"]),
-        Recommend::always(&["Serve stale reads"]),
+    sets: &[
+        OptionSet {
+            name: "asynchronous",
+            when: Some(r#"dataset.{dataset}.replication.scheme is "single_leader_async""#),
+            recommend: &[Recommend::when(EVENTUAL, &["Serve stale reads"]), Recommend::always(&["Refuse writes"])],
+            ..OptionSet::PLAIN
+        },
+        OptionSet {
+            name: "usual",
+            recommend: &[
+                Recommend::when(r#"dataset.{dataset}.replication.scheme in ["multi_leader_lww", "multi_leader_vc", "crdt"]"#, &["Accept both sides"]),
+                Recommend::when(EVENTUAL, &["Serve stale reads"]),
+                Recommend::always(&["Refuse writes"]),
+            ],
+            ..OptionSet::PLAIN
+        },
+        OptionSet {
+            name: "operation",
+            after: &["Decide per operation"],
+            scope: Some(Scope::Operation),
+            header: Some("In a split"),
+            text: Some("How does {operation} on {dataset} behave during a partition?"),
+            settled: "stated(dataset.{dataset}.operation.{operation}.under_partition)",
+            recommend: &[
+                Recommend::when(
+                    r#"dataset.{dataset}.operation.{operation}.kind in ["read", "scan", "multi_read"]"#,
+                    &["Read stale"],
+                ),
+                Recommend::always(&["Fail"]),
+            ],
+            ..OptionSet::PLAIN
+        },
     ],
-    sets: &[OptionSet {
-        name: "operation",
-        after: &["Decide per operation"],
-        scope: Some(Scope::Operation),
-        header: Some("In a split"),
-        text: Some("How does {operation} on {dataset} behave during a partition?"),
-        settled: "stated(dataset.{dataset}.operation.{operation}.under_partition)",
-        recommend: &[
-            Recommend::when(
-                r#"dataset.{dataset}.operation.{operation}.kind in ["read", "scan", "multi_read"]"#,
-                &["Read stale"],
-            ),
-            Recommend::always(&["Fail"]),
-        ],
-        ..OptionSet::PLAIN
-    }],
     options: &[
-        Choice::new(
-            "Refuse writes",
-            "The minority side rejects writes and strongly consistent reads; weaker reads continue (CP, EC).",
-        )
-        .writes(&[
-            text("dataset.{dataset}.cap_on_partition", "CP"),
-            text("dataset.{dataset}.pacelc_else", "EC"),
-            text("dataset.{dataset}.degraded_mode", "read_only"),
-            text("dataset.{dataset}.degraded_mode", "reject").when(STRONG_OPERATIONS),
-            text("dataset.{dataset}.operation.*.under_partition", "stale_read").pick(WEAK_READS),
-            text("dataset.{dataset}.operation.*.under_partition", "fail").pick(WRITES),
-            text("dataset.{dataset}.operation.*.under_partition", "fail").pick(STRONG_READS),
-            text("dataset.{dataset}.degraded_mode", "reject").when(QUORUM_READS),
-            text("dataset.{dataset}.operation.*.under_partition", "fail").when(QUORUM_READS).pick(READS),
-        ]),
-        Choice::new("Serve stale reads", "The minority side rejects writes; all reads continue and may be stale.")
+        Choice::new("Refuse writes", "The minority side rejects writes and reads (CP). At other times, writes wait for replicas (EC).")
+            .of(&["usual"])
+            .writes(&refuse("EC")),
+        Choice::new("Refuse writes", "The minority side rejects writes and reads (CP). At other times, writes wait for no replica (EL).")
+            .of(&["asynchronous"])
+            .writes(&refuse("EL")),
+        Choice::new("Serve stale reads", "The minority side rejects writes and serves stale reads. At other times, latency comes first (EL).")
+            .of(&["usual", "asynchronous"])
             .writes(&[
+                text("dataset.{dataset}.pacelc_else", "EL"),
                 text("dataset.{dataset}.cap_on_partition", "per_operation"),
                 text("dataset.{dataset}.degraded_mode", "stale_serve"),
                 text("dataset.{dataset}.operation.*.under_partition", "fail").pick(WRITES),
                 text("dataset.{dataset}.operation.*.under_partition", "stale_read").pick(READS),
             ])
-            .with(&[CONSISTENT]),
+            ,
         Choice::new(
             "Accept both sides",
-            "Both sides accept writes and merge them later; this needs conflict resolution (AP, EL).",
+            "Both sides serve stale reads, accept writes and merge them later; this needs conflict resolution (AP, EL).",
         )
+        .of(&["usual", "asynchronous"])
         .writes(&[
             text("dataset.{dataset}.cap_on_partition", "AP"),
             text("dataset.{dataset}.pacelc_else", "EL"),
@@ -80,9 +91,9 @@ pub static QUESTION: Question = Question {
             text("dataset.{dataset}.operation.*.under_partition", "accept_diverge").pick(WRITES),
             text("dataset.{dataset}.operation.*.under_partition", "stale_read").pick(READS),
         ]),
-        Choice::new("Decide per operation", "Each operation gets its own answer; one more question each.")
+        Choice::new("Decide per operation", "Each operation gets its own answer; one more question each.").of(&["usual", "asynchronous"])
             .writes(&[text("dataset.{dataset}.cap_on_partition", "per_operation")])
-            .with(&[CONSISTENT]),
+            ,
         Choice::new("Fail", "The caller gets an error and may retry.")
             .of(&["operation"])
             .writes(&[text("dataset.{dataset}.operation.{operation}.under_partition", "fail")]),

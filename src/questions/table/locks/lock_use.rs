@@ -8,7 +8,7 @@ pub static QUESTION: Question = Question {
     header: "Lock use",
     text: "What is the purpose of the lock {lock}?",
     scope: Scope::Lock,
-    asked_when: r#"exists(lock.*) or brief.trigger is_in ["pre_lock", "incident_divergence", "split_brain"]"#,
+    asked_when: concat!(about_a_lock!(), r#" or brief.trigger is_in ["incident_divergence", "split_brain"]"#),
     settled: r#"stated(lock.{lock}.purpose) or lock.{lock}.cas_suffices is true or transaction.{lock}.protocol is "cas""#,
     creates: Some("lock.{new}"),
     why: "Many locks can be replaced by one conditional write; the others need a fencing token that the resource checks.",
@@ -20,6 +20,7 @@ pub static QUESTION: Question = Question {
             &["Leader election"],
         ),
         Recommend::when(r#"lock.{lock}.purpose = "correctness""#, &["Protects correctness"]),
+        Recommend::when(ABOUT_A_LOCK, &["Protects correctness"]),
         Recommend::always(&["Compare and set instead"]),
     ],
     options: &[
@@ -31,12 +32,9 @@ pub static QUESTION: Question = Question {
             ]),
         Choice::new("Saves double work", "Two concurrent holders waste work but cause no damage.")
             .writes(&[text("lock.{lock}.purpose", "efficiency")]),
-        Choice::new(
-            "Protects correctness",
-            "Two concurrent holders cause damage: the resource must check a fencing token.",
-        )
-        .writes(&[text("lock.{lock}.purpose", "correctness")]),
-        Choice::new("Leader election", "One active instance at a time; its writes carry a term that is checked.")
+        Choice::new("Protects correctness", "Two concurrent holders cause damage.")
+            .writes(&[text("lock.{lock}.purpose", "correctness")]),
+        Choice::new("Leader election", "One active instance of the service at a time; two would cause damage.")
             .writes(&[text("lock.{lock}.purpose", "correctness"), text("lock.{lock}.scope", "service")]),
     ],
     uses: &[

@@ -14,6 +14,7 @@ pub static QUESTION: Question = Question {
     shows: &["D44", "D45", "D46"],
     rules: &["TXN-01", "TXN-02", "TXN-03", "TXN-04", "TXN-06", "CON-08"],
     recommend: &[
+        Recommend::when(r#"brief.purpose says ["2pc", "phase", "xa"]"#, &["Two-phase commit"]),
         Recommend::when(
             r#"any(transaction.*.span = "cross_service") or (any(workload.*.multi_key_ops > 0) and count(dataset.*) > 1)"#,
             &["Outbox"],
@@ -24,7 +25,7 @@ pub static QUESTION: Question = Question {
         Choice::new("It does not", "The data is arranged so that a single store commits the change.")
             .writes(&[text("transaction.{transaction}.protocol", "local_acid").when("exists(transaction.*)")])
             .skips("transaction", "One store commits each change."),
-        Choice::new("Outbox", "The change and its message commit together; consumers are idempotent.").writes(&[
+        Choice::new("Outbox", "The change and its message commit together.").writes(&[
             text("transaction.{transaction}.span", "cross_service"),
             text("transaction.{transaction}.protocol", "outbox"),
         ]),

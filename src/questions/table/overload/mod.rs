@@ -1,6 +1,8 @@
 //! Behaviour above capacity: one file for each question.
 
 pub mod cache;
+pub mod cache_load;
+pub mod capacity;
 pub mod queues;
 pub mod shedding;
 

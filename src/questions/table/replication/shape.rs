@@ -2,13 +2,14 @@
 
 use crate::questions::table::prelude::*;
 
-/// The old leader is stopped before a standby takes over. Patroni and Redis Sentinel wait for 30 s by default.
-const FENCED: Literal = Table(&[
-    ("mode", Text("auto")),
-    ("detect", Text("30s")),
-    ("promote_rule", Text("most_advanced_after_fence")),
-    ("fence_old", Bool(true)),
-]);
+const fn scheme(word: &'static str) -> Write {
+    text("dataset.{dataset}.replication.scheme", word)
+}
+
+const THREE: Write = set("dataset.{dataset}.replication.n", Int(3));
+const REBUILT: &str = r#"dataset.{dataset}.class in ["cache", "telemetry", "log", "session", "index"]"#;
+const SYNC: &str = "Leader with sync standby";
+const ASYNC: &str = "Leader with async standby";
 
 pub static QUESTION: Question = Question {
     id: "Q22",
@@ -29,94 +30,89 @@ pub static QUESTION: Question = Question {
             ),
             recommend: &[
                 Recommend::when(r#"dataset.{dataset}.product = "memcached""#, &["No replicas"]),
-                Recommend::when(
-                    r#"dataset.{dataset}.product in ["elasticsearch", "opensearch"]"#,
-                    &["Leader with sync standby"],
-                ),
-                Recommend::when(
-                    r#"dataset.{dataset}.class in ["cache", "telemetry", "log", "session"]"#,
-                    &["Leader with async standby"],
-                ),
-                Recommend::always(&["Leader with sync standby"]),
+                Recommend::when(r#"dataset.{dataset}.product in ["elasticsearch", "opensearch"]"#, &[SYNC]),
+                Recommend::always(&[ASYNC]),
             ],
+            ..OptionSet::PLAIN
+        },
+        OptionSet {
+            name: "leaderless",
+            when: Some(QUORUM_PRODUCT),
+            recommend: &[Recommend::always(&["Leaderless"])],
+            ..OptionSet::PLAIN
+        },
+        OptionSet {
+            name: "managed",
+            when: Some(
+                r#"dataset.{dataset}.product in ["dynamodb", "dynamodb_global_tables", "s3", "gcs", "azure_blob", "spanner", "bigtable", "bigquery", "firestore", "cosmosdb", "snowflake"]"#,
+            ),
+            recommend: &[
+                Recommend::when(r#"dataset.{dataset}.product = "dynamodb_global_tables""#, &["Multi-leader"]),
+                Recommend::always(&["Managed by the provider"]),
+            ],
+            ..OptionSet::PLAIN
+        },
+        OptionSet {
+            name: "relational",
+            when: Some(
+                r#"dataset.{dataset}.product in ["postgresql", "postgres", "patroni", "cloudnative_pg", "cnpg", "mysql", "mariadb", "oracle", "sql_server", "aurora", "rds", "rds_multi_az"]"#,
+            ),
+            recommend: &[Recommend::when(REBUILT, &[ASYNC]), Recommend::always(&[SYNC])],
             ..OptionSet::PLAIN
         },
         OptionSet {
             name: "usual",
             recommend: &[
                 Recommend::when(r#"dataset.{dataset}.cap_on_partition = "AP""#, &["Leaderless"]),
-                Recommend::when(QUORUM_PRODUCT, &["Leaderless"]),
                 Recommend::when(
-                    r#"dataset.{dataset}.product in ["postgresql", "postgres", "patroni", "cloudnative_pg", "mysql", "mariadb", "oracle", "sql_server", "aurora", "rds", "rds_multi_az"]"#,
-                    &["Leader with sync standby"],
+                    r#"dataset.{dataset}.product in ["etcd", "consul", "zookeeper", "cockroachdb", "crdb", "yugabytedb", "tidb", "mongodb", "mongo", "foundationdb"]"#,
+                    &["Consensus group"],
                 ),
-                Recommend::always(&["Consensus group"]),
+                Recommend::when(REBUILT, &[ASYNC]),
+                Recommend::always(&[SYNC]),
             ],
             ..OptionSet::PLAIN
         },
     ],
     options: &[
         Choice::new(
+            SYNC,
+            "3 replicas with one writer, which waits for 1 standby. A failover must fence the old leader.",
+        )
+        .of(&["usual", "relational", "copies", UNLISTED])
+        .writes(&[scheme("single_leader_semisync")])
+        .with(&[&[THREE, set("dataset.{dataset}.replication.k", Int(1))]]),
+        Choice::new(ASYNC, "3 replicas with one writer, which waits for no standby. A failover loses the last writes.")
+            .of(&["usual", "relational", "copies", UNLISTED])
+            .writes(&[scheme("single_leader_async")])
+            .with(&[&[THREE]]),
+        Choice::new(
             "Consensus group",
-            "A majority of 3 decides (Raft, Paxos): no acknowledged write is lost, but the minority side stops.",
+            "A majority of 3 voters decides (Raft, Paxos): no confirmed write is lost, but the minority side stops.",
         )
-        .of(&["usual"])
-        .writes(&[text("dataset.{dataset}.replication.scheme", "consensus_raft")])
-        .with(&[&[
-            set("dataset.{dataset}.replication.voters", Int(3)),
-            set("dataset.{dataset}.replication.voters", Int(5))
-                .when(r#"any(failure.*; mode = "region_loss" and stance = "tolerate_transparent")"#),
-            text("dataset.{dataset}.replication.maintenance", "replace_first"),
-        ]]),
-        Choice::new(
-            "Leader with async standby",
-            "One writer; standbys follow later. Fast, but a failover loses the last writes.",
-        )
-        .of(&["copies"])
-        .writes(&[text("dataset.{dataset}.replication.scheme", "single_leader_async")])
-        .with(&[&[
-            set("dataset.{dataset}.replication.n", Int(3)),
-            set("dataset.{dataset}.replication.failover", FENCED),
-        ]]),
-        Choice::new("No replicas", "One copy: after its loss, the data is loaded again from its source.")
-            .of(&["copies"])
-            .writes(&[text("dataset.{dataset}.replication.scheme", "none")]),
-        Choice::new(
-            "Leader with sync standby",
-            "One writer and a standby that confirms: simple, but failover must fence the old leader.",
-        )
-        .of(&["usual", "copies"])
-        .writes(&[text("dataset.{dataset}.replication.scheme", "single_leader_semisync")])
-        .with(&[&[
-            set("dataset.{dataset}.replication.n", Int(3)),
-            set("dataset.{dataset}.replication.k", Int(1)),
-            set("dataset.{dataset}.replication.sync_degrade", Bool(false)),
-            // Their in-sync set can shrink to the leader.
-            set("dataset.{dataset}.replication.in_sync", Table(&[("set", Text("dynamic")), ("min", Int(2))]))
-                .when(r#"dataset.{dataset}.product in ["elasticsearch", "opensearch"]"#),
-            set("dataset.{dataset}.replication.failover", FENCED),
-        ]]),
+        .of(&["usual", UNLISTED])
+        .writes(&[scheme("consensus_raft")])
+        .with(&[&[set("dataset.{dataset}.replication.voters", Int(3))]]),
         Choice::new(
             "Leaderless",
-            "Any replica accepts writes, with read and write quorums (Dynamo style): available, but conflicts are \
-             possible.",
+            "Any replica accepts writes (Dynamo style). Enter N replicas, of which R answer a read and W a write.",
         )
-        .of(&["usual"])
-        .writes(&[text("dataset.{dataset}.replication.scheme", "leaderless_quorum")])
-        .with(&[&[
-            set("dataset.{dataset}.replication.n", Int(3)),
-            set("dataset.{dataset}.replication.r", Int(2)),
-            set("dataset.{dataset}.replication.w", Int(2)),
-            text("dataset.{dataset}.conflict_policy", "vector_clock_siblings"),
-            // They keep the write with the latest timestamp.
-            text("dataset.{dataset}.conflict_policy", "lww").when(QUORUM_PRODUCT),
-        ]]),
-        Choice::new("Multi-leader", "Each site accepts writes locally; conflicts are part of the design.")
-            .of(&["usual", "copies"])
-            .writes(&[
-                text("dataset.{dataset}.replication.scheme", "multi_leader_lww"),
-                text("dataset.{dataset}.concurrent_writers", "many"),
-            ]),
+        .of(&["usual", "leaderless", UNLISTED])
+        .writes(&[
+            scheme("leaderless_quorum"),
+            entry("dataset.{dataset}.replication.n", EntryKind::Count, Int(3)),
+            entry("dataset.{dataset}.replication.r", EntryKind::Count, Int(2)),
+            entry("dataset.{dataset}.replication.w", EntryKind::Count, Int(2)),
+        ]),
+        Choice::new("Managed by the provider", "The provider replicates the data, and its settings cannot be changed.")
+            .of(&["managed", UNLISTED])
+            .writes(&[scheme("external_managed")]),
+        Choice::new("No replicas", "One instance: while it is down, the data is unavailable.")
+            .of(&["relational", "copies", "leaderless", UNLISTED])
+            .writes(&[scheme("none")]),
+        Choice::new("Multi-leader", "Each site accepts writes locally; of concurrent writes, the last write wins.")
+            .of(&["relational", "copies", "managed", UNLISTED])
+            .writes(&[scheme("multi_leader_lww"), text("dataset.{dataset}.concurrent_writers", "many")]),
     ],
     uses: &[
         text("dataset.{dataset}.replication.scheme", "consensus_raft"),
@@ -124,8 +120,8 @@ pub static QUESTION: Question = Question {
     ],
     cost_if_wrong: "The replication scheme is the hardest choice to change later.",
     other: Other {
-        parses: "enum",
-        hint: "a value of replication.scheme, such as chain, crdt, single_leader_async, none",
+        parses: "replication",
+        hint: "async, N3 R2 W2, 5 voters, any 1 of 2, none, chain or crdt",
         writes: &["dataset.{dataset}.replication.scheme"],
     },
     ..super::PLAIN

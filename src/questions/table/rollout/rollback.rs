@@ -2,12 +2,6 @@
 
 use crate::questions::table::prelude::*;
 
-/// Conditions for starting the canary and the next phase.
-const GATES: &[Write] = &[
-    text("phase.canary.entry_gate", "at least half of the error budget is left"),
-    text("phase.canary.exit_gate", "every objective is met"),
-];
-
 pub static QUESTION: Question = Question {
     id: "Q43",
     slug: "rollback",
@@ -20,39 +14,33 @@ pub static QUESTION: Question = Question {
     rules: &["ROL-01", "ROL-02", "ROL-03", "ROL-05"],
     recommend: &[Recommend::always(&["Flag in seconds"])],
     options: &[
-        Choice::new("Flag in seconds", "A flag disables it; the old code can still read the data.")
+        Choice::new("Flag in seconds", "A flag disables the canary within 1min; the old code can still read the data.")
             .writes(&[
                 text("brief.reversibility", "two_way"),
                 text("phase.canary.kind", "canary"),
                 text("phase.canary.rollback.how", "disable the flag"),
                 text("phase.canary.rollback.time", "1min"),
                 set("phase.canary.rollback.data_safe", Bool(true)),
-            ])
-            .with(&[GATES]),
-        Choice::new("Redeploy in minutes", "Deploy the previous version.")
-            .writes(&[
-                text("brief.reversibility", "two_way"),
-                text("phase.canary.kind", "canary"),
-                text("phase.canary.rollback.how", "redeploy the previous version"),
-                text("phase.canary.rollback.time", "15min"),
-            ])
-            .with(&[GATES]),
-        Choice::new("Restore in hours", "Data is restored from a backup; later changes are lost.")
+            ]),
+        Choice::new("Redeploy in minutes", "The previous version is redeployed to the canary within 15min.").writes(&[
+            text("brief.reversibility", "two_way"),
+            text("phase.canary.kind", "canary"),
+            text("phase.canary.rollback.how", "redeploy the previous version"),
+            text("phase.canary.rollback.time", "15min"),
+        ]),
+        Choice::new("Restore in hours", "After a bad canary, the backup is restored within 4h; later data is lost.")
             .writes(&[
                 text("phase.canary.kind", "canary"),
                 text("phase.canary.rollback.how", "restore the backup"),
                 text("phase.canary.rollback.time", "4h"),
                 set("phase.canary.rollback.data_safe", Bool(false)),
-            ])
-            .with(&[GATES]),
-        Choice::new("One way", "It cannot be rolled back; take a backup and rehearse first.")
-            .writes(&[
-                text("brief.reversibility", "one_way"),
-                text("phase.canary.kind", "canary"),
-                text("phase.canary.rollback.how", "none: fix forward"),
-                set("phase.canary.rollback.point_of_no_return", Bool(true)),
-            ])
-            .with(&[GATES]),
+            ]),
+        Choice::new("One way", "Even the canary cannot be rolled back; problems are fixed forward.").writes(&[
+            text("brief.reversibility", "one_way"),
+            text("phase.canary.kind", "canary"),
+            text("phase.canary.rollback.how", "none: fix forward"),
+            set("phase.canary.rollback.point_of_no_return", Bool(true)),
+        ]),
     ],
     uses: &[
         text("brief.reversibility", "two_way"),

@@ -11,7 +11,7 @@ pub static QUESTION: Question = Question {
     settled: "exists(experiment.*)",
     creates: Some("experiment.{new}"),
     why: "A tolerated failure that was never tested is only an assumption.",
-    rules: &["CHA-01", "CHA-02", "CHA-03", "CHA-04"],
+    rules: &["CHA-02", "CHA-03", "CHA-04"],
     recommend: &[
         Recommend::when(
             r#"exists(lock.*) or dataset.*.replication.read_path = "leader_lease""#,

@@ -1,6 +1,8 @@
 //! Experiments and observability: one file for each question.
 
 pub mod chaos;
+pub mod failure_alerts;
+pub mod failure_tests;
 pub mod tracing;
 
 use crate::questions::record::{Group, Question};

@@ -1,0 +1,122 @@
+//! A graph in words: as a tree with the kind of each part, and as the line that would be typed.
+
+use std::fmt::Write as _;
+
+use super::{Graph, Kind, Node, kinds};
+
+impl Graph {
+    /// The call graph as an indented tree, a line for each arrow. A service that several others call is unfolded once.
+    pub fn tree(&self) -> Vec<String> {
+        let mut out = Vec::new();
+        let mut seen = vec![false; self.nodes.len()];
+        for root in self.roots() {
+            // Depth first; each entry has the lines of its ancestors and whether it is the last child.
+            let mut open = vec![(root, String::new(), None)];
+            while let Some((at, indent, last)) = open.pop() {
+                let (mark, below) = match last {
+                    None => ("", ""),
+                    Some(true) => ("└ ", "  "),
+                    Some(false) => ("├ ", "│ "),
+                };
+                let mut line = format!("{indent}{mark}{}", self.nodes[at].name);
+                let again = std::mem::replace(&mut seen[at], true);
+                match self.nodes[at].kind {
+                    Kind::Dataset => {
+                        line.push_str(": database");
+                    }
+                    Kind::Queue if !again => line.push_str(": queue"),
+                    Kind::Cache if !again => line.push_str(": cache"),
+                    Kind::External => line.push_str(": external service"),
+                    _ if again && self.edges.iter().any(|e| e.from == at) => line.push_str(" (see above)"),
+                    _ => {}
+                }
+                out.push(line);
+                if !again {
+                    let below = format!("{indent}{below}");
+                    let mut callees = self.edges.iter().filter(|e| e.from == at).map(|e| e.to).rev();
+                    let last = callees.next().map(|to| (to, below.clone(), Some(true)));
+                    let rest: Vec<_> = callees.map(|to| (to, below.clone(), Some(false))).collect();
+                    open.extend(last);
+                    open.extend(rest);
+                }
+            }
+        }
+        out
+    }
+
+    /// The tree with its counts.
+    pub fn lines(&self) -> Vec<String> {
+        let mut out = self.tree();
+        out.extend([String::new(), format!("{}.", self.counts())]);
+        let entry = self.entry();
+        let others = self.roots().into_iter().map(|i| &self.nodes[i]).filter(|n| n.kind == Kind::Service);
+        let others: Vec<&str> = others.map(|n| n.name.as_str()).filter(|name| Some(*name) != entry).collect();
+        if let (Some(entry), false) = (entry, others.is_empty()) {
+            out.push(format!("Requests enter at {entry}; {} has no load yet.", others.join(", ")));
+        }
+        out
+    }
+
+    /// `3 services, 2 calls, 1 database`.
+    pub fn counts(&self) -> String {
+        let count = |n: usize, one: &str| (n > 0).then(|| crate::text::count(n, one));
+        let parts = [
+            count(self.of(Kind::Service).count(), "service"),
+            count(self.of(Kind::External).count(), "external service"),
+            count(self.calls().len(), "call"),
+            count(self.of(Kind::Cache).count(), "cache"),
+            count(self.of(Kind::Queue).count(), "queue"),
+            count(self.of(Kind::Dataset).count(), "database"),
+        ];
+        parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
+    }
+
+    /// A text that reads as this graph. `known` is the same as for reading.
+    pub fn text(&self, known: &dyn Fn(&str) -> Option<Kind>) -> String {
+        let shown = |i: usize| {
+            let Node { name, kind: is } = &self.nodes[i];
+            match (*is, known(name).unwrap_or_else(|| kinds::guess(name))) {
+                (Kind::Dataset, Kind::Dataset) if kinds::is_cache(name) && known(name).is_none() => format!("[{name}]"),
+                (is, read) if is == read => name.clone(),
+                (Kind::Cache, Kind::Dataset) if kinds::can_cache(name) => name.clone(),
+                (Kind::Dataset, _) => format!("[{name}]"),
+                (is, _) => format!("{name}:{}", is.word()),
+            }
+        };
+        let callees = |at: usize| self.edges.iter().filter(move |e| e.from == at).map(|e| e.to);
+        let mut paths: Vec<String> = Vec::new();
+        let mut written = vec![false; self.nodes.len()];
+        let mut open: std::collections::VecDeque<usize> = self.roots().into();
+        while let Some(mut at) = open.pop_front() {
+            if written[at] {
+                continue;
+            }
+            let mut path = shown(at);
+            loop {
+                written[at] = true;
+                let mut step: Vec<usize> = callees(at).collect();
+                if step.is_empty() {
+                    break;
+                }
+                // An arrow starts at the last name of a list.
+                let next = step.iter().position(|to| !written[*to] && callees(*to).next().is_some());
+                if let Some(next) = next {
+                    let next = step.remove(next);
+                    step.push(next);
+                }
+                open.extend(&step[..step.len() - 1]);
+                let names: Vec<String> = step.iter().map(|to| shown(*to)).collect();
+                let _ = write!(path, " -> {}", names.join(", "));
+                match next {
+                    Some(_) => at = step[step.len() - 1],
+                    None => break,
+                }
+            }
+            // A node without outgoing calls is already listed after an arrow.
+            if path.contains("->") || !self.edges.iter().any(|e| e.to == at) {
+                paths.push(path);
+            }
+        }
+        paths.join("; ")
+    }
+}

@@ -1,0 +1,86 @@
+//! The placeholders that stand for a place in the call graph, such as the callee of a call or the store of a cache.
+
+use crate::brief::{Brief, Id, StoreProduct};
+use crate::system::hazards;
+use crate::text::{join, some_of};
+
+use super::names::{Names, entry_service};
+
+/// The ids or the text for such a placeholder; `None` for any other name.
+pub(super) fn lookup(names: &Names, brief: &Brief, name: &str) -> Option<Vec<String>> {
+    let call = || brief.call.get(names.call.as_str());
+    let cache = || brief.cache.get(names.entity.strip_prefix("cache.")?);
+    let publisher = || hazards::publishers(brief).into_iter().find(|found| *found.service == *names.service);
+    let fork = || hazards::forks(brief).into_iter().next();
+    let own = || {
+        brief.service.iter().filter(|(_, s)| s.external != Some(true) && s.role.is_none_or(|r| r.word() != "client"))
+    };
+    Some(match name {
+        "caller" => texts(call().and_then(|call| call.from.as_ref())),
+        "callee" => texts(call().and_then(|call| call.to.as_ref())),
+        "awaited_calls" => texts(brief.call.iter().filter(|(_, call)| hazards::is_awaited(call)).map(|(id, _)| id)),
+        "own_services" => texts(own().map(|(id, _)| id)),
+        "fork" => texts(fork().map(|(service, _)| service)),
+        "branches" => texts(hazards::forks(brief).into_iter().flat_map(|(_, calls)| calls)),
+        "fork_callees" => texts(fork().map(|(_, calls)| some_of(callees(brief, &calls), 4))),
+        "first_branch" => texts(fork().and_then(|(_, calls)| callees(brief, &calls).first().copied())),
+        "second_branch" => texts(fork().and_then(|(_, calls)| callees(brief, &calls).get(1).copied())),
+        "published_store" => texts(publisher().map(|found| found.store)),
+        "published_queues" => texts(publisher().into_iter().flat_map(|found| found.queues)),
+        "published_to" => texts(publisher().map(|found| join(&found.queues, "and"))),
+        "writers" => {
+            let shared = hazards::shared_datasets(brief).into_iter().find(|(dataset, _)| **dataset == *names.dataset);
+            texts(shared.map(|(_, writers)| some_of(&writers, 4)))
+        }
+        "repeated_dataset" => texts(Some(&names.dataset).filter(|dataset| is_written_again(brief, dataset))),
+        "store" => texts(cache().and_then(|cache| cache.store.as_ref())),
+        "store_capacity" => texts(cache().and_then(|cache| cache.store.as_ref()).map(|store| {
+            // An unsharded store is its only shard.
+            let sharded = format!("dataset.{store}.partitioning.shard_cap.rps_r");
+            if brief.service.contains_key(&store.id) { format!("service.{store}.capacity") } else { sharded }
+        })),
+        "lock_part" => {
+            texts(brief.service.keys().filter(|id| id.split('-').any(|word| ["lock", "lease"].contains(&word))))
+        }
+        "protected" => vec![protected(brief)],
+        "participants" => vec![participants(brief).join(" ")],
+        _ => return None,
+    })
+}
+
+fn texts(items: impl IntoIterator<Item = impl ToString>) -> Vec<String> {
+    items.into_iter().map(|item| item.to_string()).collect()
+}
+
+fn callees(brief: &Brief, calls: &[Id]) -> Vec<Id> {
+    calls.iter().filter_map(|id| Some(brief.call.get(id)?.to.as_ref()?.id)).collect()
+}
+
+/// Whether a queue or a retried call carries writes to a system of record.
+fn is_written_again(brief: &Brief, dataset: &str) -> bool {
+    let of = |name: &str| name.split_once('.').is_some_and(|(of, _)| of == dataset);
+    // A request that was never sent can be sent again.
+    let unsent = |call: &crate::brief::Call| {
+        call.retry_on.as_ref().is_some_and(|on| on.iter().all(|on| on.word() == "connect_fail"))
+    };
+    let retried = brief.call.values().filter(|call| call.attempts.is_some_and(|n| n > 1) && !unsent(call));
+    let mut carried =
+        retried.flat_map(|call| &call.operations).chain(brief.queue.values().flat_map(|queue| &queue.operations));
+    brief.dataset.get(dataset).is_some_and(hazards::is_record) && carried.any(|all| all.iter().any(|name| of(name)))
+}
+
+/// The resource that a lock most likely protects: the first system of record that grants no locks, else the entry.
+fn protected(brief: &Brief) -> String {
+    let grants = |product| matches!(product, StoreProduct::Etcd | StoreProduct::Consul | StoreProduct::Zookeeper);
+    let record = brief.dataset.iter().find(|(_, d)| hazards::is_record(d) && !d.product.is_some_and(grants));
+    record.map_or_else(|| entry_service(brief), |(id, _)| id.to_string())
+}
+
+/// The likely participants of a distributed transaction: the services that hold data, else the stores, else a fork.
+fn participants(brief: &Brief) -> Vec<String> {
+    let holders =
+        texts(brief.service.iter().filter(|(_, s)| s.datasets.iter().flatten().next().is_some()).map(|(id, _)| id));
+    let stores = texts(brief.dataset.iter().filter(|(_, d)| hazards::is_record(d)).map(|(id, _)| id));
+    let branches = hazards::forks(brief).first().map(|(_, calls)| texts(callees(brief, calls))).unwrap_or_default();
+    [holders, stores, branches].into_iter().find(|parts| parts.len() > 1).unwrap_or_else(|| texts(brief.service.keys()))
+}
