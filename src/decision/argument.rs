@@ -14,18 +14,21 @@ pub struct Argument<'a> {
     pub before: FindingSummaries,
     /// All risks, the most harmful first.
     pub risks: Vec<Risk<'a>>,
-    /// The fixes for the leading risk; empty for a draft.
+    /// The fixes for the leading risk.
     pub fixes: Vec<Fix>,
     /// The uncertain inputs; none for a draft.
     pub inputs: Vec<Input>,
     pub options: Options,
+    /// Whether the brief has everything that a review needs.
+    pub(super) is_complete: bool,
 }
 
 impl<'a> Argument<'a> {
     pub fn new(design: &'a Design<'a>) -> Self {
         let (before, risks) = (design.keys(), risks(design));
         let draft = design.is_draft();
-        let lead = super::risks::lead(&risks).filter(|_| !draft);
+        let is_complete = super::status::is_complete(design, &before);
+        let lead = super::risks::lead(&risks, is_complete);
         let fixes = lead.map(|lead| fixes(design, &before, lead)).unwrap_or_default();
         let (mut compared, mut confirm) = (Options::default(), Vec::new());
         if !draft {
@@ -34,12 +37,12 @@ impl<'a> Argument<'a> {
             let fix = fixes.first().filter(|f| f.touches != Touches::Promise);
             confirm = inputs(design, fix.map_or(&[], |f| f.edits.as_slice()));
         }
-        Self { fixes, inputs: confirm, options: compared, design, before, risks }
+        Self { fixes, inputs: confirm, options: compared, design, before, risks, is_complete }
     }
 
-    /// The risk that keeps the design from being ready.
+    /// The problem that the page asks to decide.
     pub fn lead(&self) -> Option<&Risk<'a>> {
-        super::risks::lead(&self.risks)
+        super::risks::lead(&self.risks, self.is_complete)
     }
 
     /// The recommended change as a task: "remove the retries from `gateway`".

@@ -7,7 +7,7 @@ use super::fixes::Fix;
 use super::headlines::{of_rule, rank};
 use super::prose::{self, capital, count};
 use super::risks::Risk;
-use super::sides::{allowed, needs_quorum};
+use super::sides::{allowed, needs_quorum, session_limit};
 use super::variants::other_system;
 use crate::brief::escape::{code, markdown};
 use crate::brief::{
@@ -49,7 +49,7 @@ impl Choice {
             return format!("Reason: \"{}\".", markdown(stated.trim_end_matches('.')));
         }
         match self.reasons.as_slice() {
-            [] if self.otherwise.is_empty() => "No other requirement depends on this.".to_owned(),
+            [] if self.otherwise.is_empty() => String::new(),
             [] => format!("{}.", capital(&self.otherwise)),
             all => format!("{}.", capital(&all.join(", and "))),
         }
@@ -211,13 +211,14 @@ fn partition(d: &DatasetView<'_>) -> Option<Choice> {
         }
     }
     let diverges = groups.iter().any(|(does, _)| *does == "accepts");
-    let told: Vec<String> = groups.iter().map(|(does, names)| format!("{does} {}", prose::names(names, 3))).collect();
+    let limit = |does: &str| if does.starts_with("may return") { session_limit(d) } else { "" };
+    let told: Vec<String> = groups.iter().map(|(does, names)| format!("{does} {}{}", prose::names(names, 3), limit(does))).collect();
     let text = match groups.as_slice() {
         [] => return None,
         [("rejects", _)] => format!("During a network partition, the {side}{of} rejects reads and writes."),
         _ if diverges => {
             let other = groups.iter().any(|(does, _)| *does == "may return old data for");
-            let old = if other { ", and reads may return old data" } else { "" };
+            let old = if other { format!(", and reads may return old data{}", session_limit(d)) } else { String::new() };
             let to = if several { format!(" to {}", code(d.id)) } else { String::new() };
             format!("During a network partition, {both} accept writes{to}{old}.")
         }
@@ -430,7 +431,7 @@ pub fn so_far(design: &Design<'_>) -> Option<String> {
         notes.get(&at.to_string()).is_some_and(|n| n.source == Some(NoteSource::Preset) && n.text.is_none())
     };
     if paths.iter().any(proposed) {
-        said.push("Some of these are recommended answers: confirm them.".to_owned());
+        said.push("Some of these are suggested values: confirm them.".to_owned());
     }
     Some(said.join(" "))
 }

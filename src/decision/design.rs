@@ -73,7 +73,7 @@ impl<'a> Design<'a> {
         stated.filter(|s| s.stated().objective().is_some()).min_by(|a, b| down(a).total_cmp(&down(b)))
     }
 
-    /// Whether the basic answers about the main dataset or the timeouts of the main path are missing.
+    /// Whether the basic answers about the main dataset are missing.
     pub fn is_draft(&self) -> bool {
         let open = |stated: bool, at: FieldRef| !stated && self.world.set_aside(&at) != Some(Origin::NotApplicable);
         let Some(d) = &self.data else { return true };
@@ -85,14 +85,13 @@ impl<'a> Design<'a> {
             open(o.claimed().stated(), o.at.field("consistency"))
                 || (!stance && open(o.under_partition().stated(), o.at.field("under_partition")))
         });
-        let without_timeout = |c: &CallView<'_>| open(c.timeout().stated(), c.at.field("timeout"));
+        
         open(class.stated(), class.at)
             || open(scheme.stated(), scheme.at)
             || open(n.stated(), n.at)
             || (n.value > Some(1) && open(placed.stated(), placed.at))
             || d.stated().operation().is_empty()
             || undecided
-            || self.path.iter().any(without_timeout)
     }
 
     /// The same brief after some edits; None where they cannot be applied.

@@ -107,7 +107,7 @@ impl Input {
     /// "capacity of `orders`".
     pub fn name(&self) -> String {
         // The guided start names its only workload `main`; the author has never seen that name.
-        if self.names.is_empty() || (self.what == "peak rate" && self.names == ["main"]) {
+        if self.names.is_empty() || (self.what == "peak rate" && matches!(self.names[..], ["main" | "traffic"])) {
             self.what.to_owned()
         } else {
             format!("{} of {}", self.what, prose::names(&self.names, 3))
@@ -128,8 +128,8 @@ impl Input {
 impl TurningPoint {
     /// "Below 900 requests/s, the peak load overloads `orders`."
     pub fn says(&self, value: &Stated) -> String {
-        let then = if self.appears { String::new() } else { "this problem disappears: ".to_owned() };
-        format!("{} {}, {then}{}.", self.side, self.at.beside(value), self.headline)
+        let then = if self.appears { self.headline.clone() } else { format!("it is no longer true that {}", self.headline) };
+        format!("{} {}, {then}.", self.side, self.at.beside(value))
     }
 
     /// "If it is below 900 requests/s, the peak load overloads `orders`."
@@ -310,7 +310,7 @@ fn certainty(design: &Design<'_>, at: &FieldRef, stated: bool) -> (f64, Source) 
             (2.0, ("is promised by the vendor", "are promised by the vendor"))
         }
         (Some(NoteSource::Vendor), _) => (3.0, ("is an estimate of the vendor", "are estimates of the vendor")),
-        (Some(NoteSource::Preset), _) => (5.0, ("is a recommended answer", "are recommended answers")),
+        (Some(NoteSource::Preset), _) => (5.0, ("is a suggested value", "are suggested values")),
         (Some(NoteSource::Agent), _) => (3.0, ("was suggested by an agent", "were suggested by an agent")),
         _ => (3.0, ("has no stated source", "have no stated source")),
     }

@@ -1,6 +1,7 @@
 //! The missing answers of a draft in groups, those that most findings depend on first.
 
 use foldhash::HashSet;
+use indexmap::IndexSet;
 
 use super::design::Design;
 use super::prose;
@@ -188,14 +189,17 @@ fn together(_: &Design<'_>) -> Option<String> {
 }
 
 fn timeouts(d: &Design<'_>) -> String {
-    let open: Vec<_> = d.world.calls().filter(|c| c.timeout().absent()).collect();
+    let open: Vec<_> = d.world.calls().filter(|c| c.is_awaited() && c.timeout().absent()).collect();
     match open.as_slice() {
         [c] => match (c.caller(), c.callee()) {
             (Some(from), Some(to)) => format!("Timeout of the call from {} to {}", code(from.id), code(to.id)),
             _ => "Timeout of the call".to_owned(),
         },
         [] => "Deadlines and retries of the calls".to_owned(),
-        all => format!("Timeouts of {} calls", prose::count(all.len() as u64)),
+        all => {
+            let callees: IndexSet<&str> = all.iter().filter_map(|c| Some(c.callee()?.id.text())).collect();
+            format!("Timeouts of the calls to {}", prose::names(&Vec::from_iter(callees), 3))
+        }
     }
 }
 

@@ -32,16 +32,19 @@ enum Column {
     Lost,
     Failover,
     Losses,
+    /// The write latency with one replica down.
+    Degraded,
     Traffic,
 }
 
-const ALL: [Column; 7] = [
+const ALL: [Column; 8] = [
     Column::Requirement,
     Column::Latency,
     Column::Partition,
     Column::Lost,
     Column::Failover,
     Column::Losses,
+    Column::Degraded,
     Column::Traffic,
 ];
 
@@ -266,10 +269,11 @@ impl Compare<'_> {
             }
             Column::Latency => {
                 let ms = value("D12", "commit")?;
-                let usual = prose::time(ms);
-                let slow = value("D12", "degraded").map(prose::time).filter(|slow| !slow.same(&usual));
-                let slow = slow.map_or(String::new(), |slow| format!(", {} with one replica down", slow.cell(&usual)));
-                cell(format!("{}{slow}", usual.cell(&OtherRows)), ms)
+                cell(prose::time(ms).cell(&OtherRows).to_owned(), ms)
+            }
+            Column::Degraded => {
+                let ms = value("D12", "degraded")?;
+                cell(prose::time(ms).cell(&OtherRows).to_owned(), ms)
             }
             Column::Partition => {
                 let side = if d.replication().spans_regions() { "region" } else { "side" };
@@ -355,7 +359,8 @@ fn difference(column: Column, new: &Cell, old: &Cell) -> Option<String> {
         Column::Requirement if new.rank < old.rank => "meets this requirement".to_owned(),
         Column::Requirement => return None,
         Column::Latency => format!("a write takes {} instead of {}", new.text, old.text),
-        Column::Partition => format!("{} during a partition", new.text),
+        Column::Degraded => format!("with one replica down, a write takes {} instead of {}", new.text, old.text),
+Column::Partition => format!("{} during a partition", new.text),
         Column::Lost if new.rank > old.rank => "loses the most recent writes in a failover".to_owned(),
         Column::Lost => "loses no acknowledged writes".to_owned(),
         Column::Failover => format!("a failover takes {} instead of {}", new.text, old.text),
@@ -382,8 +387,9 @@ fn heads(data: &DatasetView<'_>, lead: Option<&Risk<'_>>) -> Vec<String> {
     let head = |column: &Column| match column {
         Column::Requirement => lead.map_or(String::new(), |l| prose::capital(&l.words.requirement)),
         Column::Latency => "Write latency".to_owned(),
-        Column::Partition => "During a partition".to_owned(),
-        Column::Lost => "Acknowledged writes lost".to_owned(),
+        Column::Degraded => "Write latency, one replica down".to_owned(),
+Column::Partition => "During a partition".to_owned(),
+        Column::Lost => "Writes lost in a failover".to_owned(),
         Column::Failover => {
             let rto = data.stated().rto().as_ref().and_then(|r| r.value().copied());
             rto.map_or("Maximum failover time".to_owned(), |rto| {

@@ -5,13 +5,13 @@ use super::choices::{choices, so_far};
 use super::design::{Design, Tried};
 use super::fixes::{Fix, resolves};
 use super::prose::{self, capital, count};
-use super::risks::{Kind, Risk};
+use super::risks::Risk;
+use super::status::{preconditions, status};
 use super::{inputs, missing, system_summary};
 use crate::brief::escape::{code, markdown};
 use crate::brief::{CapStance, Scheme};
 use crate::numbers::System;
-use crate::rules::{FindingSummaries, Severity, Touches};
-use crate::text::{agree, noun};
+use crate::rules::Touches;
 
 /// The most risks that the opening page names.
 const RISKS: usize = 3;
@@ -21,19 +21,19 @@ const STEPS: usize = 8;
 /// The opening page in Markdown. `source` is the name of the brief, and `record` the path of the record relative to the
 /// document.
 pub fn opening(argument: &Argument<'_>, source: &str, record: &str) -> String {
-    let Argument { design, before, risks, fixes, inputs, options } = argument;
+    let Argument { design, before, risks, fixes, inputs, options, .. } = argument;
     let draft = design.is_draft();
     let lead = argument.lead();
-    let mut parts = vec![title(design, draft)];
+    let mut parts = vec![title(design, draft), status(argument)];
+    parts.extend(people(design));
+    parts.extend(lead.and_then(counterexample));
+    parts.extend(decision(argument));
+    if !draft || design.world.calls().next().is_some() {
+        parts.push(format!("**What we build.** {}", system_summary::paragraph(design)));
+    }
     if draft {
-        parts.extend(draft_verdict(design, risks, source));
         parts.extend(so_far(design).map(|text| format!("**Decided so far.** {text}")));
     } else {
-        parts.push(verdict(design, before, lead, fixes));
-        parts.extend(people(design));
-        parts.extend(lead.and_then(counterexample));
-        parts.push(decision(design, lead, fixes));
-        parts.push(format!("**What we build.** {}", system_summary::paragraph(design)));
         let choices: Vec<String> = choices(design, before, lead, fixes)
             .iter()
             .map(|c| format!("- **{}** {}", c.text, c.why()).trim_end().to_owned())
@@ -42,12 +42,16 @@ pub fn opening(argument: &Argument<'_>, source: &str, record: &str) -> String {
             parts.push(format!("**Key decisions and reasons**\n\n{}", choices.join("\n")));
         }
         parts.extend(options.table(design));
-        let left = remaining_risks(argument);
-        parts.extend(main_risks(&left, risks));
+    }
+    let left = remaining_risks(argument);
+    parts.extend(main_risks(&left, risks));
+    if draft {
+        parts.extend(open_answers(design, source, if left.is_empty() { 5 } else { 3 }));
+    } else {
         let headline = lead.map(|lead| lead.words.headline.as_str());
         parts.extend(inputs::paragraph(inputs, headline));
         let next = left.iter().copied().find(|r| r.concerns_data() && !is_lead(lead, r));
-        parts.extend(actions(design, (lead, next), fixes, inputs::tasks(inputs, headline)));
+        parts.extend(actions(argument, next, inputs::tasks(inputs, headline)));
     }
     let cover = if draft { "the answers so far" } else { "the design, its risks and the rollout" };
     parts.push(format!(
@@ -71,131 +75,13 @@ fn title(design: &Design<'_>, draft: bool) -> String {
     format!("# {}{}", markdown(title), replicas.unwrap_or_default())
 }
 
-/// "22 of 48 required answers".
-fn answers(design: &Design<'_>) -> String {
-    format!(
-        "{} of {} required answers",
-        design.missing.len(),
-        crate::rules::required::required_for(design.world, &super::design::awaited(design.report)).len()
-    )
-}
-
-fn missing_verb(design: &Design<'_>) -> &'static str {
-    agree(design.missing.len(), "is", "are")
-}
-
-fn draft_verdict(design: &Design<'_>, risks: &[Risk<'_>], source: &str) -> Vec<String> {
-    let items = missing::most_important(design, 5);
-    let these = if items.len() == 1 {
-        "This one matters most:".to_owned()
-    } else {
-        format!("These {} matter most:", count(items.len() as u64))
-    };
-    let numbered: Vec<String> = (1..)
-        .zip(&items)
-        .map(|(i, item)| format!("{i}. **{}.** {}", item.name, item.reason.as_deref().unwrap_or_default()))
-        .map(|line| line.trim_end().to_owned())
-        .collect();
-    let missing = format!("{} {} missing", answers(design), missing_verb(design));
-    let mut errors = risks.iter().filter(|r| r.kind == Kind::Error);
-    let mut parts = match errors.next() {
-        Some(error) => {
-            let more = match errors.count() {
-                0 => String::new(),
-                n => format!(" The record lists {}.", prose::counted(n as u64, "more error")),
-            };
-            vec![
-                format!("**Not ready: {}.** {}{more}", error.words.headline, error.words.consequence),
-                format!("{}. {these}", capital(&missing)),
-            ]
-        }
-        None => vec![format!("**Not ready for review: {missing}.** {these}")],
-    };
-    parts.push(numbered.join("\n"));
-    parts.push(format!("{} asks for these answers.", code(&format!("dsbench ask {source}"))));
-    parts
-}
-
-/// Counts the errors and missing protections that remain after the first fix, apart from the leading risk.
-fn remaining(design: &Design<'_>, before: &FindingSummaries, lead: &Risk<'_>, fixes: &[Fix]) -> (usize, usize) {
-    let after = fixes.first().filter(|f| !f.edits.is_empty()).and_then(|f| design.after(&f.edits));
-    let tried = after.map(|brief| Tried::of(&System::new(&brief), design.today).keys);
-    let of_lead = |k: &&crate::rules::FindingSummary| !lead.findings.iter().any(|f| f.rule == k.rule && *f.at == *k.at);
-    let open = tried.as_ref().unwrap_or(before).open.iter().filter(|k| k.severity == Severity::Error).filter(of_lead);
-    let (missing, errors): (Vec<_>, Vec<_>) =
-        open.filter(|k| k.rule.id != crate::rules::UNSTATED).partition(|k| k.rule.reports_missing());
-    (errors.len(), missing.len())
-}
-
-fn verdict(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> String {
-    let approval = design.world.stated().brief().as_ref().and_then(|b| b.approval.as_ref());
-    let approved = approval.and_then(|a| Some((markdown(a.by.as_deref()?), a.on?)));
-    let Some(lead) = lead else {
-        if !design.missing.is_empty() {
-            return format!(
-                "**Not ready: {} {} missing.** The stated answers contain no errors.",
-                answers(design),
-                missing_verb(design)
-            );
-        }
-        let gaps = crate::rules::Counts::of(&before.open).required as u64;
-        if gaps > 0 {
-            return format!(
-                "**Not ready: the review needs {}.** The stated answers contain no errors.",
-                prose::counted(gaps, "more answer")
-            );
-        }
-        let waived = &design.report.waived;
-        let until = waived.iter().filter_map(|(_, row)| design.world.stated().waiver().get(*row)?.expires).min();
-        let open = match (waived.len() as u64, until) {
-            (0, _) => "No errors are open.".to_owned(),
-            (n, Some(until)) => {
-                format!("{} {} waived until {until}.", capital(&prose::counted(n, "finding")), agree(n, "is", "are"))
-            }
-            (n, None) => {
-                format!("{} {} waived.", capital(&prose::counted(n, "finding")), agree(n, "is", "are"))
-            }
-        };
-        return match approved {
-            Some((by, on)) => format!("**Approved by {by} on {on}.** {open}"),
-            None => format!("**Ready for review.** {open}"),
-        };
-    };
-    let (errors, protections) = remaining(design, before, lead, fixes);
-    let mut parts: Vec<String> = Vec::new();
-    let more = if lead.kind == Kind::Missing { " more" } else { "" };
-    if errors > 0 {
-        parts.push(format!(
-            "{} (listed in the record) {} open",
-            prose::counted(errors as u64, "more error"),
-            agree(errors, "is", "are")
-        ));
-    }
-    let mut absent: Vec<String> = Vec::new();
-    if protections > 0 {
-        absent.push(format!("{}{more} {}", count(protections as u64), noun(protections, "protection")));
-    }
-    if !design.missing.is_empty() {
-        absent.push(answers(design));
-    }
-    if !absent.is_empty() {
-        parts.push(format!(
-            "{} {} missing",
-            prose::list(&absent),
-            match absent.len() {
-                1 if protections == 0 => missing_verb(design),
-                1 if protections == 1 => "is",
-                _ => "are",
-            }
-        ));
-    }
-    let rest = if parts.is_empty() {
-        "One decision is needed.".to_owned()
-    } else {
-        format!("{}.", capital(&parts.join(", and ")))
-    };
-    let approved = approved.map_or(String::new(), |(_, on)| format!(" Approved on {on}, before this error."));
-    format!("**Not ready: {}.** {rest}{approved}", lead.words.headline)
+/// The most important missing answers of a draft, each with its reason.
+fn open_answers(design: &Design<'_>, source: &str, most: usize) -> Option<String> {
+    let line = |item: missing::Wanted| format!("- **{}.** {}", item.name, item.reason.unwrap_or_default());
+    let lines: Vec<String> = missing::most_important(design, most).into_iter().map(line).collect();
+    let lines: Vec<&str> = lines.iter().map(|line| line.trim_end()).collect();
+    let ask = code(&format!("dsbench ask {source}"));
+    (!lines.is_empty()).then(|| format!("**To answer next** ({ask} asks for these)\n\n{}", lines.join("\n")))
 }
 
 fn people(design: &Design<'_>) -> Option<String> {
@@ -240,10 +126,12 @@ fn violation(property: crate::model_check::models::Property) -> &'static str {
     }
 }
 
-fn decision(design: &Design<'_>, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> String {
-    let Some(lead) = lead else {
-        if !design.missing.is_empty() {
-            return "**Decision needed.** None yet: state the missing answers first.".to_owned();
+/// The decision that the page asks for; none while only answers are missing.
+fn decision(argument: &Argument<'_>) -> Option<String> {
+    let Argument { design, fixes, .. } = argument;
+    let Some(lead) = argument.lead() else {
+        if !argument.is_complete {
+            return None;
         }
         let first = design.world.phases().min_by_key(|p| p.order().value);
         let first = first.and_then(|p| {
@@ -254,7 +142,7 @@ fn decision(design: &Design<'_>, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Stri
                 prose::stated_time(bake)
             ))
         });
-        return format!("**Decision needed.** Approve the design{}.", first.unwrap_or_default());
+        return Some(format!("**Decision needed.** Approve the design{}.", first.unwrap_or_default()));
     };
     let question = if lead.words.question.is_empty() { String::new() } else { format!(" {}", lead.words.question) };
     let mut text = format!("**Decision needed.**{question}");
@@ -268,7 +156,7 @@ fn decision(design: &Design<'_>, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Stri
             text += &format!(" This means replacing {product}.");
         }
     }
-    text
+    (!question.is_empty() || !fixes.is_empty()).then_some(text)
 }
 
 /// The leading risk and those that its fix leaves open: enough for the page, and up to the next risk to data.
@@ -318,21 +206,17 @@ fn main_risks(left: &[&Risk<'_>], all: &[Risk<'_>]) -> Option<String> {
 }
 
 /// The action items with their owners.
-fn actions(
-    design: &Design<'_>,
-    (lead, next): (Option<&Risk<'_>>, Option<&Risk<'_>>),
-    fixes: &[Fix],
-    confirm: Vec<(Option<String>, String)>,
-) -> Option<String> {
+fn actions(argument: &Argument<'_>, next: Option<&Risk<'_>>, confirm: Vec<(Option<String>, String)>) -> Option<String> {
+    let (design, lead, fixes) = (argument.design, argument.lead(), &argument.fixes);
     let head = design.world.stated().brief().as_ref();
     let owner = head.and_then(|h| h.owner.as_deref()).map(markdown);
     let reviewers: Vec<String> = head.iter().flat_map(|h| h.reviewers.iter().flatten()).map(|r| markdown(r)).collect();
     let mut items: Vec<(Option<String>, String)> = Vec::new();
     let deciding = if reviewers.is_empty() { owner.clone() } else { Some(prose::list(&reviewers)) };
     let mut decide = match lead {
-        Some(lead) => format!("decide {}.", lead.words.task),
-        None if design.missing.is_empty() => "approve the design, or name what is missing.".to_owned(),
-        None => String::new(),
+        Some(lead) if !lead.words.task.is_empty() => format!("decide {}.", lead.words.task),
+        None if argument.is_complete => "approve the design, or name what is missing.".to_owned(),
+        _ => String::new(),
     };
     if let Some(effect) = interruption_to_confirm(design) {
         decide = format!("{} {effect}", decide.trim()).trim_end().into();
@@ -353,6 +237,7 @@ fn actions(
         items.push((None, format!("name {goal}.")));
     }
     if design.missing.is_empty() {
+        items.extend(preconditions(design).into_iter().map(|task| (owner.clone(), format!("{task}."))));
         items.extend(confirm);
     }
     if let Some(open) = missing::in_short(design) {

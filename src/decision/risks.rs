@@ -3,6 +3,7 @@
 
 use super::case::Case;
 use super::design::{Design, Place, decisive_places};
+use super::flow_risks::flow_risks;
 use super::headlines::{RiskText, of_claim, of_rule};
 use super::prose::{self, capital, count};
 use super::rollout_budget::of_phase;
@@ -10,7 +11,7 @@ use crate::brief::escape::{code, markdown};
 use crate::brief::{FailureMode, Rate, RiskKind, Span};
 use crate::model_check::claims::Checked;
 use crate::model_check::models::Property;
-use crate::numbers::{FieldRef, dependencies};
+use crate::numbers::{FieldRef, System};
 use crate::rules::{CONTRADICTED, Finding, Grade, Listed, Rule, Severity, UNSTATED, rank};
 
 /// Why something is a risk.
@@ -47,6 +48,8 @@ pub struct Risk<'a> {
     budget: f64,
     /// Likelihood times impact.
     weight: u64,
+    /// Whether nearly every system has it, so that the risks of this one come first.
+    generic: bool,
 }
 
 impl Risk<'_> {
@@ -108,8 +111,10 @@ pub fn risks<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
         lost_places(design).into_iter().filter(|r| r.place.as_ref().is_none_or(|p| !told(p, &all))).collect();
     all.extend(lost);
     all.extend(phase(design));
-    all.extend(provider(design));
+    let of_flow = |(words, budget)| Risk { words, budget, ..blank_risk(Kind::Shared) };
+    all.extend(flow_risks(design).into_iter().map(of_flow));
     let group = |r: &Risk<'_>| match r.kind {
+        Kind::Shared if r.generic => 5,
         Kind::Error => 0,
         Kind::Warning => 1,
         Kind::Default => 2,
@@ -129,10 +134,10 @@ pub fn risks<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
     all
 }
 
-/// The risk that keeps the design from being ready. A gap of the review never takes the place of a problem of the
-/// design.
-pub(super) fn lead<'r, 'a>(risks: &'r [Risk<'a>]) -> Option<&'r Risk<'a>> {
-    risks.iter().find(|r| r.kind != Kind::Waived).filter(|r| r.blocks())
+/// The worst problem, if it blocks the design or the brief is not `complete` yet. A gap of the review never takes the
+/// place of a problem of the design.
+pub(super) fn lead<'r, 'a>(risks: &'r [Risk<'a>], complete: bool) -> Option<&'r Risk<'a>> {
+    risks.iter().find(|r| r.kind != Kind::Waived).filter(|r| r.blocks() || (r.open() && !complete))
 }
 
 /// The most harmful waived finding, if it would otherwise lead the page.
@@ -165,10 +170,15 @@ struct Group<'a> {
 fn is_serious(f: &Finding) -> bool {
     match f.grade() {
         Grade::Error => true,
-        Grade::Open => f.rule.severity == Severity::Error,
+        Grade::Open => f.rule.severity == Severity::Error || (f.severity == Severity::Warn && is_hazard(f)),
         Grade::Missing => f.rule.id != UNSTATED && f.severity == Severity::Error,
         Grade::Warning | Grade::Advice => false,
     }
+}
+
+/// Whether an open point asks a question about harm to users that the design itself raises.
+fn is_hazard(f: &Finding) -> bool {
+    f.rule.harm() < 3 && of_rule(f.rule.id).is_some()
 }
 
 /// Warnings about stated values that harm users.
@@ -272,7 +282,10 @@ fn risk<'a>(design: &'a Design<'a>, group: Group<'a>) -> Risk<'a> {
         (Some(finding), None) => of_rule(finding.rule.id),
         (None, None) => None,
     };
-    let mut words = headline.and_then(|h| (h.text)(&case)).unwrap_or_else(|| fallback_text(&findings, &claims));
+    let mut words = headline.and_then(|h| (h.text)(&case)).unwrap_or_else(|| fallback_text(design.world, &findings, &claims));
+    if let Some(first) = findings.first().filter(|_| words.consequence.is_empty()) {
+        words.consequence = format!("{}.", message(design.world, first));
+    }
     if let Some(condition) = findings.first().filter(|_| kind == Kind::Default).and_then(|f| f.holds_if()) {
         words.consequence += &format!(" This holds only if {}.", markdown(&condition));
     }
@@ -285,12 +298,16 @@ fn risk<'a>(design: &'a Design<'a>, group: Group<'a>) -> Risk<'a> {
     let class = if claims.is_empty() { class } else { 1 };
     let lasts = case.service().and_then(|s| s.recovery().value).map_or(0.0, crate::brief::units::Quantity::get);
     let budget = lasts / budget(design).unwrap_or(f64::INFINITY);
-    Risk { kind, words, findings, claims, place: None, class, budget, weight: 0 }
+    Risk { kind, words, findings, claims, place: None, class, budget, weight: 0, generic: false }
 }
 
 /// The message of a finding as a sentence. Names are code, and numbers are written as elsewhere in the document.
-fn message(f: &Finding) -> String {
-    let named = |text: &str| f.at.iter().any(|at| at.id.is_some_and(|id| id.text() == text));
+fn message(world: &System<'_>, f: &Finding) -> String {
+    let brief = world.written();
+    let named = |text: &str| {
+        let part = brief.service.contains_key(text) || brief.dataset.contains_key(text) || brief.queue.contains_key(text);
+        part || f.at.iter().any(|at| at.id.is_some_and(|id| id.text() == text))
+    };
     let word = |word: &str| {
         let bare = word.trim_end_matches([',', ';', ':', '.']);
         let end = &word[bare.len()..];
@@ -318,7 +335,7 @@ pub fn by_pause(c: &Checked) -> bool {
 }
 
 /// Uses the title and the message of the rule for findings without a headline.
-fn fallback_text(findings: &[&Finding], claims: &[&Checked]) -> RiskText {
+fn fallback_text(world: &System<'_>, findings: &[&Finding], claims: &[&Checked]) -> RiskText {
     let more = findings.len().saturating_sub(1) as u64;
     let more = match more {
         0 => String::new(),
@@ -328,10 +345,10 @@ fn fallback_text(findings: &[&Finding], claims: &[&Checked]) -> RiskText {
     match (findings.first(), claims.first()) {
         (Some(f), _) => RiskText {
             headline: f.rule.title.to_owned(),
-            consequence: format!("{}.{more}", message(f)),
+            consequence: format!("{}.{more}", message(world, f)),
             requirement: String::new(),
             question: String::new(),
-            task: format!("what to do about this: {}", f.rule.title),
+            task: format!("how to resolve the finding \"{}\"", f.rule.title),
         },
         (None, Some(c)) => {
             let name = c.claim.at.id.map_or_else(String::new, |id| code(&id));
@@ -351,12 +368,12 @@ fn fallback_text(findings: &[&Finding], claims: &[&Checked]) -> RiskText {
 }
 
 /// The error budget of the strictest availability objective, ms.
-fn budget(design: &Design<'_>) -> Option<f64> {
+pub(super) fn budget(design: &Design<'_>) -> Option<f64> {
     design.number("D01", "time", &design.objective()?.at)
 }
 
 /// " for 30 days".
-fn window(design: &Design<'_>) -> String {
+pub(super) fn window(design: &Design<'_>) -> String {
     let window = design.objective().and_then(|s| s.window().value);
     window.map_or(String::new(), |w| format!(" for {}", prose::stated_time(w)))
 }
@@ -383,7 +400,8 @@ fn registered<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
 
 fn blank_risk<'a>(kind: Kind) -> Risk<'a> {
     let words = RiskText::default();
-    Risk { kind, words, findings: Vec::new(), claims: Vec::new(), place: None, class: 2, budget: 0.0, weight: 0 }
+    let (findings, claims) = (Vec::new(), Vec::new());
+    Risk { kind, words, findings, claims, place: None, class: 2, budget: 0.0, weight: 0, generic: false }
 }
 
 /// Risks from zones with a shared dependency.
@@ -453,7 +471,7 @@ fn lost_places<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
             ..RiskText::default()
         };
         // Everything stops, for longer than a failed phase.
-        Risk { words, place: Some(p), budget: 1.0, ..blank_risk(Kind::Shared) }
+        Risk { words, place: Some(p), budget: 1.0, generic: true, ..blank_risk(Kind::Shared) }
     });
     told.collect()
 }
@@ -484,31 +502,5 @@ fn phase<'a>(design: &'a Design<'a>) -> Option<Risk<'a>> {
         ),
         ..RiskText::default()
     };
-    Some(Risk { words, budget: cost.spent, ..blank_risk(Kind::Shared) })
-}
-
-/// The external service whose failures use the most error budget, if that is at least 10%.
-fn provider<'a>(design: &'a Design<'a>) -> Option<Risk<'a>> {
-    let (slo, budget) = (design.objective()?, prose::time(budget(design)?));
-    let workload = design.world.workload(slo.stated().workload().as_ref()?)?;
-    let allowed = 1.0 - slo.objective().value?.get();
-    let needs = dependencies(design.world, &workload)?.services.into_iter().filter(|n| n.service.is_external());
-    let costs = needs.filter_map(|n| {
-        let promised = *n.service.stated().availability();
-        promised.map(|up| (n.share * (1.0 - up.get()) / allowed, up, n.service.id))
-    });
-    let (cost, up, id) = costs.reduce(|a, b| if b.0 > a.0 { b } else { a }).filter(|(cost, ..)| *cost >= 0.1)?;
-    let used = prose::share(cost);
-    let words = RiskText {
-        headline: format!("The external service {} fails", code(id)),
-        consequence: format!(
-            "Requests that need it fail as well. At its availability of {}, this uses {} of the error budget of {}{}.",
-            prose::stated_share(up),
-            used.beside(&budget),
-            budget.beside(&used),
-            window(design)
-        ),
-        ..RiskText::default()
-    };
-    Some(Risk { words, budget: cost, ..blank_risk(Kind::Shared) })
+    Some(Risk { words, budget: cost.spent, generic: true, ..blank_risk(Kind::Shared) })
 }

@@ -1,9 +1,9 @@
 //! Behaviour of operations on the minority side of a network partition: as the brief states it, as far as their quorums
 //! allow it.
 
-use crate::brief::UnderPartition;
+use crate::brief::{Consistency, Guarantee, UnderPartition};
 use crate::numbers::Provenance;
-use crate::numbers::facts::OperationView;
+use crate::numbers::facts::{DatasetView, OperationView};
 
 /// The stated behaviour of an operation on the minority side, limited by its quorum.
 pub fn in_partition(o: &OperationView<'_>) -> Option<UnderPartition> {
@@ -19,3 +19,14 @@ pub fn allowed(o: &OperationView<'_>, wanted: UnderPartition) -> UnderPartition 
 pub fn needs_quorum(o: &OperationView<'_>) -> bool {
     o.dataset.read_needs_quorum(Some(o), &mut Provenance::new()).is_some()
 }
+
+
+/// The clause that limits how stale the reads of a dataset may be, if all of them promise read-your-writes.
+pub(crate) fn session_limit(d: &DatasetView<'_>) -> &'static str {
+    let own = |o: &OperationView<'_>| {
+        matches!(o.stated().consistency(), Some(Consistency::Session(all)) if all.contains(&Guarantee::Ryw))
+    };
+    let mut stale = d.operations().filter(|o| in_partition(o) == Some(UnderPartition::StaleRead)).peekable();
+    if stale.peek().is_some() && stale.all(|o| own(&o)) { " (but must include the client's own writes)" } else { "" }
+}
+

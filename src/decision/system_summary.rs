@@ -6,20 +6,24 @@ use super::prose;
 use crate::brief::escape::{code, markdown};
 use crate::brief::{DataClass, Fraction, GoalPriority};
 use crate::numbers::FieldRef;
-use crate::numbers::facts::{CallView, DatasetView, ServiceView, region_of};
+use crate::numbers::facts::{CallView, DatasetView, ServiceView, WorkloadView, region_of};
 
 /// The most calls that are named; a longer path is summarised by its length and its end.
 const NAMED: usize = 3;
+/// The most kinds of request that are named.
+const KINDS: usize = 4;
 
 /// The summary paragraph without its heading.
 pub fn paragraph(design: &Design<'_>) -> String {
     let mut said: Vec<String> = Vec::new();
     let head = design.world.stated().brief().as_ref();
-    if let Some(purpose) = head.and_then(|h| h.purpose.as_deref()) {
+    let (title, purpose) = (head.and_then(|h| h.title.as_deref()), head.and_then(|h| h.purpose.as_deref()));
+    if let Some(purpose) = purpose.filter(|purpose| !repeats(purpose, title)) {
         said.push(format!("{}.", markdown(purpose.trim_end_matches('.'))));
     }
     said.extend(change(design));
     said.extend(traffic(design));
+    said.extend(kinds_of_request(design));
     said.extend(design.data.as_ref().filter(|_| !design.path.is_empty()).and_then(|d| {
         let class = class(d).map_or(String::new(), |c| format!(" ({c})"));
         if let Some(regions) = regions(d) {
@@ -30,7 +34,7 @@ pub fn paragraph(design: &Design<'_>) -> String {
     }));
     let goal = design.world.stated().goal().values().find(|g| matches!(g.priority, None | Some(GoalPriority::Must)));
     let goal = goal.and_then(|g| g.text.as_deref());
-    if let Some(text) = goal {
+    if let Some(text) = goal.filter(|goal| !repeats(goal, title) && !repeats(goal, purpose)) {
         said.push(format!("Goal: {}.", markdown(text.trim_end_matches('.'))));
     }
     let peak = design.workload.as_ref().is_some_and(|w| w.stated().rate_peak().is_some());
@@ -42,6 +46,12 @@ pub fn paragraph(design: &Design<'_>) -> String {
     });
     said.extend(availability(design));
     said.join(" ")
+}
+
+/// Whether a text says the same as an earlier one.
+fn repeats(text: &str, earlier: Option<&str>) -> bool {
+    let bare = |text: &str| text.trim().trim_end_matches('.').to_lowercase();
+    earlier.is_some_and(|earlier| bare(earlier) == bare(text))
 }
 
 /// The change to an existing system, where the brief says how it is before and after.
@@ -60,7 +70,9 @@ fn change(design: &Design<'_>) -> Option<String> {
 
 fn traffic(design: &Design<'_>) -> Option<String> {
     let (entry, workload) = (design.entry()?, design.workload.as_ref()?);
-    let peak = workload.stated().rate_peak();
+    // With several kinds of request, each rate stands beside its kind.
+    let several = (2..=KINDS).contains(&design.world.stated().workload().len());
+    let peak = workload.stated().rate_peak().as_ref().filter(|_| !several);
     let receives = match peak {
         Some(peak) => {
             format!("{} receives up to {}{}", code(entry.id), prose::stated_rate(*peak, "requests"), shares(design))
@@ -95,13 +107,27 @@ fn traffic(design: &Design<'_>) -> Option<String> {
         );
         told.extend(downstream_calls(design, entry));
     }
-    let text = told.join(" ");
-    let others = design.world.workloads().count().saturating_sub(1);
-    let others = match others {
-        0 => String::new(),
-        n => format!(" {} in the record.", prose::others(n, "workload is", "workloads are")),
+    Some(told.join(" "))
+}
+
+/// The kinds of request, each with its rate and the services that only some kinds need.
+fn kinds_of_request(design: &Design<'_>) -> Option<String> {
+    let world = design.world;
+    let mut all: Vec<_> = world.workloads().collect();
+    all.sort_by_key(|x| *x.id);
+    if all.len() > KINDS {
+        return Some(format!("{} in the record.", prose::others(all.len() - 1, "workload is", "workloads are")));
+    }
+    let kind = |x: &WorkloadView<'_>| {
+        let own = world.calls().filter(|c| c.stated().workloads().is_some() && c.made_for(x.id));
+        let own: Vec<&str> = own.filter_map(|c| Some(c.callee()?.id.text())).collect();
+        let path = (!own.is_empty()).then(|| format!("through {}", prose::names(&own, 3)));
+        let rate = x.stated().rate_peak().map(|rate| prose::stated_rate(rate, "requests").to_string());
+        let about: Vec<String> = rate.into_iter().chain(path).collect();
+        if about.is_empty() { code(x.id) } else { format!("{} ({})", code(x.id), about.join(", ")) }
     };
-    Some(format!("{text}{others}"))
+    let kinds: Vec<String> = all.iter().map(kind).collect();
+    (kinds.len() > 1).then(|| format!("The kinds of request are {}.", prose::list(&kinds)))
 }
 
 /// Sentences about the calls of the services behind the entry, the nearest first.
@@ -128,10 +154,11 @@ fn downstream_calls<'a>(design: &Design<'a>, entry: ServiceView<'a>) -> Vec<Stri
     told
 }
 
-/// The calls that a service makes for the main workload; that of the longest path comes first.
+/// The calls that a service makes for the workloads that are named; that of the longest path comes first.
 fn calls<'a>(design: &Design<'a>, caller: &ServiceView<'a>) -> Vec<CallView<'a>> {
     let own = design.world.calls().filter(|c| c.caller().is_some_and(|s| s.id == caller.id));
-    let mut own: Vec<_> = own.filter(|c| design.workload.as_ref().is_some_and(|w| c.made_for(w.id))).collect();
+    let named = design.world.stated().workload().len() <= KINDS;
+    let mut own: Vec<_> = own.filter(|c| named || design.workload.as_ref().is_some_and(|w| c.made_for(w.id))).collect();
     own.sort_by_key(|c| !design.path.iter().any(|on| on.id == c.id));
     own
 }

@@ -11,6 +11,7 @@ pub mod diagram;
 mod figures;
 mod front;
 mod name;
+mod overview;
 pub mod page;
 mod plain;
 mod record;

@@ -24,8 +24,8 @@ pub(crate) fn proposed(brief: &Brief, table: &str) -> String {
         "dataset" => "data".to_owned(),
         "service" => "app".to_owned(),
         "transaction" => "update".to_owned(),
-        "lock" => entry_service(brief),
-        "cache" | "queue" | "call" => format!("{}-{table}", entry_service(brief)),
+        "lock" if !brief.dataset.is_empty() => format!("{}-lock", brief.dataset.keys().next().map_or("data", |id| id)),
+        "lock" | "cache" | "queue" | "call" => format!("{}-{table}", entry_service(brief)),
         _ => MAIN.to_owned(),
     }
 }

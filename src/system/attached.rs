@@ -83,6 +83,11 @@ impl<'a> QueueView<'a> {
 }
 
 impl<'a> CallView<'a> {
+    /// The attempts, if it is stated that there are several.
+    pub(crate) fn stated_retries(&self) -> Option<u32> {
+        (self.attempts().stated() && self.retries()).then(|| self.retry().attempts).filter(|n| *n > 1)
+    }
+
     /// Whether the caller waits for the result.
     pub(crate) fn is_awaited(&self) -> bool {
         self.raw.r#async != Some(true)

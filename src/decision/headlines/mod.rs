@@ -3,6 +3,7 @@
 
 mod calls;
 mod data;
+mod hazards;
 
 pub use calls::retrying;
 use calls::{applied_twice, multiplied, outlived, overloaded, survivors, torn, unlimited_retries};
@@ -16,7 +17,7 @@ use super::prose::{self, capital};
 use crate::model_check::models::Property;
 use crate::text::agree;
 
-/// The texts of one risk. The consequence is empty if its numbers are not known.
+/// The texts of one risk. Where the consequence is empty, the message of the finding takes its place.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct RiskText {
     /// "in an outage, retries overload `payments`".
@@ -87,7 +88,13 @@ pub static HEADLINES: &[Headline] = &[
     Headline { rules: &["RTY-02"], claims: &[], together: true, text: multiplied },
     Headline { rules: &["RTY-04", "RTY-05"], claims: &[], together: true, text: unlimited_retries },
     Headline { rules: &["DDL-01", "DDL-02", "DDL-03"], claims: &[], together: true, text: outlived },
-    Headline { rules: &["TXN-01", "TXN-02", "TXN-03"], claims: &[], together: false, text: torn },
+    Headline { rules: &["IDM-08"], claims: &[], together: false, text: hazards::called_twice },
+    Headline { rules: &["TXN-02", "TXN-03"], claims: &[], together: false, text: torn },
+    Headline { rules: &["TXN-01"], claims: &[], together: false, text: hazards::two_phase_commit },
+    Headline { rules: &["TXN-10"], claims: &[], together: false, text: hazards::lost_message },
+    Headline { rules: &["TXN-11"], claims: &[], together: false, text: hazards::several_writers },
+    Headline { rules: &["OVL-05"], claims: &[], together: false, text: hazards::cold_cache },
+    Headline { rules: &["SLO-16"], claims: &[], together: false, text: hazards::unknown_provider },
     Headline { rules: &["OVL-02"], claims: &[], together: true, text: overloaded },
     Headline { rules: &["IDM-07"], claims: &[], together: false, text: repeated },
     Headline { rules: &["PRT-09"], claims: &[], together: true, text: survivors },

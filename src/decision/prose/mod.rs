@@ -42,9 +42,12 @@ pub fn list<T: AsRef<str>>(items: &[T]) -> String {
     text::join(items.iter().map(AsRef::<str>::as_ref), "and")
 }
 
-/// Names as code spans: "`a`, `b` and two others". Shows one more than `most` to avoid "one other".
+/// Names as code spans: "`a`, `b` and two others". Shows one more than `most` to avoid "one other", and
+/// all of them if they are short.
 pub fn names<T: AsRef<str>>(names: &[T], most: usize) -> String {
-    let shown = if names.len() > most + 1 { most } else { names.len() };
+    const FITS: usize = 64;
+    let fit = names.iter().take(FITS).map(|name| name.as_ref().len() + 2).sum::<usize>() <= FITS;
+    let shown = if names.len() > most + 1 && !fit { most } else { names.len() };
     let mut items: Vec<String> = names[..shown].iter().map(|n| code(n.as_ref())).collect();
     if shown < names.len() {
         items.push(format!("{} others", count((names.len() - shown) as u64)));
@@ -126,7 +129,8 @@ mod tests {
         assert_eq!(list(&["a", "b", "c"]), "a, b and c");
         assert_eq!((count(12), count(13), counted(1, "replica")), ("twelve".into(), "13".into(), "one replica".into()));
         assert_eq!(names(&["a", "b", "c", "d"], 3), "`a`, `b`, `c` and `d`");
-        assert_eq!(names(&["a", "b", "c", "d", "e"], 3), "`a`, `b`, `c` and two others");
+        assert_eq!(names(&["a", "b", "c", "d", "e"], 3), "`a`, `b`, `c`, `d` and `e`");
+        assert_eq!(names(&["a", "b", "c", &"d".repeat(60), "e"], 3), "`a`, `b`, `c` and two others");
         assert_eq!(others(1, "call has", "calls have"), "One more call has");
         assert_eq!((sentence("Sent once"), quoted("Sent.")), ("Sent once.".into(), "\"Sent\"".into()));
     }

@@ -108,10 +108,14 @@ fn in_unit(number: f64, (_, short, long, _): &(f64, &str, &str, f64)) -> Text {
 
 /// Two significant digits, half up.
 pub fn two_digits(x: f64) -> f64 {
+    significant(x, 2)
+}
+
+fn significant(x: f64, digits: i32) -> f64 {
     if x == 0.0 || !x.is_finite() {
         return x;
     }
-    let step = 10f64.powi(x.abs().log10().floor() as i32 - 1);
+    let step = 10f64.powi(x.abs().log10().floor() as i32 + 1 - digits);
     // A decimal half can be slightly smaller in floating point.
     let rounded = (x / step + 0.5 + 1e-9).floor() * step;
     // Removes the floating-point error of the step.
@@ -156,14 +160,14 @@ pub fn stated_time(span: Span) -> Stated {
     Stated(in_unit(value, &UNITS[place]))
 }
 
-/// A calculated rate: "2,400 calls/s".
+/// A calculated rate: "2,430 calls/s". With three digits, its share of a capacity can be recalculated.
 pub fn rate(per_second: f64, what: &str) -> Number {
-    Number(Text::new(format!("{} {what}/s", thousands(two_digits(per_second)))))
+    Number(Text::new(format!("{} {what}/s", thousands(significant(per_second, 3)))))
 }
 
 /// A calculated rate without its unit, after one that has it.
 pub fn plain_rate(per_second: f64) -> Number {
-    Number(Text::new(thousands(two_digits(per_second))))
+    Number(Text::new(thousands(significant(per_second, 3))))
 }
 
 /// A stated rate: "900 requests/s".
@@ -216,10 +220,10 @@ mod tests {
     }
 
     #[test]
-    fn calculated_numbers_have_two_digits_and_a_unit() {
-        assert_eq!(text(&rate(2430.0, "calls")).0, "2,400 calls/s");
-        assert_eq!(text(&rate(37_800.0, "calls")).0, "38,000 calls/s");
-        assert_eq!(text(&rate(1_250_000.0, "requests")).0, "1.3 million requests/s");
+    fn calculated_numbers_are_rounded_and_have_a_unit() {
+        assert_eq!(text(&rate(2430.0, "calls")).0, "2,430 calls/s");
+        assert_eq!(text(&rate(37_800.0, "calls")).0, "37,800 calls/s");
+        assert_eq!(text(&rate(1_250_000.0, "requests")).0, "1.25 million requests/s");
         for (ms, sentence, table) in [
             (0.5, "0.5 ms", "0.5 ms"),
             (450.0, "450 ms", "450 ms"),

@@ -7,7 +7,7 @@ use super::sequence::sequence;
 use super::subject::{Subject, shared};
 use crate::brief::record::in_prose;
 use crate::brief::{
-    CapStance, Consistency, FailureMode, Guarantee, InvariantGuard, Level, PacelcElse, Sli, Stance, UnderPartition,
+    CapStance, Consistency, FailureMode, Guarantee, Invariant, InvariantGuard, Level, PacelcElse, Sli, Stance, UnderPartition,
 };
 use crate::decision::prose::{self, Paragraph, beside, list, not_stated, sentence, share, stated_time, time};
 use crate::decision::{by_pause, in_partition, warns};
@@ -16,7 +16,7 @@ use crate::export::escape::{code, markdown};
 use crate::model_check::claims::Checked;
 use crate::model_check::models::Verdict as SearchVerdict;
 use crate::numbers::achievable::{Achievable, Verdict, achievable};
-use crate::numbers::facts::{DatasetView, FailureView, SloView};
+use crate::numbers::facts::{DatasetView, FailureView, OperationView, SloView};
 use crate::numbers::{Amount, FieldRef, Shown};
 use crate::rules::{Finding, Severity};
 
@@ -213,8 +213,8 @@ fn stance(d: &DatasetView<'_>, who: &Subject) -> String {
     };
     match stated {
         Some(CapStance::Cp) if stale => format!(
-            "During a network partition, {prefers} consistency for writes: the minority side rejects writes and serves \
-             stale reads (CP)."
+            "During a network partition, {prefers} consistency for writes, which the minority side rejects (CP), and \
+             availability for reads, which may be stale there (AP)."
         ),
         Some(CapStance::Cp) => format!(
             "During a network partition, {prefers} consistency over availability: the minority side rejects requests (CP)."
@@ -255,9 +255,13 @@ pub fn consistency_model(p: &Page<'_>) -> String {
         let names: Vec<&String> = operations.iter().map(|(name, _)| name).collect();
         out.say(promise(claim, &Subject::new(&names), violated));
     }
-    let rules: Vec<(&DatasetView<'_>, _)> =
-        data.iter().flat_map(|d| d.stated().invariants().iter().flatten().map(move |i| (d, i))).collect();
-    for (_, rule) in rules.iter().filter(|(_, i)| i.text.is_some()).take(MOST) {
+    let mut rules: Vec<&Invariant> = Vec::new();
+    for rule in data.iter().flat_map(|d| d.stated().invariants().iter().flatten()).filter(|i| i.text.is_some()) {
+        if !rules.iter().take(MOST).any(|known| (&known.text, known.guard) == (&rule.text, rule.guard)) {
+            rules.push(rule);
+        }
+    }
+    for rule in rules.iter().take(MOST) {
         let text = markdown(rule.text.as_deref().unwrap_or_default().trim_end_matches('.'));
         out.say(format!("Invariant: {text}, {}.", guard(rule.guard)));
     }
@@ -294,14 +298,17 @@ fn searched(p: &Page<'_>, out: &mut Paragraph) -> String {
         });
         return first.steps().map_or_else(String::new, sequence);
     }
-    let held = |c: &&Checked| matches!(c.found, Some((SearchVerdict::Held, _)));
-    if let Some(Ok(case)) = p.checked().iter().find(held).map(|c| &c.claim.case) {
+    let held = |c: &&Checked| matches!(c.found, Some((SearchVerdict::Held, _))) && is_promised(p, c);
+    if let Some((claim, Ok(case))) = p.checked().iter().find(held).map(|c| (&c.claim.text, &c.claim.case)) {
+        let (entity, claim) = claim.split_once(' ').unwrap_or((claim, "holds"));
         // Names only the size and the faults of the model; the record has the full bounds.
         let bounds: Vec<&str> = case.bounds.split(" (").next().unwrap_or_default().split(", ").collect();
         let last = bounds.last().filter(|_| bounds.len() > 2);
         let bounds: Vec<&str> = bounds.iter().take(2).chain(last).copied().collect();
         out.say(format!(
-            "A search through all states of a small model found no violation ({}).",
+            "A model check found no violation of the claim that {} {} ({}).",
+            code(entity),
+            markdown(claim),
             markdown(&bounds.join(", "))
         ));
         if matches!(&case.machine, crate::model_check::claims::Machine::Leader(all) if all.iter().all(|m| m.bounds.crashes + m.bounds.power_losses == 0))
@@ -310,6 +317,16 @@ fn searched(p: &Page<'_>, out: &mut Paragraph) -> String {
         }
     }
     String::new()
+}
+
+/// Whether a checked claim is about an operation that states a guarantee.
+fn is_promised(p: &Page<'_>, checked: &Checked) -> bool {
+    let at = checked.claim.at;
+    let data = at.id.and_then(|id| p.world.dataset(&id));
+    let promises = |o: &OperationView<'_>| {
+        o.stated().consistency().as_ref().is_some_and(|c| *c != Consistency::Level(Level::Eventual))
+    };
+    data.is_some_and(|d| d.operations().any(|o| at.sub.is_none_or(|sub| sub == *o.id) && promises(&o)))
 }
 
 /// A guarantee as a sentence, with "must" if the model check found a violation.

@@ -1,5 +1,7 @@
 //! Section 2, calls: timeouts and retries, idempotency and transactions.
 
+use indexmap::IndexSet;
+
 use super::Page;
 use super::grid::grid;
 use super::subject::Subject;
@@ -8,9 +10,9 @@ use crate::decision::prose::{
     OtherRows, Paragraph, beside, capital, codes, count, counted, list, not_stated, stated_time, time,
 };
 use crate::export::block::Table;
-use crate::export::call_graph;
+
 use crate::export::escape::code;
-use crate::numbers::facts::{CallView, TransactionView};
+use crate::numbers::facts::{CallView, OperationView, TransactionView};
 use crate::text::agree;
 
 /// The most calls in the table.
@@ -20,7 +22,7 @@ const ROWS: usize = 6;
 pub fn timeouts_retries(p: &Page<'_>) -> String {
     let calls: Vec<CallView<'_>> = p.world.calls().filter(|c| *c.stated().r#async() != Some(true)).collect();
     if calls.is_empty() {
-        return "No calls between services.".to_owned();
+        return "No service waits for another.".to_owned();
     }
     let mut out = Paragraph::default();
     let retrying: Vec<&CallView<'_>> = calls.iter().filter(|c| c.retries()).collect();
@@ -40,7 +42,7 @@ pub fn timeouts_retries(p: &Page<'_>) -> String {
     let known: Vec<&CallView<'_>> = calls.iter().filter(|c| c.stated().timeout().is_some()).collect();
     let table = times(p, &known, attempts, &mut out);
     out.say(missing(p, &calls));
-    let text = [out.end(), call_graph::overview(p.world), table];
+    let text = [out.end(), table];
     text.into_iter().filter(|t| !t.is_empty()).collect::<Vec<_>>().join("\n\n")
 }
 
@@ -173,7 +175,10 @@ fn missing(p: &Page<'_>, calls: &[CallView<'_>]) -> String {
         let of = match who.as_slice() {
             all if all.len() == calls.len() => String::new(),
             [one] => format!(" of the call from {}", ends(p, &calls[*one])),
-            many => format!(" of {} calls", count(many.len() as u64)),
+            many => {
+                let callees: IndexSet<&str> = many.iter().filter_map(|i| Some(calls[*i].callee()?.id.text())).collect();
+                format!(" of the calls to {}", codes(&Vec::from_iter(callees)))
+            }
         };
         format!("{}{of}", list(names))
     });
@@ -185,7 +190,7 @@ pub fn idempotency_transactions(p: &Page<'_>) -> String {
     let w = p.world;
     let mut out = Paragraph::default();
     let writing: Vec<CallView<'_>> =
-        w.calls().filter(|c| c.carried().iter().any(crate::numbers::facts::OperationView::writes)).collect();
+        w.calls().filter(|c| c.carried().iter().any(OperationView::writes) || c.stated().idempotency().is_some()).collect();
     let keyed: Vec<&CallView<'_>> =
         writing.iter().filter(|c| c.idempotency_mode().value == Some(IdempotencyMode::Keyed)).collect();
     let (safe, unsafe_ones) = repeated(p);
@@ -195,8 +200,8 @@ pub fn idempotency_transactions(p: &Page<'_>) -> String {
         let why = beside(needed, kept, |needed, kept| format!(", kept for {kept} (required: {needed})"));
         out.say(format!("The call from {} carries an idempotency key{why}.", ends(p, one)));
     } else if !keyed.is_empty() {
-        let all = if keyed.len() == writing.len() { "All".to_owned() } else { capital(&count(keyed.len() as u64)) };
-        out.say(format!("{all} calls that write carry an idempotency key."));
+        let callees: IndexSet<&str> = keyed.iter().filter_map(|c| Some(c.callee()?.id.text())).collect();
+        out.say(format!("The calls to {} carry an idempotency key.", codes(&Vec::from_iter(callees))));
     } else if !writing.is_empty() && !unsafe_ones.is_empty() {
         out.say(format!(
             "No call carries an idempotency key, and {} not idempotent.",

@@ -5,7 +5,7 @@ use super::subject::{Subject, shared};
 use super::{Page, focus};
 use crate::brief::{CapStance, Id, Or, ReadPath, Scheme, ShedKind, VoteRule};
 use crate::decision::prose::{
-    Paragraph, beside, capital, codes, count, list, not_stated, rate, share, stated_rate, stated_time, thousands, time,
+    Paragraph, beside, capital, codes, count, list, not_stated, rate, share, stated_rate, stated_share, stated_time, thousands, time,
 };
 use crate::export::block::Table;
 use crate::export::escape::{code, markdown};
@@ -33,9 +33,13 @@ pub fn replication(p: &Page<'_>) -> String {
     }
     let mut out = Paragraph::default();
     let mut table = String::new();
-    if told.len() < TABLE_FROM {
-        for text in &told {
-            out.say(text);
+    if let [only] = told.as_slice() {
+        out.say(only);
+    } else if told.len() < TABLE_FROM {
+        table = told.iter().fold(String::new(), |list, text| format!("{list}\n- {text}"));
+        if !table.is_empty() {
+            out.say("The stores are replicated differently.");
+            table.insert(0, '\n');
         }
     } else {
         out.say(replication_text(p, &data[0], &Subject::new(&[data[0].id])));
@@ -247,7 +251,8 @@ pub fn partitioning(p: &Page<'_>) -> String {
         });
         if let Some((load, most, part)) = loads.max_by(|a, b| (a.0 / a.1).total_cmp(&(b.0 / b.1))) {
             out.say(beside(Some(rate(load, part)), Some(rate(most, part)), |load, most| {
-                format!("Its hottest shard receives {load} and can handle {most}.")
+                let who = if split.stated().shards().is_some() { "Its hottest shard".to_owned() } else { code(d.id) };
+                format!("{who} receives {load} and can handle {most}.")
             }));
         }
     }
@@ -265,10 +270,20 @@ pub fn locks(p: &Page<'_>) -> String {
         let timing =
             beside(needed, margin, |needed, margin| format!(" has a lease margin of {margin} (required: {needed})"));
         let and = if protects.is_empty() || timing.is_empty() { "" } else { " and" };
-        if protects.is_empty() && timing.is_empty() {
-            out.say(format!("Not stated: what {} protects and its lease margin.", code(l.id)));
-        } else {
+        if !protects.is_empty() || !timing.is_empty() {
             out.say(format!("{}{protects}{and}{timing}.", code(l.id)));
+        }
+        let lease = l.stated().ttl().as_ref().and_then(|ttl| ttl.value().copied());
+        let lease = lease.map(|ttl| format!("expires after {}", stated_time(ttl)));
+        let held = l.stated().hold_p99().map(|held| format!("is held for up to {}", stated_time(held)));
+        let token = l.stated().fencing().as_ref().and_then(|f| f.token);
+        let fenced = token.map(|t| if t.word() == "none" { "has no fencing token" } else { "has a fencing token" });
+        let facts: Vec<String> = lease.into_iter().chain(held).chain(fenced.map(str::to_owned)).collect();
+        let who = if protects.is_empty() && timing.is_empty() { format!("The lock {}", code(l.id)) } else { "It".to_owned() };
+        if !facts.is_empty() {
+            out.say(format!("{who} {}.", list(&facts)));
+        } else if who != "It" {
+            out.say(format!("Not stated: what {} protects, its TTL and its fencing.", code(l.id)));
         }
     }
     out.say(p.more(p.world.locks().count().saturating_sub(MOST), "lock", "locks", "locks"));
@@ -284,13 +299,14 @@ pub fn queues_caches(p: &Page<'_>) -> String {
             Some(Or::A(age)) => Some(stated_time(*age)),
             _ => None,
         };
-        let text = beside(drain, age, |drain, age| {
-            format!("{} drains its largest backlog in {drain}; its messages expire after {age}.", code(q.id))
-        });
-        out.say(if text.is_empty() {
-            format!("Not stated: the largest backlog or the maximum age of {}.", code(q.id))
-        } else {
-            text
+        let name = code(q.id);
+        out.say(match (drain, age) {
+            (Some(drain), Some(age)) => {
+                format!("{name} drains its largest backlog in {}; its messages expire after {age}.", drain.beside(&age))
+            }
+            (None, Some(age)) => format!("Messages in {name} expire after {age}; how fast a backlog drains is not stated."),
+            _ if q.stated().max_age().is_some() => format!("Messages in {name} do not expire."),
+            _ => format!("Not stated: how long {name} keeps its messages."),
         });
     }
     for c in p.world.caches().take(MOST) {
@@ -299,9 +315,14 @@ pub fn queues_caches(p: &Page<'_>) -> String {
             Some(Amount::PerSecond(x)) => Some(rate(*x, "requests")),
             _ => None,
         };
-        out.say(beside(per_second(Some(&f.amount)), per_second(f.target.as_ref()), |load, most| {
-            format!("If {} is empty, its store receives {load} and can handle {most}.", code(c.id))
-        }));
+        let store = c.stated().store().as_ref().map_or_else(|| "its store".to_owned(), |store| code(store));
+        let hits = c.stated().hit_ratio().map(stated_share);
+        let with = hits.as_ref().map_or_else(String::new, |hits| format!(", which answers {hits} of the reads,"));
+        let (load, empty) = (per_second(Some(&f.amount)), format!("If {}{with} is empty, {store} receives", code(c.id)));
+        out.say(match per_second(f.target.as_ref()) {
+            Some(most) => beside(load, Some(most), |load, most| format!("{empty} {load} and can handle {most}.")),
+            None => format!("{empty} all of them; its capacity is not stated."),
+        });
     }
     out.end()
 }
@@ -327,7 +348,8 @@ pub fn overload(p: &Page<'_>) -> String {
             // The utilisation itself is stated.
             (None, None) => format!("{} of its capacity", now.beside(&now)),
         };
-        out.say(format!("At peak load, {} {most} {text}.", code(s.id)));
+        let bound = if s.load_is_upper_bound() { "up to " } else { "" };
+        out.say(format!("At peak load, {} {most} {bound}{text}.", code(s.id)));
     }
     let shedding: Vec<_> = w.sheds().filter(|s| !matches!(s.stated().kind(), None | Some(ShedKind::None))).collect();
     for s in shedding.iter().take(3) {
@@ -337,7 +359,7 @@ pub fn overload(p: &Page<'_>) -> String {
         let at = s.stated().threshold().map_or_else(String::new, |t| format!("At {}, ", Shown::Share(t.get())));
         out.say(format!("{at}{} starts to shed{first} requests.", code(on)));
     }
-    let bare: Vec<&Id> = w.services().filter(|s| !stated(s)).map(|s| s.id).collect();
+    let bare: Vec<&Id> = w.services().filter(|s| !stated(s) && !s.is_external()).map(|s| s.id).collect();
     let mut missing = Vec::new();
     if shedding.is_empty() {
         missing.push("load shedding".to_owned());

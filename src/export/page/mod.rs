@@ -8,7 +8,9 @@ mod design;
 mod differences;
 mod focus;
 mod grid;
+mod incident;
 mod opening;
+mod request;
 mod risks;
 mod rollout;
 mod sequence;
@@ -88,6 +90,8 @@ type Topic = fn(&Page<'_>) -> String;
 pub static TOPICS: &[(&str, Topic, &[&str])] = &[
     ("opening", opening::opening, &[]),
     ("goals", architecture::goals, &["SLO", "MET"]),
+    ("diagram", |p| super::overview::overview(p.world), &[]),
+    ("request", request::request, &[]),
     ("cap_stance", architecture::cap_stance, &["CON-01", "CON-13", "CON-18"]),
     ("consistency_model", architecture::consistency_model, &["CON", "CLK"]),
     ("failure_assumptions", architecture::failure_assumptions, &["QUO-03", "QUO-04", "QUO-07"]),

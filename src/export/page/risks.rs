@@ -1,5 +1,7 @@
 //! Section 3: partition handling, split-brain prevention and degraded modes.
 
+use indexmap::{IndexMap, IndexSet};
+
 use super::design::read_paths;
 use super::subject::{Subject, shared};
 use super::{Page, focus};
@@ -7,7 +9,7 @@ use crate::brief::{
     CapStance, ConflictPolicy, DegradedMode, Fallback, Id, Or, ReadPath, Reconcile, Rejoin, Scheme, UnderPartition,
     VersionSource,
 };
-use crate::decision::in_partition;
+use crate::decision::{in_partition, session_limit};
 use crate::decision::prose::{Paragraph, beside, codes, count, not_stated, stated_time, time};
 use crate::export::escape::code;
 use crate::numbers::facts::{CallView, DatasetView};
@@ -65,7 +67,7 @@ fn sides(p: &Page<'_>, d: &DatasetView<'_>, who: &Subject) -> String {
     let (failing, stale) = (with(UnderPartition::Fail), with(UnderPartition::StaleRead));
     let scheme = d.replication().scheme().value.filter(|_| d.replication().scheme().stated());
     let of = if who.text.is_empty() { String::new() } else { format!(" of {}", who.text) };
-    let may = if stale.is_empty() { String::new() } else { format!("{} may return stale data", codes(&stale)) };
+    let may = if stale.is_empty() { String::new() } else { format!("{} may return stale data{}", codes(&stale), session_limit(d)) };
     if accepts_both(d) {
         out.say(format!("Both sides accept writes to {}.", who.text));
         out.say(conflicts(d));
@@ -247,9 +249,13 @@ pub fn degraded_modes(p: &Page<'_>) -> String {
         };
         out.say(format!("If {who} is down, {then}."));
     }
-    for c in later.iter().take(MOST) {
-        let (Some(to), Some(queue)) = (c.stated().to(), c.stated().queue()) else { continue };
-        out.say(format!("If {} is down, messages wait in {}.", code(to), code(queue)));
+    let mut queues: IndexMap<Id, IndexSet<Id>> = IndexMap::new();
+    for (to, queue) in later.iter().filter_map(|c| c.stated().to().as_ref().zip(c.stated().queue().as_ref())) {
+        queues.entry(queue.id).or_default().insert(to.id);
+    }
+    for (queue, consumers) in queues.iter().take(MOST) {
+        let who = crate::text::join(consumers.iter().take(MOST + 1).map(|id| code(id)), "or");
+        out.say(format!("If {who} is down, its messages wait in {}.", code(queue)));
     }
     let open: Vec<&Id> = data.iter().filter(|d| d.stated().degraded_mode().is_none()).map(|d| d.id).collect();
     if !open.is_empty() {

@@ -37,7 +37,8 @@ pub fn phases(p: &Page<'_>) -> String {
     let slo = p.argument.design.objective();
     let budget = slo.as_ref().and_then(|s| p.value("D01", "time", &s.at));
     let spent = |x: &PhaseView<'_>| slo.as_ref().and_then(|s| of_phase(x, s)).map(|s| share(s.spent));
-    if let [only] = all.as_slice() {
+    let noticed = |x: &PhaseView<'_>| slo.as_ref().and_then(|s| of_phase(x, s)).map(|s| time(s.noticed));
+if let [only] = all.as_slice() {
         let reach = only.stated().share().map(|s| format!(" receives {} of the traffic", Shown::Share(s.get())));
         let bake = only.stated().bake().map(|b| format!(" for {}", stated_time(b)));
         let who = if reach.is_some() { "It".to_owned() } else { code(only.id) };
@@ -48,7 +49,8 @@ pub fn phases(p: &Page<'_>) -> String {
             out.say(format!("{who} {back}."));
         }
         out.say(beside(spent(only), budget.map(time), |spent, budget| {
-            format!("If all its requests fail, it uses {spent} of the error budget of {budget} before the rollback.")
+            let after = noticed(only).map_or_else(String::new, |t| t.beside(&OtherRows).to_owned());
+            format!("If all its requests fail, that is noticed after {after} and uses {spent} of the error budget of {budget}.")
         }));
         let next = only.stated().share().is_some_and(|s| s.get() < 1.0).then_some("the next phases");
         let gate = only.stated().exit_gate().is_none().then_some("the exit gate");
@@ -69,8 +71,7 @@ pub fn phases(p: &Page<'_>) -> String {
     let cost = budget.map_or_else(String::new, |ms| {
         format!("Error budget ({}) used if all its requests fail", time(ms).cell(&OtherRows))
     });
-    let head =
-        ["Phase", "Traffic", "Bake time", "Exit gate", if cost.is_empty() { "Error budget" } else { cost.as_str() }];
+    let head = ["Phase", "Traffic", "Bake time", "Exit gate", "Failure noticed after", if cost.is_empty() { "Error budget" } else { cost.as_str() }];
     let mut table = Table::new(&head);
     for x in all.iter().take(ROWS) {
         let text = |t: Option<String>| t.unwrap_or_else(|| OPEN.to_owned());
@@ -79,7 +80,8 @@ pub fn phases(p: &Page<'_>) -> String {
             text(x.stated().share().map(|s| Shown::Share(s.get()).to_string())),
             text(x.stated().bake().map(|b| stated_time(b).cell().to_owned())),
             text(x.stated().exit_gate().as_deref().map(markdown)),
-            spent(x).map_or_else(String::new, |spent| spent.cell(&OtherRows).to_owned()),
+            noticed(x).map_or_else(String::new, |after| after.cell(&OtherRows).to_owned()),
+spent(x).map_or_else(String::new, |spent| spent.cell(&OtherRows).to_owned()),
         ]);
     }
     let more = p.more(all.len().saturating_sub(ROWS), "phase", "phases", "phases");

@@ -74,6 +74,10 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
     if may_bypass {
         t.wait_for(c.at.field("operations"));
     }
+    // Nothing is known about the entries of a cache that is only named.
+    if c.stated().ttl().is_none() && c.stated().invalidation().is_none() {
+        t.wait_for(c.at.field("invalidation"));
+    }
     let races = invalidation == Some(CacheInvalidation::OnWrite);
     out.report_at(if races { Severity::Warn } else { Severity::Error }, rule, &[&c.at], t, |finding| {
         let stale = match *c.stated().ttl() {

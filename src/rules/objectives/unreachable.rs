@@ -56,7 +56,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         // Where the stated services alone miss it, no default has a part in that.
         let mut services = stated.parts.clone();
         services.retain(|p| p.is_service() && p.share >= 1.0);
-        if composite(&services).is_ok_and(|a| a.down() > allowed * (1.0 + 1e-9)) {
+        let proven = composite(&services).is_ok_and(|a| a.down() > allowed * (1.0 + 1e-9));
+        if proven {
             t = out.trace();
             for need in needs.services.iter().filter(|n| n.service.availability().stated()) {
                 t.take(need.service.availability());
@@ -83,6 +84,21 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 show_short((down - allowed) * window / 60_000.0),
                 show_ms(window)
             );
+            let too_weak = needs.services.iter().filter(|n| n.service.is_external() && n.share >= 1.0).find_map(|n| {
+                let promised = n.service.stated().availability().map(Fraction::get)?;
+                (proven && 1.0 - promised > allowed * (1.0 + 1e-9)).then_some((n.service.id, promised))
+            });
+            let text = too_weak.map_or(text, |(provider, up)| {
+                format!(
+                    "{}: the objective is {}, but every request needs {provider}, which promises only {}: {} min too much \
+                     downtime per {} from {provider} alone",
+                    s.id,
+                    show_availability(objective, allowed),
+                    show_availability(up, 1.0 - up),
+                    show_short((1.0 - up - allowed) * window / 60_000.0),
+                    show_ms(window)
+                )
+            });
             let mut finding = finding.says(text).fields(["objective"]).condition(format!(
                 "its parts together are down for more than {} per {}",
                 show_ms(allowed * window),
@@ -103,12 +119,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 let leaf = w.calls_from(service.id).next().is_none()
                     && service.stated().datasets().as_ref().is_none_or(Vec::is_empty);
                 if service.is_external() {
-                    finding = replace_provider(
-                        w,
-                        service,
-                        down_without(w, &x, service).is_some_and(|left| left <= allowed),
-                        finding,
-                    );
+                    let others: Vec<_> = services.iter().filter(|p| p.name != &**service.id).cloned().collect();
+                    let enough = others.is_empty() || composite(&others).is_ok_and(|a| a.down() <= allowed);
+                    finding = replace_provider(w, service, enough, finding);
                 }
                 if leaf && spares(w, service) && down_without(w, &x, service).is_some_and(|left| left <= allowed) {
                     finding = finding.fix(

@@ -1,0 +1,46 @@
+//! The incident note at the top of a document: symptoms, cause, mitigation and changes.
+
+use super::Page;
+use crate::decision::prose::{Paragraph, list, lower_first, sentence};
+use crate::diagnose::shedding::{self, Shedding};
+use crate::diagnose::{Answer, Asked, incident as stored};
+use crate::export::escape::markdown;
+
+/// None unless the brief describes an incident.
+pub(super) fn note(p: &Page<'_>) -> Option<String> {
+    let brief = p.world.written();
+    let incident = stored::incident(brief)?;
+    let symptoms: Vec<String> = incident.symptoms.iter().flatten().map(|s| s.in_prose()).collect();
+    let diagnosis = stored::of(brief);
+    let likely = diagnosis.trees.iter().find(|t| t.ranking.supported()).and_then(|t| t.ranking.leader());
+    let cause = stored::cause(brief).or(likely.map(|standing| standing.hypothesis));
+    if symptoms.is_empty() && cause.is_none() && incident.cause.is_none() {
+        return None;
+    }
+    let mut seen = Paragraph::default();
+    seen.say(if symptoms.is_empty() { String::new() } else { format!("Symptoms: {}.", list(&symptoms)) });
+    seen.say(incident.started.as_ref().map_or_else(String::new, |at| format!("It began at {at}.")));
+    seen.say(incident.ended.as_ref().map_or_else(String::new, |at| format!("It ended at {at}.")));
+    seen.say(incident.r#ref.as_deref().map_or_else(String::new, |name| format!("Reference: {}.", markdown(name))));
+    let storm = diagnosis.trees.iter().any(|t| t.ranking.tree.id == shedding::TREE);
+    let shed = Shedding::of(brief).filter(|_| storm).map(|s| markdown(&s.sentence()));
+    let Some(cause) = cause else {
+        let head = incident.cause.as_deref().map_or_else(|| "the cause is not known yet.".to_owned(), sentence);
+        let head = format!("**Incident: {head}** {}", seen.end()).trim_end().to_owned();
+        return Some(shed.map_or_else(|| head.clone(), |shed| format!("{head}\n\n**Mitigation.** {shed}")));
+    };
+    let measured = Asked::find(cause.id).is_some_and(|(asked, _)| stored::answers(brief).get(&asked) == Some(Answer::Yes));
+    let certainty = if measured {
+        "A measurement confirmed it.".to_owned()
+    } else {
+        format!("It is not confirmed yet. To confirm it: {}", sentence(&lower_first(cause.confirmed_by)))
+    };
+    let said = |text: &str| crate::decision::prose::capital(&sentence(text));
+    let parts = [
+        format!("**Incident: {}.** {}", markdown(&lower_first(cause.name)), seen.end()),
+        format!("**Cause.** {} {certainty}", said(cause.meaning)),
+        format!("**Mitigation.** {} {}", said(cause.first), shed.unwrap_or_default()),
+        format!("**Changes.** {}", said(cause.lasting)),
+    ];
+    Some(parts.map(|part| part.trim_end().to_owned()).join("\n\n"))
+}

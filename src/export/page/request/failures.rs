@@ -1,0 +1,121 @@
+//! The outcome of a step that fails, and of one that takes effect without a reply. Only stated protections count.
+
+use super::super::Page;
+use super::steps::Step;
+use crate::brief::{Delivery, Fallback, Id, IdempotencyMode, Idempotent, Or, QueueKind, RetryOn, Scheme, TxnProtocol};
+use crate::decision::prose::{OtherRows, capital, stated_time, time};
+use crate::export::escape::code;
+use crate::numbers::facts::{CallView, DatasetView, OperationView, QueueView, ServiceView};
+
+/// The two cells of a step.
+pub(super) fn of(p: &Page<'_>, step: &Step<'_>) -> [String; 2] {
+    let cells = match step {
+        Step::Call(call) => [failed_call(p, call), unanswered_call(call)],
+        Step::Write(_, store) => [failed_write(p, store), unanswered_write(store)],
+        Step::Publish { service, queue, store } => publish(p, service, queue, *store),
+        Step::Deliver(queue, consumer) => deliver(queue, consumer),
+    };
+    cells.map(|cell| capital(&cell))
+}
+
+/// The outcome for a service that only consumers of messages reach, or else for the request.
+fn gives_up(call: &CallView<'_>) -> &'static str {
+    let consumer = call.caller().is_some_and(|s| {
+        let mut calls = call.world.calls_to(s.id).peekable();
+        calls.peek().is_some() && calls.all(|c| !c.is_awaited())
+    });
+    match call.stated().fallback() {
+        Some(Fallback::Cached) => "cached data is used",
+        Some(Fallback::Default) => "a default response is used",
+        Some(Fallback::Queue) => "the work is queued",
+        Some(Fallback::Degrade) => "the caller continues without it",
+        _ if *call.stated().critical() == Some(false) => "the caller continues without it",
+        _ if consumer => "the delivery fails",
+        _ => "the request fails",
+    }
+}
+
+fn failed_call(p: &Page<'_>, call: &CallView<'_>) -> String {
+    let attempts = call.stated_retries();
+    let after = attempts.map_or_else(String::new, |n| format!("after {n} attempts, "));
+    let within = match call.stated().timeout() {
+        Some(Or::A(timeout)) if attempts.is_none() => format!(" within {}", stated_time(*timeout).cell()),
+        Some(Or::A(_)) => {
+            let all = p.value("D24", "worst", &call.at).map(time);
+            all.map_or_else(String::new, |all| format!(" within {}", all.cell(&OtherRows)))
+        }
+        Some(Or::B(_)) => "; there is no timeout".to_owned(),
+        None => "; no timeout is stated".to_owned(),
+    };
+    format!("{after}{}{within}", gives_up(call))
+}
+
+fn unanswered_call(call: &CallView<'_>) -> String {
+    let unsure = |on: &RetryOn| matches!(on, RetryOn::Timeout | RetryOn::UnavailableAfterSend);
+    let retried = call.stated_retries().is_some()
+        && call.stated().retry_on().as_ref().is_none_or(|on| on.iter().any(unsure));
+    let stated = call.stated().idempotency().as_ref().is_some_and(|i| i.mode.is_some());
+    let key = if stated { "there is no idempotency key" } else { "no idempotency key is stated" };
+    match call.idempotency_mode().value {
+        Some(IdempotencyMode::Keyed) => "a repeat has the same idempotency key and no second effect".to_owned(),
+        Some(IdempotencyMode::None) | None if retried => format!("**the retry can execute it twice**: {key}"),
+        Some(IdempotencyMode::None) | None => format!("**a repeat executes it twice**: {key}"),
+        Some(_) => "a repeat is harmless: the call is idempotent".to_owned(),
+    }
+}
+
+fn failed_write(p: &Page<'_>, store: &DatasetView<'_>) -> String {
+    let r = store.replication();
+    let longest = p.value("D14", "longest", &store.at).filter(|_| r.scheme().stated()).map(time);
+    let lasts = longest.map_or_else(String::new, |t| format!("; in a failover, for up to {}", t.cell(&OtherRows)));
+    let loses = r.scheme().stated() && r.scheme().value == Some(Scheme::SingleLeaderAsync);
+    format!("nothing is stored{lasts}{}", if loses { ". A failover can also lose it after the reply" } else { "" })
+}
+
+fn unanswered_write(store: &DatasetView<'_>) -> String {
+    let stated: Vec<_> = store.operations().filter(OperationView::writes).map(|o| *o.stated().idempotent()).collect();
+    let text = if stated.contains(&Some(Idempotent::No)) {
+        "it stays stored, and a repeat that reaches the store writes it again"
+    } else if stated.is_empty() || stated.contains(&None) {
+        "it stays stored; whether a repeat is harmless is not stated"
+    } else {
+        "it stays stored, and a repeat has no second effect"
+    };
+    text.to_owned()
+}
+
+fn publish(p: &Page<'_>, service: &ServiceView<'_>, queue: &QueueView<'_>, store: Option<Id>) -> [String; 2] {
+    let about = |t: &crate::numbers::facts::TransactionView<'_>| {
+        let mut parts = t.stated().participants().iter().flatten();
+        t.id == service.id || parts.any(|part| part.id == *service.id || part.id == *queue.id || Some(part.id) == store)
+    };
+    let relays = |t: &crate::numbers::facts::TransactionView<'_>| {
+        *t.stated().protocol() == Some(TxnProtocol::Outbox) || t.stated().outbox().is_some()
+    };
+    let outbox = *queue.stated().kind() == Some(QueueKind::DbOutbox) || p.world.transactions().any(|t| about(&t) && relays(&t));
+    let fails = match store {
+        _ if outbox => "the message stays in the outbox and is sent later".to_owned(),
+        Some(store) => format!("**the change in {} has no message**: no outbox is stated", code(&store)),
+        None => "no message is sent".to_owned(),
+    };
+    [fails, "a repeat publishes the message twice".to_owned()]
+}
+
+fn deliver(queue: &QueueView<'_>, consumer: &ServiceView<'_>) -> [String; 2] {
+    if *queue.stated().delivery() == Some(Delivery::AtMostOnce) {
+        return ["**the message is lost**".to_owned(), "it is not delivered again".to_owned()];
+    }
+    let limit = match (queue.stated().max_receives(), queue.stated().dlq()) {
+        (Some(Or::A(n)), Some(true)) => format!("; after {n} deliveries it goes to the dead-letter queue"),
+        (Some(Or::A(n)), Some(false)) => format!("; after {n} deliveries it is dropped"),
+        (Some(Or::A(n)), None) => format!(", up to {n} times in all"),
+        (Some(Or::B(_)), _) => ", without limit".to_owned(),
+        (None, _) => "; no limit is stated".to_owned(),
+    };
+    let name = code(consumer.id);
+    let again = match queue.idempotency_mode().value {
+        Some(IdempotencyMode::None) | None => format!("{name} gets it again; no detection of duplicates is stated"),
+        Some(_) => format!("{name} gets it again and recognises the duplicate"),
+    };
+    [format!("it is delivered again{limit}"), again]
+}

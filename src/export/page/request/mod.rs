@@ -1,0 +1,68 @@
+//! Section 3, the most critical write from end to end: a sequence diagram, and what happens when each step fails.
+
+mod failures;
+mod steps;
+
+use std::fmt::Write;
+
+use indexmap::IndexSet;
+
+use super::Page;
+use super::grid::grid;
+use crate::decision::prose::Paragraph;
+use crate::export::block::Table;
+use crate::export::escape::{code, mermaid};
+use steps::{Request, Step};
+
+/// The most steps that are drawn.
+const MOST: usize = 8;
+
+/// Empty unless a request has an effect in at least two steps.
+pub(super) fn request(p: &Page<'_>) -> String {
+    let Some(Request { workload, steps }) = steps::most_critical(p.world) else { return String::new() };
+    let shown = &steps[..steps.len().min(MOST)];
+    let mut text = Paragraph::default();
+    let several = p.world.stated().workload().len() > 1;
+    let who = if several { format!("A request of the kind {}", code(&workload)) } else { "A request that writes".to_owned() };
+    text.say(format!("{who} takes these steps."));
+    let mut acting = IndexSet::new();
+    if shown.iter().any(|step| !matches!(step, Step::Deliver(..)) && !acting.insert(step.ends().0)) {
+        text.say("The order within one service is not stated.");
+    }
+    text.say(p.more(steps.len() - shown.len(), "step", "steps", "timeouts-and-retries"));
+    let mut table = Table::new(&["Step", "If it fails", "If it takes effect, but the reply is lost"]);
+    for (number, step) in (1..).zip(shown) {
+        let (from, to) = step.ends();
+        let [fails, unanswered] = failures::of(p, step);
+        table.row(vec![format!("{number}. {} to {}", code(&from), code(&to)), fails, unanswered]);
+    }
+    format!("{}\n\n{}\n\n{}", text.end(), diagram(shown), grid(table, "steps"))
+}
+
+fn diagram(steps: &[Step<'_>]) -> String {
+    let mut parts = IndexSet::new();
+    let mut arrows = String::new();
+    for step in steps {
+        let (from, to) = step.ends();
+        // A store may have the name of its service.
+        let [sender, receiver] = match step {
+            Step::Call(_) => ['s', 's'],
+            Step::Write(..) => ['s', 'd'],
+            Step::Publish { .. } => ['s', 'q'],
+            Step::Deliver(..) => ['q', 's'],
+        };
+        let (from, to) = (parts.insert_full((sender, from)).0, parts.insert_full((receiver, to)).0);
+        let (arrow, text) = match step {
+            Step::Call(_) => ("->>", "call"),
+            Step::Write(..) => ("->>", "write"),
+            Step::Publish { .. } => ("-)", "publish"),
+            Step::Deliver(..) => ("-)", "deliver"),
+        };
+        let _ = writeln!(arrows, "  a{from}{arrow}a{to}: {text}");
+    }
+    let mut out = String::from("```mermaid\nsequenceDiagram\n  autonumber\n");
+    for (i, (_, name)) in parts.iter().enumerate() {
+        let _ = writeln!(out, "  participant a{i} as {}", mermaid(name));
+    }
+    out + &arrows + "```"
+}

@@ -1,0 +1,111 @@
+//! The steps of a request that lead to an effect: a write, a message or a call to an external service.
+
+use foldhash::HashSet;
+
+use crate::brief::Id;
+use crate::decision::class_rank;
+use crate::numbers::System;
+use crate::numbers::facts::{CallView, DatasetView, OperationView, QueueView, ServiceView};
+use crate::system::hazards::is_record;
+
+/// Deeper paths are cut, which also bounds the recursion.
+const DEEPEST: usize = 32;
+
+pub(super) enum Step<'a> {
+    Call(CallView<'a>),
+    Write(ServiceView<'a>, DatasetView<'a>),
+    /// `store` is the dataset that the service also writes.
+    Publish { service: ServiceView<'a>, queue: QueueView<'a>, store: Option<Id> },
+    Deliver(QueueView<'a>, ServiceView<'a>),
+}
+
+impl Step<'_> {
+    /// The names of the sender and the receiver.
+    pub fn ends(&self) -> (Id, Id) {
+        match self {
+            Self::Call(c) => {
+                let name = |s: Option<ServiceView<'_>>| s.map_or(*c.id, |s| *s.id);
+                (name(c.caller()), name(c.callee()))
+            }
+            Self::Write(service, store) => (*service.id, *store.id),
+            Self::Publish { service, queue, .. } => (*service.id, *queue.id),
+            Self::Deliver(queue, service) => (*queue.id, *service.id),
+        }
+    }
+
+    fn is_external(&self) -> bool {
+        matches!(self, Self::Call(c) if c.callee().is_some_and(|s| s.is_external()))
+    }
+}
+
+pub(super) struct Request<'a> {
+    pub workload: Id,
+    pub steps: Vec<Step<'a>>,
+}
+
+/// The request that reaches an external service, else the most valuable data, else the one with the most steps.
+pub(super) fn most_critical<'a>(world: &'a System<'a>) -> Option<Request<'a>> {
+    const WORKLOADS: usize = 16;
+    let requests = world.workloads().take(WORKLOADS).filter_map(|x| {
+        let entry = world.service(x.stated().entry_service().as_ref()?)?;
+        let mut walk = Walk { workload: *x.id, seen: HashSet::default() };
+        let steps = walk.from(&entry, None, 0);
+        (steps.len() > 1).then_some(Request { workload: *x.id, steps })
+    });
+    requests.min_by_key(|r| {
+        let class = |step: &Step<'_>| if let Step::Write(_, d) = step { Some(class_rank(d)) } else { None };
+        let valuable = r.steps.iter().filter_map(class).min().unwrap_or(usize::MAX);
+        (!r.steps.iter().any(Step::is_external), valuable, std::cmp::Reverse(r.steps.len()), r.workload)
+    })
+}
+
+struct Walk {
+    workload: Id,
+    seen: HashSet<Id>,
+}
+
+impl Walk {
+    /// The steps of a service that is reached by `call`: its calls, its writes, then its messages.
+    fn from<'a>(&mut self, s: &ServiceView<'a>, call: Option<&CallView<'a>>, depth: usize) -> Vec<Step<'a>> {
+        if depth > DEEPEST || !self.seen.insert(*s.id) {
+            return Vec::new();
+        }
+        let world = s.world;
+        let mut calls: Vec<CallView<'a>> = world.calls_from(s.id).filter(|c| c.made_for(&self.workload)).collect();
+        calls.sort_by_key(|c| *c.id);
+        let mut steps = Vec::new();
+        for c in calls.iter().filter(|c| c.is_awaited()) {
+            let Some(callee) = c.callee() else { continue };
+            let below = self.from(&callee, Some(c), depth + 1);
+            if !below.is_empty() || (callee.is_external() && !only_reads(c)) {
+                steps.push(Step::Call(c.clone()));
+                steps.extend(below);
+            }
+        }
+        let stores = s.stated().datasets().iter().flatten().filter_map(|d| world.dataset(d));
+        let written = |d: &DatasetView<'_>| {
+            let writable = d.operations().next().is_none() || d.operations().any(|o| o.writes());
+            world.written().dataset.get(d.id).is_some_and(is_record) && writable && !call.is_some_and(only_reads)
+        };
+        let stores: Vec<DatasetView<'a>> = stores.filter(written).collect();
+        let store = stores.first().map(|d| *d.id);
+        steps.extend(stores.into_iter().map(|d| Step::Write(s.clone(), d)));
+        let mut published = HashSet::default();
+        for c in calls.iter().filter(|c| !c.is_awaited()) {
+            let queue = c.stated().queue().as_ref().and_then(|q| world.queue(q));
+            let (Some(queue), Some(consumer)) = (queue, c.callee()) else { continue };
+            if published.insert(*queue.id) {
+                steps.push(Step::Publish { service: s.clone(), queue: queue.clone(), store });
+            }
+            let below = self.from(&consumer, Some(c), depth + 1);
+            steps.push(Step::Deliver(queue, consumer));
+            steps.extend(below);
+        }
+        steps
+    }
+}
+
+fn only_reads(call: &CallView<'_>) -> bool {
+    let carried = call.carried();
+    call.stated().operations().is_some() && !carried.is_empty() && !carried.iter().any(OperationView::writes)
+}
