@@ -212,13 +212,15 @@ fn partition(d: &DatasetView<'_>) -> Option<Choice> {
     }
     let diverges = groups.iter().any(|(does, _)| *does == "accepts");
     let limit = |does: &str| if does.starts_with("may return") { session_limit(d) } else { "" };
-    let told: Vec<String> = groups.iter().map(|(does, names)| format!("{does} {}{}", prose::names(names, 3), limit(does))).collect();
+    let told: Vec<String> =
+        groups.iter().map(|(does, names)| format!("{does} {}{}", prose::names(names, 3), limit(does))).collect();
     let text = match groups.as_slice() {
         [] => return None,
         [("rejects", _)] => format!("During a network partition, the {side}{of} rejects reads and writes."),
         _ if diverges => {
             let other = groups.iter().any(|(does, _)| *does == "may return old data for");
-            let old = if other { format!(", and reads may return old data{}", session_limit(d)) } else { String::new() };
+            let old =
+                if other { format!(", and reads may return old data{}", session_limit(d)) } else { String::new() };
             let to = if several { format!(" to {}", code(d.id)) } else { String::new() };
             format!("During a network partition, {both} accept writes{to}{old}.")
         }

@@ -85,7 +85,7 @@ impl<'a> Design<'a> {
             open(o.claimed().stated(), o.at.field("consistency"))
                 || (!stance && open(o.under_partition().stated(), o.at.field("under_partition")))
         });
-        
+
         open(class.stated(), class.at)
             || open(scheme.stated(), scheme.at)
             || open(n.stated(), n.at)

@@ -68,7 +68,8 @@ fn failover(design: &Design<'_>) -> Option<(RiskText, f64)> {
 fn backlog(design: &Design<'_>) -> Option<(RiskText, f64)> {
     let rated = design.world.workloads().all(|x| x.stated().rate_peak().is_some());
     let queued = design.world.calls().filter(|c| !c.is_awaited());
-    let queued = queued.filter_map(|c| Some((c.load()?, design.world.queue(c.stated().queue().as_ref()?)?, c.callee()?)));
+    let queued =
+        queued.filter_map(|c| Some((c.load()?, design.world.queue(c.stated().queue().as_ref()?)?, c.callee()?)));
     let (load, queue, consumer) = queued.max_by(|a, b| a.0.total_cmp(&b.0).then(b.2.id.cmp(a.2.id)))?;
     let (rate, hour) = (prose::rate(load, "messages"), prose::plain_rate(load * 3_600.0));
     let grows = if rated {
@@ -82,7 +83,10 @@ fn backlog(design: &Design<'_>) -> Option<(RiskText, f64)> {
     };
     let words = RiskText {
         headline: format!("{} falls behind", code(consumer.id)),
-        consequence: format!("While it is down, requests succeed, and its backlog in {} {grows}.{expires}", code(queue.id)),
+        consequence: format!(
+            "While it is down, requests succeed, and its backlog in {} {grows}.{expires}",
+            code(queue.id)
+        ),
         ..RiskText::default()
     };
     Some((words, 0.0))

@@ -128,7 +128,8 @@ impl Input {
 impl TurningPoint {
     /// "Below 900 requests/s, the peak load overloads `orders`."
     pub fn says(&self, value: &Stated) -> String {
-        let then = if self.appears { self.headline.clone() } else { format!("it is no longer true that {}", self.headline) };
+        let then =
+            if self.appears { self.headline.clone() } else { format!("it is no longer true that {}", self.headline) };
         format!("{} {}, {then}.", self.side, self.at.beside(value))
     }
 

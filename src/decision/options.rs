@@ -360,7 +360,7 @@ fn difference(column: Column, new: &Cell, old: &Cell) -> Option<String> {
         Column::Requirement => return None,
         Column::Latency => format!("a write takes {} instead of {}", new.text, old.text),
         Column::Degraded => format!("with one replica down, a write takes {} instead of {}", new.text, old.text),
-Column::Partition => format!("{} during a partition", new.text),
+        Column::Partition => format!("{} during a partition", new.text),
         Column::Lost if new.rank > old.rank => "loses the most recent writes in a failover".to_owned(),
         Column::Lost => "loses no acknowledged writes".to_owned(),
         Column::Failover => format!("a failover takes {} instead of {}", new.text, old.text),
@@ -388,7 +388,7 @@ fn heads(data: &DatasetView<'_>, lead: Option<&Risk<'_>>) -> Vec<String> {
         Column::Requirement => lead.map_or(String::new(), |l| prose::capital(&l.words.requirement)),
         Column::Latency => "Write latency".to_owned(),
         Column::Degraded => "Write latency, one replica down".to_owned(),
-Column::Partition => "During a partition".to_owned(),
+        Column::Partition => "During a partition".to_owned(),
         Column::Lost => "Writes lost in a failover".to_owned(),
         Column::Failover => {
             let rto = data.stated().rto().as_ref().and_then(|r| r.value().copied());

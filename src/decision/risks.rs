@@ -282,7 +282,8 @@ fn risk<'a>(design: &'a Design<'a>, group: Group<'a>) -> Risk<'a> {
         (Some(finding), None) => of_rule(finding.rule.id),
         (None, None) => None,
     };
-    let mut words = headline.and_then(|h| (h.text)(&case)).unwrap_or_else(|| fallback_text(design.world, &findings, &claims));
+    let mut words =
+        headline.and_then(|h| (h.text)(&case)).unwrap_or_else(|| fallback_text(design.world, &findings, &claims));
     if let Some(first) = findings.first().filter(|_| words.consequence.is_empty()) {
         words.consequence = format!("{}.", message(design.world, first));
     }
@@ -305,7 +306,8 @@ fn risk<'a>(design: &'a Design<'a>, group: Group<'a>) -> Risk<'a> {
 fn message(world: &System<'_>, f: &Finding) -> String {
     let brief = world.written();
     let named = |text: &str| {
-        let part = brief.service.contains_key(text) || brief.dataset.contains_key(text) || brief.queue.contains_key(text);
+        let part =
+            brief.service.contains_key(text) || brief.dataset.contains_key(text) || brief.queue.contains_key(text);
         part || f.at.iter().any(|at| at.id.is_some_and(|id| id.text() == text))
     };
     let word = |word: &str| {

@@ -20,13 +20,9 @@ pub fn needs_quorum(o: &OperationView<'_>) -> bool {
     o.dataset.read_needs_quorum(Some(o), &mut Provenance::new()).is_some()
 }
 
-
 /// The clause that limits how stale the reads of a dataset may be, if all of them promise read-your-writes.
 pub(crate) fn session_limit(d: &DatasetView<'_>) -> &'static str {
-    let own = |o: &OperationView<'_>| {
-        matches!(o.stated().consistency(), Some(Consistency::Session(all)) if all.contains(&Guarantee::Ryw))
-    };
+    let own = |o: &OperationView<'_>| matches!(o.stated().consistency(), Some(Consistency::Session(all)) if all.contains(&Guarantee::Ryw));
     let mut stale = d.operations().filter(|o| in_partition(o) == Some(UnderPartition::StaleRead)).peekable();
     if stale.peek().is_some() && stale.all(|o| own(&o)) { " (but must include the client's own writes)" } else { "" }
 }
-

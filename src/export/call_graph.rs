@@ -1,13 +1,11 @@
 //! The call graph of the record in Mermaid, with the timeout and the attempts of each call.
 
-
 use std::fmt::Write;
 
 use super::diagram;
 use super::escape::mermaid as label;
 
 use crate::numbers::System;
-
 
 /// With more calls than this, the record draws only the paths with the highest retry amplification.
 pub(super) const MOST_IN_DETAIL: usize = 20;

@@ -103,7 +103,8 @@ impl Chart {
     }
 
     fn source(&self) -> String {
-        let name = |at: usize| self.nodes.get_index(at).map_or_else(String::new, |((kind, _), _)| format!("{kind}{at}"));
+        let name =
+            |at: usize| self.nodes.get_index(at).map_or_else(String::new, |((kind, _), _)| format!("{kind}{at}"));
         let mut text = format!("flowchart {}\n", if self.longest_chain() > LONGEST_HORIZONTAL { "TD" } else { "LR" });
         for (at, shape) in self.nodes.values().enumerate() {
             let _ = writeln!(text, "  {}{shape}", name(at));

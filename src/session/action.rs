@@ -85,6 +85,7 @@ actions! {
     ExploreAll = "explore-all",
     Charts = "charts",
     Table = "table",
+    NextKind = "next-kind",
     Found = "last-sweep",
     Verify = "verify",
     Files = "files",

@@ -298,6 +298,12 @@ impl App {
         if paged && self.scroll(action) {
             return Vec::new();
         }
+        if action == Action::NextKind {
+            let mut effects = self.tell();
+            self.draft_changed = self.field.rewrite(|cursor| self.session.next_kind(cursor));
+            effects.extend(self.tell());
+            return effects;
+        }
         if action == Action::Help {
             self.offsets.insert("help", 0);
         }

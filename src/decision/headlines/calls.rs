@@ -267,7 +267,10 @@ pub(super) fn overloaded(c: &Case<'_>) -> Option<RiskText> {
     };
     Some(RiskText {
         headline: format!("the peak load overloads {name}"),
-        consequence: format!("It receives {}{load} and can handle {capacity}.{more}", if s.load_is_upper_bound() { "up to " } else { "" }),
+        consequence: format!(
+            "It receives {}{load} and can handle {capacity}.{more}",
+            if s.load_is_upper_bound() { "up to " } else { "" }
+        ),
         requirement: format!("{name} must handle {load}"),
         question: format!("How should {name} handle the peak load?"),
         task: format!("how {name} handles the peak load"),

@@ -190,7 +190,11 @@ pub(super) fn two_leaders(c: &Case<'_>) -> Option<RiskText> {
     };
     Some(RiskText {
         headline: format!("{name} can have two active {who}s"),
-        consequence: if lock.is_some() && c.has(&["LCK-01", "LCK-08"]) { String::new() } else { format!("After a pause, the old {who} continues to write.") },
+        consequence: if lock.is_some() && c.has(&["LCK-01", "LCK-08"]) {
+            String::new()
+        } else {
+            format!("After a pause, the old {who} continues to write.")
+        },
         requirement: format!("only one {who} may write"),
         question: format!("How should the old {who} of {name} be fenced?"),
         task: format!("how the old {who} of {name} is fenced"),

@@ -7,7 +7,8 @@ use super::sequence::sequence;
 use super::subject::{Subject, shared};
 use crate::brief::record::in_prose;
 use crate::brief::{
-    CapStance, Consistency, FailureMode, Guarantee, Invariant, InvariantGuard, Level, PacelcElse, Sli, Stance, UnderPartition,
+    CapStance, Consistency, FailureMode, Guarantee, Invariant, InvariantGuard, Level, PacelcElse, Sli, Stance,
+    UnderPartition,
 };
 use crate::decision::prose::{self, Paragraph, beside, list, not_stated, sentence, share, stated_time, time};
 use crate::decision::{by_pause, in_partition, warns};

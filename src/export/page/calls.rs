@@ -189,8 +189,10 @@ fn missing(p: &Page<'_>, calls: &[CallView<'_>]) -> String {
 pub fn idempotency_transactions(p: &Page<'_>) -> String {
     let w = p.world;
     let mut out = Paragraph::default();
-    let writing: Vec<CallView<'_>> =
-        w.calls().filter(|c| c.carried().iter().any(OperationView::writes) || c.stated().idempotency().is_some()).collect();
+    let writing: Vec<CallView<'_>> = w
+        .calls()
+        .filter(|c| c.carried().iter().any(OperationView::writes) || c.stated().idempotency().is_some())
+        .collect();
     let keyed: Vec<&CallView<'_>> =
         writing.iter().filter(|c| c.idempotency_mode().value == Some(IdempotencyMode::Keyed)).collect();
     let (safe, unsafe_ones) = repeated(p);

@@ -5,7 +5,8 @@ use super::subject::{Subject, shared};
 use super::{Page, focus};
 use crate::brief::{CapStance, Id, Or, ReadPath, Scheme, ShedKind, VoteRule};
 use crate::decision::prose::{
-    Paragraph, beside, capital, codes, count, list, not_stated, rate, share, stated_rate, stated_share, stated_time, thousands, time,
+    Paragraph, beside, capital, codes, count, list, not_stated, rate, share, stated_rate, stated_share, stated_time,
+    thousands, time,
 };
 use crate::export::block::Table;
 use crate::export::escape::{code, markdown};
@@ -279,7 +280,8 @@ pub fn locks(p: &Page<'_>) -> String {
         let token = l.stated().fencing().as_ref().and_then(|f| f.token);
         let fenced = token.map(|t| if t.word() == "none" { "has no fencing token" } else { "has a fencing token" });
         let facts: Vec<String> = lease.into_iter().chain(held).chain(fenced.map(str::to_owned)).collect();
-        let who = if protects.is_empty() && timing.is_empty() { format!("The lock {}", code(l.id)) } else { "It".to_owned() };
+        let who =
+            if protects.is_empty() && timing.is_empty() { format!("The lock {}", code(l.id)) } else { "It".to_owned() };
         if !facts.is_empty() {
             out.say(format!("{who} {}.", list(&facts)));
         } else if who != "It" {
@@ -304,7 +306,9 @@ pub fn queues_caches(p: &Page<'_>) -> String {
             (Some(drain), Some(age)) => {
                 format!("{name} drains its largest backlog in {}; its messages expire after {age}.", drain.beside(&age))
             }
-            (None, Some(age)) => format!("Messages in {name} expire after {age}; how fast a backlog drains is not stated."),
+            (None, Some(age)) => {
+                format!("Messages in {name} expire after {age}; how fast a backlog drains is not stated.")
+            }
             _ if q.stated().max_age().is_some() => format!("Messages in {name} do not expire."),
             _ => format!("Not stated: how long {name} keeps its messages."),
         });
@@ -318,7 +322,8 @@ pub fn queues_caches(p: &Page<'_>) -> String {
         let store = c.stated().store().as_ref().map_or_else(|| "its store".to_owned(), |store| code(store));
         let hits = c.stated().hit_ratio().map(stated_share);
         let with = hits.as_ref().map_or_else(String::new, |hits| format!(", which answers {hits} of the reads,"));
-        let (load, empty) = (per_second(Some(&f.amount)), format!("If {}{with} is empty, {store} receives", code(c.id)));
+        let (load, empty) =
+            (per_second(Some(&f.amount)), format!("If {}{with} is empty, {store} receives", code(c.id)));
         out.say(match per_second(f.target.as_ref()) {
             Some(most) => beside(load, Some(most), |load, most| format!("{empty} {load} and can handle {most}.")),
             None => format!("{empty} all of them; its capacity is not stated."),

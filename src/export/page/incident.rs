@@ -29,7 +29,8 @@ pub(super) fn note(p: &Page<'_>) -> Option<String> {
         let head = format!("**Incident: {head}** {}", seen.end()).trim_end().to_owned();
         return Some(shed.map_or_else(|| head.clone(), |shed| format!("{head}\n\n**Mitigation.** {shed}")));
     };
-    let measured = Asked::find(cause.id).is_some_and(|(asked, _)| stored::answers(brief).get(&asked) == Some(Answer::Yes));
+    let measured =
+        Asked::find(cause.id).is_some_and(|(asked, _)| stored::answers(brief).get(&asked) == Some(Answer::Yes));
     let certainty = if measured {
         "A measurement confirmed it.".to_owned()
     } else {

@@ -9,8 +9,8 @@ use crate::brief::{
     CapStance, ConflictPolicy, DegradedMode, Fallback, Id, Or, ReadPath, Reconcile, Rejoin, Scheme, UnderPartition,
     VersionSource,
 };
-use crate::decision::{in_partition, session_limit};
 use crate::decision::prose::{Paragraph, beside, codes, count, not_stated, stated_time, time};
+use crate::decision::{in_partition, session_limit};
 use crate::export::escape::code;
 use crate::numbers::facts::{CallView, DatasetView};
 
@@ -67,7 +67,11 @@ fn sides(p: &Page<'_>, d: &DatasetView<'_>, who: &Subject) -> String {
     let (failing, stale) = (with(UnderPartition::Fail), with(UnderPartition::StaleRead));
     let scheme = d.replication().scheme().value.filter(|_| d.replication().scheme().stated());
     let of = if who.text.is_empty() { String::new() } else { format!(" of {}", who.text) };
-    let may = if stale.is_empty() { String::new() } else { format!("{} may return stale data{}", codes(&stale), session_limit(d)) };
+    let may = if stale.is_empty() {
+        String::new()
+    } else {
+        format!("{} may return stale data{}", codes(&stale), session_limit(d))
+    };
     if accepts_both(d) {
         out.say(format!("Both sides accept writes to {}.", who.text));
         out.say(conflicts(d));

@@ -38,7 +38,7 @@ pub fn phases(p: &Page<'_>) -> String {
     let budget = slo.as_ref().and_then(|s| p.value("D01", "time", &s.at));
     let spent = |x: &PhaseView<'_>| slo.as_ref().and_then(|s| of_phase(x, s)).map(|s| share(s.spent));
     let noticed = |x: &PhaseView<'_>| slo.as_ref().and_then(|s| of_phase(x, s)).map(|s| time(s.noticed));
-if let [only] = all.as_slice() {
+    if let [only] = all.as_slice() {
         let reach = only.stated().share().map(|s| format!(" receives {} of the traffic", Shown::Share(s.get())));
         let bake = only.stated().bake().map(|b| format!(" for {}", stated_time(b)));
         let who = if reach.is_some() { "It".to_owned() } else { code(only.id) };
@@ -71,7 +71,14 @@ if let [only] = all.as_slice() {
     let cost = budget.map_or_else(String::new, |ms| {
         format!("Error budget ({}) used if all its requests fail", time(ms).cell(&OtherRows))
     });
-    let head = ["Phase", "Traffic", "Bake time", "Exit gate", "Failure noticed after", if cost.is_empty() { "Error budget" } else { cost.as_str() }];
+    let head = [
+        "Phase",
+        "Traffic",
+        "Bake time",
+        "Exit gate",
+        "Failure noticed after",
+        if cost.is_empty() { "Error budget" } else { cost.as_str() },
+    ];
     let mut table = Table::new(&head);
     for x in all.iter().take(ROWS) {
         let text = |t: Option<String>| t.unwrap_or_else(|| OPEN.to_owned());
@@ -81,7 +88,7 @@ if let [only] = all.as_slice() {
             text(x.stated().bake().map(|b| stated_time(b).cell().to_owned())),
             text(x.stated().exit_gate().as_deref().map(markdown)),
             noticed(x).map_or_else(String::new, |after| after.cell(&OtherRows).to_owned()),
-spent(x).map_or_else(String::new, |spent| spent.cell(&OtherRows).to_owned()),
+            spent(x).map_or_else(String::new, |spent| spent.cell(&OtherRows).to_owned()),
         ]);
     }
     let more = p.more(all.len().saturating_sub(ROWS), "phase", "phases", "phases");

@@ -187,6 +187,7 @@ pub static BINDINGS: &[Binding] = &[
     b(Text, &["esc"], Close, "leave", "Leave the field; the text is kept for next time"),
     b(Text, &["down"], Down, "choose an example", "Leave the field for the list below it"),
     b(Text, &["ctrl-t"], Table, "", "In the Guide: list all fields that the answer sets"),
+    b(Text, &["ctrl-n"], NextKind, "", "In the line of services: change the kind of the part at the cursor"),
     b(Text, &["tab"], NextField, "", "Next field"),
     b(Text, &["shift-tab", "alt-left"], PrevField, "back", "Previous field, or back"),
     b(Area, &["tab", "ctrl-s"], Accept, "accept", "Accept the text"),

@@ -11,7 +11,7 @@ use crate::session::analysis;
 use crate::session::dialog::Dialog;
 use crate::session::outline::Typed;
 use crate::session::view_model::{Difference, Number};
-use crate::session::{Screen, Side};
+use crate::session::{Action, Screen, Side};
 use crate::text::count;
 use crate::tui::app::{App, Moves};
 use crate::tui::layout::Regions;
@@ -149,6 +149,9 @@ fn follows(app: &mut App, area: Rect) -> Vec<Line<'static>> {
             Some(Ok(difference)) if !difference.tree.is_empty() => {
                 let mut lines: Vec<Line<'static>> =
                     difference.tree.iter().flat_map(|line| wrapped(line, cells, Role::Text, t)).collect();
+                let key = app.keymap.key_of(app.contexts(), Action::NextKind);
+                let hint = key.map(|key| format!("{key} changes the kind of the part at the cursor."));
+                lines.extend(hint.iter().flat_map(|hint| wrapped(hint, cells, Role::Muted, t)));
                 lines.extend(written(difference, lines.len(), area, t));
                 lines
             }

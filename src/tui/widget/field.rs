@@ -36,6 +36,15 @@ impl Field {
         &self.text
     }
 
+    /// Replaces the text and the cursor, which is a byte offset, with the result of `change`. False if there is none.
+    pub(crate) fn rewrite(&mut self, change: impl FnOnce(usize) -> Option<(String, usize)>) -> bool {
+        let Some((text, cursor)) = change(self.cursor).filter(|(text, at)| text.is_char_boundary(*at)) else {
+            return false;
+        };
+        *self = Field { text, cursor, selected: false };
+        true
+    }
+
     /// Inserts text at the cursor; line ends become spaces, since the field has one line.
     pub fn insert(&mut self, text: &str) {
         let one = text.trim_end_matches('\n').replace('\n', " ");

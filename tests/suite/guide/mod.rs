@@ -1,1 +1,6 @@
 //! The guide, on systems that users bring.
+
+mod keys;
+mod options;
+mod parts;
+mod tasks;

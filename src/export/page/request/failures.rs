@@ -52,8 +52,8 @@ fn failed_call(p: &Page<'_>, call: &CallView<'_>) -> String {
 
 fn unanswered_call(call: &CallView<'_>) -> String {
     let unsure = |on: &RetryOn| matches!(on, RetryOn::Timeout | RetryOn::UnavailableAfterSend);
-    let retried = call.stated_retries().is_some()
-        && call.stated().retry_on().as_ref().is_none_or(|on| on.iter().any(unsure));
+    let retried =
+        call.stated_retries().is_some() && call.stated().retry_on().as_ref().is_none_or(|on| on.iter().any(unsure));
     let stated = call.stated().idempotency().as_ref().is_some_and(|i| i.mode.is_some());
     let key = if stated { "there is no idempotency key" } else { "no idempotency key is stated" };
     match call.idempotency_mode().value {
@@ -92,7 +92,8 @@ fn publish(p: &Page<'_>, service: &ServiceView<'_>, queue: &QueueView<'_>, store
     let relays = |t: &crate::numbers::facts::TransactionView<'_>| {
         *t.stated().protocol() == Some(TxnProtocol::Outbox) || t.stated().outbox().is_some()
     };
-    let outbox = *queue.stated().kind() == Some(QueueKind::DbOutbox) || p.world.transactions().any(|t| about(&t) && relays(&t));
+    let outbox =
+        *queue.stated().kind() == Some(QueueKind::DbOutbox) || p.world.transactions().any(|t| about(&t) && relays(&t));
     let fails = match store {
         _ if outbox => "the message stays in the outbox and is sent later".to_owned(),
         Some(store) => format!("**the change in {} has no message**: no outbox is stated", code(&store)),

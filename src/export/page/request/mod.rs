@@ -23,7 +23,8 @@ pub(super) fn request(p: &Page<'_>) -> String {
     let shown = &steps[..steps.len().min(MOST)];
     let mut text = Paragraph::default();
     let several = p.world.stated().workload().len() > 1;
-    let who = if several { format!("A request of the kind {}", code(&workload)) } else { "A request that writes".to_owned() };
+    let who =
+        if several { format!("A request of the kind {}", code(&workload)) } else { "A request that writes".to_owned() };
     text.say(format!("{who} takes these steps."));
     let mut acting = IndexSet::new();
     if shown.iter().any(|step| !matches!(step, Step::Deliver(..)) && !acting.insert(step.ends().0)) {

@@ -15,7 +15,11 @@ pub(super) enum Step<'a> {
     Call(CallView<'a>),
     Write(ServiceView<'a>, DatasetView<'a>),
     /// `store` is the dataset that the service also writes.
-    Publish { service: ServiceView<'a>, queue: QueueView<'a>, store: Option<Id> },
+    Publish {
+        service: ServiceView<'a>,
+        queue: QueueView<'a>,
+        store: Option<Id>,
+    },
     Deliver(QueueView<'a>, ServiceView<'a>),
 }
 

@@ -1,0 +1,99 @@
+//! The typed line of parts, and the document of the system that it describes.
+
+use dsbench::brief::{self, Brief};
+use dsbench::findings::check_brief;
+
+use super::keys::Say::{Label, Text};
+use super::keys::{NEW, assert_shows, document, question, session, type_text};
+use crate::support::app::{app_with, walk};
+
+const SHOP: &str = "shop -> orders -> postgres; orders -> kafka -> billing -> stripe";
+const PARTS: &str = "Which services";
+
+fn at_the_line() -> dsbench::tui::app::App {
+    let mut app = app_with("");
+    walk(&mut app, "<cr><cr>");
+    app
+}
+
+#[test]
+fn a_line_that_is_not_understood_says_where_and_why_and_keeps_the_text() {
+    for (text, why) in [("shop -> -> orders", "shop"), ("shop -> bank:vault", "a kind is service, external")] {
+        let mut app = at_the_line();
+        type_text(&mut app, text);
+        walk(&mut app, "<cr>");
+        assert!(question(&app).is_some_and(|q| q.contains(PARTS)), "{text}");
+        assert_eq!(app.field.text(), text);
+        assert_shows(&mut app, &[why]);
+        assert!(app.session.doc.brief().service.is_empty(), "{text}");
+    }
+}
+
+#[test]
+fn one_key_changes_the_kind_of_a_part() {
+    let mut app = at_the_line();
+    type_text(&mut app, "shop -> bank");
+    walk(&mut app, "<ctrl-n>");
+    assert_eq!(app.field.text(), "shop -> bank:external");
+    walk(&mut app, "<cr>");
+    assert_eq!(app.session.doc.brief().get("service.bank.external"), Some(true.into()));
+}
+
+#[test]
+fn enter_alone_reaches_a_document_that_names_the_hazards() {
+    let text = document(&session(NEW, &[(PARTS, Text(SHOP))]));
+    let opening = text.split("## 1 ").next().unwrap();
+    assert!(opening.contains("Largest risk: `stripe` can execute one request twice.**"), "{opening}");
+    assert!(opening.contains("`orders` can store a change and lose its message"), "{opening}");
+    for part in ["sequenceDiagram", "no idempotency key is stated", "no outbox is stated", "[(\"postgres", "[[\"kafka"]
+    {
+        assert!(text.contains(part), "no {part}:\n{text}");
+    }
+    for invented in ["is fenced.", "deadline is passed on", "dead-letter"] {
+        assert!(!text.contains(invented), "{invented}:\n{text}");
+    }
+}
+
+#[test]
+fn protections_that_the_user_states_remove_the_hazards() {
+    let script = [(PARTS, Text(SHOP)), ("in step", Label("Outbox")), ("same request twice", Label("Idempotency key"))];
+    let app = session(NEW, &script);
+    let open = check_brief(app.session.doc.brief(), None).open;
+    assert!(!open.iter().any(|f| ["TXN-10", "IDM-08"].contains(&f.rule.id)), "{open:#?}");
+    let text = document(&app);
+    assert!(text.contains("stays in the outbox") && text.contains("same idempotency key"), "{text}");
+}
+
+#[test]
+fn kinds_of_request_divide_the_load_at_a_fork() {
+    let line = "app -> menu, orders; orders -> stripe";
+    let undivided = document(&session(NEW, &[(PARTS, Text(line)), ("peak request rate", Text("1000/s"))]));
+    assert!(undivided.contains("orders<br/>up to 1,000/s"), "{undivided}");
+    let kinds = Text("browse 85%: menu; order 15%: orders");
+    let divided =
+        document(&session(NEW, &[(PARTS, Text(line)), ("peak request rate", Text("1000/s")), ("divide", kinds)]));
+    assert!(divided.contains("orders<br/>150/s") && divided.contains("`browse` (850 requests/s"), "{divided}");
+}
+
+fn missing(brief: &Brief) -> Vec<String> {
+    let all = dsbench::findings::required::required(&dsbench::numbers::System::new(brief));
+    all.into_iter().filter(|answer| !answer.met).map(|answer| answer.path).collect()
+}
+
+#[test]
+fn a_fix_causes_no_missing_answer() {
+    let mut caused = Vec::new();
+    for line in [SHOP, "checkout -> payments -> stripe, postgres", "api -> cache -> db", "a -> db; a -> b -> db"] {
+        let app = session(NEW, &[(PARTS, Text(line))]);
+        let before = app.session.doc.brief();
+        let open = missing(before);
+        for finding in check_brief(before, None).open.iter().filter(|f| !f.rule.absence) {
+            let Some(fix) = finding.fixes.first() else { continue };
+            let mut after = before.clone();
+            brief::apply(&mut after, &fix.edits).unwrap();
+            let new = missing(&after).into_iter().filter(|path| !open.contains(path));
+            caused.extend(new.map(|path| format!("{line}: {} needs {path}", finding.rule.id)));
+        }
+    }
+    assert!(caused.is_empty(), "{caused:#?}");
+}
