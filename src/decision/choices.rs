@@ -106,7 +106,8 @@ fn replicas(d: &DatasetView<'_>) -> Option<Choice> {
         return Some(Choice { text, stated: r.stated().custom_reason().clone(), ..Choice::default() });
     }
     let fields = vec![d.at.field("replication.").to_string()];
-    let places = placement_text(d).map_or(String::new(), |p| format!(" in {p}"));
+    let places =
+        placement_text(d).filter(|_| r.stated().placement().is_some()).map_or(String::new(), |p| format!(" in {p}"));
     let mut text = format!("{name} has {}{places}.", prose::counted(n, "replica"));
     let memory = matches!(
         r.ack_level().value,
@@ -404,14 +405,9 @@ pub fn so_far(design: &Design<'_>) -> Option<String> {
     let mut paths: Vec<FieldRef> = Vec::new();
     if let Some(d) = &design.data {
         let r = d.replication();
-        if let (true, Some(n), Some(w)) = (r.scheme().stated() && r.n().stated(), r.n().value, r.w().value) {
+        if r.scheme().stated() && r.n().stated() {
             paths.push(r.scheme().at);
-            let quorum = if r.scheme().value.is_some_and(Scheme::is_consensus) && n > 1 {
-                format!(" and a write quorum of {}", count(w))
-            } else {
-                String::new()
-            };
-            said.push(format!("{} has {}{quorum}.", code(d.id), prose::counted(n, "replica")));
+            said.extend(replicas(d).map(|choice| choice.text));
         }
         said.extend(partition(d).filter(|_| d.cap_on_partition().stated()).map(|c| c.text));
     }

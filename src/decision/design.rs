@@ -7,7 +7,7 @@ use crate::model_check::claims::Checked;
 use crate::numbers::facts::{CallView, DatasetView, ServiceView, SloView, WorkloadView, region_of};
 use crate::numbers::{FieldRef, Figure, Origin, Provenance, System, derive_in};
 use crate::rules::required::{Awaited, unanswered};
-use crate::rules::{FindingSummaries, FindingSummary, Report, Severity, keys};
+use crate::rules::{FindingSummaries, FindingSummary, Grade, Listed, Report, Severity, keys};
 
 #[derive(Debug)]
 pub struct Design<'a> {
@@ -92,6 +92,21 @@ impl<'a> Design<'a> {
             || (n.value > Some(1) && open(placed.stated(), placed.at))
             || d.stated().operation().is_empty()
             || undecided
+    }
+
+    /// Whether a counterexample needs a default that `check` reports as an open point, so that it proves nothing yet.
+    pub(crate) fn is_open_point(&self, checked: &Checked) -> bool {
+        let same = |at: &FieldRef| (at.kind, at.id) == (checked.claim.at.kind, checked.claim.at.id);
+        let about = || self.report.open.iter().filter(|f| f.at.first().is_some_and(same) && f.rule.harm() == 1);
+        let assumed = |at: FieldRef| checked.claim.trace.assumed().any(|input| input.at == at);
+        let is_failover = |at: &FieldRef| at.field.starts_with("replication.failover.");
+        about().all(|f| f.grade() != Grade::Error)
+            && about().any(|f| f.waits_for().into_iter().filter(is_failover).any(assumed))
+    }
+
+    /// The claims that a model check has violated with stated values.
+    pub(crate) fn violated(&self) -> impl Iterator<Item = &'a Checked> {
+        self.checked.iter().filter(|c| c.steps().is_some() && !self.is_open_point(c))
     }
 
     /// The same brief after some edits; None where they cannot be applied.

@@ -5,7 +5,7 @@ use super::design::{Design, number};
 use super::headlines::retrying;
 use super::prose::{self, capital};
 use super::risks::Risk;
-use super::variants::{everywhere, variants};
+use super::variants::{Side, everywhere, replaced, variants};
 use crate::brief::escape::{code, markdown};
 use crate::brief::{Changes, Edit, OptionVerdict, Span, Value};
 use crate::model_check::claims::all_hold;
@@ -110,6 +110,11 @@ pub fn fixes(design: &Design<'_>, before: &FindingSummaries, risk: &Risk<'_>) ->
             better.truncate(1);
             better.extend(weaker_claim(risk));
         }
+        if better.first().is_some_and(|fix| replaced(design.world, &fix.edits).is_some())
+            && let Some(smaller) = same_product(design, &trial, risk)
+        {
+            better.insert(0, smaller);
+        }
         all = better;
     }
     all.retain(|fix| !is_rejected(design, &fix.edits));
@@ -168,6 +173,21 @@ fn redesigns_for_claims(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>)
     all.sort_by_key(|fix| fix.touches == Touches::Promise);
     all.truncate(2);
     all
+}
+
+/// A variant that keeps the product and stops the loss of writes, though not every stale read.
+fn same_product(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>) -> Option<Fix> {
+    let finding = risk.findings.iter().find(|f| f.rule.id == "FLV-02")?;
+    let data = design.world.dataset(&finding.at.first()?.id?)?;
+    let works = |edits: &[Edit]| {
+        let keeps = replaced(design.world, edits).is_none() && !is_rejected(design, edits);
+        keeps && design.after(edits).is_some_and(|after| trial.is_harmless(&after))
+    };
+    let v = variants(&data)
+        .into_iter()
+        .find(|v| v.side == Side::Stronger && v.touches == Touches::Design && works(&v.edits))?;
+    let effect = "Acknowledged writes then survive a failover; during one, a read can still miss them.".to_owned();
+    Some(Fix { text: v.task, edits: v.edits, touches: v.touches, effect })
 }
 
 /// The fix that spreads replicas over three regions or zones, with the name of the dataset.

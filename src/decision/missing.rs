@@ -205,7 +205,9 @@ fn timeouts(d: &Design<'_>) -> String {
 
 /// Explains how the deadline limits each attempt.
 fn wait(d: &Design<'_>) -> Option<String> {
-    let call = d.path.first()?;
+    let Some(call) = d.path.first() else {
+        return Some("Without a timeout, a slow service also stops its callers.".to_owned());
+    };
     let attempts = call.retry().attempts;
     let deadline = d.workload.as_ref()?.deadline();
     let Some(deadline) = deadline.value.filter(|_| deadline.stated()) else {
@@ -266,16 +268,25 @@ fn objective(d: &Design<'_>) -> Option<String> {
 }
 
 fn recovery(d: &Design<'_>) -> String {
-    d.data.as_ref().map_or("RPO and RTO".to_owned(), |d| format!("RPO and RTO of {}", code(d.id)))
+    let open = |field: &str| {
+        d.missing.iter().filter_map(|path| path.strip_prefix("dataset.")?.strip_suffix(field)).collect::<Vec<_>>()
+    };
+    let fields = [(".rpo", "RPO"), (".rto", "RTO"), (".backup", "backup")];
+    let Some(id) = fields.iter().find_map(|(field, _)| open(field).first().copied()) else {
+        return "RPO and RTO".to_owned();
+    };
+    let names: Vec<&str> =
+        fields.iter().filter(|(field, _)| open(field).contains(&id)).map(|(_, name)| *name).collect();
+    format!("{} of {}", prose::capital(&prose::list(&names)), code(id))
 }
 
 #[allow(clippy::unnecessary_wraps)] // One signature for all reasons.
 fn backup(d: &Design<'_>) -> Option<String> {
     let planned = d.data.as_ref().is_some_and(|d| d.stated().backup().is_some());
     Some(if planned {
-        "They decide how often a backup is taken.".to_owned()
+        "Recovery targets decide how often a backup is taken.".to_owned()
     } else {
-        "They determine the backup, and none is planned yet.".to_owned()
+        "Recovery targets determine the backup, and none is planned yet.".to_owned()
     })
 }
 

@@ -195,7 +195,7 @@ fn from_findings<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
         })
     };
     let mut places: Vec<(usize, Result<&'a Checked, &'a Finding>)> = Vec::new();
-    for checked in design.checked.iter().filter(|c| c.steps().is_some()) {
+    for checked in design.violated() {
         let headline = of_claim(checked.claim.property);
         let name = headline.map_or(checked.claim.property.name(), |h| h.rules[0]);
         let at = Some(entity(&checked.claim.at)).filter(|_| headline.is_none_or(|h| !h.together));
@@ -306,6 +306,8 @@ fn risk<'a>(design: &'a Design<'a>, group: Group<'a>) -> Risk<'a> {
 fn message(world: &System<'_>, f: &Finding) -> String {
     let brief = world.written();
     let named = |text: &str| {
+        // An operation is named with its dataset.
+        let text = text.split_once('.').filter(|(of, _)| brief.dataset.contains_key(*of)).map_or(text, |(of, _)| of);
         let part =
             brief.service.contains_key(text) || brief.dataset.contains_key(text) || brief.queue.contains_key(text);
         part || f.at.iter().any(|at| at.id.is_some_and(|id| id.text() == text))

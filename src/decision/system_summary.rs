@@ -1,5 +1,7 @@
 //! The system in short: where requests enter, which services they need, and the goal.
 
+use indexmap::{IndexMap, IndexSet};
+
 use super::case::service_name;
 use super::design::Design;
 use super::prose;
@@ -24,7 +26,7 @@ pub fn paragraph(design: &Design<'_>) -> String {
     said.extend(change(design));
     said.extend(traffic(design));
     said.extend(kinds_of_request(design));
-    said.extend(design.data.as_ref().filter(|_| !design.path.is_empty()).and_then(|d| {
+    said.extend(design.data.as_ref().filter(|d| !entry_uses(design, d)).and_then(|d| {
         let class = class(d).map_or(String::new(), |c| format!(" ({c})"));
         if let Some(regions) = regions(d) {
             return Some(format!("{}{class} is replicated in {regions}.", code(d.id)));
@@ -46,6 +48,13 @@ pub fn paragraph(design: &Design<'_>) -> String {
     });
     said.extend(availability(design));
     said.join(" ")
+}
+
+/// Whether requests reach a dataset without a call, so that the sentence about the entry service names it.
+fn entry_uses(design: &Design<'_>, d: &DatasetView<'_>) -> bool {
+    let uses = |s: &ServiceView<'_>| s.stated().datasets().iter().flatten().any(|of| of.id == *d.id);
+    design.path.is_empty()
+        && (design.entry().is_some_and(|entry| uses(&entry)) || !design.world.services().any(|s| uses(&s)))
 }
 
 /// Whether a text says the same as an earlier one.
@@ -81,7 +90,7 @@ fn traffic(design: &Design<'_>) -> Option<String> {
     };
     let path = &design.path;
     let text = match path.as_slice() {
-        [] => match &design.data {
+        [] => match design.data.as_ref().filter(|d| entry_uses(design, d)) {
             Some(d) => {
                 let size = d.stated().size().map(|s| s.to_string());
                 let about: Vec<String> = class(d).into_iter().chain(size).collect();
@@ -165,17 +174,13 @@ fn calls<'a>(design: &Design<'a>, caller: &ServiceView<'a>) -> Vec<CallView<'a>>
 
 /// "calls `a` and `b`, and sends messages to `c` through `queue`".
 fn call_phrase(calls: &[CallView<'_>]) -> Option<String> {
-    let (mut called, mut sent): (Vec<String>, Vec<String>) = (Vec::new(), Vec::new());
+    let mut called: IndexSet<String> = IndexSet::new();
+    let mut sent: IndexMap<Option<&str>, IndexSet<String>> = IndexMap::new();
     for call in calls {
         let Some(to) = call.callee().map(|s| service_name(&s)) else { continue };
-        let (all, name) = match call.stated().queue() {
-            _ if *call.stated().r#async() != Some(true) => (&mut called, to),
-            Some(queue) => (&mut sent, format!("{to} through {}", code(queue))),
-            None => (&mut sent, to),
-        };
-        if !all.contains(&name) {
-            all.push(name);
-        }
+        let queue = call.stated().queue().as_ref().map(|queue| queue.id.text());
+        let all = if call.is_awaited() { &mut called } else { sent.entry(queue).or_default() };
+        all.insert(to);
     }
     let few = |verb: &str, mut all: Vec<String>| {
         let more = all.len().saturating_sub(NAMED);
@@ -185,7 +190,14 @@ fn call_phrase(calls: &[CallView<'_>]) -> Option<String> {
         }
         (!all.is_empty()).then(|| format!("{verb} {}", prose::list(&all)))
     };
-    let parts: Vec<String> = [few("calls", called), few("sends messages to", sent)].into_iter().flatten().collect();
+    let through = |(queue, to): (Option<&str>, IndexSet<String>)| {
+        let through = queue.map_or_else(String::new, |queue| format!(" through {}", code(queue)));
+        few("sends messages to", Vec::from_iter(to)).map(|sends| sends + &through)
+    };
+    let parts: Vec<String> = few("calls", Vec::from_iter(called))
+        .into_iter()
+        .chain(sent.into_iter().take(NAMED).filter_map(through))
+        .collect();
     (!parts.is_empty()).then(|| parts.join(", and "))
 }
 

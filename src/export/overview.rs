@@ -84,7 +84,8 @@ impl Chart {
         for d in s.stated().datasets().iter().flatten().filter_map(|d| world.dataset(d)) {
             if self.nodes.len() < MOST_NODES || self.nodes.contains_key(&('d', d.id.text())) {
                 let store = self.dataset(&d);
-                self.edge(from, "-->", "", store);
+                let cached = self.edges.iter().any(|(_, arrow, to)| *to == store && arrow.contains("misses"));
+                self.edge(from, "-->", if cached { "writes" } else { "" }, store);
             }
         }
     }

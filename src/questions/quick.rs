@@ -56,7 +56,8 @@ const CANDIDATES: [Candidate; 26] = [
     ask("Q52", Stake::Outage),
     ask("Q09", Stake::Base),
     ask("Q53", Stake::Outage),
-    ask("Q54", Stake::Outage),
+    ask("Q54", Stake::Outage)
+        .when("not (stated(service.{callee}.availability) and service.{callee}.availability > 0.9995)"),
     ask("Q10", Stake::Detail),
     ask("Q13", Stake::Overload),
     ask("Q51", Stake::Base),
@@ -75,7 +76,7 @@ const CANDIDATES: [Candidate; 26] = [
     ask("Q60", Stake::Data),
     ask("Q30", Stake::Data).when("exists(dataset.{repeated_dataset})"),
     ask("Q61", Stake::Outage),
-    ask("Q62", Stake::Outage),
+    ask("Q62", Stake::Data),
     ask("Q63", Stake::Overload),
 ];
 
@@ -136,7 +137,12 @@ pub(super) fn steps(known: &Known, walk: &Walk) -> Vec<Step> {
 /// The stake of a question about a further entity. A store that only holds copies decides little.
 fn further(known: &Known, candidate: &Candidate, names: &Names) -> Stake {
     let dataset = names.entity.strip_prefix("dataset.").and_then(|id| known.brief.dataset.get(id));
-    candidate.stake.min(if dataset.is_none_or(is_record) { Stake::Outage } else { Stake::Detail })
+    candidate.stake.min(match dataset {
+        Some(dataset) if !is_record(dataset) => Stake::Detail,
+        // A promise is not asked for without the replication that has to keep it.
+        Some(_) if candidate.id == "Q51" => Stake::Overload,
+        _ => Stake::Outage,
+    })
 }
 
 /// Whether an open point waits for the answer to an open step.

@@ -37,7 +37,13 @@ pub(super) fn subjects(known: &Known, question: &Question, quick: bool) -> Vec<N
         });
         if quick {
             if scope == Scope::Dataset {
-                ids.sort_by_key(|id| !known.brief.dataset.get(id.as_str()).is_some_and(hazards::is_record));
+                // Records come before copies, and written data before the data that a cache shows to be mostly read.
+                let cached = |id: &str| {
+                    known.brief.cache.values().any(|c| c.store.as_ref().is_some_and(|store| *store.id == *id))
+                };
+                ids.sort_by_cached_key(|id| {
+                    (!known.brief.dataset.get(id.as_str()).is_some_and(hazards::is_record), cached(id))
+                });
             }
             // The kinds of request get their rates from one question about their shares.
             ids.truncate(if question.id == "Q05" || question.scope == Scope::Operation { 1 } else { MOST });

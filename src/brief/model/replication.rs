@@ -124,7 +124,7 @@ record! {
         /// How a replica rejoins after a failure.
         rejoin: Rejoin = H when "if quorum scheme" unstated "vote_immediately" remark "QUO-09 checks it only if it is stated" default r#""vote_immediately""# suggest "catch_up_before_vote (Viewstamped Replication)";
         /// How nodes are replaced for maintenance.
-        maintenance: Maintenance = D unstated "remove_first" default r#""remove_first""# suggest "replace_first (etcd)";
+        maintenance: Maintenance = D unstated "remove_first" default r#""remove_first""# suggest "remove_first (etcd); replace_first where the new member joins as a learner";
         /// How the member list is changed.
         reconfig: Reconfig = D unstated "single_server" default r#""single_server""# suggest "single_server or joint (Raft paper); gossip: each node its own view";
         /// Source of the version that orders writes.

@@ -221,7 +221,11 @@ pub(super) fn outlived(c: &Case<'_>) -> Option<RiskText> {
         |(worst, deadline)| format!("users wait at most {}", deadline.beside(&worst)),
     );
     Some(RiskText {
-        headline: format!("calls to {to} can outlast their caller"),
+        headline: if c.has(&["DDL-03"]) {
+            format!("a slow {to} can block its callers")
+        } else {
+            format!("calls to {to} can outlast their caller")
+        },
         consequence: text,
         requirement: limit,
         question: format!("How long should {from} wait for {to}?"),

@@ -284,7 +284,8 @@ pub fn consistency_model(p: &Page<'_>) -> String {
 
 /// Adds the model check result to `out`, and returns the first counterexample as a diagram.
 fn searched(p: &Page<'_>, out: &mut Paragraph) -> String {
-    let mut broken: Vec<&Checked> = p.checked().iter().filter(|c| c.steps().is_some()).collect();
+    let design = p.argument.design;
+    let mut broken: Vec<&Checked> = design.violated().collect();
     broken.sort_by_key(|c| by_pause(c));
     if let Some(first) = broken.first() {
         let (entity, claim) = first.claim.text.split_once(' ').unwrap_or((&first.claim.text, "holds"));
@@ -298,6 +299,10 @@ fn searched(p: &Page<'_>, out: &mut Paragraph) -> String {
             format!("The steps below violate the claim that {claim}.")
         });
         return first.steps().map_or_else(String::new, sequence);
+    }
+    if let Some(id) = p.checked().iter().find(|c| c.steps().is_some()).and_then(|c| c.claim.at.id) {
+        out.say(format!("Whether {} keeps its guarantees depends on its failover, which is not stated.", code(&id)));
+        return String::new();
     }
     let held = |c: &&Checked| matches!(c.found, Some((SearchVerdict::Held, _))) && is_promised(p, c);
     if let Some((claim, Ok(case))) = p.checked().iter().find(held).map(|c| (&c.claim.text, &c.claim.case)) {

@@ -56,10 +56,12 @@ pub fn replication(p: &Page<'_>) -> String {
         }
     };
     let placed = |d: &DatasetView<'_>| d.stated().replication().as_ref().is_some_and(|r| r.placement.is_some());
-    let several = |d: &DatasetView<'_>| d.replication().n().value.unwrap_or(1) > 1 && !is_external_or_custom(d);
+    let several = |d: &DatasetView<'_>| {
+        d.replication().n().value.unwrap_or(1) > 1 && !is_external_or_custom(d) && focus::scheme(d).is_some()
+    };
     // Without a leader, the read quorum says where reads go.
     let led = |d: &DatasetView<'_>| d.replication().scheme().value != Some(Scheme::LeaderlessQuorum);
-    lacking("the replication scheme", &|d| !d.replication().scheme().stated());
+    lacking("the replication scheme", &|d| focus::scheme(d).is_none());
     lacking("the placement", &|d| several(d) && !placed(d));
     lacking("the read path", &|d| several(d) && led(d) && !d.replication().read_path().stated());
     let of = |ids: &[&Id]| if ids.len() == data.len() { String::new() } else { format!(" of {}", codes(ids)) };
@@ -73,8 +75,7 @@ fn is_external_or_custom(d: &DatasetView<'_>) -> bool {
 
 fn replication_text(p: &Page<'_>, d: &DatasetView<'_>, who: &Subject) -> String {
     let r = d.replication();
-    let scheme = r.scheme();
-    let (Some(scheme), true) = (scheme.value, scheme.stated()) else { return String::new() };
+    let Some(scheme) = focus::scheme(d) else { return String::new() };
     let mut out = Paragraph::default();
     match scheme {
         Scheme::None => {
@@ -214,7 +215,7 @@ fn compared(p: &Page<'_>, data: &[DatasetView<'_>]) -> String {
     let mut table = Table::new(&["Dataset", "Replicas", "Write quorum", "RPO", "During a partition"]);
     for d in data.iter().take(MOST) {
         let r = d.replication();
-        let counted = !is_external_or_custom(d) && r.scheme().stated();
+        let counted = !is_external_or_custom(d) && focus::scheme(d).is_some();
         let number = |n: Option<u64>| n.filter(|_| counted).map_or_else(|| OPEN.to_owned(), |n| n.to_string());
         let rpo = match d.stated().rpo() {
             Some(Or::A(rpo)) => stated_time(*rpo).cell().to_owned(),
@@ -326,7 +327,7 @@ pub fn queues_caches(p: &Page<'_>) -> String {
             (per_second(Some(&f.amount)), format!("If {}{with} is empty, {store} receives", code(c.id)));
         out.say(match per_second(f.target.as_ref()) {
             Some(most) => beside(load, Some(most), |load, most| format!("{empty} {load} and can handle {most}.")),
-            None => format!("{empty} all of them; its capacity is not stated."),
+            None => format!("{empty} all reads; its capacity is not stated."),
         });
     }
     out.end()

@@ -1,6 +1,6 @@
 //! The entities that a short document names first.
 
-use crate::brief::Size;
+use crate::brief::{Scheme, Size};
 use crate::decision::class_rank;
 use crate::numbers::System;
 use crate::numbers::facts::DatasetView;
@@ -14,4 +14,11 @@ pub fn datasets<'a>(w: &'a System<'a>) -> Vec<DatasetView<'a>> {
         rank(a).cmp(&rank(b)).then(size(b).total_cmp(&size(a))).then_with(|| a.id.cmp(b.id))
     });
     all
+}
+
+/// The replication scheme, unless it is only the usual one of a product that the brief names and says no more about.
+pub(super) fn scheme(d: &DatasetView<'_>) -> Option<Scheme> {
+    let r = d.replication();
+    let described = d.stated().replication().as_ref().is_some_and(|stated| stated.scheme.is_some()) || r.n().stated();
+    r.scheme().value.filter(|scheme| r.scheme().stated() && (described || *scheme == Scheme::ExternalManaged))
 }

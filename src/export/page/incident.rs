@@ -3,7 +3,7 @@
 use super::Page;
 use crate::decision::prose::{Paragraph, list, lower_first, sentence};
 use crate::diagnose::shedding::{self, Shedding};
-use crate::diagnose::{Answer, Asked, incident as stored};
+use crate::diagnose::{Answer, Asked, Ranking, incident as stored};
 use crate::export::escape::markdown;
 
 /// None unless the brief describes an incident.
@@ -12,8 +12,11 @@ pub(super) fn note(p: &Page<'_>) -> Option<String> {
     let incident = stored::incident(brief)?;
     let symptoms: Vec<String> = incident.symptoms.iter().flatten().map(|s| s.in_prose()).collect();
     let diagnosis = stored::of(brief);
-    let likely = diagnosis.trees.iter().find(|t| t.ranking.supported()).and_then(|t| t.ranking.leader());
-    let cause = stored::cause(brief).or(likely.map(|standing| standing.hypothesis));
+    let rankings = || diagnosis.trees.iter().map(|tree| &tree.ranking);
+    let likely = rankings().find(|r| r.supported()).and_then(Ranking::leader).map(|standing| standing.hypothesis);
+    let found = stored::cause(brief).or(likely);
+    let first = rankings().filter(|r| !r.none_fits()).find_map(Ranking::leader).map(|standing| standing.hypothesis);
+    let cause = found.or(first.filter(|_| incident.cause.is_none()));
     if symptoms.is_empty() && cause.is_none() && incident.cause.is_none() {
         return None;
     }
@@ -37,11 +40,21 @@ pub(super) fn note(p: &Page<'_>) -> Option<String> {
         format!("It is not confirmed yet. To confirm it: {}", sentence(&lower_first(cause.confirmed_by)))
     };
     let said = |text: &str| crate::decision::prose::capital(&sentence(text));
+    let name = markdown(&lower_first(cause.name));
+    let (head, lead, condition) = if found.is_some() {
+        (name, String::new(), "")
+    } else {
+        ("the cause is not known yet".to_owned(), format!("The first hypothesis is {name}. "), "If it is confirmed: ")
+    };
+    let mitigation = match (shed, found) {
+        (Some(shed), None) => shed,
+        (shed, _) => format!("{condition}{} {}", said(cause.first), shed.unwrap_or_default()),
+    };
     let parts = [
-        format!("**Incident: {}.** {}", markdown(&lower_first(cause.name)), seen.end()),
-        format!("**Cause.** {} {certainty}", said(cause.meaning)),
-        format!("**Mitigation.** {} {}", said(cause.first), shed.unwrap_or_default()),
-        format!("**Changes.** {}", said(cause.lasting)),
+        format!("**Incident: {head}.** {}", seen.end()),
+        format!("**Cause.** {lead}{} {certainty}", said(cause.meaning)),
+        format!("**Mitigation.** {mitigation}"),
+        format!("**Changes.** {condition}{}", said(cause.lasting)),
     ];
     Some(parts.map(|part| part.trim_end().to_owned()).join("\n\n"))
 }

@@ -65,7 +65,9 @@ fn sides(p: &Page<'_>, d: &DatasetView<'_>, who: &Subject) -> String {
         d.operations().filter(|o| in_partition(o) == Some(wanted)).map(|o| o.id.text()).collect()
     };
     let (failing, stale) = (with(UnderPartition::Fail), with(UnderPartition::StaleRead));
-    let scheme = d.replication().scheme().value.filter(|_| d.replication().scheme().stated());
+    // Without a stated behaviour, only a quorum decides what a side does.
+    let stated = d.stated().cap_on_partition().is_some() || !failing.is_empty() || !stale.is_empty();
+    let scheme = focus::scheme(d).filter(|scheme| stated || scheme.is_consensus());
     let of = if who.text.is_empty() { String::new() } else { format!(" of {}", who.text) };
     let may = if stale.is_empty() {
         String::new()
@@ -149,9 +151,7 @@ pub fn split_brain(p: &Page<'_>) -> String {
     };
     let promoting = |d: &&DatasetView<'_>| {
         let r = d.replication();
-        r.scheme().stated()
-            && r.scheme().value.is_some_and(Scheme::is_single_leader)
-            && !r.failover_fence_old().stated()
+        focus::scheme(d).is_some_and(Scheme::is_single_leader) && !r.failover_fence_old().stated()
     };
     let mut missing = Vec::new();
     let open: Vec<&Id> = data.iter().filter(promoting).map(|d| d.id).collect();
@@ -174,7 +174,7 @@ pub fn split_brain(p: &Page<'_>) -> String {
 fn leaders(d: &DatasetView<'_>, who: &Subject) -> String {
     let mut out = Paragraph::default();
     let r = d.replication();
-    let Some(scheme) = r.scheme().value.filter(|_| r.scheme().stated()) else { return String::new() };
+    let Some(scheme) = focus::scheme(d) else { return String::new() };
     match scheme {
         s if s.is_consensus() => {
             if let (Some(w), Some(n)) = (r.w().value, r.n().value) {

@@ -218,7 +218,11 @@ pub fn slo_impact(p: &Page<'_>) -> String {
             format!("A full outage triggers a page after {after}, when it has used {used} of the error budget.")
         }));
     }
-    let costs = p.world.datasets().filter_map(|d| Some((d.id, p.figure("D03", "year", &d.at)?)));
+    let costs = p
+        .world
+        .datasets()
+        .filter(|d| super::focus::scheme(d).is_some())
+        .filter_map(|d| Some((d.id, p.figure("D03", "year", &d.at)?)));
     let costs = costs.filter_map(|(id, f)| match f.amount {
         Amount::Ms(ms) => Some((ms, id, f)),
         _ => None,

@@ -175,7 +175,8 @@ impl Context<'_> {
             let callee = self.facts.value(&format!("{}.to", self.base.unwrap_or_default()));
             let Some(Datum::Word(callee)) = callee else { return Truth::Unknown };
             let Some(Datum::List(held)) = self.facts.value(&format!("service.{callee}.datasets")) else {
-                return Truth::Unknown;
+                let external = self.facts.value(&format!("service.{callee}.external")) == Some(Datum::Bool(true));
+                return if external { false.into() } else { Truth::Unknown };
             };
             return datasets.iter().any(|dataset| held.contains(&Datum::Word(dataset.clone()))).into();
         };

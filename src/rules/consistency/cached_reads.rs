@@ -75,7 +75,8 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
         t.wait_for(c.at.field("operations"));
     }
     // Nothing is known about the entries of a cache that is only named.
-    if c.stated().ttl().is_none() && c.stated().invalidation().is_none() {
+    let only_named = c.stated().ttl().is_none() && c.stated().invalidation().is_none();
+    if only_named {
         t.wait_for(c.at.field("invalidation"));
     }
     let races = invalidation == Some(CacheInvalidation::OnWrite);
@@ -83,14 +84,22 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
         let stale = match *c.stated().ttl() {
             _ if races => "old entries between a write and its invalidation".to_owned(),
             Some(Or::A(ttl)) => format!("entries that are up to {ttl} old"),
+            _ if only_named => "old entries".to_owned(),
             _ => "entries that no write replaces".to_owned(),
         };
         let mut finding = finding
-            .says(format!("{}, but the cache {} returns {stale}", promise.words, c.id))
+            .says(format!(
+                "{}, but {}{} returns {stale}",
+                promise.words,
+                if c.id.contains("cache") { "" } else { "the cache " },
+                c.id
+            ))
             .fields(["ttl", "invalidation"])
             .because(promise.at)
             .condition(if may_bypass {
                 "the cache answers this read".to_owned()
+            } else if only_named {
+                "writes do not invalidate its entries".to_owned()
             } else {
                 format!("the TTL is above {}", show_ms(promise.allows))
             });

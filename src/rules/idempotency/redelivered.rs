@@ -48,6 +48,7 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
         finding
             .about(format!("a redelivered message applies {} again", names.join(", ")))
             .fields(["idempotency.mode", "delivery"])
+            .condition("the write is not idempotent and nothing recognises the message")
             .set(
                 1,
                 "use at-most-once delivery, which can lose messages but never repeats them",

@@ -6,7 +6,7 @@ pub(crate) mod batch;
 use super::keys::{FindingSummaries, FindingSummary, Ids, errors_and, keys};
 use super::out::Finding;
 use super::rule::Rule;
-use super::{Fix, Listed, Report, Touches};
+use super::{Fix, Grade, Listed, Report, Touches};
 use crate::brief::{Brief, Date, Edit, Problem, apply};
 use crate::numbers::{Figure, System, derive_in, staleness};
 
@@ -71,6 +71,8 @@ impl<'a> Trial<'a> {
         } else if after
             .open
             .iter()
+            // A proven finding is settled once only a default keeps it open.
+            .filter(|k| k.grade() != Grade::Open || finding.grade() == Grade::Open)
             .any(|k| k.id() == finding.id() || k.grade() == finding.grade() && k.is_merged_into(finding))
         {
             Outcome::Remains

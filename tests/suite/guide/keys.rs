@@ -22,9 +22,9 @@ pub enum Say {
     Values(&'static [&'static str]),
 }
 
-/// The screen as one line of words, without frames.
+/// The screen as one line of words, without frames. A narrow screen has one column, so sentences stay whole.
 pub fn words(app: &mut App) -> String {
-    let screen = shown(app, 120, 40);
+    let screen = shown(app, 79, 60);
     screen
         .split_whitespace()
         .map(|word| word.trim_matches('|'))

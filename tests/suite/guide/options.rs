@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use dsbench::brief::{self, Brief, Edit, Value};
 use dsbench::questions::flow::steps_of;
+use dsbench::questions::record::Scope;
 use dsbench::questions::{Given, Known, QUESTIONS, Walk, answer};
 
 use super::keys::Say::Text;
@@ -17,7 +18,7 @@ const PROTECTIONS: [(&str, &[&str]); 17] = [
     (".retry_budget", &["budget", "limit", "bucket"]),
     (".breaker", &["breaker"]),
     (".deadline", &["deadline"]),
-    (".idempotency", &["idempot", "key", "repetition", "duplicate"]),
+    (".idempotency", &["idempot", "key", "repetition", "repeat", "duplicate"]),
     (".fallback", &["fallback", "fail", "without", "cached", "default", "queue", "wait"]),
     (".hedge", &["hedg"]),
     (".dlq", &["dead"]),
@@ -27,7 +28,7 @@ const PROTECTIONS: [(&str, &[&str]); 17] = [
     (".stampede_guard", &["stampede", "coalesc", "single"]),
     (".propagation", &["trac"]),
     (".outbox", &["outbox"]),
-    ("shed.", &["shed"]),
+    ("shed.", &["shed", "reject"]),
 ];
 
 /// The values that an edit sets, with their paths.
@@ -80,8 +81,13 @@ fn an_option_writes_nothing_beyond_what_it_shows() {
                         && brief.get(path).as_ref() != Some(value)
                 };
                 for (path, value) in written.into_iter().filter(is_new) {
+                    // Nothing about a provider follows from an answer about the user's own parts.
+                    if path.contains("stripe") && !shown.contains("stripe") && step.question.scope != Scope::Brief {
+                        unsaid.insert(format!("{} {:?} writes {path}", step.question.id, option.label));
+                    }
                     let named = |words: &[&str]| words.iter().any(|word| shown.contains(word));
-                    let protects = PROTECTIONS.iter().any(|(field, words)| path.contains(field) && !named(words));
+                    let protects = value.as_str() != Some("none")
+                        && PROTECTIONS.iter().any(|(field, words)| path.contains(field) && !named(words));
                     if protects || quantity(&value).is_some_and(|number| !digits.contains(&number)) {
                         unsaid.insert(format!("{} {:?} writes {path} = {value}", step.question.id, option.label));
                     }

@@ -18,7 +18,7 @@ fn at_the_line() -> dsbench::tui::app::App {
 
 #[test]
 fn a_line_that_is_not_understood_says_where_and_why_and_keeps_the_text() {
-    for (text, why) in [("shop -> -> orders", "shop"), ("shop -> bank:vault", "a kind is service, external")] {
+    for (text, why) in [("shop -> orders -> shop", "orders"), ("shop -> bank:vault", "a kind is service, external")] {
         let mut app = at_the_line();
         type_text(&mut app, text);
         walk(&mut app, "<cr>");
@@ -43,7 +43,8 @@ fn one_key_changes_the_kind_of_a_part() {
 fn enter_alone_reaches_a_document_that_names_the_hazards() {
     let text = document(&session(NEW, &[(PARTS, Text(SHOP))]));
     let opening = text.split("## 1 ").next().unwrap();
-    assert!(opening.contains("Largest risk: `stripe` can execute one request twice.**"), "{opening}");
+    assert!(opening.contains("**Not ready. Largest risk: "), "{opening}");
+    assert!(opening.contains("`stripe` can execute one request twice"), "{opening}");
     assert!(opening.contains("`orders` can store a change and lose its message"), "{opening}");
     for part in ["sequenceDiagram", "no idempotency key is stated", "no outbox is stated", "[(\"postgres", "[[\"kafka"]
     {

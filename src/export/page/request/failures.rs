@@ -58,17 +58,17 @@ fn unanswered_call(call: &CallView<'_>) -> String {
     let key = if stated { "there is no idempotency key" } else { "no idempotency key is stated" };
     match call.idempotency_mode().value {
         Some(IdempotencyMode::Keyed) => "a repeat has the same idempotency key and no second effect".to_owned(),
-        Some(IdempotencyMode::None) | None if retried => format!("**the retry can execute it twice**: {key}"),
-        Some(IdempotencyMode::None) | None => format!("**a repeat executes it twice**: {key}"),
+        Some(IdempotencyMode::None) | None if retried => format!("**The retry can execute it twice**: {key}"),
+        Some(IdempotencyMode::None) | None => format!("**A repeat executes it twice**: {key}"),
         Some(_) => "a repeat is harmless: the call is idempotent".to_owned(),
     }
 }
 
 fn failed_write(p: &Page<'_>, store: &DatasetView<'_>) -> String {
-    let r = store.replication();
-    let longest = p.value("D14", "longest", &store.at).filter(|_| r.scheme().stated()).map(time);
+    let scheme = super::super::focus::scheme(store);
+    let longest = p.value("D14", "longest", &store.at).filter(|_| scheme.is_some()).map(time);
     let lasts = longest.map_or_else(String::new, |t| format!("; in a failover, for up to {}", t.cell(&OtherRows)));
-    let loses = r.scheme().stated() && r.scheme().value == Some(Scheme::SingleLeaderAsync);
+    let loses = scheme == Some(Scheme::SingleLeaderAsync);
     format!("nothing is stored{lasts}{}", if loses { ". A failover can also lose it after the reply" } else { "" })
 }
 
@@ -96,7 +96,7 @@ fn publish(p: &Page<'_>, service: &ServiceView<'_>, queue: &QueueView<'_>, store
         *queue.stated().kind() == Some(QueueKind::DbOutbox) || p.world.transactions().any(|t| about(&t) && relays(&t));
     let fails = match store {
         _ if outbox => "the message stays in the outbox and is sent later".to_owned(),
-        Some(store) => format!("**the change in {} has no message**: no outbox is stated", code(&store)),
+        Some(store) => format!("**The change in {} has no message**: no outbox is stated", code(&store)),
         None => "no message is sent".to_owned(),
     };
     [fails, "a repeat publishes the message twice".to_owned()]
@@ -104,7 +104,7 @@ fn publish(p: &Page<'_>, service: &ServiceView<'_>, queue: &QueueView<'_>, store
 
 fn deliver(queue: &QueueView<'_>, consumer: &ServiceView<'_>) -> [String; 2] {
     if *queue.stated().delivery() == Some(Delivery::AtMostOnce) {
-        return ["**the message is lost**".to_owned(), "it is not delivered again".to_owned()];
+        return ["**The message is lost**".to_owned(), "it is not delivered again".to_owned()];
     }
     let limit = match (queue.stated().max_receives(), queue.stated().dlq()) {
         (Some(Or::A(n)), Some(true)) => format!("; after {n} deliveries it goes to the dead-letter queue"),

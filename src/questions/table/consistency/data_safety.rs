@@ -19,6 +19,8 @@ pub static QUESTION: Question = Question {
             r#"dataset.{dataset}.product in ["redis", "redis_sentinel", "valkey", "elasticsearch", "opensearch", "clickhouse"] and count(dataset.*) > 1 or dataset.{dataset}.product = "memcached""#,
             &["Nothing critical"],
         ),
+        // A store behind a cache is mostly read, so the money is in the other one.
+        Recommend::when(r#"any(cache.*; store is "{dataset}") and count(dataset.*) > 1"#, &["Lost writes"]),
         Recommend::when(r#"dataset.{dataset}.product in ["etcd", "consul", "zookeeper"]"#, &["Outdated reads"]),
         Recommend::when(
             r#"brief.purpose says ["pay", "charg", "order", "booking", "bill", "invoic", "ticket", "checkout", "stock", "inventor", "reserv", "bank", "wallet", "ledger", "money", "trad", "auction", "purchas", "shop", "sale"]"#,
@@ -60,10 +62,14 @@ pub static QUESTION: Question = Question {
         ]),
         Choice::new(
             "Nothing critical",
-            "A cache or an index: the data can be lost and rebuilt, and reads may be stale.",
+            "A cache, an index or telemetry: the data can be lost or rebuilt, and reads may be stale.",
         )
         .writes(&[
-            text("dataset.{dataset}.class", "cache"),
+            text("dataset.{dataset}.class", "cache")
+                .when(r#"not (dataset.{dataset}.product is_in ["elasticsearch", "opensearch", "clickhouse"])"#),
+            text("dataset.{dataset}.class", "index")
+                .when(r#"dataset.{dataset}.product is_in ["elasticsearch", "opensearch"]"#),
+            text("dataset.{dataset}.class", "telemetry").when(r#"dataset.{dataset}.product is "clickhouse""#),
             set("dataset.{dataset}.system_of_record", Bool(false)),
             text("dataset.{dataset}.operation.*.consistency", "eventual"),
         ])

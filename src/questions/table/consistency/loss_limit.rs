@@ -28,7 +28,7 @@ pub static QUESTION: Question = Question {
             .writes(&[text("dataset.{dataset}.rpo", "1s")]),
         Choice::new("Up to 1 min", "Asynchronous replication, with an alert on its lag.")
             .writes(&[text("dataset.{dataset}.rpo", "1min")]),
-        Choice::new("Up to a day", "Backups only: everything since the last backup may be lost.")
+        Choice::new("Up to a day", "Backups only: everything since the last one may be lost, up to 1 day.")
             .writes(&[text("dataset.{dataset}.rpo", "1d")]),
     ],
     uses: &[text("dataset.{dataset}.rpo", "0s")],

@@ -8,7 +8,7 @@ pub static QUESTION: Question = Question {
     header: "Cache",
     text: "Can the backing store of {service} handle the load of a cold cache?",
     scope: Scope::Service,
-    asked_when: r#"exists(cache.*) or service.{service}.state is "cache" or brief.trigger is_in ["incident_herd", "slo_miss_saturation", "early_design"]"#,
+    asked_when: r#"not (service.{service}.external is true) and (exists(cache.*) or service.{service}.state is "cache" or brief.trigger is_in ["incident_herd", "slo_miss_saturation", "early_design"])"#,
     settled: "stated(cache.{cache}.cold_tested) or stated(cache.{cache}.stampede_guard) or stated(cache.{cache}.hit_ratio)",
     creates: Some("cache.{new}"),
     why: "At a 95 % hit ratio, a cold cache sends twenty times the usual load to the store.",

@@ -8,7 +8,7 @@ pub static QUESTION: Question = Question {
     header: "Overload",
     text: "Which requests does {service} reject first when it is overloaded?",
     scope: Scope::Service,
-    asked_when: r#"brief.criticality in ["tier0", "tier1"] or service.{service}.util_peak > 0.6 or brief.trigger is_in ["incident_herd", "retry_storm", "slo_miss_tail", "slo_miss_backlog", "slo_miss_saturation"]"#,
+    asked_when: r#"not (service.{service}.external is true) and (brief.criticality in ["tier0", "tier1"] or service.{service}.util_peak > 0.6 or brief.trigger is_in ["incident_herd", "retry_storm", "slo_miss_tail", "slo_miss_backlog", "slo_miss_saturation"])"#,
     settled: r#"stated(shed.{service}.kind) or any(shed.*; on is "{service}" and stated(kind))"#,
     creates: Some("service.{new}"),
     why: "Above capacity some requests always fail; the design can decide which.",

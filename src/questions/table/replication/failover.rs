@@ -23,7 +23,7 @@ pub static QUESTION: Question = Question {
     options: &[
         Choice::new(
             "Majority election",
-            "Voters elect a new leader within one to two election timeouts; the old one can no longer commit.",
+            "Voters elect a new leader within one to two election timeouts; their votes fence the old one.",
         )
         .writes(&[
             text("dataset.{dataset}.replication.failover.mode", "auto"),

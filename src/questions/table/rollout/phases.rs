@@ -70,11 +70,9 @@ pub static QUESTION: Question = Question {
             set("phase.region.order", Int(6)),
             text("phase.region.kind", "region"),
         ]),
-        Choice::new("All at once", "A problem affects all users at the same time.").writes(&[
-            set("phase.full.order", Int(9)),
-            text("phase.full.kind", "full"),
-            text("phase.full.share", "100%"),
-        ]),
+        Choice::new("All at once", "One phase with 100% of the traffic: a problem affects all users at once.").writes(
+            &[set("phase.full.order", Int(9)), text("phase.full.kind", "full"), text("phase.full.share", "100%")],
+        ),
     ],
     open_at: Some("phase"),
     cost_if_wrong: "A problem reaches all users before it is detected.",
