@@ -117,8 +117,12 @@ fn beyond(argument: &Argument<'_>, lead: &Risk<'_>) -> String {
 }
 
 impl Risk<'_> {
-    /// The headline for the middle of a sentence. The author's own text keeps its case.
+    /// The headline for the middle of a sentence; the text of the author is quoted.
     fn in_a_sentence(&self) -> String {
-        if self.kind == Kind::Registered { self.words.headline.clone() } else { lower_first(&self.words.headline) }
+        if self.kind == Kind::Registered {
+            format!("\"{}\"", self.words.headline)
+        } else {
+            lower_first(&self.words.headline)
+        }
     }
 }

@@ -318,6 +318,7 @@ const CASES: &[Case] = &[
     ("global.help", On::Example, "", |s| s.opened(|d| *d == Dialog::Help)),
     ("overview.apply", On::Example, "0", |s| s.journalled()),
     ("overview.lose", On::Example, "0", |s| s.opened(|d| matches!(d, Dialog::Pick(pick) if pick.ticks.is_some()))),
+    ("text.next-kind", On::Fresh, "<cr>o<ctrl-u>web<space>-><space>bank", |s| s.after.typed == "web -> bank:external"),
     ("text.table", On::Fresh, "oTickets", |s| s.opened(pager)),
     ("guide.table", On::Fresh, "", |s| s.opened(pager)),
     ("overview.next-answer", On::Example, "0", |s| s.went_to(Screen::Guide)),

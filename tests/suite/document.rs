@@ -128,6 +128,7 @@ fn times_and_rates_are_those_of_derive() {
             for s in design.world.services() {
                 let held = s.load_peak().zip(design.number("D20", "budgeted", &s.at));
                 known.extend(held.map(|(load, factor)| prose::rate(load * factor, "calls").text().to_owned()));
+                known.extend(s.load_peak().map(|load| prose::rate(load, "requests").text().to_owned()));
                 let zone_down = s.load_peak().zip(design.number("D19", "factor", &s.at));
                 known.extend(zone_down.map(|(load, factor)| prose::rate(load * factor, "requests").text().to_owned()));
             }
@@ -167,11 +168,12 @@ fn the_verdict_is_that_of_the_findings() {
             .collect();
         argued(&brief, |argument| {
             let violated = argument.design.checked.iter().any(|c| c.steps().is_some());
-            let ready = page.contains("**Ready for review.**") || page.contains("**Approved by");
+            let ready = page.contains("**Ready for review.") || page.contains("**Approved by");
             assert!(!ready || (errors.is_empty() && !violated), "{}: {errors:?}\n{page}", e.name);
-            let draft = page.contains("**Not ready for review:");
-            let Some(lead) = argument.lead().filter(|_| !draft) else { return };
-            assert!(page.contains(&format!("**Not ready: {}.**", lead.words.headline)), "{}\n{page}", e.name);
+            let headline = page.split("**").nth(1).unwrap();
+            assert!(!headline.contains("answers") && !headline.contains("protection"), "{}: {headline}", e.name);
+            let Some(lead) = argument.lead().filter(|lead| lead.blocks()) else { return };
+            assert_eq!(headline, format!("Not ready: {}.", lead.words.headline), "{}", e.name);
             let known = lead.findings.iter().all(|f| errors.contains(&f.rule.id) || f.severity == Severity::Warn);
             assert!(known && (!lead.findings.is_empty() || !lead.claims.is_empty()), "{}: {errors:?}", e.name);
         });
@@ -179,13 +181,21 @@ fn the_verdict_is_that_of_the_findings() {
     // Without its error, the demo is ready, and an approval says by whom.
     let demo = read(DEMO);
     let fixed = changed(&demo, &[Edit::set("call.gateway-orders.attempts", 1)]);
-    assert!(document(&fixed).contains("**Ready for review.** No errors are open."), "{}", document(&fixed));
+    let ready = "**Ready for review. Largest risk: \"A card is charged twice for one order\".** No errors are open.";
+    assert!(document(&fixed).contains(ready), "{}", document(&fixed));
+    // A review also needs a change list, and objectives that can be checked.
+    let changes: Vec<Edit> = fixed.change.keys().map(|id| Edit::unset(format!("change.{id}"))).collect();
+    let latencies: Vec<Edit> = fixed.service.keys().map(|id| Edit::unset(format!("service.{id}.latency"))).collect();
+    for edits in [changes, latencies] {
+        let page = document(&changed(&fixed, &edits));
+        assert!(page.contains("**Not ready"), "{page}");
+    }
     let approval = toml::Table::from_iter([
         ("by".to_owned(), brief::Value::from("platform")),
         ("on".to_owned(), brief::Value::from("2026-10-01".parse::<toml::value::Datetime>().unwrap())),
     ]);
     let approved = changed(&fixed, &[Edit::set("brief.approval", approval.clone())]);
-    assert!(document(&approved).contains("**Approved by platform on 2026-10-01.**"), "{}", document(&approved));
+    assert!(document(&approved).contains("**Approved by platform on 2026-10-01."), "{}", document(&approved));
     let page = document(&changed(&demo, &[Edit::set("brief.approval", approval)]));
     assert!(page.contains("Approved on 2026-10-01, before this error."), "{page}");
 }

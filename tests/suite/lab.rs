@@ -485,7 +485,7 @@ fn a_question_with_a_chart_has_a_pane_for_it_and_one_without_has_none() {
     };
     let with = |app: &App| app.session.has_chart();
     let mut met = (false, false);
-    for _ in 0..12 {
+    for _ in 0..24 {
         app.session.side = Side::Follows;
         let whole = with(&app);
         assert_eq!(sides(&mut app).contains(&Side::Chart), whole);

@@ -226,7 +226,7 @@ impl Model for Lease {
             }
             Step::Write(client) => {
                 let Client { grant, token, .. } = from.clients[usize::from(client)];
-                let after = if grant < from.grants { "  after another client has acquired the lease" } else { "" };
+                let after = if grant < from.grants { " after another client has acquired the lease" } else { "" };
                 let after = if self.split { "" } else { after };
                 if self.accepts(from, usize::from(client)) {
                     format!("client {} writes{after}, and that is accepted", client + 1)

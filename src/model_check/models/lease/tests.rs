@@ -51,7 +51,7 @@ fn c1_a_holder_pauses_between_check_and_write() {
     assert_eq!(way[5..], ["client 1 prepares a write, client 2 assumes that it holds the lock"]);
     let way = outcome.way(Property::Exclusion);
     assert_eq!(way[..5], begin);
-    assert_eq!(way[5..], ["client 1 writes  after another client has acquired the lease, and that is accepted"]);
+    assert_eq!(way[5..], ["client 1 writes after another client has acquired the lease, and that is accepted"]);
     assert_eq!(outcome.way(Property::Order).len(), 8, "the new holder checks and writes in between");
 }
 
@@ -60,10 +60,7 @@ fn c5_fencing_lets_the_old_holder_in_until_the_new_one_writes() {
     let outcome = judged(Lease { drift: 1, max_pause: None, fencing: true, ..base() });
     let way = outcome.way(Property::Exclusion);
     assert_eq!(way[way.len() - 2], "client 2 acquires the lease, which has expired, with token 2");
-    assert_eq!(
-        way[way.len() - 1],
-        "client 1 writes  after another client has acquired the lease, and that is accepted"
-    );
+    assert_eq!(way[way.len() - 1], "client 1 writes after another client has acquired the lease, and that is accepted");
 }
 
 #[test]
@@ -118,6 +115,6 @@ fn a_refused_write_is_told() {
     state.grants = 2;
     state.highest_token = 2;
     state.clients[0] = Client { grant: 1, token: 1, granted: 0, checked: Some(0) };
-    let words = "client 1 writes  after another client has acquired the lease, but token 1 is refused";
+    let words = "client 1 writes after another client has acquired the lease, but token 1 is refused";
     assert_eq!(lease.tell(&state, Step::Write(0)), words);
 }
