@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::sync::Arc;
 
 use super::doc::{Doc, Unreadable};
-use super::formats::{FORMATS, nginx, traffic};
+use super::formats::{FORMATS, traffic};
 use super::properties;
 
 /// A format whose files are not YAML.
@@ -34,7 +34,12 @@ impl Flat {
 
 /// Whether the programs that read a file accept bytes that are not UTF-8. Java reads properties as ISO 8859-1.
 pub(crate) fn may_be_latin_1(file: &str) -> bool {
-    Flat::from_file_name(file).is_some()
+    Flat::from_file_name(file).is_some() || file.rsplit('.').next() == Some("cfg")
+}
+
+/// Whether a file may hold the settings of nginx, by its name.
+pub(super) fn is_conf(file: &str) -> bool {
+    Flat::from_file_name(file) == Some(Flat::Conf) && !has_format(file)
 }
 
 /// Whether a file without one of the usual endings may hold a known format, by its name.
@@ -78,7 +83,6 @@ pub(super) fn parse<'t>(
         Some(Flat::Env) => {
             Doc::flat(file, lines.filter_map(|(n, line)| variable(line).map(|(name, value)| (n, name.into(), value))))
         }
-        Some(Flat::Conf) if nginx::passes(text) => Doc::flat(file, nginx::directives(text)?.into_iter()),
         // Most `.conf` files have a custom syntax, so a parse failure is not an error.
         Some(Flat::Conf) if !private => return Ok(Doc::parse(file, first, text).ok()),
         _ if !private && !may_matter(text) => return Ok(None),

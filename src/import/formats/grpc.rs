@@ -2,26 +2,61 @@
 
 use std::sync::Arc;
 
+use super::lookup::{Lookup, Open};
+use super::open::Writer;
 use super::{Format, nothing_more};
-use crate::brief::Value;
+use crate::brief::{Confidence, Value};
 use crate::formulas::backoff::{Backoff, Growth, Jitter};
-use crate::formulas::retry::product::product;
 use crate::import::doc::Node;
-use crate::import::resources::{About, Fact, Name, Party, Rank, Resources};
-use crate::import::units::{backoff, deadline, go_duration, kebab, span, table, whole};
+use crate::import::resources::{About, Name, Party, Rank, Resources};
+use crate::import::units::{backoff, deadline, kebab, span, table, whole};
 
 pub const FORMAT: Format = Format { name: "gRPC service config", kinds: &[], fits, read, values: nothing_more };
 
+/// Clients treat a larger `maxAttempts` as this one.
+const MOST_ATTEMPTS: u64 = 5;
+
 fn fits(node: Node<'_>) -> bool {
-    node.get("methodConfig").is_some()
+    node.get("methodConfig").is_some() || node.get("method_config").is_some()
 }
 
+/// Only the most specific entry applies to a method, as a whole.
 fn read(node: Node<'_>, out: &mut Resources) {
-    let owner = Party::Owner(Arc::from(node.file()));
-    for config in node.get("methodConfig").into_iter().flat_map(Node::items) {
-        let names = config.get("name").into_iter().flat_map(Node::items);
-        for about in names.flat_map(|name| about(&owner, name.text_at("service"))) {
-            method(config, node.get("retryThrottling"), &about, out);
+    let (owner, node) = (Party::Owner(Arc::from(node.file())), node.any_case());
+    let part = |name: Node<'_>, key: &str| name.text_at(key).unwrap_or_default().to_owned();
+    let entries = node.list("methodConfig").flat_map(|config| config.list("name").map(move |name| (name, config)));
+    let entries: Vec<_> = entries.map(|(name, config)| (part(name, "service"), part(name, "method"), config)).collect();
+    let has = |wanted: &str| entries.iter().any(|(service, method, _)| service == wanted && method.is_empty());
+    for (service, method, config) in entries.iter().filter(|(service, method, _)| method.is_empty() || !has(service)) {
+        let replaces = !service.is_empty() && has("");
+        for about in about(&owner, Some(service)) {
+            let rank = if replaces { Rank::Service } else { Rank::Client };
+            let fields = Writer::new(&mut out.facts, about, rank, "gRPC", config.place());
+            // Other methods of the service have other settings.
+            let fields = fields.confidence(if method.is_empty() { Confidence::High } else { Confidence::Med });
+            // A mesh retries also where the client does not.
+            let mut fields = fields.defaults_at(if replaces { rank } else { Rank::Program });
+            let mut set = |field: &'static str, value: Lookup<Value>| match value {
+                Lookup::Absent if replaces => fields.without(field),
+                value => fields.set(field, value),
+            };
+            let policy = config.find("retryPolicy");
+            let hedging = config.find("hedgingPolicy").and_then(|policy, _| Lookup::combined(|| hedge(policy)));
+            let repeats = !policy.is_absent() || !hedging.is_absent();
+            set("deadline", config.millis("timeout").map(deadline));
+            set("hedge", hedging);
+            set("backoff", policy.clone().and_then(|policy, _| Lookup::combined(|| delays(policy))));
+            set("retry_on", policy.find("retryableStatusCodes").known(|codes| codes_of(codes).map(Into::into)));
+            set(
+                "retry_budget",
+                node.find("retryThrottling")
+                    .filter(|_| repeats)
+                    .and_then(|bucket, _| Lookup::combined(|| budget(bucket))),
+            );
+            let attempts = policy.and_then(|policy, place| {
+                policy.count("maxAttempts").unless(Some(Open::new(place, "maxAttempts is missing")))
+            });
+            fields.set_or("attempts", attempts.map(|n| n.clamp(1, MOST_ATTEMPTS)).whole(), 1);
         }
     }
 }
@@ -39,61 +74,63 @@ fn about(owner: &Party, service: Option<&str>) -> Vec<About> {
     names.into_iter().map(calls).collect()
 }
 
-/// Codes of a response in the words of a brief.
-const CODES: [(&str, &str); 6] = [
-    ("UNAVAILABLE", "unavailable"),
-    ("DEADLINE_EXCEEDED", "timeout"),
-    ("RESOURCE_EXHAUSTED", "throttled"),
-    ("ABORTED", "conflict"),
-    ("INTERNAL", "unavailable_after_send"),
+/// The status codes in the order of their numbers, with the words of a brief.
+const CODES: [(&str, &str); 17] = [
+    ("OK", "other"),
+    ("CANCELLED", "other"),
     ("UNKNOWN", "other"),
+    ("INVALID_ARGUMENT", "permanent"),
+    ("DEADLINE_EXCEEDED", "timeout"),
+    ("NOT_FOUND", "permanent"),
+    ("ALREADY_EXISTS", "permanent"),
+    ("PERMISSION_DENIED", "permanent"),
+    ("RESOURCE_EXHAUSTED", "throttled"),
+    ("FAILED_PRECONDITION", "permanent"),
+    ("ABORTED", "conflict"),
+    ("OUT_OF_RANGE", "permanent"),
+    ("UNIMPLEMENTED", "permanent"),
+    ("INTERNAL", "unavailable_after_send"),
+    ("UNAVAILABLE", "unavailable"),
+    ("DATA_LOSS", "other"),
+    ("UNAUTHENTICATED", "permanent"),
 ];
 
-fn method(config: Node<'_>, throttling: Option<Node<'_>>, about: &About, out: &mut Resources) {
-    let mut add = |field: &'static str, value: Value, node: Node<'_>| {
-        out.facts.push(Fact::stated(about.clone(), field, value, node.place(), Rank::Client));
-    };
-    if let Some((node, ms)) = config.get("timeout").and_then(|n| Some((n, n.parsed(go_duration)?))) {
-        add("deadline", deadline(ms), node);
-    }
-    if let Some(policy) = config.get("hedgingPolicy") {
-        let most = policy.get("maxAttempts").and_then(Node::whole).unwrap_or(2).min(5);
-        let after = policy.get("hedgingDelay").and_then(|n| n.parsed(go_duration)).unwrap_or_default();
-        add("hedge", table([("after", span(after).into()), ("max", whole(most.saturating_sub(1).max(1)))]), policy);
-        return;
-    }
-    let Some(policy) = config.get("retryPolicy") else {
-        add("attempts", whole(1), config);
-        return;
-    };
-    let stated = policy.get("maxAttempts").and_then(Node::whole).unwrap_or(1);
-    let attempts = product("grpc").and_then(|grpc| grpc.attempts(u32::try_from(stated).unwrap_or(u32::MAX)));
-    add("attempts", whole(attempts.unwrap_or(1).into()), policy.get("maxAttempts").unwrap_or(policy));
-    let time = |key: &str| policy.get(key).and_then(|n| n.parsed(go_duration));
-    if let (Some(base_ms), Some(cap_ms)) = (time("initialBackoff"), time("maxBackoff")) {
-        let factor = policy.get("backoffMultiplier").and_then(Node::number).unwrap_or(1.0);
-        let growth = Growth::Exponential;
-        add("backoff", backoff(&Backoff { growth, base_ms, factor, cap_ms, jitter: Jitter::PlusMinus(20) }), policy);
-    }
-    if let Some(codes) = policy.get("retryableStatusCodes") {
-        let mut words: Vec<&str> = Vec::new();
-        for code in codes.items().filter_map(Node::text) {
-            let word = CODES.iter().find(|(name, _)| *name == code.to_ascii_uppercase()).map_or("other", |(_, w)| w);
-            if !words.contains(&word) {
-                words.push(word);
-            }
+fn codes_of(codes: Node<'_>) -> Option<Vec<&'static str>> {
+    let mut words = Vec::new();
+    for code in codes.items().filter_map(Node::text) {
+        let by_number = code.parse().ok().and_then(|n: usize| CODES.get(n));
+        let (_, word) = by_number.or_else(|| CODES.iter().find(|(name, _)| name.eq_ignore_ascii_case(code)))?;
+        if !words.contains(word) {
+            words.push(*word);
         }
-        add("retry_on", words.into(), codes);
     }
-    if let Some(bucket) = throttling
-        && let (Some(tokens), Some(ratio)) =
-            (bucket.get("maxTokens").and_then(Node::number), bucket.get("tokenRatio").and_then(Node::number))
-    {
-        let kind = ("kind", "token_bucket".into());
-        add(
-            "retry_budget",
-            table([kind, ("tokens", whole(tokens as u64)), ("fraction", ratio.into()), ("cost", 1.into())]),
-            bucket,
-        );
-    }
+    Some(words)
+}
+
+fn hedge(policy: Node<'_>) -> Result<Lookup<Value>, Open> {
+    let most = policy.count("maxAttempts").value_or(2)?.clamp(2, MOST_ATTEMPTS);
+    let after = policy.millis("hedgingDelay").value_or(0.0)?;
+    Ok(Lookup::Stated(table([("after", span(after).into()), ("max", whole(most - 1))]), policy.place()))
+}
+
+fn delays(policy: Node<'_>) -> Result<Lookup<Value>, Open> {
+    let times = policy.millis("initialBackoff").get()?.zip(policy.millis("maxBackoff").get()?);
+    let Some(((base_ms, cap_ms), factor)) = times.zip(policy.decimal("backoffMultiplier").get()?) else {
+        return Ok(Lookup::Absent);
+    };
+    let delays = Backoff { growth: Growth::Exponential, base_ms, factor, cap_ms, jitter: Jitter::PlusMinus(20) };
+    Ok(Lookup::Stated(backoff(&delays), policy.place()))
+}
+
+fn budget(bucket: Node<'_>) -> Result<Lookup<Value>, Open> {
+    let Some((tokens, ratio)) = bucket.decimal("maxTokens").get()?.zip(bucket.decimal("tokenRatio").get()?) else {
+        return Ok(Lookup::Absent);
+    };
+    let values = [
+        ("kind", "token_bucket".into()),
+        ("tokens", whole(tokens as u64)),
+        ("fraction", ratio.into()),
+        ("cost", 1.into()),
+    ];
+    Ok(Lookup::Stated(table(values), bucket.place()))
 }

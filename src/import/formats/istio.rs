@@ -1,14 +1,17 @@
 //! Istio: routes and policies of calls, and the defaults of its proxies.
 
-use super::envoy::{ejection, retry_on};
-use super::{Format, name_of};
-use crate::brief::{Confidence, Value};
+use std::collections::HashSet;
+
+use super::envoy::{balancing, ejection, ratio, retry_on};
+use super::lookup::{Lookup, Open};
+use super::open::Writer;
+use super::{Format, mesh, name_of};
+use crate::brief::Confidence;
 use crate::formulas::retry::product::product;
 use crate::import::doc::Node;
-use crate::import::join::{System, in_use};
-use crate::import::resources::{About, Entry, Fact, InUse, Name, Party, Rank, Resources};
-use crate::import::source::Source;
-use crate::import::units::{backoff, deadline, exponential, go_duration, span, table, whole};
+use crate::import::join::{Call, System, in_use};
+use crate::import::resources::{About, Entry, Fact, InUse, Kept, Name, Party, Rank, Resources};
+use crate::import::units::{backoff, count, deadline, exponential, go_duration};
 
 pub const FORMAT: Format = Format {
     name: "Istio",
@@ -18,161 +21,246 @@ pub const FORMAT: Format = Format {
         "networking.istio.io/Gateway",
         "networking.istio.io/ServiceEntry",
         "networking.istio.io/Sidecar",
+        "networking.istio.io/EnvoyFilter",
+        "install.istio.io/IstioOperator",
         "/Namespace",
+        "apps/Deployment",
+        "apps/StatefulSet",
+        "apps/DaemonSet",
     ],
     fits: super::never,
     read,
     values,
 };
 
+const MESH: &str = "istio";
+
+/// The kind of a kept resource that changes the defaults of all proxies.
+const OTHER_DEFAULTS: &str = "Istio defaults";
+
+/// Holds `maxConnections` until the port is known: it limits the requests in flight, except with HTTP/2.
+const CONNECTIONS: &str = "max_connections";
+
 fn read(node: Node<'_>, out: &mut Resources) {
-    let kind = node.text_at("kind").unwrap_or_default();
-    if kind == "Namespace" {
-        let label = node.at("metadata.labels").and_then(|l| l.get("istio-injection").or_else(|| l.get("istio.io/rev")));
-        if label.is_none_or(|l| l.flag() == Some(false)) {
-            return;
+    match node.text_at("kind").unwrap_or_default() {
+        "Namespace" => {
+            let label =
+                node.at("metadata.labels").and_then(|l| l.get("istio-injection").or_else(|| l.get("istio.io/rev")));
+            let injected = label.map(|label| label.flag() != Some(false));
+            mesh::note_injection(MESH, node, injected, out);
+            if injected != Some(true) {
+                return;
+            }
+        }
+        "Deployment" | "StatefulSet" | "DaemonSet" => {
+            let stated =
+                |part: &str| node.at("spec.template.metadata")?.get(part)?.get("sidecar.istio.io/inject")?.flag();
+            return mesh::note_injection(MESH, node, stated("labels").or_else(|| stated("annotations")), out);
+        }
+        "VirtualService" => routes(node, out),
+        "DestinationRule" => rule(node, out),
+        _ => {
+            let of_routes =
+                |patch: &Node<'_>| matches!(patch.text_at("applyTo"), Some("HTTP_ROUTE" | "VIRTUAL_HOST" | "CLUSTER"));
+            let settings = ["spec.meshConfig.defaultHttpRetryPolicy", "spec.meshConfig.connectTimeout"];
+            let change = node
+                .list("spec.configPatches")
+                .find(of_routes)
+                .or_else(|| settings.iter().find_map(|path| node.at(path)));
+            out.kept.extend(change.map(|n| Kept {
+                kind: OTHER_DEFAULTS,
+                name: name_of(node),
+                place: n.place(),
+                settings: Vec::new(),
+            }));
         }
     }
-    out.products.push(InUse { product: "istio", place: node.place(), confidence: Confidence::High });
-    match kind {
-        "VirtualService" => routes(node, out),
-        "DestinationRule" => policy(node, out),
-        _ => {}
-    }
+    out.products.push(InUse { product: MESH, place: node.place(), confidence: Confidence::High });
 }
 
 /// Routes between services. A route of a gateway only says where requests enter.
 fn routes(node: Node<'_>, out: &mut Resources) {
     let space = name_of(node).space;
-    let Some(spec) = node.get("spec") else { return };
-    let gateways: Vec<&str> = spec.get("gateways").into_iter().flat_map(Node::items).filter_map(Node::text).collect();
-    let outside = gateways.iter().any(|g| *g != "mesh");
-    let inside = gateways.is_empty() || gateways.contains(&"mesh");
-    let all: Vec<Node<'_>> = spec.get("http").into_iter().flat_map(Node::items).collect();
-    let to = |route: Node<'_>| -> Vec<Party> {
-        let destinations = route.get("route").into_iter().flat_map(Node::items);
-        let mut hosts: Vec<&str> = destinations.filter_map(|d| d.text_at("destination.host")).collect();
-        hosts.dedup();
-        hosts.into_iter().map(|host| Party::Name(Name::new(&space, host))).collect()
-    };
-    for route in &all {
-        for party in to(*route) {
-            if outside {
-                out.entries.push(Entry { to: party.clone(), place: route.place(), rank: 0 });
-            }
-            // Routes for some requests only, such as those of one user, say nothing about the others.
-            let usual = route.get("match").is_none()
-                || !all.iter().any(|r| r.get("match").is_none() && to(*r).contains(&party));
-            if inside && usual {
-                settings(*route, &About::Calls { from: None, to: party }, out);
-            }
+    let party = |host: &str| Party::Name(Name::new(&space, host));
+    let gateways: Vec<&str> = node.list("spec.gateways").filter_map(Node::text).collect();
+    if gateways.iter().any(|gateway| *gateway != "mesh") {
+        for route in node.list("spec.http") {
+            let mut hosts: Vec<&str> = route.list("route").filter_map(|d| d.text_at("destination.host")).collect();
+            hosts.dedup();
+            out.entries.extend(hosts.into_iter().map(|host| Entry { to: party(host), place: route.place(), rank: 0 }));
         }
     }
+    if !gateways.is_empty() && !gateways.contains(&"mesh") {
+        return;
+    }
+    let takes_all = |route: &Node<'_>| {
+        let whole = |one: Node<'_>| one.text_at("uri.prefix") == Some("/") && one.entries().len() == 1;
+        route.list("match").next().is_none() || route.list("match").any(whole)
+    };
+    let by_path = |route: &Node<'_>| {
+        route.list("match").any(|one| one.unknown_key("name uri method port ignoreUriCase").is_none())
+    };
+    // The first route that matches counts. Routes for some users or callers say nothing about the others.
+    let usual: Vec<Node<'_>> = match node.list("spec.http").find(takes_all) {
+        Some(route) => vec![route],
+        None => node.list("spec.http").filter(by_path).collect(),
+    };
+    let first = out.facts.len();
+    for host in node.list("spec.hosts").filter_map(Node::text) {
+        for route in &usual {
+            let about = About::Calls { from: None, to: party(host) };
+            let fields = Writer::new(&mut out.facts, about, Rank::Route, "Istio", route.place());
+            settings(*route, usual.len() > 1, fields);
+        }
+    }
+    mesh::hold(&mut out.facts[first..], MESH, None);
 }
 
-fn settings(route: Node<'_>, about: &About, out: &mut Resources) {
-    let mut add = |field: &'static str, value: Value, node: Node<'_>| {
-        out.facts.push(Fact::stated(about.clone(), field, value, node.place(), Rank::Route));
-    };
-    let time = |node: Option<Node<'_>>| node.and_then(|n| n.parsed(go_duration));
-    if let (Some(node), Some(ms)) = (route.get("timeout"), time(route.get("timeout"))) {
-        add("deadline", deadline(ms), node);
+/// With `several` routes, the defaults of one compete with the settings of another.
+fn settings(route: Node<'_>, several: bool, fields: Writer<'_>) {
+    let mut fields = fields.defaults_at(Rank::Route);
+    let delegated = route.get("delegate").map(|n| Open::new(n.place(), "another VirtualService may set it"));
+    let (timeout, retries) =
+        (route.millis("timeout").unless(delegated.clone()), route.find("retries").unless(delegated));
+    if several || !timeout.is_absent() {
+        fields.set_or("deadline", timeout.map(deadline), deadline(0.0));
     }
-    let (Some(retries), Some(istio)) = (route.get("retries"), product("istio")) else { return };
-    if let Some(n) = retries.get("attempts").and_then(Node::whole) {
-        let attempts = istio.attempts(u32::try_from(n).unwrap_or(u32::MAX)).unwrap_or(u32::MAX);
-        add("attempts", whole(attempts.into()), retries);
+    // A block without a number of attempts switches retries off, and with them the timeout of an attempt.
+    let known = "attempts perTryTimeout retryOn retryRemoteLocalities retryIgnorePreviousHosts backoff";
+    let number = retries.clone().and_then(|block, place| {
+        block.count("attempts").unless(block.unknown_key(known)).or(|| Lookup::Stated(0, place))
+    });
+    if several || !number.is_absent() {
+        fields.set_or("attempts", number.clone().map(|n| n + 1).whole(), 3);
     }
-    if let (Some(node), Some(ms)) = (retries.get("perTryTimeout"), time(retries.get("perTryTimeout"))) {
-        add("timeout", span(ms).into(), node);
-    }
-    if let Some(on) = retries.get("retryOn") {
-        let words = retry_on(on.text().unwrap_or_default());
-        if !words.is_empty() {
-            add("retry_on", words.into(), on);
-        }
-    }
-    if let (Some(node), Some(ms)) = (retries.get("backoff"), time(retries.get("backoff"))) {
-        add("backoff", exponential(ms, ms * 10.0), node);
+    if let Some(block) = retries.stated().filter(|_| number.get() != Ok(Some(0))) {
+        fields.set("timeout", block.millis("perTryTimeout").filter(|ms| *ms > 0.0).span());
+        fields.set("retry_on", block.word("retryOn").known(|text| retry_on(&text)));
+        fields.set("backoff", block.millis("backoff").map(|ms| exponential(ms, ms * 10.0)));
     }
 }
 
 /// The policies of a service, which apply to all its callers.
-fn policy(node: Node<'_>, out: &mut Resources) {
+fn rule(node: Node<'_>, out: &mut Resources) {
     let Some(host) = node.text_at("spec.host") else { return };
-    let Some(policy) = node.at("spec.trafficPolicy") else { return };
     let party = Party::Name(Name::new(&name_of(node).space, host));
-    let calls = About::Calls { from: None, to: party.clone() };
-    let mut add = |about: &About, field: &'static str, value: Value, node: Node<'_>| {
-        out.facts.push(Fact::stated(about.clone(), field, value, node.place(), Rank::Service));
-    };
-    let tcp = policy.at("connectionPool.tcp");
-    let http = policy.at("connectionPool.http");
-    if let Some((ms, node)) = tcp.and_then(|t| t.get("connectTimeout")).and_then(|n| Some((n.parsed(go_duration)?, n)))
-    {
-        add(&calls, "connect_timeout", span(ms).into(), node);
-    }
-    let most = http.and_then(|h| h.get("http2MaxRequests")).or_else(|| tcp.and_then(|t| t.get("maxConnections")));
-    let limits = [
-        ("max_concurrency", most),
-        ("max_pending", http.and_then(|h| h.get("http1MaxPendingRequests"))),
-        ("max_retries", http.and_then(|h| h.get("maxRetries"))),
-    ];
-    for (field, node) in limits {
-        if let Some((n, node)) = node.and_then(|n| Some((n.whole()?, n))) {
-            add(&calls, field, whole(n), node);
+    let shared = node.find("spec.trafficPolicy");
+    let ports = node.list("spec.trafficPolicy.portLevelSettings");
+    let ports = ports.map(|one| (one.count("port.number").stated(), Lookup::Stated(one, one.place())));
+    for (port, policy) in std::iter::once((None, shared)).chain(ports) {
+        let block = |key: &str| {
+            let subset = node.list("spec.subsets").find_map(|subset| subset.get("trafficPolicy")?.get(key));
+            match (subset, node.at("spec.workloadSelector"), policy.find(key)) {
+                (Some(other), ..) => Lookup::Open(Open::new(other.place(), "a subset has another policy")),
+                (_, Some(selector), Lookup::Stated(..)) => {
+                    Lookup::Open(Open::new(selector.place(), "it applies only to some callers"))
+                }
+                (.., block) => block,
+            }
+        };
+        let (first, pool) = (out.facts.len(), block("connectionPool"));
+        let about = About::Calls { from: None, to: party.clone() };
+        let mut fields = Writer::new(&mut out.facts, about, Rank::Service, "Istio", node.place());
+        fields.set("connect_timeout", pool.find("tcp.connectTimeout").parse(go_duration).span());
+        // Protobuf cannot tell 0 from an absent number.
+        let limit = |path: &str| pool.find(path).parse(count).filter(|n| *n > 0).whole();
+        let requests = limit("http.http2MaxRequests");
+        if requests.is_absent() {
+            fields.set(CONNECTIONS, limit("tcp.maxConnections"));
         }
+        fields.set("max_concurrency", requests);
+        fields.set("max_pending", limit("http.http1MaxPendingRequests"));
+        let budget = block("retryBudget").and_then(|budget, place| ratio(&budget.decimal("percent"), place));
+        if budget.is_absent() {
+            fields.set("max_retries", limit("http.maxRetries"));
+        }
+        fields.set("retry_budget", budget);
+        fields.set(
+            "outlier_ejection",
+            block("outlierDetection").and_then(|block, _| Lookup::combined(|| outliers(block))),
+        );
+        // A fact without a field marks the rule, which replaces less specific ones also where it is empty.
+        fields.stated("", true, node.place());
+        mesh::hold(&mut out.facts[first..], MESH, port);
+        let balancer = block("loadBalancer").and_then(|balancer, place| match balancer.get("consistentHash") {
+            Some(_) => Lookup::Stated("hash", place),
+            None => balancer.word("simple").known(|word| balancing(&word)),
+        });
+        Writer::new(&mut out.facts, About::Service(party.clone()), Rank::Service, "Istio", node.place())
+            .set("balancing", balancer);
     }
-    if let Some(budget) = policy.get("retryBudget") {
-        let share = budget.get("percent").and_then(Node::number).unwrap_or(20.0) / 100.0;
-        add(&calls, "retry_budget", table([("kind", "ratio".into()), ("fraction", share.into())]), budget);
-    }
-    if let Some(outliers) = policy.get("outlierDetection") {
-        let names = ["consecutive5xxErrors", "interval", "baseEjectionTime", "maxEjectionPercent"];
-        add(&calls, "outlier_ejection", ejection(outliers, names), outliers);
-    }
-    let Some(balancer) = policy.get("loadBalancer") else { return };
-    let word = match balancer.text_at("simple") {
-        _ if balancer.get("consistentHash").is_some() => "hash",
-        Some("ROUND_ROBIN") => "round_robin",
-        Some("LEAST_REQUEST" | "LEAST_CONN") => "two_choices",
-        Some("RANDOM") => "random",
-        _ => return,
-    };
-    add(&About::Service(party), "balancing", word.into(), balancer);
 }
 
-/// How long Istio waits for a connection.
-const CONNECT_MS: f64 = 10_000.0;
+fn outliers(block: Node<'_>) -> Result<Lookup<crate::brief::Value>, Open> {
+    // The deprecated `consecutiveErrors` counts gateway errors, and switches the others off.
+    let old = block.count("consecutiveErrors").filter(|n| *n > 0).get()?;
+    let all = block.count("consecutive5xxErrors").value_or(if old.is_some() { 0 } else { 5 })?;
+    let gateway = block.count("consecutiveGatewayErrors").value_or(old.unwrap_or(0))?;
+    ejection(block, [all, gateway], &block.decimal("maxEjectionPercent").filter(|n| *n > 0.0))
+}
 
-/// The defaults of the proxies for each call over HTTP or gRPC.
+/// Whether a rule for `*.shop.svc.cluster.local` or `*.local` covers the callee of a call.
+fn covers(fact: &Fact, call: &Call, system: &System, found: &Resources) -> bool {
+    let About::Calls { to: Party::Name(host), .. } = &fact.about else { return false };
+    let name = &found.workloads[system.services[call.to].workloads[0]].name;
+    let space = if name.space.is_empty() { &host.space } else { &name.space };
+    let space = if space.is_empty() { "default" } else { space };
+    host.name.strip_prefix('*').is_some_and(|end| format!("{}.{space}.svc.cluster.local", name.name).ends_with(end))
+}
+
+/// Applies the settings and the defaults to each call that passes a proxy.
 fn values(system: &System, found: &Resources, out: &mut Vec<Fact>) {
-    let (Some(mesh), Some(istio)) = (in_use(found, "istio"), product("istio")) else { return };
-    let mut add = |entity: &str, field: &'static str, value: Value, sure: Confidence| {
-        out.push(Fact {
-            about: About::Entity(entity.to_owned()),
-            field: field.into(),
-            value,
-            source: Source::Default { product: "Istio", because: mesh.place.clone() },
-            confidence: sure.max(mesh.confidence),
-            rank: Rank::Default,
-        });
-    };
-    let defaults = &istio.defaults;
-    for call in &system.calls {
-        let Some(sure) = system.http(call.to, call.port) else { continue };
-        let at = format!("call.{}", call.id);
-        if let Some(attempts) = defaults.attempts {
-            add(&at, "attempts", i64::from(attempts).into(), sure);
+    let held = mesh::release(out, MESH);
+    let (Some(used), Some(istio)) = (in_use(found, MESH), product("istio")) else { return };
+    let (members, calls) = (mesh::members(MESH, system, found), mesh::by_callee(system));
+    let rules: HashSet<(usize, Option<u16>)> = held
+        .iter()
+        .filter(|(_, fact)| fact.field.is_empty())
+        .filter_map(|(port, fact)| Some((mesh::callee(system, fact)?, *port)))
+        .collect();
+    for (port, fact) in held.iter().filter(|(_, fact)| !fact.field.is_empty()) {
+        // Only the most specific rule counts: that of the port, of the host, or of a wildcard.
+        let wild = |call: &&Call| !rules.contains(&(call.to, None)) && covers(fact, call, system, found);
+        let own = mesh::callee(system, fact).map(|to| calls.get(&to).cloned().unwrap_or_default());
+        for call in own.unwrap_or_else(|| system.calls.iter().filter(wild).collect()) {
+            let called = call.port.or_else(|| system.services[call.to].ports.last()?.number);
+            let by_port = called.filter(|_| fact.rank == Rank::Service && rules.contains(&(call.to, called)));
+            let of_connections = matches!(&*fact.field, "connect_timeout" | "outlier_ejection" | CONNECTIONS);
+            let multiplexed = system.services[call.to].ports.iter().filter(|p| p.number == called).any(|p| {
+                [&p.name, &p.protocol]
+                    .iter()
+                    .any(|word| word.starts_with("grpc") || word.contains("http2") || word.contains("h2c"))
+            });
+            let applies = *port == by_port && (of_connections || mesh::sees_requests(system, call).is_some());
+            if members[call.from].is_some() && applies && !(multiplexed && fact.field == CONNECTIONS) {
+                let field = if fact.field == CONNECTIONS { "max_concurrency".into() } else { fact.field.clone() };
+                out.push(Fact { field, ..mesh::for_call(fact, call, Confidence::High) });
+            }
         }
-        add(&at, "retry_on", defaults.retry_on.to_vec().into(), sure);
-        add(&at, "backoff", backoff(&defaults.backoff), sure);
-        add(&at, "connect_timeout", span(CONNECT_MS).into(), sure);
-        add(&at, "deadline", deadline(0.0), sure);
+    }
+    let changed = found.kept.iter().find(|kept| kept.kind == OTHER_DEFAULTS);
+    let changed = changed.map(|kept| Open::new(kept.place.clone(), "this may change the defaults of the proxies"));
+    for call in &system.calls {
+        let Some((http, member)) = mesh::sees_requests(system, call).zip(members[call.from]) else { continue };
+        let fields =
+            Writer::new(out, About::Entity(format!("call.{}", call.id)), Rank::Default, "Istio", used.place.clone());
+        let mut fields = fields.confidence(http.max(member).max(used.confidence)).unless(changed.clone());
+        fields.default("attempts", istio.defaults.attempts.unwrap_or(1));
+        fields.default("retry_on", istio.defaults.retry_on.to_vec());
+        fields.default("backoff", backoff(&istio.defaults.backoff));
+        fields.default("connect_timeout", "10s");
+        fields.default("deadline", deadline(0.0));
     }
     for (i, service) in system.services.iter().enumerate() {
         if let Some(sure) = system.http(i, None).filter(|_| !service.ports.is_empty()) {
-            add(&format!("service.{}", service.id), "balancing", "two_choices".into(), sure);
+            let fields = Writer::new(
+                out,
+                About::Entity(format!("service.{}", service.id)),
+                Rank::Default,
+                "Istio",
+                used.place.clone(),
+            );
+            fields.confidence(sure.max(used.confidence)).default("balancing", "two_choices");
         }
     }
 }

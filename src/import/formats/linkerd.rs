@@ -1,17 +1,23 @@
-//! Linkerd: retries and timeouts in annotations of a service or in its profile. Without them, a call is made once.
+//! Linkerd: retries and timeouts in annotations of a service or route, or in a profile. By default it never retries.
 
-use super::{Format, name_of};
-use crate::brief::{Confidence, Value};
+use std::collections::HashSet;
+
+use super::lookup::Lookup;
+use super::open::Writer;
+use super::{Format, gateway, mesh, name_of};
+use crate::brief::Confidence;
 use crate::import::doc::Node;
 use crate::import::join::{System, in_use};
-use crate::import::resources::{About, Fact, InUse, Name, Party, Rank, Resources};
-use crate::import::source::Source;
-use crate::import::units::{deadline, go_duration, span, table, whole};
+use crate::import::resources::{About, Fact, InUse, Party, Rank, Resources};
+use crate::import::units::{count, deadline, go_duration, number, span, table};
 
 pub const FORMAT: Format = Format {
     name: "Linkerd",
     kinds: &[
         "linkerd.io/ServiceProfile",
+        "gateway.networking.k8s.io/HTTPRoute",
+        "gateway.networking.k8s.io/GRPCRoute",
+        "policy.linkerd.io/HTTPRoute",
         "/Service",
         "/Namespace",
         "apps/Deployment",
@@ -23,96 +29,103 @@ pub const FORMAT: Format = Format {
     values,
 };
 
+const MESH: &str = "linkerd";
+const PROFILE: &str = "linkerd profile";
+
 fn read(node: Node<'_>, out: &mut Resources) {
-    let annotations = |at: &str| node.at(at).and_then(|m| m.get("annotations"));
-    for at in ["metadata", "spec.template.metadata"] {
-        let inject = annotations(at).and_then(|a| a.get("linkerd.io/inject"));
-        if let Some(inject) = inject.filter(|n| matches!(n.text(), Some("enabled" | "ingress"))) {
-            out.products.push(InUse { product: "linkerd", place: inject.place(), confidence: Confidence::High });
+    let first = out.facts.len();
+    match node.text_at("kind").unwrap_or_default() {
+        "Service" => annotated(node, Party::Name(name_of(node)), Rank::Service, out),
+        "HTTPRoute" | "GRPCRoute" => {
+            gateway::services(node).into_iter().for_each(|to| annotated(node, to, Rank::Route, out))
+        }
+        "ServiceProfile" => {
+            profile(node, out);
+            return mesh::hold(&mut out.facts[first..], PROFILE, None);
+        }
+        kind => {
+            let at = if kind == "Namespace" { "metadata.annotations" } else { "spec.template.metadata.annotations" };
+            let inject = node.at(at).and_then(|all| all.get("linkerd.io/inject"));
+            let injected = inject.map(|inject| matches!(inject.text(), Some("enabled" | "ingress")));
+            mesh::note_injection(MESH, node, injected, out);
+            let used = |inject: Node<'_>| InUse { product: MESH, place: inject.place(), confidence: Confidence::High };
+            out.products.extend(inject.filter(|_| injected == Some(true)).map(used));
         }
     }
-    match node.text_at("kind") {
-        Some("Service") => {
-            if let Some(all) = annotations("metadata") {
-                annotated(all, &About::Calls { from: None, to: Party::Name(name_of(node)) }, out);
-            }
-        }
-        Some("ServiceProfile") => profile(node, out),
-        _ => {}
-    }
+    mesh::hold(&mut out.facts[first..], MESH, None);
 }
 
-fn annotated(all: Node<'_>, about: &About, out: &mut Resources) {
-    let mut add = |field: &'static str, value: Value, node: Node<'_>| {
-        out.facts.push(Fact::stated(about.clone(), field, value, node.place(), Rank::Service));
-    };
-    let time = |key: &str| all.get(key).and_then(|n| Some((n, n.parsed(go_duration)?)));
-    if let Some(on) = ["retry.linkerd.io/http", "retry.linkerd.io/grpc"].iter().find_map(|key| all.get(key)) {
-        let limit = all.get("retry.linkerd.io/limit");
-        add("attempts", whole(limit.and_then(Node::whole).unwrap_or(1) + 1), limit.unwrap_or(on));
-        if let Some((node, ms)) = time("retry.linkerd.io/timeout") {
-            add("timeout", span(ms).into(), node);
+fn annotated(node: Node<'_>, to: Party, rank: Rank, out: &mut Resources) {
+    let all =
+        node.at("metadata.annotations").filter(|all| all.entries().iter().any(|(key, _)| key.contains(".linkerd.io/")));
+    let Some(all) = all else { return };
+    let mut fields = Writer::new(&mut out.facts, About::Calls { from: None, to }, rank, "Linkerd", all.place());
+    let conditions = all.find("retry.linkerd.io/http").or(|| all.find("retry.linkerd.io/grpc"));
+    if let Some(place) = conditions.place() {
+        let limit = all.find("retry.linkerd.io/limit").parse(count).or(|| Lookup::Stated(1, place.clone()));
+        fields.set("attempts", conditions.clone().and_then(|_, _| limit.map(|n| n + 1).whole()));
+        let timeout = all.millis("retry.linkerd.io/timeout");
+        // The retry settings of a route replace those of its service as a whole.
+        if timeout.is_absent() && rank == Rank::Route {
+            fields.without("timeout");
         }
+        fields.set("timeout", timeout.span());
     }
-    if let Some((node, ms)) = time("timeout.linkerd.io/request") {
-        add("deadline", deadline(ms), node);
-    }
+    fields.set("deadline", all.millis("timeout.linkerd.io/request").map(deadline));
 }
 
 fn profile(node: Node<'_>, out: &mut Resources) {
-    let name = name_of(node);
-    let about = About::Calls { from: None, to: Party::Name(Name::new(&name.space, &name.name)) };
-    let Some(spec) = node.get("spec") else { return };
-    let routes: Vec<Node<'_>> = spec.get("routes").into_iter().flat_map(Node::items).collect();
-    let mut add = |field: &'static str, value: Value, node: Node<'_>| {
-        out.facts.push(Fact::stated(about.clone(), field, value, node.place(), Rank::Route));
-    };
-    // One call in a brief covers all routes, so a timeout counts only if all routes have one.
-    let times: Vec<_> =
-        routes.iter().map(|r| r.get("timeout").and_then(|n| Some((n, n.parsed(go_duration)?)))).collect();
-    if let Some(Some((first, ms))) = times.first()
-        && times.iter().all(|t| t.is_some_and(|(_, other)| other == *ms))
-    {
-        add("deadline", deadline(*ms), *first);
+    let about = About::Calls { from: None, to: Party::Name(name_of(node)) };
+    let mut fields = Writer::new(&mut out.facts, about, Rank::Route, "Linkerd", node.place());
+    fields.stated("", true, node.place());
+    // One call in a brief covers all routes, so a timeout counts only if all routes have the same.
+    let times: Vec<Lookup<f64>> = node.list("spec.routes").map(|route| route.millis("timeout")).collect();
+    if let Some(first) = times.first().filter(|first| times.iter().all(|other| other.get() == first.get())) {
+        fields.set("deadline", first.clone().map(deadline));
     }
-    if let Some(retried) = routes.iter().find(|r| r.get("isRetryable").and_then(Node::flag) == Some(true)) {
-        let budget = spec.get("retryBudget");
-        let number = |key: &str, usual: f64| budget.and_then(|b| b.get(key)).and_then(Node::number).unwrap_or(usual);
-        let ttl = budget.and_then(|b| b.get("ttl")?.parsed(go_duration)).unwrap_or(10_000.0);
-        let rate = format!("{}/s", number("minRetriesPerSecond", 10.0));
+    let Some(retried) = node.list("spec.routes").find(|r| r.get("isRetryable").and_then(Node::flag) == Some(true))
+    else {
+        return;
+    };
+    let budget = node.find("spec.retryBudget");
+    let value = Lookup::combined(|| {
         let values = [
             ("kind", "ratio".into()),
-            ("fraction", number("retryRatio", 0.2).into()),
-            ("min_rate", rate.into()),
-            ("ttl", span(ttl).into()),
+            ("fraction", budget.find("retryRatio").parse(number).value_or(0.2)?.into()),
+            ("min_rate", format!("{}/s", budget.find("minRetriesPerSecond").parse(number).value_or(10.0)?).into()),
+            ("ttl", span(budget.find("ttl").parse(go_duration).value_or(10_000.0)?).into()),
         ];
-        add("retry_budget", table(values), budget.unwrap_or(*retried));
-    }
+        Ok(Lookup::Stated(table(values), budget.place().cloned().unwrap_or_else(|| retried.place())))
+    });
+    fields.set("retry_budget", value);
 }
 
-/// Linkerd retries only where an annotation or a profile allows it.
+/// Linkerd ignores the annotations of a service that has a profile, and retries only where one of them allows it.
 fn values(system: &System, found: &Resources, out: &mut Vec<Fact>) {
-    let Some(mesh) = in_use(found, "linkerd") else { return };
-    let profiled = |id: &str| {
-        found
-            .facts
+    let (annotations, profiles) = (mesh::release(out, MESH), mesh::release(out, PROFILE));
+    let (members, calls) = (mesh::members(MESH, system, found), mesh::by_callee(system));
+    let with = |field: &str| -> HashSet<usize> {
+        profiles
             .iter()
-            .chain(out.iter())
-            .any(|f| f.field == "retry_budget" && system.paths(&f.about).iter().any(|p| p == id))
+            .filter(|(_, fact)| fact.field == field)
+            .filter_map(|(_, fact)| mesh::callee(system, fact))
+            .collect()
     };
-    let once: Vec<String> = system
-        .calls
-        .iter()
-        .filter(|call| system.http(call.to, call.port).is_some())
-        .map(|call| format!("call.{}", call.id))
-        .filter(|id| !profiled(id))
-        .collect();
-    out.extend(once.into_iter().map(|id| Fact {
-        about: About::Entity(id),
-        field: "attempts".into(),
-        value: 1.into(),
-        source: Source::Default { product: "Linkerd", because: mesh.place.clone() },
-        confidence: Confidence::Med,
-        rank: Rank::Default,
-    }));
+    let (profiled, retried) = (with(""), with("retry_budget"));
+    let passes =
+        |call: &&crate::import::join::Call| members[call.from].is_some() && mesh::sees_requests(system, call).is_some();
+    for (from_profile, (_, fact)) in
+        annotations.iter().map(|one| (false, one)).chain(profiles.iter().map(|one| (true, one)))
+    {
+        let to =
+            mesh::callee(system, fact).filter(|to| profiled.contains(to) == from_profile && !fact.field.is_empty());
+        let calls = to.and_then(|to| calls.get(&to)).into_iter().flatten().copied().filter(passes);
+        out.extend(calls.map(|call| mesh::for_call(fact, call, Confidence::High)));
+    }
+    let Some(used) = in_use(found, MESH) else { return };
+    for call in system.calls.iter().filter(passes).filter(|call| !retried.contains(&call.to)) {
+        let fields =
+            Writer::new(out, About::Entity(format!("call.{}", call.id)), Rank::Default, "Linkerd", used.place.clone());
+        fields.confidence(Confidence::Med).default("attempts", 1);
+    }
 }

@@ -43,6 +43,14 @@ impl<T> Lookup<T> {
         parts().unwrap_or_else(Self::Open)
     }
 
+    /// A text of a file as `parse` reads it.
+    pub(crate) fn parsed(text: &str, place: &Place, parse: impl Fn(&str) -> Option<T>) -> Self {
+        match parse(text) {
+            Some(value) => Self::Stated(value, place.clone()),
+            None => Self::Open(Open::unreadable(text, place.clone())),
+        }
+    }
+
     /// This setting, else the one with the next lower precedence.
     #[must_use]
     pub(crate) fn or(self, next: impl FnOnce() -> Self) -> Self {
@@ -165,6 +173,11 @@ impl<'d> Node<'d> {
         Lookup::Absent
             .unless(other.map(|(_, value)| Open::new(value.place(), format!("this key may mean {path}"))))
             .unless(self.template_line().map(|place| Open::new(place, "a template adds settings here")))
+    }
+
+    /// The elements of the list at a path of keys.
+    pub(crate) fn list(self, path: &str) -> impl Iterator<Item = Node<'d>> + use<'d> {
+        self.at(path).into_iter().flat_map(Node::items)
     }
 
     /// The first key of this block that is not among the `known` ones, which are separated by spaces.

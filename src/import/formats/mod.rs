@@ -3,27 +3,31 @@
 mod cloud;
 mod cloudformation;
 mod compose;
+mod dotnet;
 mod env;
 mod envoy;
 mod gateway;
 mod grpc;
+mod haproxy;
 mod istio;
 mod kubernetes;
 mod kustomize;
 mod linkerd;
 pub(super) mod lookup;
-pub(super) mod nginx;
+mod mesh;
+mod nginx;
 pub(super) mod open;
 mod operators;
 mod platform;
 pub(super) mod policies;
+mod poolers;
 mod postgres;
 pub(super) mod prometheus;
-mod resilience4j;
 mod slo;
 mod spring;
 mod strimzi;
 mod terraform;
+mod topologies;
 pub(super) mod traffic;
 
 use std::sync::Arc;
@@ -60,13 +64,16 @@ pub static FORMATS: &[Format] = &[
     cloudformation::FORMAT,
     envoy::FORMAT,
     nginx::FORMAT,
+    haproxy::FORMAT,
     env::FORMAT,
     platform::FORMAT,
     operators::FORMAT,
+    poolers::FORMAT,
     strimzi::FORMAT,
     prometheus::FORMAT,
     slo::FORMAT,
     spring::FORMAT,
+    dotnet::FORMAT,
     grpc::FORMAT,
     linkerd::FORMAT,
     traffic::FORMAT,
@@ -85,6 +92,10 @@ pub(crate) struct Project {
 }
 
 impl Project {
+    fn broken(file: &Arc<str>, why: Unreadable) -> Self {
+        Self { files: Vec::new(), unreadable: vec![(file.clone(), why)], ..Self::new(file) }
+    }
+
     fn new(main: &Arc<str>) -> Self {
         let (place, files) = (Place { file: main.clone(), line: 1 }, vec![main.clone()]);
         Self { place, files, environment: None, found: Resources::default(), unreadable: Vec::new() }
@@ -104,7 +115,8 @@ pub(super) struct ProjectReader {
     read: fn(&[File<'_>], Option<&str>) -> Vec<Project>,
 }
 
-pub(super) static PROJECTS: &[ProjectReader] = &[terraform::READER, cloudformation::READER];
+pub(super) static PROJECTS: &[ProjectReader] =
+    &[terraform::READER, cloudformation::READER, nginx::READER, haproxy::READER, spring::READER, dotnet::READER];
 
 /// The projects among the files.
 pub(super) fn projects(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
@@ -116,6 +128,8 @@ pub(super) fn projects(files: &[File<'_>], environment: Option<&str>) -> Vec<Pro
 /// Completes the resources that need several documents, before they are joined.
 pub(super) fn prepare(found: &mut Resources, options: &Options) {
     cloud::prepare(found);
+    spring::prepare(found, options.environment.as_deref());
+    dotnet::prepare(found, options.environment.as_deref());
     traffic::settle(found);
     prometheus::severities(found, &options.map.severity);
     policies::allow(found);

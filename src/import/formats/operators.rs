@@ -1,13 +1,15 @@
 //! Operators of databases, caches and brokers: one resource describes a whole cluster, without a Deployment or a
 //! Service.
 
-use super::{Format, name_of, nothing_more};
+use super::lookup::Lookup;
+use super::open::Writer;
+use super::{Format, name_of, nothing_more, poolers, postgres, topologies};
 use crate::brief::{Confidence, StoreProduct, Value};
 use crate::formulas::datastore::datastore;
 use crate::import::doc::Node;
 use crate::import::resources::{About, Behind, Fact, Host, Name, Party, Rank, Resources, Workload};
 use crate::import::source::Source;
-use crate::import::units::{size, whole};
+use crate::import::units::size;
 
 pub const FORMAT: Format = Format {
     name: "operators of databases",
@@ -30,7 +32,7 @@ struct Operator {
     /// Its group and kind.
     kind: &'static str,
     product: StoreProduct,
-    /// Where it states its members: the first path that exists, and all matches of `*` together.
+    /// Where it states its members; all matches of `*` count together.
     members: &'static [&'static str],
     /// The default number of members.
     usual: Option<u64>,
@@ -215,26 +217,31 @@ fn read(node: Node<'_>, out: &mut Resources) {
     let name = name_of(node);
     let mut cluster = Workload::new(name.clone(), node.place());
     cluster.store = Some(operator.product);
-    let stated: Vec<Node<'_>> = operator.members.iter().flat_map(|path| every(node, path)).collect();
-    cluster.replicas = match stated.first() {
-        Some(first) => {
-            let members = stated.iter().map(|n| n.whole()).sum::<Option<u64>>();
-            members.map(|members| (members, Source::at(first.place())))
-        }
-        None => operator.usual.map(|n| (n, default(operator.product, node))),
+    let members = members(node, operator);
+    cluster.replicas = match &members {
+        Lookup::Stated(n, place) => Some((*n, Source::at(place.clone()))),
+        Lookup::Absent => operator.usual.map(|n| (n, default(operator.product, node))),
+        Lookup::Open(_) => None,
     };
-    let members = cluster.replicas.as_ref().map(|(n, _)| *n);
+    let size_of_cluster = cluster.replicas.as_ref().map(|(n, _)| *n);
+    let of_postgres = matches!(operator.product, StoreProduct::Patroni | StoreProduct::CloudnativePg);
+    cluster.texts.extend(postgres::connections(node).filter(|_| of_postgres));
     out.workloads.push(cluster);
-    for host in operator.hosts {
-        out.hosts.push(Host {
-            name: Name::new(&name.space, &host.replace('*', &name.name)),
-            place: node.place(),
-            behind: Behind::Workload(name.name.clone()),
-            ports: Vec::new(),
-            layered: false,
-        });
+    let pooler = of_postgres.then(|| poolers::within(node, out)).flatten();
+    for host in hosts(node, operator)
+        .iter()
+        .map(|host| Name::new(&name.space, host))
+        .filter(|host| Some(host) != pooler.as_ref())
+    {
+        let behind = Behind::Workload(name.name.clone());
+        out.hosts.push(Host { name: host, place: node.place(), behind, ports: Vec::new(), layered: false });
     }
-    let about = About::Dataset(Party::Name(name));
+    let party = Party::Name(name);
+    if let Lookup::Open(open) = members.clone() {
+        Writer::new(&mut out.facts, About::Service(party.clone()), Rank::Service, "the operator", node.place())
+            .open("replicas", open);
+    }
+    let about = About::Dataset(party);
     // A volume limits the data and says little about its size.
     if let Some((text, volume)) =
         operator.volume.iter().flat_map(|path| every(node, path)).find_map(|n| Some((n.parsed(size)?, n)))
@@ -243,19 +250,44 @@ fn read(node: Node<'_>, out: &mut Resources) {
         fact.confidence = Confidence::Low;
         out.facts.push(fact);
     }
-    if members.is_some_and(|n| n > 1) {
+    let several = size_of_cluster.is_some_and(|n| n > 1);
+    if several {
         defaults(operator.product, &about, node, out);
     }
-    match operator.product {
-        StoreProduct::Patroni | StoreProduct::CloudnativePg => super::postgres::read(node, &about, out),
-        StoreProduct::Cassandra | StoreProduct::Scylladb => {
-            // Nodes hold shares of the data; the number of replicas is a setting of each keyspace.
-            if let (Some(n), Some(first)) = (members, stated.first()) {
-                out.facts.push(Fact::stated(about, "partitioning.nodes", whole(n), first.place(), Rank::Service));
-            }
-        }
-        _ => {}
+    let mut fields = Writer::new(&mut out.facts, about, Rank::Route, "the operator", node.place());
+    if of_postgres {
+        postgres::read(node, size_of_cluster, &mut fields);
+    } else if several {
+        let members = members.or(|| Lookup::Stated(size_of_cluster.unwrap_or_default(), node.place()));
+        topologies::read(node, operator.product, members, &mut fields);
     }
+}
+
+/// The sum of all groups of members. A group without a number has the usual one.
+fn members(node: Node<'_>, operator: &Operator) -> Lookup<u64> {
+    let Some(path) = operator.members.first() else { return Lookup::Absent };
+    let Some((groups, key)) = path.rsplit_once(".*.") else { return node.count(path) };
+    let size = |group: Node<'_>| {
+        group.count(key).or(|| operator.usual.map_or(Lookup::Absent, |n| Lookup::Stated(n, group.place())))
+    };
+    let sum = node.list(groups).map(size).reduce(|sum, size| size.and_then(|n, _| sum.map(|others| others + n)));
+    sum.unwrap_or_else(|| node.find(groups).and_then(|_, _| Lookup::Absent))
+}
+
+/// The host names of a cluster. Those of Cassandra name the cluster and a datacenter.
+fn hosts(node: Node<'_>, operator: &Operator) -> Vec<String> {
+    let name = name_of(node).name;
+    let mut names = vec![name.clone()];
+    // The operator removes what a host name cannot hold.
+    let cleaned = |text: &str| text.to_lowercase().replace(|c: char| !c.is_ascii_alphanumeric() && c != '-', "");
+    let datacenter = node.text_at("spec.datacenterName").map_or(name.clone(), cleaned);
+    names.extend(node.text_at("spec.clusterName").map(|cluster| format!("{}-{datacenter}", cleaned(cluster))));
+    let cluster = node.text_at("spec.cassandra.clusterName").map_or(name, cleaned);
+    names.extend(
+        node.list("spec.cassandra.datacenters")
+            .filter_map(|one| Some(format!("{cluster}-{}", one.text_at("metadata.name")?))),
+    );
+    names.iter().flat_map(|name| operator.hosts.iter().map(move |host| host.replace('*', name))).collect()
 }
 
 /// The source of a default of a product.

@@ -1,12 +1,13 @@
 //! Service level objectives: Sloth, OpenSLO and Pyrra.
 
+use super::open::Writer;
 use super::{Format, name_of, nothing_more};
 use crate::brief::Value;
 use crate::import::doc::Node;
 use crate::import::ids::draft;
 use crate::import::resources::{About, Fact, Rank, Resources};
 use crate::import::source::Source;
-use crate::import::units::{go_duration, per_cent, span, table};
+use crate::import::units::{go_duration, number, per_cent, span, table};
 
 pub const FORMAT: Format = Format {
     name: "Sloth, OpenSLO and Pyrra",
@@ -102,27 +103,41 @@ fn open_slo(node: Node<'_>, out: &mut Resources) {
         if let Some((n, ms)) = window.and_then(|w| length(w.items().next().unwrap_or(w))) {
             slo.add("window", span(ms), n);
         }
-        if let Some(method) = spec.get("budgetingMethod") {
-            let word = if method.text() == Some("Occurrences") { "request_based" } else { "time_based" };
-            slo.add("accounting", word, method);
-        }
+        let accounting = spec.word("budgetingMethod").known(|method| match method.to_ascii_lowercase().as_str() {
+            "occurrences" => Some("request_based"),
+            "timeslices" | "ratiotimeslices" => Some("time_based"),
+            _ => None,
+        });
+        let about = About::Entity(format!("slo.{}", slo.id));
+        Writer::new(&mut out.facts, about, Rank::Service, "OpenSLO", node.place()).set("accounting", accounting);
     }
 }
 
 /// `duration: 4w`, or `count` and `unit` in older versions.
 fn length(window: Node<'_>) -> Option<(Node<'_>, f64)> {
     if let Some(duration) = window.get("duration") {
-        return Some((duration, duration.parsed(go_duration)?));
+        return Some((duration, duration.parsed(window_length)?));
     }
     let days = match window.text_at("unit")?.to_ascii_lowercase().trim_end_matches('s') {
+        "second" => 1.0 / 86_400.0,
+        "minute" => 1.0 / 1440.0,
+        "hour" => 1.0 / 24.0,
         "day" => 1.0,
         "week" => 7.0,
         "month" => 30.0,
         "quarter" => 90.0,
+        "year" => 365.0,
         _ => return None,
     };
     let count = window.get("count")?;
-    Some((count, count.number()? * days * 86_400_000.0))
+    Some((count, (count.number()? * days * 86_400_000.0).round()))
+}
+
+/// A duration of Prometheus, or of OpenSLO with its months, quarters and years.
+fn window_length(text: &str) -> Option<f64> {
+    let long = [('M', 30.0), ('Q', 90.0), ('Y', 365.0), ('y', 365.0)];
+    let days = long.iter().find_map(|(unit, days)| Some(number(text.trim().strip_suffix(*unit)?)? * days));
+    days.map(|days| days * 86_400_000.0).or_else(|| go_duration(text))
 }
 
 fn pyrra(node: Node<'_>, out: &mut Resources) {
@@ -130,7 +145,7 @@ fn pyrra(node: Node<'_>, out: &mut Resources) {
     if let Some((n, percent)) = node.at("spec.target").and_then(|n| Some((n, n.number()?))) {
         slo.add("objective", per_cent(percent), n);
     }
-    if let Some((n, ms)) = node.at("spec.window").and_then(|n| Some((n, n.parsed(go_duration)?))) {
+    if let Some((n, ms)) = node.at("spec.window").and_then(|n| Some((n, n.parsed(window_length)?))) {
         slo.add("window", span(ms), n);
     }
 }

@@ -4,8 +4,10 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use super::lookup::Open;
+use super::open::Writer;
 use super::{Format, nothing_more};
-use crate::brief::Confidence;
+use crate::brief::{Confidence, Value};
 use crate::import::doc::Node;
 use crate::import::resources::{About, Behind, Entry, Fact, Host, Link, Name, Party, Rank, Resources, Workload};
 use crate::import::source::{Place, Source};
@@ -14,10 +16,13 @@ use crate::import::units::span;
 pub const FORMAT: Format = Format { name: "service graphs and traces", kinds: &[], fits, read, values: nothing_more };
 
 const REQUESTS: &str = "traces_service_graph_request_total";
-const SECONDS: &str = "traces_service_graph_request_server_seconds_bucket";
 
-/// Times in milliseconds, each with the number of requests that took at most that long and longer than the one before.
-type Times = Vec<(f64, f64)>;
+/// The histograms of the time at the server, with the milliseconds of their unit.
+const BUCKETS: [(&str, f64); 3] = [
+    ("traces_service_graph_request_server_seconds_bucket", 1000.0),
+    ("traces_service_graph_request_server_bucket", 1000.0),
+    ("traces_service_graph_request_server_milliseconds_bucket", 1.0),
+];
 
 /// Requests from one service to another.
 #[derive(Debug, Clone)]
@@ -25,24 +30,39 @@ pub struct MeasuredCall {
     client: String,
     server: String,
     requests: f64,
-    times: Times,
+    /// The upper bound of a bucket in milliseconds, with its cumulative count; or the time of one request.
+    time: Option<(f64, f64)>,
+    /// Whether they are messages, for which the client does not wait.
+    messages: bool,
     place: Place,
 }
 
 /// One step of a request.
 #[derive(Debug, Clone)]
 pub struct Step {
+    trace: String,
     id: String,
     parent: String,
     service: String,
-    millis: f64,
+    kind: SpanKind,
+    millis: Option<f64>,
     place: Place,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+enum SpanKind {
+    /// A server, or a span without a kind.
+    Server,
+    Producer,
+    Consumer,
+    Other,
 }
 
 /// The samples of a text of Prometheus: each series with its value.
 pub fn samples(text: &str) -> impl Iterator<Item = (u32, Cow<'_, str>, Cow<'_, str>)> {
     (1..).zip(text.lines()).filter(|(_, line)| !line.starts_with('#')).filter_map(|(number, line)| {
-        let end = line.find('}')? + 1;
+        // An exemplar follows a `#`, and has labels too.
+        let end = line.split(" # ").next()?.rfind('}')? + 1;
         let value = line[end..].split_whitespace().next()?;
         Some((number, Cow::Borrowed(&line[..end]), Cow::Borrowed(value)))
     })
@@ -57,47 +77,44 @@ fn read(node: Node<'_>, out: &mut Resources) {
         return resources.items().for_each(|resource| steps(resource, out));
     }
     for (series, value) in node.entries() {
+        let Some((metric, labels)) = series.split_once('{') else { continue };
         let label = |name: &str| {
-            let start = series.find(&format!("{name}=\""))? + name.len() + 2;
-            series[start..].split('"').next().map(ToOwned::to_owned)
+            let mut pairs = labels.split("\",").filter_map(|pair| pair.split_once("=\""));
+            pairs.find(|(key, _)| key.trim() == name).map(|(_, text)| text.trim_end_matches(['"', '}']).to_owned())
         };
         let (Some(client), Some(server), Some(n)) = (label("client"), label("server"), value.number()) else {
             continue;
         };
-        let mut seen = MeasuredCall { client, server, requests: 0.0, times: Vec::new(), place: value.place() };
-        if series.starts_with(REQUESTS) {
-            seen.requests = n;
-        } else if series.starts_with(SECONDS) {
-            // Buckets count what the smaller ones count; the difference is taken once all are known.
-            let Some(most) = label("le").and_then(|le| le.parse::<f64>().ok()).filter(|le| le.is_finite()) else {
-                continue;
-            };
-            seen.times.push((most * 1000.0, n));
-        } else {
-            continue;
+        let messages = label("connection_type").is_some_and(|kind| kind == "messaging_system");
+        let unit = BUCKETS.iter().find(|(name, _)| *name == metric).map(|(_, unit)| *unit);
+        let bound = label("le").and_then(|le| le.parse::<f64>().ok()).filter(|le| !le.is_nan());
+        let time = unit.zip(bound).map(|(unit, bound)| (unit * bound, n));
+        if metric == REQUESTS || time.is_some() {
+            let requests = if time.is_some() { 0.0 } else { n };
+            out.seen.push(MeasuredCall { client, server, requests, time, messages, place: value.place() });
         }
-        out.seen.push(seen);
     }
 }
 
-/// The value of an attribute.
-fn attribute<'d>(node: Node<'d>, name: &str) -> Option<&'d str> {
-    let mut all = node.get("attributes").into_iter().flat_map(Node::items);
-    all.find(|a| a.text_at("key") == Some(name))?.text_at("value.stringValue")
-}
-
 fn steps(resource: Node<'_>, out: &mut Resources) {
-    let Some(service) = resource.get("resource").and_then(|r| attribute(r, "service.name")) else { return };
-    let scopes = resource.get("scopeSpans").into_iter().flat_map(Node::items);
-    for step in scopes.filter_map(|s| s.get("spans")).flat_map(Node::items) {
-        let nanos = |key: &str| step.get(key).and_then(Node::number).unwrap_or_default();
-        out.steps.push(Step {
-            id: step.text_at("spanId").unwrap_or_default().to_owned(),
-            parent: step.text_at("parentSpanId").unwrap_or_default().to_owned(),
-            service: service.to_owned(),
-            millis: (nanos("endTimeUnixNano") - nanos("startTimeUnixNano")) / 1e6,
-            place: step.place(),
-        });
+    let name = resource.list("resource.attributes").find(|a| a.text_at("key") == Some("service.name"));
+    let Some(service) = name.and_then(|name| name.text_at("value.stringValue")) else { return };
+    for step in
+        resource.list("scopeSpans").chain(resource.list("instrumentationLibrarySpans")).flat_map(|s| s.list("spans"))
+    {
+        let nanos = |key: &str| step.text_at(key)?.parse::<u64>().ok();
+        let text = |key: &str| step.text_at(key).unwrap_or_default().to_owned();
+        let kind = match text("kind").trim_start_matches("SPAN_KIND_") {
+            "" | "0" | "UNSPECIFIED" | "2" | "SERVER" => SpanKind::Server,
+            "4" | "PRODUCER" => SpanKind::Producer,
+            "5" | "CONSUMER" => SpanKind::Consumer,
+            _ => SpanKind::Other,
+        };
+        let length =
+            nanos("endTimeUnixNano").zip(nanos("startTimeUnixNano")).and_then(|(end, start)| end.checked_sub(start));
+        let (millis, service) = (length.map(|nanos| nanos as f64 / 1e6), service.to_owned());
+        let (trace, id, parent) = (text("traceId"), text("spanId"), text("parentSpanId"));
+        out.steps.push(Step { trace, id, parent, service, kind, millis, place: step.place() });
     }
 }
 
@@ -106,70 +123,126 @@ fn outside(client: &str) -> bool {
     matches!(client, "user" | "unknown" | "")
 }
 
+/// A client whose span is not among the files.
+const UNSEEN: &str = "unknown";
+
 /// Turns measured traffic into calls and values. Traces are often sampled, so they are counted separately.
 pub fn settle(found: &mut Resources) {
     let steps = std::mem::take(&mut found.steps);
-    let by_id: HashMap<&str, &Step> = steps.iter().map(|s| (s.id.as_str(), s)).collect();
+    let by_id: HashMap<(&str, &str), &Step> = steps.iter().map(|s| ((s.trace.as_str(), s.id.as_str()), s)).collect();
     let mut traced = Vec::new();
     for step in &steps {
-        let parent = by_id.get(step.parent.as_str()).map_or("", |parent| parent.service.as_str());
-        if parent != step.service {
+        let parent = by_id.get(&(step.trace.as_str(), step.parent.as_str()));
+        if parent.is_none_or(|parent| parent.service != step.service) {
+            let messages =
+                step.kind == SpanKind::Consumer || parent.is_some_and(|parent| parent.kind == SpanKind::Producer);
+            // A job or a consumer starts a trace too, but serves no request from outside.
+            let served = !messages && (parent.is_some() || step.kind == SpanKind::Server);
+            let client =
+                parent.map_or(if served && step.parent.is_empty() { "" } else { UNSEEN }, |parent| &parent.service);
+            let (time, place) = (step.millis.filter(|_| served).map(|ms| (ms, 1.0)), step.place.clone());
             traced.push(MeasuredCall {
-                client: parent.to_owned(),
+                client: client.to_owned(),
                 server: step.service.clone(),
                 requests: 1.0,
-                times: vec![(step.millis, 1.0)],
-                place: step.place.clone(),
+                time,
+                messages,
+                place,
             });
         }
     }
-    let graph = cumulative(std::mem::take(&mut found.seen));
+    let graph = std::mem::take(&mut found.seen);
     // Without other files, the measured traffic defines the system.
     let (alone, mut known) = (found.workloads.is_empty(), HashSet::new());
-    for (seen, rank) in [(graph, Rank::Route), (traced, Rank::Service)] {
+    for (seen, rank, quantile) in [(graph, Rank::Route, of_buckets as Quantile), (traced, Rank::Service, of_samples)] {
         let names = seen.iter().flat_map(|one| [(&one.server, &one.place), (&one.client, &one.place)]);
         for (name, place) in names.filter(|(name, _)| alone && !outside(name)) {
             if known.insert(name.clone()) {
                 services(name, place, found);
             }
         }
-        measured(&seen, rank, found);
+        calls(&seen, rank, found);
+        latencies(&seen, rank, quantile, found);
     }
 }
 
-fn measured(seen: &[MeasuredCall], rank: Rank, found: &mut Resources) {
-    let mut calls: BTreeMap<(&str, &str), (f64, &Place)> = BTreeMap::new();
-    let mut into: HashMap<&str, f64> = HashMap::new();
-    let mut times: BTreeMap<&str, (Times, &Place)> = BTreeMap::new();
-    for one in seen {
-        calls.entry((&one.client, &one.server)).or_insert((0.0, &one.place)).0 += one.requests;
-        *into.entry(&one.server).or_default() += one.requests;
-        times.entry(&one.server).or_insert((Vec::new(), &one.place)).0.extend(&one.times);
+fn party(name: &str) -> Party {
+    Party::Name(Name::new("", name))
+}
+
+fn measured(about: About, field: &'static str, value: Value, place: &Place, rank: Rank) -> Fact {
+    Fact {
+        about,
+        field: field.into(),
+        value,
+        source: Source::Measured(place.clone()),
+        confidence: Confidence::High,
+        rank,
     }
-    let party = |name: &str| Party::Name(Name::new("", name));
-    let mut add = |about: About, field: &'static str, value, place: &Place| {
-        let (source, confidence) = (Source::Measured(place.clone()), Confidence::High);
-        found.facts.push(Fact { about, field: field.into(), value, source, confidence, rank });
-    };
-    for ((client, server), (requests, place)) in calls {
+}
+
+fn calls(seen: &[MeasuredCall], rank: Rank, found: &mut Resources) {
+    let mut calls: BTreeMap<(&str, &str), (f64, bool, &Place)> = BTreeMap::new();
+    let mut into: HashMap<&str, f64> = HashMap::new();
+    for one in seen {
+        let (requests, messages, _) = calls.entry((&one.client, &one.server)).or_insert((0.0, true, &one.place));
+        (*requests, *messages) = (*requests + one.requests, *messages && one.messages);
+        *into.entry(&one.server).or_default() += one.requests;
+    }
+    for ((client, server), (requests, messages, place)) in calls {
         if outside(client) {
-            found.entries.push(Entry { to: party(server), place: place.clone(), rank: 1 });
+            let rank = if client == UNSEEN { 3 } else { 1 };
+            found.entries.extend((!messages).then(|| Entry { to: party(server), place: place.clone(), rank }));
             continue;
         }
         let (from, to) = (party(client), party(server));
-        let link =
-            Link { from: from.clone(), to: to.clone(), port: None, place: place.clone(), confidence: Confidence::High };
-        found.links.push(link);
+        found.links.push(Link {
+            from: from.clone(),
+            to: to.clone(),
+            port: None,
+            place: place.clone(),
+            confidence: Confidence::High,
+        });
+        let mut add = |field, value| {
+            found.facts.push(measured(
+                About::Calls { from: Some(from.clone()), to: to.clone() },
+                field,
+                value,
+                place,
+                rank,
+            ))
+        };
         if let Some(asked) = into.get(client).filter(|asked| **asked > 0.0) {
-            let share = rounded(requests / asked);
-            add(About::Calls { from: Some(from), to }, "per_request", share.into(), place);
+            add("per_request", rounded(requests / asked).into());
         }
+        if messages {
+            add("async", true.into());
+            add("critical", false.into());
+        }
+    }
+}
+
+/// A quantile of times in ascending order. It is infinite where the measurement gives only a lower bound.
+type Quantile = fn(&[(f64, f64)], f64) -> Option<f64>;
+
+fn latencies(seen: &[MeasuredCall], rank: Rank, quantile: Quantile, found: &mut Resources) {
+    let mut times: BTreeMap<&str, (Vec<(f64, f64)>, &Place)> = BTreeMap::new();
+    for one in seen.iter().filter(|one| !one.messages) {
+        times.entry(&one.server).or_insert((Vec::new(), &one.place)).0.extend(one.time);
     }
     for (server, (mut all, place)) in times {
         all.sort_by(|a, b| a.0.total_cmp(&b.0));
         for (field, share) in [("latency.p50", 0.5), ("latency.p99", 0.99)] {
-            if let Some(ms) = quantile(&all, share) {
-                add(About::Service(party(server)), field, span(rounded(ms)).into(), place);
+            let about = About::Service(party(server));
+            match quantile(&all, share).filter(|ms| *ms > 0.0) {
+                Some(ms) if ms.is_finite() => {
+                    found.facts.push(measured(about, field, span(rounded(ms)).into(), place, rank))
+                }
+                Some(_) => {
+                    let open = Open::new(place.clone(), "it is above the highest bucket");
+                    Writer::new(&mut found.facts, about, rank, "Prometheus", place.clone()).open(field, open);
+                }
+                None => {}
             }
         }
     }
@@ -182,42 +255,25 @@ fn services(name: &str, place: &Place, found: &mut Resources) {
     found.hosts.push(Host { name, place: place.clone(), behind, ports: Vec::new(), layered: false });
 }
 
-/// Converts the cumulative buckets of each pair of services into counts per bucket.
-fn cumulative(all: Vec<MeasuredCall>) -> Vec<MeasuredCall> {
-    let mut pairs: BTreeMap<(String, String), MeasuredCall> = BTreeMap::new();
-    for mut one in all {
-        let whole = pairs.entry((one.client.clone(), one.server.clone())).or_insert_with(|| MeasuredCall {
-            requests: 0.0,
-            times: Vec::new(),
-            ..one.clone()
-        });
-        whole.requests += one.requests;
-        whole.times.append(&mut one.times);
-    }
-    pairs
-        .into_values()
-        .map(|mut one| {
-            one.times.sort_by(|a, b| a.0.total_cmp(&b.0));
-            let mut below = 0.0;
-            for (_, n) in &mut one.times {
-                (*n, below) = ((*n - below).max(0.0), *n);
-            }
-            one
-        })
-        .collect()
-}
-
-/// A latency quantile, interpolated linearly within its bucket.
-fn quantile(times: &[(f64, f64)], share: f64) -> Option<f64> {
-    let wanted = times.iter().map(|(_, n)| n).sum::<f64>() * share;
-    let (mut below, mut before) = (0.0, 0.0);
-    for (ms, n) in times.iter().filter(|(_, n)| *n > 0.0) {
-        if below + n >= wanted {
-            return Some(before + (ms - before) * (wanted - below) / n).filter(|ms| *ms > 0.0);
+/// As `histogram_quantile` of the sum by `le`: interpolated linearly within its bucket.
+fn of_buckets(series: &[(f64, f64)], share: f64) -> Option<f64> {
+    let sum = |same: &[(f64, f64)]| (same[0].0, same.iter().map(|(_, n)| n).sum::<f64>());
+    let buckets: Vec<(f64, f64)> = series.chunk_by(|a, b| a.0 == b.0).map(sum).collect();
+    let wanted = buckets.iter().map(|(_, n)| *n).reduce(f64::max).filter(|total| *total > 0.0)? * share;
+    let (mut before, mut below) = (0.0, 0.0);
+    for (bound, n) in buckets {
+        if n >= wanted {
+            return Some(before + (bound - before) * (wanted - below) / (n - below));
         }
-        (below, before) = (below + n, *ms);
+        (before, below) = (bound, n.max(below));
     }
     None
+}
+
+/// The time of the request at the nearest rank.
+fn of_samples(times: &[(f64, f64)], share: f64) -> Option<f64> {
+    let rank = (times.len() as f64 * share).ceil() as usize;
+    times.get(rank.checked_sub(1)?).map(|(ms, _)| *ms)
 }
 
 /// Rounds to three digits, the precision of the measurement.
@@ -231,10 +287,10 @@ mod tests {
 
     #[test]
     fn a_quantile_lies_between_the_buckets() {
-        let times = [(10.0, 50.0), (100.0, 40.0), (1000.0, 10.0)];
-        assert_eq!(quantile(&times, 0.5), Some(10.0));
-        assert_eq!(quantile(&times, 0.7), Some(55.0));
-        assert_eq!(quantile(&times, 0.99).map(f64::round), Some(910.0));
-        assert_eq!(quantile(&[], 0.5), None);
+        let buckets = [(10.0, 50.0), (100.0, 90.0), (500.0, 90.0), (1000.0, 100.0)];
+        assert_eq!(of_buckets(&buckets, 0.5), Some(10.0));
+        assert_eq!(of_buckets(&buckets, 0.7), Some(55.0));
+        assert_eq!(of_buckets(&buckets, 0.99).map(f64::round), Some(950.0));
+        assert_eq!(of_buckets(&[], 0.5), None);
     }
 }

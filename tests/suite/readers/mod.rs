@@ -1,7 +1,12 @@
 //! The readers of configuration formats, against the behaviour of their products.
 
 mod cloudformation;
+mod meshes;
+mod programs;
+mod proxies;
+mod stores;
 mod terraform;
+mod traffic;
 
 use dsbench::import::{File, Found, Options, import_with};
 
@@ -17,7 +22,25 @@ fn read_for(environment: Option<&str>, files: &[(&str, &str)]) -> Read {
     Read(import_with(&files, &Options { environment: environment.map(Into::into), ..Options::default() }))
 }
 
+/// The files of `edge/` beside a compose file, in which `edge` has the address of `stock`.
+fn at_edge(variables: &str, files: &[(&str, &str)]) -> Read {
+    let compose = format!(
+        "services:\n  edge: {{build: edge, ports: ['80:80'], environment: {{STOCK_URL: 'http://stock:80', {variables}}}}}\n  \
+         stock: {{image: stock}}\n  old: {{image: old}}\n"
+    );
+    let names: Vec<String> = files.iter().map(|(name, _)| format!("edge/{name}")).collect();
+    let mut all: Vec<(&str, &str)> = names.iter().zip(files).map(|(name, (_, text))| (name.as_str(), *text)).collect();
+    all.push(("compose.yaml", &compose));
+    read(&all)
+}
+
 impl Read {
+    /// Asserts fields of one entity, such as `attempts = 3; timeout = 2s`.
+    #[track_caller]
+    fn of(&self, entity: &str, wanted: &str) -> &Self {
+        self.has(&wanted.split(';').map(|one| format!("{entity}.{}", one.trim())).collect::<Vec<_>>().join(";"))
+    }
+
     /// A value without its quotes, `open` if a remark asks for it, else `absent`. A path may lead into a table.
     fn value(&self, path: &str) -> String {
         let found = self.0.values.iter().find_map(|one| {

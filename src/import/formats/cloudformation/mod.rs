@@ -37,11 +37,7 @@ fn read(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
             Ok(doc) => docs.push(doc),
             // Other files are reported as YAML.
             Err(why) if owns(&file.name) => {
-                projects.push(Project {
-                    files: Vec::new(),
-                    unreadable: vec![(file.name.clone(), why)],
-                    ..Project::new(&file.name)
-                });
+                projects.push(Project::broken(&file.name, why));
             }
             Err(_) => {}
         }

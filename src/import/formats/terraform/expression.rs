@@ -350,7 +350,9 @@ fn with_names(scope: &Scope, (key, value): (Option<&str>, &str), pair: (Val, Val
 pub(super) fn equal(a: &Val, b: &Val) -> Option<bool> {
     let unknown = |value: &Val| matches!(value.data, Data::Unknown(_));
     let mut all_known = true;
-    [a, b].iter().for_each(|value| value.walk(&mut |inner| all_known &= inner.is_known()));
+    for value in [a, b] {
+        value.walk(&mut |inner| all_known &= inner.is_known());
+    }
     match () {
         () if unknown(a) || unknown(b) => None,
         () if all_known => Some(a.is_null() == b.is_null() && a.written() == b.written()),

@@ -13,10 +13,6 @@ fn root(node: Node<'_>) -> Option<Node<'_>> {
     node.at("planned_values.root_module").or_else(|| node.at("values.root_module"))
 }
 
-fn list<'d>(node: Node<'d>, key: &str) -> impl Iterator<Item = Node<'d>> + use<'d> {
-    node.get(key).into_iter().flat_map(Node::items)
-}
-
 /// The steps of `module.db["eu"].aws_db_instance.this[0]`, each with its key.
 fn steps(address: &str) -> Vec<(&str, Option<&str>)> {
     let (mut out, mut rest) = (Vec::new(), address);
@@ -32,8 +28,8 @@ fn steps(address: &str) -> Vec<(&str, Option<&str>)> {
 pub(super) fn resources(node: Node<'_>) -> Vec<Resource> {
     let (mut all, mut open) = (Vec::new(), Vec::from_iter(root(node)));
     while let Some(module) = open.pop() {
-        all.extend(list(module, "resources").filter(|one| one.text_at("mode") != Some("data")));
-        open.extend(list(module, "child_modules"));
+        all.extend(module.list("resources").filter(|one| one.text_at("mode") != Some("data")));
+        open.extend(module.list("child_modules"));
     }
     all.sort_by_key(|one| one.place().line);
     let mut plan = Plan::default();
@@ -92,7 +88,7 @@ impl Plan {
         let address = format!("{kind}.{name}");
         let block = levels
             .last()
-            .and_then(|(module, ..)| list(*module, "resources").find(|r| r.text_at("address") == Some(&address)));
+            .and_then(|(module, ..)| module.list("resources").find(|r| r.text_at("address") == Some(&address)));
         match block.and_then(|block| block.get("expressions")) {
             Some(expressions) => self.merged(values, expressions, &levels, *key),
             None => values.clone(),
@@ -134,7 +130,7 @@ impl Plan {
         let (Some(hops), Some(((_, prefix, call), outer))) = (hops.checked_sub(1), levels.split_last()) else {
             return Vec::new();
         };
-        let texts: Vec<&str> = list(expression, "references").filter_map(Node::text).take(64).collect();
+        let texts: Vec<&str> = expression.list("references").filter_map(Node::text).take(64).collect();
         // Terraform lists each reference again without its last step.
         let is_prefix = |text: &str| {
             texts.iter().any(|other| other.strip_prefix(text).is_some_and(|rest| rest.starts_with(['.', '['])))
