@@ -1,3 +1,79 @@
-//! Speed.
+//! The time from a key on the map to its frame, at 120x40, against the goal of one frame of 16 ms. No terminal is
+//! involved. The work that the session leaves to its worker is done between the keys, and is not counted.
 
-fn main() {}
+use std::time::{Duration, Instant};
+
+use dsbench::brief::Date;
+use dsbench::session::Session;
+use dsbench::tui::app::App;
+use dsbench::tui::key::sequence;
+use dsbench::tui::keymap::Keymap;
+use dsbench::tui::theme::{Abilities, Palette, Theme};
+use dsbench::tui::view;
+use ratatui::Terminal;
+use ratatui::backend::TestBackend;
+
+#[allow(dead_code)]
+#[path = "support/large.rs"]
+mod large;
+
+const FRAME: Duration = Duration::from_millis(16);
+const ROUNDS: usize = 9;
+
+/// The name of a case, the keys that lead there, and keys that end where they began.
+const CASES: [(&str, &str, &str); 7] = [
+    ("select", "g", "lljlkhhhg"),
+    ("try a value", "g<cr>", "<right><left>"),
+    ("type a value", "g<cr>", "900/s<esc>"),
+    ("keep a value, undo", "g<cr>", "<right><cr>z"),
+    ("add a part, undo", "g", "a<cr>new<cr>zg"),
+    ("kind of request", "", "p"),
+    ("lose a part", "gL", "jk"),
+];
+
+fn app(extent: large::Extent) -> App {
+    let mut session = Session::new(Date::from_days(20_000), &[], None, &[]);
+    session.beside = true;
+    session.open("generated.brief.toml", &large::brief(extent)).expect("the generated brief is read");
+    let theme = Theme::new(Palette::default(), &Abilities { unicode: true, ..Abilities::default() });
+    App::new(session, Keymap::default(), theme)
+}
+
+/// The time of each key with its frame.
+fn press(app: &mut App, terminal: &mut Terminal<TestBackend>, keys: &str) -> Vec<Duration> {
+    let time = |key| {
+        let start = Instant::now();
+        app.key(key);
+        terminal.draw(|frame| view::draw(app, frame)).expect("a buffer");
+        let time = start.elapsed();
+        if let Some(changed) = app.session.changed() {
+            app.session.take_results(changed.state, changed.results());
+        }
+        time
+    };
+    sequence(keys).expect("keys").into_iter().map(time).collect()
+}
+
+#[allow(clippy::print_stdout)]
+fn main() {
+    let rounds = if cfg!(debug_assertions) { 1 } else { ROUNDS };
+    let mut terminal = Terminal::new(TestBackend::new(120, 40)).expect("a buffer");
+    // Each dataset of these briefs also brings a queue, up to ten.
+    let sizes = [("40 parts", 30, 45, 5), ("900 services", 900, 1800, 50)];
+    for (size, services, calls, datasets) in sizes {
+        let mut app = app(large::Extent { services, calls, datasets, workloads: 2 });
+        println!("{size}: the slowest key of each case, median of {rounds} rounds");
+        for (name, before, keys) in CASES {
+            press(&mut app, &mut terminal, &format!("<f1><esc><esc><esc>{before}"));
+            let all: Vec<Vec<Duration>> = (0..rounds).map(|_| press(&mut app, &mut terminal, keys)).collect();
+            let median = |key: usize| {
+                let mut times: Vec<Duration> = all.iter().map(|round| round[key]).collect();
+                times.sort();
+                times[rounds / 2]
+            };
+            let slowest = (0..all[0].len()).map(median).max().unwrap_or_default();
+            let verdict = if slowest <= FRAME { "met" } else { "missed" };
+            println!("  {name:<20} {:>8.2} ms  goal 16 ms {verdict}", slowest.as_secs_f64() * 1000.0);
+        }
+    }
+}

@@ -1,1 +1,48 @@
-//! The layout of a system as boxes and arrows.
+//! A system as boxes and arrows on a grid of character cells, for the terminal and for SVG.
+//!
+//! [`Graph`] holds the parts and their links, and [`Layout`] their places. Both depend on the structure alone, so a
+//! changed value moves nothing. [`Look`] holds the values, and a loss or a simulation is drawn by changing it.
+//!
+//! The layout has the steps of Sugiyama's method: `layers` assigns columns and orders them, `place` assigns rows, and
+//! `route` draws the lines. Layout crates return real coordinates, whose lines merge when they are rounded to cells.
+
+mod canvas;
+mod cards;
+mod graph;
+mod layers;
+mod layout;
+mod look;
+mod paint;
+mod place;
+mod route;
+
+pub use canvas::Canvas;
+pub use graph::{Graph, Item, Kind, Link, LinkKind, Part};
+pub use layout::{Area, Detail, Layout, Point};
+pub use look::{Card, Label, Look, Mark, Row, Tone};
+pub use paint::paint;
+
+pub(crate) use cards::{Replicas, data_load, is_rate_stated, percent, purpose, rate, replicas};
+pub(crate) use graph::Shown;
+pub(crate) use paint::legend;
+
+use crate::system::System;
+
+/// A system with more parts is drawn as the neighbourhood of one of them.
+pub(crate) const MOST_PARTS: usize = 60;
+
+/// The parts in a neighbourhood.
+pub(crate) const NEIGHBOURS: usize = 24;
+
+/// Draws a graph as large as fits into `room`, in cells and rows; a large one from its first entry on.
+pub(crate) fn picture(graph: &Graph, look: &Look, room: (usize, usize), unicode: bool) -> Canvas {
+    let shown = graph.shown_around(graph.first());
+    let graph = graph.only(&shown);
+    paint(&graph, &Layout::fit(&graph, room), &look.only(&shown), None, unicode)
+}
+
+/// A system as lines of text.
+pub fn text(system: &System<'_>, room: (usize, usize), unicode: bool) -> String {
+    let graph = Graph::new(system);
+    picture(&graph, &Look::new(system, &graph, &[]), room, unicode).text()
+}

@@ -1,5 +1,7 @@
 //! The commands that keys are bound to. The session and the event loop decide their effect.
 
+use super::Screen;
+
 macro_rules! actions {
     ($($(#[$doc:meta])* $name:ident = $word:literal,)*) => {
         /// A command that a key can be bound to.
@@ -29,6 +31,18 @@ actions! {
     Screen5 = "screen-lab",
     Screen6 = "screen-brief",
     Screen7 = "screen-reference",
+    ScreenSimulate = "screen-simulate",
+    /// Go to the first finding and its fix.
+    Fix = "fix",
+    Increase = "increase",
+    Decrease = "decrease",
+    Connect = "connect",
+    /// Light up the path of the next workload.
+    Request = "request",
+    AllFields = "all-fields",
+    Stability = "stability",
+    Later = "later",
+    Earlier = "earlier",
     /// Open the finished example.
     Example = "example",
     Help = "help",
@@ -138,9 +152,19 @@ impl Action {
         .contains(&self)
     }
 
-    /// The digit of the screen that an action opens.
-    pub fn screen(self) -> Option<usize> {
-        use Action::{Screen0, Screen1, Screen2, Screen3, Screen4, Screen5, Screen6, Screen7};
-        [Screen0, Screen1, Screen2, Screen3, Screen4, Screen5, Screen6, Screen7].iter().position(|s| *s == self)
+    /// The screen that an action opens.
+    pub fn screen(self) -> Option<Screen> {
+        Some(match self {
+            Action::Screen0 => Screen::Overview,
+            Action::Screen1 => Screen::Guide,
+            Action::Screen2 => Screen::Workbench,
+            Action::Screen3 => Screen::Numbers,
+            Action::Screen4 => Screen::Findings,
+            Action::Screen5 => Screen::Lab,
+            Action::Screen6 => Screen::Brief,
+            Action::Screen7 => Screen::Reference,
+            Action::ScreenSimulate => Screen::Simulate,
+            _ => return None,
+        })
     }
 }

@@ -31,6 +31,7 @@ pub struct Facts {
     fixes: Arc<Mutex<(String, Vec<rules::Fix>)>>,
     counts: OnceLock<Counts>,
     overview: OnceLock<super::overview::Overview>,
+    scene: OnceLock<super::map::Scene>,
     losses: OnceLock<Vec<(Vec<String>, super::overview::losses::Consequence)>>,
 }
 
@@ -90,6 +91,18 @@ fn analyse(brief: Arc<Brief>, today: Option<Date>, alone: bool) -> Facts {
     Facts { figures, unsampled, keys, brief, running, today, ..Facts::default() }
 }
 
+/// Beyond seven nines, further digits describe the formula and not the system.
+const NEGLIGIBLE: f64 = 1e-7;
+
+/// The value of a figure without digits that mean nothing.
+fn rounded(figure: &Figure) -> String {
+    match figure.amount {
+        numbers::Amount::Availability { down, .. } if down > 0.0 && down < NEGLIGIBLE => "over 99.99999%".to_owned(),
+        numbers::Amount::Share(share) if share > 0.0 && share < NEGLIGIBLE => "under 0.00001%".to_owned(),
+        _ => figure.shown(),
+    }
+}
+
 /// A figure as a row.
 pub fn number(figure: &Figure) -> Number {
     let record = numbers::number(figure.id);
@@ -99,7 +112,7 @@ pub fn number(figure: &Figure) -> Number {
         place: figure.at.to_string(),
         name: figure.label.to_owned(),
         group: record.map(|n| n.group.to_owned()).unwrap_or_default(),
-        value: figure.shown(),
+        value: rounded(figure),
         assumed: figure.assumed(),
         // A distance counts how far beyond the target a value is; slack is its opposite.
         slack: figure.distance().map(|d| -d),
@@ -240,6 +253,11 @@ impl Facts {
         self.overview.get_or_init(|| super::overview::of(self))
     }
 
+    /// The map, calculated on first use.
+    pub(crate) fn scene(&self) -> &super::map::Scene {
+        self.scene.get_or_init(|| super::map::Scene::new(self))
+    }
+
     /// The effect of each loss, calculated on first use.
     pub fn losses(&self) -> &[(Vec<String>, super::overview::losses::Consequence)] {
         self.losses.get_or_init(|| super::overview::losses::summary(self))
@@ -273,7 +291,7 @@ impl Facts {
     /// Formula, inputs, assumptions and source of a number, as markdown.
     pub fn provenance(&self, figure: &Figure) -> String {
         let number = number(figure);
-        let mut out = format!("# {} {}\n\n**{}** for `{}`\n\n", number.id, number.name, number.value, number.place);
+        let mut out = format!("# {} ({})\n\n**{}** for `{}`\n\n", number.name, number.id, figure.shown(), number.place);
         if let Some(target) = &figure.target {
             let _ = writeln!(out, "Target: {target}\n");
         }
@@ -323,7 +341,7 @@ pub(super) fn deltas(before: &[Figure], after: &[Figure], wanted: fn(&numbers::C
         // A preview skips sampling, so a missing sampled number is no change.
         .filter(|change| change.after.is_some() || !change.before.is_some_and(numbers::staleness::is_sampled))
         .filter_map(|change| {
-            let shown = |f: Option<&Figure>| f.map(Figure::shown).unwrap_or_default();
+            let shown = |f: Option<&Figure>| f.map(rounded).unwrap_or_default();
             let (was, is) = (shown(change.before), shown(change.after));
             // Ignore changes that rounding hides.
             (was != is).then(|| {

@@ -16,6 +16,9 @@ pub enum Error {
     /// The input is empty; holds an example value.
     #[error("Enter a value, for example {0}")]
     Example(String),
+    /// A typed fault is invalid; holds the reason and the next step.
+    #[error("{0}")]
+    Fault(String),
     #[error(transparent)]
     Brief(#[from] brief::Error),
     #[error(transparent)]

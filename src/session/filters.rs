@@ -48,7 +48,7 @@ impl Session {
             (Some(Dialog::Entry(_) | Dialog::Confirm(_) | Dialog::Palette { .. }), _) | (None, Screen::Guide) => None,
             (Some(_), _) => Some(&self.over_filter),
             (None, Screen::Start) => Some(&self.start.filter),
-            (None, Screen::Overview) => Some(&self.overview.filter),
+            (None, Screen::Overview | Screen::Simulate) => Some(&self.overview.filter),
             (None, Screen::Workbench) => Some(&self.outline.filter),
             (None, Screen::Numbers) if self.charts.open => Some(&self.charts.list.filter),
             (None, Screen::Numbers) => Some(&self.numbers.filter),
@@ -81,7 +81,10 @@ impl Session {
                 self.start.filter = text;
                 self.start.cursor = self.start.shown().first().copied().unwrap_or(0);
             }
-            Screen::Overview => self.overview.set_filter(text),
+            Screen::Overview | Screen::Simulate => {
+                self.overview.set_filter(text);
+                self.map_find();
+            }
             Screen::Workbench => {
                 self.outline.filter = text;
                 self.outline.cursor = 0;

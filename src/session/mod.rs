@@ -27,11 +27,13 @@ mod export;
 pub mod findings;
 pub mod guide;
 pub mod lab;
+pub(crate) mod map;
 mod numbers;
 pub mod outline;
 pub mod overview;
 mod reference;
 pub mod review;
+pub mod simulate;
 pub mod start;
 
 use std::path::PathBuf;
@@ -104,6 +106,8 @@ pub struct Session {
     /// The filter of the list over the screen.
     pub over_filter: String,
     pub overview: overview::Cursor,
+    pub(crate) map: map::Map,
+    pub(crate) simulation: simulate::Simulation,
     pub status: Status,
     /// The user's templates, which override the built-in ones.
     pub templates: crate::export::Overrides,
@@ -152,6 +156,7 @@ impl Session {
         // Reset the state of the previous brief.
         self.outline = outline::Outline::default();
         (self.overview, self.lab, self.review, self.diagnose) = Default::default();
+        (self.map, self.simulation) = Default::default();
         (self.numbers, self.findings, self.facts, self.plan) = Default::default();
         self.dialog_state.drafts.clear();
         self.paper_filter.clear();
@@ -195,6 +200,15 @@ impl Session {
         self.focus_of(self.dialogs.last())
     }
 
+    /// Whether a digit begins an answer or a value, instead of leading to a tab.
+    pub(crate) fn awaits_value(&self) -> bool {
+        match self.focus() {
+            Focus::Screen(Screen::Guide) => self.guide.step().is_some(),
+            Focus::Screen(Screen::Overview | Screen::Simulate) => self.in_fields(),
+            _ => false,
+        }
+    }
+
     /// The focus once the help is closed.
     pub fn focus_below(&self) -> Focus {
         self.focus_of(self.dialogs.iter().take_while(|d| **d != Dialog::Help).last())
@@ -227,10 +241,17 @@ impl Session {
         }
         self.dialogs.clear();
         self.end_field_prompts();
-        if matches!(screen, Screen::Review | Screen::Diagnose) && Screen::TABS.contains(&self.screen) {
+        if matches!(screen, Screen::Review | Screen::Diagnose)
+            && !matches!(self.screen, Screen::Start | Screen::Review | Screen::Diagnose)
+        {
             self.back = self.screen;
         }
         self.screen = screen;
+        if !matches!(screen, Screen::Overview | Screen::Simulate) {
+            self.map.trial = None;
+        }
+        self.map.mode = map::Mode::Select;
+        self.map.table.take_if(|_| screen == Screen::Simulate);
         self.charts.open = false;
         match screen {
             Screen::Guide => self.guide.preview_due = true,
@@ -325,6 +346,7 @@ impl Session {
     /// Rebuilds the rows that the screens derive from the brief and its results.
     fn refresh_screens(&mut self) {
         self.state += 1;
+        self.map.trial = None;
         if !self.opening {
             self.refresh_steps();
         }

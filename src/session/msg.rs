@@ -15,6 +15,8 @@ pub enum Msg {
     Draft(String),
     /// A click on a row of the focused list.
     Point(usize),
+    /// A click on a part or a link of the map.
+    Select(crate::map::Item),
     /// The file was written.
     Saved,
     /// The export was written.
@@ -60,6 +62,10 @@ pub enum Msg {
     Verifying { ticket: u64, done: usize, of: usize },
     /// The search has ended.
     Verified { ticket: u64, found: Vec<crate::model_check::claims::Checked> },
+    /// A result of a simulation.
+    Simulated { ticket: u64, step: Box<super::simulate::Step> },
+    /// The time for the next frame of a run has come.
+    Tick,
     /// A session that ended unexpectedly left this many unsaved edits.
     Found { edits: usize },
     /// The edits to restore; they are in the journal already.
@@ -120,6 +126,13 @@ pub enum Effect {
         figure: Box<crate::numbers::Figure>,
         state: u64,
     },
+    /// Run a simulation on a worker, in place of an earlier one; hand back each result as `Simulated`.
+    Simulate {
+        ticket: u64,
+        job: Box<super::simulate::Job>,
+    },
+    /// Reply with `Tick` after the time for one frame of a run.
+    Tick,
     /// Stop the worker.
     Stop,
     /// Leave; `discard` throws this session's edits away.

@@ -15,12 +15,19 @@ pub struct Changed {
     pub state: u64,
     brief: Arc<Brief>,
     today: Option<Date>,
+    /// The map is on screen.
+    mapped: bool,
 }
 
 impl Changed {
     /// Calculates the results.
     pub fn results(&self) -> Arc<Facts> {
-        Arc::new(analysis::of_shared(Arc::clone(&self.brief), self.today))
+        let facts = analysis::of_shared(Arc::clone(&self.brief), self.today);
+        if self.mapped {
+            // Otherwise the next frame would calculate them.
+            let _ = (facts.scene(), facts.overview());
+        }
+        Arc::new(facts)
     }
 }
 
@@ -34,14 +41,19 @@ const WITHOUT_RESULTS: &[Action] = &[
     Action::Clear,
     Action::Close,
     Action::Collapse,
+    Action::Connect,
+    Action::Decrease,
     Action::Down,
     Action::Duplicate,
+    Action::Earlier,
     Action::Expand,
     Action::First,
     Action::Forward,
     Action::Help,
     Action::History,
+    Action::Increase,
     Action::Last,
+    Action::Later,
     Action::Mark,
     Action::NextField,
     Action::NextPane,
@@ -62,17 +74,20 @@ const WITHOUT_RESULTS: &[Action] = &[
     Action::Search,
     Action::Skip,
     Action::Sort,
+    Action::Stability,
     Action::Suspend,
     Action::Toggle,
     Action::Undo,
     Action::Unsure,
+    Action::Up,
     Action::Why,
 ];
 
 impl Session {
     /// The state whose results are pending; `None` if the results are current.
     pub fn changed(&self) -> Option<Changed> {
-        self.old.then(|| Changed { state: self.state, brief: self.doc.shared(), today: self.today })
+        let mapped = matches!(self.screen, Screen::Overview | Screen::Simulate);
+        self.old.then(|| Changed { state: self.state, brief: self.doc.shared(), today: self.today, mapped })
     }
 
     /// Accepts results from a worker, and returns false if they are outdated.

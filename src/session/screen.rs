@@ -4,12 +4,14 @@
 pub enum Screen {
     #[default]
     Start,
-    /// Load, objectives and what to fix first.
+    /// The map, with the objectives and what to fix first.
     Overview,
     Guide,
     Workbench,
     Numbers,
     Findings,
+    /// A fault, and whether the system recovers from it.
+    Simulate,
     Lab,
     Brief,
     Reference,
@@ -21,27 +23,19 @@ pub enum Screen {
 
 impl Screen {
     /// The screens with a digit, in the order of the digits.
-    pub const TABS: [Screen; 8] = [
-        Screen::Overview,
-        Screen::Guide,
-        Screen::Workbench,
-        Screen::Numbers,
-        Screen::Findings,
-        Screen::Lab,
-        Screen::Brief,
-        Screen::Reference,
-    ];
+    pub const TABS: [Screen; 5] = [Screen::Overview, Screen::Guide, Screen::Findings, Screen::Simulate, Screen::Brief];
 
     pub fn title(self) -> &'static str {
         match self {
             Screen::Start => "Start",
-            Screen::Overview => "Overview",
+            Screen::Overview => "Map",
+            Screen::Simulate => "Simulate",
             Screen::Guide => "Guide",
-            Screen::Workbench => "Workbench",
+            Screen::Workbench => "All fields",
             Screen::Numbers => "Numbers",
             Screen::Findings => "Findings",
             Screen::Lab => "Lab",
-            Screen::Brief => "Brief",
+            Screen::Brief => "Document",
             Screen::Reference => "Reference",
             Screen::Review => "Review",
             Screen::Diagnose => "Diagnose",

@@ -22,18 +22,20 @@ impl Session {
             self.over_filter.clear();
         }
         effects.extend(self.ask_steps());
+        effects.extend(self.simulate_if_due());
         self.offer_line();
         self.preview_if_due();
         effects
     }
 
     fn dispatch(&mut self, msg: Msg) -> Vec<Effect> {
-        if matches!(msg, Msg::Do(_) | Msg::Draft(_) | Msg::Point(_)) {
+        if matches!(msg, Msg::Do(_) | Msg::Draft(_) | Msg::Point(_) | Msg::Select(_)) {
             self.guide.answered = None;
         }
         match msg {
             Msg::Do(action) => return self.act(action),
             Msg::Draft(text) => self.draft(text),
+            Msg::Select(item) => return self.map_click(item),
             Msg::Point(row) => return self.point(row),
             Msg::NotSaved(why) => (self.save_failed, self.status) = (true, Status::problem(why)),
             Msg::Saved => {
@@ -91,6 +93,8 @@ impl Session {
             Msg::Explored { ticket, outcome } => self.explored(ticket, outcome),
             Msg::Verifying { ticket, done, of } => self.search_progress(ticket, done, of),
             Msg::Verified { ticket, found } => self.searched(ticket, found),
+            Msg::Simulated { ticket, step } => self.simulated(ticket, *step),
+            Msg::Tick => self.next_frame(),
             Msg::Found { edits } => self.dialogs.push(Dialog::Confirm(Confirm {
                 title: "The last session ended unexpectedly".into(),
                 text: format!(
@@ -155,8 +159,8 @@ impl Session {
         }
         self.status = Status::default();
         self.catch_up(action);
-        if let Some(n) = action.screen() {
-            self.go(Screen::TABS[n]);
+        if let Some(screen) = action.screen() {
+            self.go(screen);
             return Vec::new();
         }
         match action {
@@ -244,6 +248,9 @@ impl Session {
 
     /// One step back: clears the filter, then leaves the view.
     fn step_back(&mut self) {
+        if matches!(self.screen, Screen::Overview | Screen::Simulate) && self.map_back() {
+            return;
+        }
         if self.filter().is_some_and(|f| !f.is_empty()) {
             return self.set_filter(String::new());
         }
@@ -270,6 +277,7 @@ impl Session {
             Action::History => Some("The list of changes"),
             Action::OpenCoverage => Some("The list of claims"),
             Action::Lose => Some("Losing a part"),
+            Action::Fix => Some("A fix"),
             Action::Charts => Some("A chart"),
             Action::Verify | Action::Explore | Action::ExploreAll => Some("A search"),
             _ => None,
@@ -278,6 +286,7 @@ impl Session {
 
     fn route_to_screen(&mut self, action: Action) -> Vec<Effect> {
         match (self.screen, action) {
+            (_, Action::Fix) => self.go_to_fix(),
             (_, Action::Lose) => self.ask_loss(),
             (_, Action::OpenReview) => self.open_review(),
             (_, Action::OpenDiagnose) => self.open_diagnose(),
@@ -292,7 +301,8 @@ impl Session {
                 self.side = if self.side == Side::Why { Side::Follows } else { Side::Why };
             }
             (Screen::Start, action) => return self.start_on(action),
-            (Screen::Overview, action) => return self.overview_on(action),
+            (Screen::Overview, action) => return self.map_on(action),
+            (Screen::Simulate, action) => return self.simulate_on(action),
             (Screen::Guide, action) => return self.guide_on(action),
             (Screen::Workbench, action) => return self.outline_on(action),
             (Screen::Numbers, action) => return self.numbers_on(action),
@@ -308,7 +318,7 @@ impl Session {
     pub(super) fn step(&mut self, by: isize) {
         match self.screen {
             Screen::Start => self.start.cursor = move_among(&self.start.shown(), self.start.cursor, by),
-            Screen::Overview => self.overview.step(by, self.facts.overview()),
+            Screen::Overview | Screen::Simulate => self.map_step_rows(by),
             Screen::Guide => self.guide_move(by),
             Screen::Workbench => self.outline_move(by),
             Screen::Lab => self.lab_move(by),
@@ -326,8 +336,8 @@ impl Session {
     }
 
     fn turn_side(&mut self, forward: bool) {
-        if self.screen == Screen::Overview {
-            return self.overview.turn(forward, self.facts.overview());
+        if matches!(self.screen, Screen::Overview | Screen::Simulate) {
+            return self.map_turn(forward);
         }
         if self.screen == Screen::Brief {
             let at = Paper::ALL.iter().position(|p| *p == self.paper).unwrap_or(0);
@@ -377,6 +387,7 @@ impl Session {
             Screen::Overview => {
                 self.facts.overview().first.as_ref().map(|f| format!("{}: {}\n{}", f.key, f.title, f.text))
             }
+            Screen::Simulate => self.simulation_text(),
             Screen::Start | Screen::Reference => None,
         };
         match text {

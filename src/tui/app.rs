@@ -44,6 +44,9 @@ pub struct App {
     pub page_rows: usize,
     /// The clickable areas of the last frame.
     pub spots: Vec<(Rect, Spot)>,
+    /// The area below the map in the last frame, and the pane of the fields there.
+    pub(super) below_map: Rect,
+    pub(super) fields_of_map: Rect,
     /// The exported brief as it was last rendered.
     pub preview: Option<Preview>,
     /// The document that the last frame lacked, for the worker to render.
@@ -82,6 +85,8 @@ pub enum Spot {
     Rows(usize),
     /// One row of a list, however many lines it has.
     Row(usize),
+    /// The map, from this cell of its layout on.
+    Map((usize, usize)),
 }
 
 /// A rendered text, kept until its source or the width changes.
@@ -121,6 +126,8 @@ impl App {
             page_end: 0,
             page_rows: 0,
             spots: Vec::new(),
+            below_map: Rect::default(),
+            fields_of_map: Rect::default(),
             preview: None,
             paper_missed: None,
             effect: None,
@@ -205,7 +212,16 @@ impl App {
 
     /// Handles a key press.
     pub fn key(&mut self, key: Key) -> Vec<Effect> {
+        let is_digit = key.typed().is_some_and(|c| c.is_ascii_digit());
         let effects = match self.keymap.find(self.contexts(), key) {
+            _ if is_digit && self.session.awaits_value() => {
+                let mut effects = self.update(Msg::Do(Action::Other));
+                self.types(key);
+                effects.extend(self.tell());
+                effects
+            }
+            // A digit that is meant as an answer must not close the question.
+            _ if is_digit && matches!(self.session.focus(), Focus::Pick | Focus::Confirm) => Vec::new(),
             Some(action) => self.act(action),
             None if self.types(key) => self.tell(),
             None => Vec::new(),
@@ -251,8 +267,14 @@ impl App {
         };
         let effects = match spot {
             Spot::Tab(n) => {
-                let action = Action::ALL.iter().find(|a| a.screen() == Some(n));
+                let action = Action::ALL.iter().find(|a| a.screen() == Screen::TABS.get(n).copied());
                 action.map(|a| self.act(*a)).unwrap_or_default()
+            }
+            Spot::Map((left, top)) => {
+                let cell = (left + usize::from(x - area.x), top + usize::from(y - area.y));
+                let view = self.session.map_view(None);
+                let item = view.layout.item_at(cell).map(|item| view.shown.outer(item));
+                item.map(|item| self.session.update(Msg::Select(item))).unwrap_or_default()
             }
             Spot::Row(row) => self.session.update(Msg::Point(row)),
             Spot::Rows(first) => self.session.update(Msg::Point(first + usize::from(y - area.y))),
@@ -369,7 +391,8 @@ impl App {
 fn contexts(focus: Focus) -> &'static [Context] {
     use Context::{
         Always, Area, Brief, Changes, Compared, Confirm, Diagnose, Explored, ExportPanel, Findings, Global, Guide, Lab,
-        List, Numbers, Outline, Overview, Page, Pager, PaletteBox, Pick, Reference, Review, Sheet, Start, Text,
+        List, Numbers, Outline, Overview, Page, Pager, PaletteBox, Pick, Reference, Review, Sheet, Simulate, Start,
+        Text,
     };
     match focus {
         Focus::Text(_) => &[Text, Always],
@@ -387,6 +410,7 @@ fn contexts(focus: Focus) -> &'static [Context] {
         Focus::Export => &[ExportPanel, List, Pager, Global, Always],
         Focus::Screen(Screen::Start) => &[Start, List, Global, Always],
         Focus::Screen(Screen::Overview) => &[Overview, List, Global, Always],
+        Focus::Screen(Screen::Simulate) => &[Simulate, List, Global, Always],
         Focus::Screen(Screen::Guide) => &[Guide, List, Global, Always],
         Focus::Screen(Screen::Workbench) => &[Outline, List, Global, Always],
         Focus::Screen(Screen::Numbers) => &[Numbers, List, Global, Always],

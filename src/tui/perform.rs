@@ -84,9 +84,9 @@ impl Files {
         }
         app.session.source = Some(crate::store::source_of(Path::new(exports::OUT), path));
         app.update(Msg::Opened { name, text });
-        // A brief with answers opens on the overview.
+        // A brief with answers opens on the map, unless a review or a diagnosis was asked for.
         let begun = exists && app.session.describes_something();
-        if app.session.open && (app.session.guide.step().is_none() || begun) {
+        if app.session.screen == View::Guide && (app.session.guide.step().is_none() || begun) {
             app.session.screen = View::Overview;
         }
         self.opened = exists.then(|| std::fs::canonicalize(path).ok()).flatten();
@@ -235,6 +235,12 @@ impl Files {
                     }
                 }
                 Effect::Steps { brief, figure, state } => self.worker.steps(*brief, *figure, state),
+                Effect::Simulate { ticket, job } => {
+                    if let Err(error) = self.worker.simulate(ticket, *job) {
+                        app.update(Msg::Trouble(format!("cannot start the simulation: {error}")));
+                    }
+                }
+                Effect::Tick => self.worker.tick(),
                 Effect::Stop => self.worker.stop(),
                 Effect::Write { name, text } => {
                     app.update(exports::one(&self.path(), &name, &text));
@@ -558,7 +564,7 @@ pub fn only_brief(folder: &Path) -> Option<PathBuf> {
 }
 
 /// The briefs of a folder.
-fn briefs(folder: &Path) -> Vec<PathBuf> {
+pub(super) fn briefs(folder: &Path) -> Vec<PathBuf> {
     let folder = if folder.as_os_str().is_empty() { Path::new(".") } else { folder };
     let entries = std::fs::read_dir(folder).into_iter().flatten().filter_map(Result::ok);
     let brief = |p: &PathBuf| p.is_file() && crate::store::is_brief(p);

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 use super::app::App;
 use super::input::{Event, Input};
 use super::keymap::Keymap;
-use super::perform::{Files, Next, only_brief};
+use super::perform::{Files, Next, briefs, only_brief};
 use super::terminal::{self, Screen, Signals};
 use super::theme::{ASCII, Abilities, Palette, Theme, UNICODE};
 use super::view;
@@ -121,6 +121,7 @@ fn prepare(
     if start {
         let mut found = unsaved(&options.dirs);
         found.sort_by_key(|(file, ..)| file.file_name() != missing.and_then(Path::file_name));
+        session.start.list(briefs(Path::new(".")));
         session.start.offer(&found);
     }
     Ok((App::new(session, keymap, theme), Files::new(options.dirs.clone(), marks)))

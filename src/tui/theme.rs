@@ -249,43 +249,30 @@ impl Theme {
 
     fn color(&self, role: Role) -> Option<Color> {
         let rgb = |r, g, b, plain| if self.truecolor { Color::Rgb(r, g, b) } else { plain };
-        match self.palette {
-            Palette::Mono => None,
-            Palette::Default => Some(match role {
-                Role::Focus | Role::Key | Role::Heading => Color::Cyan,
-                Role::Good => Color::Green,
-                Role::Warn | Role::Assumed => Color::Yellow,
-                Role::Danger => Color::Red,
-                Role::Info | Role::Link => Color::Blue,
-                Role::Changed | Role::Match | Role::Code => Color::Magenta,
-                _ => return None,
-            }),
-            Palette::Dark => Some(match role {
-                Role::Focus | Role::Key | Role::Heading => rgb(122, 198, 230, Color::Cyan),
-                Role::Good => rgb(140, 200, 120, Color::Green),
-                Role::Warn | Role::Assumed => rgb(230, 190, 110, Color::Yellow),
-                Role::Danger => rgb(240, 120, 110, Color::LightRed),
-                Role::Info | Role::Link => rgb(130, 170, 255, Color::LightBlue),
-                Role::Changed | Role::Match | Role::Code => rgb(205, 150, 230, Color::LightMagenta),
-                _ => return None,
-            }),
-            Palette::Light => Some(match role {
-                Role::Focus | Role::Key | Role::Heading => rgb(0, 95, 135, Color::Blue),
-                Role::Good => rgb(30, 110, 40, Color::Green),
-                Role::Warn | Role::Assumed => rgb(140, 85, 0, Color::Magenta),
-                Role::Danger => rgb(180, 20, 20, Color::Red),
-                Role::Info | Role::Link => rgb(20, 70, 180, Color::Blue),
-                Role::Changed | Role::Match | Role::Code => rgb(125, 30, 130, Color::Magenta),
-                _ => return None,
-            }),
-            Palette::HighContrast => Some(match role {
-                Role::Focus | Role::Key | Role::Heading => Color::LightCyan,
-                Role::Good => Color::LightGreen,
-                Role::Warn | Role::Assumed => Color::LightYellow,
-                Role::Danger => Color::LightRed,
-                Role::Changed | Role::Match => Color::LightMagenta,
-                _ => Color::White,
-            }),
+        // The accent, then the colours for what is met, for open points and for errors.
+        let [accent, good, warn, danger] = match self.palette {
+            Palette::Mono => return None,
+            Palette::Default => [Color::Cyan, Color::Green, Color::Yellow, Color::Red],
+            Palette::Dark => [
+                rgb(122, 198, 230, Color::Cyan),
+                rgb(140, 200, 120, Color::Green),
+                rgb(230, 190, 110, Color::Yellow),
+                rgb(240, 120, 110, Color::LightRed),
+            ],
+            Palette::Light => [
+                rgb(0, 95, 135, Color::Blue),
+                rgb(30, 110, 40, Color::Green),
+                rgb(140, 85, 0, Color::Magenta),
+                rgb(180, 20, 20, Color::Red),
+            ],
+            Palette::HighContrast => [Color::LightCyan, Color::LightGreen, Color::LightYellow, Color::LightRed],
+        };
+        match role {
+            Role::Focus | Role::Selected | Role::Changed | Role::Match => Some(accent),
+            Role::Good => Some(good),
+            Role::Warn => Some(warn),
+            Role::Danger => Some(danger),
+            _ => None,
         }
     }
 }

@@ -40,6 +40,7 @@ struct View {
     /// First row of the page on screen.
     scrolled: usize,
     typed: String,
+    selected: String,
 }
 
 fn view(app: &mut App) -> View {
@@ -63,6 +64,7 @@ fn view(app: &mut App) -> View {
         lab: (s.lab.pins.len(), s.lab.knobs.iter().filter(|k| k.marked).count(), s.pictures),
         unread: s.pages.iter().filter(|p| p.unread).count(),
         scrolled: app.offsets.get(page).copied().unwrap_or(0),
+        selected: s.selected().unwrap_or_default().to_owned(),
         typed: app.field.text().to_owned(),
     }
 }
@@ -121,8 +123,8 @@ fn column(v: &View) -> usize {
 }
 
 /// A sweep over one field that finds a change, and the same with what it found put away again.
-const SWEEP: &str = "5/cart.replication.w<cr>x<ctrl-u>D10/dataset.cart#read-write >= 2<cr>";
-const SWEEP_AND_CLOSE: &str = "5/cart.replication.w<cr>x<ctrl-u>D10/dataset.cart#read-write >= 2<cr><esc>";
+const SWEEP: &str = "<f8>/cart.replication.w<cr>x<ctrl-u>D10/dataset.cart#read-write >= 2<cr>";
+const SWEEP_AND_CLOSE: &str = "<f8>/cart.replication.w<cr>x<ctrl-u>D10/dataset.cart#read-write >= 2<cr><esc>";
 
 /// Opens the review and enters the reviewer's name.
 const REVIEW: &str = "R<ctrl-u>Bo<cr>";
@@ -137,6 +139,8 @@ enum On {
     Example,
     /// The same with a text of several lines.
     Lines,
+    /// A small system with its run on the Simulate screen.
+    Simulation,
 }
 
 /// A binding by its name in the configuration, the keys that lead to where it holds, and what it must do.
@@ -169,9 +173,9 @@ const CASES: &[Case] = &[
     ("workbench.same-for-others", On::Example, ":call.gateway-orders.attempts<cr>", |s| {
         !s.after.status.is_empty() && s.after.screen == Screen::Workbench
     }),
-    ("workbench.expand", On::Example, "2g", |s| s.after.outline.1 > s.before.outline.1),
+    ("workbench.expand", On::Example, "<f6>g", |s| s.after.outline.1 > s.before.outline.1),
     ("workbench.collapse", On::Example, ":dataset.cart.class<cr><left>", |s| s.after.outline.1 < s.before.outline.1),
-    ("workbench.why", On::Example, "2", |s| s.after.side == Side::Why),
+    ("workbench.why", On::Example, "<f6>", |s| s.after.side == Side::Why),
     ("guide.charts", On::Example, "", |s| s.went_to(Screen::Numbers) && s.after.charts.0),
     ("workbench.note", On::Example, ":dataset.cart.class<cr>", |s| {
         s.opened(|d| matches!(d, Dialog::Pick(p) if p.title.contains("dataset.cart.class")))
@@ -179,23 +183,25 @@ const CASES: &[Case] = &[
     ("workbench.duplicate", On::Example, ":dataset.cart.class<cr><left>", |s| {
         s.opened(|d| matches!(d, Dialog::Entry(e) if e.title.contains("dataset.cart")))
     }),
-    ("numbers.accept", On::Example, "3", |s| s.opened(pager)),
-    ("numbers.charts", On::Example, "3", |s| !s.before.charts.0 && s.after.charts.0),
-    ("numbers.influence", On::Example, "3", |s| matches!(s.effects.as_slice(), [Effect::Influence { .. }])),
-    ("charts.forward", On::Example, "3c", |s| s.after.charts.1 == s.before.charts.1 + 1),
-    ("charts.back", On::Example, "3cl", |s| s.after.charts.1 + 1 == s.before.charts.1),
-    ("charts.charts", On::Example, "3c", |s| s.before.charts.0 && !s.after.charts.0),
-    ("charts.table", On::Example, "3c", |s| s.after.charts.2 && s.after.charts.1 == s.before.charts.1),
-    ("charts.influence", On::Example, "3c", |s| matches!(s.effects.as_slice(), [Effect::Influence { .. }])),
-    ("charts.apply", On::Example, "3c", |s| s.journalled() && s.after.charts.0),
-    ("numbers.sort", On::Example, "3", |s| s.after.numbers.1 && s.after.frame != s.before.frame),
-    ("findings.accept", On::Example, "4/FLV<cr>", |s| s.went_to(Screen::Workbench)),
-    ("findings.apply", On::Example, "4/DDL-01<cr>", |s| s.journalled() && s.after.status.contains("Press z to undo")),
-    ("findings.collapse", On::Example, "4g", |s| s.before.frame != s.after.frame && s.effects.is_empty()),
-    ("findings.expand", On::Example, "4gh", |s| s.before.frame != s.after.frame && s.effects.is_empty()),
-    ("findings.waive", On::Example, "4/DDL-05<cr>", |s| s.opened(entry)),
-    ("findings.why", On::Example, "4", |s| s.opened(pager)),
-    ("findings.other-fixes", On::Example, "4/RTY<cr>", |s| s.opened(pick)),
+    ("numbers.accept", On::Example, "<f7>", |s| s.opened(pager)),
+    ("numbers.charts", On::Example, "<f7>", |s| !s.before.charts.0 && s.after.charts.0),
+    ("numbers.influence", On::Example, "<f7>", |s| matches!(s.effects.as_slice(), [Effect::Influence { .. }])),
+    ("charts.forward", On::Example, "<f7>c", |s| s.after.charts.1 == s.before.charts.1 + 1),
+    ("charts.back", On::Example, "<f7>cl", |s| s.after.charts.1 + 1 == s.before.charts.1),
+    ("charts.charts", On::Example, "<f7>c", |s| s.before.charts.0 && !s.after.charts.0),
+    ("charts.table", On::Example, "<f7>c", |s| s.after.charts.2 && s.after.charts.1 == s.before.charts.1),
+    ("charts.influence", On::Example, "<f7>c", |s| matches!(s.effects.as_slice(), [Effect::Influence { .. }])),
+    ("charts.apply", On::Example, "<f7>c", |s| s.journalled() && s.after.charts.0),
+    ("numbers.sort", On::Example, "<f7>", |s| s.after.numbers.1 && s.after.frame != s.before.frame),
+    ("findings.accept", On::Example, "<f3>/FLV<cr>", |s| s.went_to(Screen::Workbench)),
+    ("findings.apply", On::Example, "<f3>/DDL-01<cr>", |s| {
+        s.journalled() && s.after.status.contains("Press z to undo")
+    }),
+    ("findings.collapse", On::Example, "<f3>g", |s| s.before.frame != s.after.frame && s.effects.is_empty()),
+    ("findings.expand", On::Example, "<f3>gh", |s| s.before.frame != s.after.frame && s.effects.is_empty()),
+    ("findings.waive", On::Example, "<f3>/DDL-05<cr>", |s| s.opened(entry)),
+    ("findings.why", On::Example, "<f3>", |s| s.opened(pager)),
+    ("findings.other-fixes", On::Example, "<f3>/RTY<cr>", |s| s.opened(pick)),
     ("review.toggle", On::Example, REVIEW, |s| s.effects.is_empty() && s.before.frame != s.after.frame),
     ("review.apply", On::Example, REVIEW, |s| s.journalled() && s.after.brief.contains("decision = \"fix\"")),
     ("review.other-fixes", On::Example, REVIEW, |s| s.opened(pick)),
@@ -218,44 +224,46 @@ const CASES: &[Case] = &[
     ("diagnose.unsure", On::Example, "D<cr>", |s| s.journalled() && s.after.brief.contains("=unknown\"]")),
     ("diagnose.apply", On::Example, "D<cr>jj", |s| s.opened(|d| matches!(d, Dialog::Confirm(_)))),
     ("diagnose.why", On::Example, "D<cr>", |s| s.opened(pager)),
-    ("lab.forward", On::Example, "5", |s| !s.before.knobs.contains(&true) && s.after.knobs.contains(&true)),
-    ("lab.back", On::Example, "5", |s| !s.before.knobs.contains(&true) && s.after.knobs.contains(&true)),
-    ("lab.other", On::Example, "5", |s| s.opened(pick)),
-    ("lab.accept", On::Example, "5l", |s| s.journalled() && !s.after.knobs.contains(&true)),
-    ("lab.clear", On::Example, "5l", |s| s.before.knobs.contains(&true) && !s.after.knobs.contains(&true)),
-    ("lab.pin", On::Example, "5l", |s| s.after.lab.0 == 1 && !s.after.knobs.contains(&true)),
-    ("lab.compare", On::Example, "5lp", |s| s.opened(|d| matches!(d, Dialog::Compare { .. }))),
-    ("lab.explore", On::Example, "5", |s| s.opened(entry)),
-    ("lab.explore-all", On::Example, "5", |s| {
+    ("lab.forward", On::Example, "<f8>", |s| !s.before.knobs.contains(&true) && s.after.knobs.contains(&true)),
+    ("lab.back", On::Example, "<f8>", |s| !s.before.knobs.contains(&true) && s.after.knobs.contains(&true)),
+    ("lab.other", On::Example, "<f8>", |s| s.opened(pick)),
+    ("lab.accept", On::Example, "<f8>l", |s| s.journalled() && !s.after.knobs.contains(&true)),
+    ("lab.clear", On::Example, "<f8>l", |s| s.before.knobs.contains(&true) && !s.after.knobs.contains(&true)),
+    ("lab.pin", On::Example, "<f8>l", |s| s.after.lab.0 == 1 && !s.after.knobs.contains(&true)),
+    ("lab.compare", On::Example, "<f8>lp", |s| s.opened(|d| matches!(d, Dialog::Compare { .. }))),
+    ("lab.explore", On::Example, "<f8>", |s| s.opened(entry)),
+    ("lab.explore-all", On::Example, "<f8>", |s| {
         s.opened(|d| matches!(d, Dialog::Entry(e) if e.title.starts_with("Change one or two decisions")))
     }),
-    ("lab.mark", On::Example, "5", |s| (s.before.lab.1, s.after.lab.1) == (0, 1)),
-    ("lab.verify", On::Example, "5", |s| s.effects.iter().any(|e| matches!(e, Effect::Verify { .. }))),
+    ("lab.mark", On::Example, "<f8>", |s| (s.before.lab.1, s.after.lab.1) == (0, 1)),
+    ("lab.verify", On::Example, "<f8>", |s| s.effects.iter().any(|e| matches!(e, Effect::Verify { .. }))),
     ("lab.last-sweep", On::Example, SWEEP_AND_CLOSE, |s| s.opened(explored)),
-    ("brief.files", On::Example, "6", |s| s.asks_for(&Effect::LookExport)),
-    ("compare.accept", On::Example, "5lpcl", |s| s.journalled() && !s.after.brief.contains("review_note")),
-    ("compare.options-considered", On::Example, "5lpcl", |s| s.opened(|d| matches!(d, Dialog::Confirm(_)))),
-    ("compare.back", On::Example, "5lpcl", |s| column(&s.after) + 1 == column(&s.before)),
-    ("compare.forward", On::Example, "5lpjlpch", |s| column(&s.after) == column(&s.before) + 1),
-    ("compare.remove", On::Example, "5lpcl", |s| (s.before.lab.0, s.after.lab.0) == (1, 0)),
+    ("brief.files", On::Example, "<f5>", |s| s.asks_for(&Effect::LookExport)),
+    ("compare.accept", On::Example, "<f8>lpcl", |s| s.journalled() && !s.after.brief.contains("review_note")),
+    ("compare.options-considered", On::Example, "<f8>lpcl", |s| s.opened(|d| matches!(d, Dialog::Confirm(_)))),
+    ("compare.back", On::Example, "<f8>lpcl", |s| column(&s.after) + 1 == column(&s.before)),
+    ("compare.forward", On::Example, "<f8>lpjlpch", |s| column(&s.after) == column(&s.before) + 1),
+    ("compare.remove", On::Example, "<f8>lpcl", |s| (s.before.lab.0, s.after.lab.0) == (1, 0)),
     ("explored.accept", On::Example, SWEEP, |s| !s.before.knobs.contains(&true) && s.after.knobs.contains(&true)),
     ("explored.explore", On::Example, SWEEP, |s| s.after.dialogs.last().is_some_and(entry)),
     ("explored.explore-all", On::Example, SWEEP, |s| {
         s.after.dialogs.last().is_some_and(|d| matches!(d, Dialog::Entry(e) if e.title.starts_with("Change one")))
     }),
     ("changes.accept", On::Fresh, "<cr><cr>Hg", |s| s.journalled() && s.after.dialogs.is_empty()),
-    ("export-panel.accept", On::Example, "6p", |s| s.asks_for(&Effect::Export { force: false })),
-    ("export-panel.apply", On::Example, "6p", |s| s.asks_for(&Effect::Export { force: true })),
-    ("export-panel.toggle", On::Example, "6p", |s| s.before.lab.2 != s.after.lab.2 && s.asks_for(&Effect::LookExport)),
-    ("export-panel.page-down", On::Example, "6p", |s| s.before.dialogs != s.after.dialogs && s.effects.is_empty()),
+    ("export-panel.accept", On::Example, "<f5>p", |s| s.asks_for(&Effect::Export { force: false })),
+    ("export-panel.apply", On::Example, "<f5>p", |s| s.asks_for(&Effect::Export { force: true })),
+    ("export-panel.toggle", On::Example, "<f5>p", |s| {
+        s.before.lab.2 != s.after.lab.2 && s.asks_for(&Effect::LookExport)
+    }),
+    ("export-panel.page-down", On::Example, "<f5>p", |s| s.before.dialogs != s.after.dialogs && s.effects.is_empty()),
     ("pick.accept", On::Example, ":dataset.cart.class<cr><cr>G", |s| s.journalled() && s.after.dialogs.is_empty()),
     ("pick.toggle", On::Example, ":call.gateway-orders.retry_on<cr><cr>", |s| {
         s.before.dialogs != s.after.dialogs && s.effects.is_empty() && s.after.dialogs.len() == 1
     }),
-    ("brief.page-down", On::Example, "6", |s| s.after.scrolled > s.before.scrolled + 5),
-    ("reference.accept", On::Example, "7", |s| s.opened(pager) && s.after.unread + 1 == s.before.unread),
-    ("reference.close", On::Nothing, "7", |s| s.went_to(Screen::Start)),
-    ("reference.mark-read", On::Example, "7", |s| {
+    ("brief.page-down", On::Example, "<f5>", |s| s.after.scrolled > s.before.scrolled + 5),
+    ("reference.accept", On::Example, "<f9>", |s| s.opened(pager) && s.after.unread + 1 == s.before.unread),
+    ("reference.close", On::Nothing, "<f9>", |s| s.went_to(Screen::Start)),
+    ("reference.mark-read", On::Example, "<f9>", |s| {
         s.after.dialogs.is_empty() && s.after.unread + 1 == s.before.unread && s.effects.len() == 1
     }),
     ("start.accept", On::Nothing, "", |s| matches!(s.effects.as_slice(), [Effect::Create { path: None, .. }])),
@@ -264,16 +272,16 @@ const CASES: &[Case] = &[
     }),
     ("list.up", On::Nothing, "jj", |s| s.after.start == 1),
     ("list.down", On::Nothing, "", |s| s.after.start == 1),
-    ("list.page-up", On::Example, "3G", |s| s.after.numbers.0 + 10 == s.before.numbers.0),
-    ("list.page-down", On::Example, "3", |s| s.after.numbers.0 == 10),
-    ("list.first", On::Example, "3jjj", |s| s.after.numbers.0 == 0),
-    ("list.last", On::Example, "3", |s| s.after.numbers.0 > 20),
+    ("list.page-up", On::Example, "<f7>G", |s| s.after.numbers.0 + 10 == s.before.numbers.0),
+    ("list.page-down", On::Example, "<f7>", |s| s.after.numbers.0 == 10),
+    ("list.first", On::Example, "<f7>jjj", |s| s.after.numbers.0 == 0),
+    ("list.last", On::Example, "<f7>", |s| s.after.numbers.0 > 20),
     ("confirm.accept", On::Example, ":dataset.cart.class<cr><left>d", |s| {
         s.journalled() && !s.after.brief.contains("[dataset.cart]")
     }),
     ("confirm.close", On::Example, ":dataset.cart.class<cr><left>d", Seen::closed),
-    ("page.next-match", On::Example, "6/orders<cr>", |s| s.after.frame.contains("\"orders\": 2 of ")),
-    ("global.lose", On::Example, "3", |s| s.opened(pick) && s.after.frame.contains("Without zone")),
+    ("page.next-match", On::Example, "<f5>/orders<cr>", |s| s.after.frame.contains("\"orders\": 2 of ")),
+    ("global.lose", On::Example, "<f7>", |s| s.opened(pick) && s.after.frame.contains("Without zone")),
     ("pager.close", On::Example, "?", Seen::closed),
     ("text.accept", On::Example, ":call.gateway-orders.timeout<cr><cr><ctrl-u>300ms", |s| {
         s.journalled() && s.after.brief.contains("timeout = \"300ms\"")
@@ -295,7 +303,7 @@ const CASES: &[Case] = &[
     ("palette.close", On::Example, ":", Seen::closed),
     ("global.next-pane", On::Fresh, "", |s| (s.before.side, s.after.side) == (Side::Follows, Side::Findings)),
     ("global.previous-pane", On::Fresh, "", |s| (s.before.side, s.after.side) == (Side::Follows, Side::Why)),
-    ("global.search", On::Example, "3", |s| s.opened(|d| matches!(d, Dialog::Entry(e) if e.title == "Filter"))),
+    ("global.search", On::Example, "<f7>", |s| s.opened(|d| matches!(d, Dialog::Entry(e) if e.title == "Filter"))),
     ("global.undo", On::Fresh, "<cr>", |s| s.journalled() && s.after.status.starts_with("Undone")),
     ("global.redo", On::Fresh, "<cr>z", |s| s.journalled() && s.after.status.starts_with("Redone")),
     ("global.export", On::Example, "", |s| s.asks_for(&Effect::Export { force: false })),
@@ -305,7 +313,7 @@ const CASES: &[Case] = &[
     ("global.review", On::Example, "", |s| s.went_to(Screen::Review)),
     ("global.diagnose", On::Example, "", |s| s.went_to(Screen::Diagnose)),
     ("global.coverage", On::Example, "", |s| s.opened(pager)),
-    ("global.copy", On::Example, "3", |s| matches!(s.effects.as_slice(), [Effect::Copy(t)] if t.starts_with('D'))),
+    ("global.copy", On::Example, "<f7>", |s| matches!(s.effects.as_slice(), [Effect::Copy(t)] if t.starts_with('D'))),
     (
         "global.import",
         On::Example,
@@ -316,23 +324,50 @@ const CASES: &[Case] = &[
     ("global.editor", On::Example, "", |s| s.asks_for(&Effect::Editor)),
     ("global.palette", On::Example, "", |s| s.opened(palette)),
     ("global.help", On::Example, "", |s| s.opened(|d| *d == Dialog::Help)),
-    ("overview.apply", On::Example, "0", |s| s.journalled()),
-    ("overview.lose", On::Example, "0", |s| s.opened(|d| matches!(d, Dialog::Pick(pick) if pick.ticks.is_some()))),
     ("text.next-kind", On::Fresh, "<cr>o<ctrl-u>web<space>-><space>bank", |s| s.after.typed == "web -> bank:external"),
+    ("overview.apply", On::Example, "<f1>", |s| s.journalled()),
+    ("overview.lose", On::Example, "<f1>", |s| s.opened(|d| matches!(d, Dialog::Pick(pick) if pick.ticks.is_some()))),
     ("text.table", On::Fresh, "oTickets", |s| s.opened(pager)),
     ("guide.table", On::Fresh, "", |s| s.opened(pager)),
-    ("overview.next-answer", On::Example, "0", |s| s.went_to(Screen::Guide)),
-    ("overview.sort", On::Example, "0", |s| s.after.frame.contains("most at risk first")),
-    ("overview.accept", On::Example, "0", |s| s.went_to(Screen::Findings)),
+    ("overview.next-answer", On::Example, "<f1>", |s| s.went_to(Screen::Guide)),
+    ("overview.sort", On::Example, "<f1>o", |s| s.after.frame.contains("most at risk first")),
+    ("overview.forward", On::Example, "<f1>g", |s| s.after.selected.starts_with("call.")),
+    ("overview.back", On::Example, "<f1>gl", |s| s.after.selected == "service.gateway"),
+    ("overview.increase", On::Example, "<f1>gl", |s| s.after.frame.contains("250ms -> 300ms")),
+    ("overview.decrease", On::Example, "<f1>gl", |s| s.after.frame.contains("250ms -> 208ms")),
+    ("overview.add", On::Example, "<f1>g", |s| s.opened(pick) && s.after.frame.contains("that gateway calls")),
+    ("overview.connect", On::Example, "<f1>g", |s| s.after.frame.contains("Connect gateway to")),
+    ("overview.request", On::Example, "<f1>", |s| s.after.frame.contains("Requests of place-order")),
+    ("overview.all-fields", On::Example, "<f1>g", |s| s.went_to(Screen::Workbench)),
+    ("overview.rename", On::Example, "<f1>g", |s| s.opened(entry)),
+    ("overview.remove", On::Example, "<f1>g", |s| s.opened(|d| matches!(d, Dialog::Confirm(_)))),
+    ("overview.why", On::Example, "<f1>", |s| s.went_to(Screen::Findings)),
+    ("findings.verify", On::Example, "<f3>", |s| matches!(s.effects.as_slice(), [Effect::Verify { .. }])),
+    ("simulate.accept", On::Simulation, "", |s| s.opened(pick)),
+    ("simulate.apply", On::Example, "<f4>", |s| s.went_to(Screen::Findings)),
+    ("simulate.forward", On::Example, "<f4>g", |s| s.after.selected.starts_with("call.")),
+    ("simulate.back", On::Example, "<f4>gl", |s| s.after.selected == "service.gateway"),
+    ("simulate.increase", On::Example, "<f4>gl", |s| s.after.frame.contains("250ms -> 300ms")),
+    ("simulate.decrease", On::Example, "<f4>gl", |s| s.after.frame.contains("250ms -> 208ms")),
+    ("simulate.stability", On::Simulation, "", |s| s.after.frame.contains("Runs that recover")),
+    ("simulate.toggle", On::Simulation, "", |s| s.before.frame.contains("pause") && s.after.frame.contains("play")),
+    ("simulate.later", On::Simulation, "", |s| s.before.frame.contains("pause") && s.after.frame.contains("play")),
+    ("simulate.earlier", On::Simulation, ".. ", |s| s.before.frame.contains("pause") && s.after.frame.contains("play")),
+    ("simulate.why", On::Simulation, "", |s| s.opened(pager)),
+    ("global.fix", On::Example, "<f7>", |s| s.went_to(Screen::Findings)),
+    ("global.screen-simulate", On::Example, "", |s| s.went_to(Screen::Simulate)),
+    ("always.screen-simulate", On::Example, "o", |s| s.went_to(Screen::Simulate)),
+    ("always.screen-overview", On::Example, "o", |s| s.went_to(Screen::Overview)),
+    ("overview.accept", On::Example, "<f1>", |s| s.went_to(Screen::Findings)),
     ("global.screen-overview", On::Example, "", |s| s.went_to(Screen::Overview)),
-    ("global.screen-guide", On::Example, "2", |s| s.went_to(Screen::Guide)),
+    ("global.screen-guide", On::Example, "<f6>", |s| s.went_to(Screen::Guide)),
     ("global.screen-workbench", On::Example, "", |s| s.went_to(Screen::Workbench)),
     ("global.screen-numbers", On::Example, "", |s| s.went_to(Screen::Numbers)),
     ("global.screen-findings", On::Example, "", |s| s.went_to(Screen::Findings)),
     ("global.screen-lab", On::Example, "", |s| s.went_to(Screen::Lab)),
     ("global.screen-brief", On::Example, "", |s| s.went_to(Screen::Brief)),
     ("global.screen-reference", On::Example, "", |s| s.went_to(Screen::Reference)),
-    ("global.close", On::Example, "3/slo<cr>", |s| !s.before.numbers.2.is_empty() && s.after.numbers.2.is_empty()),
+    ("global.close", On::Example, "<f7>/slo<cr>", |s| !s.before.numbers.2.is_empty() && s.after.numbers.2.is_empty()),
     ("global.quit", On::Example, "", |s| s.asks_for(&Effect::Quit { discard: false })),
     ("always.screen-guide", On::Example, ":x", |s| s.after.screen == Screen::Guide && s.after.dialogs.is_empty()),
     ("always.screen-workbench", On::Example, "o", |s| s.went_to(Screen::Workbench)),
@@ -356,10 +391,14 @@ fn start(case: &Case) -> App {
         On::Nothing => String::new(),
         On::Fresh => dsbench::questions::skeleton("early_design", "Checkout"),
         On::Example => EXAMPLE.to_owned(),
+        On::Simulation => crate::map::STORM.to_owned(),
         On::Lines => {
             EXAMPLE.replace("[goal.no-double-charge]\ntext = \"", "[goal.no-double-charge]\ntext = \"First.\\n")
         }
     });
+    if matches!(case.1, On::Simulation) {
+        walk(&mut app, "<f4>");
+    }
     shown(&mut app, 80, 24);
     walk(&mut app, case.2);
     app
@@ -435,11 +474,11 @@ fn every_binding_works_on_the_key_that_a_person_gives_it() {
 #[test]
 fn help_and_footer_show_the_key_that_a_person_gave() {
     let mut app = app_with(EXAMPLE);
-    app.keymap = Keymap::with(&[("global.export".to_owned(), vec!["f9".to_owned()])].into()).expect("a free key");
+    app.keymap = Keymap::with(&[("global.export".to_owned(), vec!["f10".to_owned()])].into()).expect("a free key");
     let footer = |app: &mut App| shown(app, 200, 24).lines().last().unwrap_or_default().to_owned();
-    assert!(footer(&mut app).contains("F9 export"), "{}", footer(&mut app));
+    assert!(footer(&mut app).contains("F10 export"), "{}", footer(&mut app));
     press(&mut app, "?");
-    assert!(shown(&mut app, 100, 60).contains("F9"), "{}", shown(&mut app, 100, 60));
+    assert!(shown(&mut app, 100, 60).contains("F10"), "{}", shown(&mut app, 100, 60));
 }
 
 #[test]

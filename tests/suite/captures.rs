@@ -33,22 +33,22 @@ fn text(terminal: &Terminal) -> String {
 
 /// A screen by name: the keys that lead to it, and what it shows once it is there.
 const SCREENS: &[(&str, &str, &str)] = &[
-    ("overview", "0", "Load at the peak"),
+    ("overview", "1", "Load at the peak"),
     ("lose", "L", "Without zone"),
-    ("guide", "1\u{1b}[D\u{1b}[D\u{1b}[D", "Effect of this choice"),
-    ("workbench", "2", "All fields"),
-    ("numbers", "3", "Inputs and formula"),
-    ("findings", "4", "RTY-02"),
-    ("lab", "5", "Fields that change it most"),
-    ("brief", "6", "Preview of the exported document"),
-    ("reference", "7", "Must read"),
+    ("guide", "2\u{1b}[D\u{1b}[D\u{1b}[D", "Effect of this choice"),
+    ("workbench", "W", "All fields"),
+    ("numbers", "#", "Inputs and formula"),
+    ("findings", "3", "RTY-02"),
+    ("lab", "T", "Fields that change it most"),
+    ("brief", "5", "Preview of the exported document"),
+    ("reference", "M", "Must read"),
     ("help", "?", "Keys"),
     ("palette", ":quorum", "quorum"),
-    ("charts", "3c", "when calls fail"),
-    ("compare", "5/replication\rlpjlpc", "Variants"),
+    ("charts", "#c", "when calls fail"),
+    ("compare", "T/replication\rlpjlpc", "Variants"),
     ("sweep", "/\u{15}attempts\rx\r", "goal: no errors"),
     ("verify", "v", "0 violated"),
-    ("export", "6p", "Preview of the export"),
+    ("export", "5p", "Preview of the export"),
     ("review", "R\u{15}Bo\r", "Review: "),
     ("diagnose", "D\r", "5.1 Split brain"),
     ("history", "H", "Changes"),
@@ -58,7 +58,7 @@ const SCREENS: &[(&str, &str, &str)] = &[
 const BEING_MADE: &str = "Creating the document";
 
 /// Those that lie over a screen and are closed before the next.
-const LAYERS: [&str; 8] = ["help", "palette", "charts", "compare", "sweep", "verify", "export", "history"];
+const LAYERS: [&str; 9] = ["lose", "help", "palette", "charts", "compare", "sweep", "verify", "export", "history"];
 
 #[test]
 fn every_screen_is_captured() {
@@ -111,65 +111,43 @@ fn split(keys: &str) -> Vec<&str> {
     out
 }
 
-/// The recorded walk: keys, what they show, what is said about it, and for how long it stands.
+/// The recorded walk: keys, what they show, its caption, and its length in seconds.
 const WALK: &[(&str, &str, &str, f32)] = &[
-    ("", "New brief", "dsbench in an empty folder: what brings you here?", 2.5),
-    ("\r", "0 of ", "Enter: a new system; 12 questions, each with a recommendation", 3.0),
-    ("\r", "Which services", "Enter accepts it", 1.5),
-    ("web -> orders -> payments, postgres", "3 services", "One line names the services and their data", 3.0),
-    ("\r", "peak request rate", "Enter", 1.0),
+    ("", "Fix first", "The system at its peak load, with the worst problem marked where it is", 4.0),
+    ("pp", "Requests of order", "p lights up the path of one kind of request", 2.5),
+    ("plljl", "service orders", "The arrow keys select a part or a call", 2.0),
+    ("\r500/s", "90%", "A typed value changes every number and finding before Enter", 3.5),
+    ("\u{1b}", "56%", "Esc discards it", 1.0),
+    ("L", "Without orders", "L loses the part: the map shows what fails with it", 3.0),
+    ("g", "Without zone", "Or a zone: the other two take its load", 3.0),
+    ("q4", "try the fix", "", 0.0),
+    ("", "Space play", "", 0.0),
+    ("  ", "at 0s", "4 simulates a fault: orders is down for 10 seconds", 2.0),
+    ("...............", "at 15s", "Requests time out and are sent again", 2.0),
+    ("..............................", "at 45s", "The fault is over, but the retries keep orders overloaded", 4.0),
+    ("f", "✓ with", "", 0.0),
+    ("", "Space play", "f tries the smallest change that recovers, beside the first run", 5.0),
 ];
 
 #[test]
 fn the_walk_is_recorded() {
     let home = tempfile::tempdir().expect("a folder");
-    let mut terminal = started(home.path(), &[], 80, 24);
+    std::fs::write(home.path().join("delivery.brief.toml"), crate::map::DELIVERY).expect("a brief");
+    let mut terminal = started(home.path(), &[], 100, 32);
     let mut frames = Vec::new();
-    let mut keep = |terminal: &Terminal, caption: &str, seconds: f32| {
-        frames.push(Frame::of(terminal.emulator.screen(), caption, seconds));
-    };
     for (keys, shows, caption, seconds) in WALK {
         terminal.press(keys);
         terminal.wait_for(shows);
-        keep(&terminal, caption, *seconds);
+        frames.extend((*seconds > 0.0).then(|| Frame::of(terminal.emulator.screen(), caption, *seconds)));
     }
-    // Enter takes what is recommended, up to the question about replication.
-    while !terminal.text().contains("Which replication scheme") {
-        terminal.press_and_see("\r");
-        keep(&terminal, "Enter accepts; every answer is in a journal before the next frame", 0.6);
-    }
-    keep(&terminal, "How is the data replicated?", 2.0);
-    for caption in [
-        "Down: while a choice is only highlighted, the numbers beside it move",
-        "…",
-        "Multi-leader: each site accepts writes, and conflicts are part of the design",
-    ] {
-        terminal.press_and_see("j");
-        keep(&terminal, caption, if caption == "…" { 1.2 } else { 2.5 });
-    }
-    terminal.press_and_see("g");
-    keep(&terminal, "Back to the recommendation", 1.0);
-    while !terminal.text().contains("Enter exports docs/") {
-        terminal.press_and_see("\r");
-        keep(&terminal, "Enter, to the end of the questions", 0.6);
-    }
-    terminal.press("4");
-    terminal.wait_for("Findings");
-    keep(&terminal, "4: what contradicts what, with the arithmetic and the smallest fix", 4.0);
-    terminal.press("e");
-    terminal.wait_for("Exported to docs");
-    keep(&terminal, "e: docs/web-or-mobile-app.md is written", 2.5);
-    terminal.press("6");
-    terminal.wait_for("Preview of the exported document");
-    terminal.wait_without(BEING_MADE);
-    keep(&terminal, "6: the brief, ready to be sent to a colleague", 2.5);
-    terminal.press_and_see(" ");
-    keep(&terminal, "6: the brief, ready to be sent to a colleague", 3.5);
     terminal.press("q");
     assert_eq!(terminal.end().0, 0);
-    assert!(home.path().join("docs/web-or-mobile-app.md").exists(), "the walk does not end in a document");
-    assert_assets(&[(
-        "walk.svg".to_owned(),
-        picture(&frames, 80, "A walk through dsbench, from an empty folder to an exported brief"),
-    )]);
+    let title = "A walk through dsbench: the map of a system, a loss, a simulated fault and its fix";
+    assert_assets(&[
+        ("walk.svg".to_owned(), picture(&frames, 100, title)),
+        (
+            "map.svg".to_owned(),
+            picture(&[Frame { caption: String::new(), ..frames.swap_remove(0) }], 100, "dsbench: map"),
+        ),
+    ]);
 }

@@ -236,7 +236,7 @@ fn the_availability_of_a_service_behind_a_queue_is_not_asked_for() {
 fn losses_are_combined_and_lead_to_their_failure() {
     use crate::support::app::{app_with, press, shown};
     let mut app = app_with(dsbench::templates::DEMO);
-    press(&mut app, "0Lj");
+    press(&mut app, "<f1>Lj");
     assert!(shown(&mut app, 80, 24).contains("orders keeps 2 of 3 replicas"));
     press(&mut app, "<space>j");
     let screen = shown(&mut app, 80, 24);

@@ -40,9 +40,9 @@ const HANDS: &[&str] = &[
     "w",
     "<tab>",
     "<esc>",
-    "1",
-    "4f",
-    "2",
+    "<f2>",
+    "<f3>f",
+    "<f6>",
 ];
 
 proptest! {
@@ -67,7 +67,7 @@ proptest! {
                 press(&mut app, "<esc>");
             }
             prop_assert!(app.session.dialogs.is_empty(), "no way out of {:?} after {done:?}", app.session.dialogs);
-            press(&mut app, "1");
+            press(&mut app, "<f2>");
             prop_assert_eq!(app.session.screen, Screen::Guide);
             let mut presses = 0;
             while let Some(step) = app.session.guide.step().cloned() {

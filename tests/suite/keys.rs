@@ -10,18 +10,18 @@ use crate::support::screen;
 
 /// Keys that lead to each list and page.
 const PLACES: [&str; 24] = [
-    "0",
-    "1",
-    "2",
-    "3",
-    "4",
-    "5",
-    "6",
-    "6<tab>",
-    "7",
-    "3c",
-    "3<cr>",
-    "7<cr>",
+    "<f1>",
+    "<f2>",
+    "<f6>",
+    "<f7>",
+    "<f3>",
+    "<f8>",
+    "<f5>",
+    "<f5><tab>",
+    "<f9>",
+    "<f7>c",
+    "<f7><cr>",
+    "<f9><cr>",
     "C",
     "D",
     "D<cr>",
@@ -29,11 +29,11 @@ const PLACES: [&str; 24] = [
     "?",
     "a",
     "L",
-    "5l<cr>H",
-    "5o",
-    "5lpc",
-    "5/cart.replication.w<cr>x<ctrl-u>D10/dataset.cart#read-write >= 2<cr>",
-    "6p",
+    "<f8>l<cr>H",
+    "<f8>o",
+    "<f8>lpc",
+    "<f8>/cart.replication.w<cr>x<ctrl-u>D10/dataset.cart#read-write >= 2<cr>",
+    "<f5>p",
 ];
 
 #[test]
@@ -64,7 +64,7 @@ fn letters_after_a_slash_do_not_answer_a_confirmation() {
 
 #[test]
 fn a_search_scrolls_to_its_match_marks_it_and_stays_there() {
-    for (keys, word) in [("6", "Rollback"), ("C", "Missing evidence"), (":D20 worst (numbers<cr>", "Assumptions")] {
+    for (keys, word) in [("<f5>", "Rollback"), ("C", "Missing evidence"), (":D20 worst (numbers<cr>", "Assumptions")] {
         let mut app = app_with(EXAMPLE);
         press(&mut app, keys);
         assert!(!shown(&mut app, 80, 16).to_lowercase().contains(&word.to_lowercase()), "{word} needs no search");
@@ -93,7 +93,7 @@ fn a_page_opens_at_its_top() {
 
 #[test]
 fn a_key_of_all_screens_works_or_says_why_not() {
-    for keys in ["1", "2", "3", "3c", "4", "5", "6", "7", "D", "?"] {
+    for keys in ["<f2>", "<f6>", "<f7>", "<f7>c", "<f3>", "<f8>", "<f5>", "<f9>", "D", "?"] {
         let mut app = app_with(DEMO);
         press(&mut app, keys);
         let before = app.session.screen;
@@ -114,8 +114,8 @@ fn each_empty_state_is_said_once() {
     for (keys, text) in [
         ("H", "No changes yet."),
         (":zqxzqxzqx", "No match. Try a field name such as timeout."),
-        ("5", "No values to try yet."),
-        ("6", "The document appears with the first answers."),
+        ("<f8>", "No values to try yet."),
+        ("<f5>", "The document appears with the first answers."),
         ("D", "Select what you see. Space selects several symptoms."),
         ("R<ctrl-u>Bo<cr>", "No findings to review."),
     ] {
@@ -136,12 +136,12 @@ fn the_header_keeps_the_name_and_the_help_explains_its_counts() {
     app.session.name = "orders-of-a-shop-in-europe.brief.toml".into();
     let cut = shown(&mut app, 90, 24);
     assert!(cut.starts_with(" dsbench  orders-of-a-shop-in-europe "), "{cut}");
-    press(&mut app, "0?");
-    let help = shown(&mut app, 80, 24);
+    press(&mut app, "<f1>?");
+    let help = shown(&mut app, 80, 50);
     assert!(help.contains("Counts in the header") && help.contains("Problems that depend on an answer"), "{help}");
     press(&mut app, "/zone");
     let help = shown(&mut app, 80, 24);
-    assert!(help.contains("effect of losing zones") && !help.contains("Counts in"), "{help}");
+    assert!(help.contains("the selected part or a zone") && !help.contains("Counts in"), "{help}");
 }
 
 #[test]

@@ -19,7 +19,7 @@ fn app() -> App {
 /// The Lab with the cursor on a field.
 fn at(path: &str) -> App {
     let mut app = app();
-    press(&mut app, "5");
+    press(&mut app, "<f8>");
     app.session.lab.unfolded = true;
     app.session.lab.cursor = app.session.lab.knobs.iter().position(|k| k.path == path).expect("a knob");
     app
@@ -30,7 +30,7 @@ const W: &str = "dataset.cart.replication.w";
 #[test]
 fn the_lab_starts_with_the_number_furthest_from_its_target() {
     let mut app = app_with(dsbench::templates::DEMO);
-    press(&mut app, "5");
+    press(&mut app, "<f8>");
     let figure = app.session.lab_figure().expect("a number").clone();
     let distances = app.session.facts.figures.iter().filter_map(dsbench::numbers::Figure::distance);
     assert_eq!(figure.distance(), distances.max_by(f64::total_cmp));
@@ -61,7 +61,7 @@ fn the_fields_of_a_large_brief_are_sorted_by_a_worker() {
     let mut app = app_with(&text);
     app.session.beside = true;
     assert!(app.session.works_beside());
-    let effects = press(&mut app, "5");
+    let effects = press(&mut app, "<f8>");
     let [Effect::Steps { brief, figure, state }] = effects.as_slice() else { panic!("{effects:?}") };
     assert!(app.session.lab_awaits());
     shown(&mut app, 80, 24);
@@ -75,7 +75,7 @@ fn the_fields_of_a_large_brief_are_sorted_by_a_worker() {
 #[test]
 fn another_number_sorts_the_fields_anew_and_folded_fields_can_be_listed() {
     let mut app = app_with(dsbench::templates::DEMO);
-    press(&mut app, "5");
+    press(&mut app, "<f8>");
     let first = app.session.lab.knobs[0].path.clone();
     press(&mut app, "o");
     let Some(Dialog::Pick(pick)) = app.session.dialogs.last() else { panic!("no list") };
@@ -169,7 +169,7 @@ fn every_decision_is_searched_on_one_key_and_the_smallest_change_is_shown() {
     let mut app = app();
     let demo = dsbench::templates::DEMO;
     app.session.open("demo.brief.toml", demo).unwrap_or_else(|p| panic!("{p:?}"));
-    press(&mut app, "5X");
+    press(&mut app, "<f8>X");
     let effects = press(&mut app, "<ctrl-u>no errors<cr>");
     swept(&mut app, &effects);
     let text = shown(&mut app, 80, 24);
@@ -240,7 +240,7 @@ fn the_history_goes_to_any_place_and_back() {
 #[test]
 fn the_export_panel_shows_what_would_change_and_writes_over_only_when_told() {
     let mut app = app();
-    assert_eq!(press(&mut app, "6p"), [Effect::LookExport]);
+    assert_eq!(press(&mut app, "<f5>p"), [Effect::LookExport]);
     app.update(Msg::ExportSeen(vec![exporting::target(
         "docs/orders.md".into(),
         Ok(Some("# mine\n".into())),
@@ -251,7 +251,7 @@ fn the_export_panel_shows_what_would_change_and_writes_over_only_when_told() {
     let text = shown(&mut app, 80, 24);
     assert!(text.contains("not written: not created by dsbench") && text.contains("- # mine"), "{text}");
     assert_eq!(press(&mut app, "<cr>"), [], "it was written although it is refused");
-    assert_eq!(press(&mut app, "f"), [Effect::Export { force: true }]);
+    assert_eq!(press(&mut app, "O"), [Effect::Export { force: true }]);
 }
 
 #[test]
@@ -273,7 +273,7 @@ fn a_file_changed_by_another_program_is_compared_kept_or_taken() {
 #[test]
 fn an_entity_is_removed_with_what_names_it_and_comes_back_whole() {
     let mut app = app();
-    press(&mut app, "2:dataset.orders.size<cr>");
+    press(&mut app, "<f6>:dataset.orders.size<cr>");
     app.session.outline.cursor =
         app.session.outline.rows.iter().position(|r| r.path == "dataset.orders").expect("a row");
     press(&mut app, "d");
@@ -289,7 +289,7 @@ fn an_entity_is_removed_with_what_names_it_and_comes_back_whole() {
 #[test]
 fn a_row_of_a_list_is_added_filled_copied_and_removed() {
     let mut app = app();
-    press(&mut app, "2");
+    press(&mut app, "<f6>");
     let row = |app: &App, path: &str| app.session.outline.rows.iter().position(|r| r.path == path);
     app.session.outline.cursor = row(&app, "open_question").expect("a section");
     press(&mut app, "a");
@@ -334,7 +334,7 @@ fn a_stated_value_is_noted_with_where_it_comes_from() {
 #[test]
 fn what_moves_a_number_is_asked_of_a_worker_and_read_as_a_page() {
     let mut app = app();
-    press(&mut app, "3");
+    press(&mut app, "<f7>");
     let at = app.session.numbers_shown().iter().position(|f| f.key() == "D24/call.gateway-orders#worst");
     app.session.numbers.cursor = at.expect("a number");
     let effects = press(&mut app, "i");
@@ -364,10 +364,10 @@ fn the_new_views_draw_at_every_size() {
     let mut app = at(W);
     press(&mut app, "lphp");
     let found = exporting::target("docs/orders.md".into(), Ok(Some("x\n".into())), "# ours\n");
-    for open in ["5c", "H", "5x", "6p", "6<tab>", "6<tab>", "3c", "3ct", "3cll", "3cllll"] {
+    for open in ["<f8>c", "H", "<f8>x", "<f5>p", "<f5><tab>", "<f5><tab>", "<f7>c", "<f7>ct", "<f7>cll", "<f7>cllll"] {
         app.session.dialogs.clear();
         press(&mut app, open);
-        if open == "6p" {
+        if open == "<f5>p" {
             app.update(Msg::ExportSeen(vec![found.clone()]));
         }
         for width in [0, 1, 7, 39, 40, 57, 76, 80, 124, 200] {
@@ -381,7 +381,7 @@ fn the_new_views_draw_at_every_size() {
 #[test]
 fn charts_are_walked_and_read_as_tables_with_the_design_marked() {
     let mut app = app();
-    press(&mut app, "3");
+    press(&mut app, "<f7>");
     app.session.numbers.cursor = 0;
     press(&mut app, "c");
     assert_eq!(app.session.focus(), Focus::Charts);
@@ -409,10 +409,10 @@ fn charts_are_walked_and_read_as_tables_with_the_design_marked() {
 #[test]
 fn digits_the_filter_and_esc_work_in_charts() {
     let mut app = app();
-    press(&mut app, "3c");
-    press(&mut app, "4");
+    press(&mut app, "<f7>c");
+    press(&mut app, "<f3>");
     assert_eq!(app.session.focus(), Focus::Screen(Screen::Findings));
-    press(&mut app, "3");
+    press(&mut app, "<f7>");
     assert_eq!(app.session.focus(), Focus::Screen(Screen::Numbers), "the table comes first");
     press(&mut app, "c/budget<cr>");
     assert!(shown(&mut app, 80, 24).contains("Error budget of checkout-success by cause  1 of 1"));
@@ -426,7 +426,7 @@ fn digits_the_filter_and_esc_work_in_charts() {
 #[test]
 fn the_chart_of_the_highlighted_number_comes_first() {
     let mut app = app();
-    press(&mut app, "3");
+    press(&mut app, "<f7>");
     let at = app.session.numbers_shown().iter().position(|f| f.key() == "D08/dataset.cart#read");
     app.session.numbers.cursor = at.expect("a number");
     press(&mut app, "c");
@@ -437,7 +437,7 @@ fn the_chart_of_the_highlighted_number_comes_first() {
 #[test]
 fn a_chart_that_crosses_its_limit_comes_first_and_shows_the_fix() {
     let mut app = app_with(dsbench::templates::DEMO);
-    press(&mut app, "3c");
+    press(&mut app, "<f7>c");
     app.session.charts.list.cursor = 0;
     let text = shown(&mut app, 80, 24);
     assert!(text.contains("Load on payments when calls fail  1 of "), "{text}");
@@ -457,7 +457,7 @@ fn a_slow_chart_is_drawn_by_a_worker_and_again_when_what_it_rests_on_changes() {
     let Some(chart) = CHARTS.iter().find(|c| c.slow) else { return };
     let at = chart.entities(&world).into_iter().find(|at| chart.key(&world, at).is_some()).expect("quorums that miss");
     let place = app.session.charts_shown().iter().position(|(c, a)| c.id == chart.id && *a == at).expect("a chart");
-    press(&mut app, "3c");
+    press(&mut app, "<f7>c");
     app.session.charts.list.cursor = place - 1;
     let effects = press(&mut app, "l");
     let [Effect::Draw { brief, chart: id, at, key }] = effects.as_slice() else { panic!("{effects:?}") };
@@ -474,7 +474,7 @@ fn a_slow_chart_is_drawn_by_a_worker_and_again_when_what_it_rests_on_changes() {
 #[test]
 fn a_question_with_a_chart_has_a_pane_for_it_and_one_without_has_none() {
     let mut app = app();
-    press(&mut app, "1");
+    press(&mut app, "<f2>");
     let sides = |app: &mut App| {
         let mut seen = Vec::new();
         for _ in 0..4 {
@@ -517,7 +517,7 @@ fn a_search_from_the_lab_tells_the_steps_that_break_a_claim_and_is_kept_until_th
     let asked = |effects: &[Effect]| {
         effects.iter().find_map(|e| if let Effect::Verify { ticket, .. } = e { Some(*ticket) } else { None })
     };
-    press(&mut app, "5");
+    press(&mut app, "<f8>");
     let ticket = asked(&press(&mut app, "v")).expect("a search");
     app.update(Msg::Verifying { ticket, done: 1, of: 2 });
     assert!(shown(&mut app, 120, 30).contains("1 of 2 models"));
@@ -556,7 +556,7 @@ fn options_that_move_no_number_end_with_their_counts() {
 #[test]
 fn no_pane_behind_the_last_question_is_shown_twice() {
     let mut app = app();
-    press(&mut app, "1");
+    press(&mut app, "<f2>");
     assert!(app.session.guide.step().is_none(), "the example is not at its end");
     let mut before = shown(&mut app, 80, 24);
     for _ in 0..4 {
@@ -570,7 +570,7 @@ fn no_pane_behind_the_last_question_is_shown_twice() {
 /// The actions of the Lab are found by name from every screen.
 #[test]
 fn the_palette_searches_and_explores_from_every_screen() {
-    for screen in ["1", "4", "6"] {
+    for screen in ["<f2>", "<f3>", "<f5>"] {
         let mut app = app();
         press(&mut app, screen);
         let effects = press(&mut app, ":verify<cr>");

@@ -71,7 +71,7 @@ fn a_review_is_walked_from_what_waits_to_what_waits_and_ends_in_a_report() {
 
 /// On the findings screen, with the cursor on one that can be waived.
 fn to_waivable(app: &mut App) -> String {
-    press(app, "4");
+    press(app, "<f3>");
     let rows = &app.session.findings.rows;
     let waivable = |row: &Row| {
         let found = app.session.worst_of(row).filter(|f| row.about == About::Finding && !f.unwaivable);
@@ -334,14 +334,15 @@ fn patterns_and_numbers_stand_beside_the_question_they_answer() {
         assert!(text.contains(page.name()), "{} is not beside {}:\n{text}", page.name(), step.id);
     }
     for number in step.shows.iter().take(2) {
-        assert!(text.contains(number.as_str()), "{number} is not beside {}:\n{text}", step.id);
+        let title = dsbench::numbers::number(number).unwrap().title();
+        assert!(text.contains(title.split(' ').next().unwrap()), "{number} is not beside {}:\n{text}", step.id);
     }
 }
 
 #[test]
 fn files_that_changes_name_and_that_are_not_there_are_shown_and_reported() {
     let mut app = app_with(EXAMPLE);
-    press(&mut app, "4");
+    press(&mut app, "<f3>");
     let before = shown(&mut app, 80, 24);
     let files = ["src/a.rs", "src/b.rs", "src/c.rs", "src/d.rs"].map(|f| ("key".to_owned(), f.to_owned()));
     app.update(Msg::FilesMissing(files[..1].to_vec()));

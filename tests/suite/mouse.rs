@@ -15,9 +15,10 @@ fn a_click_goes_to_a_tab_or_a_row_and_a_second_one_accepts() {
     let mut app = app_with(EXAMPLE);
     let text = shown(&mut app, 80, 24);
     let tabs = text.lines().nth(1).expect("tabs").to_owned();
-    let x = tabs.find("2 Workbench").expect("a tab") as u16;
+    let x = tabs.find("3 Findings").expect("a tab") as u16;
     app.click(x + 3, 1);
-    assert_eq!(app.session.screen, Screen::Workbench);
+    assert_eq!(app.session.screen, Screen::Findings);
+    press(&mut app, "W");
     shown(&mut app, 80, 24);
     app.click(5, 3 + 2);
     assert_eq!(app.session.outline.cursor, 2);
@@ -54,8 +55,8 @@ fn a_click_goes_to_an_option_of_the_guide_and_a_second_one_answers_or_ticks() {
         .iter()
         .position(|s| dsbench::questions::QUESTIONS.iter().any(|q| q.id == s.id && q.multi));
     app.session.guide.at = several.expect("a question with several answers");
-    press(&mut app, "2");
-    press(&mut app, "1<right><left>");
+    press(&mut app, "<f6>");
+    press(&mut app, "<f2><right><left>");
     let text = shown(&mut app, 120, 40);
     let step = app.session.guide.step().expect("a question").clone();
     assert!(step.multi, "{step:?}");
@@ -74,7 +75,7 @@ fn a_click_goes_to_an_option_of_the_guide_and_a_second_one_answers_or_ticks() {
 #[test]
 fn a_click_finds_its_row_below_the_headings_of_groups() {
     let mut app = app_with(EXAMPLE);
-    press(&mut app, "3");
+    press(&mut app, "<f7>");
     let text = shown(&mut app, 120, 60);
     let at = text.lines().position(|l| l.starts_with("|Availability")).expect("a heading") as u16;
     let before = app.session.numbers.cursor;
@@ -90,7 +91,7 @@ fn a_click_finds_its_row_below_the_headings_of_groups() {
 fn a_second_click_lists_the_findings_of_a_rule() {
     let mut app = app_with(EXAMPLE);
     // The advice, above the review, has a rule with two findings.
-    press(&mut app, "4Gkl");
+    press(&mut app, "<f3>Gkl");
     let text = shown(&mut app, 80, 60);
     let at = text.lines().position(|l| l.contains(" x2 ")).expect("a rule with two findings") as u16;
     let rows = app.session.findings.rows.len();
@@ -184,7 +185,7 @@ fn a_click_goes_to_a_line_of_the_start_screen_and_to_a_page() {
     let effects = app.click(5, line(&text, "Diagnose an incident"));
     assert!(matches!(effects.as_slice(), [Effect::Create { .. }]), "the second one takes it");
     let mut app = app_with(EXAMPLE);
-    press(&mut app, "7");
+    press(&mut app, "<f9>");
     let text = shown(&mut app, 80, 24);
     let title = app.session.pages_shown()[2].title();
     app.click(5, line(&text, &title));
@@ -194,7 +195,7 @@ fn a_click_goes_to_a_line_of_the_start_screen_and_to_a_page() {
 #[test]
 fn a_click_goes_to_a_file_of_the_export_and_a_second_one_writes() {
     let mut app = app_with(EXAMPLE);
-    press(&mut app, "6p");
+    press(&mut app, "<f5>p");
     app.session.pictures = true;
     let files = app.session.sheet_of_paper().files().into_iter();
     let targets: Vec<_> = files.map(|(name, text)| exporting::target(name, Ok(None), &text)).collect();

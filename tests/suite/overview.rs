@@ -17,21 +17,17 @@ fn diamond() -> String {
 }
 
 #[test]
-fn a_wide_screen_draws_the_calls_and_no_size_omits_a_second_caller() {
+fn the_table_of_services_names_a_second_caller() {
     let mut app = app_with(&diamond());
-    press(&mut app, "0");
-    let (wide, narrow) = (shown(&mut app, 120, 40), shown(&mut app, 80, 24));
-    assert!(wide.lines().any(|l| [" web ", " a ", " auth "].iter().all(|name| l.contains(name))), "{wide}");
-    let graph = wide.split("Fix first").next().unwrap();
-    assert_eq!(graph.matches("250ms").count(), 3, "{wide}");
-    assert!(graph.contains("also called by b") && narrow.contains("also called by b"), "{wide}{narrow}");
-    assert!(shown(&mut app, 120, 16).contains("worst case"), "without room for boxes, the table is shown");
+    press(&mut app, "<f1>o");
+    let screen = shown(&mut app, 80, 24);
+    assert!(screen.contains("also called by b") && screen.contains("worst case"), "{screen}");
 }
 
 #[test]
 fn a_capacity_typed_on_the_overview_shows_the_overload() {
     let mut app = app_with(&diamond());
-    press(&mut app, "0/auth<cr><cr>100/s<cr>");
+    press(&mut app, "<f1>o/auth<cr><cr>100/s<cr>");
     assert_eq!(app.session.screen, Screen::Overview);
     let stated = app.session.doc.brief().service.iter().filter(|(_, s)| s.capacity.is_some());
     assert_eq!(stated.map(|(id, _)| id.text()).collect::<Vec<_>>(), ["auth"]);
@@ -44,11 +40,12 @@ fn a_capacity_typed_on_the_overview_shows_the_overload() {
 fn forty_services_scroll_in_both_orders() {
     let services: String = (10..50).map(|n| ["[service.s", &format!("{n}]\nutil_peak = 0.{n}\n")].concat()).collect();
     let mut app = app_with(&format!("schema = 1\n{services}"));
-    for (keys, listed, hidden) in [("0", "s49", "s10"), ("jG", "s10", "s49"), ("o", "s10", "s49"), ("G", "s49", "s10")]
+    for (keys, listed, hidden) in
+        [("<f1>o", "s49", "s10"), ("jG", "s10", "s49"), ("o", "s10", "s49"), ("jG", "s49", "s10")]
     {
         press(&mut app, keys);
         let screen = shown(&mut app, 80, 24);
-        let load = screen.split("Objectives").next().unwrap();
+        let load = screen.split("Fix first").next().unwrap();
         assert!(load.contains(listed) && !load.contains(hidden), "{keys}: {screen}");
     }
 }
@@ -56,7 +53,7 @@ fn forty_services_scroll_in_both_orders() {
 #[test]
 fn tab_skips_empty_panes_and_enter_opens_the_objective() {
     let mut app = app_with(DEMO);
-    press(&mut app, "0<tab><tab>j<cr>");
+    press(&mut app, "<f1><tab><tab>j<cr>");
     let second = app.session.doc.brief().slo.keys().nth(1).unwrap();
     assert_eq!(app.session.outline.row().unwrap().path, format!("slo.{second}.objective"));
 }
@@ -65,7 +62,7 @@ fn tab_skips_empty_panes_and_enter_opens_the_objective() {
 fn enter_chooses_no_row_that_the_filter_hides() {
     for list in ["", "L", "H", "a"] {
         let mut app = app_with(DEMO);
-        press(&mut app, "0f");
+        press(&mut app, "<f1>f");
         let fixed = app.session.doc.version();
         press(&mut app, &format!("{list}/zqx<cr><cr>"));
         assert_eq!((app.session.screen, app.session.doc.version()), (Screen::Overview, fixed), "{list}");
@@ -104,7 +101,7 @@ fn the_capacity_that_a_service_needs_causes_no_finding() {
         ));
         let needs = app.session.facts.overview().services[0].needs.clone().unwrap();
         for (capacity, warns) in [(format!("{}/s", rate * 3 / 2), true), (needs, false)] {
-            press(&mut app, &format!("0j<cr>{capacity}<cr>"));
+            press(&mut app, &format!("<f1>g<cr>j{capacity}<cr>"));
             assert!(app.session.doc.brief().has("service.web.capacity"));
             assert_eq!(app.session.facts.keys.open.iter().any(|k| k.rule.id == "PRT-09"), warns, "{capacity}");
             press(&mut app, "z");
@@ -120,7 +117,7 @@ fn uneven_zones_lose_more_and_one_key_adds_instances_to_all_services() {
     let mut app = app_with(&format!("schema = 1\n{ZONES}{}{}", service("a"), service("b")));
     let zone_down = |app: &dsbench::tui::app::App| app.session.facts.overview().services[0].zone_down.clone().unwrap();
     assert_eq!(zone_down(&app).text, "100%", "two of four instances are in one zone");
-    press(&mut app, "4/PRT-09<cr>gj");
+    press(&mut app, "<f3>/PRT-09<cr>gj");
     let offer = shown(&mut app, 200, 40);
     assert!(offer.contains("fix all 2") && offer.contains("replicas 4 to 6"), "{offer}");
     press(&mut app, "f");
@@ -145,7 +142,7 @@ fn a_fix_shows_first_what_it_leaves_above_capacity() {
     ));
     let left = "mail: worst-case load 900/s to 300/s; target 200/s missed";
     assert_eq!(app.session.facts.overview().effect[0].words(), left);
-    press(&mut app, "4");
+    press(&mut app, "<f3>");
     let screen = shown(&mut app, 80, 24);
     assert!(screen.contains("Still needed: a retry budget or more capacity for mail."), "{screen}");
     press(&mut app, "f");
@@ -155,7 +152,7 @@ fn a_fix_shows_first_what_it_leaves_above_capacity() {
 #[test]
 fn a_value_for_several_services_is_asked_for_with_their_names() {
     let mut app = app_with(&diamond());
-    press(&mut app, "4/capacity<cr>gf");
+    press(&mut app, "<f3>/capacity<cr>gf");
     let screen = shown(&mut app, 80, 24);
     assert!(screen.contains("For auth, web, a, b.") && screen.contains("auth: 1200/s, web: ..."), "{screen}");
     assert!(!screen.contains("of service"), "{screen}");
@@ -167,7 +164,7 @@ fn advice_without_a_fix_is_not_offered_as_an_alternative() {
     let mut app = app_with(
         "schema = 1\n[service.a]\n[call.x]\nfrom = \"a\"\nto = \"b\"\n[service.b]\n[call.y]\nfrom = \"b\"\nto = \"a\"\n",
     );
-    press(&mut app, "4/RTY-12<cr>G");
+    press(&mut app, "<f3>/RTY-12<cr>G");
     let screen = shown(&mut app, 80, 24);
     assert!(screen.contains("To do: remove one of the calls") && !screen.contains("Or: "), "{screen}");
 }
@@ -175,7 +172,7 @@ fn advice_without_a_fix_is_not_offered_as_an_alternative() {
 #[test]
 fn esc_leaves_a_value_that_is_asked_for_and_its_field_is_ready_the_next_time() {
     let mut app = app_with(&diamond());
-    press(&mut app, "0/auth<cr><cr><esc>");
+    press(&mut app, "<f1>o/auth<cr><cr><esc>");
     assert_eq!(app.session.screen, Screen::Overview);
     press(&mut app, "<cr>500/s<cr>");
     assert_eq!(app.session.doc.brief().get("service.auth.capacity"), Some("500/s".into()));
@@ -207,7 +204,7 @@ fn a_warning_on_stated_values_comes_before_a_missing_protection() {
 #[test]
 fn the_lab_of_the_demo_lists_the_peak_rate_and_a_narrow_header_keeps_the_errors() {
     let mut app = app_with(DEMO);
-    press(&mut app, "5");
+    press(&mut app, "<f8>");
     assert!(shown(&mut app, 80, 24).contains("workload.checkout.rate_peak"));
     let narrow = shown(&mut app_with(EXAMPLE), 40, 12);
     assert!(
@@ -219,7 +216,7 @@ fn the_lab_of_the_demo_lists_the_peak_rate_and_a_narrow_header_keeps_the_errors(
 #[test]
 fn capacities_of_some_services_stay_when_the_others_are_answered() {
     let mut app = app_with(&diamond());
-    press(&mut app, "4/capacity<cr>gfauth: 100/s, web: 2000/s, a: 20000/s of which");
+    press(&mut app, "<f3>/capacity<cr>gfauth: 100/s, web: 2000/s, a: 20000/s of which");
     assert!(shown(&mut app, 80, 24).contains("a: 20000/s of which"), "a long line stays in sight");
     press(&mut app, "<ctrl-u>auth: 100/s, web: 2000/s<cr>");
     assert_eq!(app.session.screen, Screen::Findings);

@@ -45,7 +45,24 @@ fn the_palette_finds_the_settings_of_products() {
 fn every_view_draws_at_every_size() {
     for text in ["", EXAMPLE] {
         let mut app = app_with(text);
-        for open in ["", "1", "2", "2ll", "3", "4", "5", "6", "7", "?", ":", "1o", "1s", "a", "7<cr>", "2jj<cr>"] {
+        for open in [
+            "",
+            "<f2>",
+            "<f6>",
+            "<f6>ll",
+            "<f7>",
+            "<f3>",
+            "<f8>",
+            "<f5>",
+            "<f9>",
+            "?",
+            ":",
+            "<f2>o",
+            "1s",
+            "a",
+            "<f9><cr>",
+            "<f6>jj<cr>",
+        ] {
             app.session.dialogs.clear();
             press(&mut app, open);
             for width in [0, 1, 7, 39, 40, 57, 76, 80, 124] {
@@ -110,7 +127,7 @@ fn an_entry_that_does_not_read_says_so_and_back_works_all_the_same() {
 fn control_characters_of_a_file_are_marks_on_the_screen() {
     let text = dsbench::questions::skeleton("early_design", "Evil").replace("Evil", "Evil \\u001b[31m\\u202e title");
     let mut app = app_with(&text);
-    for open in ["2", "2l", "6", ":Evil"] {
+    for open in ["<f6>", "<f6>l", "<f5>", ":Evil"] {
         app.session.dialogs.clear();
         press(&mut app, open);
         let text = shown(&mut app, 120, 40);
@@ -132,7 +149,7 @@ fn quitting_asks_for_nothing_and_ctrl_c_wants_two_presses() {
 fn a_brief_starts_from_the_start_screen_with_what_brings_a_person_here() {
     let mut app = app_with("");
     assert_eq!(app.session.screen, Screen::Start);
-    press(&mut app, "2");
+    press(&mut app, "<f6>");
     assert_eq!(app.session.screen, Screen::Start, "there is no brief to work on yet");
     let effects = press(&mut app, "<cr>");
     assert_eq!(effects, [Effect::Create { path: None, from: From::Trigger("early_design") }]);
@@ -141,7 +158,7 @@ fn a_brief_starts_from_the_start_screen_with_what_brings_a_person_here() {
 #[test]
 fn an_entity_is_added_renamed_and_removed_in_the_outline() {
     let mut app = fresh();
-    press(&mut app, "2");
+    press(&mut app, "<f6>");
     app.session.outline.cursor = app.session.outline.rows.iter().position(|r| r.path == "dataset").expect("a section");
     press(&mut app, "acart<cr>");
     assert!(app.session.doc.brief().has("dataset.cart"), "{:?}", app.session.dialogs);
@@ -198,7 +215,7 @@ fn what_stands_for_an_unstated_value_is_a_value_and_its_remark_is_help() {
 #[test]
 fn a_fix_is_one_key_and_what_it_moves_is_seen_before() {
     let mut app = app_with(EXAMPLE);
-    press(&mut app, "4");
+    press(&mut app, "<f3>");
     let to = |app: &mut App| {
         let fits = |f: &Found| f.fix.as_ref().is_some_and(|x| x.touches == Touches::Design);
         let of = |row: &Row| app.session.worst_of(row).filter(|f| row.part == Part::Open(Group::Stated) && fits(f));
@@ -223,7 +240,7 @@ fn one_key_fixes_all_findings_of_a_rule_and_one_undo_takes_it_back() {
     let mut app = app_with(&format!(
         "schema = 1\n[service.s4]\n{text}[workload.w]\nentry_service = \"s0\"\nrate_peak = \"9/s\"\n"
     ));
-    press(&mut app, "4");
+    press(&mut app, "<f3>");
     let rule = |r: &Row| r.about == About::Rule && r.part == Part::Open(Group::Stated);
     app.session.findings.cursor = app.session.findings.rows.iter().position(rule).expect("several findings of a rule");
     let key = app.session.keys_of(app.session.finding_row().expect("a row"))[0].clone();
@@ -243,7 +260,7 @@ fn a_default_is_asked_about_once_for_all_entities() {
     let call = |i: u32| format!("[call.c{i}]\nfrom = \"a\"\nto = \"b\"\nattempts = 1\n");
     let calls = (0..3).map(call).collect::<String>();
     let mut app = app_with(&format!("schema = 1\n[service.a]\n[service.b]\n{calls}"));
-    press(&mut app, "4");
+    press(&mut app, "<f3>");
     let rows = &app.session.findings.rows;
     let is = |r: &Row| r.about == About::Rule && app.session.keys_of(r)[0].rule.id == "DDL-03";
     app.session.findings.cursor = rows.iter().position(is).expect("three calls without a timeout");
@@ -260,7 +277,7 @@ fn a_default_is_asked_about_once_for_all_entities() {
     press(&mut app, "z");
     assert!(!app.session.doc.dirty(), "one undo takes all three back");
     // The questions of the path are as they were.
-    press(&mut app, "1");
+    press(&mut app, "<f2>");
     assert!(app.session.guide.aside.is_none() && app.session.guide.steps.len() > 3);
 }
 
@@ -271,7 +288,7 @@ fn required_answers_are_counted_and_not_listed() {
     assert!(n > 10 && app.session.counts().errors < n, "{:?}", app.session.counts());
     let text = shown(&mut app, 80, 24);
     assert!(text.contains(&format!("review: {n} missing")) && !text.contains("MET-02"), "{text}");
-    press(&mut app, "4");
+    press(&mut app, "<f3>");
     let screen = shown(&mut app, 80, 24);
     assert!(screen.contains(&format!("{n} required")), "{screen}");
     press(&mut app, "Gf");
@@ -281,7 +298,7 @@ fn required_answers_are_counted_and_not_listed() {
 #[test]
 fn a_nudge_moves_numbers_and_leaves_the_brief_alone() {
     let mut app = app_with(EXAMPLE);
-    press(&mut app, "5");
+    press(&mut app, "<f8>");
     app.session.lab.unfolded = true;
     let path = "slo.checkout-success.objective";
     app.session.lab.cursor = app.session.lab.knobs.iter().position(|k| k.path == path).expect("a knob");
@@ -296,16 +313,17 @@ fn a_nudge_moves_numbers_and_leaves_the_brief_alone() {
 #[test]
 fn a_must_read_page_is_marked_until_it_was_opened() {
     let mut app = fresh();
-    assert!(shown(&mut app, 80, 24).contains("7 Reference*"));
-    press(&mut app, "7");
+    press(&mut app, "<f9>");
+    assert!(app.session.pages_shown()[0].unread);
     let name = app.session.pages_shown()[0].page.path;
     assert_eq!(press(&mut app, "<cr>"), [Effect::MarkRead(name.to_owned())]);
+    assert!(!app.session.pages_shown()[0].unread);
 }
 
 #[test]
 fn the_footer_shows_only_keys_that_do_something() {
     let mut app = app_with(EXAMPLE);
-    for open in ["1", "2", "3", "4", "5", "7"] {
+    for open in ["<f2>", "<f6>", "<f7>", "<f3>", "<f8>", "<f9>"] {
         app.session.dialogs.clear();
         press(&mut app, open);
         let text = shown(&mut app, 80, 24);
@@ -338,7 +356,7 @@ fn a_look_at_the_screens() {
         assert!(text.contains("Effect of this choice") || text.contains("Understood as"), "{text}");
         look(&size, &text);
     }
-    for open in ["1", "2", "3", "4", "5", "6", "7", "?", ":quor", "a"] {
+    for open in ["<f2>", "<f6>", "<f7>", "<f3>", "<f8>", "<f5>", "<f9>", "?", ":quor", "a"] {
         example.session.dialogs.clear();
         press(&mut example, open);
         let text = shown(&mut example, width, height);
@@ -350,10 +368,12 @@ fn a_look_at_the_screens() {
 #[test]
 fn the_reference_leads_back_to_the_start_screen() {
     let mut app = app_with("");
-    press(&mut app, "7");
+    press(&mut app, "<f9>");
     let footer = |app: &mut App| shown(app, 80, 24).lines().last().unwrap_or_default().to_owned();
     assert!(footer(&mut app).contains("Esc start"), "{}", footer(&mut app));
-    for (key, what) in [("1", "Guide"), ("2", "Workbench"), ("6", "Brief"), ("R", "Review"), ("e", "Export")] {
+    for (key, what) in
+        [("<f2>", "Guide"), ("<f6>", "All fields"), ("<f5>", "Document"), ("R", "Review"), ("e", "Export")]
+    {
         press(&mut app, key);
         let text = shown(&mut app, 80, 24);
         assert!(text.contains(&format!("{what} requires a brief. Esc leads to the start screen")), "{key}: {text}");
@@ -364,11 +384,11 @@ fn the_reference_leads_back_to_the_start_screen() {
     assert_eq!((app.session.screen, app.session.reference.filter.as_str()), (Screen::Reference, ""));
     press(&mut app, "<esc>");
     assert_eq!(app.session.screen, Screen::Start);
-    press(&mut app, "2");
-    assert!(shown(&mut app, 80, 24).contains("Workbench requires a brief. Create or open a brief"));
+    press(&mut app, "<f6>");
+    assert!(shown(&mut app, 80, 24).contains("All fields requires a brief. Create or open a brief"));
     // With a brief, Esc leads to its overview, and there it does nothing.
     let mut app = app_with(EXAMPLE);
-    press(&mut app, "7<esc>");
+    press(&mut app, "<f9><esc>");
     assert_eq!(app.session.screen, Screen::Overview);
     press(&mut app, "<esc>");
     assert_eq!(app.session.screen, Screen::Overview);
@@ -389,7 +409,9 @@ fn the_first_fix_is_on_a_small_screen() {
             &format!("[call.c{i}]\nfrom = \"s{}\"\nto = \"s{i}\"\nattempts = {}\n", i - 1, if i < 3 { 3 } else { 1 });
     }
     let mut app = app_with(&text);
-    press(&mut app, "0");
+    press(&mut app, "<f1>");
+    assert!(shown(&mut app, 80, 24).contains("f  retry only at"));
+    press(&mut app, "o");
     let (small, large) = (shown(&mut app, 80, 24), shown(&mut app, 80, 50));
     assert!(small.contains("s6") && small.contains("f  retry only at"), "{small}");
     assert!(!small.contains("data of d6") && large.contains("data of d6"), "{large}");

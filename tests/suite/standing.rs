@@ -279,7 +279,7 @@ fn the_full_path_asks_only_what_is_still_open() {
         press(&mut app, "<cr>");
     }
     assert_eq!(app.session.screen, Screen::Overview, "the results follow the last question");
-    press(&mut app, "1jj<cr>");
+    press(&mut app, "<f2>jj<cr>");
     assert_eq!((app.session.guide.path.as_str(), app.session.screen), ("full", Screen::Guide));
     let mut asked = 0;
     while let Some(step) = app.session.guide.step().cloned() {
@@ -298,7 +298,7 @@ fn the_full_path_asks_only_what_is_still_open() {
     }
     assert!(asked > 10, "{asked} questions");
     assert!(app.session.guide.steps.iter().all(|s| s.state != view_model::State::Open));
-    press(&mut app, "1jj<cr>");
+    press(&mut app, "<f2>jj<cr>");
     assert!(app.session.guide.step().is_none() && app.session.status.text.contains("All questions"), "asked again");
 }
 

@@ -21,8 +21,8 @@ fn saved(home: &Path) -> String {
 
 /// Changes one value in the workbench, so that there is something to lose.
 fn change_a_timeout(terminal: &mut Terminal) {
-    terminal.wait_for("Overview");
-    terminal.press("2");
+    terminal.wait_for("Load at the peak");
+    terminal.press("<f6>");
     terminal.wait_for("All fields");
     terminal.press(":call.gateway-orders.timeout\r");
     terminal.wait_for("250ms");
@@ -163,7 +163,7 @@ fn a_stop_gives_the_terminal_back_and_going_on_paints_again() {
     for ask in ["a key", "a signal"] {
         let home = home_with_brief();
         let mut terminal = Terminal::start(home.path(), &["orders.brief.toml"], &[]);
-        terminal.wait_for("Overview");
+        terminal.wait_for("Load at the peak");
         if ask == "a key" {
             terminal.press("\u{1a}");
         } else {
@@ -173,8 +173,8 @@ fn a_stop_gives_the_terminal_back_and_going_on_paints_again() {
         terminal.wait_until_stopped();
         assert!(!terminal.emulator.screen().alternate_screen(), "{ask}: the shell gets a foreign screen");
         terminal.signal("CONT");
-        terminal.wait_for("Overview");
-        terminal.press("4");
+        terminal.wait_for("Load at the peak");
+        terminal.press("<f3>");
         terminal.wait_for("Findings");
         terminal.press("q");
         let (code, written) = terminal.end();
@@ -189,8 +189,8 @@ fn a_stop_gives_the_terminal_back_and_going_on_paints_again() {
 fn no_color_leaves_the_highlight_and_no_colour() {
     let home = home_with_brief();
     let mut terminal = Terminal::start(home.path(), &[], &[("NO_COLOR", "1")]);
-    terminal.wait_for("Overview");
-    terminal.press("2");
+    terminal.wait_for("Load at the peak");
+    terminal.press("<f6>");
     terminal.wait_for("All fields");
     let screen = terminal.emulator.screen();
     let cells = || (0..24).flat_map(|row| (0..80).filter_map(move |col| screen.cell(row, col)));
@@ -204,8 +204,8 @@ fn no_color_leaves_the_highlight_and_no_colour() {
 fn nothing_is_asked_of_the_terminal() {
     let home = home_with_brief();
     let mut terminal = Terminal::start(home.path(), &[], &[]);
-    terminal.wait_for("Overview");
-    terminal.press("2");
+    terminal.wait_for("Load at the peak");
+    terminal.press("<f6>");
     terminal.wait_for("All fields");
     terminal.press("q");
     let (_, written) = terminal.end();
@@ -229,7 +229,7 @@ fn the_mouse_is_asked_for_only_where_it_is_switched_on_and_then_does_something()
     let modes = ["\u{1b}[?1000h", "\u{1b}[?1002h", "\u{1b}[?1003h", "\u{1b}[?1006h"];
     let home = home_with_brief();
     let mut terminal = Terminal::start(home.path(), &[], &[]);
-    terminal.wait_for("Overview");
+    terminal.wait_for("Load at the peak");
     terminal.press("q");
     let (code, written) = terminal.end();
     assert_eq!(code, 0);
@@ -239,11 +239,11 @@ fn the_mouse_is_asked_for_only_where_it_is_switched_on_and_then_does_something()
     std::fs::create_dir_all(home.path().join("config")).expect("a folder");
     std::fs::write(home.path().join("config/config.toml"), "mouse = true\n").expect("a setting");
     let mut terminal = Terminal::start(home.path(), &[], &[]);
-    terminal.wait_for("Overview");
+    terminal.wait_for("Load at the peak");
     let tabs = terminal.text().lines().nth(1).expect("the tabs").to_owned();
-    let x = tabs.find("2 Workbench").expect("a tab") + 1;
+    let x = tabs.find("3 Findings").expect("a tab") + 1;
     terminal.press(&format!("\u{1b}[<0;{x};2M"));
-    terminal.wait_for("All fields");
+    terminal.wait_for("┌ Findings");
     terminal.press_and_see("\u{1b}[<65;5;8M");
     terminal.press_and_see("\u{1b}[<64;5;8M");
     terminal.press("q");
@@ -265,8 +265,8 @@ fn a_file_that_a_change_names_and_that_is_not_there_is_said_in_the_session() {
     std::fs::write(&path, format!("{EXAMPLE}{change}")).expect("a brief");
     std::fs::create_dir(home.path().join(".git")).expect("a repository");
     let mut terminal = Terminal::start(home.path(), &[], &[]);
-    terminal.wait_for("Overview");
-    terminal.press("4");
+    terminal.wait_for("Load at the peak");
+    terminal.press("<f3>");
     terminal.wait_for("src/gone.rs (change.key) does");
     assert!(!terminal.shows("orders.brief.toml of change.key"), "{}", terminal.text());
     terminal.press("q");

@@ -22,7 +22,7 @@ fn read(home: &Path, name: &str) -> String {
 fn exported() -> tempfile::TempDir {
     let home = home_with(EXAMPLE);
     let mut terminal = Terminal::start(home.path(), &[NAME], &[]);
-    terminal.wait_for("Overview");
+    terminal.wait_for("Load at the peak");
     terminal.press("e");
     terminal.wait_for("Exported to docs");
     terminal.press("q");
@@ -102,7 +102,7 @@ fn a_brief_of_an_older_format_is_read_as_the_present_one_and_the_old_file_is_kep
     // Now it is a brief like any other.
     let mut terminal = Terminal::start(home.path(), &[NAME], &[]);
     terminal.wait_until_open();
-    assert!(terminal.shows("Overview") && !terminal.shows("Schema 0"), "{}", terminal.text());
+    assert!(terminal.shows("1 Map") && !terminal.shows("Schema 0"), "{}", terminal.text());
     terminal.press("q");
     assert_eq!(terminal.end().0, 0);
 }
@@ -123,7 +123,7 @@ fn leaving_waits_for_the_document_that_is_being_written() {
     let calls = (0..400).map(call).collect::<String>();
     let home = home_with(&format!("{EXAMPLE}\n{calls}"));
     let mut terminal = Terminal::start(home.path(), &[NAME], &[]);
-    terminal.wait_for("Overview");
+    terminal.wait_for("Load at the peak");
     terminal.press("eq");
     let (code, written) = terminal.end();
     assert_eq!(code, 0);

@@ -16,7 +16,7 @@ fn home_with(text: &str) -> tempfile::TempDir {
 
 fn opened(home: &Path) -> Terminal {
     let mut terminal = Terminal::start(home, &[NAME], &[]);
-    terminal.wait_for("1 Guide");
+    terminal.wait_for("2 Guide");
     terminal
 }
 
@@ -43,12 +43,12 @@ fn a_storm_of_resizes_ends_in_a_frame_that_fits() {
         for screen in 0..sizes.len() {
             let (width, height) = sizes[(screen * 3 + round) % sizes.len()];
             terminal.resize(width, height);
-            terminal.press(&(screen + 1).to_string());
+            terminal.press(&format!("<f{}>", screen + 2));
         }
     }
     for (width, height) in [(100, 30), (80, 24)] {
         terminal.resize(width, height);
-        terminal.press("4");
+        terminal.press("<f3>");
         terminal.until("a frame of the last size", |t| {
             let rows: Vec<String> = t.emulator.screen().rows(0, width).collect();
             let last = rows.last().map(|r| r.trim_end().to_owned()).unwrap_or_default();
@@ -72,7 +72,7 @@ fn a_paste_of_a_mebibyte_is_text_and_not_commands() {
     let keys = "q:quit!\rZ\u{1b}[31m\u{7}d\r".repeat((1 << 20) / 17);
     assert!(keys.len() > 1_000_000, "{}", keys.len());
     terminal.press(&format!("\u{1b}[200~{keys}\u{1b}[201~"));
-    terminal.press_and_see("7");
+    terminal.press_and_see("<f9>");
     // In a field it is one long line, of which the end is in sight.
     terminal.press(":call.gateway-orders.timeout\r");
     terminal.wait_for("All fields");
@@ -128,7 +128,7 @@ fn nothing_in_a_brief_steers_the_terminal() {
     assert!(poisoned > 8, "only {poisoned} texts of the example are poisoned");
     let home = home_with(&text);
     let mut terminal = opened(home.path());
-    for screen in ["1", "2", "3", "4", "5", "6", "7"] {
+    for screen in ["<f2>", "<f6>", "<f7>", "<f3>", "<f8>", "<f5>", "<f9>"] {
         terminal.press(screen);
         terminal.press("jjj\u{1b}[6~");
         terminal.press(":owned");
@@ -170,18 +170,18 @@ fn a_slow_line_carries_what_a_person_does() {
         terminal.raw.len() - before
     };
     // A screen is there within half a second.
-    for screen in ["2", "3", "4", "5", "6", "7", "1", "?", "\u{1b}", ":", "\u{1b}"] {
+    for screen in ["<f6>", "<f7>", "<f3>", "<f8>", "<f5>", "<f9>", "<f2>", "?", "\u{1b}", ":", "\u{1b}"] {
         let bytes = spent(&mut terminal, screen);
         assert!(bytes <= 5 * A_TENTH, "{screen:?} takes {bytes} bytes");
     }
     // Eight moves of the highlight, with all that is shown beside it, within a second.
-    for screen in ["2", "3", "4", "7"] {
+    for screen in ["<f6>", "<f7>", "<f3>", "<f9>"] {
         terminal.press_and_see(screen);
         let moves: usize = ["j", "j", "j", "j", "j", "j", "j", "k"].map(|key| spent(&mut terminal, key)).iter().sum();
         assert!(moves <= 10 * A_TENTH, "on screen {screen} eight moves take {moves} bytes");
     }
     // Letters into a field, where nothing else on the screen changes.
-    terminal.press_and_see("1");
+    terminal.press_and_see("<f2>");
     terminal.press_and_see("\u{1b}[D");
     terminal.press_and_see("s");
     terminal.press_and_see("\r");
@@ -199,7 +199,7 @@ fn a_slow_line_carries_what_a_person_does() {
 fn keys_that_wait_share_a_frame() {
     let home = home_with(EXAMPLE);
     let mut terminal = opened(home.path());
-    terminal.press_and_see("1");
+    terminal.press_and_see("<f2>");
     terminal.press_and_see("\u{1b}[D");
     terminal.press_and_see("s");
     terminal.press_and_see("\r");
@@ -271,7 +271,7 @@ fn a_kill_at_any_byte_of_the_screen_loses_no_answer_that_was_shown() {
             terminal.until("answers are back", |t| t.shows("restored"));
         }
         // A brief with answers opens on its overview.
-        terminal.press("1");
+        terminal.press("<f2>");
         terminal.until("the questions", |t| t.whole() && answered(t).is_some());
         let back = answered(&terminal).unwrap_or(0);
         assert!(back >= seen, "round {round}, byte {limit}: {seen} answers were shown and {back} are back");
@@ -294,11 +294,11 @@ fn a_file_that_cannot_be_written_is_named_and_the_session_goes_on() {
     set(&file, 0o444);
     set(&folder, 0o555);
     let mut terminal = Terminal::start(home.path(), &["sealed/orders.brief.toml"], &[]);
-    terminal.wait_for("1 Guide");
+    terminal.wait_for("2 Guide");
     set_timeout(&mut terminal, "300ms");
     terminal.press("\u{13}");
     terminal.wait_for("cannot save");
-    terminal.press("3");
+    terminal.press("<f7>");
     terminal.wait_without("cannot save");
     // Not even quitting loses it, and the way out is named.
     terminal.press("q");
@@ -327,7 +327,7 @@ fn a_folder_that_vanishes_is_named_and_the_work_is_saved_once_it_is_back() {
     set_timeout(&mut terminal, "300ms");
     terminal.press("\u{13}");
     terminal.wait_for("does not exist");
-    terminal.press("3");
+    terminal.press("<f7>");
     terminal.wait_without("does not exist");
     std::fs::rename(home.path().join("gone"), &folder).expect("the folder can come back");
     terminal.press("\u{13}");

@@ -60,7 +60,7 @@ svg{font:12px ui-monospace,SFMono-Regular,Menlo,Consolas,monospace}\
 .line{stroke:#59636e;fill:none;stroke-width:1.4}.soft{stroke-dasharray:5 4}.axis{stroke:#59636e;stroke-width:1}\
 .grid{stroke:#d1d9e0;stroke-width:.7}.curve{stroke:#0969da;fill:none;stroke-width:2}.two{stroke-dasharray:7 3}.three{stroke-dasharray:2 3}.now{fill:#bc4c00;stroke:none}\
 .nowline{stroke:#bc4c00;stroke-width:1.4;stroke-dasharray:4 3}.bar{fill:#0969da}.bad{fill:#bc4c00}.cell{fill:#0969da;stroke:#8c959f}\
-.head{fill:#59636e}\
+.head{fill:#59636e}.name{font-weight:700}.bare{fill:none;stroke:#8c959f}\
 @media(prefers-color-scheme:dark){.page{fill:#0d1117}.box{fill:#151b23;stroke:#656c76}.inner{fill:#0d1117;stroke:#656c76}\
 .text{fill:#f0f6fc}.muted{fill:#9198a1}.line{stroke:#9198a1}.axis{stroke:#9198a1}.grid{stroke:#3d444d}.curve{stroke:#58a6ff}\
 .now{fill:#f0883e}.nowline{stroke:#f0883e}.bar{fill:#58a6ff}.bad{fill:#f0883e}.cell{fill:#58a6ff;stroke:#656c76}.head{fill:#9198a1}}";

@@ -22,6 +22,8 @@ pub struct Importing {
     /// A name for a new brief.
     name: String,
     rows: Vec<Row>,
+    /// The brief with all ticked values, for its map.
+    preview: Option<Brief>,
 }
 
 /// One line of the list.
@@ -61,12 +63,17 @@ impl Session {
 
     /// Lists the values that a worker read, unless another dialog is open.
     pub(in crate::session) fn receive_import(&mut self, name: String, found: Found) {
-        self.dialog_state.import = Some(Importing { found, name, rows: Vec::new() });
+        self.dialog_state.import = Some(Importing { found, name, rows: Vec::new(), preview: None });
         if self.dialogs.is_empty() {
             self.show_import();
         } else {
             self.status = Status::plain("The files are read. Press I to choose what to import.");
         }
+    }
+
+    /// The brief as the import on screen proposes it.
+    pub(crate) fn import_preview(&self) -> Option<&Brief> {
+        self.dialog_state.import.as_ref()?.preview.as_ref()
     }
 
     fn show_import(&mut self) {
@@ -101,6 +108,7 @@ impl Session {
         if let Some(unread) = unread {
             hint += &format!(" {unread}");
         }
+        importing.preview = crate::rules::with_edits(brief, &merged.edits).ok();
         importing.rows = all.iter().map(|line| line.row.clone()).collect();
         self.dialogs.push(Dialog::Pick(Pick {
             title: "Import".into(),
@@ -115,7 +123,7 @@ impl Session {
 
     /// Writes the ticked rows as one change, or begins a brief with them.
     pub(super) fn import_apply(&mut self, ticks: &[bool]) -> Vec<Effect> {
-        let Some(Importing { mut found, name, rows }) = self.dialog_state.import.take() else { return Vec::new() };
+        let Some(Importing { mut found, name, rows, .. }) = self.dialog_state.import.take() else { return Vec::new() };
         let mut choices = Choices::default();
         let mut without = HashSet::new();
         let mut asked = HashSet::new();

@@ -51,6 +51,9 @@ impl Session {
                 }
                 self.dialogs.pop();
                 self.outline.preview = None;
+                if matches!(entry.purpose, Purpose::Trial(_)) {
+                    self.map_stop_typing();
+                }
                 self.refresh_preview();
             }
             // The filter hides every row, also the highlighted one.
@@ -132,6 +135,10 @@ impl Session {
 
     /// Handles a click: moves the cursor to the row, or accepts the row if the cursor is there already.
     pub(in crate::session) fn point(&mut self, row: usize) -> Vec<Effect> {
+        if self.dialogs.is_empty() && matches!(self.screen, Screen::Overview | Screen::Simulate) {
+            self.map_point(row);
+            return Vec::new();
+        }
         let before = self.cursor();
         let Some(at) = before else { return Vec::new() };
         if at == row {
@@ -175,7 +182,7 @@ impl Session {
                 Screen::Reference => Some(self.reference.cursor),
                 Screen::Review => Some(self.review.cursor),
                 Screen::Diagnose => Some(self.diagnose.cursor),
-                Screen::Overview | Screen::Brief => None,
+                Screen::Overview | Screen::Simulate | Screen::Brief => None,
             },
         }
     }
@@ -203,6 +210,10 @@ impl Session {
                     }
                     Purpose::Field(path) => {
                         let why = self.preview_field(&path, &text);
+                        self.set_entry_error(why);
+                    }
+                    Purpose::Trial(path) => {
+                        let why = self.map_typed(&path, &text);
                         self.set_entry_error(why);
                     }
                     Purpose::Filter => self.set_filter(text),
@@ -267,6 +278,9 @@ impl Session {
             }
             Purpose::Skip { path: Some(path), later } => self.skip_path(path, *later, text.trim()),
             Purpose::Field(path) => self.set_field(path, text),
+            Purpose::Trial(path) => self.map_enter(path, text),
+            Purpose::NamePart(addition) => self.map_create(addition, text),
+            Purpose::OwnFault => self.start_fault(text),
             Purpose::Rename(path) => self.rename_entity(path, text),
             Purpose::Add(section) => self.add_entity(section, text),
             Purpose::Explore { all } => self.explore(text, *all),
@@ -337,6 +351,11 @@ impl Session {
             }
             Purpose::Another(briefs) => self.another(briefs, pick.cursor),
             Purpose::Import => self.import_apply(pick.ticks.as_deref().unwrap_or_default()),
+            Purpose::AddPart(all) => {
+                self.map_ask_name(all[pick.cursor].clone());
+                Vec::new()
+            }
+            Purpose::Fault(all) => self.fault_picked(all, pick.cursor),
             Purpose::Lose(parts) => {
                 self.open_failure(&parts[pick.cursor]);
                 Vec::new()

@@ -70,6 +70,8 @@ impl Entry {
                 | Purpose::Wanted { .. }
                 | Purpose::ReviewFile
                 | Purpose::Reviewer
+                | Purpose::Trial(_)
+                | Purpose::NamePart(_)
                 | Purpose::Duplicate(_)
                 | Purpose::Explore { .. }
         )
@@ -129,7 +131,16 @@ pub enum Purpose {
     /// One of these briefs, or a new one.
     Another(Vec<std::path::PathBuf>),
     /// Parts of the system, to see the effect of their loss.
-    Lose(Vec<super::overview::losses::Part>),
+    Lose(Vec<super::overview::losses::Loss>),
+    /// A value that the map tries while it is typed.
+    Trial(String),
+    /// One of these parts for the map; `NamePart` then asks for its name.
+    AddPart(Vec<super::map::Addition>),
+    NamePart(super::map::Addition),
+    /// One of these faults, as the command line writes them.
+    Fault(Vec<String>),
+    /// A fault that is typed.
+    OwnFault,
     /// One of these numbers, for the Lab.
     Number(Vec<super::lab::Number>),
     /// The kind of source of a field's value; `Note` then asks for details.

@@ -114,7 +114,7 @@ impl Session {
         let Some(Dialog::Export(panel)) = self.dialogs.last() else { return Vec::new() };
         if let (false, Some(t)) = (force, panel.targets.iter().find(|t| t.there.refused())) {
             let why = format!(
-                "{} is {}. Press f to overwrite it.",
+                "{} is {}. Press O to overwrite it.",
                 t.path,
                 t.there.words().trim_start_matches("not written: ")
             );

@@ -35,7 +35,7 @@ impl Session {
         let items: Vec<(String, String)> = all.iter().map(item).collect();
         let numbers: Vec<Number> = all.iter().map(|f| number_of(f)).collect();
         if items.is_empty() {
-            self.status = Status::plain("No numbers yet. They appear with the first answers: press 1.");
+            self.status = Status::plain("No numbers yet. They appear with the first answers: press 2.");
             return;
         }
         let cursor = numbers.iter().position(|n| Some(*n) == self.lab.number).unwrap_or(0);

@@ -71,12 +71,23 @@ impl Session {
         }
     }
 
+    /// A violated claim that is about the entity of a finding, and the steps that violate it.
+    pub(crate) fn violation_at(&self, key: &crate::rules::FindingSummary) -> Option<(&str, &[String])> {
+        let search = self.search.as_ref().filter(|search| search.version == self.doc.version())?;
+        let is_about = |c: &&Checked| key.at.iter().any(|at| (at.kind, at.id) == (c.claim.at.kind, c.claim.at.id));
+        let is_data = key.rule.id.split('-').next().is_some_and(|family| CLAIMED.contains(&family));
+        search.found.iter().filter(|_| is_data).filter(is_about).find_map(|c| Some((c.claim.text.as_str(), c.steps()?)))
+    }
+
     fn show_search(&mut self) {
         let Some(search) = &self.search else { return };
         let text = page(&search.found);
         self.dialogs.push(Dialog::Pager(Pager { title: "Model check of claims".into(), text }));
     }
 }
+
+/// The families of rules whose harm is the violation of a claim.
+const CLAIMED: [&str; 6] = ["CON", "QUO", "FLV", "LCK", "TXN", "IDM"];
 
 /// A diagram that is wider does not fit a terminal of eighty columns.
 const MOST_WIDE: usize = 70;

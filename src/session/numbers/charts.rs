@@ -96,8 +96,12 @@ impl Session {
         }
         let Some(fix) = self.facts.overview().first.as_ref().and_then(|f| f.fix.as_ref()) else { return };
         if let Ok(fixed) = crate::rules::with_edits(self.doc.brief(), &fix.edits)
-            && let Some(then) = chart.draw(&System::new(&fixed), &picture.at)
+            && let Some(mut then) = chart.draw(&System::new(&fixed), &picture.at)
         {
+            // The last line of retries is the one with all budgets; another would compare unlike with unlike.
+            if let (crate::numbers::charts::Drawn::Lines(lines), "amplification") = (&mut then.drawn, chart.id) {
+                lines.drain(..lines.len().saturating_sub(1));
+            }
             picture.compare(&then, FIXED);
         }
     }

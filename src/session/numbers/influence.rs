@@ -24,7 +24,7 @@ impl Session {
         self.status = Status::default();
         let now = self.facts.figures.iter().find(|f| f.key() == figure.key());
         let stale = now.is_none_or(|f| f.amount != figure.amount);
-        let title = format!("Inputs with the largest effect on {} {}", figure.id, figure.label);
+        let title = format!("Inputs with the largest effect on {}", figure.label);
         self.dialogs.push(Dialog::Pager(Pager { title, text: page(figure, found, stale) }));
     }
 }

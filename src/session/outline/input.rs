@@ -144,7 +144,7 @@ impl Session {
         why
     }
 
-    fn field_edits(&self, path: &str, text: &str) -> Result<Vec<Edit>, Error> {
+    pub(in crate::session) fn field_edits(&self, path: &str, text: &str) -> Result<Vec<Edit>, Error> {
         let field = brief::field_at(path).ok_or_else(|| brief::Error::Missing(path.to_owned()))?;
         let edit = if text.trim().is_empty() {
             Edit::unset(path)
@@ -170,7 +170,7 @@ impl Session {
     }
 
     /// Edits that remove the open question and the skip of a field, which a stated value supersedes.
-    fn clear_open_rows(&self, path: &str) -> Vec<Edit> {
+    pub(in crate::session) fn clear_open_rows(&self, path: &str) -> Vec<Edit> {
         let brief = self.doc.brief();
         let open = brief.open_question.iter().position(|q| q.path.as_deref() == Some(path));
         let skip = brief.skipped.iter().position(|s| s.path.as_deref() == Some(path));
@@ -281,7 +281,7 @@ impl Session {
     }
 
     /// The path of a new entity, if its name is valid and unused.
-    fn free_path(&self, section: &str, name: &str) -> Result<String, Error> {
+    pub(in crate::session) fn free_path(&self, section: &str, name: &str) -> Result<String, Error> {
         let path = format!("{section}.{}", brief::id(name.trim())?);
         if self.doc.brief().has(&path) { Err(brief::Error::Exists(path).into()) } else { Ok(path) }
     }
@@ -292,7 +292,7 @@ impl Session {
             self.status = Status::plain(format!("{}: nothing to remove", row.path));
             return Vec::new();
         }
-        let mut edits = self.references(&row.path);
+        let mut edits = references(self.doc.brief(), &row.path);
         let named: Vec<String> = edits.iter().map(|e| e.path().to_owned()).collect();
         edits.push(Edit::unset(row.path.clone()));
         let what = format!("removal of {}", row.path);
@@ -312,51 +312,6 @@ impl Session {
             yes: Consequence::Edit { what, edits },
         }));
         Vec::new()
-    }
-
-    /// Edits that remove every reference to an entity. Rows are removed last to first, so that their indices stay
-    /// valid.
-    fn references(&self, path: &str) -> Vec<Edit> {
-        const PROBE: &str = "removed-entity";
-        // A trial rename finds all references.
-        let Ok(follow) = brief::links::following(self.doc.brief(), path, PROBE) else { return Vec::new() };
-        let mut rows: Vec<String> = Vec::new();
-        let mut out: Vec<Edit> = Vec::new();
-        for edit in follow {
-            match edit {
-                Edit::Unset { .. } => out.push(edit),
-                Edit::Set { path: at, .. } if at.starts_with("notes.") => {}
-                Edit::Set { path: at, value } => {
-                    let inside = |p: &str| p.contains(PROBE);
-                    if inside(&at) {
-                        continue; // The reference is inside the removed entity.
-                    }
-                    let row = ["open_question", "skipped", "waiver"].iter().any(|r| at.starts_with(&format!("{r}[")));
-                    if row {
-                        rows.push(at.split('.').next().unwrap_or_default().to_owned());
-                        continue;
-                    }
-                    let left = match value {
-                        Value::Array(list) => {
-                            let keep: Vec<Value> =
-                                list.into_iter().filter(|v| !v.as_str().is_some_and(inside)).collect();
-                            (!keep.is_empty()).then_some(Value::Array(keep))
-                        }
-                        Value::Table(table) => {
-                            let keep: toml::Table = table.into_iter().filter(|(k, _)| k != PROBE).collect();
-                            (!keep.is_empty()).then_some(Value::Table(keep))
-                        }
-                        _ => None,
-                    };
-                    out.push(left.map_or_else(|| Edit::unset(at.clone()), |v| Edit::set(at.clone(), v)));
-                }
-                _ => {}
-            }
-        }
-        rows.sort_by_key(|r| std::cmp::Reverse((r.split('[').next().map(str::to_owned), r.len(), r.clone())));
-        rows.dedup();
-        out.extend(rows.into_iter().map(Edit::unset));
-        out
     }
 
     /// Opens a question about the field under the cursor.
@@ -472,6 +427,9 @@ impl Session {
         let effects = self.change(&format!("rename of {path}"), &[edit])?;
         if let Some((section, _)) = path.rsplit_once('.') {
             self.outline.show(self.doc.brief(), &format!("{section}.{to}"));
+            if self.screen == Screen::Overview {
+                self.map_select_path(format!("{section}.{to}"));
+            }
         }
         Ok(effects)
     }
@@ -480,4 +438,48 @@ impl Session {
 /// Whether a path lies below another.
 fn inside(path: &str, above: &str) -> bool {
     path.strip_prefix(above).is_some_and(|rest| rest.starts_with(['.', '[']))
+}
+
+/// Edits that remove every reference to an entity. Rows are removed last to first, so that their indices stay
+/// valid.
+pub(in crate::session) fn references(brief: &brief::Brief, path: &str) -> Vec<Edit> {
+    const PROBE: &str = "removed-entity";
+    // A trial rename finds all references.
+    let Ok(follow) = brief::links::following(brief, path, PROBE) else { return Vec::new() };
+    let mut rows: Vec<String> = Vec::new();
+    let mut out: Vec<Edit> = Vec::new();
+    for edit in follow {
+        match edit {
+            Edit::Unset { .. } => out.push(edit),
+            Edit::Set { path: at, .. } if at.starts_with("notes.") => {}
+            Edit::Set { path: at, value } => {
+                let inside = |p: &str| p.contains(PROBE);
+                if inside(&at) {
+                    continue; // The reference is inside the removed entity.
+                }
+                let row = ["open_question", "skipped", "waiver"].iter().any(|r| at.starts_with(&format!("{r}[")));
+                if row {
+                    rows.push(at.split('.').next().unwrap_or_default().to_owned());
+                    continue;
+                }
+                let left = match value {
+                    Value::Array(list) => {
+                        let keep: Vec<Value> = list.into_iter().filter(|v| !v.as_str().is_some_and(inside)).collect();
+                        (!keep.is_empty()).then_some(Value::Array(keep))
+                    }
+                    Value::Table(table) => {
+                        let keep: toml::Table = table.into_iter().filter(|(k, _)| k != PROBE).collect();
+                        (!keep.is_empty()).then_some(Value::Table(keep))
+                    }
+                    _ => None,
+                };
+                out.push(left.map_or_else(|| Edit::unset(at.clone()), |v| Edit::set(at.clone(), v)));
+            }
+            _ => {}
+        }
+    }
+    rows.sort_by_key(|r| std::cmp::Reverse((r.split('[').next().map(str::to_owned), r.len(), r.clone())));
+    rows.dedup();
+    out.extend(rows.into_iter().map(Edit::unset));
+    out
 }

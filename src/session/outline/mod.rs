@@ -3,6 +3,8 @@
 
 mod input;
 
+pub(super) use input::references;
+
 use std::collections::BTreeSet;
 
 use super::entry;

@@ -1,4 +1,4 @@
-//! The cursor and the keys of the overview.
+//! The cursor and the keys of the panes below the map, and of the table of services.
 
 use super::{Overview, Service};
 use crate::session::status::Status;
@@ -102,7 +102,7 @@ impl Session {
     pub(crate) fn fix_first(&mut self) -> Vec<Effect> {
         let facts = std::sync::Arc::clone(&self.facts);
         let Some(fix) = facts.overview().first.as_ref().and_then(|f| f.fix.as_ref()) else {
-            self.status = Status::plain("No automatic fix. Press Enter for the finding.");
+            self.go_to_first();
             return Vec::new();
         };
         match self.change(&fix.text, &fix.edits) {
@@ -131,6 +131,14 @@ impl Session {
             Pane::Objectives => self.go_to_field(&seen.objectives[row].at.field("objective").to_string()),
             Pane::First => self.go_to_first(),
             Pane::Next => self.answer_next(),
+        }
+    }
+
+    /// Opens the most harmful finding beside its fix.
+    pub(crate) fn go_to_fix(&mut self) {
+        match self.most_harmful(1).first() {
+            Some(found) => self.show_finding(&found.key),
+            None => self.status = Status::plain("Nothing to fix"),
         }
     }
 

@@ -10,12 +10,12 @@ use crate::session::analysis::Facts;
 use crate::session::dialog::{Dialog, Pick, Purpose};
 use crate::session::status::Status;
 use crate::system::loss::{RemainingReplicas, parts};
-use crate::text::{agree, count};
+use crate::text::{agree, count, some_of};
 
 pub use crate::system::loss::Part;
 
 /// Shown where no part can be lost.
-pub const NOTHING: &str = "Nothing to lose yet. Name the services first: press 1.";
+pub const NOTHING: &str = "Nothing to lose yet. Name the services first: press 2.";
 
 impl Part {
     pub fn name(&self) -> String {
@@ -26,6 +26,80 @@ impl Part {
             Self::Service(id) | Self::Queue(id) => id.to_string(),
         }
     }
+}
+
+/// Something that the map can lose: a part whose loss the rules judge, a cache or a whole dataset.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Loss {
+    Part(Part),
+    Cache(Id),
+    Dataset(Id),
+}
+
+impl Loss {
+    pub fn name(&self) -> String {
+        match self {
+            Self::Part(part) => part.name(),
+            Self::Cache(id) => format!("cache {id}"),
+            Self::Dataset(id) => format!("all replicas of {id}"),
+        }
+    }
+
+    /// Its entity; zones and regions have no box on the map.
+    pub(crate) fn path(&self) -> Option<String> {
+        match self {
+            Self::Part(Part::Zone(_) | Part::Region(_)) => None,
+            Self::Part(Part::Service(id)) => Some(format!("service.{id}")),
+            Self::Part(Part::Queue(id)) => Some(format!("queue.{id}")),
+            Self::Part(Part::Leader(id)) | Self::Dataset(id) => Some(format!("dataset.{id}")),
+            Self::Cache(id) => Some(format!("cache.{id}")),
+        }
+    }
+}
+
+pub(crate) fn parts_of(lost: &[Loss]) -> Vec<Part> {
+    lost.iter().filter_map(|loss| if let Loss::Part(part) = loss { Some(part.clone()) } else { None }).collect()
+}
+
+/// Like [`outcome`], also for caches and datasets.
+pub(crate) fn outcome_of(w: &System<'_>, figures: &[Figure], lost: &[Loss]) -> Outcome {
+    let parts = parts_of(lost);
+    let mut outcome = if parts.is_empty() { Outcome::default() } else { outcome(w, figures, &parts) };
+    for loss in lost {
+        let (text, harmful) = match loss {
+            Loss::Part(_) => continue,
+            Loss::Cache(id) => without_cache(w, id, &mut outcome.load),
+            Loss::Dataset(id) => {
+                let uses = |s: &crate::system::facts::ServiceView<'_>| {
+                    s.stated().datasets().iter().flatten().any(|d| d.id == *id)
+                };
+                match some_of(w.services().filter(uses).map(|s| s.id), 4) {
+                    users if users.is_empty() => (format!("no service states that it uses {id}"), false),
+                    users => (format!("reads and writes of {id} fail in {users}"), true),
+                }
+            }
+        };
+        outcome.consequences.push(Consequence { text, harmful });
+    }
+    outcome.consequences.sort_by_key(|c| !c.harmful);
+    outcome
+}
+
+/// The load on the store of a cache that is lost, and whether it is too much.
+fn without_cache(w: &System<'_>, id: &Id, load: &mut Vec<(Id, f64, f64)>) -> (String, bool) {
+    let cache = w.cache(id);
+    let backing = cache.as_ref().and_then(crate::system::facts::CacheView::backing);
+    let Some((cold, backing)) = cache.and_then(|c| c.cold_load(backing.as_ref())).zip(backing) else {
+        return (format!("all reads of {id} go to its store"), false);
+    };
+    let gets = Amount::PerSecond(cold.peak);
+    let Ok(capacity) = backing.capacity() else {
+        return (format!("the store of {id} gets {gets}; its capacity is not stated"), false);
+    };
+    let warm = backing.service.as_ref().filter(|s| *s.id == capacity.of).and_then(|s| s.load_peak());
+    load.extend(warm.map(|warm| (capacity.of, warm / capacity.per_s, cold.peak / capacity.per_s)));
+    let text = format!("{} gets {gets}; its capacity is {}", capacity.of, Amount::PerSecond(capacity.per_s));
+    (text, cold.peak > capacity.per_s)
 }
 
 /// One consequence of a loss.
@@ -209,12 +283,18 @@ pub fn evidence(w: &System<'_>, part: &Part) -> String {
 impl Session {
     /// Lists the parts that can be lost.
     pub(in crate::session) fn ask_loss(&mut self) {
-        let parts = parts(&self.facts.world());
+        let facts = std::sync::Arc::clone(&self.facts);
+        let w = facts.world();
+        let more = w.caches().map(|c| Loss::Cache(*c.id)).chain(w.datasets().map(|d| Loss::Dataset(*d.id)));
+        let parts: Vec<Loss> = parts(&w).into_iter().map(Loss::Part).chain(more).collect();
         if parts.is_empty() {
             self.status = Status::plain(NOTHING);
             return;
         }
+        (self.map.trial, self.map.table) = (None, None);
+        let selected = self.selected().and_then(|path| parts.iter().position(|p| p.path().as_deref() == Some(path)));
         self.dialogs.push(Dialog::Pick(Pick {
+            cursor: selected.unwrap_or(0),
             items: parts.iter().map(|part| (part.name(), String::new())).collect(),
             ticks: Some(vec![false; parts.len()]),
             purpose: Purpose::Lose(parts),
@@ -222,9 +302,20 @@ impl Session {
         }));
     }
 
+    /// The highlighted loss and the ticked ones, while their list is open.
+    pub(crate) fn lost(&self) -> Option<Vec<Loss>> {
+        let Some(Dialog::Pick(Pick { purpose: Purpose::Lose(all), ticks, cursor, .. })) = self.over() else {
+            return None;
+        };
+        let is_lost = |i: &usize| i == cursor || ticks.as_ref().is_some_and(|ticks| ticks[*i]);
+        Some((0..all.len()).filter(is_lost).map(|i| all[i].clone()).collect())
+    }
+
     /// Opens the failure that describes a loss, or the list of failures.
-    pub(in crate::session) fn open_failure(&mut self, part: &Part) {
-        let path = part.failure(&self.facts.world()).map(|f| f.at.field("stance").to_string());
+    pub(in crate::session) fn open_failure(&mut self, loss: &Loss) {
+        let world = self.facts.world();
+        let failure = if let Loss::Part(part) = loss { part.failure(&world) } else { None };
+        let path = failure.map(|f| f.at.field("stance").to_string());
         self.go_to_field(path.as_deref().unwrap_or("failure"));
     }
 }

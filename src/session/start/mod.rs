@@ -97,7 +97,7 @@ const TRIGGERS: &[(&str, &str, &str)] = &[
 pub const EXAMPLE_FILE: &str = "demo.brief.toml";
 
 /// Shown below the example until the first key.
-pub const EXAMPLE_HINT: &str = "This example has one deliberate mistake: f fixes it, 6 shows the document.";
+pub const EXAMPLE_HINT: &str = "This example has one deliberate mistake: f fixes it, 5 shows the document.";
 
 /// The text a new brief starts with.
 pub fn text(from: From, title: &str) -> String {
@@ -181,6 +181,19 @@ impl Start {
             filter => super::lists::matches(filter, &[i.group, &i.label, &i.description]),
         };
         self.items.iter().enumerate().filter(|(_, item)| fits(item)).map(|(i, _)| i).collect()
+    }
+
+    /// Lists the briefs of the current folder first.
+    pub(crate) fn list(&mut self, mut briefs: Vec<PathBuf>) {
+        briefs.sort();
+        let here: Vec<PathBuf> = briefs.iter().filter_map(|path| Some(path.file_name()?.into())).collect();
+        let item = |path: PathBuf| Item {
+            group: "Briefs in this folder",
+            label: path.display().to_string(),
+            description: String::new(),
+            does: Begin::Open(path),
+        };
+        self.items.splice(0..0, here.into_iter().map(item));
     }
 
     /// Lists unsaved work of crashed sessions first. Each item holds the file, the number of answers and the state of

@@ -33,13 +33,14 @@ macro_rules! contexts {
 }
 
 contexts! {
-    Overview = "overview", "Overview";
+    Overview = "overview", "Map";
     Guide = "guide", "Guide";
-    Outline = "workbench", "Workbench";
+    Outline = "workbench", "All fields";
     Numbers = "numbers", "Numbers";
     Findings = "findings", "Findings";
+    Simulate = "simulate", "Simulate";
     Lab = "lab", "Lab";
-    Brief = "brief", "Brief";
+    Brief = "brief", "Document";
     Reference = "reference", "Reference";
     Review = "review", "Review";
     Diagnose = "diagnose", "Diagnose";
@@ -168,12 +169,26 @@ impl Keymap {
 
     /// The hints of the footer, most specific first: the first key of each binding that has a short text.
     pub fn hints(&self, contexts: &[Context], works: impl Fn(Action) -> bool) -> Vec<(String, &'static str)> {
+        self.worded(contexts, |action, short| works(action).then_some(short))
+    }
+
+    /// Like [`Self::hints`], for a screen whose words depend on its state; `word` omits a hint with `None`.
+    pub(crate) fn worded(
+        &self,
+        contexts: &[Context],
+        word: impl Fn(Action, &'static str) -> Option<&'static str>,
+    ) -> Vec<(String, &'static str)> {
         let mut out: Vec<(String, &'static str)> = Vec::new();
         let hinted = self.rows_of(contexts).filter(|(row, _)| !row.short.is_empty());
-        for (row, keys) in hinted.filter(|(row, keys)| self.reaches(contexts, row, keys) && works(row.action)) {
-            let Some(key) = keys.first().map(|key| label(*key)) else { continue };
-            if !out.iter().any(|(known, short)| *short == row.short || *known == key) {
-                out.push((key, row.short));
+        for (row, keys) in hinted.filter(|(row, keys)| self.reaches(contexts, row, keys)) {
+            let Some((key, word)) = keys.first().map(|key| label(*key)).zip(word(row.action, row.short)) else {
+                continue;
+            };
+            // On a map, all four arrow keys work together.
+            let is_map = matches!(row.context, Context::Overview | Context::Simulate);
+            let key = if is_map && key == "Right" { "Arrows".to_owned() } else { key };
+            if !out.iter().any(|(known, short)| *short == word || *known == key) {
+                out.push((key, word));
             }
         }
         out
@@ -270,7 +285,7 @@ mod tests {
         for key in ["left", "right", "home", "end", "backspace", "delete"] {
             assert_eq!(map.find(&[Context::Text, Context::Always], key.parse().unwrap()), None, "{key}");
         }
-        assert_eq!(map.find(&[Context::Text, Context::Always], "f4".parse().unwrap()), Some(Action::Screen4));
+        assert_eq!(map.find(&[Context::Text, Context::Always], "f4".parse().unwrap()), Some(Action::ScreenSimulate));
         assert_eq!(map.find(&[Context::Area, Context::Always], "enter".parse().unwrap()), None);
     }
 

@@ -12,6 +12,7 @@ use crate::session::status::Tone;
 use crate::session::{Action, Focus, Paper, Screen};
 use crate::text::count;
 use crate::tui::app::{App, Spot};
+use crate::tui::keymap::Context;
 use crate::tui::text;
 use crate::tui::theme::Role;
 
@@ -65,26 +66,34 @@ pub(super) fn header(app: &App, frame: &mut Frame, area: Rect) {
 /// The tab bar; a narrow terminal shows only the digits of the other screens.
 pub(super) fn tabs(app: &mut App, frame: &mut Frame, area: Rect) {
     let t = &app.theme.clone();
-    let unread = app.session.pages.iter().any(|p| p.unread);
     let line = |short: bool| {
         let mut spans = vec![Span::raw(" ")];
         for (i, screen) in Screen::TABS.iter().enumerate() {
             let here = *screen == app.session.screen;
-            let style = match (here, app.session.open || *screen == Screen::Reference) {
+            let style = match (here, app.session.open) {
                 (true, _) => t.style(Role::Selected),
                 (false, true) => t.style(Role::Text),
                 (false, false) => t.style(Role::Muted),
             };
-            let mark = if unread && *screen == Screen::Reference { t.glyphs.unread } else { "" };
             let name = if short && !here { String::new() } else { format!(" {}", screen.title()) };
-            spans.push(Span::styled(format!("{i}{name}{mark}"), style));
-            spans.push(Span::raw(" "));
+            spans.push(Span::styled(format!("{}{name}", i + 1), style));
+            spans.push(Span::raw(if short { " " } else { "   " }));
         }
         Line::from(spans)
     };
     let full = line(false);
     let shown = if full.width() <= usize::from(area.width) + 2 { full } else { line(true) };
     frame.buffer_mut().set_line(area.x, area.y, &shown, area.width);
+    let screen = app.session.screen;
+    // A screen without a tab is named in the place of the key that leads to it.
+    let (more, role) = match app.keymap.key_of(&[Context::Global], Action::Palette) {
+        _ if screen != Screen::Start && !Screen::TABS.contains(&screen) => (screen.title().to_owned(), Role::Selected),
+        key => (key.map(|key| format!("{key} more")).unwrap_or_default(), Role::Muted),
+    };
+    let width = text::width(&more) + 1;
+    if shown.width() + width <= usize::from(area.width) {
+        frame.buffer_mut().set_string(area.right() - width as u16, area.y, more, t.style(role));
+    }
     let mut x = area.x;
     for (i, span) in shown.spans.iter().enumerate() {
         let width = span.width() as u16;
@@ -267,7 +276,14 @@ pub(super) fn footer(app: &App, frame: &mut Frame, area: Rect) {
     let t = &app.theme;
     let mut spans = vec![Span::raw(" ")];
     let mut used = 1;
-    let mut hints = app.keymap.hints(app.contexts(), |action| works(app, action));
+    let s = &app.session;
+    let mut hints = match s.focus() {
+        Focus::Screen(Screen::Overview) => app.keymap.worded(app.contexts(), |action, usual| s.map_hint(action, usual)),
+        Focus::Screen(Screen::Simulate) => {
+            app.keymap.worded(app.contexts(), |action, usual| s.simulate_hint(action, usual))
+        }
+        _ => app.keymap.hints(app.contexts(), |action| works(app, action)),
+    };
     // Where an answer settles the finding, the key answers instead of applying a fix.
     if app.session.screen == Screen::Findings && app.session.finding_row().is_some_and(Row::asks) {
         hints.iter_mut().filter(|(_, short)| *short == "fix").for_each(|(_, short)| *short = "answer");
@@ -349,7 +365,7 @@ fn works(app: &App, action: Action) -> bool {
         (_, Action::Search) => s.filter().is_some(),
         // Only these screens have a second pane to switch to.
         (screen, Action::NextPane) => {
-            matches!(screen, Screen::Overview | Screen::Guide | Screen::Workbench | Screen::Brief)
+            matches!(screen, Screen::Guide | Screen::Workbench | Screen::Brief)
         }
         (Screen::Review | Screen::Diagnose, Action::Close) => true,
         (Screen::Guide, Action::Close) => s.guide.aside.is_some(),
@@ -369,11 +385,6 @@ fn works(app: &App, action: Action) -> bool {
         (Screen::Workbench, Action::Duplicate) => s.outline.row().is_some_and(|r| {
             matches!(r.kind, crate::session::view_model::RowKind::Entity | crate::session::view_model::RowKind::Item)
         }),
-        // In a finished session, the message line explains Enter.
-        (Screen::Overview, Action::Accept) => !s.finished,
-        (Screen::Overview, Action::Apply) => s.facts.overview().first.as_ref().is_some_and(|f| f.fix.is_some()),
-        (Screen::Overview, Action::Sort) => s.facts.overview().services.iter().any(|s| s.used.is_some() || s.depth > 0),
-        (Screen::Overview, Action::NextAnswer) => s.facts.overview().next.is_some(),
         (Screen::Findings, action) => s.finding_works(action),
         (Screen::Workbench, Action::Rename) => {
             s.outline.row().is_some_and(|r| r.kind == crate::session::view_model::RowKind::Entity)

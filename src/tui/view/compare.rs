@@ -72,7 +72,7 @@ pub(super) fn draw(app: &App, frame: &mut Frame, cursor: usize, top: usize) {
                 {
                     if !found.is_empty() {
                         below.push(Line::from(Span::styled(title, t.style(Role::Heading))));
-                        below.extend(finding_lines(found, inner.width, t));
+                        below.extend(finding_lines(found, inner.width, "", t));
                     }
                 }
             }

@@ -25,8 +25,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
         Some(Dialog::Entry(entry)) => draw_entry(app, frame, &entry, regions),
         Some(Dialog::Pick(pick)) => match &pick.purpose {
             crate::session::dialog::Purpose::Lose(parts) => {
-                let body = regions.side.into_iter().chain(regions.third).fold(regions.main, Rect::union);
-                super::losses::draw(app, frame, body, &pick, parts);
+                super::losses::draw(app, frame, app.below_map, &pick, parts);
             }
             _ => draw_pick(app, frame, &pick),
         },
@@ -57,7 +56,12 @@ fn draw_entry(app: &mut App, frame: &mut Frame, entry: &Entry, regions: &Regions
     let t = app.theme.clone();
     // Covers only the main pane, so that the effect of the value stays visible in the side pane.
     let beside = regions.side.is_some() && matches!(app.session.screen, Screen::Guide | Screen::Workbench);
-    let width = if beside { regions.main.width } else { width(frame) };
+    let main = if matches!(entry.purpose, crate::session::dialog::Purpose::Trial(_)) {
+        Some(app.fields_of_map).filter(|area| area.height > 2)
+    } else {
+        beside.then_some(regions.main)
+    };
+    let width = main.map_or_else(|| width(frame), |main| main.width);
     let cells = width.saturating_sub(2);
     let hint = wrapped(&entry.hint, cells, Role::Muted, &t);
     let error = wrapped(entry.error.as_deref().unwrap_or_default(), cells, Role::Danger, &t);
@@ -65,9 +69,8 @@ fn draw_entry(app: &mut App, frame: &mut Frame, entry: &Entry, regions: &Regions
     let text_rows = if entry.area { 8 } else { 1 };
     let height = 2 + hint.len() as u16 + text_rows + 1 + error.len() as u16;
     let title = text::visible(&entry.title).into_owned();
-    let inner = if beside {
-        let main = regions.main;
-        let height = height.min(main.height);
+    let inner = if let Some(main) = main {
+        let height = if beside { height.min(main.height) } else { main.height };
         cover(frame, Rect { y: main.bottom() - height, height, ..main }, &title, &t)
     } else {
         popup(frame, width, height, &title, &t)
@@ -110,11 +113,27 @@ fn draw_pick(app: &mut App, frame: &mut Frame, pick: &Pick) {
     };
     let height = 3 + hint.len() as u16 + drawn.lines.len() as u16;
     let height = height.min(frame.area().height.saturating_sub(2));
-    let inner = popup(frame, width, height, &text::visible(&pick.title), &t);
+    let inner = match import_map(app, frame, pick) {
+        Some(below) => super::map::panel(frame, below, &pick.title, true, &t),
+        None => popup(frame, width, height, &text::visible(&pick.title), &t),
+    };
     let (top, rest) = layout::cut_top(inner, hint.len() as u16);
     scroll::draw(frame, top, &hint, 0, &t);
     let (_, rest) = layout::cut_top(rest, 1);
     list(app, frame, rest, "pick", &drawn.lines, (drawn.first, drawn.last));
+}
+
+/// Draws the map of an import over the whole screen, and returns the area below it.
+fn import_map(app: &App, frame: &mut Frame, pick: &Pick) -> Option<Rect> {
+    let all = frame.area();
+    let is_import = pick.purpose == crate::session::dialog::Purpose::Import && all.height >= 20;
+    let brief = app.session.import_preview().filter(|_| is_import)?;
+    let area = Rect { y: all.y + 1, height: all.height - 3, ..all };
+    let lines = super::map::lines(brief, (area.width - 2, area.height * 11 / 20), &app.theme);
+    let inner = cover(frame, area, "Understood as", &app.theme);
+    scroll::draw(frame, inner, &lines, 0, &app.theme);
+    let used = lines.len() as u16 + 1;
+    Some(Rect { y: area.y + used, height: area.height - used, ..area })
 }
 
 fn draw_confirm(app: &App, frame: &mut Frame, confirm: &Confirm) {
@@ -187,7 +206,7 @@ fn draw_answers(app: &mut App, frame: &mut Frame, cursor: usize) {
             state if answer.is_empty() => (state.word().to_owned(), Role::Assumed),
             state => (format!("{}: {answer}", state.word()), Role::Assumed),
         };
-        let left = text::pad(&format!(" {:<4} {}", stop.id, stop.header), 19, t.glyphs.ellipsis);
+        let left = text::pad(&format!(" {}", stop.header), 19, t.glyphs.ellipsis);
         let about = stop.about.rsplit('.').next().filter(|a| *a != "brief").unwrap_or_default();
         let about = text::pad(about, 14.min(cells / 5), t.glyphs.ellipsis);
         let room = cells.saturating_sub(20 + text::width(&about));

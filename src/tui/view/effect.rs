@@ -125,14 +125,14 @@ pub(super) fn difference_beside(d: &Difference, named: &[String], cells: u16, t:
         if !rows.is_empty() {
             out.push(Line::default());
             out.push(Line::from(Span::styled(title, t.style(Role::Heading))));
-            out.extend(finding_lines(rows, cells, t));
+            out.extend(finding_lines(rows, cells, "", t));
         }
     }
     out
 }
 
-/// Findings, one or two lines each; those of one rule together, counted.
-pub(super) fn finding_lines(rows: &[Found], cells: u16, t: &Theme) -> Vec<Line<'static>> {
+/// Findings, one or two lines each; those of one rule together, counted. A `state` such as "new" leads each.
+pub(super) fn finding_lines(rows: &[Found], cells: u16, state: &str, t: &Theme) -> Vec<Line<'static>> {
     let mut out = Vec::new();
     let mut done: Vec<&str> = Vec::new();
     for f in rows {
@@ -141,7 +141,8 @@ pub(super) fn finding_lines(rows: &[Found], cells: u16, t: &Theme) -> Vec<Line<'
         }
         done.push(&f.rule);
         let (mark, role) = finding_sign(f, t);
-        let lead = format!(" {mark} {} ", f.rule);
+        let mark = if state == "resolved" { t.glyphs.good } else { mark };
+        let lead = if state.is_empty() { format!(" {mark} ") } else { format!(" {mark} {state}: ") };
         let same = rows.iter().filter(|g| g.rule == f.rule).count();
         let count = if same > 1 { format!(" ({same})") } else { String::new() };
         let title = text::visible(&format!("{}{count}", f.title)).into_owned();

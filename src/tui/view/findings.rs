@@ -115,9 +115,6 @@ fn part_summary(app: &App, row: &Row) -> String {
     }
 }
 
-/// Cells for a rule with the number of its findings.
-const NAME: usize = 11;
-
 fn line(app: &App, row: &Row, cells: usize, t: &Theme) -> Line<'static> {
     let fold = match row.open {
         Some(true) => t.glyphs.open,
@@ -162,13 +159,13 @@ fn line(app: &App, row: &Row, cells: usize, t: &Theme) -> Line<'static> {
     if row.depth > 1 {
         return spread(vec![Span::raw(" ".repeat(7))], &words, String::new(), Role::Text);
     }
-    let count = if row.of.len() > 1 { format!(" x{}", row.of.len()) } else { String::new() };
-    let name = text::pad(&format!("{}{count}", key.rule.id), NAME, t.glyphs.ellipsis);
-    let lead = vec![Span::styled(format!(" {fold} {sign} {name} "), t.style(role))];
-    let note = match row.part {
-        Part::Open(Group::Defaults) => app.session.findings.answers.for_rule(key.rule.id).to_owned(),
-        _ => String::new(),
+    let count = if row.of.len() > 1 { format!("x{}", row.of.len()) } else { String::new() };
+    let lead = vec![Span::styled(format!(" {fold} {sign} "), t.style(role))];
+    let answer = match row.part {
+        Part::Open(Group::Defaults) => app.session.findings.answers.for_rule(key.rule.id),
+        _ => "",
     };
+    let note = [answer, &count, key.rule.id].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ");
     spread(lead, &words, note, Role::Text)
 }
 
@@ -180,7 +177,7 @@ fn heading(app: &App, row: &Row) -> String {
         (About::Field, Some(key)) => {
             key.at.first().map_or("", |at| if at.field.is_empty() { at.kind } else { at.field }).to_owned()
         }
-        (_, Some(key)) => format!("{}: {}", key.rule.id, key.rule.title),
+        (_, Some(key)) => key.rule.title.to_owned(),
     }
 }
 
@@ -224,9 +221,23 @@ fn explained(app: &mut App, row: &Row, area: Rect, t: &Theme) -> Vec<Line<'stati
             } else {
                 lines.extend(one_fixed(app, found, cells, room, t));
             }
+            lines.extend(counterexample(app, row, cells, t));
             lines
         }
     }
+}
+
+/// The steps that violate a claim about the entity of a finding, once a search has found them.
+fn counterexample(app: &App, row: &Row, cells: u16, t: &Theme) -> Vec<Line<'static>> {
+    let Some((claim, steps)) = app.session.keys_of(row).first().and_then(|key| app.session.violation_at(key)) else {
+        return Vec::new();
+    };
+    let mut lines = vec![Line::default()];
+    lines.extend(wrapped(&format!("Counterexample to the claim: {claim}"), cells, Role::Heading, t));
+    for (i, step) in steps.iter().enumerate() {
+        lines.extend(hanging(&format!("{:>2}. ", i + 1), step, cells, Role::Text, t));
+    }
+    lines
 }
 
 /// The description of a part, and the answers that settle most of its findings.

@@ -3,6 +3,7 @@
 use ratatui::text::{Line, Span};
 
 use super::{no_match, wrapped};
+use crate::session::Screen;
 use crate::session::lists::matches;
 use crate::tui::app::App;
 use crate::tui::keymap::label;
@@ -20,6 +21,15 @@ fn sections(app: &App) -> Vec<Section> {
         (context.title(), rows.collect())
     };
     let mut all: Vec<Section> = contexts.iter().copied().map(section).collect();
+    if app.session.screen == Screen::Overview {
+        let signs = vec![
+            (format!("{} ! ?", glyphs.error), "An error, a warning or an open point at this part or call"),
+            ("1s, x3, 30%".to_owned(), "At a call: its timeout, its attempts, its share of the caller's requests"),
+            ("dotted line".to_owned(), "The caller does not wait, or can respond without the callee"),
+            ("~".to_owned(), "The number is based on a default"),
+        ];
+        all.insert(1, ("Signs on the map", signs));
+    }
     if app.session.open {
         let counts = vec![
             (format!("{} errors", glyphs.error), "Proven: data is harmed, or requests fail"),

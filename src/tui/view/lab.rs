@@ -32,7 +32,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
     let area = regions.main;
     if app.session.lab_fields() == 0 {
         let inner = stack::panes(frame, area, (0, 0), &[("Lab", 0)], &t)[0];
-        return note(frame, inner, "No values to try yet. State the load first: press 1.", &t);
+        return note(frame, inner, "No values to try yet. State the load first: press 2.", &t);
     }
     let nudges = app.session.nudges();
     let outcome = if nudges.is_empty() {
@@ -108,7 +108,7 @@ fn name(figure: &Figure) -> String {
 /// The number, its value with the trial values, and its target.
 fn number_lines(app: &App, cells: u16, t: &Theme) -> Vec<Line<'static>> {
     let Some(figure) = app.session.lab_figure() else {
-        return wrapped("No numbers yet. They appear with the first answers: press 1.", cells, Role::Muted, t);
+        return wrapped("No numbers yet. They appear with the first answers: press 2.", cells, Role::Muted, t);
     };
     let after = app.session.lab.after.as_ref();
     let distance = after.unwrap_or(figure).distance();

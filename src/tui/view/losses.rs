@@ -4,42 +4,40 @@ use ratatui::Frame;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use super::overview::{BAR, usage};
-use super::{cover, hanging, list, no_match, wrapped};
+use super::map::{BAR, beside, panel, usage};
+use super::{hanging, list, no_match, wrapped};
 use crate::session::dialog::Pick;
-use crate::session::losses::{self, Consequence, Part};
+use crate::session::losses::{self, Consequence, Loss};
 use crate::tui::app::App;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 use crate::tui::widget::choice::{self, Item};
 use crate::tui::widget::scroll;
 
-pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect, pick: &Pick, parts: &[Part]) {
+pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect, pick: &Pick, parts: &[Loss]) {
     let t = app.theme.clone();
     let ticked = |i: usize| pick.ticks.as_ref().is_some_and(|ticks| ticks[i]);
     let shown = app.session.rows_over();
     let at = shown.iter().position(|i| *i == pick.cursor);
     let item = |i: &usize| Item { label: parts[*i].name(), tick: Some(ticked(*i)), ..Item::default() };
-    let width = area.width * 7 / 20;
-    let inner = cover(frame, Rect { width, ..area }, "Lose", &t);
+    let (left, side) = beside(area, area.width * 7 / 20);
+    let inner = panel(frame, left, "Lose", true, &t);
     let items: Vec<Item> = shown.iter().map(item).collect();
     let drawn = choice::lines(&items, at.unwrap_or(usize::MAX), usize::from(inner.width), true, true, &t);
     list(app, frame, inner, "pick", &drawn.lines, (drawn.first, drawn.last));
 
-    let side = Rect { x: area.x + width, width: area.width - width, ..area };
     if at.is_none() {
-        let inner = cover(frame, side, "", &t);
+        let inner = panel(frame, side, "Effect", false, &t);
         let text = no_match(&app.session.over_filter, parts.len(), "part");
         return scroll::draw(frame, inner, &wrapped(&text, inner.width, Role::Muted, &t), 0, &t);
     }
-    let lost: Vec<Part> =
-        (0..parts.len()).filter(|i| ticked(*i) || *i == pick.cursor).map(|i| parts[i].clone()).collect();
-    let names: Vec<String> = lost.iter().map(Part::name).collect();
-    let inner = cover(frame, side, &format!("Without {}", names.join(", ")), &t);
+    let lost = app.session.lost().unwrap_or_default();
+    let names: Vec<String> = lost.iter().map(Loss::name).collect();
+    let inner = panel(frame, side, &format!("Without {}", names.join(", ")), false, &t);
     let world = app.session.facts.world();
-    let outcome = losses::outcome(&world, &app.session.facts.figures, &lost);
+    let outcome = losses::outcome_of(&world, &app.session.facts.figures, &lost);
     let mut lines: Vec<Line> = outcome.consequences.iter().flat_map(|c| consequence("", c, inner.width, &t)).collect();
-    if let [part] = lost.as_slice() {
+    if let [Loss::Part(part)] = lost.as_slice() {
         lines.push(Line::default());
         lines.extend(hanging(" ", &losses::evidence(&world, part), inner.width, Role::Muted, &t));
     }
@@ -56,8 +54,12 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect, pick: &Pick, pa
 }
 
 fn consequence(of: &str, c: &Consequence, cells: u16, t: &Theme) -> Vec<Line<'static>> {
-    let (mark, role) = if c.harmful { (t.glyphs.error, Role::Danger) } else { (t.glyphs.bullet, Role::Text) };
-    hanging(&format!(" {mark} "), &format!("{of}{}", c.text), cells, role, t)
+    // In the summary, a loss is only supposed, so it is no error of the design.
+    let (mark, role) =
+        if c.harmful && of.is_empty() { (t.glyphs.error, Role::Danger) } else { (t.glyphs.bullet, Role::Text) };
+    let mut lines = hanging(&format!(" {mark} "), &format!("{of}{}", c.text), cells, Role::Text, t);
+    lines[0].spans[0].style = t.style(role);
+    lines
 }
 
 /// The worst consequence of each loss.

@@ -16,13 +16,14 @@ mod history;
 mod lab;
 mod list_detail;
 mod losses;
+mod map;
 mod numbers;
 mod outline;
-mod overview;
 mod page;
 mod reference;
 mod review;
 mod side;
+mod simulate;
 mod stack;
 mod start;
 
@@ -42,7 +43,6 @@ use super::layout::{self, Regions, SMALLEST};
 use super::text;
 use super::theme::{Role, Theme};
 use super::widget::scroll;
-use crate::session::dialog::{Dialog, Pick, Purpose};
 use crate::session::view_model::{Found, Group};
 use crate::session::{Focus, Screen};
 use crate::text::count;
@@ -58,7 +58,8 @@ pub fn draw(app: &mut App, frame: &mut Frame) {
     let panes = match app.session.screen {
         Screen::Guide | Screen::Workbench => 3,
         Screen::Numbers if app.session.charts.open => 1,
-        Screen::Lab | Screen::Start | Screen::Overview | Screen::Findings | Screen::Brief | Screen::Reference => 1,
+        Screen::Overview | Screen::Simulate => 1,
+        Screen::Lab | Screen::Start | Screen::Findings | Screen::Brief | Screen::Reference => 1,
         // Their rows are sentences.
         Screen::Review | Screen::Diagnose if area.width < WIDE => 1,
         _ => 2,
@@ -99,9 +100,11 @@ fn screen(app: &mut App, frame: &mut Frame, regions: &Regions) {
     }
     match app.session.screen {
         Screen::Start => start::draw(app, frame, regions.main),
-        // The losses cover all of it.
-        _ if matches!(app.session.over(), Some(Dialog::Pick(Pick { purpose: Purpose::Lose(_), .. }))) => {}
-        Screen::Overview => overview::draw(app, frame, regions.main),
+        _ if app.session.lost().is_some() => {
+            map::draw(app, frame, regions.side.into_iter().chain(regions.third).fold(regions.main, Rect::union));
+        }
+        Screen::Overview => map::draw(app, frame, regions.main),
+        Screen::Simulate => simulate::draw(app, frame, regions.main),
         Screen::Guide => guide::draw(app, frame, regions),
         Screen::Workbench => outline::draw(app, frame, regions),
         Screen::Numbers if app.session.charts.open => chart::screen(app, frame, regions.main),

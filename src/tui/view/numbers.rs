@@ -16,7 +16,7 @@ use crate::tui::widget::scroll;
 use crate::tui::widget::table::{self, Cell, Column};
 
 const COLUMNS: [Column; 4] =
-    [Column::left("id"), Column::left("number"), Column::right("value"), Column::left("about")];
+    [Column::left("number"), Column::right("value"), Column::left("about"), Column::left("id")];
 
 /// Fixed column widths, so that scrolling does not shift them; the name takes the rest.
 fn widths(cells: usize) -> [usize; 4] {
@@ -41,7 +41,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
     if total == 0 {
         let filter = &app.session.numbers.filter;
         let text = if filter.trim().is_empty() {
-            "No numbers yet. They appear with the first answers: press 1.".to_owned()
+            "No numbers yet. They appear with the first answers: press 2.".to_owned()
         } else {
             super::no_match(filter, app.session.facts.figures.len(), "number")
         };
@@ -81,9 +81,9 @@ fn row(n: &Number) -> Vec<Cell> {
         _ => Role::Number,
     };
     vec![
-        Cell::new(&n.id, Role::Muted),
         Cell::new(&n.name, Role::Text),
         Cell::new(&n.value, value),
         Cell::new(super::effect::about(&n.place), Role::Muted),
+        Cell::new(&n.id, Role::Muted),
     ]
 }

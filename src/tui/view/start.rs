@@ -5,7 +5,6 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use super::{clickable, focused, list, no_match, pane, wrapped};
-use crate::session::start::Begin;
 use crate::tui::app::App;
 use crate::tui::theme::Role;
 use crate::tui::widget::choice::{self, Item};
@@ -36,10 +35,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
             }
             lines.push(Line::from(Span::styled(group, t.style(Role::Heading))));
         }
-        let mut label = item.label.clone();
-        if item.does == Begin::Read && app.session.pages.iter().any(|p| p.unread) {
-            label = format!("{label} {}", t.glyphs.unread);
-        }
+        let label = item.label.clone();
         let drawn = Item { label, description: item.description.clone(), ..Item::default() };
         let here = usize::from(i != start.cursor);
         let drawn = choice::lines(&[drawn], here, cells, focus, compact, &t);

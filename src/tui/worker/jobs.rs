@@ -22,10 +22,15 @@ use crate::whatif::{self, Plan};
 /// Short enough for a progress bar to move, long enough for a slow connection.
 const PROGRESS_INTERVAL: Duration = Duration::from_millis(200);
 
+/// The time for which the map shows one moment of a simulation.
+const FRAME_INTERVAL: Duration = Duration::from_millis(120);
+
 /// Public because it is the type of the released field `Files::worker`.
 #[derive(Debug)]
 pub struct Jobs {
     mailbox: Mailbox<Msg>,
+    /// Separate, so that a simulation and a sweep do not supersede each other.
+    simulations: Mailbox<Msg>,
     /// Exports are queued here, because two of them may write the same file.
     thread: Option<Thread>,
     /// Signals the end of the last export.
@@ -34,19 +39,21 @@ pub struct Jobs {
 
 impl Default for Jobs {
     fn default() -> Self {
-        Self { mailbox: Mailbox::new(Source::Jobs, None), thread: None, exported: None }
+        let mailbox = || Mailbox::new(Source::Jobs, None);
+        Self { mailbox: mailbox(), simulations: mailbox(), thread: None, exported: None }
     }
 }
 
 impl Jobs {
     /// Sets the shared thread and the event loop to wake; call it before submitting a job.
     pub(crate) fn connect(&mut self, thread: Thread, events: Sender<Event>) {
+        self.simulations.events = Some(events.clone());
         (self.thread, self.mailbox.events) = (Some(thread), Some(events));
     }
 
     /// Removes and returns the messages for the session, oldest first.
     pub(crate) fn receive(&self) -> Vec<Msg> {
-        self.mailbox.receive()
+        self.mailbox.receive().into_iter().chain(self.simulations.receive()).collect()
     }
 
     /// The released name of `receive`.
@@ -122,6 +129,21 @@ impl Jobs {
                 job.send(Msg::Verified { ticket, found });
             }
         })
+    }
+
+    /// Starts the runs of a simulation, superseding those that are running.
+    pub(crate) fn simulate(&self, ticket: u64, runs: crate::session::simulate::Job) -> io::Result<()> {
+        self.simulations.superseding_job().spawn("simulation", move |job| {
+            runs.run(&|| job.is_stale(), &|step| job.send(Msg::Simulated { ticket, step: Box::new(step) }));
+        })
+    }
+
+    /// Sends a tick after the time for one frame. Without a thread for it, the run only stops playing.
+    pub(crate) fn tick(&self) {
+        let _ = self.simulations.job().spawn("tick", |job| {
+            std::thread::sleep(FRAME_INTERVAL);
+            job.send(Msg::Tick);
+        });
     }
 
     /// Starts a sweep, superseding the running sweep or model check.

@@ -66,6 +66,12 @@ fn serve(app: &mut App, effects: Vec<Effect>) {
                 let found = machines::check(claims, 100_000, &|| false, &mut |_, _| ());
                 app.update(Msg::Verified { ticket, found });
             }
+            // Only the first run is made; the searches that follow it are slow.
+            Effect::Simulate { ticket, job } => {
+                let first = std::sync::OnceLock::new();
+                job.run(&|| first.get().is_some(), &|step| drop(first.set(step)));
+                app.update(Msg::Simulated { ticket, step: Box::new(first.into_inner().expect("a result")) });
+            }
             Effect::LookExport => {
                 let (_, text) = app.session.sheet_of_paper().files().swap_remove(0);
                 app.update(Msg::ExportSeen(vec![exporting::target("docs/orders.md".into(), Ok(None), &text)]));

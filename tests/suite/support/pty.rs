@@ -167,6 +167,9 @@ impl Terminal {
 
     /// Types.
     pub fn press(&mut self, keys: &str) {
+        let codes = ["OP", "OQ", "OR", "OS", "[15~", "[17~", "[18~", "[19~", "[20~"].into_iter().zip(1..);
+        let keys =
+            codes.fold(keys.to_owned(), |keys, (code, n)| keys.replace(&format!("<f{n}>"), &format!("\u{1b}{code}")));
         self.writer.write_all(keys.as_bytes()).expect("the terminal takes keys");
         self.writer.flush().expect("the terminal takes keys");
     }

@@ -140,7 +140,7 @@ fn plot(
 }
 
 fn role(i: usize) -> Role {
-    [Role::Info, Role::Changed, Role::Good][i % 3]
+    [Role::Text, Role::Changed, Role::Good][i % 3]
 }
 
 fn sign(i: usize, t: &Theme) -> String {

@@ -22,7 +22,7 @@ pub(crate) fn usage(used: f64, assumed: bool, bar: usize, t: &Theme) -> Span<'st
     }
     let role = match used {
         used if used >= 1.0 => Role::Danger,
-        used if used >= 0.7 => Role::Warn,
+        used if used >= 0.8 => Role::Warn,
         _ if assumed => Role::Assumed,
         _ => Role::Good,
     };
@@ -51,7 +51,7 @@ pub(super) fn lines(
     let note = |text: &str| hanging(" ", text, width, Role::Muted, t);
     let (all, cells) = (cursor.listed(overview), usize::from(width));
     if overview.services.is_empty() {
-        return note("No services yet. They appear with the first answers: press 1.");
+        return note("No services yet. They appear with the first answers: press 2.");
     } else if all.is_empty() {
         return note(&no_match(&cursor.filter, overview.services.len(), "service"));
     }
@@ -106,7 +106,7 @@ pub(super) fn lines(
 }
 
 /// Explains the worst case, where it exceeds a capacity.
-pub(super) fn worst_case(all: &[&Service]) -> Option<String> {
+fn worst_case(all: &[&Service]) -> Option<String> {
     let mut beyond = all.iter().filter(|s| s.worst.as_ref().is_some_and(|m| m.missed)).peekable();
     beyond.peek()?;
     let safe = if beyond.all(|s| s.budgeted) { " Safe only while the retry budgets work." } else { "" };
@@ -114,7 +114,7 @@ pub(super) fn worst_case(all: &[&Service]) -> Option<String> {
 }
 
 /// A right-aligned value, marked if it misses its target.
-pub(super) fn measured(m: Option<&Measured>, cells: usize, t: &Theme) -> Span<'static> {
+fn measured(m: Option<&Measured>, cells: usize, t: &Theme) -> Span<'static> {
     let (shown, role) = match m {
         Some(m) if m.missed => (format!("{} {}", t.glyphs.error, m.text), Role::Danger),
         Some(m) => (m.text.clone(), if m.assumed { Role::Assumed } else { Role::Text }),

@@ -1,0 +1,184 @@
+//! The selection of the map: its fields, its numbers and its findings.
+
+use ratatui::Frame;
+use ratatui::layout::Rect;
+use ratatui::text::{Line, Span};
+
+use super::{Section, beside, offered, panel, stacked};
+use crate::map::{self, Item};
+use crate::numbers::worst_first;
+use crate::rules::{Grade, Listed};
+use crate::session::analysis;
+use crate::session::map::{Field, Mode};
+use crate::session::view_model::Number;
+use crate::text::{count, some_of};
+use crate::tui::app::{App, Moves};
+use crate::tui::text;
+use crate::tui::theme::{Role, Theme};
+use crate::tui::view::effect::{difference_lines, finding_lines, number_lines, pair};
+use crate::tui::view::{AWAITED, WIDE, finding_sign, focused, hanging, marked, rows, wrapped};
+
+/// The limit of calculated numbers for one part.
+const MOST_NUMBERS: usize = 16;
+
+pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect, item: Item) {
+    let t = app.theme.clone();
+    let (left, rest) = beside(area, fields_width(area));
+    fields(app, frame, left, item);
+    let (middle, right) = if area.width >= WIDE { beside(rest, rest.width * 9 / 20) } else { (rest, rest) };
+    let cells = |area: Rect| area.width.saturating_sub(3);
+    let numbers: Section = ("Numbers".into(), false, numbers(app, item, cells(middle), &t));
+    let findings = trial_effect(app, cells(right)).unwrap_or_else(|| {
+        let rows = usize::from(right.height.saturating_sub(2));
+        ("Findings".into(), false, findings(app, (cells(right), rows), &t))
+    });
+    if area.width >= WIDE {
+        stacked(frame, middle, &[numbers], &t);
+        stacked(frame, right, &[findings], &t);
+    } else if app.session.map.trial.is_some() || !app.session.map_findings().is_empty() {
+        stacked(frame, rest, &[findings, numbers], &t);
+    } else {
+        stacked(frame, rest, &[numbers], &t);
+    }
+}
+
+pub(in crate::tui::view) fn fields_width(area: Rect) -> u16 {
+    if area.width < 70 { area.width } else { (area.width / 3).clamp(33, 44) }
+}
+
+/// The pane of the fields, which a value that is being typed covers.
+pub(in crate::tui::view) fn fields(app: &mut App, frame: &mut Frame, area: Rect, item: Item) {
+    let t = app.theme.clone();
+    let at = if let Mode::Fields(row) = app.session.map.mode { Some(row) } else { None };
+    let title = app.session.map_title(item, t.glyphs.arrow);
+    let inner = panel(frame, area, &title, focused(app) && at.is_some(), &t);
+    app.fields_of_map = area;
+    let all = app.session.map_fields();
+    rows(app, frame, inner, "map fields", (all.len(), at.unwrap_or(0)), |_, i| {
+        marked(field(&all[i], usize::from(inner.width), &t), at == Some(i), true, &t)
+    });
+}
+
+fn field(field: &Field, cells: usize, t: &Theme) -> Line<'static> {
+    let room = cells.saturating_sub(text::width(&field.label) + 3);
+    let (value, role) = match (&field.value, &field.tried) {
+        (value, Some(tried)) => {
+            let both = value.as_ref().map(|value| format!("{value} {} {tried}", t.glyphs.arrow));
+            (both.filter(|both| text::width(both) <= room).unwrap_or_else(|| tried.clone()), Role::Changed)
+        }
+        (Some(value), None) if field.suggested => (format!("{value} (suggested)"), Role::Muted),
+        (Some(value), None) => (value.clone(), Role::Text),
+        (None, None) => ("not stated".to_owned(), Role::Muted),
+    };
+    let value = text::pad_left(&text::visible(&value.replace('_', " ")), room, t.glyphs.ellipsis);
+    Line::from(vec![Span::raw(format!(" {} ", field.label)), Span::styled(value, t.style(role)), Span::raw(" ")])
+}
+
+/// The numbers and findings that the trial values change.
+fn trial_effect(app: &mut App, cells: u16) -> Option<Section> {
+    let (trial, t) = (app.session.map.trial.clone()?, app.theme.clone());
+    let lines = |d: &crate::session::view_model::Difference| {
+        let mut lines = Vec::new();
+        for (title, rows) in [("new", &d.appear), ("resolved", &d.go)] {
+            for mut line in finding_lines(rows, cells, title, &t) {
+                if title == "resolved" {
+                    line.spans.iter_mut().for_each(|span| span.style = t.style(Role::Good));
+                }
+                lines.push(line);
+            }
+        }
+        let numbers = crate::session::view_model::Difference { numbers: d.numbers.clone(), ..Default::default() };
+        let mut numbers = difference_lines(&numbers, cells, &t);
+        // Its last line is about findings, which were left out.
+        numbers.truncate(numbers.len() - usize::from(!lines.is_empty()));
+        lines.extend(numbers);
+        lines
+    };
+    let lines = match &trial.facts {
+        Some(facts) => lines(&analysis::difference(&app.session.facts, facts)),
+        None => match app.effect_of(&format!("trial {:?}", trial.edits), &trial.edits) {
+            Moves::This(difference) => lines(difference),
+            Moves::Refused(why) => wrapped(&why, cells, Role::Danger, &t),
+            Moves::Awaited => wrapped(AWAITED, cells, Role::Muted, &t),
+        },
+    };
+    Some(("Effect of the trial values".into(), false, lines))
+}
+
+/// The load and the replicas, then the calculated numbers, those closest to their targets first.
+fn numbers(app: &App, item: Item, cells: u16, t: &Theme) -> Vec<Line<'static>> {
+    let facts = app.session.map_facts();
+    let (w, graph) = (facts.world(), &facts.scene().graph);
+    let (table, name) = graph.path_of(item).split_once('.').unwrap_or_default();
+    let mut out = Vec::new();
+    let load = match (table, item) {
+        ("service", _) => w.service(name).and_then(|s| s.load_peak()),
+        ("call", _) => w.call(name).and_then(|c| c.load()),
+        ("cache", _) => w.cache(name).and_then(|c| c.asked()),
+        _ => None,
+    };
+    if let Some(load) = load.filter(|load| *load > 0.0 && map::is_rate_stated(&w)) {
+        out.extend(pair("load at the peak", &map::rate(load), Role::Number, cells, t));
+    }
+    if let Some(load) = graph.part_at(&format!("dataset.{name}")).filter(|_| table == "dataset") {
+        let load = map::data_load(&w, graph, load, &[]).map(|load| format!("~{}", map::rate(load)));
+        out.extend(load.iter().flat_map(|load| pair("load, one access a request", load, Role::Number, cells, t)));
+    }
+    let replicas = graph.part_at(graph.path_of(item)).and_then(|part| map::replicas(&graph.dataset_of(&w, part)?));
+    out.extend(replicas.iter().flat_map(|all| replica_lines(all, cells, t)));
+    let is_own = |f: &&crate::numbers::Figure| f.at.kind == table && f.at.id.is_some_and(|id| id.text() == name);
+    let mut figures: Vec<_> = facts.figures.iter().filter(is_own).filter(|f| f.amount.number().is_some()).collect();
+    figures.sort_by(|a, b| worst_first(a, b));
+    let rows: Vec<Number> = figures.into_iter().take(MOST_NUMBERS).map(analysis::number).collect();
+    out.extend(number_lines(&rows, cells, t));
+    if out.is_empty() {
+        hanging(" ", "No numbers yet. They appear with the values.", cells, Role::Muted, t)
+    } else {
+        out
+    }
+}
+
+/// The replicas in their zones, and those that a write needs.
+fn replica_lines(all: &map::Replicas, cells: u16, t: &Theme) -> Vec<Line<'static>> {
+    let place =
+        |(i, zone): (usize, &String)| if all.leader == Some(i) { format!("{zone} (leader)") } else { zone.clone() };
+    let places = some_of(all.zones.iter().enumerate().map(place), 7);
+    let places = if places.is_empty() { ", zones not stated".to_owned() } else { format!(" in {places}") };
+    let tilde = if all.assumed { "~" } else { "" };
+    let needs = match (all.confirm.filter(|_| all.count > 1), all.leader) {
+        (None, _) => String::new(),
+        (Some(1), Some(_)) => " A write needs only the leader.".to_owned(),
+        (Some(n), _) if n as usize == all.count => " A write needs all of them.".to_owned(),
+        (Some(n), Some(_)) => format!(" A write needs the leader and any {} more.", n.saturating_sub(1)),
+        (Some(n), None) => format!(" A write needs any {n} of them."),
+    };
+    hanging(" ", &format!("{tilde}{}{places}.{needs}", count(all.count, "replica")), cells, Role::Text, t)
+}
+
+/// The worst finding with its fix, then the titles of the others.
+fn findings(app: &App, (cells, rows): (u16, usize), t: &Theme) -> Vec<Line<'static>> {
+    let (s, all) = (&app.session, app.session.map_findings());
+    let Some(found) = s.map_finding() else {
+        return hanging(" ", "No problems found here.", cells, Role::Muted, t);
+    };
+    let is_open = all.first().is_some_and(|key| key.grade() == Grade::Open);
+    let (sign, role) = finding_sign(&found, t);
+    let found = if is_open { found } else { s.with_tried_fix(found) };
+    let inner = cells.saturating_sub(1);
+    let mut fix = match &found.fix {
+        _ if is_open => hanging("f  ", "give the answer that settles it", inner, Role::Text, t),
+        Some(fix) => offered(fix, s.doc.brief(), inner, t),
+        None => hanging("f  ", "open the finding", inner, Role::Text, t),
+    };
+    fix.iter_mut().for_each(|line| line.spans.insert(0, Span::raw(" ")));
+    let mut out = hanging(&format!(" {sign} "), &found.title, cells, role, t);
+    let sentence = hanging("   ", found.text.lines().next().unwrap_or_default(), cells, Role::Text, t);
+    if out.len() + sentence.len() + fix.len() <= rows {
+        out.extend(sentence);
+    }
+    out.extend(fix);
+    let others: Vec<_> =
+        all.iter().skip(1).filter(|k| k.rule.id != found.rule).map(|k| analysis::named(k, false)).collect();
+    out.extend(finding_lines(&others, cells, "", t));
+    out
+}

@@ -1,0 +1,154 @@
+//! The panes below the map while nothing is selected: the first fix, the objectives and the next answer. From 110
+//! columns on, also the effect of losses and a chart of retries.
+
+use ratatui::Frame;
+use ratatui::layout::Rect;
+use ratatui::text::{Line, Span};
+
+use super::{Section, beside, offered, stacked};
+use crate::brief::Brief;
+use crate::numbers::achievable::Verdict;
+use crate::numbers::charts::Chart;
+use crate::session::analysis::TO_DO;
+use crate::session::overview::{Overview, Pane};
+use crate::text::{agree, count};
+use crate::tui::app::App;
+use crate::tui::text;
+use crate::tui::theme::{Role, Theme};
+use crate::tui::view::{WIDE, chart, finding_sign, focused, hanging, losses, marked, wrapped};
+
+/// A chart of fewer rows shows no shape.
+const CHART_ROWS: usize = 9;
+
+pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
+    let t = app.theme.clone();
+    let facts = std::sync::Arc::clone(&app.session.facts);
+    let (overview, cursor, focus) = (facts.overview(), app.session.overview.clone(), focused(app));
+    let wide = area.width >= WIDE;
+    let (left, right) = if wide { beside(area, area.width * 5 / 8) } else { (area, area) };
+    let (cells, side) = (left.width.saturating_sub(2), right.width.saturating_sub(3));
+    let rows = usize::from(area.height.saturating_sub(2));
+    let section = |pane, title: &str, lines| -> Section { (title.to_owned(), focus && cursor.pane == pane, lines) };
+    let first = section(Pane::First, "Fix first", first_lines(overview, app.session.doc.brief(), (cells, rows), &t));
+    let goals = objective_lines(overview, cursor.row_in(Pane::Objectives, overview), side, wide && rows > 12, &t);
+    let goals = section(Pane::Objectives, "Objectives", goals);
+    let next = overview.next.as_ref().map(|next| hanging(" n  ", &next.text, side, Role::Text, &t));
+    let mut others: Vec<Section> =
+        [goals].into_iter().chain(next.map(|l| section(Pane::Next, "Next answer", l))).collect();
+    let mut main = vec![first];
+    if wide {
+        // Trying the loss of each of hundreds of parts takes longer than a frame.
+        let lost = facts.is_small().then(|| losses::summary(facts.losses(), side, &t));
+        let lost = lost.map(|lines| ("If one part is lost (L)".to_owned(), false, lines));
+        let room = rows.saturating_sub(main[0].2.len() + 1);
+        let used: usize = others.iter().map(|(.., lines)| lines.len() + 1).sum();
+        match retries(app, usize::from(cells), room, &t) {
+            Some((title, lines)) => {
+                main.push((title, false, lines));
+                others.extend(lost);
+            }
+            // The losses go where more rows are free.
+            None if room > rows.saturating_sub(used) => {
+                main.extend(lost.map(|(title, ..)| (title, false, losses::summary(facts.losses(), cells, &t))));
+            }
+            None => others.extend(lost),
+        }
+        focus_in_sight(&mut others, rows);
+        stacked(frame, right, &others, &t);
+    } else {
+        main.append(&mut others);
+        focus_in_sight(&mut main, rows);
+    }
+    stacked(frame, left, &main, &t);
+}
+
+/// Moves the focused section to the top if it would be cut where it is.
+fn focus_in_sight(sections: &mut [Section], rows: usize) {
+    if let Some(at) = sections.iter().position(|(_, focus, _)| *focus)
+        && sections[..=at].iter().map(|(.., lines)| lines.len() + 1).sum::<usize>() > rows + 1
+    {
+        sections[..=at].rotate_right(1);
+    }
+}
+
+/// The load of the most endangered service when calls fail, with its title, where there is room for it.
+fn retries(app: &mut App, cells: usize, rows: usize, t: &Theme) -> Option<(String, Vec<Line<'static>>)> {
+    if rows < CHART_ROWS || !crate::map::is_rate_stated(&app.session.facts.world()) {
+        return None;
+    }
+    let (of, at) = (Chart::named("amplification")?, app.session.facts.overview().amplified?);
+    let title = text::visible(&of.title_of(&at)).into_owned();
+    Some((title, chart::lines(of, app.sheet(of, at).filter(|picture| !picture.is_flat())?, cells, rows, t)))
+}
+
+/// Unless `whole`, an error budget that needs an extra line is omitted.
+fn objective_lines(overview: &Overview, here: Option<usize>, cells: u16, whole: bool, t: &Theme) -> Vec<Line<'static>> {
+    if overview.objectives.is_empty() {
+        return hanging(" ", "No objectives yet. Press 2 to state them.", cells, Role::Muted, t);
+    }
+    let lines = |(i, o): (usize, &crate::session::overview::Objective)| {
+        let (mark, role) = match o.verdict {
+            Verdict::Achievable => (t.glyphs.good, Role::Good),
+            Verdict::NotAchievable => (t.glyphs.error, Role::Danger),
+            Verdict::Unknown => ("?", Role::Muted),
+        };
+        let lines = |text: &str| hanging(&format!(" {mark} "), text, cells, Role::Text, t);
+        let (long, short) = (lines(&format!("{}{}", o.text, o.budget)), lines(&o.text));
+        let mut lines = if whole || long.len() == short.len() { long } else { short };
+        lines[0].spans[0].style = t.style(role);
+        lines.into_iter().map(move |line| marked(line, here == Some(i), true, t))
+    };
+    overview.objectives.iter().enumerate().flat_map(lines).collect()
+}
+
+/// The sentence of the finding and its fix come first; its title and the effect of the fix follow as far as they fit.
+fn first_lines(overview: &Overview, brief: &Brief, (cells, rows): (u16, usize), t: &Theme) -> Vec<Line<'static>> {
+    let (mut out, cells) = (Vec::new(), cells.saturating_sub(1));
+    match &overview.first {
+        None => {
+            let (verdict, role) = match overview.open_points {
+                0 => ("No problems found.".to_owned(), Role::Good),
+                n => (
+                    format!("No problem is proven. {} {} open: press 3.", count(n, "point"), agree(n, "is", "are")),
+                    Role::Text,
+                ),
+            };
+            out.extend(wrapped(format!("{verdict} {}", overview.unchecked).trim_end(), cells, role, t));
+            if let Some(risk) = &overview.risk {
+                out.extend(wrapped(&format!("Largest risk: {risk}"), cells, Role::Text, t));
+            }
+        }
+        Some(found) => {
+            let (sign, role) = finding_sign(found, t);
+            let more = match overview.more {
+                0 => String::new(),
+                n => format!(" ({}: press 3)", count(n, "more error")),
+            };
+            let sentence = found.text.lines().next().unwrap_or_default();
+            let fix = found.fix.as_ref().map(|fix| offered(fix, brief, cells, t));
+            let lead = format!("{sign} ");
+            out.extend(hanging(&lead, &format!("{}{more}", found.title), cells, role, t));
+            out.extend(hanging("  ", sentence, cells, Role::Text, t));
+            if out.len() + fix.as_ref().map_or(0, Vec::len) > rows {
+                out = hanging(&lead, sentence, cells, Role::Text, t);
+                out[0].spans[0].style = t.style(role);
+            }
+            if let Some(fix) = fix {
+                out.extend(fix);
+                for n in &overview.effect {
+                    let role = if n.missed || n.improved == Some(false) { Role::Warn } else { Role::Muted };
+                    let lines = hanging("   ", &n.words(), cells, role, t);
+                    if out.len() + lines.len() <= rows {
+                        out.extend(lines);
+                    }
+                }
+            } else if let Some(advice) = found.text.lines().find(|line| line.starts_with(TO_DO)) {
+                out.extend(wrapped(advice.trim_end_matches('.'), cells, Role::Text, t));
+            }
+        }
+    }
+    for line in &mut out {
+        line.spans.insert(0, Span::raw(" "));
+    }
+    out
+}
