@@ -190,7 +190,7 @@ fn service(s: &ServiceView<'_>, figures: &Figures<'_>, is_rate_stated: bool) -> 
 
 fn dataset(d: &DatasetView<'_>, load: Option<f64>) -> Vec<Row> {
     let mut rows: Vec<Row> = load.iter().map(|load| Row::text(marked(&rate(*load), true), Tone::Plain)).collect();
-    if let Some(all) = replicas(d) {
+    if let Some(all) = replicas(d).filter(|all| !all.assumed) {
         let mut zones: Vec<&String> = all.zones.iter().collect();
         zones.sort_unstable();
         zones.dedup();
@@ -199,7 +199,7 @@ fn dataset(d: &DatasetView<'_>, load: Option<f64>) -> Vec<Row> {
             (_, 0) => String::new(),
             (_, zones) => count(zones, "zone"),
         };
-        let text = format!("{} {places}", marked(&all.dots(|_| true), all.assumed));
+        let text = format!("{} {places}", all.dots(|_| true));
         rows.push(Row::text(text.trim_end(), Tone::Plain));
         let confirm = all.confirm.filter(|_| all.count > 1);
         rows.extend(confirm.map(|least| Row::text(format!("{least} of {} confirm", all.count), Tone::Muted)));

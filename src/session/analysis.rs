@@ -383,7 +383,8 @@ pub fn difference(before: &Facts, after: &Facts) -> Difference {
             tree = graph.lines();
         }
     }
-    Difference { numbers, appear: rows(appear), go: rows(go), settled, asked, writes, tree }
+    let mapped = (!tree.is_empty()).then(|| after.shared());
+    Difference { numbers, appear: rows(appear), go: rows(go), settled, asked, writes, tree, mapped }
 }
 
 /// The fields that differ, except for notes on sources.

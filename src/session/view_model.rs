@@ -242,6 +242,8 @@ pub struct Difference {
     pub writes: Vec<(String, String)>,
     /// The services and their calls as a tree, where it changes them.
     pub tree: Vec<String>,
+    /// The changed brief, for a map beside that tree.
+    pub mapped: Option<std::sync::Arc<crate::brief::Brief>>,
 }
 
 impl Difference {

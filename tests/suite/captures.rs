@@ -120,7 +120,7 @@ const WALK: &[(&str, &str, &str, f32)] = &[
     ("\u{1b}", "56%", "Esc discards it", 1.0),
     ("L", "Without orders", "L loses the part: the map shows what fails with it", 3.0),
     ("g", "Without zone", "Or a zone: the other two take its load", 3.0),
-    ("q4", "try the fix", "", 0.0),
+    ("q\t4", "try the fix", "", 0.0),
     ("", "Space play", "", 0.0),
     ("  ", "at 0s", "4 simulates a fault: orders is down for 10 seconds", 2.0),
     ("...............", "at 15s", "Requests time out and are sent again", 2.0),

@@ -156,7 +156,7 @@ fn findings_stand_in_their_groups_at_any_size() {
                   its latency at three times the load.\"\napprover = \"payments lead\"\ngranted = 2026-11-01\nexpires = \
                   2027-02-01\n";
     let mut app = app_with(&(large::brief(large::LARGE) + waiver));
-    press(&mut app, "4");
+    press(&mut app, "<f3>");
     let rows = app.session.findings.rows.clone();
     let parts: Vec<_> = rows.iter().filter(|r| r.about == About::Part).collect();
     let grade = |row: &dsbench::session::findings::Row| app.session.keys_of(row)[0].grade().word();

@@ -149,6 +149,9 @@ fn follows(app: &mut App, area: Rect) -> Vec<Line<'static>> {
             Some(Ok(difference)) if !difference.tree.is_empty() => {
                 let mut lines: Vec<Line<'static>> =
                     difference.tree.iter().flat_map(|line| wrapped(line, cells, Role::Text, t)).collect();
+                let room = (cells, area.height.saturating_sub(lines.len() as u16 + 4));
+                let map = difference.mapped.as_ref().and_then(|brief| super::map::whole(brief, room, t));
+                lines.splice(0..0, map.into_iter().flat_map(|map| map.into_iter().chain([Line::default()])));
                 let key = app.keymap.key_of(app.contexts(), Action::NextKind);
                 let hint = key.map(|key| format!("{key} changes the kind of the part at the cursor."));
                 lines.extend(hint.iter().flat_map(|hint| wrapped(hint, cells, Role::Muted, t)));
