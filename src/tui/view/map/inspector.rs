@@ -6,7 +6,7 @@ use ratatui::text::{Line, Span};
 
 use super::{Section, beside, offered, panel, stacked};
 use crate::map::{self, Item};
-use crate::numbers::worst_first;
+use crate::numbers::by_distance;
 use crate::rules::{Grade, Listed};
 use crate::session::analysis;
 use crate::session::map::{Field, Mode};
@@ -128,7 +128,7 @@ fn numbers(app: &App, item: Item, cells: u16, t: &Theme) -> Vec<Line<'static>> {
     out.extend(replicas.iter().flat_map(|all| replica_lines(all, cells, t)));
     let is_own = |f: &&crate::numbers::Figure| f.at.kind == table && f.at.id.is_some_and(|id| id.text() == name);
     let mut figures: Vec<_> = facts.figures.iter().filter(is_own).filter(|f| f.amount.number().is_some()).collect();
-    figures.sort_by(|a, b| worst_first(a, b));
+    figures.sort_by(|a, b| by_distance(a, b));
     let rows: Vec<Number> = figures.into_iter().take(MOST_NUMBERS).map(analysis::number).collect();
     out.extend(number_lines(&rows, cells, t));
     if out.is_empty() {
