@@ -26,15 +26,15 @@ pub struct Choice {
     /// The decision in one or two sentences.
     pub text: String,
     /// The reason that the brief states.
-    stated: Option<String>,
+    pub(crate) stated: Option<String>,
     /// Ways to weaken it by one step.
-    weaker: Vec<Vec<Edit>>,
+    pub(crate) weaker: Vec<Vec<Edit>>,
     /// Path prefixes of the fields that state it.
-    fields: Vec<String>,
+    pub(crate) fields: Vec<String>,
     /// Whether the recommended change replaces it.
-    changes: bool,
+    pub(crate) changes: bool,
     /// The fallback reason, used if weakening it violates no requirement.
-    otherwise: String,
+    pub(crate) otherwise: String,
     /// The requirements that weakening it violates.
     pub reasons: Vec<String>,
 }
@@ -72,6 +72,13 @@ pub fn choices(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Ris
     }
     explain(design, before, &mut all);
     all
+}
+
+/// The decisions about all datasets, retries, transactions and locks, without the reasons that are found by trial.
+pub(crate) fn every_choice(design: &Design<'_>, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Vec<Choice> {
+    let data = design.world.datasets().flat_map(|d| replicas(&d).into_iter().chain(partition(&d)));
+    let all = data.chain(retries(design)).chain(transactions(design.world));
+    all.map(|choice| Choice { changes: to_change(&choice, lead, fixes), ..choice }).collect()
 }
 
 /// Whether the recommended change sets one of the fields of a decision.

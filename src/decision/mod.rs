@@ -21,11 +21,14 @@ mod system_summary;
 mod variants;
 
 pub use argument::Argument;
+pub(crate) use choices::{Choice, every_choice, violated};
 pub use design::Design;
-pub(crate) use design::class_rank;
+pub(crate) use design::{Tried, class_rank};
 pub use missing::{Wanted, most_important};
+pub(crate) use options::options;
 pub use page::opening;
 pub use risks::{by_pause, lost_at_once, warns};
 pub use rollout_budget::{PhaseCost, alerts, of_phase};
 pub use sides::in_partition;
 pub(crate) use sides::session_limit;
+pub(crate) use system_summary::paragraph as system_summary;
