@@ -5,6 +5,8 @@ use super::prelude::*;
 record! {
     /// A zone of a region.
     Zone {
+        /// Provider's name for the zone, as in the node label topology.kubernetes.io/zone.
+        name: String = O since 3 range (1.0, 63.0);
         /// Availability of the zone.
         availability: Fraction = D range (0.0, 1.0) was (0.9, 1.0) unstated "99.95%" default r#""99.95%""# suggest "99.95%; three zones a region";
     }

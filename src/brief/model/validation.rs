@@ -1,6 +1,40 @@
 //! The fields of tracing, experiments, model checks, load tests, metrics, alerts: declarations only.
 
 use super::prelude::*;
+use crate::words;
+
+words! {
+    /// The library or mesh whose metrics count requests.
+    MetricNames { Istio = "istio", Linkerd = "linkerd", OpenTelemetry = "opentelemetry", Spring = "spring" }
+}
+
+record! {
+    /// Part of the chaos settings: where a service or a dataset runs.
+    ChaosTarget {
+        /// The service or dataset.
+        of: Ref<ToEntity> = O;
+        /// Labels of its pods, written app=orders,tier=data.
+        labels: String = O range (1.0, 400.0);
+        /// Label that only the pod of the leader has, written role=leader.
+        leader: String = O range (1.0, 400.0);
+        /// Host name or address, if it runs outside the cluster.
+        host: String = O range (1.0, 253.0);
+    }
+}
+
+record! {
+    /// Part of the validation: where chaos experiments run.
+    ChaosSettings {
+        /// Kubernetes namespace to which every experiment is limited.
+        namespace: String = O range (1.0, 63.0);
+        /// URL that answers with 2xx while users are served; an experiment aborts when it fails.
+        health_url: String = O range (1.0, 400.0);
+        /// Pod label whose value is the id of a service or dataset, such as app.
+        pod_label: String = O range (1.0, 317.0);
+        /// Services and datasets that this label does not select.
+        targets: Vec<ChaosTarget> = O;
+    }
+}
 
 record! {
     /// Tracing of the whole system.
@@ -19,6 +53,10 @@ record! {
         attempt_number_recorded: bool = D unstated "false" default "false" suggest "true";
         /// Whether traces record hedged calls.
         hedge_recorded: bool = D unstated "false" default "false" suggest "true";
+        /// Library or mesh whose metric names the generated alert rules use.
+        metrics: MetricNames = O since 3;
+        /// Where generated chaos experiments run.
+        chaos: ChaosSettings = O since 3;
     }
 }
 

@@ -1,6 +1,32 @@
 //! The fields of workloads and their objectives: declarations only.
 
 use super::prelude::*;
+use crate::words;
+
+words! {
+    /// A kind of request in the mix of a workload.
+    RequestKind { Read = "read", Write = "write", Cas = "cas", Scan = "scan", Delete = "delete" }
+    /// The method of an HTTP request.
+    HttpMethod { Get = "GET", Head = "HEAD", Post = "POST", Put = "PUT", Patch = "PATCH", Delete = "DELETE" }
+}
+
+record! {
+    /// Part of a workload: an HTTP request that a load test sends.
+    HttpRequest {
+        /// Share of the mix that it belongs to.
+        kind: RequestKind = O unstated "by method" remark "read for GET and HEAD, delete for DELETE, else write";
+        /// Its method.
+        method: HttpMethod = O unstated "GET" default r#""GET""#;
+        /// Its path and query; {key} becomes a key of the workload, and {id} a new UUID.
+        path: String = O range (1.0, 2000.0);
+        /// Its body, with the same variables; sent as JSON unless a header states another type.
+        body: String = O range (0.0, 20000.0);
+        /// Its headers, each written Name: value, with the same variables.
+        headers: Vec<String> = O;
+        /// Status codes that count as success.
+        expect: Vec<u64> = O range (100.0, 599.0) unstated "200 to 299";
+    }
+}
 
 record! {
     /// Part of a workload: mix.
@@ -117,6 +143,8 @@ record! {
         service_time: ServiceTime = H when "for OVL rules" remark "its mean follows from p50 and p99 as lognormal, else it is p50";
         /// Coefficient of variation of the service time.
         service_cv: f64 = D range (0.0, 1000.0) was (0.0, 20.0) unstated "1" default "1.0" suggest "1.0 (exponential, M/M/c)";
+        /// HTTP requests that a generated load test sends.
+        requests: Vec<HttpRequest> = O since 3;
     }
 }
 
@@ -131,6 +159,22 @@ record! {
         short: Span = D range (1000.0, f64::INFINITY) was (60000.0, f64::INFINITY);
         /// Share of the error budget used when the alert fires.
         budget: Fraction = D range (0.0, 1.0);
+    }
+}
+
+record! {
+    /// Part of a slo: the Prometheus series that measure it.
+    SloSeries {
+        /// Labels that select the series in place of the name of the entry service, written job=shop,route=/cart.
+        labels: String = O range (1.0, 400.0);
+        /// Upper bound of the histogram bucket that counts good requests.
+        bucket: Span = O range (0.001, f64::INFINITY) unstated "the threshold, if it is a standard bound";
+        /// HTTP status codes below 500 that count as errors.
+        error_codes: Vec<u64> = O range (100.0, 499.0) unstated "none";
+        /// PromQL for the rate of bad events, with {{.window}} as its range; replaces the standard metrics.
+        error_query: String = O range (1.0, 4000.0);
+        /// PromQL for the rate of all events, with {{.window}} as its range.
+        total_query: String = O range (1.0, 4000.0);
     }
 }
 
@@ -161,5 +205,7 @@ record! {
         policy_on_exhaust: SloPolicyOnExhaust = D unstated "freeze" default r#""freeze""# suggest "freeze (Google SRE workbook)";
         /// Availability promised in the external SLA.
         sla_external: Or<Fraction, NoneWord> = O range (0.0, 1.0) unstated "none" default r#""none""#;
+        /// Prometheus series that generated alert rules read.
+        series: SloSeries = O since 3;
     }
 }

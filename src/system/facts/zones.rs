@@ -23,6 +23,14 @@ impl System<'_> {
         resolve(self, at, stated, || *Defaults::<Zone>::availability())
     }
 
+    /// The provider's name for the zone `eu/a`.
+    pub(crate) fn zone_name(&self, zone: &str) -> Known<String> {
+        let (region, name) = zone.split_once('/').unwrap_or((zone, ""));
+        let at = FieldRef::entity("region", &region.into()).sub(&name.into()).field("name");
+        let stated = self.brief.region.get(region).and_then(|r| r.zone.get(name)).and_then(|z| z.name.clone());
+        resolve(self, at, stated, || None)
+    }
+
     /// Every zone of the first region.
     pub(super) fn home_zones(&self) -> Option<Vec<Ref<ToZone>>> {
         let home = self.memo.home.get_or_init(|| {
