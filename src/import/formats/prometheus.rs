@@ -1,15 +1,15 @@
-//! Prometheus: alerting rules, in rule files and in resources of its operator.
+//! Prometheus: alerting rules and recorded objectives, in rule files and in resources of its operator.
 
 use std::collections::{BTreeMap, HashMap};
 
 use super::{Format, nothing_more};
-use crate::brief::Value;
+use crate::brief::{Sli, Span, Value};
 use crate::import::doc::Node;
 use crate::import::ids::draft;
 use crate::import::resources::{About, Fact, Rank, Remark, RemarkKind, Resources};
 use crate::import::secrets::masked;
 use crate::import::source::Place;
-use crate::import::units::{go_duration, kebab, span};
+use crate::import::units::{go_duration, kebab, per_cent, span, table};
 use crate::text::{agree, count};
 
 pub const FORMAT: Format = Format {
@@ -26,8 +26,13 @@ fn fits(node: Node<'_>) -> bool {
 
 fn read(node: Node<'_>, out: &mut Resources) {
     let groups = node.get("spec").unwrap_or(node).get("groups").into_iter().flat_map(Node::items);
-    let rules = groups.filter_map(|g| g.get("rules")).flat_map(Node::items);
-    let alerts: Vec<(&str, Node<'_>)> = rules.filter_map(|rule| Some((rule.text_at("alert")?, rule))).collect();
+    let rules: Vec<Node<'_>> = groups.filter_map(|g| g.get("rules")).flat_map(Node::items).collect();
+    let objectives = objectives(&rules, out);
+    // A burn-rate alert is a pair of its objective, not a separate alert.
+    let others = rules
+        .into_iter()
+        .filter(|rule| pair(*rule).is_none() || slo_of(*rule).is_none_or(|id| !objectives.contains(&id)));
+    let alerts: Vec<(&str, Node<'_>)> = others.filter_map(|rule| Some((rule.text_at("alert")?, rule))).collect();
     // An alert is often repeated for each severity.
     let mut names: BTreeMap<&str, usize> = BTreeMap::new();
     for (name, _) in &alerts {
@@ -50,6 +55,56 @@ fn read(node: Node<'_>, out: &mut Resources) {
         alert(&id, rule, out);
         out.severities.extend(severity.map(|node| (masked(word), id, node.place())));
     }
+}
+
+/// Reads the objectives that the rules of `generate alerts` and of Sloth record, and returns their ids.
+fn objectives(rules: &[Node<'_>], out: &mut Resources) -> Vec<String> {
+    let mut ids = Vec::new();
+    for rule in rules {
+        let (Some(id), Some((node, share))) = (slo_of(*rule), constant(*rule, "slo:objective:ratio")) else { continue };
+        let mut add = |field: &'static str, value: Value, node: Node<'_>| {
+            out.facts.push(Fact::stated(About::Entity(format!("slo.{id}")), field, value, node.place(), Rank::Service));
+        };
+        add("objective", per_cent(share * 100.0).into(), node);
+        let own = || rules.iter().copied().filter(|other| slo_of(*other).as_ref() == Some(&id));
+        if let Some((node, days)) = own().find_map(|other| constant(other, "slo:time_period:days")) {
+            add("window", span((days * 86_400.0).round() * 1000.0).into(), node);
+        }
+        if let Some((node, sli)) = rule.at("labels.sli").and_then(|n| Some((n, n.text()?.parse::<Sli>().ok()?))) {
+            add("sli", sli.word().into(), node);
+        }
+        if let Some((node, time)) = rule.at("labels.threshold").and_then(|n| Some((n, n.text()?.parse::<Span>().ok()?)))
+        {
+            add("threshold", time.to_string().into(), node);
+        }
+        if let Some(first) = own().find(|other| pair(*other).is_some()) {
+            add("alert_pairs", Value::Array(own().filter_map(pair).collect()), first);
+        }
+        ids.push(id);
+    }
+    ids
+}
+
+/// The id of the objective that a rule belongs to.
+fn slo_of(rule: Node<'_>) -> Option<String> {
+    rule.text_at("labels.slo").or_else(|| rule.text_at("labels.sloth_id")).map(draft)
+}
+
+/// The number that a rule records under this name as `vector(NUMBER)`.
+fn constant<'d>(rule: Node<'d>, name: &str) -> Option<(Node<'d>, f64)> {
+    let expr = rule.get("expr").filter(|_| rule.text_at("record") == Some(name))?;
+    Some((expr, expr.text()?.trim().strip_prefix("vector(")?.strip_suffix(')')?.parse().ok()?))
+}
+
+/// The burn rate and the windows in the labels of an alert.
+fn pair(rule: Node<'_>) -> Option<Value> {
+    let window = |label: &str| rule.at(label)?.parsed(go_duration).map(|ms| Value::from(span(ms)));
+    let burn = rule.at("labels.burn_rate")?.number()?;
+    Some(table([
+        ("burn", burn.into()),
+        ("long", window("labels.long_window")?),
+        ("short", window("labels.short_window")?),
+    ]))
 }
 
 /// Sets the severity of alerts; `words` maps the team's non-standard labels.
