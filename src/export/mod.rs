@@ -10,6 +10,7 @@ mod cell;
 pub mod diagram;
 mod figures;
 mod front;
+mod links;
 mod name;
 mod overview;
 pub mod page;
@@ -35,6 +36,7 @@ use crate::rules::{FindingSummaries, Report, check_first, keys};
 pub use cell::question_for;
 pub use escape::{code as escape_code, markdown as escape_markdown};
 pub use front::{FORMAT, Standing, brief_hash, format_of, hash, origin, standing, unwrapped, wrap};
+pub(crate) use links::{Link, links_in};
 pub use name::document_name;
 pub use record::options::OPTIONS;
 
@@ -158,7 +160,7 @@ pub fn document(
     name: &str,
 ) -> Result<String, TemplateError> {
     let design = Design::new(world, figures, report, checked, None);
-    render_document(&Argument::new(&design), source, overrides, name)
+    render_document(&Argument::new(&design), source, overrides, name, &[])
 }
 
 fn render_document(
@@ -166,9 +168,11 @@ fn render_document(
     source: &str,
     overrides: &Overrides,
     name: &str,
+    links: &[Link],
 ) -> Result<String, TemplateError> {
     let record = format!("{}/{RECORD}", escape::url(folder(name)));
-    let topics = page::topics(&page::Page::new(argument, source, &record));
+    let mut topics = page::topics(&page::Page::new(argument, source, &record));
+    links::add(&mut topics, links);
     let topics: BTreeMap<&str, Value> =
         topics.into_iter().map(|(name, text)| (name, Value::from_safe_string(text))).collect();
     rendered("page.md", overrides, context! { topics })
@@ -198,6 +202,27 @@ pub fn files(
     name: &str,
     pictures: bool,
 ) -> Result<Vec<(String, String)>, TemplateError> {
+    files_with(world, figures, report, source, overrides, name, Extras { pictures, links: &[] })
+}
+
+/// The optional parts of an export.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Extras<'a> {
+    pub pictures: bool,
+    /// The generated files that the document links to.
+    pub links: &'a [Link],
+}
+
+/// Like [`files`], with links to generated files.
+pub(crate) fn files_with(
+    world: &System<'_>,
+    figures: &[Figure],
+    report: &Report,
+    source: &str,
+    overrides: &Overrides,
+    name: &str,
+    Extras { pictures, links }: Extras<'_>,
+) -> Result<Vec<(String, String)>, TemplateError> {
     let folder = folder(name);
     let pictures = if pictures { svg::pictures(world) } else { Vec::new() };
     let beside: Vec<Beside> =
@@ -209,7 +234,7 @@ pub fn files(
     let back = format!("This is the record of [{}](../{}).", escape::markdown(&parts.title), escape::url(name));
     parts.title.push_str(": the record");
     let record = format!("{back}\n\n{}", parts.body(overrides)?);
-    let document = render_document(&argument, source, overrides, name)?;
+    let document = render_document(&argument, source, overrides, name, links)?;
     let brief = world.written();
     let mut files = vec![
         (name.to_owned(), front::of_export(brief, source, &document, "document")),

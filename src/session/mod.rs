@@ -124,6 +124,8 @@ pub struct Session {
     pub charts: charts::Charts,
     /// Whether an export writes pictures beside the document.
     pub pictures: bool,
+    /// The kinds of generated files that an export includes.
+    generated: Vec<&'static str>,
     /// The last key was Ctrl-C; a second one quits.
     cancelled: bool,
     /// The last attempt to save failed.

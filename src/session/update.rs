@@ -52,7 +52,8 @@ impl Session {
                     0 => String::new(),
                     n => format!(" and {}", count(n, "diagram")),
                 };
-                self.status = Status::good(format!("Exported to {}{pictures}", path.display()));
+                self.status =
+                    Status::good(format!("Exported to {}{pictures}{}", path.display(), self.generated_in_words()));
             }
             Msg::Replaced(text) => match self.doc.replace("external change", &text) {
                 Ok(changed) => {

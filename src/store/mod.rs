@@ -23,6 +23,7 @@ pub mod export_target;
 pub mod identity;
 pub mod imports;
 pub mod journal;
+pub(crate) mod listing;
 pub mod load;
 pub mod lock;
 pub mod marks;

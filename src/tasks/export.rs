@@ -5,12 +5,13 @@ use std::path::Path;
 use super::briefs::{Loaded, WriteLog, document_name, judge};
 use super::failure::Failure;
 use super::progress::{Progress, sampled};
-use crate::export::{self, Overrides};
+use crate::export::{self, Extras, Overrides};
+use crate::generate;
 use crate::numbers::System;
 use crate::report::export::{ExportedFile, FileState};
 use crate::store::error::shown;
 use crate::store::export_target::{OutDir, Written};
-use crate::store::{Error, source_of};
+use crate::store::{Error, listing, source_of};
 
 /// A file that is rendered but not yet written.
 pub(crate) struct Rendered<'a> {
@@ -42,7 +43,9 @@ pub(crate) fn render(
     let report = export::report(&world, &figures, None);
     let source = source_of(folder, path);
     let name = document_name(path);
-    export::files(&world, &figures, &report, &source, overrides, &name, pictures).map_err(Failure::new)
+    let links = &generate::links(&listing::generated(folder, listing::BELOW_DOCUMENT, path, generate::stamp::origin));
+    export::files_with(&world, &figures, &report, &source, overrides, &name, Extras { pictures, links })
+        .map_err(Failure::new)
 }
 
 /// Writes the files into the folder `out`, and returns the state of each.

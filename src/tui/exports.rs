@@ -3,10 +3,11 @@
 use std::path::Path;
 
 use crate::export::Standing;
+use crate::generate::{self, KINDS, Kind, Output, stamp};
 use crate::session::exporting::{self, Written};
 use crate::session::{Msg, export_plan};
-use crate::store::Error;
 use crate::store::export_target::{Existing, OutDir};
+use crate::store::{Error, listing, source_of};
 
 /// The export folder, relative to the working directory.
 pub const OUT: &str = "docs";
@@ -22,10 +23,45 @@ pub enum Task {
 
 /// Runs a task for the brief at this path.
 pub fn run(sheet: &export_plan::Sheet, brief: &Path, task: Task) -> Msg {
-    let files = sheet.files();
+    let generated = KINDS.map(|kind| {
+        let folder = sheet.folder(kind);
+        let path = Path::new(OUT).join(&folder);
+        Generated { kind, output: sheet.generate(kind, &source_of(&path, brief), &listing::file_names(&path)), folder }
+    });
+    let mut linked = listing::generated(Path::new(OUT), listing::BELOW_DOCUMENT, brief, stamp::origin);
+    linked.extend(generated.iter().flat_map(|g| g.files().into_iter().map(|(name, _)| (g.kind.name.to_owned(), name))));
+    let mut files = sheet.files_with(&generate::links(&linked));
     match task {
-        Task::Look => look(files, brief),
-        Task::Write { force } => write(&files, brief, force),
+        Task::Look => {
+            let mut targets = look(files, brief);
+            for of in &generated {
+                targets.push(exporting::folder(format!("{OUT}/{}/", of.folder), of.kind, of.output.as_ref()));
+                targets.extend(look(of.files(), brief));
+            }
+            Msg::ExportSeen(targets)
+        }
+        Task::Write { force } => {
+            let diagrams = files.len().saturating_sub(2);
+            files.extend(generated.iter().flat_map(Generated::files));
+            write(&files, diagrams, brief, force)
+        }
+    }
+}
+
+/// A kind of generated files in its folder.
+struct Generated {
+    kind: &'static Kind,
+    /// Relative to the export folder.
+    folder: String,
+    /// `None` if the export omits the kind.
+    output: Option<Output>,
+}
+
+impl Generated {
+    /// The path within the export folder and the text of each file.
+    fn files(&self) -> Vec<(String, String)> {
+        let files = self.output.iter().flat_map(|output| &output.files);
+        files.map(|file| (format!("{}/{}", self.folder, file.name), file.text.clone())).collect()
     }
 }
 
@@ -47,7 +83,7 @@ fn classify(name: &str, old: &str) -> Existing {
     }
 }
 
-fn look(files: Vec<(String, String)>, brief: &Path) -> Msg {
+fn look(files: Vec<(String, String)>, brief: &Path) -> Vec<exporting::Target> {
     let dir = OutDir::find(Path::new(OUT));
     let targets = files.into_iter().map(|(name, new)| {
         let old = match &dir {
@@ -63,15 +99,15 @@ fn look(files: Vec<(String, String)>, brief: &Path) -> Msg {
         }
         target
     });
-    Msg::ExportSeen(targets.collect())
+    targets.collect()
 }
 
-fn write(files: &[(String, String)], brief: &Path, force: bool) -> Msg {
+fn write(files: &[(String, String)], diagrams: usize, brief: &Path, force: bool) -> Msg {
     let all: Vec<(&Path, &str, &str)> = files.iter().map(|(name, text)| (brief, &**name, &**text)).collect();
     let done = OutDir::make(Path::new(OUT)).and_then(|dir| dir.write_all(&all, force, classify));
     let done = done.map(|written| Written {
         path: written.into_iter().next().map(|(path, _)| path).unwrap_or_default(),
-        beside: files.len().saturating_sub(2),
+        beside: diagrams,
     });
     match done {
         Ok(written) => Msg::Exported(written),

@@ -3,7 +3,7 @@
 use crate::cli::briefs::{all_read, document_name, load_each};
 use crate::cli::prelude::*;
 use crate::cli::tasks::export::{Rendered, render, write_files};
-use crate::export::{RECORD, format_of, origin};
+use crate::export::{RECORD, format_of, links_in, origin};
 use crate::report::export::{ExportedFile, FileState};
 use crate::store::Error;
 use crate::store::export_target::OutDir;
@@ -118,6 +118,7 @@ fn check(rendered: &[Rendered<'_>], out: &Path, context: &mut Context) -> Result
         let (state, label) = match (there, &dir) {
             (Some(text), _) if text == r.text => (FileState::UpToDate, "up to date".to_owned()),
             (Some(text), Some(dir)) => match r.check_replaceable(dir) {
+                Ok(()) if links_in(&text) != links_in(&r.text) => (FileState::OutOfDate, "out of date".to_owned()),
                 // A document that differs only by the wording of another version is up to date.
                 Ok(()) if origin(&text).is_some_and(|of| Some(of) == origin(&r.text)) => {
                     let name = shown(&out.join(&r.name));

@@ -5,10 +5,12 @@ use std::borrow::Cow;
 use std::path::PathBuf;
 
 use super::plan;
+use crate::generate::{KINDS, Kind, Output};
 use crate::session::dialog::{Dialog, Pager};
 use crate::session::msg::Effect;
 use crate::session::status::Status;
 use crate::session::{Session, lines, lists};
+use crate::text::{count, join};
 
 /// The state of the file at a target path.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -26,6 +28,11 @@ pub enum There {
     OfAnother(String),
     /// Holds the reason.
     Unreadable(String),
+    /// The row is no file but the folder of a kind of generated files, whose own rows follow it.
+    Folder {
+        kind: &'static str,
+        label: String,
+    },
 }
 
 impl There {
@@ -38,8 +45,12 @@ impl There {
             There::Edited => "not written: edited by hand".into(),
             There::Foreign => "not written: not created by dsbench".into(),
             There::OfAnother(brief) => format!("not written: exported from {brief}").into(),
-            There::Unreadable(why) => why.into(),
+            There::Unreadable(label) | There::Folder { label, .. } => label.into(),
         }
+    }
+
+    fn kind(&self) -> Option<&'static str> {
+        if let There::Folder { kind, .. } = self { Some(kind) } else { None }
     }
 
     /// Whether overwriting it needs `force`.
@@ -121,14 +132,32 @@ impl Session {
             self.status = Status::problem(why);
             return Vec::new();
         }
+        // A kind without files is omitted, so that the status does not announce it.
+        let filled = panel.targets.windows(2).filter(|rows| rows[1].there.kind().is_none());
+        let filled: Vec<&str> = filled.filter_map(|rows| rows[0].there.kind()).collect();
+        self.generated.retain(|kind| filled.contains(kind));
         self.dialogs.pop();
         vec![Effect::Export { force }]
     }
 
-    /// Toggles the export of diagrams.
+    /// Includes or omits the kind of generated files at the cursor; on the document, its diagrams.
     pub(in crate::session) fn export_pictures(&mut self) -> Vec<Effect> {
-        self.pictures = !self.pictures;
+        let Some(Dialog::Export(panel)) = self.dialogs.last_mut() else { return Vec::new() };
+        let mut above = panel.targets.iter().enumerate().take(panel.cursor + 1).rev();
+        let folder = above.find_map(|(row, target)| target.there.kind().map(|kind| (row, kind)));
+        (panel.cursor, panel.top) = (folder.map_or(0, |(row, _)| row), 0);
+        match folder {
+            Some((_, kind)) if self.generated.contains(&kind) => self.generated.retain(|other| *other != kind),
+            Some((_, kind)) => self.generated.push(kind),
+            None => self.pictures = !self.pictures,
+        }
         self.request_export_targets()
+    }
+
+    /// The included kinds as the end of a status: ", with alert rules and load test".
+    pub(in crate::session) fn generated_in_words(&self) -> String {
+        let titles = KINDS.iter().filter(|kind| self.generated.contains(&kind.name)).map(|kind| kind.title);
+        if self.generated.is_empty() { String::new() } else { format!(", with {}", join(titles, "and")) }
     }
 
     /// Shows the diff between the file on disk and this session.
@@ -168,6 +197,22 @@ pub fn target(path: String, old: Result<Option<String>, String>, new: &str) -> T
         }
     };
     Target { path, there, difference }
+}
+
+/// The row for a kind of generated files, with its missing inputs and notes. `output` is `None` for an omitted kind.
+pub(crate) fn folder(path: String, kind: &Kind, output: Option<&Output>) -> Target {
+    let (label, paragraphs) = match output {
+        None => (format!("Space adds: {}", kind.title), vec![format!("{}.", kind.about)]),
+        Some(Output { files, missing, notes }) => {
+            let counts = [(files.len(), "file"), (missing.len(), "missing input"), (notes.len(), "note")];
+            let counts: Vec<String> = counts.iter().filter(|(n, _)| *n > 0).map(|(n, noun)| count(n, noun)).collect();
+            let questions = missing.iter().map(|missing| missing.lines().join("\n"));
+            let files =
+                files.iter().map(|file| format!("{}: {}", file.name, file.about)).collect::<Vec<_>>().join("\n");
+            (counts.join(", "), questions.chain(notes.iter().cloned()).chain([files]).collect())
+        }
+    };
+    Target { path, there: There::Folder { kind: kind.name, label }, difference: paragraphs.join("\n\n") }
 }
 
 #[cfg(test)]

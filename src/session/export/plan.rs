@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::export::{self, Overrides, Standing};
+use crate::export::{self, Extras, Link, Overrides, Standing};
+use crate::generate::{Input, Kind, Output, stamp};
 use crate::numbers;
 use crate::session::Session;
 use crate::session::analysis::Facts;
@@ -16,6 +17,8 @@ pub struct Sheet {
     templates: Overrides,
     /// Whether diagrams are exported too.
     pictures: bool,
+    /// The kinds of generated files that are exported too.
+    generated: Vec<&'static str>,
     /// The name of its file.
     file: String,
 }
@@ -24,11 +27,38 @@ impl Sheet {
     pub(in crate::session) fn new(session: &Session) -> Self {
         let (source, templates) = (session.source().to_owned(), session.templates.clone());
         let file = export::document_name(&session.name);
-        Self { facts: session.current(), source, templates, pictures: session.pictures, file }
+        Self {
+            facts: session.current(),
+            source,
+            templates,
+            pictures: session.pictures,
+            generated: session.generated.clone(),
+            file,
+        }
     }
 
     /// The name and text of each file: the document, and its diagrams if enabled.
     pub fn files(&self) -> Vec<(String, String)> {
+        self.files_with(&[])
+    }
+
+    /// The folder of a kind of generated files within the export folder.
+    pub(crate) fn folder(&self, kind: &Kind) -> String {
+        kind.folder(self.name())
+    }
+
+    fn name(&self) -> &str {
+        self.file.strip_suffix(".md").unwrap_or(&self.file)
+    }
+
+    /// The generated files of a kind; `None` if the export omits it.
+    pub(crate) fn generate(&self, kind: &Kind, source: &str, existing: &[String]) -> Option<Output> {
+        let generate = || kind.generate(&Input { world: &self.facts.world(), name: self.name(), source, existing });
+        self.generated.contains(&kind.name).then(generate)
+    }
+
+    /// Like [`Self::files`], with links to generated files.
+    pub(crate) fn files_with(&self, links: &[Link]) -> Vec<(String, String)> {
         let mut world = self.facts.world();
         // For a large brief, the other core draws the screen.
         world.alone = !self.facts.is_small();
@@ -36,7 +66,8 @@ impl Sheet {
         let figures = numbers::derive_whole(&world);
         // No date, as on the command line, so that the output is reproducible.
         let report = &export::report(&world, &figures, None);
-        let files = export::files(&world, &figures, report, &self.source, &self.templates, &self.file, self.pictures);
+        let extras = Extras { pictures: self.pictures, links };
+        let files = export::files_with(&world, &figures, report, &self.source, &self.templates, &self.file, extras);
         files.unwrap_or_else(|error| vec![(self.file.clone(), format!("The document cannot be created: {error}\n"))])
     }
 
@@ -55,5 +86,9 @@ impl Sheet {
 
 /// Whether an existing file is an unchanged export, an edited export or a foreign file.
 pub fn standing(name: &str, text: &str) -> Standing {
-    export::standing_of(name, text)
+    match stamp::read(text) {
+        Some(stamp) if stamp.edited => Standing::Edited,
+        Some(stamp) => Standing::Ours { brief: stamp.content, source: stamp.source },
+        None => export::standing_of(name, text),
+    }
 }

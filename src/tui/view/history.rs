@@ -65,7 +65,11 @@ pub(super) fn draw_export(app: &mut App, frame: &mut Frame, panel: &Panel) {
         .iter()
         .enumerate()
         .map(|(i, target)| {
-            let role = if target.there.refused() { Role::Danger } else { Role::Good };
+            let role = match &target.there {
+                There::Folder { .. } => Role::Muted,
+                there if there.refused() => Role::Danger,
+                _ => Role::Good,
+            };
             let words = text::truncate(&target.there.words(), cells / 2, t.glyphs.ellipsis).into_owned();
             let room = cells.saturating_sub(text::width(&words) + 3);
             let path = text::pad(&text::visible(&target.path), room, t.glyphs.ellipsis);
@@ -83,6 +87,7 @@ pub(super) fn draw_export(app: &mut App, frame: &mut Frame, panel: &Panel) {
     let lines = match &target.there {
         There::Same => wrapped("No changes.", rest.width, Role::Muted, t),
         There::Unreadable(why) => wrapped(why, rest.width, Role::Danger, t),
+        There::Folder { .. } => wrapped(&shown[top..].join("\n"), rest.width, Role::Text, t),
         _ if shown.is_empty() && !filter.is_empty() => {
             wrapped(&no_match(filter, target.difference.lines().count(), "line"), rest.width, Role::Muted, t)
         }

@@ -1,0 +1,76 @@
+//! Decision records: their form, their options and their numbers.
+
+use dsbench::templates::DEMO;
+
+use super::{PARCELS, Run, parcels, yaml};
+use crate::cli_support::Sandbox;
+
+/// Asserts the front matter and the required sections of MADR 4, and returns the status.
+pub(super) fn assert_madr(text: &str) -> String {
+    let (front, body) = text.strip_prefix("---\n").unwrap().split_once("\n---\n\n# ").unwrap();
+    let order = [
+        "## Context and Problem Statement",
+        "## Decision Drivers",
+        "## Considered Options",
+        "## Decision Outcome",
+        "## Pros and Cons of the Options",
+        "## More Information",
+    ];
+    let headings: Vec<_> = body.lines().filter(|line| line.starts_with("## ") || line.starts_with("# ")).collect();
+    assert_eq!(headings, order.into_iter().filter(|heading| headings.contains(heading)).collect::<Vec<_>>(), "{text}");
+    let (_, options) = body.split_once("## Considered Options\n\n* ").unwrap();
+    let chosen = format!("## Decision Outcome\n\nChosen option: \"{}\", because ", options.lines().next().unwrap());
+    assert!(body.contains(order[0]) && body.contains(&chosen), "{text}");
+    yaml(front)["status"].as_str().unwrap().to_owned()
+}
+
+#[test]
+fn each_decision_of_each_dataset_has_a_record() {
+    let run = Run::of("adr", PARCELS);
+    let records: Vec<String> =
+        run.files().iter().map(|name| format!("{name} {}", assert_madr(&run.text(name)))).collect();
+    let expected = [
+        "0001-replication-of-parcels.md accepted",
+        "0002-behaviour-of-parcels-during-a-network-partition.md accepted",
+        "0003-replication-of-positions.md accepted",
+        "0004-behaviour-of-positions-during-a-network-partition.md accepted",
+        "0005-five-replicas-of-parcels.md rejected",
+    ];
+    assert_eq!(records, expected);
+    let rejected = run.text("0005-five-replicas-of-parcels.md");
+    for part in
+        ["date: ", "because two more machines cost more than the risk.", "fault tolerance (`parcels`) | 1 | 2 |"]
+    {
+        assert!(rejected.contains(part), "{part}\n{rejected}");
+    }
+    assert!(
+        run.text("0001-replication-of-parcels.md")
+            .contains("violates a requirement: acknowledged writes must not be lost")
+    );
+}
+
+#[test]
+fn an_open_error_is_a_proposed_decision_until_it_is_fixed() {
+    let run = Run::of("adr", DEMO);
+    let name = run.files().into_iter().find(|name| name.ends_with("which-service-should-retry.md")).unwrap();
+    let text = run.text(name);
+    assert_eq!(assert_madr(&text), "proposed");
+    assert!(
+        text.contains("Chosen option: \"Retry only in `orders`")
+            && text.contains("| 1200/s | 810/s | 810/s | 2430/s |"),
+        "{text}"
+    );
+    let fixed = Run::of("adr", &DEMO.replacen("attempts = 3", "attempts = 1", 1));
+    assert!(fixed.files().iter().all(|name| !name.contains("should-retry")));
+}
+
+#[test]
+fn records_keep_their_numbers_and_continue_those_of_the_folder() {
+    let w = Sandbox::new();
+    let run =
+        |brief: &str| w.write("s.brief.toml", brief).run(&["generate", "adr", "s.brief.toml", "--out", "adr"]).ok();
+    w.write("adr/0007-use-rust.md", "# Use Rust\n");
+    assert!(run(PARCELS).contains("wrote adr/0012-five-replicas-of-parcels.md"));
+    let said = run(&parcels(&[("[[option]]", "[[option]]\nname = \"a cache\"\nverdict = \"chosen\"\n\n[[option]]")]));
+    assert!(said.contains("wrote adr/0013-a-cache.md") && said.contains("unchanged adr/0012-five"), "{said}");
+}
