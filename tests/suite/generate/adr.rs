@@ -27,17 +27,18 @@ pub(super) fn assert_madr(text: &str) -> String {
 #[test]
 fn each_decision_of_each_dataset_has_a_record() {
     let run = Run::of("adr", PARCELS);
-    let records: Vec<String> =
-        run.files().iter().map(|name| format!("{name} {}", assert_madr(&run.text(name)))).collect();
+    let record = |name: &&str| format!("{} {}", &name["0001-".len()..], assert_madr(&run.text(name)));
+    // The worst finding may add a proposed record.
+    let records: Vec<String> = run.files().iter().map(record).filter(|record| !record.ends_with("proposed")).collect();
     let expected = [
-        "0001-replication-of-parcels.md accepted",
-        "0002-behaviour-of-parcels-during-a-network-partition.md accepted",
-        "0003-replication-of-positions.md accepted",
-        "0004-behaviour-of-positions-during-a-network-partition.md accepted",
-        "0005-five-replicas-of-parcels.md rejected",
+        "replication-of-parcels.md accepted",
+        "behaviour-of-parcels-during-a-network-partition.md accepted",
+        "replication-of-positions.md accepted",
+        "behaviour-of-positions-during-a-network-partition.md accepted",
+        "five-replicas-of-parcels.md rejected",
     ];
     assert_eq!(records, expected);
-    let rejected = run.text("0005-five-replicas-of-parcels.md");
+    let rejected = run.text(run.files().last().unwrap());
     for part in
         ["date: ", "because two more machines cost more than the risk.", "fault tolerance (`parcels`) | 1 | 2 |"]
     {
@@ -70,7 +71,10 @@ fn records_keep_their_numbers_and_continue_those_of_the_folder() {
     let run =
         |brief: &str| w.write("s.brief.toml", brief).run(&["generate", "adr", "s.brief.toml", "--out", "adr"]).ok();
     w.write("adr/0007-use-rust.md", "# Use Rust\n");
-    assert!(run(PARCELS).contains("wrote adr/0012-five-replicas-of-parcels.md"));
+    let first = run(PARCELS);
+    assert!(first.starts_with("wrote adr/0008-replication-of-parcels.md"), "{first}");
+    let last = 7 + first.matches("wrote adr/").count();
     let said = run(&parcels(&[("[[option]]", "[[option]]\nname = \"a cache\"\nverdict = \"chosen\"\n\n[[option]]")]));
-    assert!(said.contains("wrote adr/0013-a-cache.md") && said.contains("unchanged adr/0012-five"), "{said}");
+    assert!(said.contains(&format!("wrote adr/{:04}-a-cache.md", last + 1)), "{said}");
+    assert!(said.contains(&format!("unchanged adr/{last:04}-five")), "{said}");
 }

@@ -10,7 +10,8 @@ fn the_export_dialog_adds_a_kind_and_shows_the_questions_of_another() {
     w.write("s.brief.toml", &parcels(&[("key_count = 1000", "")]));
     let mut terminal = Terminal::start(&w.path(""), &["s.brief.toml"], &[]);
     terminal.wait_until_open();
-    terminal.press("6p");
+    // F5 opens the document.
+    terminal.press("\u{1b}[15~p");
     terminal.wait_for("Space adds: load test");
     terminal.press("jjj ");
     terminal.wait_for("How many keys does lookups use?");
