@@ -53,6 +53,12 @@ fn profiles_and_variables_override_the_other_settings_of_spring() {
 }
 
 #[test]
+fn a_configuration_server_lowers_the_confidence_in_the_files() {
+    let text = "spring.config.import: 'configserver:'\nresilience4j.retry.instances.stock.max-attempts: 6";
+    at_edge("", &[("application.yml", text)]).says("attempts = 6 (edge/application.yml:2, Med)");
+}
+
+#[test]
 fn the_two_servers_of_spring_cloud_gateway_count_retries_differently() {
     for (server, filter, want) in [
         ("webflux", "{name: Retry, args: {retries: 3}}", "attempts = 4; timeout = 5s"),

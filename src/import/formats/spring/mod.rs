@@ -5,7 +5,6 @@ mod profiles;
 mod resilience4j;
 
 use self::profiles::Application;
-use super::lookup::Open;
 use super::open::Writer;
 use super::{Format, ProjectReader};
 use crate::brief::{Confidence, Value, to_id};
@@ -36,18 +35,23 @@ pub(super) fn prepare(found: &mut Resources, environment: Option<&str>) {
             found.settings.push((owner.clone(), Text { name, text, place, trust: Confidence::High }));
         }
         roles(&settings, found);
+        let first = found.facts.len();
         gateway::read(&settings, &owner, found);
         feign(&settings, &owner, found);
         producer(&settings, &owner, found);
         resilience4j::read(&settings, &owner, found);
+        // Imported settings override those of the files, so the files prove nothing.
+        if imports(&settings) {
+            for fact in &mut found.facts[first..] {
+                fact.confidence = fact.confidence.max(Confidence::Med);
+            }
+        }
     }
 }
 
-/// A source of settings beside the files, which may change any default.
-fn imported(settings: &Settings) -> Option<Open> {
-    let imports = settings.within("spring.config.import");
-    let place = imports.place().or_else(|| Some(settings.get("spring.cloud.config.uri")?.place.clone()))?;
-    Some(Open::new(place, "imported settings may change the default"))
+/// Whether settings also come from outside the files, such as from a configuration server.
+fn imports(settings: &Settings) -> bool {
+    settings.within("spring.config.import").place().is_some() || settings.get("spring.cloud.config.uri").is_some()
 }
 
 /// Finds configuration servers and service registries.

@@ -1,7 +1,7 @@
 //! resilience4j in the settings of Spring: circuit breakers, retries, time limits and bulkheads, each named after
 //! what it protects.
 
-use super::{duration, imported};
+use super::duration;
 use crate::brief::{Confidence, Value};
 use crate::formulas::backoff::{Backoff, Growth, Jitter};
 use crate::import::formats::lookup::{Lookup, Open};
@@ -22,7 +22,7 @@ impl Instance {
         // `backends` is the former name of `instances`.
         let mut layers = vec![module.within(&format!("instances.{name}")), module.within(&format!("backends.{name}"))];
         let mut base = layers.iter().find_map(|layer| layer.get("base-config")).cloned();
-        let (mut unread, mut seen) = (imported(all), Vec::new());
+        let (mut unread, mut seen) = (None, Vec::new());
         while let Some(named) = base.filter(|named| !seen.contains(&named.text)) {
             let layer = module.within(&format!("configs.{}", named.text));
             if layer.place().is_none() && named.text != "default" {
