@@ -6,7 +6,7 @@ use super::build::Design;
 use super::engine::model::{Budget, NEVER, Plan, SECOND, Time};
 use super::engine::{Counts, LAST_SECONDS, Log, Tally};
 use super::measured::{has_backlog, recovers, recovery_ms};
-use super::{amount, percent, roughly};
+use super::{about, amount, percent, roughly};
 use crate::brief::Id;
 use crate::brief::units::show_ms;
 
@@ -14,7 +14,7 @@ use crate::brief::units::show_ms;
 #[derive(Debug, Clone, PartialEq)]
 pub(super) enum Culprit {
     None,
-    /// Stations that cannot keep up, the most overloaded first.
+    /// Stations that cannot keep up, the one with the most requests first.
     Overloaded(Vec<usize>),
     /// A backlog that shrinks.
     Draining(usize),
@@ -49,12 +49,6 @@ fn shown(time: Time) -> String {
     show_ms(time as f64 / 1e6)
 }
 
-/// The mean of a count over some seconds, rounded to the accuracy of one run.
-fn rate(per_s: f64) -> String {
-    let step = 10_f64.powf(per_s.max(1.0).log10().floor() - 1.0);
-    amount((per_s / step).round() * step)
-}
-
 pub(super) fn cause(design: &Design, plan: &Plan, log: &Log) -> Cause {
     let end = log.seconds.len();
     let last = Window { design, log, seconds: end.saturating_sub(LAST_SECONDS)..end };
@@ -86,11 +80,14 @@ impl Window<'_> {
         self.per_s(&self.log.calls[call], count)
     }
 
-    /// The call with the highest rate of a count, if that affects more than one in twenty of its attempts.
+    /// The calls at which a count concerns more than one in twenty attempts, each with that share.
+    fn affected(&self, count: fn(&Counts) -> u32) -> impl Iterator<Item = (usize, f64)> {
+        let share = move |i| self.on(i, count) / self.on(i, |c| c.attempts + c.stopped + c.rejected).max(1e-9);
+        (0..self.design.calls.len()).map(move |i| (i, share(i))).filter(|(_, share)| *share > 0.05)
+    }
+
     fn call_with_most(&self, count: fn(&Counts) -> u32) -> Option<(usize, f64)> {
-        let share = |i| self.on(i, count) / self.on(i, |c| c.attempts + c.stopped + c.rejected).max(1e-9);
-        let calls = (0..self.design.calls.len()).filter(|i| share(*i) > 0.05);
-        calls.max_by(|a, b| self.on(*a, count).total_cmp(&self.on(*b, count))).map(|i| (i, share(i)))
+        self.affected(count).max_by(|a, b| self.on(a.0, count).total_cmp(&self.on(b.0, count)))
     }
 
     fn backlog(&self) -> Option<Cause> {
@@ -98,26 +95,33 @@ impl Window<'_> {
         let pressure = |i: usize| self.at(i, |c| c.attempts) / design.capacity(i).unwrap_or(f64::MAX);
         let mut stuck: Vec<usize> = design.reached().collect();
         stuck.retain(|i| pressure(*i) > 1.05 || has_backlog(design, *i, &self.log.stations[*i].seconds));
-        stuck.sort_by(|a, b| pressure(*b).total_cmp(&pressure(*a)));
+        // The overload that most requests meet comes first.
+        let weight = |i: usize| (pressure(i) >= 0.99, self.at(i, |c| c.first) as u64);
+        stuck.sort_by_key(|i| std::cmp::Reverse(weight(*i)));
         let station = *stuck.first()?;
         let (name, capacity) = (design.stations[station].name(), design.capacity(station)?);
         let waiting = |second: usize| f64::from(self.log.stations[station].seconds[second].waiting) * design.scale;
         let left = waiting(self.seconds.end - 1);
         if pressure(station) < 0.99 && left < waiting(self.seconds.start) {
             let spare = capacity * (1.0 - pressure(station));
-            let (left, time, spare) = (rate(left), roughly(left / spare * 1000.0), rate(spare));
+            let (left, time, spare) = (about(left), roughly(left / spare * 1000.0), about(spare));
             let text =
                 format!("{name} still has a backlog of {left}. At {spare}/s it needs about {time} more to drain.");
             return Some(Cause { culprit: Culprit::Draining(station), text });
         }
-        let (attempts, capacity) = (rate(self.at(station, |c| c.attempts)), amount(capacity));
-        let text = if design.stations[station].is_broker {
+        let (attempts, capacity) = (about(self.at(station, |c| c.attempts)), amount(capacity));
+        let mut text = if design.stations[station].is_broker {
             format!(
                 "{name} receives {attempts} messages/s, and its consumers can do {capacity}/s, so its backlog stays."
             )
         } else {
             format!("{name} receives {attempts} attempts/s and can do {capacity}/s. {}", self.feedback(station))
         };
+        let others: Vec<_> =
+            stuck[1..].iter().filter(|i| pressure(**i) >= 0.99).map(|i| design.stations[*i].name()).collect();
+        if !others.is_empty() {
+            text += &format!(" Also overloaded: {}.", crate::text::some_of(others, 3));
+        }
         Some(Cause { culprit: Culprit::Overloaded(stuck), text })
     }
 
@@ -163,7 +167,9 @@ impl Window<'_> {
     }
 
     fn breaker(&self) -> Option<Cause> {
-        let (call, _) = self.call_with_most(|c| c.stopped)?;
+        // A breaker that stays open longer keeps opening those above it.
+        let open = |call: &usize| self.design.model.calls[*call].guards.breaker.map(|breaker| breaker.open);
+        let (call, _) = self.affected(|c| c.stopped).max_by_key(|(call, _)| open(call))?;
         let (id, guards) = (self.design.calls[call], &self.design.model.calls[call].guards);
         Some(match (guards.breaker, guards.ejection) {
             (Some(breaker), _) => Cause {
@@ -210,7 +216,7 @@ impl Window<'_> {
         let station = self.design.reached().max_by_key(|i| seconds(*i)).filter(|i| seconds(*i) > 2)?;
         let log = &self.log.stations[station];
         let ms = log.drained.map_or(seconds(station) as f64 * 1000.0, |at| (at - plan.fault.1) as f64 / 1e6);
-        let (name, peak) = (self.design.stations[station].name(), rate(f64::from(log.peak_queue) * self.design.scale));
+        let (name, peak) = (self.design.stations[station].name(), about(f64::from(log.peak_queue) * self.design.scale));
         let text = format!("{name} builds a backlog of {peak}, which drains in about {}.", roughly(ms));
         Some(Cause { culprit: Culprit::Draining(station), text })
     }

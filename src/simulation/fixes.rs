@@ -4,6 +4,7 @@ use super::build::Design;
 use super::cause::Culprit;
 use super::engine::model::{Budget, Dependency, NEVER, SECOND};
 use super::experiment::Experiment;
+use super::fault::Fault;
 use super::options::{Control, Error, Options};
 use super::scenario::{Scenario, median, recovery_words};
 use crate::brief::units::{show_ms, show_number, significant};
@@ -20,6 +21,22 @@ pub struct Fix {
     /// "recovers within 2s".
     pub outcome: String,
     pub recovery_ms: f64,
+    /// Other faults of a study from which the system does not recover with this change either.
+    pub still_fails: Vec<Fault>,
+}
+
+impl Fix {
+    /// Each edit as `path = value`.
+    pub fn lines(&self) -> Vec<String> {
+        self.edits.iter().map(line).collect()
+    }
+}
+
+fn line(edit: &Edit) -> String {
+    match edit {
+        Edit::Set { path, value } if value.is_table() => format!("{path} = {}", entry::shown(value)),
+        edit => edit.to_string(),
+    }
 }
 
 /// One kind of change in growing steps; the first step that works is the fix.
@@ -168,27 +185,60 @@ fn times(call: Id, field: &str, ms: &[f64]) -> Vec<Ladder> {
     }]
 }
 
-fn verify(
+/// The median recovery time after a fault, if every run of the changed brief recovers.
+fn recovery_with(
     w: &System<'_>,
-    scenario: &Scenario,
     edits: &[Edit],
+    fault: &Fault,
     options: &Options,
     control: &Control<'_>,
-) -> Result<Option<Fix>, Error> {
+) -> Result<Option<f64>, Error> {
     let mut changed = w.written().clone();
     if brief::apply(&mut changed, edits).is_err() || changed == *w.written() {
         return Ok(None);
     }
     let w = System::new(&changed);
-    let Ok(experiment) = Experiment::new(&w, &Design::new(&w)?, &scenario.fault, options) else { return Ok(None) };
-    let Some(logs) = experiment.if_all_recover(options, &control.quiet())? else { return Ok(None) };
-    let (_, recovery_ms) = median(&experiment, &logs);
-    let line = |edit: &Edit| match edit {
-        Edit::Set { path, value } if value.is_table() => format!("{path} = {}", entry::shown(value)),
-        edit => edit.to_string(),
-    };
-    let text = edits.iter().map(line).collect::<Vec<_>>().join(", ");
-    Ok(Some(Fix { edits: edits.to_vec(), text, outcome: recovery_words(recovery_ms), recovery_ms }))
+    let Ok(experiment) = Experiment::new(&w, &Design::new(&w)?, fault, options) else { return Ok(None) };
+    Ok(experiment.if_all_recover(options, &control.quiet())?.map(|logs| median(&experiment, &logs).1))
+}
+
+/// The first of some changes with which every run recovers.
+fn first_that_works(
+    w: &System<'_>,
+    steps: &[Vec<Edit>],
+    fault: &Fault,
+    options: &Options,
+    control: &Control<'_>,
+) -> Result<Option<Fix>, Error> {
+    for edits in steps {
+        if let Some(recovery_ms) = recovery_with(w, edits, fault, options, control)? {
+            let text = edits.iter().map(line).collect::<Vec<_>>().join(" and ");
+            let (edits, outcome) = (edits.clone(), recovery_words(recovery_ms));
+            return Ok(Some(Fix { edits, text, outcome, recovery_ms, still_fails: Vec::new() }));
+        }
+    }
+    Ok(None)
+}
+
+/// Runs other faults with each fix, and puts the fixes first that hold for most of them.
+pub(super) fn try_against(
+    w: &System<'_>,
+    fixes: &mut [Fix],
+    faults: &[&Fault],
+    options: &Options,
+    control: &Control<'_>,
+) -> Result<(), Error> {
+    let total = fixes.len();
+    for (i, fix) in fixes.iter_mut().enumerate() {
+        for fault in faults {
+            if recovery_with(w, &fix.edits, fault, options, control)?.is_none() {
+                fix.still_fails.push((*fault).clone());
+            }
+        }
+        (control.progress)(i + 1, total);
+    }
+    fixes.sort_by_key(|fix| fix.still_fails.len());
+    Ok(())
 }
 
 /// Changes with which every run recovers, the smallest first; none if the scenario recovers already.
@@ -211,11 +261,9 @@ pub fn fixes(w: &System<'_>, scenario: &Scenario, options: &Options, control: &C
     let mut found = Vec::new();
     for (i, ladder) in ladders.iter().enumerate() {
         // More machines are worth a trial only as long as the list has room.
-        for edits in ladder.steps.iter().filter(|_| ladder.weight < 2 || found.len() < MOST_FIXES).collect::<Vec<_>>() {
-            if let Some(fix) = verify(w, scenario, edits, options, control)? {
-                found.push((ladder.weight, fix));
-                break;
-            }
+        if ladder.weight < 2 || found.len() < MOST_FIXES {
+            let fix = first_that_works(w, &ladder.steps, &scenario.fault, options, control)?;
+            found.extend(fix.map(|fix| (ladder.weight, fix)));
         }
         (control.progress)(i + 1, ladders.len());
     }
@@ -224,12 +272,8 @@ pub fn fixes(w: &System<'_>, scenario: &Scenario, options: &Options, control: &C
         let all: Vec<usize> = design.reached().collect();
         let everywhere = Candidates { stations: &all, ..candidates };
         let budgets = candidates.retrying().into_iter().map(|call| candidates.budget(call));
-        for edits in [everywhere.bounds(0.5), candidates.bounds(0.5).into_iter().chain(budgets).collect()] {
-            if let Some(fix) = verify(w, scenario, &edits, options, control)? {
-                found.push((1, fix));
-                break;
-            }
-        }
+        let steps = [everywhere.bounds(0.5), candidates.bounds(0.5).into_iter().chain(budgets).collect()];
+        found.extend(first_that_works(w, &steps, &scenario.fault, options, control)?.map(|fix| (1, fix)));
     }
     found.sort_by_key(|(weight, fix)| (*weight, fix.edits.len(), fix.recovery_ms as u64));
     Ok(found.into_iter().map(|(_, fix)| fix).take(MOST_FIXES).collect())

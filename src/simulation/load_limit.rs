@@ -2,9 +2,10 @@
 
 use super::build::Design;
 use super::experiment::Experiment;
+use super::fault::Fault;
 use super::options::{Control, Error, Options};
 use super::scenario::Scenario;
-use super::{amount, percent};
+use super::{about, amount, percent};
 use crate::system::System;
 
 /// The search covers loads from a 32nd of the present one to eight times as much.
@@ -35,6 +36,16 @@ impl LoadLimit {
             }
             (Some(load), None) => format!("It still recovers at {} requests/s, the highest load tried.", amount(load)),
             (Some(load), _) if load < self.present => format!("It recovers up to {} requests/s.", amount(load)),
+            (Some(load), _) if load < 1.005 * self.present => {
+                "This is the highest load at which it recovers.".to_owned()
+            }
+            (Some(load), _) if load >= 2.0 * self.present => {
+                format!(
+                    "It recovers up to {} requests/s, {} times this load.",
+                    amount(load),
+                    about(load / self.present)
+                )
+            }
             (Some(load), _) => {
                 let margin = percent(load / self.present - 1.0);
                 format!("It recovers up to {} requests/s, {margin} above this load.", amount(load))
@@ -43,15 +54,27 @@ impl LoadLimit {
     }
 }
 
-/// Doubles or halves the load until the verdict changes, then bisects. Each load is run with every seed.
+/// The highest load at which every run of a scenario recovers, to 3%.
 pub fn highest_load(
     w: &System<'_>,
     scenario: &Scenario,
     options: &Options,
     control: &Control<'_>,
 ) -> Result<LoadLimit, Error> {
-    let (design, present, fails) = (Design::new(w)?, scenario.load, scenario.verdict.fails());
-    let mut limit = LoadLimit { present, recovers: (!fails).then_some(present), fails: fails.then_some(present) };
+    let (present, fails) = (scenario.load, scenario.verdict.fails());
+    let known = LoadLimit { present, recovers: (!fails).then_some(present), fails: fails.then_some(present) };
+    narrowed(w, known, &scenario.fault, options, control)
+}
+
+/// Doubles or halves the load until the verdict changes, then bisects. Each load is run with every seed.
+fn narrowed(
+    w: &System<'_>,
+    mut limit: LoadLimit,
+    fault: &Fault,
+    options: &Options,
+    control: &Control<'_>,
+) -> Result<LoadLimit, Error> {
+    let (design, present) = (Design::new(w)?, limit.present);
     for step in 0..STEPS {
         let load = match (limit.recovers, limit.fails) {
             (Some(low), Some(high)) if high > low * ACCURACY => (low * high).sqrt(),
@@ -61,10 +84,32 @@ pub fn highest_load(
         };
         let options = Options { load: Some(crate::brief::units::significant(load)), ..options.clone() };
         // A load that is too small or too large to simulate ends the search.
-        let Ok(experiment) = Experiment::new(w, &design, &scenario.fault, &options) else { break };
+        let Ok(experiment) = Experiment::new(w, &design, fault, &options) else { break };
         let recovers = experiment.if_all_recover(&options, &control.quiet())?.is_some();
         *(if recovers { &mut limit.recovers } else { &mut limit.fails }) = options.load;
         (control.progress)(step + 1, STEPS);
     }
     Ok(limit)
+}
+
+/// The limit over scenarios that all recover, and the fault that decides it. `limit` is that of the first scenario.
+pub(super) fn lowest_limit<'a>(
+    w: &System<'_>,
+    mut limit: LoadLimit,
+    scenarios: &[&'a Scenario],
+    options: &Options,
+    control: &Control<'_>,
+) -> Result<(LoadLimit, Option<&'a Fault>), Error> {
+    let (design, mut deciding) = (Design::new(w)?, scenarios.first().map(|s| &s.fault));
+    for (i, scenario) in scenarios.iter().enumerate().skip(1) {
+        let at_limit = Options { load: limit.recovers, ..options.clone() };
+        let experiment = Experiment::new(w, &design, &scenario.fault, &at_limit).ok();
+        if experiment.map(|e| e.if_all_recover(&at_limit, control)).transpose()?.flatten().is_none() {
+            let known = LoadLimit { recovers: Some(limit.present), fails: limit.recovers, ..limit };
+            (limit, deciding) =
+                (narrowed(w, known, &scenario.fault, options, &control.quiet())?, Some(&scenario.fault));
+        }
+        (control.progress)(i + 1, scenarios.len());
+    }
+    Ok((limit, deciding.filter(|_| limit.fails.is_some())))
 }

@@ -2,9 +2,11 @@
 //!
 //! `build` turns a `System` into the plain model of `engine`, `effects` turns a fault into a plan, and `experiment` runs both.
 
+pub(crate) mod bars;
 mod build;
 mod catalogue;
 mod cause;
+mod collapse;
 mod effects;
 pub mod engine;
 mod experiment;
@@ -20,6 +22,7 @@ mod study;
 mod timeline;
 
 pub use catalogue::{default_faults, faults_for};
+pub(crate) use collapse::Collapse;
 pub use fault::{Fault, Kind, kinds_help};
 pub use fixes::{Fix, fixes};
 pub use load_limit::{LoadLimit, highest_load};
@@ -34,6 +37,12 @@ pub use timeline::{PartSeries, Timeline};
 pub(crate) fn amount(x: f64) -> String {
     use crate::brief::units::{show_number, significant};
     show_number(significant(x))
+}
+
+/// A measured rate or count with two significant digits, which is the accuracy of one run.
+pub(crate) fn about(x: f64) -> String {
+    let step = 10_f64.powf(x.max(1.0).log10().floor() - 1.0);
+    amount((x / step).round() * step)
 }
 
 /// A share in whole per cent.

@@ -3,8 +3,8 @@
 use super::build::Design;
 use super::catalogue::default_faults;
 use super::fault::Fault;
-use super::fixes::{Fix, fixes};
-use super::load_limit::{LoadLimit, highest_load};
+use super::fixes::{Fix, fixes, try_against};
+use super::load_limit::{LoadLimit, highest_load, lowest_limit};
 use super::options::{Control, Error, Options};
 use super::scenario::{Scenario, Verdict, simulate};
 use super::stability::StabilityMap;
@@ -25,8 +25,11 @@ pub struct Request {
 pub struct Study {
     /// The worst first; never empty.
     pub scenarios: Vec<Scenario>,
-    /// This and the next two belong to the first scenario.
+    /// The limit of the first scenario; if all recover, the lowest limit of any.
     pub load_limit: Option<LoadLimit>,
+    /// Of several faults with recovery, the one that sets the limit.
+    pub limiting_fault: Option<Fault>,
+    /// The fixes and the map belong to the first scenario.
     pub fixes: Vec<Fix>,
     pub map: Option<StabilityMap>,
     /// The notes of the first scenario, and the faults that were not simulated.
@@ -53,7 +56,7 @@ pub fn study(w: &System<'_>, request: &Request, control: &Control<'_>) -> Result
     let (faults, mut skipped) = if is_given { (request.faults.clone(), Vec::new()) } else { default_faults(w) };
     let budget = request.options.budget * (FULL_SCENARIOS / faults.len() as f64).clamp(0.1, 1.0);
     let options = &Options { budget, ..request.options.clone() };
-    let stages = faults.len() + 2 + usize::from(request.map);
+    let stages = faults.len() + 3 + usize::from(request.map);
     let (mut scenarios, mut refusal) = (Vec::new(), None);
     for (i, fault) in faults.iter().enumerate() {
         match stage(control, (i, stages), |control| simulate(w, fault, options, control)) {
@@ -76,12 +79,19 @@ pub fn study(w: &System<'_>, request: &Request, control: &Control<'_>) -> Result
     };
     let at = |later: usize| (faults.len() + later, stages);
     let limit = || stage(control, at(0), |control| highest_load(w, worst, options, control));
-    let load_limit = (!is_open(worst)).then(limit).transpose()?;
-    let fixes = stage(control, at(1), |control| fixes(w, worst, options, control))?;
+    let mut load_limit = (!is_open(worst)).then(limit).transpose()?;
+    let mut fixes = stage(control, at(1), |control| fixes(w, worst, options, control))?;
+    let failing: Vec<&Fault> = scenarios[1..].iter().filter(|s| s.verdict.fails()).map(|s| &s.fault).collect();
+    stage(control, at(2), |control| try_against(w, &mut fixes, &failing, options, control))?;
+    let (decided, mut limiting_fault): (Vec<&Scenario>, _) = (scenarios.iter().filter(|s| !is_open(s)).collect(), None);
+    if let Some(limit) = load_limit.filter(|_| !worst.verdict.fails() && decided.len() > 1) {
+        let (lowest, fault) = stage(control, at(2), |control| lowest_limit(w, limit, &decided, options, control))?;
+        (load_limit, limiting_fault) = (Some(lowest), fault.cloned());
+    }
     let mut map = request.map.then(|| StabilityMap::new(w, &worst.fault, options)).transpose()?;
     if let Some(map) = &mut map {
-        stage(control, at(2), |control| map.fill(w, options, control, &|_, _, _| {}))?;
+        stage(control, at(3), |control| map.fill(w, options, control, &|_, _, _| {}))?;
     }
     let notes = worst.notes.iter().cloned().chain(skipped).collect();
-    Ok(Study { scenarios, load_limit, fixes, map, notes })
+    Ok(Study { scenarios, load_limit, limiting_fault, fixes, map, notes })
 }

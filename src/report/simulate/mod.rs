@@ -7,6 +7,7 @@ use serde::Serialize;
 pub(crate) use text::lines;
 
 use crate::brief::Edit;
+use crate::simulation::bars::means;
 use crate::simulation::{Measured, PartSeries, Scenario, StabilityMap, Study};
 
 #[derive(Serialize)]
@@ -41,6 +42,7 @@ struct ScenarioReport<'a> {
 #[derive(Serialize)]
 struct Details<'a> {
     max_load_per_s: Option<f64>,
+    limiting_fault: Option<String>,
     fixes: Vec<VerifiedFix<'a>>,
     map: Option<Map<'a>>,
     timeline: Chart<'a>,
@@ -51,6 +53,7 @@ struct VerifiedFix<'a> {
     text: &'a str,
     edits: &'a [Edit],
     recovery_ms: f64,
+    still_fails: Vec<String>,
 }
 
 #[derive(Serialize)]
@@ -79,11 +82,6 @@ fn step_of(seconds: &[f64], steps: usize) -> usize {
     seconds.len().div_ceil(steps).max(1)
 }
 
-/// The mean of each step.
-fn means(seconds: &[f64], step: usize) -> Vec<f64> {
-    seconds.chunks(step).map(|chunk| chunk.iter().sum::<f64>() / chunk.len() as f64).collect()
-}
-
 fn chart(s: &Scenario) -> Chart<'_> {
     let (timeline, step) = (&s.timeline, step_of(&s.timeline.requests, 60));
     let steps = |seconds: &[f64]| means(seconds, step).into_iter().map(|x| (x * 10.0).round() / 10.0).collect();
@@ -105,11 +103,16 @@ fn map(map: &StabilityMap) -> Map<'_> {
 }
 
 pub(crate) fn report<'a>(file: &'a str, study: &'a Study) -> SimulateReport<'a> {
-    let fixes =
-        study.fixes.iter().map(|fix| VerifiedFix { text: &fix.text, edits: &fix.edits, recovery_ms: fix.recovery_ms });
+    let fixes = study.fixes.iter().map(|fix| VerifiedFix {
+        text: &fix.text,
+        edits: &fix.edits,
+        recovery_ms: fix.recovery_ms,
+        still_fails: fix.still_fails.iter().map(ToString::to_string).collect(),
+    });
     let worst = study.scenarios.first();
     let mut details = worst.map(|worst| Details {
         max_load_per_s: study.load_limit.and_then(|limit| limit.per_s()),
+        limiting_fault: study.limiting_fault.as_ref().map(ToString::to_string),
         fixes: fixes.collect(),
         map: study.map.as_ref().map(map),
         timeline: chart(worst),

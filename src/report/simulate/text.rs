@@ -2,22 +2,21 @@
 
 use unicode_width::UnicodeWidthStr;
 
-use super::{means, step_of};
+use super::step_of;
 use crate::brief::units::show_ms;
-use crate::simulation::{Scenario, StabilityMap, Study, amount};
-use crate::text::count;
+use crate::simulation::bars::{bars, bracket, means, peak};
+use crate::simulation::{Fault, Fix, Scenario, StabilityMap, Study, about, amount};
+use crate::text::{count, some_of};
 
 const WIDTH: usize = 80;
 const CELLS: usize = 40;
-/// The columns before a chart.
-const MARGIN: usize = 13;
 
 /// Prose as lines; all but the first begin with `indent`.
-fn wrapped(text: &str, indent: &str) -> Vec<String> {
+fn wrapped(text: &str, width: usize, indent: &str) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {
         match lines.last_mut() {
-            Some(line) if line.width() + word.width() < WIDTH => line.extend([" ", word]),
+            Some(line) if line.width() + word.width() < width => line.extend([" ", word]),
             Some(_) => lines.push(format!("{indent}{word}")),
             None => lines.push(word.to_owned()),
         }
@@ -29,20 +28,10 @@ fn padded(text: &str, width: usize) -> String {
     format!("{text}{}", " ".repeat(width.saturating_sub(text.width())))
 }
 
-/// Bars from 0 to `top`; a value that is not nearly zero has at least the lowest bar.
-fn bars(values: &[f64], top: f64) -> String {
-    const BARS: [char; 9] = [' ', '▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'];
-    let bar = |x: &f64| if *x <= top / 200.0 { 0 } else { ((x / top * 8.0).round() as usize).clamp(1, 8) };
-    values.iter().map(|x| BARS[bar(x)]).collect()
-}
-
 fn chart(s: &Scenario) -> Vec<String> {
     let (timeline, step) = (&s.timeline, step_of(&s.timeline.requests, CELLS));
     let Some(part) = timeline.part(&s.watch) else { return Vec::new() };
-    let peak = |values: &[f64]| values.iter().copied().fold(0.0, f64::max);
-    let at_end = |seconds: &[f64]| {
-        amount(means(&seconds[seconds.len().saturating_sub(20)..], 20).first().map_or(0.0, |x| x.round()))
-    };
+    let at_end = |seconds: &[f64]| about(peak(&means(&seconds[seconds.len().saturating_sub(20)..], 20)));
     let [requests, good, attempts, queue] =
         [&timeline.requests, &timeline.good, &part.attempts, &part.queue].map(|seconds| means(seconds, step));
     // Requests and attempts share a scale unless that would flatten one of them.
@@ -58,45 +47,65 @@ fn chart(s: &Scenario) -> Vec<String> {
         row("attempts", bars(&attempts, top_of_attempts), format!("{}/s{capacity}, {name}", at_end(&part.attempts))),
     ];
     if peak(&part.queue) >= 10.0 * s.scale {
-        lines.push(row("waiting", bars(&queue, peak(&queue)), format!("up to {}", amount(peak(&part.queue)))));
+        lines.push(row("waiting", bars(&queue, peak(&queue)), format!("up to {}", about(peak(&part.queue)))));
     }
-    let cell = |ms: f64| ms / 1000.0 / step as f64;
-    let from = cell(timeline.fault_ms.0) as usize;
-    let mark = match (cell(timeline.fault_ms.1).ceil() as usize).saturating_sub(from) {
-        0 | 1 => "^".to_owned(),
-        cells => format!("└{}┘", "─".repeat(cells - 2)),
-    };
-    let axis = format!("{}{mark} fault", " ".repeat(MARGIN + from));
-    lines.push(format!(
-        "{}  after {}",
-        padded(&axis, MARGIN + requests.len()),
-        show_ms(timeline.requests.len() as f64 * 1000.0)
-    ));
+    let axis = padded(&(bracket(timeline.fault_ms, step) + " fault"), requests.len());
+    lines.push(row("", axis, format!("after {}s", timeline.requests.len())));
     lines
 }
 
-/// Two columns; a long first one gets a line to itself.
+/// A long headline is broken between the fault and the outcome.
+fn headline(s: &Scenario) -> Vec<String> {
+    match s.headline.rsplit_once(": ").filter(|_| s.headline.width() > WIDTH) {
+        Some((fault, outcome)) => [wrapped(&format!("{fault}:"), WIDTH, ""), wrapped(outcome, WIDTH, "")].concat(),
+        None => vec![s.headline.clone()],
+    }
+}
+
+/// Two columns. The second goes to the next line behind a first one that is too long.
 fn columns(rows: &[(String, &str)]) -> Vec<String> {
     let room = WIDTH.saturating_sub(4 + rows.iter().map(|(_, right)| right.width()).max().unwrap_or(0));
-    let width = rows.iter().map(|(left, _)| left.width()).filter(|width| *width <= room).max().unwrap_or(room);
+    let fitting = rows.iter().filter(|(_, right)| !right.is_empty()).map(|(left, _)| left.width());
+    let width = fitting.filter(|width| *width <= room).max().unwrap_or(2);
     let mut lines = Vec::new();
     for (left, right) in rows {
-        if left.width() > width {
-            lines.extend(wrapped(left, "  ").iter().map(|line| format!("  {line}")));
-        }
-        lines.push(format!("  {}  {right}", padded(if left.width() > width { "" } else { left }, width)));
+        let fits = left.width() <= width;
+        lines.push(format!("  {}  {}", padded(left, width), if fits { right } else { "" }).trim_end().to_owned());
+        lines.extend((!fits && !right.is_empty()).then(|| format!("  {}  {right}", padded("", width))));
     }
     lines
+}
+
+/// One row for each edit of a fix, the last with the outcome.
+fn rows_of(fix: &Fix) -> Vec<(String, &str)> {
+    let mut lines = Vec::new();
+    for (i, edit) in fix.lines().iter().enumerate() {
+        let line = format!("{} {edit}", if i == 0 { "-" } else { "  and" });
+        match line.rsplit_once(", ").filter(|_| line.width() + 2 > WIDTH) {
+            Some((first, last)) => lines.extend([format!("{first},"), format!("      {last}")]),
+            None => lines.push(line),
+        }
+    }
+    let last = lines.len() - 1;
+    let row = |(i, line)| (line, if i == last { fix.outcome.as_str() } else { "" });
+    let mut rows: Vec<_> = lines.into_iter().enumerate().map(row).collect();
+    if !fix.still_fails.is_empty() {
+        let text = format!("but not if {}", some_of(fix.still_fails.iter().map(Fault::title), 2));
+        rows.extend(wrapped(&text, WIDTH - 4, "").iter().map(|line| (format!("  {line}"), "")));
+    }
+    rows
 }
 
 fn advice(study: &Study, worst: &Scenario) -> Vec<String> {
-    let limit = study.load_limit.map(|limit| limit.sentence()).unwrap_or_default();
-    let mut lines = [wrapped(&worst.cause, ""), wrapped(&limit, "")].concat();
+    let mut limit = study.load_limit.map(|limit| limit.sentence()).unwrap_or_default();
+    if let Some(fault) = &study.limiting_fault {
+        limit += &format!(" Above that, it does not recover if {}.", fault.title());
+    }
+    let mut lines = [wrapped(&worst.cause, WIDTH, ""), wrapped(&limit, WIDTH, "")].concat();
     if !study.fixes.is_empty() {
         let which = if study.fixes.len() == 1 { "this change" } else { "any one of these changes" };
         lines.extend([String::new(), format!("Every run recovers with {which}:")]);
-        let text = |fix: &crate::simulation::Fix| fix.text.clone();
-        lines.extend(columns(&study.fixes.iter().map(|fix| (text(fix), fix.outcome.as_str())).collect::<Vec<_>>()));
+        lines.extend(columns(&study.fixes.iter().flat_map(rows_of).collect::<Vec<_>>()));
     } else if worst.verdict.fails() {
         lines.push("None of the changes that were tried makes it recover.".to_owned());
     }
@@ -125,18 +134,18 @@ fn map(map: &StabilityMap) -> Vec<String> {
 /// Names in the lines are as the brief states them, so a terminal has to clean them.
 pub(crate) fn lines(study: &Study) -> Vec<String> {
     let Some((worst, others)) = study.scenarios.split_first() else { return Vec::new() };
-    let mut blocks = vec![wrapped(&worst.headline, ""), chart(worst), advice(study, worst)];
+    let mut blocks = vec![headline(worst), chart(worst), advice(study, worst)];
     blocks.extend(study.map.as_ref().map(map));
     if !others.is_empty() {
         let failing = others.iter().filter(|s| s.verdict.fails()).count();
         let rows: Vec<_> = others.iter().map(|s| (s.fault.title(), s.outcome.as_str())).collect();
         let head = match failing {
             0 => format!("{}:", count(others.len(), "other fault")),
-            _ => format!("{}, {failing} without recovery:", count(others.len(), "other fault")),
+            _ => format!("{} as designed, {failing} without recovery:", count(others.len(), "other fault")),
         };
         blocks.push([vec![head], columns(&rows)].concat());
     }
-    blocks.push(study.notes.iter().flat_map(|note| wrapped(note, "  ")).collect());
+    blocks.push(study.notes.iter().flat_map(|note| wrapped(note, WIDTH, "  ")).collect());
     blocks.retain(|block| !block.is_empty());
     blocks.join(&String::new())
 }

@@ -5,6 +5,7 @@ use super::stations::{gate_of, resource_gate};
 use crate::brief::{LimiterKind, Or, ResourceLimitKind, SkewKind, entry};
 use crate::simulation::engine::model::Dependency;
 use crate::system::fact::Show;
+use crate::system::facts::CallView;
 use crate::system::{Known, System};
 
 /// A setting that can affect recovery but is not modelled: its table, its field, and which values count.
@@ -61,14 +62,25 @@ fn default_of<T: Show>(known: &Known<T>) -> Option<String> {
     known.value.as_ref().filter(|_| known.origin.assumed()).map(|value| format!("{} = {}", known.at, value.shown()))
 }
 
+/// The calls that are made and have a policy.
+fn requested<'a>(w: &'a System<'a>, design: &'a Design) -> impl Iterator<Item = CallView<'a>> {
+    let is_made = |i: &usize| design.flow.lookups[*i] > 0.0 && design.model.calls[*i].dependency != Dependency::Message;
+    (0..design.calls.len()).filter(is_made).filter_map(|i| w.call(&design.calls[i]))
+}
+
+/// Whether a load, a timeout or a number of attempts is only a default.
+pub(in crate::simulation) fn guessed(w: &System<'_>, design: &Design) -> bool {
+    w.workloads().any(|x| x.rate_peak().origin.assumed())
+        || requested(w, design).any(|c| c.timeout().origin.assumed() || c.attempts().origin.assumed())
+}
+
 /// The defaults that can decide whether the system recovers, as `path = value`.
 pub(in crate::simulation) fn defaults(w: &System<'_>, design: &Design) -> Vec<String> {
     let mut all: Vec<_> = design.workloads.iter().filter_map(|id| default_of(&w.workload(id)?.rate_peak())).collect();
-    for ((id, call), lookups) in design.calls.iter().zip(&design.model.calls).zip(&design.flow.lookups) {
-        let Some(c) = w.call(id).filter(|_| *lookups > 0.0 && call.dependency != Dependency::Message) else { continue };
+    for c in requested(w, design) {
         let cancels = c.cancel_propagation().map(|cancels| cancels.to_string());
         let retry_on = c.retry_on().map(|on| format!("[{}]", on.shown()));
-        let retry_on = default_of(&retry_on).filter(|_| call.attempts > 1);
+        let retry_on = default_of(&retry_on).filter(|_| c.retry().attempts > 1);
         all.extend(
             [default_of(&cancels), default_of(&c.timeout()), default_of(&c.attempts()), retry_on].into_iter().flatten(),
         );

@@ -8,7 +8,7 @@ mod scale;
 mod stations;
 
 pub(super) use flow::Flow;
-pub(super) use gaps::{defaults, not_modelled};
+pub(super) use gaps::{defaults, guessed, not_modelled};
 
 use super::engine::model::{Model, NEVER, Use, Workload, time};
 use super::options::Error;

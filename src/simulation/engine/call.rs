@@ -332,11 +332,13 @@ impl Engine<'_> {
         }
         let job = &mut self.jobs[open.parent.slot];
         job.open_calls -= 1;
-        if !succeeded && call.dependency == Dependency::Hard {
-            self.decide(open.parent, Err(Failure::Unavailable));
-        } else if job.open_calls == 0 {
-            self.decide(open.parent, Ok(()));
-        }
+        let outcome = match job.open_calls {
+            _ if !succeeded && call.dependency == Dependency::Hard => Err(Failure::Unavailable),
+            0 => Ok(()),
+            _ => return,
+        };
+        // The answer to a user causes nothing further, so it needs no step.
+        if job.caller == Caller::User { self.answer(open.parent, outcome) } else { self.decide(open.parent, outcome) }
     }
 
     /// Withdraws the attempts that a call still has in flight, and frees it.

@@ -224,7 +224,6 @@ impl<'a> Engine<'a> {
             self.count(now, |tally| tally.requests += 1);
         }
         let replica = self.balance(workload.entry, traits);
-        // The entry works on a request however late it is, so the deadline is not a part of its job.
         let job = self.jobs.insert(Job::new(caller, replica, index, traits, now));
         self.deliver(job, true);
     }

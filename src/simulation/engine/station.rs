@@ -307,8 +307,7 @@ impl Engine<'_> {
                 Discipline::Fifo | Discipline::Codel { .. } => false,
             };
             let Some(handle) = self.dequeue(at, newest) else { return };
-            let job = &self.jobs[handle.slot];
-            if job.deadline <= self.now || model.drops_abandoned && job.caller == Caller::Gone {
+            if model.drops_abandoned && self.jobs[handle.slot].caller == Caller::Gone {
                 self.decide(handle, Err(Failure::Unavailable));
             } else {
                 self.start(handle);
@@ -322,11 +321,11 @@ impl Engine<'_> {
         job.state = State::Serving;
         let replica = &mut self.replicas[job.replica as usize];
         let mut mean = self.stations[replica.station].condition.service_time;
-        if mean == 0.0 {
-            return self.steps.push_back((Step::Worked, handle));
-        }
-        if job.caller == Caller::User {
-            mean *= self.model.workloads[job.workload as usize].entry_work;
+        match job.caller {
+            Caller::User if mean == 0.0 => return self.worked(handle),
+            _ if mean == 0.0 => return self.steps.push_back((Step::Worked, handle)),
+            Caller::User => mean *= self.model.workloads[job.workload as usize].entry_work,
+            _ => {}
         }
         replica.busy += 1;
         let work = mean * self.random.draw(&self.shapes[job.workload as usize]);
