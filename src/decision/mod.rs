@@ -13,6 +13,7 @@ mod missing;
 mod options;
 mod page;
 pub mod prose;
+mod recovery;
 mod risks;
 mod rollout_budget;
 mod sides;

@@ -21,7 +21,7 @@ const STEPS: usize = 8;
 /// The opening page in Markdown. `source` is the name of the brief, and `record` the path of the record relative to the
 /// document.
 pub fn opening(argument: &Argument<'_>, source: &str, record: &str) -> String {
-    let Argument { design, before, risks, fixes, inputs, options, .. } = argument;
+    let Argument { design, before, fixes, inputs, options, .. } = argument;
     let draft = design.is_draft();
     let lead = argument.lead();
     let mut parts = vec![title(design, draft), status(argument)];
@@ -44,7 +44,7 @@ pub fn opening(argument: &Argument<'_>, source: &str, record: &str) -> String {
         parts.extend(options.table(design));
     }
     let left = remaining_risks(argument);
-    parts.extend(main_risks(&left, risks));
+    parts.extend(main_risks(&left, argument, source));
     if draft {
         parts.extend(open_answers(design, source, if left.is_empty() { 5 } else { 3 }));
     } else {
@@ -188,21 +188,21 @@ fn is_lead(lead: Option<&Risk<'_>>, risk: &Risk<'_>) -> bool {
     lead.is_some_and(|lead| std::ptr::eq(lead, risk))
 }
 
-fn main_risks(left: &[&Risk<'_>], all: &[Risk<'_>]) -> Option<String> {
-    let told = left.iter().take(RISKS).enumerate().map(|(i, risk)| {
+fn main_risks(left: &[&Risk<'_>], argument: &Argument<'_>, source: &str) -> Option<String> {
+    let told = left.iter().take(RISKS).map(|risk| {
         let open = if risk.open() { " (open)" } else { "" };
-        let others = risk.same_elsewhere(all);
+        let others = risk.same_elsewhere(&argument.risks);
         let others = match others.len() {
             0 => String::new(),
             1 => format!(" {} has the same problem.", prose::names(&others, 3)),
             _ => format!(" {} have the same problem.", prose::names(&others, 3)),
         };
-        format!("{}. **{}{open}.** {}{others}", i + 1, capital(&risk.words.headline), risk.words.consequence)
-            .trim_end()
-            .to_owned()
+        format!("**{}{open}.** {}{others}", capital(&risk.words.headline), risk.words.consequence).trim_end().to_owned()
     });
-    let told: Vec<String> = told.collect();
-    (!told.is_empty()).then(|| format!("**Main risks**\n\n{}", told.join("\n")))
+    let mut told: Vec<String> = told.collect();
+    let chart = super::recovery::add_to(&mut told, left, argument, source).map(|chart| format!("\n\n{chart}"));
+    let told: Vec<String> = (1..).zip(told).map(|(i, text)| format!("{i}. {text}")).collect();
+    (!told.is_empty()).then(|| format!("**Main risks**\n\n{}{}", told.join("\n"), chart.unwrap_or_default()))
 }
 
 /// The action items with their owners.

@@ -348,7 +348,8 @@ fn a_change_of_the_brief_changes_the_lines_that_depend_on_it() {
         (Edit::set("service.orders.capacity", "3100/s"), &["**Decision needed.**", "**Inputs to confirm.**"]),
         (Edit::set("failure.node.stance", "tolerate_transparent"), &["- **`orders` has three replicas"]),
     ] {
-        let page = document(&changed(&demo, std::slice::from_ref(&edit)));
+        // The chart of the simulation follows every capacity.
+        let page = prose_of(&document(&changed(&demo, std::slice::from_ref(&edit))));
         let lines: Vec<&str> = page.lines().filter(|line| !before.lines().any(|old| old == *line)).collect();
         let unexpected: Vec<&&str> = lines.iter().filter(|l| !places.iter().any(|p| l.starts_with(p))).collect();
         assert!(!lines.is_empty() && unexpected.is_empty(), "{edit} changes {lines:#?}");

@@ -58,9 +58,10 @@ fn briefs() -> Vec<(String, Brief)> {
     all
 }
 
-/// The text without what the brief says itself, and without the steps of a counterexample.
+/// The text without what the brief says itself, and without the steps of a counterexample and charts.
 fn own_words(page: &str) -> String {
     let steps = |line: &&str| !line.contains("Client ") && !line.contains("Node ");
+    let page = crate::page::prose_of(page);
     let text: Vec<&str> = page.lines().filter(steps).collect();
     text.join("\n")
 }

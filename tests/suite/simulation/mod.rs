@@ -1,6 +1,7 @@
 //! The simulation: agreement with formulas, each mechanism, seeded properties, the command and the document.
 
 mod command;
+mod document;
 mod mechanisms;
 mod properties;
 mod search;

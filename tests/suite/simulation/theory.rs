@@ -97,10 +97,10 @@ fn the_system_recovers_only_below_the_metastable_threshold() {
 #[test]
 fn a_backlog_drains_with_the_spare_capacity() {
     let brief = with(&format!("{NO_TIMEOUT}workload.pages = {{ rate_peak = \"60/s\", deadline = \"2s\" }}"));
-    let scenario = simulated(&brief, "capacity:db,length=20s", &lasting(100, 10));
-    assert_covers(&scenario, |run| run.peak_queue, 60.0 * 20.0);
-    assert_covers(&scenario, |run| run.drain_ms.unwrap(), 1200.0 / 40.0 * 1000.0);
+    let scenario = simulated(&brief, "capacity:db,length=120s", &lasting(380, 10));
+    assert_covers(&scenario, |run| run.peak_queue, 60.0 * 120.0);
+    assert_covers(&scenario, |run| run.drain_ms.unwrap(), 7200.0 / 40.0 * 1000.0);
     // Requests are in time again at a backlog of 200, and the last bad interval ends 1 s later on average.
-    assert_covers(&scenario, |run| run.recovery_ms, 26_000.0);
-    assert!(scenario.cause.starts_with("db builds a backlog of 1"), "{}", scenario.cause);
+    assert_covers(&scenario, |run| run.recovery_ms, 176_000.0);
+    assert!(scenario.cause.starts_with("db builds a backlog of "), "{}", scenario.cause);
 }
