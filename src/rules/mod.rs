@@ -27,6 +27,7 @@ mod observability;
 mod out;
 mod overload;
 mod partitioning;
+mod paths;
 mod quorum;
 pub mod required;
 mod retries;

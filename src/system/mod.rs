@@ -15,6 +15,7 @@ pub(crate) mod gates;
 pub mod graph;
 pub(crate) mod hazards;
 pub(crate) mod held;
+mod instances;
 pub(crate) mod loss;
 mod managed;
 pub(crate) mod memo;

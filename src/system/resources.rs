@@ -15,6 +15,8 @@ pub(crate) struct Pool {
     pub at: FieldRef,
     pub size: f64,
     pub instances: Copies,
+    /// The instances that a rollout adds, and the inputs of that number.
+    pub surge: (f64, Provenance),
 }
 
 /// The instances that share a resource.
@@ -125,7 +127,10 @@ impl<'a> LimitView<'a> {
         }
         let pool = |c: &CallView<'a>| {
             let size = size(c)?;
-            Some(Pool { at: size.at, size: t.take(size)? as f64, instances: Copies::of_callers(c, t)? })
+            let (at, size, instances) = (size.at, t.take(size)? as f64, Copies::of_callers(c, t)?);
+            let mut inputs = Provenance::new();
+            let surge = c.caller()?.surge(instances.least as u64, &mut inputs).unwrap_or(0);
+            Some(Pool { at, size, instances, surge: (surge as f64, inputs) })
         };
         calls.iter().filter_map(pool).collect()
     }

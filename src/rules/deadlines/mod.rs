@@ -1,6 +1,7 @@
 //! Timeouts and deadlines along calls (DDL).
 
 mod attempts_too_long;
+mod callee_works_on;
 mod expired_messages;
 mod fit;
 mod healthy;
@@ -22,6 +23,7 @@ pub(super) const RULES: &[&Rule] = &[
     &not_propagated::RULE,
     &expired_messages::RULE,
     &timestamps::RULE,
+    &callee_works_on::RULE,
 ];
 
 /// Whether the caller waits for the response.

@@ -1,13 +1,17 @@
-//! The life of connections and instances: keep-alive, shutdown and probes (LIF).
+//! The life of connections and instances: keep-alive, shutdown, probes, rollouts and evictions (LIF).
 
 mod closed_connection;
 mod connect_timeout;
+mod disruption_budget;
 mod killed_at_start;
 mod killed_requests;
 mod liveness_dependency;
 mod outage;
 mod restart_before_unready;
+mod rollout_stops;
+mod shared_volume;
 mod stops_early;
+mod without_readiness;
 
 use super::Rule;
 use crate::rules::prelude::*;
@@ -21,6 +25,10 @@ pub(super) const RULES: &[&Rule] = &[
     &restart_before_unready::RULE,
     &killed_at_start::RULE,
     &connect_timeout::RULE,
+    &disruption_budget::RULE,
+    &rollout_stops::RULE,
+    &shared_volume::RULE,
+    &without_readiness::RULE,
 ];
 
 /// Time that a fix leaves between two limits, ms.

@@ -9,13 +9,15 @@ rule!("LIF-05" "restart-before-unready" Error Justified Outage, "a slow instance
 const STALLS: [FailureMode; 2] = [FailureMode::Overload, FailureMode::ProcessPause];
 
 fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
-    if s.stated().liveness().is_none() || s.stated().readiness().is_none() {
+    let (Some(liveness), Some(readiness)) = (s.stated().liveness(), s.stated().readiness()) else { return };
+    if readiness.enabled == Some(false) {
         return;
     }
     let mut t = out.trace();
     let both = t.num(s.liveness_after()).zip(t.num(s.readiness_after()));
     let Some((restart, unready)) = out.needed(both, rule, &s.at, &t) else { return };
-    if restart > unready {
+    // Different checks need not fail together, so equal times prove nothing.
+    if restart > unready || restart == unready && liveness.separate == Some(true) {
         return;
     }
     let lasts = |f: &FailureView<'_>| {
@@ -27,11 +29,12 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
         t.take(failure.mode());
     }
     out.report_at(if stall.is_some() { Severity::Error } else { Severity::Warn }, rule, &[&s.at], t, |finding| {
-        let text = format!(
-            "liveness restarts a slow instance after {}, but readiness stops its requests only after {}; the restart drops them",
-            seconds(restart),
-            seconds(unready)
-        );
+        let stops = if restart == unready {
+            "just as readiness stops its requests".to_owned()
+        } else {
+            format!("but readiness stops its requests only after {}", seconds(unready))
+        };
+        let text = format!("liveness restarts a slow instance after {}, {stops}; the restart drops them", seconds(restart));
         let later = round_span((3.0 * unready).max(1000.0), true);
         finding.about(text).fields(["liveness.after", "readiness.after"]).set(
             0,

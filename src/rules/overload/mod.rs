@@ -18,6 +18,7 @@ mod replica_load;
 mod shared_breaker;
 mod slow_consumers;
 mod stated_too_low;
+mod throttled_consumer;
 mod unbounded_queue;
 mod unknown_capacity;
 mod without_shedding;
@@ -46,6 +47,7 @@ pub(super) const RULES: &[&Rule] = &[
     &replica_load::RULE,
     &expiring_together::RULE,
     &idle_protection::RULE,
+    &throttled_consumer::RULE,
 ];
 
 /// Highest utilisation at the peak that a fix plans for.

@@ -118,7 +118,10 @@ impl Resource<'_> {
         let mut t = Provenance::new();
         let pools = self.l.pools(&mut t);
         let all: f64 = pools.iter().map(|p| p.size * p.instances.least).sum();
-        let Some(limit) = self.exceeded_by(all, &mut t) else {
+        // A deployment usually rolls out all callers together.
+        let rolling = all + pools.iter().map(|p| p.size * p.surge.0).sum::<f64>();
+        let always = self.exceeded_by(all, &mut t);
+        let Some(limit) = always.or_else(|| self.exceeded_by(rolling, &mut t)) else {
             let unknown = pools.iter().find(|p| p.instances.open.is_some())?;
             t.wait_for(unknown.instances.open?);
             let fit = counted(((self.limit * self.copies.least - all) / unknown.size).floor() + 1.0, "instance");
@@ -130,11 +133,19 @@ impl Resource<'_> {
             [one] => format!("{} with a pool of {}", counted(one.instances.least, "instance"), one.size),
             several => format!("the pools of {} calls", several.len()),
         };
-        let text = format!("{sum} can open {all} connections, but the limit is {limit}");
+        let text = if always.is_none() {
+            pools.iter().for_each(|p| t.extend(&p.surge.1));
+            format!("{sum} can open {all} connections, and {rolling} during a rollout, but the limit is {limit}")
+        } else if rolling > all {
+            format!("{sum} can open {all} connections, but the limit is {limit}; during a rollout {rolling}")
+        } else {
+            format!("{sum} can open {all} connections, but the limit is {limit}")
+        };
         // A measured use below the limit shows that the pools are not full today.
         let grows = self.l.peers().most > self.l.peers().now;
-        let mut found = self.shortage(error_if(self.peak_use().is_none() || grows), all * self.limit / limit, text, &t);
-        let smaller = |size: f64| (size * limit / all * 0.9).floor();
+        let severity = error_if(always.is_some() && (self.peak_use().is_none() || grows));
+        let mut found = self.shortage(severity, rolling * self.limit / limit, text, &t);
+        let smaller = |size: f64| (size * limit / rolling * 0.9).floor();
         found.repair = pools.iter().all(|p| smaller(p.size) >= 1.0).then(|| {
             let sizes: Vec<_> = pools.iter().map(|p| smaller(p.size).to_string()).collect();
             let edits = pools.iter().map(|p| set(&p.at, p.at.field, smaller(p.size) as i64));

@@ -39,6 +39,23 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
         (ms, true)
     } else if let Some(ms) = longer(&slow) {
         (ms, false)
+    } else if let Some(limit) = longer(&s.time_limit()) {
+        t.take(s.time_limit());
+        return out.report_at(error_if(doubles), rule, &[&q.at], t, |finding| {
+            // AWS recommends six times the timeout of a function, which leaves time for retries after throttling.
+            let (enough, seconds) = (Span::natural(6.0 * limit.get()), |time: Span| show_short(time.get() / 1000.0));
+            finding
+                .says(format!(
+                    "{} redelivers messages after {}s, but {} may work on one for {}s",
+                    q.id,
+                    seconds(visibility),
+                    s.id,
+                    seconds(limit)
+                ))
+                .fields(["visibility"])
+                .because(s.at.field("time_limit"))
+                .set(0, format!("visibility = {enough}"), "visibility", enough.to_string())
+        });
     } else if let Some((call, worst)) = slowest_call(q.world, &s, &mut t).filter(|(_, worst)| *worst > visibility.get())
     {
         let slows = |f: FailureView<'_>| {

@@ -9,6 +9,7 @@ mod hot_shard;
 mod hottest;
 mod last_shard;
 mod modulo;
+mod one_machine;
 mod rebuild;
 mod single_instance;
 mod survivors;
@@ -33,6 +34,7 @@ pub(super) const RULES: &[&Rule] = &[
     &full_shard::RULE,
     &single_instance::RULE,
     &full_nodes::RULE,
+    &one_machine::RULE,
 ];
 
 /// Highest utilisation of a shard or node at the peak.

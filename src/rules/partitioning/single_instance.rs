@@ -1,8 +1,7 @@
 //! PRT-11: requests depend on the only instance of a service.
 
-use foldhash::HashSet;
-
 use crate::rules::losses::Loss;
+use crate::rules::paths::on_request_paths;
 use crate::rules::prelude::*;
 
 rule!(
@@ -11,15 +10,11 @@ rule!(
 );
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
-    let mut seen = HashSet::default();
-    for x in w.workloads() {
-        for need in dependencies(w, &x).into_iter().flat_map(|needs| needs.services) {
-            let s = &need.service;
-            let own = !s.is_external() && *s.stated().role() != Some(ServiceRole::Client);
-            if own && *s.stated().replicas() == Some(1) && seen.insert(s.at) {
-                report(rule, &x, s, need.share, out);
-            }
-        }
+    if !w.services().any(|s| *s.stated().replicas() == Some(1)) {
+        return;
+    }
+    for (x, s, share) in on_request_paths(w).into_iter().filter(|(_, s, _)| *s.stated().replicas() == Some(1)) {
+        report(rule, &x, &s, share, out);
     }
 }
 
@@ -49,7 +44,13 @@ fn report(rule: &'static Rule, x: &WorkloadView<'_>, s: &ServiceView<'_>, share:
         };
         let effect = if loss.tolerated { "but its loss must be tolerated" } else { "so one lost machine is an outage" };
         let finding = finding.says(format!("{who} the only instance of {}, {effect}", s.id)).fields(["replicas"]);
-        let finding = finding.set(3, "run 2 instances, in different zones", "replicas", 2);
+        let finding = if *s.stated().exclusive_volume() == Some(true) {
+            finding.advise("move its data off the volume that only one machine can mount, then run 2 instances")
+        } else {
+            let mut edits = vec![set(&s.at, "replicas", 2)];
+            edits.extend((*s.stated().max_replicas() == Some(1)).then(|| set(&s.at, "max_replicas", 2)));
+            finding.fix(3, "run 2 instances, in different zones", edits)
+        };
         loss.accepted(s.world, finding, format!("accept that requests fail while {} is replaced", s.id))
     });
 }
