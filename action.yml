@@ -1,14 +1,23 @@
 name: dsbench check
-description: Check architecture briefs and annotate their lines.
+description: Check architecture briefs, or scan configuration files, and annotate their lines.
 inputs:
+  command:
+    description: check for briefs, or scan for the configuration of a system.
+    default: check
+  environment:
+    description: For scan, the environment to read where the files hold several.
+    default: ''
+  baseline:
+    description: A file with known findings, which do not fail the job.
+    default: ''
   paths:
-    description: Briefs, or folders with briefs, separated by spaces.
+    description: Files or folders, separated by spaces.
     default: .
   deny:
     description: Lowest severity that fails the job (error, warn or info).
     default: error
   design:
-    description: Judge the design alone, so that missing answers do not fail the job (true or false).
+    description: For check, judge the design alone, so that missing answers do not fail the job (true or false).
     default: 'false'
 runs:
   using: composite
@@ -30,11 +39,17 @@ runs:
       shell: bash
       # Without the interactive session, which a job cannot use.
       run: cargo install --locked --no-default-features --path "$GITHUB_ACTION_PATH" --root "$RUNNER_TEMP/dsbench"
-    - name: Check briefs
+    - name: Run dsbench
       shell: bash
       env:
+        COMMAND: ${{ inputs.command }}
         PATHS: ${{ inputs.paths }}
         DENY: ${{ inputs.deny }}
-        DESIGN: ${{ inputs.design == 'true' && '--design' || '' }}
-      # The paths are split into words: each names a brief or a folder.
-      run: '"$RUNNER_TEMP/dsbench/bin/dsbench" check --format github --deny "$DENY" $DESIGN $PATHS'
+        BASELINE: ${{ inputs.baseline }}
+        ENVIRONMENT: ${{ inputs.command == 'scan' && inputs.environment || '' }}
+        DESIGN: ${{ inputs.command == 'check' && inputs.design == 'true' && '--design' || '' }}
+      # The paths are split into words: each names a file or a folder.
+      run: |
+        case "$COMMAND" in check | scan) ;; *) echo "::error::command must be check or scan"; exit 2 ;; esac
+        "$RUNNER_TEMP/dsbench/bin/dsbench" "$COMMAND" --format github --deny "$DENY" $DESIGN \
+          ${BASELINE:+--baseline "$BASELINE"} ${ENVIRONMENT:+--env "$ENVIRONMENT"} $PATHS

@@ -1,3 +1,65 @@
-//! Speed.
+//! How the time of `dsbench scan` grows: with ten times the manifests, and with 50,000 files that are none.
 
-fn main() {}
+#![allow(clippy::unwrap_used, clippy::print_stdout)]
+
+use std::fs;
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::time::{Duration, Instant};
+
+/// Services that call three others and a database; every tenth has one pod and a route.
+fn manifests(folder: &Path, count: usize) {
+    for i in 0..count {
+        let variable = |name: &str, value: String| format!("        - {{name: {name}, value: \"{value}\"}}\n");
+        let calls =
+            (0..3).map(|k| variable(&format!("SVC_{k}_ADDR"), format!("svc-{}:80", (i * 3 + k + 1).min(count - 1))));
+        let pool = [variable("DB_HOST", format!("svc-{}", i / 50 * 50 + 49)), variable("DB_POOL", "5".into())];
+        let (image, variables) =
+            if i % 50 == 49 { ("postgres", String::new()) } else { ("svc", calls.chain(pool).collect()) };
+        let (replicas, kind) = if i % 10 == 0 { (1, "LoadBalancer") } else { (3, "ClusterIP") };
+        let text = format!(
+            "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: svc-{i}\nspec:\n  replicas: {replicas}\n  template:\n    \
+             metadata:\n      labels: {{app: svc-{i}}}\n    spec:\n      containers:\n      - image: {image}\n        env:\n\
+             {variables}---\napiVersion: v1\nkind: Service\nmetadata: {{name: svc-{i}}}\nspec:\n  type: {kind}\n  \
+             selector: {{app: svc-{i}}}\n  ports: [{{name: http, port: 80}}]\n"
+        );
+        fs::write(folder.join(format!("svc-{i}.yaml")), text).unwrap();
+    }
+}
+
+fn fastest(mut run: impl FnMut()) -> Duration {
+    let once = |_| {
+        let start = Instant::now();
+        run();
+        start.elapsed()
+    };
+    (0..5).map(once).min().unwrap()
+}
+
+fn scan(folder: &Path) -> Duration {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_dsbench"));
+    command.arg("scan").current_dir(folder).stdout(Stdio::null());
+    fastest(|| assert_eq!(command.status().unwrap().code(), Some(1)))
+}
+
+fn list(folder: &Path) -> usize {
+    let below = |entry: fs::DirEntry| if entry.file_type().unwrap().is_dir() { list(&entry.path()) } else { 1 };
+    fs::read_dir(folder).unwrap().flatten().map(below).sum()
+}
+
+fn main() {
+    let [small, large] = [300, 3_000].map(|count| {
+        let folder = tempfile::tempdir().unwrap();
+        manifests(folder.path(), count);
+        folder
+    });
+    let (few, many) = (scan(small.path()), scan(large.path()));
+    println!("300 manifests {few:.0?}, 3,000 manifests {many:.0?}: {:.1} times (goal: 15)", many.div_duration_f64(few));
+    for i in 0..50_000 {
+        let folder = small.path().join(format!("src/{}", i / 50));
+        fs::create_dir_all(&folder).unwrap();
+        fs::write(folder.join(format!("{i}.go")), "").unwrap();
+    }
+    let listing = fastest(|| assert!(list(small.path()) > 50_000));
+    println!("50,000 other files add {:.0?}; listing them takes {listing:.0?}", scan(small.path()).saturating_sub(few));
+}

@@ -1,12 +1,15 @@
 //! A repository often describes one system several times: for Kubernetes and for compose, with and without a mesh, once
-//! for each environment. One description is read, the largest.
+//! for each environment. One description is read: that for production, else the largest.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
+use super::address::addresses;
+use super::environment::{Standing, aside};
+use super::formats::compose::is_default_file as usual;
 use super::resources::{Remark, RemarkKind, Workload};
-use super::{Part, products};
+use super::{Part, Scope, products, render, roles};
 use crate::text::count;
 
 /// Namespace and name of each workload.
@@ -24,70 +27,92 @@ struct Description {
     starts: Starts,
     /// The folder of a compose project: of several files that each define the whole project, one is in use.
     project: Option<String>,
+    format: &'static str,
+    /// The workloads that are neither stores nor tools.
+    programs: usize,
 }
 
-/// Words in a path that mark it as not being the real deployment.
-const ASIDE: [&str; 19] = [
-    "old",
-    "legacy",
-    "deprecated",
-    "archive",
-    "test",
-    "tests",
-    "docs",
-    "example",
-    "examples",
-    "sample",
-    "samples",
-    "extras",
-    "training",
-    "tutorial",
-    "tutorials",
-    "staging",
-    "dev",
-    "development",
-    "local",
-];
+impl Description {
+    /// Whether it is a system by itself, so that only an address joins it with another description.
+    fn is_whole(&self) -> bool {
+        self.project.is_some() || self.format == "Helm"
+    }
 
-/// How many words of a path are in `ASIDE`.
-fn aside(path: &str) -> usize {
-    path.split(['/', '-', '_', '.']).filter(|word| ASIDE.contains(word)).count()
+    fn is_cloud(&self) -> bool {
+        matches!(self.format, "Terraform" | "CloudFormation")
+    }
+
+    fn shown(&self) -> &str {
+        render::source_of(&self.path).map_or(&self.path, |(folder, _)| folder)
+    }
+}
+
+/// The host names that some files define, and the others that they have an address of.
+#[derive(Default)]
+struct Names {
+    defined: HashSet<String>,
+    used: HashSet<String>,
+}
+
+impl Names {
+    fn add(&mut self, files: &BTreeSet<Arc<str>>, parts: &HashMap<&Arc<str>, Vec<&Part>>) {
+        let found = || files.iter().filter_map(|file| parts.get(file)).flatten().map(|part| &part.found);
+        self.defined.extend(found().flat_map(|found| &found.hosts).map(|host| host.name.name.clone()));
+        let texts =
+            found().flat_map(|f| f.workloads.iter().flat_map(|w| &w.texts).chain(f.maps.iter().flat_map(|m| &m.texts)));
+        for text in texts {
+            addresses(&text.text, |address| {
+                if address.sure || super::calls::names_a_host(&text.name) {
+                    self.used.extend(address.host.split('.').next().map(ToOwned::to_owned));
+                }
+            });
+        }
+    }
+
+    fn needs(&self, other: &Self) -> bool {
+        self.used.iter().any(|host| !self.defined.contains(host) && other.defined.contains(host))
+    }
 }
 
 fn folder(file: &str) -> &str {
     file.rsplit_once('/').map_or("", |(folder, _)| folder)
 }
 
-/// Whether `docker compose up` reads the file by default.
-fn usual(file: &str) -> bool {
-    let name = file.rsplit('/').next().unwrap_or(file);
-    matches!(name.split_once('.'), Some(("compose" | "docker-compose", "yaml" | "yml")))
-}
-
 /// Keeps one description of each workload and reports the others in one remark. `given` files are always kept.
-pub(super) fn choose(mut parts: Vec<Part>, given: &HashSet<&str>, remarks: &mut Vec<Remark>) -> Vec<Part> {
-    let all = descriptions(&parts);
-    let names = |compose: bool| -> HashSet<&str> {
-        all.iter()
-            .filter(|d| d.project.is_some() == compose)
-            .flat_map(|d| d.starts.iter().map(|(_, name)| name.as_str()))
-            .collect()
-    };
+pub(super) fn choose(
+    mut parts: Vec<Part>,
+    given: &HashSet<&str>,
+    wanted: Option<&str>,
+    scope: &mut Scope,
+    remarks: &mut Vec<Remark>,
+) -> Vec<Part> {
+    let all = descriptions(&parts, given);
     // Compose files are mostly for the machine of a developer.
-    let cluster_first = 2 * names(false).len() >= names(true).len();
+    let largest = all.iter().filter(|d| d.project.is_some()).map(|d| d.programs).max().unwrap_or(0);
+    let deployed = all.iter().filter(|d| d.project.is_none() && aside(&d.path) == 0);
+    let cluster_first = 2 * deployed.map(|d| d.programs).sum::<usize>() >= largest;
     let mut order: Vec<&Description> = all.iter().collect();
     let named = |d: &Description| d.files.iter().any(|file| given.contains(&**file));
-    order.sort_by_key(|d| {
+    order.sort_by_cached_key(|d| {
         (
             !named(d),
             d.project.is_some() == cluster_first,
             aside(&d.path),
+            d.programs == 0,
+            d.files.iter().map(|file| Standing::of(file, wanted)).min(),
             !d.files.iter().any(|file| usual(file)),
             Reverse(d.starts.len()),
             d.path.matches('/').count(),
-            d.path.as_str(),
+            // `production` comes before its variant `production-eu`.
+            d.path.trim_end_matches(|c| c != '/').len(),
+            d.path.clone(),
         )
     });
+    let mut by_file: HashMap<&Arc<str>, Vec<&Part>> = HashMap::new();
+    for part in &parts {
+        by_file.entry(&part.place.file).or_default().push(part);
+    }
+    let (any_whole, mut names) = (all.iter().any(Description::is_whole), Names::default());
     let mut taken: HashMap<&str, Vec<&str>> = HashMap::new();
     let mut projects: BTreeSet<Option<&str>> = BTreeSet::new();
     let (mut kept, mut others): (Vec<&Description>, Vec<&Description>) = (Vec::new(), Vec::new());
@@ -104,7 +129,17 @@ pub(super) fn choose(mut parts: Vec<Part>, given: &HashSet<&str>, remarks: &mut 
         };
         // Workloads among examples and tests are not part of the system.
         let beside = kept.first().is_some_and(|k| aside(&k.path) < aside(&one.path));
-        if !named(one) && (apart || beside || 2 * one.starts.iter().filter(again).count() > one.starts.len()) {
+        // Resources of a cloud complement a cluster.
+        let unrelated = kept.iter().find(|k| !k.is_cloud()).is_some_and(|first| {
+            (first.is_whole() || one.is_whole()) && !one.is_cloud() && {
+                let mut own = Names::default();
+                own.add(&one.files, &by_file);
+                !own.needs(&names) && !names.needs(&own)
+            }
+        });
+        if !named(one)
+            && (apart || beside || unrelated || 2 * one.starts.iter().filter(again).count() > one.starts.len())
+        {
             others.push(one);
             continue;
         }
@@ -112,8 +147,13 @@ pub(super) fn choose(mut parts: Vec<Part>, given: &HashSet<&str>, remarks: &mut 
             taken.entry(name).or_default().push(space);
         }
         projects.insert(one.project.as_deref());
+        if any_whole {
+            names.add(&one.files, &by_file);
+        }
         kept.push(one);
     }
+    scope.parts = kept.iter().map(|d| (d.shown().to_owned(), d.format)).collect();
+    scope.others.extend(others.iter().map(|d| d.shown().to_owned()));
     let out: HashSet<&Arc<str>> = others.iter().flat_map(|d| &d.files).collect();
     // Settings belong to the workloads in the same folder.
     let home: HashSet<&str> = kept.iter().flat_map(|d| &d.files).map(|file| folder(file)).collect();
@@ -125,13 +165,18 @@ pub(super) fn choose(mut parts: Vec<Part>, given: &HashSet<&str>, remarks: &mut 
             at_home.insert(part.defines.clone());
         }
     }
+    let left: HashSet<String> = out.iter().map(|file| folder(file).to_owned()).collect();
     let usual = kept.first().map_or(usize::MAX, |d| aside(&d.path));
     let elsewhere = |part: &Part| {
         let again =
             defined.get(&part.defines).is_some_and(|hashes| hashes.len() > 1) && at_home.contains(&part.defines);
         // An autoscaler among examples is not the one that runs.
-        let apart = !part.defines.is_empty() && aside(folder(&part.place.file)) > usual;
-        (again || apart) && !home.contains(folder(&part.place.file)) && !given.contains(&*part.place.file)
+        let file = &part.place.file;
+        let apart = !part.defines.is_empty() && aside(file) > usual;
+        let by_name = apart && aside(file) > aside(folder(file));
+        // The budgets and routes of another description apply to its own workloads.
+        let foreign = left.contains(folder(&part.place.file)) && !part.defines.is_empty();
+        (by_name || (again || apart || foreign) && !home.contains(folder(file))) && !given.contains(&**file)
     };
     if let Some(first) = kept.first().filter(|_| !others.is_empty()) {
         let more = if others.len() > 1 { format!(" and {} more", others.len() - 1) } else { String::new() };
@@ -140,7 +185,8 @@ pub(super) fn choose(mut parts: Vec<Part>, given: &HashSet<&str>, remarks: &mut 
             what: count(others.len(), "other description"),
             text: format!(
                 "{}{more}: {} was read instead. To read another one, give only its path",
-                others[0].path, first.path
+                others[0].shown(),
+                first.shown()
             ),
             question: None,
         });
@@ -150,7 +196,7 @@ pub(super) fn choose(mut parts: Vec<Part>, given: &HashSet<&str>, remarks: &mut 
     parts
 }
 
-fn descriptions(parts: &[Part]) -> Vec<Description> {
+fn descriptions(parts: &[Part], given: &HashSet<&str>) -> Vec<Description> {
     // A compose file sees the services of those that it includes.
     let included: HashMap<&str, &str> =
         parts.iter().flat_map(|p| &p.found.included).map(|(part, whole)| (part.as_str(), whole.as_str())).collect();
@@ -169,7 +215,20 @@ fn descriptions(parts: &[Part]) -> Vec<Description> {
             let mut starts = starts(files.iter().flat_map(|(_, all)| all).copied());
             starts.sort_unstable();
             starts.dedup();
+            let workloads = || files.iter().flat_map(|(_, all)| all);
+            let is_program = |w: &&&Workload| roles::counts(w) && super::stores::product(w).is_none();
+            let programs = workloads().filter(is_program).map(|w| &w.name.name).collect::<HashSet<_>>().len();
+            let cloud = workloads().any(|w| w.labels.iter().any(|(key, _)| key == "dsbench/platform"));
+            let format = match render::source_of(files[0].0) {
+                Some((_, format)) => format,
+                None if compose => "Docker compose",
+                None if cloud && files[0].0.contains(".tf") => "Terraform",
+                None if cloud => "CloudFormation",
+                None => "Kubernetes",
+            };
             out.push(Description {
+                format,
+                programs,
                 path: path.to_owned(),
                 files: files.iter().map(|(file, _)| (*file).clone()).collect(),
                 starts,
@@ -181,11 +240,17 @@ fn descriptions(parts: &[Part]) -> Vec<Description> {
             // The shortest name comes first: `compose.yaml` before `compose.override.yaml`.
             files.sort_by_key(|(file, _)| (!usual(file), file.len(), *file));
             let first = files[0].1.clone();
+            let (base, usually) = (files[0].0, aside(files[0].0));
+            // A file for development or tests is added only on request.
+            let adds = |file: &Arc<str>| file == base || aside(file) <= usually || given.contains(&**file);
             let (layers, variants): (Vec<_>, Vec<_>) =
-                std::mem::take(&mut files).into_iter().partition(|(_, all)| !replaces(&first, all));
+                std::mem::take(&mut files).into_iter().partition(|(file, all)| adds(file) && !replaces(&first, all));
             files = layers;
             variants
         } else {
+            // Files for another environment may lie in the same folder, and name their workloads differently.
+            let least = files.iter().map(|(file, _)| aside(file)).min().unwrap_or(0);
+            let elsewhere: Vec<_> = files.extract_if(.., |(file, _)| aside(file) > least).collect();
             let mut seen = HashSet::new();
             let again = files.iter().any(|(_, all)| {
                 let starts = starts(all.iter().copied());
@@ -193,7 +258,7 @@ fn descriptions(parts: &[Part]) -> Vec<Description> {
                 seen.extend(starts);
                 again
             });
-            if again { std::mem::take(&mut files) } else { Vec::new() }
+            if again { [std::mem::take(&mut files), elsewhere].concat() } else { elsewhere }
         };
         match files.as_slice() {
             [] => {}
@@ -207,9 +272,11 @@ fn descriptions(parts: &[Part]) -> Vec<Description> {
     out
 }
 
-/// Namespace and name of some workloads. Any project may have a `db`, so stores count only if nothing else runs.
+/// Namespace and name of some workloads. Any project may have a `db`, so stores and tools count only if nothing else runs.
 fn starts<'w>(all: impl Iterator<Item = &'w Workload> + Clone) -> Starts {
-    let store = |w: &Workload| w.store.is_some() || w.images.iter().any(|image| products::store(image).is_some());
+    let store = |w: &Workload| {
+        w.store.is_some() || w.images.iter().any(|image| products::store(image).is_some()) || !roles::counts(w)
+    };
     let only_stores = all.clone().all(store);
     let name = |w: &Workload| {
         let space = if w.layered { String::new() } else { w.name.space.clone() };

@@ -9,10 +9,11 @@ use super::products;
 use super::resources::{Link, Name, Resources, Text};
 use super::secrets::{names_a_secret, public, without_users};
 use super::source::Place;
+use super::variables::Sets;
 use crate::brief::{Confidence, to_id};
 
 /// Variables that hold the address of a host without a port.
-fn names_a_host(variable: &str) -> bool {
+pub(super) fn names_a_host(variable: &str) -> bool {
     let variable = variable.to_ascii_uppercase();
     ["HOST", "HOSTNAME", "ADDR", "ADDRESS", "SERVER", "SERVERS", "URL", "URI", "ENDPOINT", "BROKERS"]
         .iter()
@@ -36,10 +37,8 @@ pub struct Open {
 
 pub fn calls(found: &Resources, system: &mut System) -> Open {
     let mut open = Open::default();
-    let maps: HashMap<&str, Vec<usize>> = found.maps.iter().enumerate().fold(HashMap::new(), |mut all, (i, map)| {
-        all.entry(map.name.name.as_str()).or_default().push(i);
-        all
-    });
+    let sets = Sets::new(found);
+    let sockets = sockets(found, system);
     let mut links: HashMap<usize, Vec<(usize, &Link)>> = HashMap::new();
     for link in &found.links {
         if let (Some(from), Some(to)) = (system.party(&link.from), system.party(&link.to)) {
@@ -110,33 +109,21 @@ pub fn calls(found: &Resources, system: &mut System) -> Open {
                 });
             };
             let files = settings.get(&from).filter(|_| i == 0).into_iter().flatten().copied();
-            for text in workload.texts.iter().chain(files) {
+            for text in files {
                 read(text, &text.name, text.trust, false);
             }
-            for used in &workload.uses {
-                let mut has = used.key.is_none();
-                for map in maps.get(used.map.as_str()).into_iter().flatten().map(|i| &found.maps[*i]) {
-                    if !map.name.near(&workload.name) {
-                        continue;
-                    }
-                    for text in &map.texts {
-                        match &used.key {
-                            Some((key, name)) if *key == text.name => {
-                                has = true;
-                                read(text, name, used.trust, map.secret);
-                            }
-                            None => read(text, &text.name, used.trust, map.secret),
-                            Some(_) => {}
-                        }
-                    }
-                }
-                // A cluster may hold maps that are in no file; compose takes what its folder gives.
-                if let Some((_, name)) = used
-                    .key
-                    .as_ref()
-                    .filter(|(_, name)| !has && workload.layered && names_a_host(name) && !no_call(name))
-                {
+            for seen in sets.seen_by(workload) {
+                read(seen.text, seen.name, seen.trust, seen.secret);
+            }
+            // A cluster may hold maps that are in no file; compose takes what its folder gives.
+            for used in workload.uses.iter().filter(|used| workload.layered && !sets.has(workload, used)) {
+                if let Some((_, name)) = used.key.as_ref().filter(|(_, name)| names_a_host(name) && !no_call(name)) {
                     open.variables.push((name.clone(), system.services[from].id.clone(), used.place.clone()));
+                }
+            }
+            for mount in workload.mounts.iter().filter(|_| system.services[from].store.is_none()) {
+                if let Some(to) = sockets.get(&(&workload.name.space, &mount.source)) {
+                    add(*to, &mount.place, None, Confidence::Med);
                 }
             }
         }
@@ -146,7 +133,8 @@ pub fn calls(found: &Resources, system: &mut System) -> Open {
         }
         // A start order says little about calls, but a service that waits for a store uses it.
         for (name, place) in workloads.flat_map(|w| &w.after) {
-            if let Some(to) = system.find(name).filter(|to| !any || system.services[*to].store.is_some()) {
+            let may_call = !any && system.services[from].store.is_none();
+            if let Some(to) = system.find(name).filter(|to| may_call || system.services[*to].store.is_some()) {
                 add(to, place, None, Confidence::Low);
             }
         }
@@ -161,11 +149,26 @@ pub fn calls(found: &Resources, system: &mut System) -> Open {
     open
 }
 
+/// The store behind each volume that holds its socket, by namespace and name.
+fn sockets<'r>(found: &'r Resources, system: &System) -> HashMap<(&'r String, &'r String), usize> {
+    let mut out = HashMap::new();
+    for (i, service) in system.services.iter().enumerate().filter(|(_, s)| s.store.is_some()) {
+        for workload in service.workloads.iter().map(|w| &found.workloads[*w]) {
+            let holds = |target: &str| target.contains("/run/") || target.contains("sock");
+            let mounts =
+                workload.mounts.iter().filter(|mount| holds(&mount.target) && !mount.source.contains("docker"));
+            out.extend(mounts.map(|mount| ((&workload.name.space, &mount.source), i)));
+        }
+    }
+    out
+}
+
 /// Assigns each store without a caller to the service that it is named after.
 fn guess(system: &mut System) {
     let mut found = Vec::new();
+    let called: HashSet<usize> = system.calls.iter().map(|c| c.to).collect();
     for (to, store) in system.services.iter().enumerate().filter(|(_, s)| s.store.is_some()) {
-        if system.calls.iter().any(|c| c.to == to) {
+        if called.contains(&to) {
             continue;
         }
         let Some(owner) = products::owner_of(&store.id) else { continue };

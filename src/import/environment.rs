@@ -76,6 +76,60 @@ pub fn named(file: &str) -> Option<&str> {
     in_name()
 }
 
+/// How well a path fits the system that counts, the best first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Standing {
+    Wanted,
+    Production,
+    /// It names no environment.
+    Plain,
+    /// Another environment, an example or a test.
+    Aside,
+}
+
+const PRODUCTION: [&str; 4] = ["prod", "production", "prd", "live"];
+
+/// Words in a path that mark it as not being the real deployment.
+const ASIDE: &str = "old legacy deprecated archive archived test tests testing docs doc example examples sample samples \
+    extras training tutorial tutorials staging stage stg dev develop development local qa uat sandbox preprod nonprod \
+    preview e2e ci hack demo benchmark benchmarks debug devcontainer minikube contrib";
+
+/// Words that say nothing beside one of `ASIDE`: `test-data`, `dev-env`.
+const GENERIC: &str = "app apps data env cluster setup stack deploy deployment manifests k8s config configs compose infra \
+    values environment resources";
+
+/// Whether the name of a folder or file marks it as not being the real deployment. `test-results` may be a product.
+fn is_aside(name: &str) -> bool {
+    let among = |list: &str, word: &str| list.split_whitespace().any(|one| one == word);
+    name.to_ascii_lowercase().split('.').any(|part| {
+        let words: Vec<&str> = part.split(['-', '_']).map(|word| word.trim_end_matches(char::is_numeric)).collect();
+        let before_production = words.windows(2).any(|pair| matches!(pair, ["pre" | "non", "prod" | "production"]));
+        before_production || words.iter().rfind(|word| !among(GENERIC, word)).is_some_and(|word| among(ASIDE, word))
+    })
+}
+
+/// How many names in a path mark it as not being the real deployment.
+pub(super) fn aside(path: &str) -> usize {
+    path.split('/').filter(|name| is_aside(name)).count()
+}
+
+impl Standing {
+    pub(crate) fn of(path: &str, wanted: Option<&str>) -> Self {
+        let words = || path.split(['/', '-', '_', '.']);
+        let production = aside(path) == 0 && words().any(|word| PRODUCTION.contains(&word));
+        let is_named = |name: &str| {
+            let ends = |part: &str| part.strip_suffix(name).is_some_and(|rest| rest.is_empty() || rest.ends_with('-'));
+            path.split(['/', '.']).any(ends) || words().any(|word| word == name)
+        };
+        match wanted {
+            Some(name) if is_named(name) || production && PRODUCTION.contains(&name) => Self::Wanted,
+            None if production => Self::Production,
+            _ if production || aside(path) > 0 => Self::Aside,
+            _ => Self::Plain,
+        }
+    }
+}
+
 /// Keeps the parts of one environment, and those that hold for all.
 pub(super) fn choose(parts: &mut Vec<Part>, wanted: Option<&str>, remarks: &mut Vec<Remark>) {
     let known: BTreeSet<&Environment> = parts.iter().filter_map(|p| p.environment.as_ref()).collect();

@@ -9,6 +9,7 @@ use super::report::listed;
 use super::resources::{About, Behind, Host, InUse, Name, Party, Port, Remark, RemarkKind, Resources, Workload};
 use super::roles::leave_out;
 use super::source::Place;
+use super::stores;
 use crate::brief::{Confidence, StoreProduct, to_id};
 
 /// The system in the files, with the ids of the brief.
@@ -16,8 +17,8 @@ use crate::brief::{Confidence, StoreProduct, to_id};
 pub struct System {
     pub services: Vec<Service>,
     pub calls: Vec<Call>,
-    /// The service that requests from outside reach first.
-    pub entry: Option<(usize, Place)>,
+    /// The services that requests from outside reach first, the main one in front.
+    pub entries: Vec<(usize, Place, Confidence)>,
     /// The service of each host name and workload name.
     names: HashMap<String, Vec<(String, usize)>>,
     /// The service of each settings file and folder.
@@ -221,7 +222,8 @@ pub fn join(found: &mut Resources) -> System {
 
 /// One question for all variables that hold an address and have no value.
 fn empty(variables: Vec<(String, String, Place)>, system: &System, remarks: &mut Vec<Remark>) {
-    let known = |(_, service, _): &(_, String, _)| system.services.iter().any(|s| s.id == *service);
+    let ids: HashSet<&String> = system.services.iter().map(|s| &s.id).collect();
+    let known = |(_, service, _): &(_, String, _)| ids.contains(service);
     let mut once = HashSet::new();
     let open = variables.into_iter().filter(|v| known(v) && once.insert(v.0.clone()));
     let open: Vec<(String, String, Place)> = open.collect();
@@ -244,7 +246,8 @@ fn empty(variables: Vec<(String, String, Place)>, system: &System, remarks: &mut
 
 /// One question for all hosts that services have addresses of and that no file starts.
 fn absent(unknown: BTreeMap<String, String>, system: &System, remarks: &mut Vec<Remark>) {
-    let known = |caller: &String| system.services.iter().any(|s| s.id == *caller);
+    let ids: HashSet<&String> = system.services.iter().map(|s| &s.id).collect();
+    let known = |caller: &String| ids.contains(caller);
     let open: Vec<(String, String)> = unknown.into_iter().filter(|(_, caller)| known(caller)).collect();
     let Some((first, caller)) = open.first() else { return };
     let path = format!("service.{}", to_id(first));
@@ -294,7 +297,7 @@ fn backing(found: &Resources) -> Vec<Vec<usize>> {
     found.hosts.iter().enumerate().map(|(i, host)| direct[aliased(host).unwrap_or(i)].clone()).collect()
 }
 
-/// Workloads that share a host form one service.
+/// Workloads that share a host form one service, and so does a primary with its read replicas.
 fn group(behind: &[Vec<usize>], workloads: &[Workload]) -> Vec<Vec<usize>> {
     fn top(group: &mut [usize], mut i: usize) -> usize {
         while group[i] != i {
@@ -304,7 +307,8 @@ fn group(behind: &[Vec<usize>], workloads: &[Workload]) -> Vec<Vec<usize>> {
         i
     }
     let mut group: Vec<usize> = (0..workloads.len()).collect();
-    for pair in behind.iter().flat_map(|all| all.windows(2)) {
+    let followers = stores::followers(workloads);
+    for pair in behind.iter().flat_map(|all| all.windows(2)).chain(followers.iter().map(|pair| &pair[..])) {
         let (a, b) = (top(&mut group, pair[0]), top(&mut group, pair[1]));
         group[a.max(b)] = a.min(b);
     }
@@ -312,7 +316,11 @@ fn group(behind: &[Vec<usize>], workloads: &[Workload]) -> Vec<Vec<usize>> {
     for i in (0..workloads.len()).filter(|i| !workloads[*i].job) {
         groups.entry(top(&mut group, i)).or_default().push(i);
     }
-    groups.into_values().collect()
+    let mut groups: Vec<Vec<usize>> = groups.into_values().collect();
+    for group in &mut groups {
+        group.sort_by_key(|w| stores::follows(&workloads[*w]));
+    }
+    groups
 }
 
 /// The display name of a service: the host that leads to most of its workloads; on a tie, the one named like a
@@ -321,7 +329,9 @@ fn known_as<'r>(found: &'r Resources, service: &Service, hosts: &[usize], behind
     let of = |w: &usize| &found.workloads[*w].name;
     let usual = |h: &&usize| {
         let host = &found.hosts[**h];
-        !matches!(host.behind, Behind::Alias(_)) && !host.name.name.ends_with("-metrics")
+        let technical = ["-metrics", "-headless", "-hl"].iter().any(|end| host.name.name.ends_with(end));
+        let of_replicas = behind[**h].iter().any(|w| stores::follows(&found.workloads[*w]));
+        !matches!(host.behind, Behind::Alias(_)) && !technical && !of_replicas
     };
     let best = hosts.iter().filter(usual).min_by_key(|h| {
         let name = &found.hosts[**h].name;
@@ -331,7 +341,7 @@ fn known_as<'r>(found: &'r Resources, service: &Service, hosts: &[usize], behind
     let best = best.map(|h| &found.hosts[*h].name);
     let cluster = service.workloads.iter().find(|w| found.workloads[**w].store.is_some()).map(of);
     match (best, cluster) {
-        (Some(host), Some(cluster)) if host.name.starts_with(&cluster.name) => cluster,
+        (Some(host), Some(cluster)) if host.name.starts_with(&cluster.name) || host.name.contains('.') => cluster,
         (Some(host), _) => host,
         (None, _) => of(&service.workloads[0]),
     }
@@ -379,7 +389,7 @@ impl System {
             }
             _ => false,
         });
-        self.entry = self.entry.take().and_then(|(i, place)| Some((places[i]?, place)));
+        self.entries.retain_mut(|(i, ..)| places[*i].map(|new| *i = new).is_some());
         for files in [&mut self.files, &mut self.shared] {
             files.retain_mut(|(_, i)| places[*i].map(|new| *i = new).is_some());
         }

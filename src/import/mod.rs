@@ -20,6 +20,7 @@
 pub mod address;
 mod alternatives;
 mod calls;
+mod connections;
 pub mod doc;
 pub mod environment;
 mod expand;
@@ -34,19 +35,22 @@ mod owners;
 pub mod products;
 mod properties;
 mod readable;
+pub(crate) mod render;
 pub mod report;
 pub mod resources;
 mod roles;
-mod secrets;
+pub(crate) mod secrets;
 mod select;
 mod settings;
 mod settle;
 mod shared;
 pub mod source;
 mod split;
+mod stores;
 pub(crate) mod text;
 pub mod units;
 mod unread;
+mod variables;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -100,6 +104,22 @@ pub struct Found {
     pub remarks: Vec<Remark>,
     /// Files and folders that were not read, or only in part.
     pub(crate) unread: Vec<Arc<str>>,
+    pub(crate) scope: Scope,
+}
+
+/// Which of the systems in the files was imported.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub(crate) struct Scope {
+    /// The folders and files that start its workloads, each with its format.
+    pub parts: Vec<(String, &'static str)>,
+    /// Those of other systems and environments.
+    pub others: Vec<String>,
+    /// The commands that rendered it.
+    pub commands: Vec<String>,
+    /// The services that run as pods.
+    pub pods: HashSet<String>,
+    /// The services that compose starts on one host, each with its place.
+    pub on_one_host: Vec<(String, Place)>,
 }
 
 /// A document, or one resource of a list, with the resources that the formats found in it.
@@ -123,9 +143,14 @@ pub fn import(files: &[File<'_>]) -> Found {
 
 /// The same with options.
 pub fn import_with(files: &[File<'_>], options: &Options) -> Found {
+    import_rendered(files, options, &HashMap::new())
+}
+
+/// The same for files that include the output of programs. `failures` says why a folder was not rendered.
+pub(crate) fn import_rendered(files: &[File<'_>], options: &Options, failures: &HashMap<String, String>) -> Found {
     let wanted = options.environment.as_deref();
     let mut out = Found { read: files.len(), ..Found::default() };
-    let files = select::select(files, wanted, &mut out.remarks);
+    let (files, patches) = select::select(files, wanted, failures, &mut out.remarks);
     let documents: Vec<(&File<'_>, u32, &str)> = files
         .iter()
         .flat_map(|file| text::documents(&file.name, file.text).into_iter().map(move |(line, text)| (file, line, text)))
@@ -174,29 +199,33 @@ pub fn import_with(files: &[File<'_>], options: &Options) -> Found {
     bad.sort_by_key(|(i, ..)| *i);
     let bad: Vec<_> = bad.into_iter().map(|(_, file, why)| (file, why)).chain(broken).collect();
     out.broken(&bad, |name| documents.iter().filter(|(file, ..)| &*file.name == name).count());
+    // The environment of a rendered text was chosen before it was rendered.
+    for part in parts.iter_mut().filter(|part| render::source_of(&part.place.file).is_some()) {
+        part.environment = wanted.map(|name| environment::Environment::new(name.to_owned()));
+    }
+    formats::compose::inherit(&mut parts);
     environment::choose(&mut parts, wanted, &mut out.remarks);
     owners::fold(&mut parts);
     let named = |f: &&File<'_>| f.given || wanted.is_some() && environment::named(&f.name) == wanted;
     let given: HashSet<&str> = files.iter().filter(named).map(|f| &*f.name).collect();
-    let parts = alternatives::choose(parts, &given, &mut out.remarks);
+    let parts = alternatives::choose(parts, &given, wanted, &mut out.scope, &mut out.remarks);
     let names: BTreeSet<Arc<str>> = parts.iter().map(|p| p.place.file.clone()).collect();
     let more = names.iter().filter_map(|name| in_projects.get(name)).flatten();
     out.files = names.iter().chain(more).cloned().collect::<BTreeSet<_>>().into_iter().collect();
     doubts(&parts, &mut out.remarks);
     let mut found = together(parts, &mut out.remarks);
-    for scaled in std::mem::take(&mut found.scaled) {
-        let fits = |w: &&mut resources::Workload| w.name.name == scaled.workload.name && w.name.near(&scaled.workload);
-        if let Some(workload) = found.workloads.iter_mut().find(fits) {
-            workload.replicas = Some((scaled.replicas, scaled.source));
-        }
-    }
     found.layer();
+    formats::compose::without_inactive(&mut found, wanted);
     expand::expand(&mut found);
+    connections::in_files(&files, &mut found);
     formats::prepare(&mut found, options);
+    stores::add_outside(&mut found);
     let system = join::join(&mut found);
+    shared::platforms(&system, &found, &mut out.scope);
     let stated = std::mem::take(&mut found.facts);
     let mut facts = Vec::with_capacity(stated.len());
     shared::values(&system, &found, &mut facts);
+    connections::values(&system, &found, &mut facts);
     facts.extend(stated);
     for format in FORMATS {
         (format.values)(&system, &found, &mut facts);
@@ -215,6 +244,7 @@ pub fn import_with(files: &[File<'_>], options: &Options) -> Found {
     ids::assign(&system, &mut facts, &mut out.remarks);
     formats::open::resolve(&system, &mut facts, &mut out.remarks);
     out.values = settle::settle(&system, facts, &mut out.remarks);
+    patches.leave_open(&mut out.values);
     missing::missing(&out.values, &mut out.remarks);
     readable::keep(&mut out);
     out.title = most(&found.titles).map(|title| secrets::masked(&title));

@@ -55,6 +55,8 @@ pub struct Resources {
     pub kept: Vec<Kept>,
     pub titles: Vec<String>,
     pub remarks: Vec<Remark>,
+    /// Settings files of database servers, which count for the workload that mounts them.
+    pub(crate) server_files: Vec<Text>,
 }
 
 /// Something that runs: a Deployment, a service of a compose file, a cluster of an operator.
@@ -98,6 +100,36 @@ pub struct Workload {
     pub startup: Option<(String, Source)>,
     /// Whether it runs to an end: it serves no requests.
     pub job: bool,
+    /// The most replicas that an autoscaler starts.
+    pub(crate) max_replicas: Option<(u64, Source)>,
+    /// Values for its service, which count only if all workloads of the service agree.
+    pub(crate) own: Vec<Own>,
+    /// The names of its volume claims.
+    pub(crate) claims: Vec<String>,
+    pub(crate) mounts: Vec<Mount>,
+    /// The file and the name of the service that it inherits from.
+    pub(crate) extends: Option<(String, String)>,
+    /// The profiles of compose, one of which must be active for it to start.
+    pub(crate) profiles: Vec<String>,
+    /// Whether only its address is known.
+    pub(crate) outside: bool,
+}
+
+/// A field of a service as one workload states it.
+#[derive(Debug, Clone)]
+pub(crate) struct Own {
+    pub field: &'static str,
+    pub value: Value,
+    pub source: Source,
+    pub confidence: Confidence,
+}
+
+/// A folder, a file or a named volume within a container.
+#[derive(Debug, Clone)]
+pub(crate) struct Mount {
+    pub source: String,
+    pub target: String,
+    pub place: Place,
 }
 
 impl Workload {
@@ -124,16 +156,23 @@ impl Workload {
             unready: None,
             startup: None,
             job: false,
+            max_replicas: None,
+            own: Vec::new(),
+            claims: Vec::new(),
+            mounts: Vec::new(),
+            extends: None,
+            profiles: Vec::new(),
+            outside: false,
         }
     }
 }
 
-/// The least number of replicas that an autoscaler keeps. It replaces the number of the workload.
+/// The range of an autoscaler, which replaces the number of replicas of the workload. An end is None if it is unreadable.
 #[derive(Debug, Clone)]
 pub struct Scaled {
     pub workload: Name,
-    pub replicas: u64,
-    pub source: Source,
+    pub least: Option<(u64, Source)>,
+    pub most: Option<(u64, Source)>,
 }
 
 /// A text in which addresses are searched: a variable, an argument, a settings file. It never leaves `import`: it may
@@ -166,6 +205,13 @@ pub struct Use {
     pub key: Option<(String, String)>,
     pub place: Place,
     pub trust: Confidence,
+}
+
+impl Use {
+    /// Whether the set is mounted as files, which programs read more surely than all variables of a set.
+    pub(crate) fn is_mounted(&self) -> bool {
+        self.key.is_none() && self.trust == Confidence::Med
+    }
 }
 
 /// A port, whose name hints at its protocol.
@@ -367,6 +413,18 @@ impl Workload {
         self.files.extend(later.files);
         self.aliases.extend(later.aliases);
         self.after.extend(later.after);
+        self.mounts.extend(later.mounts);
+        if !later.profiles.is_empty() {
+            self.profiles = later.profiles;
+        }
+    }
+
+    /// The same workload on top of the one that it extends.
+    pub(crate) fn extending(self, base: &Self) -> Self {
+        let (name, place, scope) = (self.name.clone(), self.place.clone(), self.scope.clone());
+        let mut out = Self { name, place, scope, keys: self.keys.clone(), ..base.clone() };
+        out.add(self);
+        out
     }
 }
 

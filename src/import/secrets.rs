@@ -39,7 +39,7 @@ const CLIENTS: [&str; 9] =
     ["mysql", "mariadb", "mongo", "redis-cli", "valkey-cli", "sqlcmd", "sshpass", "cqlsh", "ldapsearch"];
 
 /// Whether the value of a variable, key or flag is a credential.
-pub(super) fn names_a_secret(name: &str) -> bool {
+pub(crate) fn names_a_secret(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     let letters: String = name.chars().filter(char::is_ascii_alphabetic).collect();
     let last = name.rsplit(['_', '-', '.']).next().unwrap_or_default();
@@ -72,7 +72,7 @@ pub(super) fn mask(value: &mut Value) {
 }
 
 /// A text with `***` for each credential. Where its end is in doubt, more is masked.
-pub(super) fn masked(text: &str) -> String {
+pub(crate) fn masked(text: &str) -> String {
     let mut secrets = in_urls(text, true);
     secrets.extend(before_hosts(text));
     secrets.extend(after_keys(text));

@@ -1,11 +1,12 @@
-//! Values that every format of workloads gives: replicas, stores, calls, the entry service, the time to detect a pause.
+//! Values that every format of workloads gives: replicas, stores, calls, entries, the time to detect a pause.
 
 use std::collections::BTreeMap;
 
 use super::join::{Service, System};
-use super::resources::{About, Fact, Rank, Resources};
+use super::resources::{About, Fact, Own, Rank, Resources, Workload};
 use super::source::{Place, Source};
 use super::units::whole;
+use super::{Scope, stores};
 use crate::brief::{Confidence, StoreProduct, Value};
 use crate::formulas::datastore::datastore;
 
@@ -14,19 +15,23 @@ pub fn values(system: &System, found: &Resources, out: &mut Vec<Fact>) {
         let rank = if matches!(source, Source::Default { .. }) { Rank::Default } else { Rank::Service };
         out.push(Fact { about: About::Entity(entity), field: field.into(), value, source, confidence, rank });
     };
-    if let Some((entry, place)) = &system.entry {
-        let source = Source::at(place.clone());
-        add(
-            "workload.main".into(),
-            "entry_service",
-            system.services[*entry].id.clone().into(),
-            source,
-            Confidence::High,
-        );
+    for (i, (entry, place, confidence)) in system.entries.iter().enumerate() {
+        let id = &system.services[*entry].id;
+        let name = match id.as_str() {
+            _ if i == 0 => "main",
+            "main" => "to-main",
+            id => id,
+        };
+        add(format!("workload.{name}"), "entry_service", id.clone().into(), Source::at(place.clone()), *confidence);
     }
+    let monitored = stores::has_monitor(&found.workloads);
     for service in &system.services {
         let at = || format!("service.{}", service.id);
-        let replicas = replicas(service, found);
+        let all: Vec<&Workload> = service.workloads.iter().map(|w| &found.workloads[*w]).collect();
+        // Clients write to the primary, so its read replicas are no further instances of the service.
+        let leading = Some(all.iter().take_while(|w| !stores::follows(w)).count()).filter(|n| *n > 0);
+        let serving = &all[..leading.unwrap_or(all.len())];
+        let replicas = sum(serving, |w| w.replicas.as_ref());
         if let Some((n, source)) = &replicas {
             add(at(), "replicas", whole(*n), source.clone(), Confidence::High);
         }
@@ -34,12 +39,34 @@ pub fn values(system: &System, found: &Resources, out: &mut Vec<Fact>) {
             // Others may name it.
             add(at(), "", Value::Table(toml::Table::new()), Source::at(service.place.clone()), Confidence::High);
         }
+        if serving.iter().any(|w| w.max_replicas.is_some())
+            && let Some((n, source)) = sum(serving, |w| w.max_replicas.as_ref().or(w.replicas.as_ref()))
+        {
+            add(at(), "max_replicas", whole(n), source, Confidence::High);
+        }
+        let several = replicas.as_ref().is_some_and(|(n, _)| *n > 1);
+        for Own { field, value, source, confidence } in agreed(serving) {
+            // The defaults of a pod are left out where they cannot matter.
+            if *field != "spread" || several || !matches!(source, Source::Default { .. }) {
+                add(at(), field, value.clone(), source.clone(), *confidence);
+            }
+        }
+        if all.iter().all(|w| w.outside) {
+            add(at(), "external", true.into(), Source::at(service.place.clone()), Confidence::Med);
+        }
         let startup = service.workloads.iter().find_map(|w| found.workloads[*w].startup.as_ref());
         if let Some((time, source)) = startup {
             add(at(), "startup", time.clone().into(), source.clone(), Confidence::High);
         }
         if let Some(product) = service.store {
-            store(service, product, replicas, found, &mut add);
+            let copies = sum(&all, |w| w.replicas.as_ref());
+            if let (Some((1, primary)), Some((2.., _)), false) = (&replicas, &copies, monitored) {
+                let dataset = || format!("dataset.{}", service.id);
+                let source = Source::Files(primary.place().into_iter().cloned().collect());
+                add(dataset(), "replication.scheme", "single_leader_async".into(), source.clone(), Confidence::Med);
+                add(dataset(), "replication.failover.mode", "none".into(), source, Confidence::Med);
+            }
+            store(service, product, copies, found, &mut add);
         }
     }
     for call in &system.calls {
@@ -66,12 +93,47 @@ pub fn values(system: &System, found: &Resources, out: &mut Vec<Fact>) {
     }
 }
 
-/// Connections that a database accepts, unless an argument says otherwise.
-const CONNECTIONS: [(StoreProduct, u64); 4] = [
-    (StoreProduct::Postgresql, 100),
-    (StoreProduct::Patroni, 100),
-    (StoreProduct::Mysql, 151),
-    (StoreProduct::Mariadb, 151),
+/// Notes how each service runs, for the words of a report.
+pub(super) fn platforms(system: &System, found: &Resources, scope: &mut Scope) {
+    for service in &system.services {
+        let first = &found.workloads[service.workloads[0]];
+        if first.layered {
+            scope.on_one_host.push((service.id.clone(), service.place.clone()));
+        } else if !first.outside && !first.labels.iter().any(|(key, _)| key.starts_with("dsbench/")) {
+            scope.pods.insert(service.id.clone());
+        }
+    }
+    // Only a swarm reads these keys, and it has several hosts.
+    if found.workloads.iter().any(|w| w.keys.iter().any(|key| key == super::formats::compose::OF_SWARM)) {
+        scope.on_one_host.clear();
+    }
+}
+
+/// The values that all workloads of a service have. Those that count pods hold only for a single workload.
+fn agreed<'w>(workloads: &[&'w Workload]) -> Vec<&'w Own> {
+    let counts_pods =
+        |own: &Own| ["update.", "disruption.", "exclusive_"].iter().any(|start| own.field.starts_with(start));
+    let same = |own: &Own, w: &Workload| w.own.iter().any(|other| other.field == own.field && other.value == own.value);
+    let holds = |own: &&Own| workloads[1..].iter().all(|w| !counts_pods(own) && same(own, w));
+    workloads[0].own.iter().filter(holds).collect()
+}
+
+/// Stores whose pods hold different shares of the data, so that their number is not that of the replicas.
+const SHARDED: [StoreProduct; 14] = [
+    StoreProduct::Kafka,
+    StoreProduct::Redpanda,
+    StoreProduct::Pulsar,
+    StoreProduct::Cassandra,
+    StoreProduct::Scylladb,
+    StoreProduct::Cockroachdb,
+    StoreProduct::Yugabytedb,
+    StoreProduct::Tidb,
+    StoreProduct::Elasticsearch,
+    StoreProduct::Opensearch,
+    StoreProduct::Memcached,
+    StoreProduct::Rabbitmq,
+    StoreProduct::Couchbase,
+    StoreProduct::Minio,
 ];
 
 /// The data of a service that only stores data.
@@ -97,7 +159,7 @@ fn store(
         Some((1, source)) if matches!(product, StoreProduct::Kafka | StoreProduct::Redpanda) => {
             add(dataset(), "replication.n", whole(1), source, Confidence::High);
         }
-        Some(_) if matches!(product, StoreProduct::Kafka | StoreProduct::Redpanda) => {}
+        Some((2.., _)) if SHARDED.contains(&product) => {}
         Some((1, source)) => add(dataset(), "replication.scheme", "none".into(), source, Confidence::High),
         Some((n, source)) => add(dataset(), "replication.n", whole(n), source, Confidence::Med),
         None => {}
@@ -106,33 +168,21 @@ fn store(
     if let Some((size, place)) = service.workloads.iter().find_map(|w| found.workloads[*w].volume.clone()) {
         add(dataset(), "size", size.into(), Source::at(place), Confidence::Low);
     }
-    let Some(defaults) = datastore(product.word()) else { return };
+    let outside = service.workloads.iter().all(|w| found.workloads[*w].outside);
+    let Some(defaults) = datastore(product.word()).filter(|_| !outside) else { return };
     let default = || Source::Default { product: defaults.title, because: service.place.clone() };
     // The acknowledgement level depends on the number of replicas, which is not known here.
     if let Some(level) = defaults.default_of("replication.ack_level").filter(|level| level.starts_with("leader")) {
         add(dataset(), "replication.ack_level", level.into(), default(), Confidence::Med);
     }
-    if let Some((_, usual)) = CONNECTIONS.iter().find(|(p, _)| *p == product) {
-        let texts = service.workloads.iter().flat_map(|w| &found.workloads[*w].texts);
-        let mut stated = texts.filter_map(|t| {
-            let (_, value) = t.text.split_once("max_connections=").or_else(|| t.text.split_once("max-connections="))?;
-            let digits = value.find(|c: char| !c.is_ascii_digit()).unwrap_or(value.len());
-            Some((value[..digits].parse::<u64>().ok()?, Source::at(t.place.clone())))
-        });
-        let (limit, source) = stated.next_back().unwrap_or_else(|| (*usual, default()));
-        let at = || format!("limit.{}", service.id);
-        add(at(), "service", service.id.clone().into(), source.clone(), Confidence::High);
-        add(at(), "kind", "connections".into(), source.clone(), Confidence::High);
-        add(at(), "limit", whole(limit), source, Confidence::High);
-    }
 }
 
-/// The pods of all workloads of a service; none where one of them has no known number.
-fn replicas(service: &Service, found: &Resources) -> Option<(u64, Source)> {
+/// The pods of some workloads together; none where one of them has no known number.
+fn sum(workloads: &[&Workload], of: impl Fn(&Workload) -> Option<&(u64, Source)>) -> Option<(u64, Source)> {
     let mut sum = 0_u64;
     let mut sources = Vec::new();
-    for w in &service.workloads {
-        let (n, source) = found.workloads[*w].replicas.as_ref()?;
+    for w in workloads {
+        let (n, source) = of(w)?;
         sum = sum.saturating_add(*n);
         sources.push(source.clone());
     }

@@ -27,7 +27,7 @@ impl Flat {
             Some("env") => Some(Self::Env),
             _ if name.starts_with(".env") => Some(Self::Env),
             Some("yaml" | "yml" | "json") => None,
-            _ => name.contains(".conf").then_some(Self::Conf),
+            _ => (name.contains(".conf") || name.rsplit('.').next() == Some("cnf")).then_some(Self::Conf),
         }
     }
 }

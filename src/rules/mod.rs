@@ -48,6 +48,7 @@ pub use keys::{FindingSummaries, FindingSummary, Places, check_first, in_full, k
 pub(crate) use merge::reporting;
 pub use out::{Detail, Finding, NotJudged, Out};
 pub use rule::{Rule, Severity, UNPLANNED, UNSTATED, Waivable};
+pub(crate) use run::check_only;
 pub use run::{MAX_WAIVER_DAYS, MIN_JUSTIFICATION, Report, check, check_brief, difference, unmerged, waiver_defects};
 pub use trial::{Trial, best_fix, keep_working, new_errors};
 pub(crate) use trial::{batch, with_edits};

@@ -6,7 +6,7 @@ use super::RULES;
 use super::merge::settle;
 use super::out::{Finding, NotJudged, Out};
 use super::required::external;
-use super::rule::{Severity, Waivable};
+use super::rule::{Rule, Severity, Waivable};
 use crate::brief::{Brief, Date, Waiver};
 use crate::numbers::{FieldRef, Figure, System};
 
@@ -97,6 +97,18 @@ pub fn check(world: &System<'_>, figures: &[Figure], today: Option<Date>) -> Rep
     answerable(world, &mut out.not_judged);
     let (open, waived) = settle(out.findings, world.written(), today);
     Report { open, waived, not_judged: out.not_judged }
+}
+
+/// The findings of some rules that read neither numbers nor other findings, without waivers.
+pub(crate) fn check_only(world: &System<'_>, rules: impl Iterator<Item = &'static Rule>) -> Vec<Finding> {
+    let mut out = Out::new(&[], None);
+    for rule in rules {
+        (rule.check)(rule, world, &mut out);
+    }
+    for finding in &mut out.findings {
+        super::fix::order(&mut finding.fixes, world.written());
+    }
+    settle(out.findings, world.written(), None).0
 }
 
 /// Drops requests for the internals of external services, which the author cannot know.

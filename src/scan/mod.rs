@@ -1,1 +1,289 @@
-//! The findings that the configuration of a system proves.
+//! The findings of an import at the lines of its files, and patches for them.
+//!
+//! The rules are those of `check`, run on the brief that `import` would write. `checks` lists the ones that files alone
+//! can decide.
+
+mod checks;
+pub(crate) mod patch;
+mod quote;
+mod reach;
+pub(crate) mod text;
+
+use std::collections::{HashMap, HashSet};
+
+use crate::brief::{Brief, Confidence, Edit, Value, apply};
+use crate::import::render::Texts;
+use crate::import::{Choices, Found, Imported, Place, RemarkKind, Source, merge};
+use crate::rules::{self, Grade, Listed, Rule, Severity};
+use crate::system::System;
+use crate::text::{agree, count, some_of};
+use checks::{CHECKS, Check, Proof};
+use reach::Reach;
+
+/// The result of a scan.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct Scan {
+    /// The place, the format and the size of the system, in one line.
+    pub system: String,
+    /// The commands that rendered it.
+    pub commands: Vec<String>,
+    /// Folders and files with other systems or environments.
+    pub others: Vec<String>,
+    pub brief: Brief,
+    /// The worst first.
+    pub findings: Vec<Finding>,
+    /// Files that were not read, each with the reason.
+    pub not_read: Vec<String>,
+    /// Other limits of the result.
+    pub notes: Vec<String>,
+}
+
+/// A problem that the files show.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct Finding {
+    pub rule: &'static Rule,
+    /// The key that `check` gives it.
+    pub key: String,
+    pub grade: Grade,
+    pub title: String,
+    /// Its path in the brief: `service.api`.
+    pub entity: String,
+    /// The settings that cause it; never empty.
+    pub evidence: Vec<Evidence>,
+    /// The arithmetic.
+    pub detail: String,
+    /// The services from an entry to the one that it is about.
+    pub path: Vec<String>,
+    pub fix: String,
+}
+
+/// A setting at its line.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct Evidence {
+    pub place: Place,
+    pub quote: String,
+}
+
+impl Finding {
+    pub(crate) fn severity(&self) -> Severity {
+        match self.grade {
+            Grade::Error => Severity::Error,
+            Grade::Warning | Grade::Open => Severity::Warn,
+            Grade::Advice | Grade::Missing => Severity::Info,
+        }
+    }
+
+    fn name(&self) -> &str {
+        self.entity.split_once('.').map_or(&self.entity, |(_, id)| id)
+    }
+}
+
+/// The imported values with the texts that state them.
+struct Files<'f> {
+    found: &'f Found,
+    texts: &'f Texts,
+    values: HashMap<&'f str, &'f Imported>,
+}
+
+impl<'f> Files<'f> {
+    fn new(found: &'f Found, texts: &'f Texts) -> Self {
+        Self { found, texts, values: found.values.iter().map(|value| (value.path.as_str(), value)).collect() }
+    }
+
+    /// The value at a path, or the table that holds it.
+    fn value(&self, path: &str) -> Option<&'f Imported> {
+        let tables = path.rmatch_indices('.').map(|(i, _)| &path[..i]).filter(|table| table.matches('.').count() > 1);
+        std::iter::once(path).chain(tables).find_map(|path| self.values.get(path).copied())
+    }
+
+    /// The imported values that a finding is based on, the stated ones first.
+    fn inputs(&self, finding: &rules::Finding) -> Vec<&'f Imported> {
+        let fields = finding.paths.iter().copied().chain(finding.trace.inputs.iter().map(|input| input.at));
+        let mut seen = HashSet::new();
+        let mut all: Vec<_> =
+            fields.filter_map(|at| self.value(&at.to_string())).filter(|v| seen.insert(&v.path)).collect();
+        all.sort_by_key(|value| matches!(value.source, Source::Default { .. }));
+        all
+    }
+
+    /// The findings of a brief that the files decide, each with its check and its grade.
+    fn judge(&self, brief: &Brief, reach: &Reach) -> Vec<(&'static Check, Grade, rules::Finding)> {
+        let findings =
+            rules::check_only(&System::new(brief), CHECKS.iter().filter_map(|check| rules::rule(check.rule)));
+        let one_host: HashSet<&str> = self.found.scope.on_one_host.iter().map(|(id, _)| id.as_str()).collect();
+        let graded = |finding: rules::Finding| {
+            let check = CHECKS.iter().find(|check| check.rule == finding.rule.id)?;
+            let (id, inputs) = (finding.at.first()?.id?, self.inputs(&finding));
+            let relevant = (check.applies)(reach, &id) && !(check.of_machines && one_host.contains(&*id));
+            let sure = |value: &&Imported| {
+                let by_default = matches!(value.source, Source::Default { .. });
+                value.confidence == Confidence::High && (check.proof == Proof::Files || !by_default)
+            };
+            let grade = match finding.grade() {
+                _ if inputs.is_empty() || !relevant => return None,
+                Grade::Error if check.proof <= Proof::Stated && inputs.iter().all(sure) => Grade::Error,
+                Grade::Error | Grade::Warning => Grade::Warning,
+                Grade::Open if check.proof == Proof::Likely => Grade::Warning,
+                Grade::Advice if check.proof == Proof::Advice => Grade::Advice,
+                _ => return None,
+            };
+            Some((check, grade, finding))
+        };
+        findings.into_iter().filter_map(graded).collect()
+    }
+
+    fn finding(&self, check: &Check, grade: Grade, finding: &rules::Finding, reach: &Reach) -> Finding {
+        let at = finding.at[0];
+        let id = at.id.as_deref().unwrap_or(at.kind);
+        let pods = self.found.scope.pods.contains(id);
+        let words = |text: &str| if pods { checks::in_cluster(text) } else { text.to_owned() };
+        let inputs = self.inputs(finding);
+        let mut evidence: Vec<Evidence> = inputs.iter().flat_map(|value| quote::evidence(value, self.texts)).collect();
+        let mut seen = HashSet::new();
+        evidence.retain(|one| seen.insert((one.place.clone(), one.quote.clone())));
+        let changes = patch::changes(check, finding, self);
+        let fix = match (&changes, finding.fixes.iter().find(|fix| fix.touches != rules::Touches::Promise)) {
+            (Some(changes), _) => crate::text::join(changes.iter().map(patch::Change::shown), "and") + check.or,
+            (None, Some(fix)) if fix.edits.is_empty() => words(&fix.text),
+            _ if pods && !check.in_pods.is_empty() => check.in_pods.to_owned(),
+            _ if !check.elsewhere.is_empty() => check.elsewhere.to_owned(),
+            (None, fix) => fix.map_or_else(|| format!("dsbench reference {}", check.rule), |fix| words(&fix.text)),
+        };
+        let detail =
+            if check.detail { finding.text.strip_prefix(&format!("{id}: ")).unwrap_or(&finding.text) } else { "" };
+        let title = if check.one.is_empty() {
+            format!("{id}: {}", finding.rule.title)
+        } else {
+            words(check.one).replace("{}", id)
+        };
+        Finding {
+            rule: finding.rule,
+            key: finding.key(),
+            grade,
+            title,
+            entity: format!("{}.{id}", at.kind),
+            evidence,
+            detail: words(detail),
+            path: if check.of_machines { reach.path_to(id) } else { Vec::new() },
+            fix,
+        }
+    }
+
+    /// Compose runs all services on one host, which is one finding in place of one for each service.
+    fn one_host(&self, reach: &Reach) -> Option<Finding> {
+        let services = &self.found.scope.on_one_host;
+        let serving = services.iter().find(|(id, _)| reach.is_entry(id));
+        let (id, place) = serving.or_else(|| services.iter().find(|(id, _)| !reach.is_store(id)))?;
+        let stores: Vec<&String> = services.iter().map(|(id, _)| id).filter(|id| reach.is_store(id)).collect();
+        let data =
+            if stores.is_empty() { String::new() } else { format!(", with the only copy of {}", some_of(&stores, 3)) };
+        Some(Finding {
+            rule: rules::rule("PRT-11")?,
+            key: "PRT-11/host".to_owned(),
+            grade: Grade::Warning,
+            title: "every request needs the one host that compose runs on".to_owned(),
+            entity: format!("service.{id}"),
+            evidence: vec![Evidence { place: place.clone(), quote: format!("{id}:") }],
+            detail: format!("it runs {}{data}", count(services.len(), "service")),
+            path: Vec::new(),
+            fix: "keep backups on another machine, and rehearse a restore there".to_owned(),
+        })
+    }
+}
+
+/// The brief that `import` would write, without its notes.
+fn brief_of(found: &Found) -> Brief {
+    let mut brief = Brief { schema: Some(crate::brief::read::SCHEMA), ..Brief::default() };
+    let mut edits = merge(&brief, found, &Choices::default()).edits;
+    edits.retain(|edit| !edit.path().starts_with("notes."));
+    edits
+        .extend(found.title.as_ref().map(|title| Edit::set("brief.title", title.chars().take(80).collect::<String>())));
+    // An import keeps only values that fit together, so only the title can be rejected.
+    if apply(&mut brief, &edits).is_err() {
+        edits.pop();
+        let _ = apply(&mut brief, &edits);
+    }
+    brief
+}
+
+impl Scan {
+    pub(crate) fn new(found: &Found, texts: &Texts) -> Self {
+        let (files, brief, reach) = (Files::new(found, texts), brief_of(found), Reach::new(found));
+        let mut judged = files.judge(&brief, &reach);
+        judged.sort_by_key(|(check, grade, _)| (*grade, CHECKS.iter().position(|other| other.rule == check.rule)));
+        let mut findings: Vec<Finding> =
+            judged.iter().map(|(check, grade, finding)| files.finding(check, *grade, finding, &reach)).collect();
+        findings.extend(files.one_host(&reach));
+        findings.retain(|finding| !finding.evidence.is_empty());
+        findings.sort_by_key(|finding| finding.grade);
+        let mut others = found.scope.others.clone();
+        others.sort_by_key(|other| other.matches('/').count());
+        others.retain(|other| found.scope.parts.iter().all(|(path, _)| path != other));
+        Self {
+            system: headline(found, &reach),
+            commands: found.scope.commands.clone(),
+            others,
+            brief,
+            findings,
+            not_read: found.not_read().map(|remark| format!("{}: {}", remark.what, remark.text)).collect(),
+            notes: notes(found, &reach),
+        }
+    }
+
+    pub(crate) fn count(&self, grade: Grade) -> usize {
+        self.findings.iter().filter(|finding| finding.grade == grade).count()
+    }
+}
+
+fn headline(found: &Found, reach: &Reach) -> String {
+    let parts = &found.scope.parts;
+    let mut formats: Vec<&str> = parts.iter().map(|(_, format)| *format).collect();
+    formats.sort_unstable();
+    formats.dedup();
+    let place = match parts.as_slice() {
+        [] => some_of(&found.files, 1),
+        [(path, _)] => path.clone(),
+        [(first, _), rest @ ..] => {
+            let shared = |folder: &&str| {
+                rest.iter().all(|(path, _)| {
+                    path.strip_prefix(*folder).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+                })
+            };
+            let mut folders =
+                std::iter::once(first.as_str()).chain(first.rmatch_indices('/').map(|(i, _)| &first[..i]));
+            folders.find(shared).map_or_else(|| some_of(parts.iter().map(|(path, _)| path), 1), ToOwned::to_owned)
+        }
+    };
+    let of_kind = |kind: &str| {
+        found.values.iter().filter_map(|v| v.path.strip_prefix(kind)?.split('.').next()).collect::<HashSet<_>>()
+    };
+    let (stores, programs): (Vec<&str>, Vec<&str>) = of_kind("service.").into_iter().partition(|id| reach.is_store(id));
+    let sizes = [
+        (programs.len(), "service"),
+        (stores.len(), "store"),
+        (of_kind("queue.").len(), "queue"),
+        (of_kind("call.").len(), "call"),
+    ];
+    let sizes: Vec<String> =
+        sizes.iter().filter(|(n, noun)| *n > 0 || *noun == "service").map(|(n, noun)| count(n, noun)).collect();
+    let formats = if formats.is_empty() { String::new() } else { format!(" ({})", formats.join(", ")) };
+    format!("{place}{formats}: {}", sizes.join(", "))
+}
+
+fn notes(found: &Found, reach: &Reach) -> Vec<String> {
+    let mut out = Vec::new();
+    let single = found.values.iter().filter(|value| value.value == Value::Integer(1));
+    let single = single.filter_map(|value| value.path.strip_prefix("service.")?.strip_suffix(".replicas"));
+    let apart: Vec<&str> = single.filter(|id| !reach.is_on_path(id) && !reach.is_store(id)).collect();
+    if !apart.is_empty() && found.scope.on_one_host.is_empty() {
+        let verb = agree(apart.len(), "runs", "run");
+        out.push(format!("{} {verb} once, but on no request path that the files show", some_of(&apart, 3)));
+    }
+    if found.scope.commands.iter().any(|command| command.starts_with("helm ") && !command.contains(" -f ")) {
+        out.push("the chart's default values were used; give yours with --values".to_owned());
+    }
+    let choices =
+        found.remarks.iter().filter(|remark| remark.kind == RemarkKind::Unclear && remark.what.starts_with("--env"));
+    out.extend(choices.map(|remark| format!("{}: {}", remark.what, remark.text)));
+    out
+}

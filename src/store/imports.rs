@@ -1,12 +1,16 @@
 //! Configuration files read from disk and imported: for the command and for the session.
 
+use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::Duration;
 
 use super::error::{Error, shown};
-use super::sources::{relative, sources};
+use super::render::{Prepared, Renderer, TIME_LIMIT};
+use super::sources::{is_within, relative, sources_within};
 use crate::brief::to_id;
-use crate::import::{File, Found, Map, Options, Remark, RemarkKind, import_with, report};
+use crate::import::render::Texts;
+use crate::import::{File, Found, Map, Options, Remark, RemarkKind, import_rendered, report};
 
 /// The input of an import.
 #[derive(Debug, Clone, Default)]
@@ -21,19 +25,66 @@ pub struct Request {
     pub map: Option<PathBuf>,
     /// The environment that counts, where the files hold several.
     pub environment: Option<String>,
+    /// A folder without links in its path; nothing outside it is read.
+    pub within: Option<PathBuf>,
+    /// Files of values for Helm charts, in place of those of the environment.
+    pub values: Vec<PathBuf>,
+    /// Whether `kustomize`, `kubectl` and `helm` must not be run.
+    pub no_render: bool,
+    /// The time that one run of them may take; by default 20s.
+    pub render_limit: Option<Duration>,
+}
+
+/// An import with the texts that its places refer to.
+pub(crate) struct Read {
+    pub found: Found,
+    pub texts: Texts,
 }
 
 /// Reads the files and what they say. A file that cannot be read becomes a remark.
 pub fn import(request: Request) -> Result<Found, Error> {
+    Ok(read(request)?.found)
+}
+
+/// The same with the texts of the files.
+pub(crate) fn read(request: Request) -> Result<Read, Error> {
     let base = if request.base.as_os_str().is_empty() { Path::new(".") } else { &request.base };
-    let map = map(request.map.as_deref(), base)?;
-    let read = sources(&request.paths)?;
-    let mut texts: Vec<(Arc<str>, String, bool)> =
-        read.files.into_iter().map(|f| (relative(base, &f.path).into(), f.text, f.given)).collect();
-    texts.extend(request.text.map(|(name, text)| (name.into(), text, true)));
-    let files: Vec<File<'_>> =
-        texts.iter().map(|(name, text, given)| File { name: name.clone(), text, given: *given }).collect();
-    let mut found = import_with(&files, &Options { map, environment: request.environment });
+    let (border, map) = (request.within.as_deref(), map(request.map.as_deref(), base, request.within.as_deref())?);
+    let read = sources_within(&[&request.paths[..], &request.values].concat(), border)?;
+    let (mut texts, mut given) = (Texts::new(), HashSet::new());
+    for file in read.files {
+        let name: Arc<str> = relative(base, &file.path).into();
+        given.extend((file.given && !request.values.contains(&file.path)).then(|| name.clone()));
+        texts.insert(name, file.text);
+    }
+    let count = texts.len() + usize::from(request.text.is_some());
+    let renderer = Renderer {
+        base,
+        border,
+        environment: request.environment.as_deref(),
+        values: request.values.iter().map(|path| relative(base, path).into()).collect(),
+        limit: (!request.no_render).then(|| request.render_limit.unwrap_or(TIME_LIMIT)),
+    };
+    let Prepared { rendering, replaced, others, gaps } = renderer.prepare(&mut texts);
+    if let Some((name, text)) = request.text {
+        given.insert(name.into());
+        texts.insert(name.into(), text);
+    }
+    let plain = texts.iter().filter(|(name, _)| !replaced.contains(*name));
+    let mut files: Vec<File<'_>> =
+        plain.map(|(name, text)| File { name: name.clone(), text, given: given.contains(name) }).collect();
+    files.extend(rendering.outputs.iter().map(|one| File::new(one.input.output_name(), &one.text)));
+    files.sort_by(|a, b| a.name.cmp(&b.name));
+    let mut found = import_rendered(&files, &Options { map, environment: request.environment }, &rendering.failures);
+    rendering.relocate(&mut found, &texts);
+    found.read = count;
+    found.scope.others.extend(others);
+    // The gaps of a chart that was not chosen do not matter.
+    for (folder, what, why) in gaps {
+        if found.scope.parts.is_empty() || found.scope.parts.iter().any(|(path, _)| *path == folder) {
+            found.missed(what, why);
+        }
+    }
     found.title = found.title.or_else(|| title(&request.paths));
     for (path, why) in read.unread {
         found.missed(relative(base, &path), why);
@@ -48,14 +99,14 @@ pub fn import(request: Request) -> Result<Found, Error> {
             question: None,
         });
     }
-    Ok(found)
+    Ok(Read { found, texts })
 }
 
-fn map(given: Option<&Path>, base: &Path) -> Result<Map, Error> {
+fn map(given: Option<&Path>, base: &Path, border: Option<&Path>) -> Result<Map, Error> {
     let usual = base.join("import.map.toml");
     let path = match given {
         Some(path) => path,
-        None if usual.exists() => &usual,
+        None if usual.exists() && is_within(&usual, border) => &usual,
         None => return Ok(Map::default()),
     };
     let text = super::load::read(path)?;

@@ -18,7 +18,7 @@ pub const TOGETHER: u64 = 256 << 20;
 pub const FILES: usize = 20_000;
 
 /// Endings of files that may hold a known format.
-const ENDINGS: [&str; 7] = ["yaml", "yml", "json", "env", "properties", "conf", "prom"];
+const ENDINGS: [&str; 8] = ["yaml", "yml", "json", "env", "properties", "conf", "cnf", "prom"];
 
 /// Folders of dependencies, caches and settings of tools. Other hidden folders may describe a deployment.
 const SKIPPED: [&str; 21] = [
@@ -46,8 +46,18 @@ const SKIPPED: [&str; 21] = [
 ];
 
 /// Folders that are skipped as well, and named in the report because a service may have such a name.
-const NAMED: [&str; 9] =
-    ["vendor", "third_party", "target", "testdata", "test-data", "test_data", "fixtures", "__fixtures__", "__tests__"];
+const NAMED: [&str; 10] = [
+    ".devcontainer",
+    "vendor",
+    "third_party",
+    "target",
+    "testdata",
+    "test-data",
+    "test_data",
+    "fixtures",
+    "__fixtures__",
+    "__tests__",
+];
 
 /// Starts of the names of JSON files that belong to development tools. Several allow comments, which would count as a
 /// mistake.
@@ -75,7 +85,25 @@ pub struct Source {
 /// Reads files, and those of folders in name order. A missing path or too many files is an error; an unreadable file or
 /// folder does not affect the others.
 pub fn sources(paths: &[PathBuf]) -> Result<Sources, Error> {
-    let mut walk = Walk::default();
+    sources_within(paths, None)
+}
+
+/// Whether a path leads to a place below `border`, which has no links. Without a border, every path does.
+pub(super) fn is_within(path: &Path, border: Option<&Path>) -> bool {
+    border.is_none_or(|border| fs::canonicalize(path).is_ok_and(|real| real.starts_with(border)))
+}
+
+/// The text of a file that another one names.
+pub(super) fn one_file(path: &Path, border: Option<&Path>) -> Option<String> {
+    // Kustomize accepts any bytes in a generated map.
+    Some(decode(bytes(path, FILE).ok().filter(|_| is_within(path, border))?, true).unwrap_or_default())
+}
+
+const OUTSIDE: &str = "it leads outside the folder";
+
+/// The same, without the files and folders that lead outside `border`.
+pub(super) fn sources_within(paths: &[PathBuf], border: Option<&Path>) -> Result<Sources, Error> {
+    let mut walk = Walk { border: border.map(Path::to_path_buf), ..Walk::default() };
     for path in paths {
         let meta = fs::metadata(path).map_err(|e| Error::io("read", path, e))?;
         if meta.is_dir() {
@@ -90,8 +118,14 @@ pub fn sources(paths: &[PathBuf]) -> Result<Sources, Error> {
     let (mut out, mut left) = (walk.out, TOGETHER);
     out.skipped.retain(|folder| !paths.iter().any(|given| given.starts_with(folder)));
     for path in walk.files {
+        if !is_within(&path, border) {
+            out.unread.push((path, OUTSIDE.to_owned()));
+            continue;
+        }
         let latin_1 = may_be_latin_1(&path.file_name().unwrap_or_default().to_string_lossy());
         match bytes(&path, FILE.min(left)).map(|bytes| decode(bytes, latin_1)) {
+            Ok(Ok(text)) if !paths.contains(&path) && is_other_template(&path, Some(&text)) => {}
+            Ok(Err(_)) if is_other_template(&path, None) => {}
             Ok(Ok(text)) => {
                 left -= (text.len() as u64).min(left);
                 let given = paths.contains(&path);
@@ -127,6 +161,7 @@ struct Walk {
     files: Vec<PathBuf>,
     /// The folders that were listed, without links: each counts once, however many links lead to it.
     seen: HashSet<PathBuf>,
+    border: Option<PathBuf>,
     out: Sources,
 }
 
@@ -136,7 +171,17 @@ impl Walk {
         if !self.seen.insert(real.clone()) {
             return Ok(());
         }
-        let listed = fs::read_dir(folder).and_then(|all| all.map(|e| Ok(e?.path())).collect::<io::Result<Vec<_>>>());
+        if !is_within(&real, self.border.as_deref()) {
+            self.out.unread.push((folder.into(), OUTSIDE.to_owned()));
+            return Ok(());
+        }
+        // The listing says which entries are plain files, so those with other endings cost no further call.
+        let matters = |entry: &io::Result<fs::DirEntry>| {
+            let plain = |entry: &fs::DirEntry| entry.file_type().is_ok_and(|kind| kind.is_file());
+            !entry.as_ref().is_ok_and(|entry| plain(entry) && !counts(&entry.file_name().to_string_lossy()))
+        };
+        let listed = fs::read_dir(folder)
+            .and_then(|all| all.filter(matters).map(|e| Ok(e?.path())).collect::<io::Result<Vec<_>>>());
         let mut entries = listed.unwrap_or_else(|e| {
             self.unread(folder, e);
             Vec::new()
@@ -181,8 +226,24 @@ impl Walk {
     }
 }
 
+/// Whether a name is that of a template, which a deployment script may fill in to get a manifest.
+fn is_template(name: &str) -> bool {
+    !name.starts_with('_') && matches!(name.rsplit_once('.'), Some((_, "tpl" | "tmpl" | "j2")))
+}
+
+/// Whether a file was opened only as a template, and holds no Kubernetes resource.
+fn is_other_template(path: &Path, text: Option<&str>) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    let starts = |key: &str| text.is_some_and(|text| text.lines().any(|line| line.starts_with(key)));
+    is_template(&name) && !has_ending(&name) && !(starts("apiVersion:") && starts("kind:"))
+}
+
 /// Whether a file of a folder may hold a known format, by its name.
 fn counts(name: &str) -> bool {
+    has_ending(name) || is_template(name)
+}
+
+fn has_ending(name: &str) -> bool {
     if crate::import::text::has_format(name) {
         return true;
     }
@@ -191,6 +252,7 @@ fn counts(name: &str) -> bool {
     let name = name.trim_end_matches(".template").trim_end_matches(".tmpl");
     let of_tool = name.rsplit('.').next() == Some("json") && OF_TOOLS.iter().any(|start| name.starts_with(start));
     name.starts_with(".env")
+        || name == "kustomization"
         || !of_tool && !name.starts_with('.') && name.rsplit_once('.').is_some_and(|(_, end)| ENDINGS.contains(&end))
 }
 

@@ -34,6 +34,9 @@ pub struct Args {
     #[arg(long, value_name = "NAME")]
     pub env: Option<String>,
 
+    #[command(flatten)]
+    pub(crate) rendering: super::scan::Rendering,
+
     /// Use the value of the files for this field, even if the brief states another one; all for every field.
     #[arg(long, value_name = "FIELD")]
     pub take: Vec<String>,
@@ -220,7 +223,14 @@ fn read(args: &Args, base: &Path) -> Result<Found, Failure> {
         let hint = "kubectl get deploy,svc,cm -o yaml | dsbench import -";
         return Err(Failure::new("stdin is empty").hint(hint));
     }
-    let request = Request { paths, text, base: base.to_owned(), map: args.map.clone(), environment: args.env.clone() };
+    let request = Request {
+        paths,
+        text,
+        base: base.to_owned(),
+        map: args.map.clone(),
+        environment: args.env.clone(),
+        ..args.rendering.request()
+    };
     let found = imports::import(request)?;
     match imports::nothing(&found, &args.paths) {
         None => Ok(found),

@@ -1,13 +1,22 @@
 //! Docker compose: services with their variables. Later files add to the services of the first.
 
+use std::collections::{HashMap, HashSet};
+
 use super::{Format, nothing_more};
 use crate::brief::Confidence;
+use crate::import::Part;
 use crate::import::doc::Node;
-use crate::import::resources::{Behind, Entry, Host, Name, Party, Port, Resources, Text, Use, Workload};
+use crate::import::resources::{
+    Behind, Entry, Host, Mount, Name, Party, Port, Remark, RemarkKind, Resources, Text, Use, Workload,
+};
 use crate::import::source::Source;
 use crate::import::text::below;
+use crate::text::some_of;
 
 pub const FORMAT: Format = Format { name: "Docker compose", kinds: &[], fits, read, values: nothing_more };
+
+/// Marks a service with settings that only a swarm reads, among its keys.
+pub(in crate::import) const OF_SWARM: &str = "deploy.placement";
 
 fn fits(node: Node<'_>) -> bool {
     let name = node.file().rsplit('/').next().unwrap_or_default();
@@ -43,6 +52,9 @@ fn one(folder: &str, id: &str, service: Node<'_>, out: &mut Resources) {
     let mut workload = Workload::new(name.clone(), service.place());
     workload.layered = true;
     workload.keys = service.entries().into_iter().map(|(key, _)| key.to_owned()).collect();
+    if ["deploy.placement", "deploy.update_config"].iter().any(|path| service.at(path).is_some()) {
+        workload.keys.push(OF_SWARM.to_owned());
+    }
     workload.scope = Some(env.clone());
     workload.images.extend(service.text_at("image").map(ToOwned::to_owned));
     let count = service.at("deploy.replicas").or_else(|| service.get("scale"));
@@ -54,6 +66,12 @@ fn one(folder: &str, id: &str, service: Node<'_>, out: &mut Resources) {
         None if service.text_at("deploy.mode") == Some("global") => None,
         None => Some((1, Source::Default { product: "Compose", because: service.place() })),
     };
+    if let Some(base) = service.get("extends") {
+        let file = base.text_at("file").map_or_else(|| service.file().to_owned(), |file| below(folder, file));
+        workload.extends = base.text().or_else(|| base.text_at("service")).map(|base| (file, base.to_owned()));
+    }
+    let profiles = service.get("profiles").into_iter().flat_map(Node::items);
+    workload.profiles = profiles.filter_map(Node::text).map(ToOwned::to_owned).collect();
     variables(service, &env, &mut workload);
     for file in service
         .get("env_file")
@@ -91,6 +109,12 @@ fn one(folder: &str, id: &str, service: Node<'_>, out: &mut Resources) {
     for volume in service.get("volumes").into_iter().flat_map(Node::items) {
         let source = volume.text().map_or_else(|| volume.text_at("source"), |v| v.split(':').next());
         workload.files.extend(source.filter(|s| s.starts_with('.')).map(|path| below(folder, path)));
+        let target = volume.text().map_or_else(|| volume.text_at("target"), |v| v.split(':').nth(1));
+        workload.mounts.extend(source.zip(target).map(|(source, target)| Mount {
+            source: if source.starts_with('.') { below(folder, source) } else { source.to_owned() },
+            target: target.to_owned(),
+            place: volume.place(),
+        }));
     }
     let after = service.get("depends_on");
     let after = after.into_iter().flat_map(|a| a.items().filter_map(|n| Some((n.text()?, n))).chain(a.entries()));
@@ -126,6 +150,59 @@ fn one(folder: &str, id: &str, service: Node<'_>, out: &mut Resources) {
         }
     }
     out.workloads.push(workload);
+}
+
+/// The longest chain of `extends` that is followed.
+const DEPTH: usize = 8;
+
+/// Gives each service the settings of the one that it extends, and removes the files that only serve as a base.
+pub(in crate::import) fn inherit(parts: &mut Vec<Part>) {
+    let layers = || parts.iter().flat_map(|part| &part.found.workloads).filter(|w| w.layered);
+    let wanted: HashSet<(String, String)> = layers().filter_map(|w| w.extends.clone()).collect();
+    if wanted.is_empty() {
+        return;
+    }
+    let key = |w: &Workload| (w.place.file.to_string(), w.name.name.clone());
+    let bases: HashMap<_, Workload> =
+        layers().filter(|w| wanted.contains(&key(w))).map(|w| (key(w), w.clone())).collect();
+    let from_another = |w: &Workload| w.extends.clone().map(|(file, _)| file).filter(|file| *file != *w.place.file);
+    let shared: HashSet<String> = layers().filter_map(from_another).collect();
+    parts.retain(|part| !shared.contains(&*part.place.file) || is_default_file(&part.place.file));
+    for workload in parts.iter_mut().flat_map(|part| &mut part.found.workloads) {
+        for _ in 0..DEPTH {
+            let Some(base) = workload.extends.take() else { break };
+            match bases.get(&base) {
+                Some(base) => *workload = workload.clone().extending(base),
+                // The base that was not read may state the number of replicas.
+                None => drop(workload.replicas.take_if(|(_, source)| matches!(source, Source::Default { .. }))),
+            }
+        }
+    }
+}
+
+/// Whether `docker compose up` reads the file by default.
+pub(in crate::import) fn is_default_file(file: &str) -> bool {
+    let name = file.rsplit('/').next().unwrap_or(file);
+    matches!(name.split_once('.'), Some(("compose" | "docker-compose", "yaml" | "yml")))
+}
+
+/// Removes the services whose profiles are not active: those of `COMPOSE_PROFILES` in `.env`, and the environment.
+pub(in crate::import) fn without_inactive(found: &mut Resources, environment: Option<&str>) {
+    let maps = &found.maps;
+    let starts = |w: &Workload| {
+        let env = maps.iter().filter(|map| Some(&map.name.name) == w.scope.as_ref()).flat_map(|map| &map.texts);
+        let listed = env.filter(|text| text.name == "COMPOSE_PROFILES").flat_map(|text| text.text.split(','));
+        w.profiles.is_empty() || listed.chain(environment).any(|one| one == "*" || w.profiles.iter().any(|p| p == one))
+    };
+    // A project in which every service has a profile is never started without one.
+    if !found.workloads.iter().any(|w| w.layered && starts(w)) {
+        return;
+    }
+    let inactive: Vec<String> = found.workloads.extract_if(.., |w| !starts(w)).map(|w| w.name.name).collect();
+    if !inactive.is_empty() {
+        let text = "no active profile starts this. To choose one: --env PROFILE".to_owned();
+        found.remarks.push(Remark { kind: RemarkKind::LeftOut, what: some_of(&inactive, 3), text, question: None });
+    }
 }
 
 /// `NAME=value`, `NAME: value`, and `NAME` alone, whose value is in `.env`.

@@ -1,12 +1,13 @@
 //! Kubernetes: what runs, how often, and which addresses it gets.
 
-use super::{Format, name_of, policies};
+use super::lookup::Lookup;
+use super::{Format, disruption, name_of, pods, policies};
 use crate::brief::{Confidence, Value};
 use crate::import::address::possible;
 use crate::import::doc::Node;
 use crate::import::merge::EVERY_ZONE;
 use crate::import::resources::{
-    About, Behind, Entry, Fact, Host, InUse, Name, Party, Port, Rank, Resources, Scaled, Text, Use, Variables, Workload,
+    About, Behind, Entry, Fact, Host, InUse, Name, Party, Port, Rank, Resources, Text, Use, Variables, Workload,
 };
 use crate::import::source::Source;
 use crate::import::units::{size, span};
@@ -29,6 +30,11 @@ pub const FORMAT: Format = Format {
         "/Service",
         "/ConfigMap",
         "/Secret",
+        "/PersistentVolumeClaim",
+        "route.openshift.io/Route",
+        "traefik.io/IngressRoute",
+        "traefik.containo.us/IngressRoute",
+        "projectcontour.io/HTTPProxy",
         "autoscaling/HorizontalPodAutoscaler",
         "keda.sh/ScaledObject",
         "policy/PodDisruptionBudget",
@@ -38,7 +44,7 @@ pub const FORMAT: Format = Format {
     ],
     fits: super::never,
     read,
-    values: policies::values,
+    values: policies::leases,
 };
 
 fn read(node: Node<'_>, out: &mut Resources) {
@@ -46,24 +52,45 @@ fn read(node: Node<'_>, out: &mut Resources) {
         "Service" if node.at("spec.template").is_none() => host(node, out),
         "ConfigMap" => out.maps.extend(variables(node, &["data"])),
         "Secret" => out.maps.extend(secret(node)),
-        "HorizontalPodAutoscaler" => scaled(node, "minReplicas", 1, out),
-        "ScaledObject" => scaled(node, "minReplicaCount", 0, out),
+        "HorizontalPodAutoscaler" | "ScaledObject" => out.scaled.extend(disruption::autoscaler(node)),
+        "PodDisruptionBudget" => out.kept.extend(disruption::budget(node)),
+        "PersistentVolumeClaim" => out.kept.extend(disruption::claim(node)),
+        "NetworkPolicy" => out.kept.extend(policies::allowed(node)),
         "Ingress" => ingress(node, out),
-        "PodDisruptionBudget" | "NetworkPolicy" => policies::read(node, out),
+        "Route" | "IngressRoute" | "HTTPProxy" => route(node, out),
         _ => workload(node, out),
     }
 }
 
-fn scaled(node: Node<'_>, field: &str, default: u64, out: &mut Resources) {
-    let Some(target) = node.text_at("spec.scaleTargetRef.name") else { return };
-    let least = node.at("spec").and_then(|spec| spec.get(field));
-    let source = match least {
-        Some(least) => Source::at(least.place()),
-        None => Source::Default { product: "Kubernetes", because: node.place() },
+/// The routes of OpenShift, Traefik and Contour.
+fn route(node: Node<'_>, out: &mut Resources) {
+    let routes = node.at("spec.routes").into_iter().flat_map(Node::items);
+    for to in routes.filter_map(|route| route.get("services")).flat_map(Node::items).chain(node.at("spec.to")) {
+        let space = to.text_at("namespace").map_or_else(|| name_of(node).space, ToOwned::to_owned);
+        let entry = |name| Entry { to: Party::Name(Name::new(&space, name)), place: to.place(), rank: 1 };
+        out.entries.extend(to.text_at("name").map(entry));
+    }
+}
+
+fn replicas(node: Node<'_>, pod: Node<'_>) -> Option<(u64, Source)> {
+    let stated = match node.text_at("kind")? {
+        // A DaemonSet has one pod for each node, and no file states the number of nodes.
+        "DaemonSet" => return None,
+        // Knative starts pods on demand.
+        "Service" => {
+            let notes = pod.at("metadata.annotations")?;
+            let least = ["min-scale", "minScale"]
+                .iter()
+                .find_map(|key| notes.get(&format!("autoscaling.knative.dev/{key}")))?;
+            return Some((least.whole()?, Source::at(least.place())));
+        }
+        _ => node.find("spec.replicas"),
     };
-    let Some(replicas) = least.filter(|n| n.text().is_some()).map_or(Some(default), Node::whole) else { return };
-    let workload = Name::new(&name_of(node).space, target);
-    out.scaled.push(Scaled { workload, replicas: replicas.max(1), source });
+    match stated {
+        Lookup::Stated(count, place) => Some((count.whole()?, Source::at(place))),
+        Lookup::Absent => Some((1, Source::Default { product: "Kubernetes", because: node.place() })),
+        Lookup::Open(_) => None,
+    }
 }
 
 fn workload(node: Node<'_>, out: &mut Resources) {
@@ -76,18 +103,21 @@ fn workload(node: Node<'_>, out: &mut Resources) {
     };
     let Some(pod) = pod else { return };
     let mut workload = Workload::new(name.clone(), node.place());
-    workload.job = matches!(kind, "Job" | "CronJob");
+    // A hook of Helm runs once, at an installation or a test.
+    let hook = kind == "Pod" && node.at("metadata.annotations").is_some_and(|all| all.get("helm.sh/hook").is_some());
+    let once = kind == "Pod" && matches!(node.text_at("spec.restartPolicy"), Some("Never" | "OnFailure"));
+    workload.job = hook || once || matches!(kind, "Job" | "CronJob");
     workload.labels = labels(pod.at("metadata.labels"));
-    workload.replicas = match node.at("spec.replicas") {
-        Some(n) => n.whole().map(|count| (count, Source::at(n.place()))),
-        // A DaemonSet has one pod for each node, and no file states the number of nodes.
-        None if kind == "DaemonSet" => None,
-        None => Some((1, Source::Default { product: "Kubernetes", because: node.place() })),
-    };
+    workload.replicas = replicas(node, pod);
     let Some(spec) = pod.get("spec") else { return };
     for container in spec.get("containers").into_iter().flat_map(Node::items) {
         self::container(container, &mut workload);
     }
+    // An init container that restarts is a sidecar.
+    let inits = spec.get("initContainers").into_iter().flat_map(Node::items);
+    let sidecars = inits.filter(|container| container.text_at("restartPolicy") == Some("Always"));
+    workload.images.extend(sidecars.filter_map(|container| container.text_at("image")).map(ToOwned::to_owned));
+    pods::read(node, spec, &mut workload);
     if let Some((seconds, wait)) = node.at("spec.minReadySeconds").and_then(|n| Some((n.number()?, n)))
         && workload.startup.is_none()
         && seconds > 0.0
@@ -218,11 +248,6 @@ pub(super) fn container(node: Node<'_>, out: &mut Workload) {
         let words = node.get(words).into_iter().flat_map(Node::one_or_more);
         out.texts.extend(words.filter_map(|word| text("", word, Confidence::High)));
     }
-    if let Some(probe) = node.get("readinessProbe").filter(|p| p.is_map()) {
-        let number = |key: &str, default: f64| probe.get(key).and_then(Node::number).unwrap_or(default);
-        let seconds = number("periodSeconds", 10.0) * number("failureThreshold", 3.0);
-        out.unready = Some((span(seconds * 1000.0), Source::at(probe.place())));
-    }
     if let Some(probe) = node.get("startupProbe").filter(|p| p.is_map()) {
         let number = |key: &str, default: f64| probe.get(key).and_then(Node::number).unwrap_or(default);
         let seconds =
@@ -232,7 +257,7 @@ pub(super) fn container(node: Node<'_>, out: &mut Workload) {
 }
 
 fn text(name: &str, value: Node<'_>, trust: Confidence) -> Option<Text> {
-    let text = value.text().filter(|text| possible(text))?.to_owned();
+    let text = value.text().filter(|text| possible(text) || text.contains("connections"))?.to_owned();
     Some(Text { name: name.to_owned(), text, place: value.place(), trust })
 }
 

@@ -2,8 +2,9 @@
 
 mod cloud;
 mod cloudformation;
-mod compose;
 mod dotnet;
+pub(super) mod compose;
+mod disruption;
 mod env;
 mod envoy;
 mod gateway;
@@ -19,6 +20,7 @@ mod nginx;
 pub(super) mod open;
 mod operators;
 mod platform;
+mod pods;
 pub(super) mod policies;
 mod poolers;
 mod postgres;
@@ -133,6 +135,7 @@ pub(super) fn prepare(found: &mut Resources, options: &Options) {
     traffic::settle(found);
     prometheus::severities(found, &options.map.severity);
     policies::allow(found);
+    disruption::apply(found);
 }
 
 /// For formats that consist of Kubernetes resources alone.

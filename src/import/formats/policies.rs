@@ -1,7 +1,6 @@
-//! Policies of a Kubernetes cluster: how many pods may be evicted at once, which services may call another one, and who
-//! leads.
+//! Policies of a Kubernetes cluster: which services may call another one, and who leads.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::HashMap;
 
 use super::kubernetes::labels;
 use super::name_of;
@@ -10,19 +9,12 @@ use crate::import::doc::Node;
 use crate::import::join::System;
 use crate::import::resources::{About, Fact, Kept, Rank, Resources, Setting, Workload};
 use crate::import::source::{Place, Source};
-use crate::import::units::{go_duration, span, table, whole};
-
-pub(super) fn read(node: Node<'_>, out: &mut Resources) {
-    match node.text_at("kind") {
-        Some(BUDGET) => out.kept.extend(budget(node)),
-        _ => out.kept.extend(allowed(node)),
-    }
-}
+use crate::import::units::{go_duration, span, table};
 
 const POLICY: &str = "NetworkPolicy";
 
 /// Which pods may call a selection of others.
-fn allowed(node: Node<'_>) -> Vec<Kept> {
+pub(super) fn allowed(node: Node<'_>) -> Vec<Kept> {
     let to = labels(node.at("spec.podSelector.matchLabels"));
     let callers = node.at("spec.ingress").into_iter().flat_map(Node::items).filter_map(|rule| rule.get("from"));
     let callers = callers.flat_map(Node::items).filter_map(|from| from.at("podSelector.matchLabels"));
@@ -41,9 +33,9 @@ fn allowed(node: Node<'_>) -> Vec<Kept> {
 }
 
 /// The workloads with each label.
-type Index<'r> = HashMap<(&'r str, &'r str), Vec<usize>>;
+pub(super) type Index<'r> = HashMap<(&'r str, &'r str), Vec<usize>>;
 
-fn index(workloads: &[Workload]) -> Index<'_> {
+pub(super) fn index(workloads: &[Workload]) -> Index<'_> {
     let mut out = Index::new();
     for (i, workload) in workloads.iter().enumerate() {
         for (key, text) in &workload.labels {
@@ -54,7 +46,7 @@ fn index(workloads: &[Workload]) -> Index<'_> {
 }
 
 /// The workloads that have all labels that a policy stores under the prefix `word`.
-fn chosen(kept: &Kept, word: &str, index: &Index<'_>, workloads: &[Workload]) -> Vec<usize> {
+pub(super) fn chosen(kept: &Kept, word: &str, index: &Index<'_>, workloads: &[Workload]) -> Vec<usize> {
     let wanted = kept.settings.iter().filter_map(|s| Some((s.key.strip_prefix(word)?, s.text.as_str())));
     let wanted: Vec<(&str, &str)> = wanted.collect();
     let rarest = wanted.iter().map(|label| index.get(label).map_or(&[][..], Vec::as_slice)).min_by_key(|of| of.len());
@@ -79,30 +71,12 @@ pub fn allow(found: &mut Resources) {
     }
 }
 
-const BUDGET: &str = "PodDisruptionBudget";
-
-/// How many pods of a selection may be evicted at once.
-fn budget(node: Node<'_>) -> Option<Kept> {
-    let spec = node.get("spec")?;
-    let mut settings = Vec::new();
-    for key in ["maxUnavailable", "minAvailable"] {
-        let node = spec.get(key);
-        settings.extend(
-            node.and_then(|n| Some(Setting { key: key.to_owned(), text: n.text()?.to_owned(), place: n.place() })),
-        );
-    }
-    for (key, text) in labels(spec.at("selector.matchLabels")) {
-        settings.push(Setting { key: format!("label {key}"), text, place: node.place() });
-    }
-    Some(Kept { kind: BUDGET, name: name_of(node), place: node.place(), settings })
-}
-
 /// The flags of controllers that elect a leader, with the fields and the defaults of the Kubernetes client.
 const LEASE: [(&str, &str, f64); 3] =
     [("lease-duration", "ttl", 15_000.0), ("renew-deadline", "renew", 10_000.0), ("retry-period", "retry", 2_000.0)];
 
 /// The lease of a controller that elects a leader. It has no fencing token: two may lead for a while.
-fn leases(system: &System, found: &Resources, out: &mut Vec<Fact>) {
+pub(super) fn leases(system: &System, found: &Resources, out: &mut Vec<Fact>) {
     for service in &system.services {
         let texts = || service.workloads.iter().flat_map(|w| &found.workloads[*w].texts).filter(|t| t.name.is_empty());
         let flag = |text: &str| text.trim_start_matches('-').to_owned();
@@ -133,43 +107,5 @@ fn leases(system: &System, found: &Resources, out: &mut Vec<Fact>) {
             }
         }
         add("fencing", table([("token", "none".into())]), Source::at(elects.place.clone()));
-    }
-}
-
-/// One failure for each group of services with the same disruption budget.
-pub(super) fn values(system: &System, found: &Resources, out: &mut Vec<Fact>) {
-    leases(system, found, out);
-    let index = index(&found.workloads);
-    let of = system.services.iter().enumerate().flat_map(|(i, s)| s.workloads.iter().map(move |w| (*w, i)));
-    let of: HashMap<usize, usize> = of.collect();
-    let mut evicted: BTreeMap<u64, (Vec<Value>, Vec<Place>)> = BTreeMap::new();
-    for kept in found.kept.iter().filter(|k| k.kind == BUDGET) {
-        let first = chosen(kept, "label ", &index, &found.workloads).first().and_then(|w| of.get(w));
-        let Some(service) = first.map(|i| &system.services[*i]) else { continue };
-        let pods: u64 =
-            service.workloads.iter().filter_map(|w| found.workloads[*w].replicas.as_ref()).map(|r| r.0).sum();
-        // A share depends on the number of pods, which an autoscaler changes.
-        let number = |key: &str| kept.get(key).and_then(|s| Some((s.text.parse::<u64>().ok()?, s.place.clone())));
-        let most = number("maxUnavailable")
-            .or_else(|| number("minAvailable").map(|(least, place)| (pods.saturating_sub(least), place)));
-        let Some((most, place)) = most.filter(|(most, _)| *most > 0) else { continue };
-        let (scope, places) = evicted.entry(most).or_default();
-        scope.push(format!("service.{}", service.id).into());
-        places.push(place);
-    }
-    for (most, (scope, places)) in evicted {
-        let about = || About::Entity(format!("failure.evicted-{most}"));
-        for (field, value) in
-            [("mode", "process_crash".into()), ("scope", Value::Array(scope)), ("concurrent_max", whole(most))]
-        {
-            out.push(Fact {
-                about: about(),
-                field: field.into(),
-                value,
-                source: Source::Files(places.clone()),
-                confidence: Confidence::High,
-                rank: Rank::Service,
-            });
-        }
     }
 }

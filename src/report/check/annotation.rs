@@ -1,5 +1,7 @@
 //! Findings and read problems as messages at a position, the common form of SARIF, GitLab and JUnit.
 
+use sha2::{Digest, Sha256};
+
 use super::{CheckRun, CheckedBrief, ReadProblem};
 use crate::report::finding::position;
 use crate::rules::{Finding, Severity};
@@ -17,6 +19,13 @@ pub(crate) struct Annotation<'a> {
     pub text: String,
 }
 
+impl Annotation<'_> {
+    /// An id that stays the same while lines move.
+    pub fn fingerprint(&self) -> String {
+        format!("{:x}", Sha256::digest(format!("{}\0{}", self.file, self.key)))
+    }
+}
+
 /// The read problems, then the new findings.
 pub(crate) fn annotations(run: CheckRun<'_>) -> impl Iterator<Item = Annotation<'_>> {
     let problems = run.unreadable.iter().flat_map(|file| file.problems.iter().map(|p| from_problem(&file.name, p)));
@@ -27,7 +36,10 @@ pub(crate) fn annotations(run: CheckRun<'_>) -> impl Iterator<Item = Annotation<
 
 fn from_problem<'a>(file: &'a str, problem: &ReadProblem) -> Annotation<'a> {
     let (line, column) = problem.line.zip(problem.column).unwrap_or((1, 1));
-    let key = format!("{UNREADABLE}/{line}");
+    let key = format!(
+        "{UNREADABLE}/{line}:{column}{}",
+        problem.path.as_ref().map_or_else(String::new, |path| format!("/{path}"))
+    );
     Annotation { file, line, column, rule: UNREADABLE, key, severity: Severity::Error, text: problem.text.clone() }
 }
 

@@ -26,6 +26,13 @@ impl Baseline {
         Self { schema: SCHEMA.to_owned(), findings }
     }
 
+    /// The baseline of findings that belong to no single file.
+    pub fn of_keys(name: &str, keys: impl Iterator<Item = String>) -> Self {
+        let mut keys: Vec<String> = keys.collect();
+        keys.sort();
+        Self { schema: SCHEMA.to_owned(), findings: BTreeMap::from([(name.to_owned(), keys)]) }
+    }
+
     pub fn parse(text: &str) -> Result<Self, BaselineError> {
         let baseline: Self = serde_json::from_str(text)?;
         if baseline.schema == SCHEMA { Ok(baseline) } else { Err(BaselineError::Schema { found: baseline.schema }) }

@@ -1,7 +1,6 @@
 //! Findings as the code quality report of GitLab.
 
 use serde::Serialize;
-use sha2::{Digest, Sha256};
 
 use super::CheckRun;
 use super::annotation::{Annotation, annotations};
@@ -28,12 +27,17 @@ struct LineRange {
     begin: usize,
 }
 
-pub(crate) fn report(run: CheckRun<'_>) -> LazyList<'_, Issue<'_>> {
-    LazyList::new(move || annotations(run).map(issue))
+/// `root` is the current folder, because GitLab wants paths relative to the repository.
+pub(crate) fn report<'a>(run: CheckRun<'a>, root: &'a str) -> LazyList<'a, Issue<'a>> {
+    LazyList::new(move || annotations(run).map(move |annotation| issue(annotation, root)))
 }
 
-fn issue(annotation: Annotation<'_>) -> Issue<'_> {
-    let Annotation { file, line, rule, key, severity, text, .. } = annotation;
+pub(crate) fn issue<'a>(mut annotation: Annotation<'a>, root: &str) -> Issue<'a> {
+    let below = annotation.file.strip_prefix(root).filter(|_| !root.is_empty());
+    let below = below.and_then(|rest| rest.strip_prefix(['/', '\\']));
+    annotation.file = below.or_else(|| annotation.file.strip_prefix("./")).unwrap_or(annotation.file);
+    let fingerprint = annotation.fingerprint();
+    let Annotation { file, line, rule, severity, text, .. } = annotation;
     Issue {
         check_name: rule,
         description: text,
@@ -42,7 +46,7 @@ fn issue(annotation: Annotation<'_>) -> Issue<'_> {
             Severity::Warn => "minor",
             Severity::Info => "info",
         },
-        fingerprint: format!("{:x}", Sha256::digest(format!("{file}\0{key}"))),
+        fingerprint,
         location: Location { path: file, lines: LineRange { begin: line } },
     }
 }

@@ -44,6 +44,7 @@ struct ReportingDescriptor {
     #[serde(skip_serializing_if = "Option::is_none")]
     name: Option<&'static str>,
     short_description: Message,
+    full_description: Message,
     #[serde(skip_serializing_if = "Option::is_none")]
     help: Option<Message>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -99,11 +100,24 @@ struct Region {
 struct Fingerprints {
     #[serde(rename = "finding/v1")]
     key: String,
+    /// The only fingerprint that code scanning of GitHub uses.
+    #[serde(rename = "primaryLocationLineHash")]
+    hash: String,
 }
 
 pub(crate) fn report(run: CheckRun<'_>) -> SarifLog<'_> {
-    let driver = ToolComponent { name: "dsbench", version: env!("CARGO_PKG_VERSION"), rules: reported_rules(run) };
-    let results = LazyList::new(move || annotations(run).map(result));
+    let ids = run.briefs.iter().flat_map(|brief| run.new_findings(brief)).map(|f| f.rule.id);
+    let unreadable = run.unreadable.iter().any(|file| !file.problems.is_empty()).then_some(UNREADABLE);
+    log(&ids.chain(unreadable).collect(), move || annotations(run))
+}
+
+/// The log of some annotations, whose rules have these ids.
+pub(crate) fn log<'a, I: Iterator<Item = Annotation<'a>> + 'a>(
+    ids: &HashSet<&str>,
+    annotations: impl Fn() -> I + 'a,
+) -> SarifLog<'a> {
+    let driver = ToolComponent { name: "dsbench", version: env!("CARGO_PKG_VERSION"), rules: reported_rules(ids) };
+    let results = LazyList::new(move || annotations().map(result));
     SarifLog {
         schema: "https://json.schemastore.org/sarif-2.1.0.json",
         version: "2.1.0",
@@ -111,26 +125,34 @@ pub(crate) fn report(run: CheckRun<'_>) -> SarifLog<'_> {
     }
 }
 
-fn reported_rules(run: CheckRun<'_>) -> Vec<ReportingDescriptor> {
-    let ids: HashSet<&str> = run.briefs.iter().flat_map(|brief| run.new_findings(brief)).map(|f| f.rule.id).collect();
+/// The first paragraph of the reason on the page of a rule, within the 1,024 characters that GitHub accepts.
+fn reason(page: &str) -> Option<String> {
+    let (_, section) = page.split_once("## Why it matters\n\n")?;
+    Some(section.split("\n\n").next()?.replace('\n', " ").chars().take(1024).collect())
+}
+
+fn reported_rules(ids: &HashSet<&str>) -> Vec<ReportingDescriptor> {
     let rules = RULES.iter().filter(|rule| ids.contains(rule.id)).map(|rule| ReportingDescriptor {
         id: rule.id,
         name: Some(rule.slug),
         short_description: Message { text: rule.title.to_owned() },
+        full_description: Message { text: reason(rule.page).unwrap_or_else(|| rule.title.to_owned()) },
         help: Some(Message { text: format!("dsbench reference {}", rule.id) }),
         default_configuration: Some(ReportingConfiguration { level: level(rule.severity) }),
     });
-    let unreadable = run.unreadable.iter().any(|file| !file.problems.is_empty()).then(|| ReportingDescriptor {
+    let unreadable = ids.contains(UNREADABLE).then(|| ReportingDescriptor {
         id: UNREADABLE,
         name: None,
         short_description: Message { text: "the file is not a valid brief".to_owned() },
-        help: None,
+        full_description: Message { text: "A file that cannot be read is not checked.".to_owned() },
+        help: Some(Message { text: "Correct the line that the message names.".to_owned() }),
         default_configuration: None,
     });
     rules.chain(unreadable).collect()
 }
 
 fn result(annotation: Annotation<'_>) -> SarifResult {
+    let hash = format!("{}:1", &annotation.fingerprint()[..16]);
     let physical_location = PhysicalLocation {
         artifact_location: ArtifactLocation { uri: relative_uri(annotation.file) },
         region: Region { start_line: annotation.line, start_column: annotation.column },
@@ -140,7 +162,7 @@ fn result(annotation: Annotation<'_>) -> SarifResult {
         level: level(annotation.severity),
         message: Message { text: annotation.text },
         locations: [Location { physical_location }],
-        partial_fingerprints: Fingerprints { key: annotation.key },
+        partial_fingerprints: Fingerprints { key: annotation.key, hash },
     }
 }
 

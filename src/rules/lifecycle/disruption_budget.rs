@@ -11,18 +11,20 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
     let Some(all) = out.needed(t.take(s.replicas()), rule, &s.at, &t) else { return };
     let Some(evicted) = s.evictable(all, &mut t) else { return };
-    let (left, instances) = (all - evicted, count(all, "instance"));
+    let (left, instances) = (all - evicted, if all == 1 { "only instance".to_owned() } else { count(all, "instance") });
     let (severity, text) = match quorum_of(s, all) {
-        _ if evicted == 0 => {
-            (Severity::Warn, format!("the budget allows no eviction of its {instances}, so draining a machine never ends"))
-        }
+        _ if evicted == 0 => (
+            Severity::Warn,
+            format!("the budget allows no eviction of its {instances}, so draining a machine never ends"),
+        ),
         Some(quorum) if left < quorum => (
             Severity::Error,
             format!("the budget allows {evicted} of {instances} to be evicted at once, but a quorum needs {quorum}"),
         ),
-        _ if left == 0 && all > 1 => {
-            (Severity::Warn, format!("the budget allows all {instances} to be evicted at once, so maintenance can stop it"))
-        }
+        _ if left == 0 && all > 1 => (
+            Severity::Warn,
+            format!("the budget allows all {instances} to be evicted at once, so maintenance can stop it"),
+        ),
         _ => return,
     };
     out.report_at(severity, rule, &[&s.at], t, |finding| {

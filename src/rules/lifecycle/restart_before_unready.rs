@@ -22,7 +22,9 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     }
     let lasts = |f: &FailureView<'_>| {
         let longest = f.stated().duration().as_ref().and_then(|d| d.p99.or(d.p50));
-        longest.is_none_or(|duration| duration.get() >= restart)
+        // A failure with only its detection time describes the probe, and does not say that a stall is expected.
+        let only_detected = f.stated().detect().is_some() && f.stated().stance().is_none();
+        longest.map_or(!only_detected, |duration| duration.get() >= restart)
     };
     let stall = expected(s.world, &STALLS, s.at).find(lasts);
     if let Some(failure) = &stall {
@@ -34,7 +36,8 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
         } else {
             format!("but readiness stops its requests only after {}", seconds(unready))
         };
-        let text = format!("liveness restarts a slow instance after {}, {stops}; the restart drops them", seconds(restart));
+        let text =
+            format!("liveness restarts a slow instance after {}, {stops}; the restart drops them", seconds(restart));
         let later = round_span((3.0 * unready).max(1000.0), true);
         finding.about(text).fields(["liveness.after", "readiness.after"]).set(
             0,

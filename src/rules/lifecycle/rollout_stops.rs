@@ -25,7 +25,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let mut edits = vec![set(&s.at, "update.unavailable", 0)];
             edits.extend((!adds).then(|| set(&s.at, "update.surge", 1)));
             finding
-                .about(format!("a rollout stops {which} before a new one is ready, so requests fail in every deployment"))
+                .about(format!(
+                    "a rollout stops {which} before a new one is ready, so requests fail in every deployment"
+                ))
                 .fields(["update.unavailable", "replicas"])
                 .fix(0, "start a new instance before an old one stops", edits)
         });

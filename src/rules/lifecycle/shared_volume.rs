@@ -14,7 +14,9 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     if most > 1 {
         return out.report(rule, &[&s.at], t, |finding| {
             finding
-                .about(format!("{most} instances share a volume that one machine can mount; on another machine they never start"))
+                .about(format!(
+                    "{most} instances share a volume that one machine can mount; on another machine they never start"
+                ))
                 .because(s.max_replicas().at)
                 .fields(["exclusive_volume"])
                 .advise("give each instance a volume, or use storage that several machines can mount")
@@ -26,7 +28,9 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     out.report(rule, &[&s.at], t, |finding| {
         let edits = vec![set(&s.at, "update.surge", 0), set(&s.at, "update.unavailable", 1)];
         finding
-            .about("a rollout starts a second instance; it hangs on another machine, and shares the files on the same one")
+            .about(
+                "a rollout starts a second instance; it hangs on another machine, and shares the files on the same one",
+            )
             .fields(["update.unavailable", "exclusive_volume"])
             .fix(0, "stop the old instance before the new one starts", edits)
     });

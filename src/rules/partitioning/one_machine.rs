@@ -23,7 +23,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let severity = if loss.tolerated || quorum_of(&s, all).is_some() { Severity::Warn } else { Severity::Info };
         out.report_at(severity, rule, &[&s.at], t, |finding| {
             finding
-                .about(format!("no rule keeps its {all} instances apart, so one lost machine or zone can stop them all"))
+                .about(format!(
+                    "no rule keeps its {all} instances apart, so one lost machine or zone can stop them all"
+                ))
                 .fields(["spread", "replicas"])
                 .set(1, "spread the instances over zones", "spread", "zones")
         });

@@ -12,23 +12,54 @@ pub fn write(run: CheckRun<'_>, out: &mut Out) -> io::Result<()> {
             writeln!(out, "::error file={}{at}::{}", escape_property(&file.name), escape_data(&problem.text))?;
         }
     }
+    // GitHub shows only the first annotations of a step, so the design of all files comes before the gaps of any.
+    let (mut gaps, mut levels) = (Vec::new(), Vec::new());
     for c in run.briefs {
         for f in run.complete_new_findings(c) {
-            let command = match f.severity {
-                Severity::Error => "error",
-                Severity::Warn => "warning",
-                Severity::Info => "notice",
-            };
-            let at = location(position(&f, &c.lines));
             let text = match f.fixes.first() {
                 Some(fix) => format!("{}: {}\nfix: {}", f.rule.title, f.with_condition(), fix.says()),
                 None => format!("{}: {}", f.rule.title, f.with_condition()),
             };
-            let (file, title) = (escape_property(c.name), escape_property(&f.key()));
-            writeln!(out, "::{command} file={file}{at},title={title}::{}", escape_data(&text))?;
+            let line = command(f.severity, c.name, position(&f, &c.lines), &f.key(), &text);
+            levels.push(f.severity);
+            if f.rule.reports_missing() {
+                gaps.push(line);
+            } else {
+                writeln!(out, "{line}")?;
+            }
         }
     }
-    Ok(())
+    gaps.iter().try_for_each(|line| writeln!(out, "{line}"))?;
+    count_hidden(&levels, out)
+}
+
+/// The annotations of each level that GitHub shows for one step.
+const SHOWN: usize = 10;
+
+/// Says in the log how many annotations GitHub leaves out.
+pub(crate) fn count_hidden(levels: &[Severity], out: &mut Out) -> io::Result<()> {
+    let beyond = |level| levels.iter().filter(|one| **one == level).count().saturating_sub(SHOWN);
+    match beyond(Severity::Error) + beyond(Severity::Warn) + beyond(Severity::Info) {
+        0 => Ok(()),
+        more => writeln!(out, "GitHub shows {SHOWN} annotations of each level; this log has {more} more."),
+    }
+}
+
+/// The workflow command for one annotation.
+pub(crate) fn command(
+    severity: Severity,
+    file: &str,
+    position: Option<(usize, usize)>,
+    title: &str,
+    text: &str,
+) -> String {
+    let level = match severity {
+        Severity::Error => "error",
+        Severity::Warn => "warning",
+        Severity::Info => "notice",
+    };
+    let (file, title) = (escape_property(file), escape_property(title));
+    format!("::{level} file={file}{},title={title}::{}", location(position), escape_data(text))
 }
 
 fn location(position: Option<(usize, usize)>) -> String {

@@ -8,10 +8,19 @@ use crate::rules::Severity;
 
 /// One suite for each file. Findings from `denied` on are failures; a file without one has a passed test.
 pub fn write(run: CheckRun<'_>, denied: Severity, out: &mut Out) -> io::Result<()> {
-    let failed: Vec<Annotation<'_>> = annotations(run).filter(|r| r.severity >= denied).collect();
-    writeln!(out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>")?;
-    writeln!(out, "<testsuites name=\"dsbench check\" failures=\"{}\">", failed.len())?;
     let files = run.unreadable.iter().map(|u| u.name.as_str()).chain(run.briefs.iter().map(|c| c.name));
+    suites("check", files, &annotations(run).filter(|r| r.severity >= denied).collect::<Vec<_>>(), out)
+}
+
+/// The report of a command on some files.
+pub(crate) fn suites<'f>(
+    command: &str,
+    files: impl Iterator<Item = &'f str>,
+    failed: &[Annotation<'_>],
+    out: &mut Out,
+) -> io::Result<()> {
+    writeln!(out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>")?;
+    writeln!(out, "<testsuites name=\"dsbench {command}\" failures=\"{}\">", failed.len())?;
     for file in files {
         let failures: Vec<&Annotation<'_>> = failed.iter().filter(|row| row.file == file).collect();
         let name = escaped(&clean(file));
@@ -22,7 +31,7 @@ pub fn write(run: CheckRun<'_>, denied: Severity, out: &mut Out) -> io::Result<(
             failures.len()
         )?;
         if failures.is_empty() {
-            writeln!(out, "    <testcase name=\"check\" classname=\"{name}\"/>")?;
+            writeln!(out, "    <testcase name=\"{command}\" classname=\"{name}\"/>")?;
         }
         for row in failures {
             let (key, text) = (escaped(&clean(&row.key)), escaped(&clean(&row.text)));

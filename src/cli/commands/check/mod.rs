@@ -1,8 +1,8 @@
 //! `dsbench check`: the findings of briefs. Exit 1 when a finding is at or above the denied level.
 
-mod baseline;
-mod github;
-mod junit;
+pub(super) mod baseline;
+pub(super) mod github;
+pub(super) mod junit;
 mod page;
 mod plan;
 mod summary;
@@ -87,7 +87,7 @@ pub enum Deny {
 }
 
 impl Deny {
-    fn severity(self) -> Severity {
+    pub(super) fn severity(self) -> Severity {
         match self {
             Self::Error => Severity::Error,
             Self::Warn => Severity::Warn,
@@ -151,7 +151,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         Format::Github => github::write(run, out)?,
         Format::Sarif => out.json(&sarif::report(run))?,
         Format::Junit => junit::write(run, denied, out)?,
-        Format::Gitlab => out.json(&gitlab::report(run))?,
+        Format::Gitlab => out.json(&gitlab::report(run, &shown(&std::env::current_dir().unwrap_or_default())))?,
     }
     context.out.flush()?;
     all_read(unread).map_err(|failure| match &args.baseline {

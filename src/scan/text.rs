@@ -1,0 +1,132 @@
+//! A scan as lines for people. Findings of one rule share a block, so that the result fits a screen.
+
+use super::checks::{CHECKS, in_cluster};
+use super::{Finding, Scan};
+use crate::rules::Grade;
+use crate::text::{count, some_of};
+
+/// The role of a line, which decides its style and whether it may be wrapped.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Kind {
+    System,
+    Title(Grade),
+    /// A place with its setting; it is never wrapped.
+    Evidence,
+    Detail,
+    Plain,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Line {
+    pub kind: Kind,
+    pub text: String,
+}
+
+/// The lines for findings, after which each further rule gets only its title.
+const ROOM: usize = 24;
+
+/// The most places in one block, and the most errors of one rule that get a block each.
+const PLACES: usize = 4;
+const ERRORS: usize = 2;
+
+fn line(kind: Kind, text: impl Into<String>) -> Line {
+    Line { kind, text: text.into() }
+}
+
+fn title(group: &[Finding]) -> Line {
+    let first = &group[0];
+    let many = CHECKS.iter().find(|check| check.rule == first.rule.id).map_or("", |check| check.many);
+    let text = match group.len() {
+        1 => first.title.clone(),
+        n if many.is_empty() => format!("{}, in {n} places", first.rule.title),
+        n if first.title.contains(" pod") || first.title.contains(" node") => {
+            in_cluster(many).replace("{}", &n.to_string())
+        }
+        n => many.replace("{}", &n.to_string()),
+    };
+    line(Kind::Title(first.grade), format!("{} {}: {text}", first.grade.word(), first.rule.id))
+}
+
+fn block(group: &[Finding], most: usize) -> Vec<Line> {
+    let first = &group[0];
+    let rows: Vec<(String, String)> = match group {
+        [one] => one.evidence.iter().map(|e| (e.place.to_string(), e.quote.clone())).collect(),
+        _ => group
+            .iter()
+            .map(|f| (f.evidence[0].place.to_string(), format!("{}: {}", f.name(), f.evidence[0].quote)))
+            .collect(),
+    };
+    let shown = if rows.len() > most { most - 1 } else { most };
+    let width = rows.iter().take(shown).map(|(place, _)| place.chars().count()).max().unwrap_or(0);
+    let mut out = vec![title(group)];
+    out.extend(
+        rows.iter().take(shown).map(|(place, quote)| line(Kind::Evidence, format!("--> {place:<width$}  {quote}"))),
+    );
+    if rows.len() > shown {
+        let rest = match group {
+            [_] => count(rows.len() - shown, "more setting"),
+            _ => some_of(group[shown..].iter().map(Finding::name), 2),
+        };
+        out.push(line(Kind::Detail, format!("also {rest}")));
+    }
+    let of_first = |same: bool| if same { String::new() } else { format!("{}: ", first.name()) };
+    if !first.detail.is_empty() {
+        out.push(line(Kind::Detail, of_first(group.iter().all(|f| f.detail == first.detail)) + &first.detail));
+    }
+    if group.len() == 1 && first.path.len() > 1 {
+        out.push(line(Kind::Detail, first.path.join(" > ")));
+    }
+    let of = if group.iter().all(|f| f.fix == first.fix) { String::new() } else { format!(" for {}", first.name()) };
+    out.push(line(Kind::Detail, format!("fix{of}: {}", first.fix)));
+    out
+}
+
+/// The report. With `all`, every finding has its own block.
+pub(crate) fn lines(scan: &Scan, all: bool) -> Vec<Line> {
+    let mut out = vec![line(Kind::System, &scan.system)];
+    let most = if all { usize::MAX } else { 1 };
+    if !scan.commands.is_empty() {
+        out.push(line(Kind::Plain, format!("Rendered with: {}", some_of(&scan.commands, most))));
+    }
+    let same = |a: &Finding, b: &Finding| !all && a.rule == b.rule && a.grade == b.grade;
+    let groups = scan.findings.chunk_by(same).flat_map(|group| {
+        group.chunks(if group[0].grade == Grade::Error && group.len() <= ERRORS { 1 } else { group.len() })
+    });
+    let (mut short, mut hidden) = (false, false);
+    for group in groups {
+        let mut lines = block(group, if all { usize::MAX } else { PLACES + usize::from(group.len() == 1) });
+        if !short {
+            out.push(line(Kind::Plain, ""));
+        }
+        short |= !all && out.len() + lines.len() > ROOM + 3;
+        if short {
+            lines.truncate(1);
+        }
+        hidden |= short || group.len() > 1;
+        out.extend(lines);
+    }
+    out.push(line(Kind::Plain, ""));
+    let totals = [(Grade::Error, "error"), (Grade::Warning, "warning"), (Grade::Advice, "note")];
+    let totals: Vec<String> = totals
+        .iter()
+        .filter(|(grade, _)| scan.count(*grade) > 0)
+        .map(|(grade, noun)| match grade {
+            Grade::Advice => format!("{} advice", scan.count(*grade)),
+            _ => count(scan.count(*grade), noun),
+        })
+        .collect();
+    let totals =
+        if totals.is_empty() { "No findings in the files that were read".to_owned() } else { totals.join(", ") };
+    out.push(line(Kind::Plain, format!("{totals}.{}", if hidden { " --all lists each with its fix." } else { "" })));
+    let unread = if all { scan.not_read.len() } else { 2 };
+    out.extend(scan.not_read.iter().take(unread).map(|text| line(Kind::Plain, format!("Not read: {text}"))));
+    if scan.not_read.len() > unread {
+        out.push(line(Kind::Plain, format!("Not read: {} more; --all lists them.", scan.not_read.len() - unread)));
+    }
+    out.extend(scan.notes.iter().map(|text| line(Kind::Plain, format!("Note: {text}."))));
+    if !scan.others.is_empty() {
+        let others = some_of(&scan.others, most.max(2));
+        out.push(line(Kind::Plain, format!("Other systems or environments: {others}")));
+    }
+    out
+}

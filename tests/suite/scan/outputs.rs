@@ -1,0 +1,130 @@
+//! The text, the formats for CI, the baseline and the patch.
+
+use proptest::prelude::*;
+use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
+use serde_json::Value;
+
+use super::system::{autoscaler, budget, env, ingress, postgres, sound};
+use super::{folder, listed, scan};
+use crate::cli_support::Sandbox;
+
+fn flawed() -> Sandbox {
+    let variables =
+        env(&[("DATABASE_URL", "postgres://shop:hunter2@pg-rw/shop"), ("DB_POOL_SIZE", "20"), ("LOGIN", "login:80")]);
+    folder(&[
+        ("deploy/api.yaml", &(ingress("api") + &sound("api", 2, &variables) + &autoscaler("api", 2, 12))),
+        ("deploy/db.yaml", &postgres(150)),
+        ("deploy/login.yaml", &sound("login", 1, "")),
+    ])
+}
+
+/// Applies a patch as `git apply` does, with every line of context checked.
+fn apply(world: &Sandbox, patch: &str) {
+    for part in patch.split("--- a/").skip(1) {
+        let name = part.lines().next().unwrap();
+        let mut lines: Vec<String> = world.read(name).split_inclusive('\n').map(ToOwned::to_owned).collect();
+        let mut at = 0;
+        for row in part.split_inclusive('\n').skip(2) {
+            match row.split_at(1) {
+                ("@", rest) => at = rest[3..].split(',').next().unwrap().parse::<usize>().unwrap() - 1,
+                ("+", new) => new.clone_into(&mut lines[at - 1]),
+                (_, old) => {
+                    assert_eq!(lines[at], old);
+                    at += 1;
+                }
+            }
+        }
+        world.write(name, &lines.concat());
+    }
+}
+
+#[test]
+fn the_text_names_the_lines_the_arithmetic_and_the_fix() {
+    let ran = flawed().run(&["scan"]);
+    let want = "\
+deploy (Kubernetes): 2 services, 1 store, 2 calls
+
+error OVL-09: clients can open more connections than pg accepts
+  --> deploy/db.yaml:10   max_connections: 150
+  --> deploy/api.yaml:32  DB_POOL_SIZE: 20
+  --> deploy/api.yaml:55  maxReplicas: 12
+  12 pods with a pool of 20 can open 240 connections, but the limit is 150;
+    during a rollout 300
+  fix: DB_POOL_SIZE: 9, or a connection pooler
+
+warn PRT-11: requests need the only pod of login
+  --> deploy/login.yaml:7  replicas: 1
+  api > login
+  fix: replicas: 2
+
+1 error, 1 warning.
+Next: dsbench import . keeps this as a brief, to add objectives and load.
+";
+    assert_eq!((ran.code, ran.out.as_str()), (1, want));
+}
+
+#[test]
+fn check_finds_the_same_in_the_imported_brief() {
+    let world = flawed();
+    assert_eq!(world.run(&["import", ".", "--brief", "shop.brief.toml"]).code, 0);
+    let checked = world.run(&["check", "shop.brief.toml", "--json"]).out;
+    for finding in scan(&world, &[])["findings"].as_array().unwrap() {
+        assert!(checked.contains(&finding["key"].to_string()), "{finding}");
+    }
+}
+
+#[test]
+fn every_format_annotates_the_configuration_and_shows_no_password() {
+    let world = flawed();
+    let run = |format| {
+        let ran = world.run(&["scan", "--format", format]);
+        assert!(ran.code == 1 && !ran.out.contains("hunter2"), "{}", ran.out);
+        ran.out
+    };
+    assert!(run("github").starts_with("::error file=deploy/db.yaml,line=10,"));
+    assert!(run("junit").contains("<testcase name=\"OVL-09/limit.pg\" classname=\"deploy/db.yaml\">"));
+    let [sarif, gitlab]: [Value; 2] = ["sarif", "gitlab"].map(|format| serde_json::from_str(&run(format)).unwrap());
+    let place = &sarif["runs"][0]["results"][1]["locations"][0]["physicalLocation"];
+    assert_eq!(place["artifactLocation"]["uri"], "deploy/login.yaml");
+    assert_eq!(place["region"]["startLine"], 7);
+    assert!(sarif["runs"][0]["tool"]["driver"]["rules"][0]["fullDescription"]["text"].is_string());
+    assert_eq!(gitlab[1]["location"], serde_json::json!({ "path": "deploy/login.yaml", "lines": { "begin": 7 } }));
+    assert_ne!(gitlab[0]["fingerprint"], gitlab[1]["fingerprint"]);
+}
+
+#[test]
+fn a_baseline_hides_only_known_findings() {
+    let world = flawed();
+    assert_eq!(world.run(&["scan", "--baseline", "known.json", "--update-baseline"]).code, 0);
+    assert_eq!(world.run(&["scan", "--baseline", "known.json", "--deny", "warn"]).code, 0);
+    world.write("deploy/budget.yaml", &budget("api", "maxUnavailable: 0"));
+    assert_eq!(listed(&scan(&world, &["--baseline", "known.json"])), ["warn LIF-08 service.api"]);
+    assert_eq!(world.run(&["scan", "--baseline", "known.json", "--deny", "warn"]).code, 1);
+}
+
+#[test]
+fn a_patch_that_would_show_a_password_is_left_out() {
+    let variables = env(&[("DATABASE_URL", "postgres://shop:hunter2@pg-rw/shop?pool=90")]);
+    let ran = folder(&[("app.yaml", &(sound("api", 2, &variables) + &postgres(100)))]).run(&["scan", "--diff"]);
+    assert_eq!(ran.out, "");
+    assert!(ran.err.contains("pool=30") && !ran.err.contains("hunter2"), "{}", ran.err);
+}
+
+#[test]
+fn after_its_patch_a_second_scan_is_quiet() {
+    let config = Config { cases: 16, failure_persistence: None, ..Config::default() };
+    let mut runner = TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
+    let systems = (1..4_u32, 10..90_u32, 0..4_u32, 1..5_u32, any::<bool>());
+    let holds = |(replicas, pool, available, threshold, windows): (u32, u32, u32, u32, bool)| {
+        let variables = env(&[("DB_HOST", "pg-rw"), ("DB_POOL", &pool.to_string())]);
+        let container =
+            format!("livenessProbe:\n  httpGet: {{ path: /ready }}\n  failureThreshold: {threshold}\n{variables}");
+        let budget = budget("web", &format!("minAvailable: {available}"));
+        let text = ingress("web") + &sound("web", replicas, &container) + &budget + &postgres(100);
+        let world = folder(&[("app.yaml", &if windows { text.replace('\n', "\r\n") } else { text })]);
+        apply(&world, &world.run(&["scan", "--diff"]).out);
+        prop_assert_eq!(listed(&scan(&world, &[])), [""; 0]);
+        Ok(())
+    };
+    runner.run(&systems, holds).unwrap();
+}
