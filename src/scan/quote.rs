@@ -85,6 +85,9 @@ fn name_above(lines: &[&str], at: usize) -> Option<String> {
     let neighbour = if starts_item { lines.get(at + 1) } else { lines.get(at.checked_sub(1)?) };
     let named =
         |line: &&str| line.split_once("name:").or_else(|| line.split_once("Name:")).and_then(|(_, name)| word(name));
+    // A JSON patch names the setting at the end of its path.
+    let pointed = |line: &&str| word(line.split_once("path:")?.1.rsplit('/').next()?);
+    let named = |line: &&str| named(line).or_else(|| pointed(line));
     let indent = |line: &str| line.len() - line.trim_start().len();
     let parent = || lines[..at].iter().rfind(|line| !line.trim().is_empty() && indent(line) < indent(lines[at]));
     let of_variable =
@@ -176,6 +179,7 @@ mod tests {
             ("url: postgres://u:12345@db:5432/x?pool=20&timeout=5", 1, Some("pool=20")),
             ("DB: Host=db;Password=20;Maximum Pool Size=20", 1, Some("Maximum Pool Size=20")),
             ("- name: DB_PASSWORD\n  value: \"20\"", 2, None),
+            ("- op: replace\n  path: /spec/replicas\n  value: 20", 3, Some("replicas: 20")),
             ("token: hunter2", 1, None),
         ] {
             let (place, texts) = (Place { file: "a".into(), line }, Texts::from([("a".into(), text.to_owned())]));
