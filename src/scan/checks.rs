@@ -2,7 +2,7 @@
 
 use super::reach::Reach;
 
-/// What makes a finding of a rule count.
+/// The evidence that makes a finding of a rule count.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Proof {
     /// Settings and the defaults of their products can prove an error.

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use super::error::{Error, shown};
 use super::render::{Prepared, Renderer, TIME_LIMIT};
-use super::sources::{is_within, relative, sources_within};
+use super::sources::{counts, is_within, relative, sources_within};
 use crate::brief::to_id;
 use crate::import::render::Texts;
 use crate::import::{File, Found, Map, Options, Remark, RemarkKind, import_rendered, report};
@@ -51,7 +51,7 @@ pub(crate) fn read(request: Request) -> Result<Read, Error> {
     let base = if request.base.as_os_str().is_empty() { Path::new(".") } else { &request.base };
     let (border, map) = (request.within.as_deref(), map(request.map.as_deref(), base, request.within.as_deref())?);
     let read = sources_within(&[&request.paths[..], &request.values].concat(), border)?;
-    let (mut texts, mut given) = (Texts::new(), HashSet::new());
+    let (mut texts, mut given) = (Texts::new(), HashSet::<Arc<str>>::new());
     for file in read.files {
         let name: Arc<str> = relative(base, &file.path).into();
         given.extend((file.given && !request.values.contains(&file.path)).then(|| name.clone()));
@@ -70,7 +70,9 @@ pub(crate) fn read(request: Request) -> Result<Read, Error> {
         given.insert(name.into());
         texts.insert(name.into(), text);
     }
-    let plain = texts.iter().filter(|(name, _)| !replaced.contains(*name));
+    // A kustomization can name files of any kind, such as a script for a ConfigMap.
+    let readable = |name: &str| given.contains(name) || counts(name.rsplit('/').next().unwrap_or(name));
+    let plain = texts.iter().filter(|(name, _)| !replaced.contains(*name) && readable(name));
     let mut files: Vec<File<'_>> =
         plain.map(|(name, text)| File { name: name.clone(), text, given: given.contains(name) }).collect();
     files.extend(rendering.outputs.iter().map(|one| File::new(one.input.output_name(), &one.text)));

@@ -40,7 +40,7 @@ pub(super) struct Renderer<'r> {
     pub limit: Option<Duration>,
 }
 
-/// What to import after rendering.
+/// The outputs of the programs, and the files that they replace.
 #[derive(Default)]
 pub(super) struct Prepared {
     pub rendering: Rendering,

@@ -239,7 +239,7 @@ fn is_other_template(path: &Path, text: Option<&str>) -> bool {
 }
 
 /// Whether a file of a folder may hold a known format, by its name.
-fn counts(name: &str) -> bool {
+pub(super) fn counts(name: &str) -> bool {
     has_ending(name) || is_template(name)
 }
 

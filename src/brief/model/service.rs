@@ -3,7 +3,7 @@
 use super::prelude::*;
 
 crate::words! {
-    /// What keeps the instances of a service apart.
+    /// The rule that keeps the instances of a service apart.
     Spread {
         /// No rule: several may run on one machine.
         None = "none",

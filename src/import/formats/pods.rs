@@ -71,7 +71,7 @@ fn acts_after(probe: Node<'_>) -> Option<(f64, Source)> {
     Some((ms, if places.is_empty() { default(probe.place()) } else { Source::Files(places) }))
 }
 
-/// What a probe asks, without its timing.
+/// The check of a probe, without its timing.
 fn check_of(probe: Node<'_>) -> Option<(&'static str, u64)> {
     let kind = ["httpGet", "exec", "grpc", "tcpSocket"].into_iter().find(|key| probe.get(key).is_some())?;
     // One port can be written as a name or as a number.

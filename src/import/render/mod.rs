@@ -17,7 +17,7 @@ pub(crate) type Texts = HashMap<Arc<str>, String>;
 /// The folder of rendered texts within that of their overlay or chart. It exists only in names.
 const RENDERED: &str = ".rendered";
 
-/// What a program rendered.
+/// An overlay or chart to render.
 #[derive(Debug, Clone)]
 pub(crate) enum Input {
     Overlay(overlays::Overlay),

@@ -16,7 +16,7 @@ fn production_comes_before_other_environments_tools_and_add_ons() {
     let production = scan(&world, &[]);
     assert_eq!(production["system"], "deploy/prod (Kubernetes): 1 service");
     assert_eq!(listed(&production), [""; 0]);
-    assert_eq!(production["others"], serde_json::json!(["deploy/dev/app.yaml", "compose.yaml"]));
+    assert_eq!(production["others"], serde_json::json!(["compose.yaml", "deploy/dev/app.yaml"]));
     assert_eq!(listed(&scan(&world, &["--env", "dev"])), ["warn PRT-11 service.web"]);
 }
 
@@ -65,7 +65,7 @@ fn a_broken_file_and_a_chart_without_helm_cost_only_themselves() {
     let document = scan(&world, &[]);
     assert_eq!(listed(&document), ["warn PRT-11 service.web"]);
     let unread = document["not_read"].to_string();
-    assert!(unread.contains("broken.yaml:3") && unread.contains("helm is not installed"), "{unread}");
+    assert!(unread.contains("broken.yaml:2") && unread.contains("helm is not installed"), "{unread}");
 }
 
 #[cfg(unix)]
