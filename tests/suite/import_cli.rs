@@ -66,7 +66,7 @@ fn stdin_is_read_and_the_brief_can_go_to_stdout() {
     let w = Sandbox::new();
     let ran = w.run_with(&["import", "-", "--brief", "-"], &pod("front", 3, ""));
     assert_eq!(ran.code, 0, "{}", ran.err);
-    assert!(ran.out.starts_with("schema = 2\n") && ran.out.contains("stdin, Deployment front"), "{}", ran.out);
+    assert!(ran.out.starts_with("schema = 3\n") && ran.out.contains("stdin, Deployment front"), "{}", ran.out);
     assert!(ran.err.contains("1 service"), "{}", ran.err);
     let ran = w.run_with(&["import", "-"], " \n");
     assert_eq!(ran.code, 2);

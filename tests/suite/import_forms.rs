@@ -64,7 +64,8 @@ fn every_resource_of_a_stream_or_a_list_is_read() {
     let (brief, found) = read(&[("all.json", &format!("{a}\n{{\"kind\": \"cut\n{b}\n"))]);
     assert_eq!(services(&brief), "front 3, stock 2");
     assert!(found.remarks.iter().any(|r| r.kind == RemarkKind::NotRead && r.what.starts_with("all.json:")));
-    assert_eq!(found.values.last().unwrap().source.to_string(), "all.json:3");
+    let replicas = found.values.iter().find(|value| value.path == "service.stock.replicas");
+    assert_eq!(replicas.unwrap().source.to_string(), "all.json:3");
 }
 
 #[test]

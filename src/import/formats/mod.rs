@@ -2,9 +2,9 @@
 
 mod cloud;
 mod cloudformation;
-mod dotnet;
 pub(super) mod compose;
 mod disruption;
+mod dotnet;
 mod env;
 mod envoy;
 mod gateway;
