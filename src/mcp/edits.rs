@@ -37,7 +37,7 @@ pub(super) fn read(brief: &Brief, values: Option<&Object>, listed: &[Json]) -> R
     if wrong.is_empty() {
         return Ok(edits);
     }
-    Err(Failure::at(wrong).hint("nothing was changed; the tool explain lists the fields of a table, such as call"))
+    Err(Failure::at(wrong).hint("nothing was changed; the tool explain describes the fields of a table, such as call"))
 }
 
 fn words(problems: &[Problem]) -> Vec<String> {
@@ -75,10 +75,11 @@ fn edit(json: &Json) -> Result<Edit, String> {
     }
 }
 
-/// A call cannot write notes, so that it cannot pass off its value as that of another source.
+/// Rejects unknown fields. A call cannot write notes either, so that it cannot pass off its value as that of another source.
 fn writable(path: &str) -> Result<&str, String> {
     match path.trim_start_matches('"').split(['.', '[', '"']).next() {
         Some("notes") => Err(format!("{path}: notes are written from the arguments source and reason")),
+        _ if matches!(named(path), Err(brief::Error::UnknownField { .. })) => Err(super::fields::unknown(path)),
         _ => Ok(path),
     }
 }

@@ -5,6 +5,7 @@
 
 mod arguments;
 mod edits;
+mod fields;
 mod form;
 mod pages;
 mod prompts;

@@ -20,6 +20,10 @@ impl Root {
         })
     }
 
+    pub fn path(&self) -> &Path {
+        &self.0
+    }
+
     /// The path as seen from the folder. It need not exist, but must stay below the folder once links are resolved.
     pub fn admit(&self, path: impl AsRef<Path>) -> Result<PathBuf, Failure> {
         let path = path.as_ref();

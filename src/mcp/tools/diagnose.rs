@@ -3,6 +3,7 @@
 use super::prelude::*;
 use crate::cli::tasks::briefs::Loaded;
 use crate::cli::tasks::diagnosis::{observe, set_answer, stated_symptoms};
+use crate::diagnose::shedding::{self, Shedding};
 use crate::diagnose::{Answers, Asked, Diagnosis, Opened, Standing, TREES, confirm, diagnose, edits};
 use crate::mcp::arguments::Object;
 use crate::report::diagnose::AffectedSystem;
@@ -53,6 +54,11 @@ fn run(call: &Call) -> Outcome {
         let same = call.arguments.with("answers", call.arguments.object("answers").cloned().unwrap_or_default());
         following.push(next("diagnose", same, "add the answers that you can observe; ask the user for the others"));
     }
+    let is_storm = diagnosis.trees[0].ranking.tree.id == shedding::TREE;
+    if is_storm && system.as_ref().is_none_or(|system| system.shedding.is_none()) {
+        let why = "for the load to shed to, add the inputs capacity, load and amplification (attempts per request)";
+        following.push(next("calc", json!({ "calculator": "metastable" }), why));
+    }
     following.extend(more);
     done(json!({
         "trees": trees,
@@ -83,18 +89,19 @@ fn general_questions(diagnosis: &Diagnosis) -> Object {
 fn tree(opened: &Opened, answers: &Answers, affected: Option<(&Loaded, &AffectedSystem)>) -> Value {
     let ranking = &opened.ranking;
     let leader = ranking.leader().filter(|_| ranking.supported()).map(|leader| leader.hypothesis.name);
+    let is_measured = ranking.leader().is_some_and(|leader| leader.number == Some(true));
     let state = match (leader, ranking.second()) {
         _ if ranking.none_fits() => {
             "None of these causes fits. Look at the last change, or try another symptom.".to_owned()
         }
         (None, _) => "No cause is likely yet.".to_owned(),
-        (Some(name), _) if ranking.confirmed().is_some() => format!("Confirmed: {name}."),
+        (Some(name), _) if is_measured => format!("Confirmed: {name}."),
         (Some(name), Some(second)) if ranking.close() => format!("Close: {name} or {}.", second.hypothesis.name),
         (Some(name), _) => format!("Most likely: {name}."),
     };
     let causes = ranking.standings.iter().enumerate().map(|(place, standing)| {
         if leader.is_some() && place < IN_FULL && standing.supported && !standing.ruled_out() {
-            return cause(standing, affected, place == 0 && ranking.confirmed().is_some());
+            return cause(standing, affected, place == 0 && is_measured);
         }
         let ruled_out = if standing.ruled_out() { ", ruled out" } else { "" };
         format!("{} {}: {}{ruled_out}", standing.hypothesis.id, standing.hypothesis.name, standing.points()).into()
@@ -107,13 +114,16 @@ fn tree(opened: &Opened, answers: &Answers, affected: Option<(&Loaded, &Affected
         let look = if asked.look().is_empty() { String::new() } else { format!(" Look at: {}", asked.look()) };
         (asked.id(), format!("{}{look}", asked.text()).into())
     };
+    let shedding =
+        affected.filter(|_| ranking.tree.id == shedding::TREE).and_then(|(_, system)| system.shedding.as_ref());
     compact(json!({
         "name": ranking.tree.name,
         "state": state,
         "safe_first_step": leader.is_none().then_some(ranking.tree.first),
+        "shed_to": shedding.map(Shedding::sentence),
         "causes": causes.collect::<Vec<Value>>(),
         "questions": best.into_iter().chain(others).map(question).collect::<Object>(),
-        "afterwards": ranking.confirmed().map(|_| ranking.tree.afterwards),
+        "afterwards": leader.map(|_| ranking.tree.afterwards),
     }))
 }
 

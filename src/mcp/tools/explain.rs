@@ -1,12 +1,12 @@
 //! The tool `explain`: reference pages, the fields of a table, and the values that a brief states.
 
 use super::prelude::*;
-use crate::brief::path::{Named, named};
+use crate::brief::path::named;
 use crate::brief::record::Record;
-use crate::brief::{Brief, Field, Ty, differences};
+use crate::brief::{Brief, Field, differences};
+use crate::mcp::fields::{table, unknown};
 use crate::mcp::result::PAGE_BYTES;
 use crate::reference::{PAGES, terms};
-use crate::report::explain::with_names;
 
 pub(super) static EXPLAIN: Tool = Tool {
     name: "explain",
@@ -36,32 +36,10 @@ fn run(call: &Call) -> Outcome {
     let Some(report) = report::explain::report(name) else { return folder(call, name) };
     let explanation = report.explanation;
     let parts = parts(&explanation.text);
-    let (mut text, more) = call.page(&parts, |part| (*part).into())?;
-    let text: String = text.iter_mut().filter_map(|part| part.as_str()).collect();
+    let (text, more) = call.page(&parts, |part| (*part).into())?;
+    let text: String = text.iter().filter_map(Value::as_str).collect();
     let fields = explanation.fields.iter().take(LISTED).map(|field| compact(report::to_value(field)));
     done(json!({ "kind": explanation.kind, "text": text, "fields": fields.collect::<Vec<_>>(), "next": more }))
-}
-
-/// The full path and the fields of a table, whether or not `name` has the names of its entities.
-fn table(name: &str) -> Option<(String, &'static [Field])> {
-    fn fields(ty: Ty) -> Option<(&'static str, &'static [Field])> {
-        match ty {
-            Ty::Record(fields) => Some(("", fields)),
-            Ty::Map(fields) => Some((".NAME", fields)),
-            Ty::List(of) => fields(*of).map(|(_, fields)| ("[]", fields)),
-            Ty::Either(a, b) => fields(*a).or_else(|| fields(*b)),
-            _ => None,
-        }
-    }
-    if name.is_empty() {
-        return Some((String::new(), Brief::fields()));
-    }
-    let path = with_names(name);
-    match named(&path).ok()? {
-        Named::Entity { fields, .. } => Some((path, fields)),
-        Named::Field(field) => fields((field.ty)()).map(|(suffix, fields)| (path + suffix, fields)),
-        Named::Element(ty) => fields(ty).map(|(_, fields)| (path, fields)),
-    }
 }
 
 /// "timeout: Time limit of one attempt. [a duration; default 1s]".
@@ -91,14 +69,14 @@ fn stated(call: &Call, name: &str) -> Outcome {
 /// The pages of a folder of the reference, such as `patterns`.
 fn folder(call: &Call, name: &str) -> Outcome {
     let pages = report::reference::report(Some(name)).pages;
+    if name.split_once('.').is_some_and(|(head, _)| !head.is_empty() && table(head).is_some()) {
+        return Err(Failure::new(unknown(name)));
+    }
     if pages.is_empty() {
         let names =
             PAGES.iter().map(crate::reference::Page::name).chain(Brief::fields().iter().map(|field| field.name));
         let names: Vec<&str> = names.chain(terms::all().flat_map(terms::Term::names)).collect();
-        let failure = match named(&with_names(name)) {
-            Err(why) if name.split_once('.').is_some_and(|(head, _)| table(head).is_some()) => Failure::new(why),
-            _ => Failure::new(format_args!("there is nothing called \"{name}\" to explain")),
-        };
+        let failure = Failure::new(format_args!("there is nothing called \"{name}\" to explain"));
         return Err(failure.near(name, names, "the names patterns, rules, numbers and experiments list their pages"));
     }
     let (pages, more) = call.page(&pages, |page| format!("{} {}", page.name, page.title).into())?;

@@ -8,7 +8,7 @@ use crate::cli::tasks::asking::{self, PathName};
 use crate::mcp::arguments::{Object, Parameter};
 use crate::mcp::edits;
 use crate::mcp::form::{self, Filled, Form, Question};
-use crate::mcp::result::{clip, effect, verdict};
+use crate::mcp::result::{PAGE_BYTES, clip, effect, verdict};
 use crate::questions::askuser::{Applied, batch};
 use crate::questions::{Route, Walk};
 use crate::session::analysis::Facts;
@@ -86,7 +86,9 @@ fn ask(call: &Call) -> Outcome {
             let saved = save(call, &answers, false)?;
             let refused = saved.applied.refused.iter().map(|why| format!("Not saved: {why}"));
             remarks = refused.chain(saved.applied.says.iter().cloned()).collect();
-            let new = effect(&saved.before, &saved.after)["new_findings"][0].as_str().map(|text| format!("New {text}"));
+            let new = effect(&saved.before, &saved.after)["new_findings"][0]
+                .as_str()
+                .map(|text| format!("New finding: {text}"));
             remarks.extend(new);
             let taken = |text: &String| {
                 let header = interview.shown.iter().find(|question| question.text == *text).map(|q| q.header.as_str());
@@ -140,7 +142,7 @@ fn answer(call: &Call) -> Outcome {
         "wrote": first(edits.map(|edit| clip(&edit.to_string(), 120)), LISTED),
     });
     let open = Open::of(call, after)?;
-    let verdict = json!({ "verdict": open.is_empty().then(|| verdict(after)) });
+    let verdict = json!({ "verdict": verdict(after) });
     done([effect(before, after), verdict, open.as_data(call, name)].into_iter().fold(head, merged))
 }
 
@@ -195,7 +197,9 @@ impl Open {
         let steps = batch(&known, &route, QUESTIONS_AT_ONCE);
         let report = report::to_value(&report::ask::report(&known, &walk, facts, &steps, call.today));
         let mut questions = report["questions"].as_array().cloned().unwrap_or_default();
-        questions.iter_mut().for_each(drop_equal_previews);
+        for question in &mut questions {
+            drop_previews(question, PAGE_BYTES / QUESTIONS_AT_ONCE);
+        }
         let examples = steps.iter().map(|step| if step.is_follow_up() { "" } else { step.question.other.hint });
         Ok(Self { questions, examples: examples.collect(), left: route.open().count() })
     }
@@ -234,10 +238,11 @@ impl Open {
     }
 }
 
-/// A preview that all options share does not help to choose.
-fn drop_equal_previews(question: &mut Value) {
+/// Removes the previews of a question if they do not help to choose, or if they would take more than its share of a page.
+fn drop_previews(question: &mut Value, room: usize) {
+    let too_long = question.to_string().len() > room;
     let Some(options) = question["options"].as_array_mut() else { return };
-    if options.windows(2).all(|pair| pair[0]["preview"] == pair[1]["preview"]) {
+    if too_long || options.windows(2).all(|pair| pair[0]["preview"] == pair[1]["preview"]) {
         for option in options.iter_mut().filter_map(Value::as_object_mut) {
             option.shift_remove("preview");
         }

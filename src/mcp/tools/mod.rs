@@ -8,7 +8,9 @@ mod explain;
 mod export;
 mod interview;
 mod new;
+mod scan;
 mod set;
+mod simulate;
 mod verify;
 
 use std::path::PathBuf;
@@ -42,6 +44,7 @@ mod prelude {
 
 /// In the order of the work.
 pub(super) static TOOLS: &[&Tool] = &[
+    &scan::SCAN,
     &new::NEW,
     &set::SET,
     &interview::ASK,
@@ -49,6 +52,7 @@ pub(super) static TOOLS: &[&Tool] = &[
     &check::CHECK,
     &derive::DERIVE,
     &calc::CALC,
+    &simulate::SIMULATE,
     &verify::VERIFY,
     &diagnose::DIAGNOSE,
     &explain::EXPLAIN,

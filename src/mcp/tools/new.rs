@@ -3,18 +3,23 @@
 use std::path::Path;
 
 use super::prelude::*;
+use super::scan;
 use crate::brief::schema::{SCHEMA_FILE, with_directive};
-use crate::brief::{self, Edit, Trigger};
+use crate::brief::{self, Brief, Edit, Trigger};
 use crate::cli::tasks::{briefs, new};
-use crate::mcp::result::verdict;
+use crate::import::new_brief;
+use crate::mcp::arguments::Object;
+use crate::mcp::fields;
+use crate::mcp::result::{clip, verdict};
+use crate::store::imports;
 use crate::store::{self, error::shown};
 use crate::templates::{PRESETS, preset};
 
 pub(super) static NEW: Tool = Tool {
     name: "new",
     title: "Create a brief",
-    description: "Create a brief: the file with the decisions about one system. It starts empty, or as the design of a \
-                  published system. Never overwrites a file.",
+    description: "Create a brief: the file with the decisions about one system. It starts empty, from the configuration of \
+                  a running system, or as the design of a published system. Never overwrites a file.",
     access: Access::Creates,
     parameters: &[
         BRIEF,
@@ -23,6 +28,8 @@ pub(super) static NEW: Tool = Tool {
             Kind::Word(|| Trigger::WORDS.to_vec()),
             "The reason for the brief, which selects the questions. Default: early_design.",
         ),
+        optional("from", Kind::Texts, "Folders and files with deployment configuration to import, as for scan."),
+        scan::ENVIRONMENT,
         optional(
             "preset",
             Kind::Word(|| PRESETS.iter().map(|preset| preset.name).collect()),
@@ -46,28 +53,56 @@ fn run(call: &Call) -> Outcome {
         );
     }
     call.root.admit(path.with_file_name(SCHEMA_FILE))?;
-    let mut edits = Vec::from_iter(call.arguments.text("trigger").map(|word| Edit::set("brief.trigger", word)));
-    let text = call.arguments.text("preset").and_then(preset).map_or_else(
-        || {
-            edits.push(Edit::set("brief.title", new::title(path.file_name())));
-            EMPTY
-        },
-        |preset| preset.text,
-    );
-    let text = brief::rewrite(&with_directive(text), &edits).map_err(Failure::new)?;
-    call.unless_cancelled()?;
     let folder = path.parent().unwrap_or(Path::new(""));
+    let (text, not_read) = start(call, &path, folder)?;
+    let trigger = Vec::from_iter(call.arguments.text("trigger").map(|word| Edit::set("brief.trigger", word)));
+    let text = brief::rewrite(&with_directive(&text), &trigger).map_err(Failure::new)?;
+    call.unless_cancelled()?;
     std::fs::create_dir_all(folder).map_err(|e| Failure::new(format_args!("cannot create {}: {e}", shown(folder))))?;
     let mut wrote = Vec::new();
     let schema = new::create(&path, &text, false, &mut wrote).map_err(|failure| failure.after(&wrote))?;
     wrote.extend(schema.as_deref().map(shown));
-    let facts = analysis::of_own(briefs::load(&path)?.brief, Some(call.today));
-    let arguments = json!({ "brief": name });
-    if call.arguments.text("preset").is_some() {
-        let check = next("check", arguments, "see the design and its findings");
-        return done(json!({ "wrote": wrote, "verdict": verdict(&facts), "next": [check] }));
+    let brief = briefs::load(&path)?.brief;
+    let arguments = || json!({ "brief": name });
+    let entities = entities(&brief);
+    if entities.is_empty() {
+        let set = next("set", arguments(), "write what the user has already said");
+        return done(
+            json!({ "wrote": wrote, "field_formats": fields::common(), "next": [set, next("ask", arguments(), "get the rest")] }),
+        );
     }
+    let verdict = verdict(&analysis::of_own(brief, Some(call.today)));
+    let following = [
+        next("set", arguments(), "add load, objectives and values from the code"),
+        next("check", arguments(), "see the findings"),
+    ];
     done(
-        json!({ "wrote": wrote, "next": [next("ask", arguments, "start the interview; first set what the user has already said")] }),
+        json!({ "wrote": wrote, "entities": entities, "not_read": not_read, "verdict": verdict, "field_formats": fields::common(), "next": following }),
     )
+}
+
+/// The first text of the brief, and the files that an import could not read.
+fn start(call: &Call, path: &Path, folder: &Path) -> Result<(String, Vec<String>), Failure> {
+    let from = call.arguments.texts("from");
+    match (call.arguments.text("preset").and_then(preset), from.is_empty()) {
+        (Some(_), false) => Err(Failure::new("from and preset exclude each other").hint("give one of them")),
+        (Some(preset), true) => Ok((preset.text.to_owned(), Vec::new())),
+        (None, true) => {
+            let title = Edit::set("brief.title", new::title(path.file_name()));
+            Ok((brief::rewrite(EMPTY, &[title]).map_err(Failure::new)?, Vec::new()))
+        }
+        (None, false) => {
+            let (read, paths) = scan::read(call, &from, folder)?;
+            let not_read = read.found.not_read().map(|remark| clip(&format!("{}: {}", remark.what, remark.text), 200));
+            let not_read = first(not_read, LISTED);
+            Ok((new_brief(&read.found, &imports::name(&paths)).map_err(Failure::new)?, not_read))
+        }
+    }
+}
+
+/// The ids in the main tables, from which the paths of fields follow.
+fn entities(brief: &Brief) -> Object {
+    let ids = |table: &str| first(crate::questions::facts::ids(brief, table), 3 * LISTED);
+    let tables = ["workload", "service", "call", "dataset", "queue", "cache"].map(|table| (table, ids(table)));
+    tables.into_iter().filter(|(_, ids)| !ids.is_empty()).map(|(table, ids)| (table.to_owned(), ids.into())).collect()
 }

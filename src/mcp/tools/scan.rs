@@ -1,0 +1,87 @@
+//! The tool `scan`: the findings that the configuration files of a project prove.
+
+use std::path::{Path, PathBuf};
+
+use super::prelude::*;
+use crate::mcp::arguments::Parameter;
+use crate::mcp::result::clip;
+use crate::scan::Scan;
+use crate::store::imports::{self, Read, Request};
+
+pub(super) const ENVIRONMENT: Parameter =
+    optional("env", Kind::Text, "The environment to read where the files hold several. Default: production.");
+
+pub(super) static SCAN: Tool = Tool {
+    name: "scan",
+    title: "Scan a repository",
+    description: "Find reliability problems in deployment configuration (Kubernetes, Kustomize, Helm, compose, Terraform, \
+                  CloudFormation, proxies and meshes), such as single instances, exhausted connection pools and \
+                  multiplying retries. Each finding cites its lines and has a fix. Needs no brief; does not read code.",
+    access: Access::Reads,
+    parameters: &[
+        optional("paths", Kind::Texts, "Folders and files. Default: the whole project."),
+        ENVIRONMENT,
+        OFFSET,
+    ],
+    run,
+};
+
+/// Notes of one kind, and the length of each.
+const NOTES: usize = 5;
+const NOTE_LENGTH: usize = 200;
+
+fn run(call: &Call) -> Outcome {
+    let mut given = call.arguments.texts("paths");
+    if given.is_empty() {
+        given.push(".".to_owned());
+    }
+    let (Read { found, texts }, paths) = read(call, &given, Path::new("."))?;
+    let report = report::to_value(&report::scan::document(&Scan::new(&found, &texts)));
+    let list = |key: &str| report[key].as_array().map_or(&[][..], Vec::as_slice);
+    let (findings, mut following) = call.page(list("findings"), finding)?;
+    if call.arguments.count("offset").is_some_and(|offset| offset > 0) {
+        return done(json!({ "findings": findings, "next": following }));
+    }
+    let brief = format!("{}.brief.toml", crate::brief::to_id(&imports::name(&paths)));
+    following.push(if Path::new(&brief).exists() {
+        next("check", json!({ "brief": brief }), "judge the brief of this system as well")
+    } else {
+        let arguments = compact(json!({ "brief": brief, "from": given, "env": call.arguments.text("env") }));
+        next("new", arguments, "only to add load, objectives or values from the code, and to simulate")
+    });
+    let notes =
+        |key: &str| first(list(key).iter().filter_map(Value::as_str).map(|text| clip(text, NOTE_LENGTH)), NOTES);
+    let rest = json!({
+        "findings": findings,
+        "not_read": notes("not_read"),
+        "notes": notes("notes"),
+        "other_systems": notes("others"),
+        "commands": notes("commands"),
+        "next": following,
+    });
+    done(merged(pick(&report, &["system", "errors", "warnings"]), rest))
+}
+
+fn finding(finding: &Value) -> Value {
+    let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+    let evidence = finding["evidence"].as_array().into_iter().flatten();
+    let evidence = evidence.map(|at| format!("{}:{} {}", text(&at["file"]), at["line"], text(&at["setting"])));
+    let head = pick(finding, &["rule", "grade", "title", "detail", "path", "fix"]);
+    merged(head, json!({ "evidence": first(evidence, LISTED) }))
+}
+
+/// Imports the files at some paths, and names them as seen from `base`. Fails if they describe no system.
+pub(super) fn read(call: &Call, given: &[String], base: &Path) -> Result<(Read, Vec<PathBuf>), Failure> {
+    let paths = given.iter().map(|path| call.root.admit(path)).collect::<Result<Vec<_>, _>>()?;
+    let read = imports::read(Request {
+        paths: paths.clone(),
+        base: base.to_owned(),
+        environment: call.arguments.text("env").map(Into::into),
+        within: Some(call.root.path().to_owned()),
+        ..Request::default()
+    })?;
+    let Some(why) = imports::nothing(&read.found, &paths) else { return Ok((read, paths)) };
+    let mut failure = Failure::new(why);
+    failure.lines.extend(read.found.not_read().map(|remark| format!("{}: {}", remark.what, remark.text)));
+    Err(failure.hint("without configuration, read the code and describe the system with new and set"))
+}

@@ -1,0 +1,64 @@
+//! The tool `simulate`: whether a system recovers from a fault, and the changes with which it does.
+
+use super::prelude::*;
+use crate::simulation::{self, Control, Fault, Options, Request, parse_rate};
+use crate::system::System;
+
+pub(super) static SIMULATE: Tool = Tool {
+    name: "simulate",
+    title: "Simulate a fault",
+    description: "Simulate requests, queues, timeouts and retries through a fault, and report whether the system recovers. \
+                  If it does not: the cause, the highest load that recovers, and the smallest changes that make it \
+                  recover. It needs a request rate, and the capacity and service_time of services.",
+    access: Access::Reads,
+    parameters: &[
+        BRIEF,
+        optional(
+            "faults",
+            Kind::Texts,
+            "Each as KIND:PART,KEY=VALUE: \"capacity:payments,length=10s\" or \"load,factor=3\". Default: the failures of \
+             the brief and an outage of each part.",
+        ),
+        optional("load", Kind::Text, "Requests of all workloads together, such as 280/s. Default: their peak."),
+        WHAT_IF,
+    ],
+    run,
+};
+
+fn run(call: &Call) -> Outcome {
+    let loaded = call.load_tried()?;
+    let system = System::new(&loaded.brief);
+    let failure = |error: simulation::Error| Failure::new(&error).hint(error.hint());
+    let faults =
+        call.arguments.texts("faults").iter().map(|text| Fault::parse(&system, text)).collect::<Result<_, _>>();
+    let kinds =
+        || format!("faults, each also with from=TIME and length=TIME:\n{}", simulation::kinds_help().join("\n"));
+    let faults = faults.map_err(|error| failure(error).hint(kinds()))?;
+    let load = call.arguments.text("load").map(parse_rate).transpose();
+    let load = load.map_err(|why| Failure::new(format_args!("load: {why}")))?;
+    let request = Request { faults, options: Options { load, ..Options::default() }, map: false };
+    let study = simulation::study(&system, &request, &Control { cancelled: &*call.cancelled, ..Control::NONE })
+        .map_err(failure)?;
+    let report = report::to_value(&report::simulate::report(&loaded.name, &study));
+    let worst = pick(&report["scenarios"][0], &["fault", "text", "cause"]);
+    let fixes: Vec<Value> = study
+        .fixes
+        .iter()
+        .zip(report["scenarios"][0]["fixes"].as_array().into_iter().flatten())
+        .map(|(fix, reported)| merged(json!({ "outcome": fix.outcome }), pick(reported, &["edits", "still_fails"])))
+        .collect();
+    let step = match report["recovers"].as_bool() {
+        None => Some("state the fields that `notes` lists as not stated; try estimates with what_if instead"),
+        Some(_) => (!fixes.is_empty()).then_some("apply the `edits` of one fix"),
+    };
+    let following = step.map(|why| [next("set", json!({ "brief": loaded.name }), why)]);
+    let others = study.scenarios.iter().skip(1).map(|other| format!("{}: {}", other.fault.title(), other.outcome));
+    done(json!({
+        "recovers": report["recovers"],
+        "worst": merged(worst, json!({ "highest_load": study.load_limit.map(|limit| limit.sentence()) })),
+        "fixes": fixes,
+        "other_faults": first(others, 2 * LISTED),
+        "notes": first(study.notes.iter().cloned(), LISTED),
+        "next": following,
+    }))
+}
