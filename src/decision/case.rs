@@ -143,3 +143,10 @@ pub fn service_name(s: &ServiceView<'_>) -> String {
 pub fn is_external(s: &ServiceView<'_>) -> bool {
     s.is_external() || s.stated().owner().as_deref() == Some("external")
 }
+
+/// Whether a word names a service, a store, a queue or an operation of a store.
+pub(super) fn is_part(world: &System<'_>, word: &str) -> bool {
+    let brief = world.written();
+    let store = word.split_once('.').map_or(word, |(store, _)| store);
+    brief.service.contains_key(word) || brief.queue.contains_key(word) || brief.dataset.contains_key(store)
+}

@@ -435,8 +435,12 @@ pub fn so_far(design: &Design<'_>) -> Option<String> {
     let proposed = |at: &FieldRef| {
         notes.get(&at.to_string()).is_some_and(|n| n.source == Some(NoteSource::Preset) && n.text.is_none())
     };
-    if paths.iter().any(proposed) {
-        said.push("Some of these are suggested values: confirm them.".to_owned());
+    let suggested = |kind: &str| paths.iter().any(|at| at.kind == kind && proposed(at));
+    let unconfirmed =
+        [("dataset", "the replication"), ("call", "the attempts")].into_iter().filter(|(kind, _)| suggested(kind));
+    let unconfirmed: Vec<&str> = unconfirmed.map(|(_, name)| name).collect();
+    if !unconfirmed.is_empty() {
+        said.push(format!("Only suggested, and not confirmed yet: {}.", prose::list(&unconfirmed)));
     }
     Some(said.join(" "))
 }

@@ -1,6 +1,6 @@
 //! Fixes for the most harmful finding, tried on the brief, with their effects.
 
-use super::case::Case;
+use super::case::{Case, is_part};
 use super::design::{Design, number};
 use super::headlines::retrying;
 use super::prose::{self, capital};
@@ -75,7 +75,11 @@ pub fn fixes(design: &Design<'_>, before: &FindingSummaries, risk: &Risk<'_>) ->
                 all.push(Fix { text, edits: fix.edits, touches: Touches::Design, effect: String::new() });
                 continue;
             }
-            let partial = fix.edits.is_empty() && i > 0;
+            // A second provider is a real alternative, though no field states it.
+            let provider =
+                |at: &FieldRef| at.id.and_then(|id| design.world.service(&id)).is_some_and(|s| s.is_external());
+            let partial =
+                fix.edits.is_empty() && i > 0 && !(finding.rule.id == "SLO-02" && finding.paths.iter().any(provider));
             if !text.is_empty() && !partial {
                 all.push(Fix { text, edits: fix.edits, touches: fix.touches, effect: String::new() });
             }
@@ -186,7 +190,8 @@ fn same_product(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>) -> Opti
     let v = variants(&data)
         .into_iter()
         .find(|v| v.side == Side::Stronger && v.touches == Touches::Design && works(&v.edits))?;
-    let effect = "Acknowledged writes then survive a failover; during one, a read can still miss them.".to_owned();
+    let effect =
+        "Acknowledged writes then survive a failover; during one, reads are still not linearizable.".to_owned();
     Some(Fix { text: v.task, edits: v.edits, touches: v.touches, effect })
 }
 
@@ -253,6 +258,15 @@ pub fn in_words(world: &System<'_>, text: &str, edits: &[Edit]) -> String {
     if !names_a_field {
         let words = text.split(' ').map(|word| match word.parse::<Span>() {
             Ok(span) => prose::stated_time(span).to_string(),
+            // The first word is the verb, and a word after "the" is a noun of the sentence.
+            Err(_)
+                if is_part(world, word.trim_end_matches([',', ':', ';']))
+                    && !text.starts_with(word)
+                    && !text.contains(&format!("the {word}")) =>
+            {
+                let name = word.trim_end_matches([',', ':', ';']);
+                code(name) + &word[name.len()..]
+            }
             Err(_) => markdown(word),
         });
         return words.collect::<Vec<_>>().join(" ") + &replaced_time(world, edits);

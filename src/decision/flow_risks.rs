@@ -1,12 +1,13 @@
-//! The risks that remain on the paths of a sound design: its providers, its failovers and its consumers.
+//! The risks on the paths of a design that no finding reports: its providers, its failovers and its consumers.
 
 use super::design::Design;
 use super::headlines::RiskText;
 use super::prose;
 use super::risks::{budget, window};
-use crate::brief::Or;
 use crate::brief::escape::code;
+use crate::brief::{DataClass, Id, Or};
 use crate::numbers::dependencies;
+use crate::numbers::facts::{CallView, ServiceView, TransactionView};
 
 /// Each risk with the share of the error budget that it uses.
 pub(super) fn flow_risks(design: &Design<'_>) -> Vec<(RiskText, f64)> {
@@ -90,4 +91,42 @@ fn backlog(design: &Design<'_>) -> Option<(RiskText, f64)> {
         ..RiskText::default()
     };
     Some((words, 0.0))
+}
+
+/// The provider that a service waits for beside a write of money or stock, if the brief has no transaction for both.
+pub(crate) fn uncoordinated_provider<'a>(service: &ServiceView<'a>) -> Option<(CallView<'a>, Id)> {
+    let world = service.world;
+    let mut stores = service.stated().datasets().iter().flatten().filter_map(|d| world.dataset(d));
+    let store = stores.find(|d| matches!(d.stated().class(), Some(DataClass::Money | DataClass::Inventory)))?;
+    let uncoordinated = |provider: &ServiceView<'_>| {
+        let covers = |t: TransactionView<'_>| {
+            t.stated().participants().as_ref().is_none_or(|parts| parts.iter().any(|part| part.id == *provider.id))
+        };
+        provider.is_external() && !world.transactions().any(covers)
+    };
+    let call =
+        world.calls_from(service.id).find(|c| c.is_awaited() && c.callee().is_some_and(|to| uncoordinated(&to)))?;
+    Some((call, *store.id))
+}
+
+/// The open question of a request that has its effect at a provider and then fails to store it.
+pub(super) fn effect_without_record(design: &Design<'_>) -> Option<RiskText> {
+    let (call, store) =
+        design.world.services().filter_map(|s| uncoordinated_provider(&s)).min_by_key(|(call, _)| *call.id)?;
+    let (from, to, store) = (code(call.caller()?.id), code(call.callee()?.id), code(&store));
+    let keyed = call.stated().idempotency().as_ref().is_some_and(|i| i.mode.is_some());
+    let again = if keyed {
+        ""
+    } else {
+        " A client that then tries again repeats the effect, unless the call has an idempotency key."
+    };
+    Some(RiskText {
+        headline: format!("a request can succeed at {to} and be missing in {store}"),
+        consequence: format!(
+            "{from} can fail between the call and the write, and no saga or reconciliation is stated.{again}"
+        ),
+        requirement: format!("{to} and {store} must stay consistent"),
+        question: format!("How should {from} find and repair a request that only {to} knows of?"),
+        task: format!("how {to} and {store} are reconciled"),
+    })
 }

@@ -45,7 +45,12 @@ static GROUPS: &[Group] = &[
         name: load,
         reason: |d| {
             let decide = if rate_and_mix_alike(d) { "They decide" } else { "It decides" };
-            Some(format!("{decide} how many instances the services need."))
+            let what = if workload_lacks(d, ".rate_peak") {
+                "how many instances the services need"
+            } else {
+                "the load on the leaders of the stores"
+            };
+            Some(format!("{decide} {what}."))
         },
     },
     Group {
@@ -56,7 +61,7 @@ static GROUPS: &[Group] = &[
             "dataset.pacelc_else",
         ],
         name: consistency,
-        reason: |_| Some("This decides how the data is replicated.".to_owned()),
+        reason: |_| Some("This decides what users see while replicas are out of step.".to_owned()),
     },
 ];
 
@@ -286,7 +291,7 @@ fn backup(d: &Design<'_>) -> Option<String> {
     Some(if planned {
         "Recovery targets decide how often a backup is taken.".to_owned()
     } else {
-        "Recovery targets determine the backup, and none is planned yet.".to_owned()
+        "Recovery targets decide which backup is needed; no backup is stated.".to_owned()
     })
 }
 

@@ -32,7 +32,7 @@ pub fn opening(argument: &Argument<'_>, source: &str, record: &str) -> String {
         parts.push(format!("**What we build.** {}", system_summary::paragraph(design)));
     }
     if draft {
-        parts.extend(so_far(design).map(|text| format!("**Decided so far.** {text}")));
+        parts.extend(so_far(design).map(|text| format!("**Stated so far.** {text}")));
     } else {
         let choices: Vec<String> = choices(design, before, lead, fixes)
             .iter()
@@ -153,7 +153,7 @@ fn decision(argument: &Argument<'_>) -> Option<String> {
             text += &format!(" {}", fix.effect);
         }
         if let Some(product) = super::variants::replaced(design.world, &fix.edits) {
-            text += &format!(" This means replacing {product}.");
+            text += &format!(" {product} does not do this in its usual setup.");
         }
     }
     (!question.is_empty() || !fixes.is_empty()).then_some(text)
@@ -168,7 +168,8 @@ fn remaining_risks<'r, 'a>(argument: &'r Argument<'a>) -> Vec<&'r Risk<'a>> {
     let settled = |r: &Risk<'_>| {
         let Some((fix, keys)) = keys.as_ref().filter(|_| r.open() && !is_lead(lead, r)) else { return false };
         let stays = |f: &&crate::rules::Finding| keys.open.iter().any(|k| k.rule == f.rule && *k.at == *f.at);
-        !r.findings.iter().any(stays) && (r.claims.is_empty() || resolves(design, r, &fix.edits))
+        let found = !r.findings.is_empty() || !r.claims.is_empty();
+        found && !r.findings.iter().any(stays) && (r.claims.is_empty() || resolves(design, r, &fix.edits))
     };
     let mut left: Vec<&Risk<'a>> = Vec::new();
     for risk in &argument.risks {

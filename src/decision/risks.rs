@@ -1,9 +1,9 @@
 //! The risks of a design, the most harmful first: open findings, violated claims, registered risks, and single failures
 //! that affect all users.
 
-use super::case::Case;
+use super::case::{Case, is_part};
 use super::design::{Design, Place, decisive_places};
-use super::flow_risks::flow_risks;
+use super::flow_risks::{effect_without_record, flow_risks};
 use super::headlines::{RiskText, of_claim, of_rule};
 use super::prose::{self, capital, count};
 use super::rollout_budget::of_phase;
@@ -103,6 +103,7 @@ const NOT_JUDGED: &str = "Whether this risk is acceptable is not stated.";
 /// Every risk, the most harmful first.
 pub fn risks<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
     let mut all = from_findings(design);
+    all.extend(effect_without_record(design).map(|words| Risk { words, class: 1, ..blank_risk(Kind::Default) }));
     all.extend(registered(design));
     all.extend(shared_places(design));
     // Zones of one region that fail together already describe the outage of that region.
@@ -304,14 +305,7 @@ fn risk<'a>(design: &'a Design<'a>, group: Group<'a>) -> Risk<'a> {
 
 /// The message of a finding as a sentence. Names are code, and numbers are written as elsewhere in the document.
 fn message(world: &System<'_>, f: &Finding) -> String {
-    let brief = world.written();
-    let named = |text: &str| {
-        // An operation is named with its dataset.
-        let text = text.split_once('.').filter(|(of, _)| brief.dataset.contains_key(*of)).map_or(text, |(of, _)| of);
-        let part =
-            brief.service.contains_key(text) || brief.dataset.contains_key(text) || brief.queue.contains_key(text);
-        part || f.at.iter().any(|at| at.id.is_some_and(|id| id.text() == text))
-    };
+    let named = |text: &str| is_part(world, text) || f.at.iter().any(|at| at.id.is_some_and(|id| id.text() == text));
     let word = |word: &str| {
         let bare = word.trim_end_matches([',', ';', ':', '.']);
         let end = &word[bare.len()..];

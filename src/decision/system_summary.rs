@@ -13,7 +13,7 @@ use crate::numbers::facts::{CallView, DatasetView, ServiceView, WorkloadView, re
 /// The most calls that are named; a longer path is summarised by its length and its end.
 const NAMED: usize = 3;
 /// The most kinds of request that are named.
-const KINDS: usize = 4;
+const KINDS: usize = 3;
 
 /// The summary paragraph without its heading.
 pub fn paragraph(design: &Design<'_>) -> String {
@@ -34,6 +34,7 @@ pub fn paragraph(design: &Design<'_>) -> String {
         let user = design.world.services().find(|s| s.stated().datasets().iter().flatten().any(|of| of.id == *d.id))?;
         (user.id != d.id).then(|| format!("{} keeps its data in {}{class}.", code(user.id), code(d.id)))
     }));
+    said.extend(other_stores(design));
     let goal = design.world.stated().goal().values().find(|g| matches!(g.priority, None | Some(GoalPriority::Must)));
     let goal = goal.and_then(|g| g.text.as_deref());
     if let Some(text) = goal.filter(|goal| !repeats(goal, title) && !repeats(goal, purpose)) {
@@ -55,6 +56,19 @@ fn entry_uses(design: &Design<'_>, d: &DatasetView<'_>) -> bool {
     let uses = |s: &ServiceView<'_>| s.stated().datasets().iter().flatten().any(|of| of.id == *d.id);
     design.path.is_empty()
         && (design.entry().is_some_and(|entry| uses(&entry)) || !design.world.services().any(|s| uses(&s)))
+}
+
+/// "`menu` uses `catalog`, and `sessions` uses `redis`."
+fn other_stores(design: &Design<'_>) -> Option<String> {
+    let main = design.data.as_ref()?.id;
+    let uses = |s: ServiceView<'_>| {
+        let stores: Vec<&str> =
+            s.stated().datasets().iter().flatten().filter(|d| d.id != *main).map(|d| d.id.text()).collect();
+        (!stores.is_empty()).then(|| format!("{} uses {}", code(s.id), prose::names(&stores, NAMED)))
+    };
+    let mut all: Vec<String> = design.world.services().filter_map(uses).collect();
+    all.sort();
+    (1..=NAMED).contains(&all.len()).then(|| format!("{}.", prose::list(&all)))
 }
 
 /// Whether a text says the same as an earlier one.
@@ -254,7 +268,14 @@ fn availability(design: &Design<'_>) -> Option<String> {
     open.dedup();
     if !open.is_empty() {
         let names = prose::names(&open, 3);
-        return Some(format!("The objective is {stated}, but the availability of {names} is not stated."));
+        let of = if design.world.stated().workload().len() > 1 {
+            format!(" of {}", code(workload.id))
+        } else {
+            String::new()
+        };
+        return Some(format!(
+            "The availability objective{of} is {stated}; it needs {names}, whose own availability is not stated."
+        ));
     }
     let shown = prose::availability(1.0 - figure.amount.number()?, 1.0 - objective.get());
     Some(format!("The calculated availability is {}; the objective is {stated}.", shown.beside(&stated)))

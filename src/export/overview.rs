@@ -161,7 +161,7 @@ pub(super) fn overview(system: &System<'_>) -> String {
         let entry = x.stated().entry_service().as_ref().and_then(|s| chart.nodes.get_index_of(&('s', s.id.text())));
         let Some(entry) = entry else { continue };
         // The generated name of the only workload means nothing to a reader.
-        let name = if single && matches!(x.id.text(), "main" | "traffic") { "users" } else { x.id.text() };
+        let name = if single && matches!(x.id.text(), "main" | "traffic") { "clients" } else { x.id.text() };
         let from = chart.node('w', x.id.text(), || format!("([\"{}\"])", label(name)));
         let rate = x.stated().rate_peak().map_or_else(String::new, |rate| stated_rate(rate, "requests").to_string());
         chart.edge(from, "-->", &rate, entry);

@@ -21,6 +21,7 @@ pub(super) fn lookup(names: &Names, brief: &Brief, name: &str) -> Option<Vec<Str
         "awaited_calls" => texts(brief.call.iter().filter(|(_, call)| hazards::is_awaited(call)).map(|(id, _)| id)),
         "own_services" => texts(own().map(|(id, _)| id)),
         "fork" => texts(fork().map(|(service, _)| service)),
+        "fork_or_service" => vec![fork().map_or_else(|| names.service.clone(), |(service, _)| service.to_string())],
         "branches" => texts(hazards::forks(brief).into_iter().flat_map(|(_, calls)| calls)),
         "fork_callees" => texts(fork().map(|(_, calls)| some_of(callees(brief, &calls), 4))),
         "first_branch" => texts(fork().and_then(|(_, calls)| callees(brief, &calls).first().copied())),

@@ -157,12 +157,12 @@ fn a_script_that_always_answers_the_same_gets_to_the_end() {
 }
 
 #[test]
-fn eight_services_with_a_database_a_cache_and_a_queue_pass_after_about_twenty_answers() {
+fn eight_services_with_a_database_a_cache_and_a_queue_need_at_most_24_answers() {
     let w = crate::cli_support::Sandbox::new();
     w.run(&["new", "rides.brief.toml"]).ok();
     let services = "gateway -> auth; gateway -> rides -> pricing, drivers, postgres; gateway -> search -> redis; rides -> kafka -> billing -> ledger";
     let mut asked = Vec::new();
-    while w.run(&["check", "rides.brief.toml"]).code != 0 {
+    while w.run(&["check", "rides.brief.toml", "--json"]).json()["counts"]["groups"]["required"] != 0 {
         let question = w.run(&["ask", "rides.brief.toml", "--json", "--limit", "1"]).json()["questions"][0].clone();
         let header = question["header"].as_str().unwrap().to_owned();
         let answer = match header.as_str() {
@@ -174,8 +174,8 @@ fn eight_services_with_a_database_a_cache_and_a_queue_pass_after_about_twenty_an
         let answers = serde_json::json!({ "answers": { question["question"].as_str().unwrap(): answer } });
         w.run_with(&["answer", "rides.brief.toml", "-"], &answers.to_string()).ok();
         asked.push(header);
-        assert!(asked.len() <= 40, "{asked:?}");
+        assert!(asked.len() <= 24, "{asked:?}");
     }
-    eprintln!("ASKED {}", asked.len());
+
     assert_eq!(asked.iter().filter(|header| *header == "Capacity").count(), 1, "{asked:?}");
 }

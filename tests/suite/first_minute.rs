@@ -79,6 +79,7 @@ fn recommended_answers_of_the_full_path_fit_together() {
 
 #[test]
 fn recommended_answers_fit_the_services_that_were_typed() {
+    let mut unexpected = Vec::new();
     for text in [
         "web -> orders -> payments, postgres",
         "web -> orders, search -> elasticsearch; orders -> postgres, redis",
@@ -103,16 +104,16 @@ fn recommended_answers_fit_the_services_that_were_typed() {
                 "Q50" => Some(Given::Other(text.into())),
                 _ => None,
             });
-            // Only the first dataset is asked about; the others lack their answers.
-            let found = contradictions(&brief, |f| !f.rule.absence && f.rule.id != "MET-02");
-            let by_clock = ["Orders or payments", "Internal platform"].contains(&purpose) && text.contains("cassandra");
-            assert_eq!(
-                found.iter().map(|f| &f[..6]).collect::<Vec<_>>(),
-                if by_clock { &["CON-04"; 2][..] } else { &[] },
-                "{purpose}: {text}"
-            );
+            let found = errors(&brief);
+            // These products cannot keep the promise that fits the purpose, and the guide does not hide that.
+            let cannot = text == "web -> redis" || text.contains("cassandra") && PURPOSES[1..].contains(&purpose);
+            if !cannot && !found.is_empty() {
+                unexpected.push(format!("{purpose}: {text}: {found:?}"));
+            }
+            assert!(text != "web -> redis" || found.iter().any(|f| f.starts_with("FLV-02")), "{purpose}: {found:?}");
         }
     }
+    assert!(unexpected.is_empty(), "{unexpected:#?}");
 }
 
 #[test]

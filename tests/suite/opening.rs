@@ -346,12 +346,11 @@ fn another_company_that_uses_the_error_budget_is_a_main_risk() {
 
 #[test]
 fn a_failed_phase_has_one_cost() {
-    let (text, _) = exported(&system(&mysql(), ""));
-    let used = |words: &str| {
-        let (before, _) = line(&text, words).split_once(" of the error budget").unwrap();
-        before.rsplit(' ').next().unwrap().to_owned()
-    };
-    assert_eq!(used("A faulty release reaches users in the phase"), used("**Phases.**"), "{text}");
+    let (text, _) = exported(dsbench::templates::DEMO.replace("attempts = 3", "attempts = 1").as_str());
+    let risk = line(&text, "A faulty release reaches users in the phase");
+    let used = risk.split_once(" of the error budget").unwrap().0.rsplit(' ').next().unwrap();
+    let row = line(&text, "| `canary`");
+    assert!(row.contains(&format!("| {used} |")) && row.contains("3.6 h") && risk.contains("3.6 hours"), "{text}");
 }
 
 #[test]
@@ -359,8 +358,8 @@ fn a_queue_is_named_and_nobody_waits_for_what_is_behind_it() {
     let (text, _) = exported(&system(&mysql(), ""));
     assert!(text.contains("`web` receives up to 100 requests/s and calls `search` and `store`."), "{text}");
     assert!(text.contains("`store` sends messages to `loader` through `jobs`."), "{text}");
-    assert!(text.contains("-. \"jobs\" .->"), "{text}");
-    assert!(text.contains("If `store` or `search` is down, requests that need it fail immediately. If `loader` is down, messages wait in `jobs`."), "{text}");
+    assert!(text.contains("[[\"jobs<br/>queue"), "{text}");
+    assert!(text.contains("If `store` or `search` is down, requests that need it fail immediately. If `loader` is down, its messages wait in `jobs`."), "{text}");
 }
 
 #[test]

@@ -181,16 +181,21 @@ fn esc_leaves_a_value_that_is_asked_for_and_its_field_is_ready_the_next_time() {
 #[test]
 fn a_corrected_answer_counts_for_all_datasets_and_the_last_one_saves() {
     let mut app = fresh();
-    press(&mut app, "kShop<cr>oapi -> cassandra, redis<cr><cr><cr><cr>");
-    assert_eq!(app.session.guide.step().unwrap().id, "Q18");
-    let stances = |app: &dsbench::tui::app::App| -> Vec<String> {
-        app.session.doc.brief().dataset.values().map(|d| d.cap_on_partition.unwrap().to_string()).collect()
+    press(&mut app, "kShop<cr>oapi -> orders-db, users-db<cr>");
+    while app.session.guide.step().unwrap().id != "Q51" {
+        press(&mut app, "<cr>");
+    }
+    let classes = |app: &dsbench::tui::app::App| -> Vec<String> {
+        app.session.doc.brief().dataset.values().map(|d| d.class.unwrap().to_string()).collect()
     };
-    press(&mut app, "gjj<cr>");
-    assert_eq!(stances(&app), ["AP", "AP"]);
+    press(&mut app, "gj<cr>");
+    assert_eq!(classes(&app), ["money", "money"]);
     press(&mut app, "<left>g<cr>");
-    assert_eq!(stances(&app), ["CP", "per_operation"], "with a recommendation, the cache gets its own");
-    let effects = press(&mut app, &"<cr>".repeat(5));
+    assert_eq!(classes(&app), ["user_content", "user_content"]);
+    let mut effects = Vec::new();
+    while app.session.guide.step().is_some() {
+        effects = press(&mut app, "<cr>");
+    }
     assert!(app.session.finished && effects.last() == Some(&Effect::Save { over: false }), "{effects:?}");
 }
 

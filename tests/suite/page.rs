@@ -23,12 +23,15 @@ const SECTIONS: [(&str, &[&str]); 5] = [
             "Overload.",
         ],
     ),
-    ("## 3 Risks", &["Partition handling.", "Split-brain prevention.", "Degraded modes."]),
+    (
+        "## 3 Risks",
+        &["One request from end to end.", "Partition handling.", "Split-brain prevention.", "Degraded modes."],
+    ),
     ("## 4 Rollout", &["Phases.", "Chaos and test plan.", "Metrics and alerts.", "SLO impact."]),
     ("## 5 Change list", &[]),
 ];
 /// Topics that a brief without such entities does not have.
-const OPTIONAL: [&str; 3] = ["Partitioning.", "Locks.", "Queues and caches."];
+const OPTIONAL: [&str; 4] = ["One request from end to end.", "Partitioning.", "Locks.", "Queues and caches."];
 
 fn read(text: &str) -> Brief {
     brief::read(text).unwrap_or_else(|p| panic!("{}", p[0]))

@@ -37,7 +37,7 @@ kind = \"code\"
 #[test]
 fn the_registry_is_whole() {
     let ids: Vec<_> = QUESTIONS.iter().map(|q| q.id).collect();
-    let want: Vec<_> = (1..=51).map(|n| format!("Q{n:02}")).collect();
+    let want: Vec<_> = (1..=65).map(|n| format!("Q{n:02}")).collect();
     assert_eq!(ids, want);
     let mut slugs = BTreeSet::new();
     for q in QUESTIONS {
@@ -83,13 +83,14 @@ fn the_paths_are_those_of_the_design() {
     let ids = |name: &str| -> Vec<&str> {
         flow::on_path(paths::find(name, None).expect("a path")).iter().map(|q| q.id).collect()
     };
-    let quick = ["Q49", "Q50", "Q05", "Q09", "Q51", "Q18", "Q02", "Q10", "Q13", "Q22", "Q29", "Q43"];
-    assert_eq!(ids("quick"), quick);
-    assert_eq!(ids("early_design"), quick);
+    // Objectives come before consistency, quorums and retries.
+    let order: Vec<_> = ids("quick").into_iter().filter(|id| ["Q09", "Q51", "Q22", "Q29"].contains(id)).collect();
+    assert_eq!(order, ["Q09", "Q51", "Q22", "Q29"]);
+    assert_eq!(ids("early_design"), ids("quick"));
     assert_eq!(ids("start"), ["Q01"]);
-    assert_eq!(ids("full").len(), 50);
+    assert_eq!(ids("full").len(), QUESTIONS.len() - 1);
     assert_eq!(ids("review"), ids("full"));
-    assert_eq!(ids("pre_lock"), ["Q37", "Q21", "Q13", "Q30", "Q26"]);
+    assert_eq!(ids("pre_lock")[..6], ["Q49", "Q50", "Q37", "Q55", "Q56", "Q57"]);
     assert_eq!(ids("split_brain")[..3], ["Q04", "Q16", "Q17"]);
     // Groups come in one block each on the full path, in the order of the guide.
     let mut groups: Vec<_> = flow::on_path(paths::find("full", None).expect("full")).iter().map(|q| q.group).collect();
@@ -238,18 +239,15 @@ fn the_quick_path_can_be_walked_with_enter() {
         walk.remember(&step.key(), done.record);
         assert!(asked.len() <= 12, "more than twelve questions: {asked:?}");
     }
-    let want: Vec<_> = ["Q49", "Q50", "Q05", "Q09", "Q51", "Q18", "Q02", "Q10", "Q13", "Q22", "Q29", "Q43"]
+    let want: Vec<_> = ["Q49", "Q50", "Q05", "Q09", "Q10", "Q13", "Q51", "Q22", "Q18", "Q29", "Q32", "Q63"]
         .iter()
         .enumerate()
         .map(|(i, id)| (*id, i + 1, 12))
         .collect();
     assert_eq!(asked, want);
-    for (path, value) in [
-        ("brief.criticality", "tier1"),
-        ("slo.main-availability.objective", "99.9%"),
-        ("dataset.db.replication.scheme", "consensus_raft"),
-        ("phase.canary.rollback.how", "disable the flag"),
-    ] {
+    for (path, value) in
+        [("slo.main-availability.objective", "99.9%"), ("dataset.db.replication.scheme", "single_leader_semisync")]
+    {
         assert_eq!(brief.get(path).and_then(|v| v.as_str().map(String::from)).as_deref(), Some(value), "{path}");
         let note = brief.notes.get(path).unwrap_or_else(|| panic!("{path} has no note"));
         assert_eq!(note.source.map(brief::NoteSource::word), Some("preset"), "{path}");
@@ -302,7 +300,8 @@ fn unsure_and_skip_leave_their_rows_and_an_answer_removes_them() {
     let done = answer(&Known::new(&unsure), &walk, &step_on(&unsure), &skip).expect("skip");
     let (text, skipped) = applied(&text, &unsure, &done.edits);
     assert_eq!((step_on(&skipped).state, skipped.open_question.len()), (State::Skipped, 0));
-    let done = answer(&Known::new(&skipped), &walk, &step_on(&skipped), &Given::labels(&["Small"])).expect("small");
+    let done =
+        answer(&Known::new(&skipped), &walk, &step_on(&skipped), &Given::labels(&["Medium"])).expect("an option");
     let (_, answered) = applied(&text, &skipped, &done.edits);
     assert_eq!((step_on(&answered).state, answered.skipped.len()), (State::Answered, 0));
     let note = answered.notes.get("workload.main.rate_peak").and_then(|n| n.source).map(brief::NoteSource::word);

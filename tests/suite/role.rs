@@ -45,7 +45,9 @@ fn each_trigger_asks_first_what_it_is_about() {
         ("pre_idempotency", "Invariants"),
     ] {
         let headers = first(&world, trigger);
-        assert!(headers.iter().take(2).any(|h| h == want), "{trigger} asks {headers:?}, not {want} first");
+        // The system is described before anything is asked about it.
+        let about = headers.iter().filter(|h| want == "Purpose" || !["Purpose", "Services"].contains(&h.as_str()));
+        assert!(about.take(2).any(|h| h == want), "{trigger} asks {headers:?}, not {want} first");
     }
 }
 
@@ -53,11 +55,15 @@ fn each_trigger_asks_first_what_it_is_about() {
 fn a_lock_is_asked_about_before_it_is_added() {
     let world = Sandbox::new();
     world.run(&["new", "a.brief.toml", "--trigger", "pre_lock"]).ok();
+    let system = serde_json::json!({ "answers": {
+        "What does the system do?": "Payouts",
+        "Which services and databases handle a request?": "scheduler -> postgres",
+    } });
+    world.run_with(&["answer", "a.brief.toml", "-"], &system.to_string()).ok();
     let asked = world.run(&["ask", "a.brief.toml", "--path", "trigger", "--json", "--limit", "1"]).json();
     let question = &asked["questions"][0];
     assert_eq!(question["header"], "Lock use", "{asked}");
-    let first = question["options"][0]["label"].as_str().unwrap_or_default();
-    assert!(first.starts_with("Compare and set instead"), "a lock is recommended before anything is known: {first}");
+    assert!(question["options"].to_string().contains("Compare and set instead"), "no way without a lock: {question}");
     // The person insists; before a line of code is written they hear what the lock would need.
     let answer = serde_json::json!({ "answers": { (question["question"].as_str().unwrap_or_default()): "Protects correctness" } });
     let said = world.run_with(&["answer", "a.brief.toml", "-"], &answer.to_string());

@@ -203,7 +203,9 @@ fn a_cache_says_what_is_missing_to_judge_its_store() {
     };
     assert!(needs(text).contains("cache.front.store"), "{}", needs(text));
     let stored = format!("{text}store = \"d\"\n");
-    assert!(needs(&stored).contains("dataset.d.partitioning.shard_cap.rps_r"), "{}", needs(&stored));
+    let report = check(&stored);
+    let open = report.open.iter().find(|f| f.rule.id == "OVL-05").expect("an open point");
+    assert_eq!(open.waits_for()[0].to_string(), "dataset.d.partitioning.shard_cap.rps_r");
 }
 
 /// The share of reads in a mix is compared only where no other workload uses the dataset.

@@ -263,7 +263,8 @@ fn ticks_are_what_is_stated() {
     let on: Vec<usize> = (0..4).filter(|i| app.session.guide.ticks[*i]).collect();
     assert_eq!((on, app.session.guide.cursor), (vec![1], 1));
     press(&mut app, "<cr>");
-    assert_eq!(app.session.doc.text().expect("a text"), text);
+    // Accepting an answer again confirms its suggested values, and changes none.
+    assert_eq!(app.session.doc.text().expect("a text"), text.replace("\"preset\"", "\"user\""));
     // Words of one's own stand ticked in their place, until something else is.
     press(&mut app, "<left>odisk_stall<cr><left>");
     assert!(app.session.guide.ticks.iter().all(|t| !t) && app.session.guide.on_other());
@@ -297,7 +298,8 @@ fn the_full_path_asks_only_what_is_still_open() {
         }
     }
     assert!(asked > 10, "{asked} questions");
-    assert!(app.session.guide.steps.iter().all(|s| s.state != view_model::State::Open));
+    let open: Vec<_> = app.session.guide.steps.iter().filter(|s| s.state == view_model::State::Open).collect();
+    assert!(open.is_empty(), "{:?}", open.iter().map(|s| &s.key).collect::<Vec<_>>());
     press(&mut app, "<f2>jj<cr>");
     assert!(app.session.guide.step().is_none() && app.session.status.text.contains("All questions"), "asked again");
 }

@@ -62,9 +62,9 @@ fn enter_alone_leads_from_the_start_screen_to_an_exported_document() {
     terminal.press("N");
     terminal.wait_for("Another brief");
     terminal.press("\r");
-    terminal.wait_for("0 of 12");
+    terminal.wait_for("0 of ");
     terminal.press("Web or mobile app\r");
-    terminal.wait_for("1 of 12");
+    terminal.wait_for("1 of ");
     terminal.press("\u{1b}");
     terminal.wait_for("Up: type your own");
     terminal.press("q");

@@ -1,13 +1,30 @@
 //! Headlines about calls: retries, deadlines, transactions and load.
 
+use std::collections::BTreeSet;
+
 use super::super::case::{Case, operation_name};
 use super::super::prose::{self, count, counted};
 use super::RiskText;
 use crate::brief::escape::code;
 use crate::brief::units::Quantity;
-use crate::brief::{FailureMode, Or, Stance};
+use crate::brief::{FailureMode, Id, Or, Stance};
 use crate::numbers::facts::{CallView, OperationView, QueueView, ServiceView};
 use crate::text::{agree, join};
+
+fn callees<'a>(c: &Case<'a>) -> impl Iterator<Item = ServiceView<'a>> {
+    c.found.iter().filter_map(|(_, at)| c.world.call(at.first()?.id.as_deref()?)?.callee())
+}
+
+/// " The same holds for the calls to `a` and `b`." Empty if `named` is the only service.
+fn same_for<'a>(what: &str, services: impl Iterator<Item = ServiceView<'a>>, named: &Id) -> String {
+    let others: BTreeSet<&str> = services.filter(|s| s.id != named).map(|s| s.id.text()).collect();
+    let others = Vec::from_iter(others);
+    if others.is_empty() {
+        String::new()
+    } else {
+        format!(" The same holds for the {what} {}.", prose::names(&others, 3))
+    }
+}
 
 pub(super) fn applied_twice(c: &Case<'_>) -> Option<RiskText> {
     let call = c.call()?;
@@ -112,7 +129,8 @@ pub(super) fn multiplied(c: &Case<'_>) -> Option<RiskText> {
     }
     let others = c.found.len() - 1;
     if others > 0 {
-        text += &format!(" {} affected.", prose::others(others, "path is", "paths are"));
+        let ends = c.found.iter().skip(1).filter_map(|(_, at)| c.world.call(at.last()?.id.as_deref()?)?.callee());
+        text += &same_for("paths to", ends, last.id);
     }
     let headline = match (others, over) {
         (0, true) => format!("in an outage, retries overload {name}"),
@@ -171,7 +189,7 @@ pub(super) fn unlimited_retries(c: &Case<'_>) -> Option<RiskText> {
     }
     let others = c.found.len() - 1;
     if others > 0 {
-        text += &format!(" {} the same problem.", prose::others(others, "call has", "calls have"));
+        text += &same_for("calls to", callees(c), callee.id);
     }
     Some(RiskText {
         headline: format!("retries can keep {name} overloaded"),
@@ -199,12 +217,7 @@ pub(super) fn outlived(c: &Case<'_>) -> Option<RiskText> {
     };
     let call = all.reduce(|a, b| if excess(&b) > excess(&a) { b } else { a })?;
     let (from, to) = (code(call.caller()?.id), code(call.callee()?.id));
-    let others = c.found.len() - 1;
-    let more = if others == 0 {
-        String::new()
-    } else {
-        format!(" {} the same problem.", prose::others(others, "call has", "calls have"))
-    };
+    let more = same_for("calls to", callees(c), call.callee()?.id);
     let (worst, deadline) = (c.number("D24", "worst", &call.at), c.number("D25", "", &call.at));
     let numbers = worst.zip(deadline).map(|(worst, deadline)| prose::times(worst, deadline));
     let text = match &numbers {

@@ -138,6 +138,9 @@ fn missed_objective(c: &Case<'_>) -> Option<RiskText> {
     let objective = slo.objective().value?;
     let at = c.world.workload(&slo.stated().workload().as_ref()?.id)?.at;
     let up = c.number("D04", "", &at)?;
+    // The message of the finding leaves out the services whose availability is only a default.
+    let figure = c.figures.iter().find(|f| f.id == "D04" && f.part.is_empty() && f.at == at)?;
+    let assumed = figure.trace.assumed().any(|input| input.at.kind == "service" && input.at.field == "availability");
     let target = 1.0 - objective.get();
     let month = 30.0 * 86_400_000.0;
     let (down, allowed) = prose::times((1.0 - up) * month, target * month);
@@ -145,12 +148,16 @@ fn missed_objective(c: &Case<'_>) -> Option<RiskText> {
     let shown = format!("{}{by_default}", prose::stated_share(objective));
     Some(RiskText {
         headline: format!("the design misses its objective of {shown}"),
-        consequence: format!(
-            "The calculated availability is {}. This is {} of downtime in 30 days instead of {}.",
-            prose::availability(1.0 - up, target).beside(&down),
-            down.beside(&allowed),
-            allowed.beside(&down)
-        ),
+        consequence: if assumed {
+            String::new()
+        } else {
+            format!(
+                "The calculated availability is {}. This is {} of downtime in 30 days instead of {}.",
+                prose::availability(1.0 - up, target).beside(&down),
+                down.beside(&allowed),
+                allowed.beside(&down)
+            )
+        },
         requirement: format!("the objective of {shown} must be met"),
         question: "What should change: the objective or the design?".to_owned(),
         task: "whether to change the objective or the design".to_owned(),

@@ -214,8 +214,8 @@ fn stance(d: &DatasetView<'_>, who: &Subject) -> String {
     };
     match stated {
         Some(CapStance::Cp) if stale => format!(
-            "During a network partition, {prefers} consistency for writes, which the minority side rejects (CP), and \
-             availability for reads, which may be stale there (AP)."
+            "During a network partition, {prefers} consistency for writes: the minority side rejects them (CP). Reads stay \
+             available there, at the price of stale reads (AP)."
         ),
         Some(CapStance::Cp) => format!(
             "During a network partition, {prefers} consistency over availability: the minority side rejects requests (CP)."
@@ -301,7 +301,10 @@ fn searched(p: &Page<'_>, out: &mut Paragraph) -> String {
         return first.steps().map_or_else(String::new, sequence);
     }
     if let Some(id) = p.checked().iter().find(|c| c.steps().is_some()).and_then(|c| c.claim.at.id) {
-        out.say(format!("Whether {} keeps its guarantees depends on its failover, which is not stated.", code(&id)));
+        out.say(format!(
+            "Whether {} keeps its guarantees is open: with the default failover, a model check finds a violation.",
+            code(&id)
+        ));
         return String::new();
     }
     let held = |c: &&Checked| matches!(c.found, Some((SearchVerdict::Held, _))) && is_promised(p, c);
@@ -407,8 +410,8 @@ pub fn failure_assumptions(p: &Page<'_>) -> String {
     let leaders = w.datasets().any(|d| p.figure("D14", "longest", &d.at).is_some());
     let apart = if leaders { " except for failovers" } else { "" };
     for (how, all) in [
-        (format!("Tolerated, invisible to users{apart}"), transparent),
-        ("Tolerated in degraded mode".to_owned(), of(Stance::TolerateDegraded)),
+        (format!("Must be invisible to users{apart}"), transparent),
+        ("Must be tolerated in degraded mode".to_owned(), of(Stance::TolerateDegraded)),
         ("The system stops on".to_owned(), of(Stance::FailStop)),
         ("Required, but not tolerated by this design".to_owned(), unmet),
     ] {

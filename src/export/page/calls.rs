@@ -28,8 +28,11 @@ pub fn timeouts_retries(p: &Page<'_>) -> String {
     let retrying: Vec<&CallView<'_>> = calls.iter().filter(|c| c.retries()).collect();
     let attempts = same(&calls, |c| c.attempts().stated().then(|| u64::from(c.retry().attempts)));
     match attempts {
+        Some(1) if calls.len() < p.world.stated().call().len() => {
+            out.say("No caller retries, but a consumer repeats its calls when a message is delivered again.");
+        }
         Some(1) => out.say(agree(calls.len(), "The call is not retried.", "No call is retried.")),
-        Some(n) if calls.len() > 1 => out.say(format!("Each call has up to {} attempts.", count(n))),
+        Some(n) if calls.len() > 1 => out.say(format!("Each call between services has up to {} attempts.", count(n))),
         _ => {}
     }
     if let Some(on) = same(&retrying, |c| c.stated().retry_on().as_ref().map(|on| failures(on))) {
@@ -173,7 +176,7 @@ fn missing(p: &Page<'_>, calls: &[CallView<'_>]) -> String {
     }
     let told = groups.iter().map(|(who, names)| {
         let of = match who.as_slice() {
-            all if all.len() == calls.len() => String::new(),
+            all if all.len() == calls.len() => agree(all.len(), " of the call", " of the calls").to_owned(),
             [one] => format!(" of the call from {}", ends(p, &calls[*one])),
             many => {
                 let callees: IndexSet<&str> = many.iter().filter_map(|i| Some(calls[*i].callee()?.id.text())).collect();

@@ -15,9 +15,7 @@ use crate::numbers::{Amount, Figure, Shown};
 
 /// With at least this many different designs, datasets are compared in a table.
 const TABLE_FROM: usize = 4;
-/// Explains why an election keeps acknowledged writes.
-const VOTES: &str = "Replicas vote only for a candidate whose log is at least as recent as their own, so a new leader has every \
-                     acknowledged write.";
+
 /// The most rows or sentences for one topic.
 const MOST: usize = 8;
 
@@ -27,11 +25,7 @@ pub fn replication(p: &Page<'_>) -> String {
     if data.is_empty() {
         return not_stated(&["the datasets and their replication"]);
     }
-    let mut told = shared(&data, |d, who| replication_text(p, d, who));
-    // The explanation is needed only once.
-    for text in told.iter_mut().skip_while(|text| !text.contains(VOTES)).skip(1) {
-        *text = text.replace(&format!(" {VOTES}"), "");
-    }
+    let told = shared(&data, |d, who| replication_text(p, d, who));
     let mut out = Paragraph::default();
     let mut table = String::new();
     if let [only] = told.as_slice() {
@@ -151,7 +145,7 @@ fn quorums(d: &DatasetView<'_>, r: &ReplicationView<'_>, scheme: Scheme, n: u64,
                 count(e)
             ));
             if w + e > n && matches!(r.vote_rule().value, None | Some(VoteRule::TermIndex)) {
-                out.say(VOTES);
+                out.say("The quorums overlap, so a new leader has every acknowledged write.");
             }
         }
         Scheme::SingleLeaderAsync => out.say("The leader acknowledges a write before the other replicas have it."),

@@ -24,7 +24,9 @@ pub(super) fn note(p: &Page<'_>) -> Option<String> {
     seen.say(if symptoms.is_empty() { String::new() } else { format!("Symptoms: {}.", list(&symptoms)) });
     seen.say(incident.started.as_ref().map_or_else(String::new, |at| format!("It began at {at}.")));
     seen.say(incident.ended.as_ref().map_or_else(String::new, |at| format!("It ended at {at}.")));
-    seen.say(incident.r#ref.as_deref().map_or_else(String::new, |name| format!("Reference: {}.", markdown(name))));
+    seen.say(
+        incident.r#ref.as_deref().map_or_else(String::new, |name| format!("See {} for the timeline.", markdown(name))),
+    );
     let storm = diagnosis.trees.iter().any(|t| t.ranking.tree.id == shedding::TREE);
     let shed = Shedding::of(brief).filter(|_| storm).map(|s| markdown(&s.sentence()));
     let Some(cause) = cause else {

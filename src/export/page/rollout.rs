@@ -73,23 +73,25 @@ pub fn phases(p: &Page<'_>) -> String {
     });
     let head = [
         "Phase",
-        "Traffic",
-        "Bake time",
+        "Traffic and bake time",
         "Exit gate",
         "Failure noticed after",
         if cost.is_empty() { "Error budget" } else { cost.as_str() },
     ];
     let mut table = Table::new(&head);
+    let mut gate_above = None;
     for x in all.iter().take(ROWS) {
+        let bake = x.stated().bake().map(|b| format!(" for {}", stated_time(b).cell()));
+        let gate = x.stated().exit_gate().as_deref();
         let text = |t: Option<String>| t.unwrap_or_else(|| OPEN.to_owned());
         table.row(vec![
             code(x.id),
-            text(x.stated().share().map(|s| Shown::Share(s.get()).to_string())),
-            text(x.stated().bake().map(|b| stated_time(b).cell().to_owned())),
-            text(x.stated().exit_gate().as_deref().map(markdown)),
+            text(x.stated().share().map(|s| Shown::Share(s.get()).to_string())) + &bake.unwrap_or_default(),
+            if gate.is_some() && gate == gate_above { "as above".to_owned() } else { text(gate.map(markdown)) },
             noticed(x).map_or_else(String::new, |after| after.cell(&OtherRows).to_owned()),
             spent(x).map_or_else(String::new, |spent| spent.cell(&OtherRows).to_owned()),
         ]);
+        gate_above = gate;
     }
     let more = p.more(all.len().saturating_sub(ROWS), "phase", "phases", "phases");
     let start = if out.is_empty() { "The phases in order:".to_owned() } else { out.end() };
@@ -231,7 +233,14 @@ pub fn slo_impact(p: &Page<'_>) -> String {
         let yearly = f.target.as_ref().and_then(Amount::number).map(time);
         let of = if p.world.stated().dataset().len() > 1 { format!(" of {}", code(id)) } else { String::new() };
         out.say(beside(Some(time(ms)), yearly, |year, budget| {
-            format!("Failovers{of} use {year} of the yearly error budget of {budget}.")
+            let rates = if f.trace.assumed().next().is_some() { "With default values, failovers" } else { "Failovers" };
+            format!("{rates}{of} take {year} a year; the objective allows {budget}.")
+        }));
+    }
+    if out.is_empty() {
+        let window = slo.window().value.map(stated_time);
+        out.say(beside(budget.map(time), window, |budget, window| {
+            format!("Outages may add up to {budget} in {window}.")
         }));
     }
     if slo.stated().alert_pairs().is_none() {

@@ -25,6 +25,8 @@ pub fn incident(s: &Source<'_>) -> Block {
     row("Began", i.started.as_ref().map(ToString::to_string));
     row("Ended", i.ended.as_ref().map(ToString::to_string));
     row("Symptoms", Some(if seen.is_empty() { "**not stated** (Q04)".to_owned() } else { seen.join(", ") }));
+    row("Capacity of the overloaded service", i.capacity.as_ref().map(ToString::to_string));
+    row("Attempts for each request", i.attempts.as_ref().map(ToString::to_string));
     if let Some(h) = stored::cause(brief) {
         let asked = Asked::find(h.id).map(|(asked, _)| asked);
         let word = match asked.and_then(|asked| stored::answers(brief).get(&asked)) {

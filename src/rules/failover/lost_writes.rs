@@ -133,7 +133,10 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         Gap::Missed(why) => (why, "replication.failover.promote_rule"),
     };
     out.report(rule, &[&d.at], t, |finding| {
-        let finding = finding.about(format!("the RPO is 0, but {why}")).fields([field, "rpo"]);
+        let mut finding = finding.about(format!("the RPO is 0, but {why}")).fields([field, "rpo"]);
+        if field.ends_with("promote_rule") && !r.failover_promote_rule().stated() {
+            finding = finding.condition("a failover can promote a follower that is behind");
+        }
         let lag = lag_of(d, &mut Provenance::new()).map_or(2500.0, |(lag, _)| lag);
         let accepted = Span::natural((2.0 * lag).max(1000.0));
         let accept = vec![set(&d.at, "rpo", accepted.to_string())];

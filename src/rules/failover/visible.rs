@@ -11,7 +11,8 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let (w, r) = (d.world, d.replication());
     let (stance, detect) = (w.stance_on(FailureMode::NodeLoss, &d.at), r.failover_detect());
     // An RTO states which interruption is accepted; FLV-06 compares it.
-    if stance.value != Some(Stance::TolerateTransparent) || !detect.stated() || d.stated().rto().is_some() {
+    let promised = stance.stated() && stance.value == Some(Stance::TolerateTransparent);
+    if !promised || !detect.stated() || d.stated().rto().is_some() {
         return;
     }
     let mut t = out.trace();

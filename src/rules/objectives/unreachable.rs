@@ -100,7 +100,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 )
             });
             let mut finding = finding.says(text).fields(["objective"]).condition(format!(
-                "its parts together are down for more than {} per {}",
+                "its parts fail as often as the defaults say, which exceeds {} per {}",
                 show_ms(allowed * window),
                 show_ms(window)
             ));

@@ -18,7 +18,10 @@ fn at_the_line() -> dsbench::tui::app::App {
 
 #[test]
 fn a_line_that_is_not_understood_says_where_and_why_and_keeps_the_text() {
-    for (text, why) in [("shop -> orders -> shop", "orders"), ("shop -> bank:vault", "a kind is service, external")] {
+    for (text, why) in [
+        ("shop -> postgres -> mail", "holds data and makes no calls"),
+        ("shop -> bank:vault", "a kind is service, external"),
+    ] {
         let mut app = at_the_line();
         type_text(&mut app, text);
         walk(&mut app, "<cr>");

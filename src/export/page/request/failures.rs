@@ -4,6 +4,7 @@ use super::super::Page;
 use super::steps::Step;
 use crate::brief::{Delivery, Fallback, Id, IdempotencyMode, Idempotent, Or, QueueKind, RetryOn, Scheme, TxnProtocol};
 use crate::decision::prose::{OtherRows, capital, stated_time, time};
+use crate::decision::uncoordinated_provider;
 use crate::export::escape::code;
 use crate::numbers::facts::{CallView, DatasetView, OperationView, QueueView, ServiceView};
 
@@ -11,7 +12,7 @@ use crate::numbers::facts::{CallView, DatasetView, OperationView, QueueView, Ser
 pub(super) fn of(p: &Page<'_>, step: &Step<'_>) -> [String; 2] {
     let cells = match step {
         Step::Call(call) => [failed_call(p, call), unanswered_call(call)],
-        Step::Write(_, store) => [failed_write(p, store), unanswered_write(store)],
+        Step::Write(service, store) => [failed_write(p, service, store), unanswered_write(store)],
         Step::Publish { service, queue, store } => publish(p, service, queue, *store),
         Step::Deliver(queue, consumer) => deliver(queue, consumer),
     };
@@ -59,27 +60,34 @@ fn unanswered_call(call: &CallView<'_>) -> String {
     match call.idempotency_mode().value {
         Some(IdempotencyMode::Keyed) => "a repeat has the same idempotency key and no second effect".to_owned(),
         Some(IdempotencyMode::None) | None if retried => format!("**The retry can execute it twice**: {key}"),
-        Some(IdempotencyMode::None) | None => format!("**A repeat executes it twice**: {key}"),
+        Some(IdempotencyMode::None) | None if stated => format!("**A repeat executes it twice**: {key}"),
+        Some(IdempotencyMode::None) | None => format!("a repeat may execute it twice: {key}"),
         Some(_) => "a repeat is harmless: the call is idempotent".to_owned(),
     }
 }
 
-fn failed_write(p: &Page<'_>, store: &DatasetView<'_>) -> String {
+fn failed_write(p: &Page<'_>, service: &ServiceView<'_>, store: &DatasetView<'_>) -> String {
     let scheme = super::super::focus::scheme(store);
     let longest = p.value("D14", "longest", &store.at).filter(|_| scheme.is_some()).map(time);
-    let lasts = longest.map_or_else(String::new, |t| format!("; in a failover, for up to {}", t.cell(&OtherRows)));
+    let lasts =
+        longest.map_or_else(String::new, |t| format!("; a failover rejects writes for up to {}", t.cell(&OtherRows)));
     let loses = scheme == Some(Scheme::SingleLeaderAsync);
-    format!("nothing is stored{lasts}{}", if loses { ". A failover can also lose it after the reply" } else { "" })
+    let provider = uncoordinated_provider(service).filter(|(_, of)| of == store.id).and_then(|(call, _)| call.callee());
+    let outcome = provider.map_or_else(
+        || "nothing is stored".to_owned(),
+        |provider| format!("**Nothing is stored, but the call to {} keeps its effect**", code(provider.id)),
+    );
+    format!("{outcome}{lasts}{}", if loses { ". A failover can also lose it after the reply" } else { "" })
 }
 
 fn unanswered_write(store: &DatasetView<'_>) -> String {
     let stated: Vec<_> = store.operations().filter(OperationView::writes).map(|o| *o.stated().idempotent()).collect();
     let text = if stated.contains(&Some(Idempotent::No)) {
-        "it stays stored, and a repeat that reaches the store writes it again"
+        "the write stands, and a repeat that reaches the store applies it again"
     } else if stated.is_empty() || stated.contains(&None) {
-        "it stays stored; whether a repeat is harmless is not stated"
+        "the write stands; whether a repeat is harmless is not stated"
     } else {
-        "it stays stored, and a repeat has no second effect"
+        "the write stands; it is idempotent, so a repeat has no second effect"
     };
     text.to_owned()
 }

@@ -28,14 +28,15 @@ pub(super) fn request(p: &Page<'_>) -> String {
     text.say(format!("{who} takes these steps."));
     let mut acting = IndexSet::new();
     if shown.iter().any(|step| !matches!(step, Step::Deliver(..)) && !acting.insert(step.ends().0)) {
-        text.say("The order within one service is not stated.");
+        text.say("Within a service, their order may differ.");
     }
     text.say(p.more(steps.len() - shown.len(), "step", "steps", "timeouts-and-retries"));
     let mut table = Table::new(&["Step", "If it fails", "If it takes effect, but the reply is lost"]);
     for (number, step) in (1..).zip(shown) {
         let (from, to) = step.ends();
         let [fails, unanswered] = failures::of(p, step);
-        table.row(vec![format!("{number}. {} to {}", code(&from), code(&to)), fails, unanswered]);
+        let to = if from == to { "its store".to_owned() } else { code(&to) };
+        table.row(vec![format!("{number}. {} to {to}", code(&from)), fails, unanswered]);
     }
     format!("{}\n\n{}\n\n{}", text.end(), diagram(shown), grid(table, "steps"))
 }
@@ -62,8 +63,9 @@ fn diagram(steps: &[Step<'_>]) -> String {
         let _ = writeln!(arrows, "  a{from}{arrow}a{to}: {text}");
     }
     let mut out = String::from("```mermaid\nsequenceDiagram\n  autonumber\n");
-    for (i, (_, name)) in parts.iter().enumerate() {
-        let _ = writeln!(out, "  participant a{i} as {}", mermaid(name));
+    for (i, (kind, name)) in parts.iter().enumerate() {
+        let store = if *kind == 'd' && parts.contains(&('s', *name)) { " (store)" } else { "" };
+        let _ = writeln!(out, "  participant a{i} as {}{store}", mermaid(name));
     }
     out + &arrows + "```"
 }

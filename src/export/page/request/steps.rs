@@ -3,7 +3,7 @@
 use foldhash::HashSet;
 
 use crate::brief::Id;
-use crate::decision::class_rank;
+use crate::decision::{class_rank, is_external};
 use crate::numbers::System;
 use crate::numbers::facts::{CallView, DatasetView, OperationView, QueueView, ServiceView};
 use crate::system::hazards::is_record;
@@ -38,7 +38,7 @@ impl Step<'_> {
     }
 
     fn is_external(&self) -> bool {
-        matches!(self, Self::Call(c) if c.callee().is_some_and(|s| s.is_external()))
+        matches!(self, Self::Call(c) if c.callee().is_some_and(|s| is_external(&s)))
     }
 }
 
@@ -81,7 +81,7 @@ impl Walk {
         for c in calls.iter().filter(|c| c.is_awaited()) {
             let Some(callee) = c.callee() else { continue };
             let below = self.from(&callee, Some(c), depth + 1);
-            if !below.is_empty() || (callee.is_external() && !only_reads(c)) {
+            if !below.is_empty() || (is_external(&callee) && !only_reads(c)) {
                 steps.push(Step::Call(c.clone()));
                 steps.extend(below);
             }
@@ -89,10 +89,10 @@ impl Walk {
         let stores = s.stated().datasets().iter().flatten().filter_map(|d| world.dataset(d));
         let written = |d: &DatasetView<'_>| {
             let writable = d.operations().next().is_none() || d.operations().any(|o| o.writes());
-            world.written().dataset.get(d.id).is_some_and(is_record) && writable && !call.is_some_and(only_reads)
+            writable && !call.is_some_and(only_reads)
         };
         let stores: Vec<DatasetView<'a>> = stores.filter(written).collect();
-        let store = stores.first().map(|d| *d.id);
+        let store = stores.iter().map(|d| *d.id).find(|id| world.written().dataset.get(id).is_some_and(is_record));
         steps.extend(stores.into_iter().map(|d| Step::Write(s.clone(), d)));
         let mut published = HashSet::default();
         for c in calls.iter().filter(|c| !c.is_awaited()) {

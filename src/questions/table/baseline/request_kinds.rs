@@ -18,7 +18,7 @@ pub static QUESTION: Question = Question {
             .writes(&[set("call.{branches}.per_request", Int(1))]),
         NOT_KNOWN,
     ],
-    open_at: Some("service.{fork}"),
+    open_at: Some("service.{fork_or_service}"),
     cost_if_wrong: "Loads behind the fork are too high, and every request seems to need every service.",
     other: Other {
         parses: "requests",

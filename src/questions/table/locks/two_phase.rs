@@ -16,7 +16,7 @@ pub static QUESTION: Question = Question {
     header: "Commit",
     text: "Do users wait for the two-phase commit, and which parts take part in it?",
     asked_when: r#"transaction.{transaction}.protocol is_in ["2pc_xa", "2pc_db_internal", "percolator"] or not exists(transaction.{transaction}) and stated(brief.purpose) and (brief.purpose says ["2pc", "phase", "xa"])"#,
-    settled: "stated(transaction.{transaction}.hot_path) and stated(transaction.{transaction}.participants)",
+    settled: "stated(transaction.{transaction}.hot_path) and stated(transaction.{transaction}.participants) or stated(transaction.{transaction}.lock_hold_p99)",
     why: "The commit needs all participants at once, and holds its row locks until the slowest one has answered.",
     shows: &["D44"],
     rules: &["TXN-01", "TXN-05"],
