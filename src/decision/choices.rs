@@ -440,7 +440,7 @@ pub fn so_far(design: &Design<'_>) -> Option<String> {
         [("dataset", "the replication"), ("call", "the attempts")].into_iter().filter(|(kind, _)| suggested(kind));
     let unconfirmed: Vec<&str> = unconfirmed.map(|(_, name)| name).collect();
     if !unconfirmed.is_empty() {
-        said.push(format!("Only suggested, and not confirmed yet: {}.", prose::list(&unconfirmed)));
+        said.push(format!("The guide suggested {}; the author has yet to confirm that.", prose::list(&unconfirmed)));
     }
     Some(said.join(" "))
 }

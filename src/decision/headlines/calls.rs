@@ -15,14 +15,14 @@ fn callees<'a>(c: &Case<'a>) -> impl Iterator<Item = ServiceView<'a>> {
     c.found.iter().filter_map(|(_, at)| c.world.call(at.first()?.id.as_deref()?)?.callee())
 }
 
-/// " The same holds for the calls to `a` and `b`." Empty if `named` is the only service.
+/// " The calls to `a` and `b` have this problem too." Empty if `named` is the only service.
 fn same_for<'a>(what: &str, services: impl Iterator<Item = ServiceView<'a>>, named: &Id) -> String {
     let others: BTreeSet<&str> = services.filter(|s| s.id != named).map(|s| s.id.text()).collect();
     let others = Vec::from_iter(others);
     if others.is_empty() {
         String::new()
     } else {
-        format!(" The same holds for the {what} {}.", prose::names(&others, 3))
+        format!(" The {what} {} have this problem too.", prose::names(&others, 3))
     }
 }
 

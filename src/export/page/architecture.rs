@@ -302,7 +302,7 @@ fn searched(p: &Page<'_>, out: &mut Paragraph) -> String {
     }
     if let Some(id) = p.checked().iter().find(|c| c.steps().is_some()).and_then(|c| c.claim.at.id) {
         out.say(format!(
-            "Whether {} keeps its guarantees is open: with the default failover, a model check finds a violation.",
+            "A failover of {} can lose acknowledged writes if it promotes a replica that is behind; its rule is not stated.",
             code(&id)
         ));
         return String::new();
@@ -408,9 +408,9 @@ pub fn failure_assumptions(p: &Page<'_>) -> String {
     let unmet: Vec<String> = w.failures().filter(|f| missed(f)).filter_map(|f| failure(&f)).collect();
     let transparent = of(Stance::TolerateTransparent);
     let leaders = w.datasets().any(|d| p.figure("D14", "longest", &d.at).is_some());
-    let apart = if leaders { " except for failovers" } else { "" };
+    let unnoticed = if leaders { "Apart from a failover, users must not notice" } else { "Users must not notice" };
     for (how, all) in [
-        (format!("Must be invisible to users{apart}"), transparent),
+        (unnoticed.to_owned(), transparent),
         ("Must be tolerated in degraded mode".to_owned(), of(Stance::TolerateDegraded)),
         ("The system stops on".to_owned(), of(Stance::FailStop)),
         ("Required, but not tolerated by this design".to_owned(), unmet),

@@ -27,8 +27,9 @@ pub fn timeouts_retries(p: &Page<'_>) -> String {
     let mut out = Paragraph::default();
     let retrying: Vec<&CallView<'_>> = calls.iter().filter(|c| c.retries()).collect();
     let attempts = same(&calls, |c| c.attempts().stated().then(|| u64::from(c.retry().attempts)));
+    let by_consumer = |c: &CallView<'_>| c.caller().is_some_and(|s| p.world.calls_to(s.id).any(|to| !to.is_awaited()));
     match attempts {
-        Some(1) if calls.len() < p.world.stated().call().len() => {
+        Some(1) if calls.iter().any(by_consumer) => {
             out.say("No caller retries, but a consumer repeats its calls when a message is delivered again.");
         }
         Some(1) => out.say(agree(calls.len(), "The call is not retried.", "No call is retried.")),

@@ -240,7 +240,7 @@ pub fn slo_impact(p: &Page<'_>) -> String {
     if out.is_empty() {
         let window = slo.window().value.map(stated_time);
         out.say(beside(budget.map(time), window, |budget, window| {
-            format!("Outages may add up to {budget} in {window}.")
+            format!("The error budget is {budget} in {window}.")
         }));
     }
     if slo.stated().alert_pairs().is_none() {

@@ -99,11 +99,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     show_ms(window)
                 )
             });
-            let mut finding = finding.says(text).fields(["objective"]).condition(format!(
-                "its parts fail as often as the defaults say, which exceeds {} per {}",
-                show_ms(allowed * window),
-                show_ms(window)
-            ));
+            let mut finding = finding.says(text).fields(["objective"]).condition("its parts fail as often as their defaults say");
             // The dependency with the largest share of the downtime.
             let weakest = needs.services[1..]
                 .iter()

@@ -31,7 +31,7 @@ fn gives_up(call: &CallView<'_>) -> &'static str {
         Some(Fallback::Queue) => "the work is queued",
         Some(Fallback::Degrade) => "the caller continues without it",
         _ if *call.stated().critical() == Some(false) => "the caller continues without it",
-        _ if consumer => "the delivery fails",
+        _ if consumer => "the consumer gives up on the message for now",
         _ => "the request fails",
     }
 }
@@ -68,7 +68,11 @@ fn unanswered_call(call: &CallView<'_>) -> String {
 
 fn failed_write(p: &Page<'_>, service: &ServiceView<'_>, store: &DatasetView<'_>) -> String {
     let scheme = super::super::focus::scheme(store);
-    let longest = p.value("D14", "longest", &store.at).filter(|_| scheme.is_some()).map(time);
+    let longest = p
+        .figure("D14", "longest", &store.at)
+        .filter(|f| scheme.is_some() && f.trace.assumed().next().is_none())
+        .and_then(|f| f.amount.number())
+        .map(time);
     let lasts =
         longest.map_or_else(String::new, |t| format!("; a failover rejects writes for up to {}", t.cell(&OtherRows)));
     let loses = scheme == Some(Scheme::SingleLeaderAsync);
