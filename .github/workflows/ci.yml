@@ -25,6 +25,7 @@ jobs:
         run: |
           rustup toolchain install stable --profile minimal --component clippy,rustfmt
           rustup default stable
+      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
 
   oldest-rust:
