@@ -81,6 +81,7 @@ pub mod simulation;
 pub mod store;
 #[doc(hidden)]
 pub mod system;
+pub(crate) mod tasks;
 #[doc(hidden)]
 pub mod templates;
 mod text;

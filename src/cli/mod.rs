@@ -13,8 +13,6 @@ pub mod error;
 pub mod output;
 pub mod plain;
 pub mod table;
-#[path = "../tasks/mod.rs"]
-pub(crate) mod tasks;
 pub mod today;
 
 use std::ffi::OsString;
@@ -24,7 +22,7 @@ use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Subcommand};
 
-pub use crate::cli::tasks::{asking, briefs, progress};
+pub use crate::tasks::{asking, briefs, progress};
 use crate::text::count;
 use args::Cli;
 use error::{Failure, Outcome, Verdict};

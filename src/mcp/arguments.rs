@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use crate::brief::reader::did_you_mean;
-use crate::cli::tasks::failure::Failure;
+use crate::tasks::failure::Failure;
 
 /// The search for a similar name takes time in proportion to the length of a text.
 const TEXT_BYTES: usize = 4_000;

@@ -5,7 +5,7 @@ use serde_json::Value as Json;
 use super::arguments::Object;
 use crate::brief::path::{Named, named};
 use crate::brief::{self, Brief, Edit, NoteSource, Problem, Ty, Value, entry};
-use crate::cli::tasks::failure::Failure;
+use crate::tasks::failure::Failure;
 
 /// The longest text of a note or a skipped row.
 const NOTE_LENGTH: usize = 280;

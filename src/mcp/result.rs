@@ -4,10 +4,10 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::arguments::Object;
-use crate::cli::tasks::failure::Failure;
 use crate::report;
 use crate::rules::{self, Counts, FindingSummary, Grade, Listed};
 use crate::session::analysis::{self, Facts};
+use crate::tasks::failure::Failure;
 use crate::text::count;
 
 /// The items of a page take at most this many bytes, because some clients cut a result at 10 KiB.

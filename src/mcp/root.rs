@@ -2,9 +2,9 @@
 
 use std::path::{Component, Path, PathBuf};
 
-use crate::cli::tasks::failure::Failure;
 use crate::store::error::shown;
 use crate::store::identity::resolve;
+use crate::tasks::failure::Failure;
 
 /// The working directory, without links.
 #[derive(Debug)]

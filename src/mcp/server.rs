@@ -25,7 +25,7 @@ use super::root::Root;
 use super::tools::{Access, Call, Reply, TOOLS, Tool};
 use super::{pages, result};
 use crate::brief::Date;
-use crate::cli::tasks::failure::Failure;
+use crate::tasks::failure::Failure;
 
 /// A longer message is answered with an error, without being held in memory.
 const MESSAGE_BYTES: usize = 1 << 20;

@@ -143,11 +143,28 @@ fn the_walk_is_recorded() {
     terminal.press("q");
     assert_eq!(terminal.end().0, 0);
     let title = "A walk through dsbench: the map of a system, a loss, a simulated fault and its fix";
+    let walk = picture(&frames, 100, title);
+    let storm =
+        frames.swap_remove(frames.iter().position(|frame| frame.caption.contains("retries keep")).expect("a frame"));
     assert_assets(&[
-        ("walk.svg".to_owned(), picture(&frames, 100, title)),
+        ("simulate.svg".to_owned(), picture(&[Frame { caption: String::new(), ..storm }], 100, "dsbench: simulate")),
+        ("walk.svg".to_owned(), walk),
         (
             "map.svg".to_owned(),
             picture(&[Frame { caption: String::new(), ..frames.swap_remove(0) }], 100, "dsbench: map"),
         ),
     ]);
+}
+
+#[test]
+fn a_scan_is_captured() {
+    let home = tempfile::tempdir().expect("a folder");
+    std::fs::create_dir(home.path().join("deploy")).expect("a folder");
+    std::fs::write(home.path().join("deploy/shop.yaml"), include_str!("../data/shop.yaml")).expect("a manifest");
+    let mut terminal = started(home.path(), &["scan"], 100, 32);
+    terminal.wait_for("dsbench import");
+    let frame = Frame::of(terminal.emulator.screen(), "", 1.0);
+    assert!(text(&terminal).contains("error OVL-09"), "{}", text(&terminal));
+    assert_eq!(terminal.end().0, 1);
+    assert_assets(&[("scan.svg".to_owned(), picture(&[frame], 100, "dsbench scan"))]);
 }

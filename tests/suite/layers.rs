@@ -14,42 +14,56 @@ const LAYERS: &[(&str, &str)] = &[
     ("model_check/models", ""),
     ("system", "brief formulas"),
     ("numbers", "templates brief formulas system"),
+    ("map", "brief system numbers"),
+    ("simulation", "brief formulas system numbers"),
     ("reference", "numbers"),
     ("rules", "templates brief formulas system numbers"),
     ("questions", "brief system numbers"),
     ("diagnose", "brief system numbers"),
     ("import", "brief formulas"),
+    ("scan", "brief system numbers rules import"),
     ("coverage", "brief system rules"),
     ("whatif", "templates brief system numbers rules"),
     ("model_check/claims", "brief model_check/models system numbers rules"),
-    ("decision", "brief formulas model_check/models system numbers rules model_check/claims"),
+    ("decision", "brief formulas model_check/models system numbers simulation rules model_check/claims"),
     (
         "export",
         "brief formulas model_check/models system numbers reference rules questions diagnose coverage \
-         model_check/claims decision",
+         model_check/claims decision map",
     ),
+    ("generate", "brief formulas system numbers rules model_check/claims decision export"),
     ("review/handoff", "brief model_check/models system numbers rules coverage model_check/claims"),
     ("review", "brief system rules export review/handoff"),
     ("store", "brief import"),
     (
         "session",
         "templates brief model_check/models system numbers reference rules questions diagnose import coverage whatif \
-         model_check/claims decision export review",
+         model_check/claims decision export review map simulation generate",
     ),
     (
         "report",
         "templates brief formulas model_check/models system numbers reference rules questions diagnose import coverage \
-         whatif model_check/claims decision export review/handoff review session",
+         whatif model_check/claims decision export review/handoff review session scan simulation generate",
     ),
     (
         "tui",
         "templates brief model_check/models system numbers reference rules questions whatif model_check/claims export \
-         store session report",
+         store session report map simulation generate",
+    ),
+    (
+        "tasks",
+        "brief formulas system numbers reference rules questions diagnose export generate review/handoff review store session \
+         report",
+    ),
+    (
+        "mcp",
+        "templates brief model_check/models system numbers simulation reference rules questions diagnose import scan \
+         model_check/claims export review/handoff review store session report tasks",
     ),
     (
         "cli",
         "templates brief formulas model_check/models system numbers reference rules questions diagnose import whatif \
-         model_check/claims export review/handoff review store session report tui",
+         model_check/claims export review/handoff review store session report tui scan simulation generate tasks mcp",
     ),
     ("api", "brief model_check/models system numbers rules import model_check/claims export"),
 ];

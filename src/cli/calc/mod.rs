@@ -6,10 +6,10 @@ mod list;
 pub use args::Args;
 
 use crate::cli::prelude::*;
-pub use crate::cli::tasks::calc::{
+use crate::report::calc;
+pub use crate::tasks::calc::{
     CALCULATORS, Calculator, Cell, Flag, Inputs, Kind, Need, Results, optional, required, with_default,
 };
-use crate::report::calc;
 
 pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let Some(calculator) = args.calculator else {

@@ -2,11 +2,11 @@
 
 use crate::cli::briefs::{all_read, document_name, load_each};
 use crate::cli::prelude::*;
-use crate::cli::tasks::export::{Rendered, render, write_files};
 use crate::export::{RECORD, format_of, links_in, origin};
 use crate::report::export::{ExportedFile, FileState};
 use crate::store::Error;
 use crate::store::export_target::OutDir;
+use crate::tasks::export::{Rendered, render, write_files};
 
 /// Export briefs as Markdown documents
 ///

@@ -7,8 +7,8 @@ use crate::brief::schema::with_directive;
 use crate::brief::{Edit, Trigger, rewrite};
 use crate::cli::commands::presets::unknown;
 use crate::cli::prelude::*;
-use crate::cli::tasks::new::{create, title};
 use crate::questions::skeleton;
+use crate::tasks::new::{create, title};
 use crate::templates;
 
 /// Create a new brief with a comment on each table

@@ -2,9 +2,9 @@
 
 use super::prelude::*;
 use crate::brief::reader::did_you_mean;
-use crate::cli::tasks::calc::{CALCULATORS, Calculator, Inputs, Need};
 use crate::mcp::arguments::Object;
 use crate::mcp::result::clip;
+use crate::tasks::calc::{CALCULATORS, Calculator, Inputs, Need};
 
 pub(super) static CALC: Tool = Tool {
     name: "calc",

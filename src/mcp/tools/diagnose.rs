@@ -1,12 +1,12 @@
 //! The tool `diagnose`: likely causes of an incident, and the observations that separate them.
 
 use super::prelude::*;
-use crate::cli::tasks::briefs::Loaded;
-use crate::cli::tasks::diagnosis::{observe, set_answer, stated_symptoms};
 use crate::diagnose::shedding::{self, Shedding};
 use crate::diagnose::{Answers, Asked, Diagnosis, Opened, Standing, TREES, confirm, diagnose, edits};
 use crate::mcp::arguments::Object;
 use crate::report::diagnose::AffectedSystem;
+use crate::tasks::briefs::Loaded;
+use crate::tasks::diagnosis::{observe, set_answer, stated_symptoms};
 
 /// Supported causes that come with their mitigation and fix.
 const IN_FULL: usize = 2;

@@ -1,12 +1,12 @@
 //! The tools `export` and `handoff`: the document for a review, and the package for an external reviewer.
 
 use super::prelude::*;
-use crate::cli::tasks::export::{Rendered, render, write_files};
-use crate::cli::tasks::handoff::{Request, default_folder, write_package};
 use crate::export::Overrides;
 use crate::mcp::result::verdict;
 use crate::review::handoff::{About, CLIENTS};
 use crate::store::error::shown;
+use crate::tasks::export::{Rendered, render, write_files};
+use crate::tasks::handoff::{Request, default_folder, write_package};
 
 pub(super) static EXPORT: Tool = Tool {
     name: "export",

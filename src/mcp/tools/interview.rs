@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 
 use super::Reply;
 use super::prelude::*;
-use crate::cli::tasks::asking::{self, PathName};
 use crate::mcp::arguments::{Object, Parameter};
 use crate::mcp::edits;
 use crate::mcp::form::{self, Filled, Form, Question};
@@ -12,6 +11,7 @@ use crate::mcp::result::{PAGE_BYTES, clip, effect, verdict};
 use crate::questions::askuser::{Applied, batch};
 use crate::questions::{Route, Walk};
 use crate::session::analysis::Facts;
+use crate::tasks::asking::{self, PathName};
 
 /// Clients repeat a call at most ten times.
 const FORMS_PER_CALL: usize = 8;

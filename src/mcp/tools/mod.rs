@@ -24,9 +24,9 @@ use super::form::{Filled, Form};
 use super::result::{Page, compact, next};
 use super::root::Root;
 use crate::brief::{Date, Edit};
-use crate::cli::tasks::briefs::{self, Loaded};
-use crate::cli::tasks::failure::Failure;
 use crate::store::error::shown;
+use crate::tasks::briefs::{self, Loaded};
+use crate::tasks::failure::Failure;
 use crate::text::some_of;
 
 /// Imports that all tools share.
@@ -34,11 +34,11 @@ mod prelude {
     pub(super) use serde_json::{Value, json};
 
     pub(super) use super::{Access, BRIEF, Call, OFFSET, Outcome, Tool, WHAT_IF, done};
-    pub(super) use crate::cli::tasks::failure::Failure;
     pub(super) use crate::mcp::arguments::{Kind, optional, required};
     pub(super) use crate::mcp::result::{LISTED, compact, first, merged, next, pick};
     pub(super) use crate::report;
     pub(super) use crate::session::analysis;
+    pub(super) use crate::tasks::failure::Failure;
     pub(super) use crate::text::count;
 }
 

@@ -6,13 +6,13 @@ use super::prelude::*;
 use super::scan;
 use crate::brief::schema::{SCHEMA_FILE, with_directive};
 use crate::brief::{self, Brief, Edit, Trigger};
-use crate::cli::tasks::{briefs, new};
 use crate::import::new_brief;
 use crate::mcp::arguments::Object;
 use crate::mcp::fields;
 use crate::mcp::result::{clip, verdict};
 use crate::store::imports;
 use crate::store::{self, error::shown};
+use crate::tasks::{briefs, new};
 use crate::templates::{PRESETS, preset};
 
 pub(super) static NEW: Tool = Tool {

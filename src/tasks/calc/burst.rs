@@ -1,7 +1,7 @@
 //! The burst calculator: backlog, and requests rejected by a limit.
 
-use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::queueing::{burst, held, limited};
+use crate::tasks::calc::prelude::*;
 
 /// `calc burst`.
 pub static BURST: Calculator = Calculator {

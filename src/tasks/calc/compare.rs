@@ -1,8 +1,8 @@
 //! `calc compare`: quorum systems side by side.
 
 use super::strategy::{MIX, READ_CAPACITY, READ_FRACTION, WRITE_CAPACITY, mix};
-use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::quorum::{Error, Limits, Objective, Profile, System};
+use crate::tasks::calc::prelude::*;
 
 /// `calc compare`.
 pub static COMPARE: Calculator = Calculator {

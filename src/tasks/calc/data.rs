@@ -1,10 +1,10 @@
 //! Calculators about data that is lost, diverges or comes twice: lag, conflicts, tombstones, followers, logs,
 //! deduplication, transactions over several parties, canaries.
 
-use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::dedup::{self, Redelivery};
 use crate::formulas::rpo::{self, Lost};
 use crate::formulas::{canary, commit, conflict, consensus, lease, replicas};
+use crate::tasks::calc::prelude::*;
 
 /// `calc rpo`.
 pub static RPO: Calculator = Calculator {

@@ -2,8 +2,8 @@
 //! 0.6*exp(5ms)`, and `samples(FILE)`. The distributions are in `formulas::staleness`.
 
 use crate::brief::Span;
-use crate::cli::tasks::failure::Failure;
 use crate::formulas::staleness::Delay;
+use crate::tasks::failure::Failure;
 
 /// The accepted syntax, for error messages.
 pub const WORDS: &str = "const(1ms), uniform(1ms, 3ms), exp(5ms), pareto(1ms, 1.5), lognormal(10ms, 0.5), samples(FILE) with \

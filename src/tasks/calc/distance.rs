@@ -1,8 +1,8 @@
 //! Calculators for distributed replicas: commits over distances, partitions, prices of regions, spare zones, failure
 //! detectors.
 
-use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::{capacity, latency, replicas, suspicion};
+use crate::tasks::calc::prelude::*;
 
 /// `calc commit`.
 pub static COMMIT: Calculator = Calculator {

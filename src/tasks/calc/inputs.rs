@@ -3,10 +3,10 @@
 use std::cell::Cell;
 
 use super::flag::{Flag, Need, Value};
-use crate::cli::tasks::failure::Failure;
 use crate::formulas::availability::Availability;
 use crate::report::calc::{OneOrMany, Values, number};
 use crate::report::figure::Scalar;
+use crate::tasks::failure::Failure;
 
 /// The parsed flags, with defaults filled in.
 #[derive(Debug, Default)]
@@ -167,14 +167,14 @@ pub(super) fn whole(name: &str, x: f64) -> Result<u32, Failure> {
 #[cfg(test)]
 pub(super) mod tests {
     use super::*;
-    use crate::cli::tasks::calc::Calculator;
+    use crate::tasks::calc::Calculator;
 
     /// The inputs of a calculator's own example.
-    pub(in crate::cli::tasks::calc) fn from_example(c: &'static Calculator) -> Inputs {
+    pub(in crate::tasks::calc) fn from_example(c: &'static Calculator) -> Inputs {
         of(c, c.example)
     }
 
-    pub(in crate::cli::tasks::calc) fn of(c: &'static Calculator, line: &str) -> Inputs {
+    pub(in crate::tasks::calc) fn of(c: &'static Calculator, line: &str) -> Inputs {
         let mut typed = Vec::new();
         for part in line.split("--").filter(|p| !p.trim().is_empty()) {
             let (name, value) = part.trim().split_once(' ').unwrap_or_else(|| panic!("{}: --{part}", c.name));
@@ -187,7 +187,7 @@ pub(super) mod tests {
     #[test]
     fn every_wrong_value_is_reported() {
         let typed = [("ttl".to_owned(), "10".to_owned()), ("margin".to_owned(), "x".to_owned())];
-        let e = Inputs::read(crate::cli::tasks::calc::timing::LEASE.flags, &typed).unwrap_err();
+        let e = Inputs::read(crate::tasks::calc::timing::LEASE.flags, &typed).unwrap_err();
         assert_eq!(e.lines.len(), 2, "{:?}", e.lines);
         assert!(e.lines[0].contains("--ttl") && e.lines[0].contains("add a unit"), "{}", e.lines[0]);
     }

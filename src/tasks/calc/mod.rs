@@ -31,8 +31,8 @@ use crate::formulas::OutOfDomain;
 mod prelude {
     pub use super::Kind::{Count, Drift, Number, PerYear, Rate, Share, Size, Span, Text, Words};
     pub use super::*;
-    pub use crate::cli::tasks::progress::Progress;
     pub use crate::numbers::Amount;
+    pub use crate::tasks::progress::Progress;
 }
 
 /// A calculator.

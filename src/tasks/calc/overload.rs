@@ -1,13 +1,13 @@
 //! Calculators about overload: retry budgets, timeouts across tiers, thundering herds, cold caches, breakers, and
 //! metastable failures.
 
-use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::backoff::{Backoff, Growth, Jitter};
 use crate::formulas::ejection::{self, Ejection};
 use crate::formulas::retry::budget;
 use crate::formulas::retry::contention::{Contest, Waiting, contend};
 use crate::formulas::retry::timeline::{Tier, timeline};
 use crate::formulas::{breaker, cache, herd, metastable};
+use crate::tasks::calc::prelude::*;
 
 /// `calc budget`.
 pub static BUDGET: Calculator = Calculator {

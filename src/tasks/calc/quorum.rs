@@ -4,8 +4,8 @@ use super::inputs::missing;
 use super::strategy;
 use super::strategy::{MIX, READ_CAPACITY, READ_FRACTION, WRITE_CAPACITY};
 use crate::brief::Fraction;
-use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::quorum::{self, Fates, Group, System, nwr, parse::parse};
+use crate::tasks::calc::prelude::*;
 
 impl From<quorum::Error> for Failure {
     fn from(e: quorum::Error) -> Self {

@@ -1,10 +1,10 @@
 //! Calculators about objectives: budgets, burn rates, availability of compositions, durability.
 
-use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::availability as avail;
 use crate::formulas::durability::{self, Repair};
 use crate::formulas::{alert_windows, slo};
 use crate::numbers::figure::show_ms;
+use crate::tasks::calc::prelude::*;
 
 const YEAR_H: f64 = 8760.0;
 const HOUR_MS: f64 = 3_600_000.0;

@@ -1,10 +1,10 @@
 //! Calculators about calls: retries over layers, backoff schedules, deadlines.
 
-use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::backoff::{self, Backoff, Delays, Growth, Jitter, Polly};
 use crate::formulas::retry::layer::{self, Layer};
 use crate::formulas::retry::product::{NAMES, product};
 use crate::formulas::{deadline, retry};
+use crate::tasks::calc::prelude::*;
 
 /// `calc retry`.
 pub static RETRY: Calculator = Calculator {

@@ -1,8 +1,8 @@
 //! Calculators about shards: hot keys, rings, moving data.
 
-use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::placement::{Skewed, fullest_shard};
 use crate::formulas::{bins, rebalance, ring, zipf};
+use crate::tasks::calc::prelude::*;
 
 /// `calc hot-key`.
 pub static HOT_KEY: Calculator = Calculator {

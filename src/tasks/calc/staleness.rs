@@ -1,9 +1,9 @@
 //! The calculator of staleness: partial quorums by versions and by time.
 
 use super::delay;
-use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::staleness::{self, Delay, Latency, Pace, Profile, Replica, Run, Settings, Tables, Wars};
 use crate::numbers::staleness::SETTINGS;
+use crate::tasks::calc::prelude::*;
 
 /// `calc staleness`.
 pub static STALENESS: Calculator = Calculator {

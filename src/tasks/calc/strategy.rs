@@ -2,9 +2,9 @@
 //! quorums to choose at all.
 
 use crate::brief::Fraction;
-use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::quorum::search::{MOST_NODES, Wanted, search};
 use crate::formulas::quorum::{Error, Limits, Mix, Objective, Profile, Strategy, System, sets};
+use crate::tasks::calc::prelude::*;
 
 /// Flags for node capacities and the workload.
 pub const READ_CAPACITY: Flag =

@@ -1,8 +1,8 @@
 //! Calculators about load and latency: fan-out, hedging, queues, concurrency, scalability.
 
-use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::concurrency::{self, Usl, UslPeak};
 use crate::formulas::{queueing, tail};
+use crate::tasks::calc::prelude::*;
 
 /// `calc tail`.
 pub static TAIL: Calculator = Calculator {

@@ -1,8 +1,8 @@
 //! Calculators about time: leases and failover.
 
-use crate::cli::tasks::calc::prelude::*;
 use crate::formulas::failover::{self, Election};
 use crate::formulas::{consensus, lease};
+use crate::tasks::calc::prelude::*;
 
 /// `calc lease`.
 pub static LEASE: Calculator = Calculator {

@@ -3,9 +3,9 @@
 mod text;
 
 use crate::cli::prelude::*;
-use crate::cli::tasks::diagnosis::{observe, set_answer, stated_symptoms, suggestion};
 use crate::diagnose::{Answers, Asked, Hypothesis, diagnose, edits};
 use crate::report::diagnose::AffectedSystem;
+use crate::tasks::diagnosis::{observe, set_answer, stated_symptoms, suggestion};
 
 /// Find the likely causes of an incident, and what to check and do next
 ///

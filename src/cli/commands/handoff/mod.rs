@@ -10,11 +10,11 @@ use clap::ValueEnum;
 use crate::brief::Span;
 use crate::cli::briefs::{Behind, judge};
 use crate::cli::prelude::*;
-use crate::cli::tasks::escape::escaped_json;
-use crate::cli::tasks::handoff::{PreparedPackage, Request, default_folder, write_package};
 use crate::review::handoff::{self, About, CLIENTS, Role};
 use crate::store::export_target::OutDir;
 use crate::store::{Dirs, config};
+use crate::tasks::escape::escaped_json;
+use crate::tasks::handoff::{PreparedPackage, Request, default_folder, write_package};
 
 /// Prepare a brief for an external reviewer; with --run, start a read-only client
 ///
