@@ -136,7 +136,7 @@ fn service_text(s: &ServiceView<'_>) -> Option<String> {
 /// "money, 3 replicas".
 fn dataset_text(d: &DatasetView<'_>) -> String {
     let r = d.replication();
-    let holds = d.stated().class().map_or_else(|| "database".to_owned(), |class| class.in_prose());
+    let holds = d.stated().class().map_or_else(|| "database".to_owned(), crate::brief::DataClass::in_prose);
     let replicas = r.n().value.filter(|_| r.n().stated());
     replicas.map_or_else(|| holds.clone(), |n| format!("{holds}, {}", crate::text::count(n, "replica")))
 }

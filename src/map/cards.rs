@@ -99,9 +99,16 @@ pub(crate) fn data_load<'a>(w: &'a System<'a>, graph: &Graph, part: usize, cold:
         }
         let cache = w.cache(from.name())?;
         let host = w.service(cache.stated().on().as_ref()?)?;
-        let hits = cache.stated().hit_ratio().filter(|_| !cold.contains(&link.from)).map_or(0.0, |hits| hits.get());
+        let hits = cache
+            .stated()
+            .hit_ratio()
+            .filter(|_| !cold.contains(&link.from))
+            .map_or(0.0, crate::brief::units::Quantity::get);
         let reaching = w.workloads().enumerate().filter(|(i, _)| w.graph.reaches(*i, host.id));
-        let writes = reaching.filter_map(|(_, x)| x.mix_writes().value).map(|share| share.get()).fold(0.0, f64::max);
+        let writes = reaching
+            .filter_map(|(_, x)| x.mix_writes().value)
+            .map(crate::brief::units::Quantity::get)
+            .fold(0.0, f64::max);
         Some(cache.asked()? * (1.0 - hits * (1.0 - writes)))
     };
     let links = graph.links.iter().filter(|link| link.to == part && link.kind == LinkKind::Data);
@@ -220,9 +227,10 @@ fn cache(c: &CacheView<'_>, is_rate_stated: bool) -> Vec<Row> {
 }
 
 fn queue(q: &QueueView<'_>, is_rate_stated: bool) -> Vec<Row> {
-    let arriving = q.rate_in().value.filter(|_| is_rate_stated || q.rate_in().stated()).map(|rate| rate.get());
+    let arriving =
+        q.rate_in().value.filter(|_| is_rate_stated || q.rate_in().stated()).map(crate::brief::units::Quantity::get);
     let mut rows: Vec<Row> = arriving.iter().map(|load| Row::text(rate(*load), Tone::Plain)).collect();
-    let most = q.rate_out().value.map(|rate| rate.get()).filter(|most| *most > 0.0);
+    let most = q.rate_out().value.map(crate::brief::units::Quantity::get).filter(|most| *most > 0.0);
     rows.extend(arriving.zip(most).map(|(load, most)| Row::usage(load / most, false)));
     rows.extend(q.stated().consumers().map(|n| Row::text(count(n, "consumer"), Tone::Muted)));
     rows.extend(q.stated().delivery().map(|word| Row::text(word.to_string().replace('_', " "), Tone::Muted)));

@@ -201,7 +201,7 @@ fn transaction(brief: &Brief) -> String {
     let wide = |protocol: Option<&'static str>| protocol != Some("cas");
     let first = brief.transaction.iter().find(|(id, t)| {
         let publishes =
-            brief.service.contains_key(*id) && t.participants.iter().flatten().any(|p| brief.queue.contains_key(&p.id));
+            brief.service.contains_key(id) && t.participants.iter().flatten().any(|p| brief.queue.contains_key(&p.id));
         wide(t.protocol.map(TxnProtocol::word)) && !publishes
     });
     match first {

@@ -257,7 +257,9 @@ pub fn fixes(w: &System<'_>, scenario: &Scenario, options: &Options, control: &C
         }
         _ => candidates.ladders(),
     };
-    ladders.iter_mut().for_each(|ladder| ladder.steps.dedup());
+    for ladder in &mut ladders {
+        ladder.steps.dedup();
+    }
     let mut found = Vec::new();
     for (i, ladder) in ladders.iter().enumerate() {
         // More machines are worth a trial only as long as the list has room.

@@ -1,5 +1,7 @@
 //! Hazards that follow from the call graph alone. Rules report them, and the guide asks about the same places.
 
+use std::collections::hash_map::Entry;
+
 use foldhash::{HashMap, HashSet};
 
 use crate::brief::{
@@ -40,7 +42,7 @@ pub(crate) fn is_awaited(call: &Call) -> bool {
     call.r#async != Some(true)
 }
 
-fn is_external(brief: &Brief, service: &Id) -> bool {
+fn is_external(brief: &Brief, service: &str) -> bool {
     brief.service.get(service).is_some_and(|s| s.external == Some(true))
 }
 
@@ -93,8 +95,8 @@ impl<'a> Links<'a> {
     }
 
     /// Whether a service may write to a dataset for one of the calls that `counts`, or for requests from outside.
-    fn writes(&self, service: Id, dataset: &Id, counts: fn(&Call) -> bool) -> bool {
-        let writes = |call: &&Call| counts(call) && may_write(self.brief, call, Some(dataset));
+    fn writes(&self, service: Id, dataset: Id, counts: fn(&Call) -> bool) -> bool {
+        let writes = |call: &&Call| counts(call) && may_write(self.brief, call, Some(&dataset));
         self.to.get(&service).is_none_or(|calls| calls.iter().any(writes))
     }
 
@@ -104,8 +106,8 @@ impl<'a> Links<'a> {
         for (start, value) in starts {
             let mut open = vec![start];
             while let Some(at) = open.pop() {
-                if !seen.contains_key(&at) {
-                    seen.insert(at, value);
+                if let Entry::Vacant(unseen) = seen.entry(at) {
+                    unseen.insert(value);
                     let awaited = self.calls_from(at).filter(|(_, call)| is_awaited(call));
                     open.extend(awaited.filter_map(|(_, call)| Some(ends(call)?.1)));
                 }
@@ -133,7 +135,7 @@ pub(crate) fn publishers(brief: &Brief) -> Vec<Publisher> {
         if queues.is_empty() || queues.iter().any(|queue| kind(queue) == Some(QueueKind::DbOutbox)) {
             return None;
         }
-        let written = |d: &Id| brief.dataset.get(d).is_some_and(is_record) && links.writes(*id, d, is_awaited);
+        let written = |d: &Id| brief.dataset.get(d).is_some_and(is_record) && links.writes(*id, *d, is_awaited);
         let store = service.datasets.iter().flatten().map(|d| d.id).find(written)?;
         let found = Publisher { service: *id, store, queues };
         (service.external != Some(true) && !is_described(brief, &found)).then_some(found)
@@ -206,7 +208,7 @@ pub(crate) fn shared_datasets(brief: &Brief) -> Vec<(Id, Vec<Id>)> {
     let in_transaction: HashSet<&str> = operations.filter_map(|o| Some(o.split_once('.')?.0)).collect();
     let shared = |(id, dataset): (&Id, &Dataset)| {
         let mut writers = users.remove(id)?;
-        writers.retain(|service| links.writes(*service, id, |_| true));
+        writers.retain(|service| links.writes(*service, *id, |_| true));
         let guarded = dataset.invariants.iter().flatten().any(|i| i.guard.is_some_and(|g| g != InvariantGuard::None));
         let ordered = guarded || in_transaction.contains(&**id);
         (writers.len() > 1 && is_record(dataset) && !ordered).then_some((*id, writers))

@@ -125,7 +125,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         Format::Text => text(&scan, args, out)?,
         Format::Json => out.json(&document(&scan))?,
         Format::Sarif => {
-            out.json(&sarif::log(&scan.findings.iter().map(|f| f.rule.id).collect(), || annotations(&scan)))?
+            out.json(&sarif::log(&scan.findings.iter().map(|f| f.rule.id).collect(), || annotations(&scan)))?;
         }
         Format::Gitlab => out.json(&annotations(&scan).map(|one| gitlab::issue(one, "")).collect::<Vec<_>>())?,
         Format::Github => {

@@ -7,7 +7,7 @@ use super::super::prose::{self, count, counted};
 use super::RiskText;
 use crate::brief::escape::code;
 use crate::brief::units::Quantity;
-use crate::brief::{FailureMode, Id, Or, Stance};
+use crate::brief::{FailureMode, Or, Stance};
 use crate::numbers::facts::{CallView, OperationView, QueueView, ServiceView};
 use crate::text::{agree, join};
 
@@ -16,8 +16,8 @@ fn callees<'a>(c: &Case<'a>) -> impl Iterator<Item = ServiceView<'a>> {
 }
 
 /// " The calls to `a` and `b` have this problem too." Empty if `named` is the only service.
-fn same_for<'a>(what: &str, services: impl Iterator<Item = ServiceView<'a>>, named: &Id) -> String {
-    let others: BTreeSet<&str> = services.filter(|s| s.id != named).map(|s| s.id.text()).collect();
+fn same_for<'a>(what: &str, services: impl Iterator<Item = ServiceView<'a>>, named: &str) -> String {
+    let others: BTreeSet<&str> = services.filter(|s| s.id.text() != named).map(|s| s.id.text()).collect();
     let others = Vec::from_iter(others);
     if others.is_empty() {
         String::new()

@@ -37,7 +37,9 @@ fn read(node: Node<'_>, out: &mut Resources) {
     match node.text_at("kind").unwrap_or_default() {
         "Service" => annotated(node, Party::Name(name_of(node)), Rank::Service, out),
         "HTTPRoute" | "GRPCRoute" => {
-            gateway::services(node).into_iter().for_each(|to| annotated(node, to, Rank::Route, out))
+            for to in gateway::services(node) {
+                annotated(node, to, Rank::Route, out);
+            }
         }
         "ServiceProfile" => {
             profile(node, out);

@@ -139,7 +139,7 @@ impl Lookup<u64> {
     }
 }
 
-impl<'d> Lookup<Node<'d>> {
+impl Lookup<Node<'_>> {
     /// A setting within this block.
     pub(crate) fn find(&self, path: &str) -> Self {
         self.clone().and_then(|node, _| node.find(path))

@@ -210,7 +210,7 @@ fn calls(seen: &[MeasuredCall], rank: Rank, found: &mut Resources) {
                 value,
                 place,
                 rank,
-            ))
+            ));
         };
         if let Some(asked) = into.get(client).filter(|asked| **asked > 0.0) {
             add("per_request", rounded(requests / asked).into());
@@ -226,7 +226,8 @@ fn calls(seen: &[MeasuredCall], rank: Rank, found: &mut Resources) {
 type Quantile = fn(&[(f64, f64)], f64) -> Option<f64>;
 
 fn latencies(seen: &[MeasuredCall], rank: Rank, quantile: Quantile, found: &mut Resources) {
-    let mut times: BTreeMap<&str, (Vec<(f64, f64)>, &Place)> = BTreeMap::new();
+    type Samples = Vec<(f64, f64)>;
+    let mut times: BTreeMap<&str, (Samples, &Place)> = BTreeMap::new();
     for one in seen.iter().filter(|one| !one.messages) {
         times.entry(&one.server).or_insert((Vec::new(), &one.place)).0.extend(one.time);
     }
@@ -236,7 +237,7 @@ fn latencies(seen: &[MeasuredCall], rank: Rank, quantile: Quantile, found: &mut 
             let about = About::Service(party(server));
             match quantile(&all, share).filter(|ms| *ms > 0.0) {
                 Some(ms) if ms.is_finite() => {
-                    found.facts.push(measured(about, field, span(rounded(ms)).into(), place, rank))
+                    found.facts.push(measured(about, field, span(rounded(ms)).into(), place, rank));
                 }
                 Some(_) => {
                     let open = Open::new(place.clone(), "it is above the highest bucket");

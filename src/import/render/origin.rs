@@ -286,7 +286,9 @@ fn kustomization(node: Node<'_>, texts: &Texts, out: &mut Vec<(Resource, bool)>)
             let entries =
                 |key: &str| map.get(key).into_iter().flat_map(Node::one_or_more).filter_map(|n| Some((n.text()?, n)));
             for (literal, node) in entries("literals") {
-                variable(literal).into_iter().for_each(|(name, value)| add(name, &value, node.place()));
+                if let Some((name, value)) = variable(literal) {
+                    add(name, &value, node.place());
+                }
             }
             let read = |path: &str| texts.get_key_value(below(folder, path).as_str());
             for (file, text) in entries("envs").chain(entries("env")).filter_map(|(path, _)| read(path)) {
@@ -296,7 +298,9 @@ fn kustomization(node: Node<'_>, texts: &Texts, out: &mut Vec<(Resource, bool)>)
             }
             for (entry, _) in entries("files") {
                 let (name, path) = entry.split_once('=').unwrap_or((entry.rsplit('/').next().unwrap_or(entry), entry));
-                read(path).into_iter().for_each(|(file, text)| add(name, text, Place { file: file.clone(), line: 1 }));
+                if let Some((file, text)) = read(path) {
+                    add(name, text, Place { file: file.clone(), line: 1 });
+                }
             }
             out.push((Resource { kind: kind.into(), name: text(map, "name"), leaves }, false));
         }

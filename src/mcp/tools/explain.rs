@@ -57,7 +57,7 @@ fn stated(call: &Call, name: &str) -> Outcome {
     values.retain(|field| field.after.is_some() && below(&field.path) && !field.path.starts_with("notes"));
     let (lines, more) = call.page(&values, |field| {
         let note = loaded.brief.notes.get(&field.path);
-        let source = note.and_then(|note| note.source).map(|source| source.word());
+        let source = note.and_then(|note| note.source).map(crate::brief::NoteSource::word);
         let note: Vec<&str> = source.into_iter().chain(note.and_then(|note| note.text.as_deref())).collect();
         let note = if note.is_empty() { String::new() } else { format!(" # {}", note.join(": ")) };
         let value = field.after.as_deref().filter(|value| *value != "present").unwrap_or("{}");

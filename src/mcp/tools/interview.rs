@@ -211,7 +211,7 @@ impl Open {
     fn for_form(&self) -> Result<Vec<Question>, Failure> {
         let question = |(question, example): (&Value, &&str)| {
             let mut question = Question::deserialize(question)?;
-            question.example = (*example).to_owned();
+            (*example).clone_into(&mut question.example);
             Ok(question)
         };
         self.questions.iter().zip(&self.examples).map(question).collect()

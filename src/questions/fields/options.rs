@@ -57,9 +57,9 @@ pub(super) fn options(brief: &Brief, field: Option<&Field>, path: &str, wording:
     let what = format!("{OPENS} To answer, type {}. Different values: \"NAME: VALUE, NAME: VALUE\".", hint(field));
     let unknown = Choice::new(UNKNOWN, text(&what)).opens(&["open_question"]);
     if out.len() < 4 {
-        out.push(unknown)
+        out.push(unknown);
     } else {
-        unlisted.push(unknown.of(&[UNLISTED]))
+        unlisted.push(unknown.of(&[UNLISTED]));
     }
     if out.len() < 4 {
         let what = "To record a reason, type \"Does not apply: REASON\".";

@@ -69,7 +69,7 @@ fn caches(brief: &Brief) -> Vec<[&str; 3]> {
     let placed = brief.cache.iter().filter_map(|(id, cache)| {
         let (on, store) = (cache.on.as_deref()?, cache.store.as_deref()?);
         let shared = id.strip_suffix(on).and_then(|name| name.strip_suffix('-'));
-        let name = shared.filter(|name| brief.cache.get(*name).is_some_and(|first| first.store == cache.store));
+        let name = shared.filter(|name| brief.cache.get(name).is_some_and(|first| first.store == cache.store));
         brief.service.contains_key(on).then_some([name.unwrap_or(id), on, store])
     });
     placed.collect()

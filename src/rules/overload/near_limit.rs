@@ -134,7 +134,9 @@ impl Resource<'_> {
             several => format!("the pools of {} calls", several.len()),
         };
         let text = if always.is_none() {
-            pools.iter().for_each(|p| t.extend(&p.surge.1));
+            for p in &pools {
+                t.extend(&p.surge.1);
+            }
             format!("{sum} can open {all} connections, and {rolling} during a rollout, but the limit is {limit}")
         } else if rolling > all {
             format!("{sum} can open {all} connections, but the limit is {limit}; during a rollout {rolling}")

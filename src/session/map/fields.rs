@@ -60,7 +60,7 @@ fn of_dataset(scheme: Option<Scheme>) -> Vec<Named> {
     let mut all = vec![("replication", "replication.scheme"), ("replicas", count), ("zones", "replication.placement")];
     match scheme {
         Some(Scheme::LeaderlessQuorum) => {
-            all.extend([("write quorum", "replication.w"), ("read quorum", "replication.r")])
+            all.extend([("write quorum", "replication.w"), ("read quorum", "replication.r")]);
         }
         Some(scheme) if scheme.has_leader() => {
             all.extend([("reads from", "replication.read_path"), ("failover", "replication.failover.mode")]);

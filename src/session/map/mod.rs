@@ -42,8 +42,9 @@ impl Scene {
             };
             for path in key.at.iter().filter_map(|at| Some(format!("{}.{}", at.kind, at.id?))) {
                 look.mark(&graph, &path, mark);
-                let own = graph.item_at(&path).map(|item| findings.entry(item).or_default());
-                own.into_iter().for_each(|own| own.push(i));
+                if let Some(item) = graph.item_at(&path) {
+                    findings.entry(item).or_default().push(i);
+                }
             }
         }
         // A part also lists the findings of its calls.

@@ -86,7 +86,7 @@ pub(crate) fn outcome_of(w: &System<'_>, figures: &[Figure], lost: &[Loss]) -> O
 }
 
 /// The load on the store of a cache that is lost, and whether it is too much.
-fn without_cache(w: &System<'_>, id: &Id, load: &mut Vec<(Id, f64, f64)>) -> (String, bool) {
+fn without_cache(w: &System<'_>, id: &str, load: &mut Vec<(Id, f64, f64)>) -> (String, bool) {
     let cache = w.cache(id);
     let backing = cache.as_ref().and_then(crate::system::facts::CacheView::backing);
     let Some((cold, backing)) = cache.and_then(|c| c.cold_load(backing.as_ref())).zip(backing) else {
@@ -96,7 +96,11 @@ fn without_cache(w: &System<'_>, id: &Id, load: &mut Vec<(Id, f64, f64)>) -> (St
     let Ok(capacity) = backing.capacity() else {
         return (format!("the store of {id} gets {gets}; its capacity is not stated"), false);
     };
-    let warm = backing.service.as_ref().filter(|s| *s.id == capacity.of).and_then(|s| s.load_peak());
+    let warm = backing
+        .service
+        .as_ref()
+        .filter(|s| *s.id == capacity.of)
+        .and_then(crate::numbers::facts::ServiceView::load_peak);
     load.extend(warm.map(|warm| (capacity.of, warm / capacity.per_s, cold.peak / capacity.per_s)));
     let text = format!("{} gets {gets}; its capacity is {}", capacity.of, Amount::PerSecond(capacity.per_s));
     (text, cold.peak > capacity.per_s)

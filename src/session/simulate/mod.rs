@@ -118,7 +118,9 @@ impl Session {
             Step::Stability(map) => state.stability = Some(map),
             Step::Cell { row, column, recovered } => {
                 let cell = state.stability.as_mut().and_then(|map| map.cells.get_mut(row)?.get_mut(column));
-                cell.into_iter().for_each(|cell| *cell = Some(recovered));
+                if let Some(cell) = cell {
+                    *cell = Some(recovered);
+                }
             }
             Step::Fixes(fixes) => state.fixes = Some(fixes),
             Step::Limit(sentence) => state.limit = Some(sentence),

@@ -168,7 +168,8 @@ impl Design {
         }
         for (i, part) in self.stations.iter().enumerate().filter(|(_, part)| part.is_broker) {
             if let Some(consumer) = part.service.and_then(|id| w.graph.index.get(&id)) {
-                self.model.stations[i].calls = self.model.stations[*consumer].calls.clone();
+                let calls = self.model.stations[*consumer].calls.clone();
+                self.model.stations[i].calls = calls;
             }
         }
     }

@@ -58,8 +58,13 @@ pub fn draw(app: &mut App, frame: &mut Frame) {
     let panes = match app.session.screen {
         Screen::Guide | Screen::Workbench => 3,
         Screen::Numbers if app.session.charts.open => 1,
-        Screen::Overview | Screen::Simulate => 1,
-        Screen::Lab | Screen::Start | Screen::Findings | Screen::Brief | Screen::Reference => 1,
+        Screen::Overview
+        | Screen::Simulate
+        | Screen::Lab
+        | Screen::Start
+        | Screen::Findings
+        | Screen::Brief
+        | Screen::Reference => 1,
         // Their rows are sentences.
         Screen::Review | Screen::Diagnose if area.width < WIDE => 1,
         _ => 2,

@@ -34,8 +34,8 @@ fn function(cloud: &mut Cloud<'_>, i: usize) {
         fields.stated("scope", "fleet", place.clone());
         fields.stated("limit", whole(limit as u64), place);
     }
-    let url = cloud.stack.referrers(i, Kind::Alias, "function_name|TargetFunctionArn").into_iter();
-    let url = url.filter_map(|url| cloud.settings(url).find("authorization_type|AuthType").place().cloned()).next();
+    let mut url = cloud.stack.referrers(i, Kind::Alias, "function_name|TargetFunctionArn").into_iter();
+    let url = url.find_map(|url| cloud.settings(url).find("authorization_type|AuthType").place().cloned());
     if let Some(place) = url.or_else(|| settings.find("FunctionUrlConfig").place().cloned()) {
         cloud.entry(i, place, 2);
     }

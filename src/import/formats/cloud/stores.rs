@@ -33,7 +33,7 @@ pub(super) fn read(cloud: &mut Cloud<'_>) {
             Kind::Stream => managed(cloud, i, StoreProduct::Kinesis),
             Kind::CacheGroup => cache_group(cloud, i),
             Kind::CacheCluster if stack.target(i, "replication_group_id", Kind::CacheGroup).is_none() => {
-                cache(cloud, i)
+                cache(cloud, i);
             }
             Kind::ServerlessCache => managed(cloud, i, engine(cloud, i).unwrap_or(StoreProduct::Redis)),
             _ => {}

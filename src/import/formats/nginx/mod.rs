@@ -236,7 +236,7 @@ impl<'d> Route<'d> {
             set("peers", "", Lookup::Stated(whole(peers), upstream.inside[0].place.clone()), None);
             match ejection(line) {
                 Ok(Some(value)) if !line.args.iter().any(|arg| arg.contains("fail")) => {
-                    set("outlier_ejection", "", Lookup::Absent, Some(value))
+                    set("outlier_ejection", "", Lookup::Absent, Some(value));
                 }
                 Ok(Some(value)) => set("outlier_ejection", "", Lookup::Stated(value, line.place.clone()), None),
                 Ok(None) => {}

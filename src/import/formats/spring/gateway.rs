@@ -62,7 +62,7 @@ pub(super) fn read(settings: &Settings, owner: &Party, out: &mut Resources) {
             match (retrying.next(), retrying.next()) {
                 (Some((_, args, place)), None) => retries(args, part.ends_with("mvc"), &about, place, out),
                 (_, Some((.., place))) => {
-                    fields.open("attempts", Open::new(place.clone(), "two Retry filters multiply their attempts"))
+                    fields.open("attempts", Open::new(place.clone(), "two Retry filters multiply their attempts"));
                 }
                 _ => {}
             }

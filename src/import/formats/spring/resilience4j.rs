@@ -124,7 +124,7 @@ pub(super) fn read(all: &Settings, owner: &Party, out: &mut Resources) {
             match module {
                 "timelimiter" => fields.set_or("timeout", instance.read("timeout-duration", duration).span(), "1s"),
                 "bulkhead" => {
-                    fields.set_or("max_concurrency", instance.read("max-concurrent-calls", count).whole(), whole(25))
+                    fields.set_or("max_concurrency", instance.read("max-concurrent-calls", count).whole(), whole(25));
                 }
                 _ => {
                     let attempts =

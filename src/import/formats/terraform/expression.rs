@@ -221,7 +221,7 @@ impl Graph<'_> {
             Some(TraversalOperator::GetAttr(key)) => key.as_str(),
             _ => "",
         };
-        let root = traversal.expr.as_variable().map(|name| name.as_str());
+        let root = traversal.expr.as_variable().map(hcl_edit::Ident::as_str);
         let (start, taken) = match root.filter(|root| scope.names.iter().all(|(bound, _)| bound != root)) {
             None => (self.eval(&traversal.expr, scope), 0),
             Some("path") => {

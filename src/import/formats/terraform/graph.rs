@@ -205,7 +205,7 @@ impl<'m> Graph<'m> {
             ("object", Data::Map(pairs)) => {
                 let mut pairs = pairs.to_vec();
                 for (key, kind) in inner.as_object().into_iter().flatten() {
-                    let Some(key) = key.as_ident().map(|key| key.as_str()) else { continue };
+                    let Some(key) = key.as_ident().map(hcl_edit::Ident::as_str) else { continue };
                     let item = value.get(key).cloned().unwrap_or_else(|| Val::new(Data::Null, place.clone()));
                     pairs.push((key.to_owned(), self.typed(item, kind.expr(), scope)));
                 }

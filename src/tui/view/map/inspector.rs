@@ -170,7 +170,9 @@ fn findings(app: &App, (cells, rows): (u16, usize), t: &Theme) -> Vec<Line<'stat
         Some(fix) => offered(fix, s.doc.brief(), inner, t),
         None => hanging("f  ", "open the finding", inner, Role::Text, t),
     };
-    fix.iter_mut().for_each(|line| line.spans.insert(0, Span::raw(" ")));
+    for line in &mut fix {
+        line.spans.insert(0, Span::raw(" "));
+    }
     let mut out = hanging(&format!(" {sign} "), &found.title, cells, role, t);
     let sentence = hanging("   ", found.text.lines().next().unwrap_or_default(), cells, Role::Text, t);
     if out.len() + sentence.len() + fix.len() <= rows {
