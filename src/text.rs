@@ -39,6 +39,12 @@ pub(crate) fn join(items: impl IntoIterator<Item = impl Display>, last: &str) ->
     }
 }
 
+/// "a, b and c", or like [`some_of`] if there are more than `most` items.
+pub(crate) fn listed(items: impl IntoIterator<Item = impl Display>, most: usize) -> String {
+    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    if items.len() > most { some_of(items, most) } else { join(items, "and") }
+}
+
 /// "a, b, c and 4 more": names at most `most` items, and counts the rest.
 pub(crate) fn some_of(items: impl IntoIterator<Item = impl Display>, most: usize) -> String {
     let mut items = items.into_iter();

@@ -53,10 +53,7 @@ pub fn opening(argument: &Argument<'_>, source: &str, record: &str) -> String {
         let next = left.iter().copied().find(|r| r.concerns_data() && !is_lead(lead, r));
         parts.extend(actions(argument, next, inputs::tasks(inputs, headline)));
     }
-    let cover = if draft { "the answers so far" } else { "the design, its risks and the rollout" };
-    parts.push(format!(
-        "*The sections below cover {cover}. All values, formulas and findings are in [the record]({record}).*"
-    ));
+    parts.push(format!("*All values, formulas and findings are in [the record]({record}).*"));
     parts.join("\n\n") + "\n"
 }
 

@@ -84,7 +84,11 @@ pub(crate) fn counted(text: &str) -> Option<(String, &str)> {
     let (amount, period) = [" per ", " a ", "/"].iter().find_map(|mark| text.rsplit_once(mark))?;
     let (number, thing) = amount.trim().rsplit_once(' ')?;
     let between = if text.contains('/') { "/" } else { " per " };
-    thing.chars().all(char::is_alphabetic).then(|| (format!("{number}{between}{}", period.trim()), thing))
+    // An amount of data per second is no rate of events.
+    let events = thing.chars().all(|c| c.is_ascii_lowercase())
+        && thing.len() > 2
+        && !["byte", "bit", "bps"].iter().any(|unit| thing.contains(unit));
+    events.then(|| (format!("{number}{between}{}", period.trim()), thing))
 }
 
 /// A whole number, as people write it.

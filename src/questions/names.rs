@@ -148,7 +148,7 @@ impl Names {
             "chain" => chain_shown(brief, is_awaited),
             // Earlier releases followed the chain through queues.
             "former_chain" => chain_shown(brief, |_| true),
-            "subject" => crate::text::some_of(self.fields.iter().map(|f| named(f)), NAMED),
+            "subject" => crate::text::listed(self.fields.iter().map(|f| named(f)), NAMED),
             "fields" => fields_shown(&self.fields),
             _ => self.lookup(brief, name).into_iter().next().unwrap_or_default(),
         }

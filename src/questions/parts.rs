@@ -2,7 +2,7 @@
 
 use crate::brief::{Brief, Id, StoreProduct};
 use crate::system::hazards;
-use crate::text::{join, some_of};
+use crate::text::{join, listed};
 
 use super::names::{Names, entry_service};
 
@@ -23,7 +23,7 @@ pub(super) fn lookup(names: &Names, brief: &Brief, name: &str) -> Option<Vec<Str
         "fork" => texts(fork().map(|(service, _)| service)),
         "fork_or_service" => vec![fork().map_or_else(|| names.service.clone(), |(service, _)| service.to_string())],
         "branches" => texts(hazards::forks(brief).into_iter().flat_map(|(_, calls)| calls)),
-        "fork_callees" => texts(fork().map(|(_, calls)| some_of(callees(brief, &calls), 4))),
+        "fork_callees" => texts(fork().map(|(_, calls)| listed(callees(brief, &calls), 4))),
         "first_branch" => texts(fork().and_then(|(_, calls)| callees(brief, &calls).first().copied())),
         "second_branch" => texts(fork().and_then(|(_, calls)| callees(brief, &calls).get(1).copied())),
         "published_store" => texts(publisher().map(|found| found.store)),
@@ -31,7 +31,7 @@ pub(super) fn lookup(names: &Names, brief: &Brief, name: &str) -> Option<Vec<Str
         "published_to" => texts(publisher().map(|found| join(&found.queues, "and"))),
         "writers" => {
             let shared = hazards::shared_datasets(brief).into_iter().find(|(dataset, _)| **dataset == *names.dataset);
-            texts(shared.map(|(_, writers)| some_of(&writers, 4)))
+            texts(shared.map(|(_, writers)| listed(&writers, 4)))
         }
         "repeated_dataset" => texts(Some(&names.dataset).filter(|dataset| is_written_again(brief, dataset))),
         "store" => texts(cache().and_then(|cache| cache.store.as_ref())),

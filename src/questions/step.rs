@@ -105,7 +105,7 @@ impl Step {
         }
         let scope = self.question.scope;
         let all = std::iter::once(self.names.id(scope)).chain(self.names.also.iter().map(String::as_str));
-        let each = format!("each of {}", crate::text::some_of(all, NAMED));
+        let each = format!("each of {}", crate::text::listed(all, NAMED));
         self.names.fill(brief, &template.replace(&format!("{{{}}}", scope.table()), &each))
     }
 

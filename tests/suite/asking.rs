@@ -162,7 +162,8 @@ fn eight_services_with_a_database_a_cache_and_a_queue_need_at_most_24_answers() 
     w.run(&["new", "rides.brief.toml"]).ok();
     let services = "gateway -> auth; gateway -> rides -> pricing, drivers, postgres; gateway -> search -> redis; rides -> kafka -> billing -> ledger";
     let mut asked = Vec::new();
-    while w.run(&["check", "rides.brief.toml", "--json"]).json()["counts"]["groups"]["required"] != 0 {
+    let report = || serde_json::from_str::<Value>(&w.run(&["check", "rides.brief.toml", "--json"]).out).unwrap();
+    while report()["counts"]["groups"]["required"] != 0 {
         let question = w.run(&["ask", "rides.brief.toml", "--json", "--limit", "1"]).json()["questions"][0].clone();
         let header = question["header"].as_str().unwrap().to_owned();
         let answer = match header.as_str() {

@@ -288,6 +288,8 @@ fn a_calculator_reports_every_wrong_value() {
 
 #[test]
 fn the_examples_of_the_help_run() {
+    const SMALL: &str = "schema = 2\nworkload.buy = { entry_service = \"payments\", rate_peak = \"5/s\" }\n\
+                         service.payments = { capacity = \"50/s\", service_time = { mean = \"20ms\" } }\n";
     let w = Sandbox::new();
     w.run(&["demo", "--out", "."]).ok();
     w.write("old.brief.toml", &w.read("demo.brief.toml"));
@@ -308,6 +310,9 @@ fn the_examples_of_the_help_run() {
             // Each example starts with the same brief; `new` creates its own.
             if words[0] == "new" {
                 let _ = std::fs::remove_file(w.path(words[1]));
+            } else if words[0] == "simulate" {
+                // Without optimisation, all faults of the demo take minutes.
+                w.write("checkout.brief.toml", SMALL);
             } else {
                 w.write("checkout.brief.toml", &w.read("old.brief.toml"));
             }

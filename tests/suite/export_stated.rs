@@ -139,7 +139,7 @@ fn others(brief: &Brief, path: &str, ty: &Ty, now: &Value) -> Vec<Value> {
             let long = "quite another text, which nobody would write by chance, for whoever reads it";
             [long, "quite another text", "anew"].map(text).into()
         }
-        Ty::Int => [7919, 977, 89, 13, 9, 7, 5, 4, 3, 2, 1, 0, -7].map(Value::Integer).into(),
+        Ty::Int => [7919, 977, 419, 89, 13, 9, 7, 5, 4, 3, 2, 1, 0, -7].map(Value::Integer).into(),
         Ty::Number => [7.319, 0.7319].map(Value::Float).into(),
         Ty::Bool => [true, false].map(Value::Boolean).into(),
         Ty::Date | Ty::DateTime => {
@@ -308,7 +308,10 @@ fn marked(places: &[Leaf]) -> (Brief, HashMap<String, Value>) {
 
 /// Whether a line has all words of a value.
 fn says(line: &str, ty: &Ty, value: &Value) -> bool {
-    words(ty, value).iter().all(|one| one.iter().any(|w| line.contains(w.as_str())))
+    // 0.013 is not said by 0.01337.
+    let goes_on = |word: &str, rest: &str| word.ends_with(char::is_numeric) && rest.starts_with(char::is_numeric);
+    let has = |word: &str| line.match_indices(word).any(|(at, _)| !goes_on(word, &line[at + word.len()..]));
+    words(ty, value).iter().all(|one| one.iter().any(|w| has(w)))
 }
 
 /// Judges a value by the lines that it added: it must appear, and only once.

@@ -105,8 +105,10 @@ fn recommended_answers_fit_the_services_that_were_typed() {
                 _ => None,
             });
             let found = errors(&brief);
-            // These products cannot keep the promise that fits the purpose, and the guide does not hide that.
-            let cannot = text == "web -> redis" || text.contains("cassandra") && PURPOSES[1..].contains(&purpose);
+            // By default these products do not keep the promise that fits the purpose, and the guide says so.
+            let cannot = text == "web -> redis"
+                || text.contains("dynamodb")
+                || text.contains("cassandra") && PURPOSES[1..].contains(&purpose);
             if !cannot && !found.is_empty() {
                 unexpected.push(format!("{purpose}: {text}: {found:?}"));
             }

@@ -31,7 +31,7 @@ const LAYERS: &[(&str, &str)] = &[
         "brief formulas model_check/models system numbers reference rules questions diagnose coverage \
          model_check/claims decision map",
     ),
-    ("generate", "brief formulas system numbers rules model_check/claims decision export"),
+    ("generate", "brief formulas model_check/models system numbers rules decision export"),
     ("review/handoff", "brief model_check/models system numbers rules coverage model_check/claims"),
     ("review", "brief system rules export review/handoff"),
     ("store", "brief import"),

@@ -154,7 +154,7 @@ fn a_value_for_several_services_is_asked_for_with_their_names() {
     let mut app = app_with(&diamond());
     press(&mut app, "<f3>/capacity<cr>gf");
     let screen = shown(&mut app, 80, 24);
-    assert!(screen.contains("auth, web, a, b handle?") && screen.contains("auth: 1200/s, web: ..."), "{screen}");
+    assert!(screen.contains("auth, web, a and b handle?") && screen.contains("auth: 1200/s, web: ..."), "{screen}");
     assert!(!screen.contains("of service"), "{screen}");
     assert!(screen.lines().nth(2).is_some_and(|progress| progress.trim_end().ends_with(" 1 left")), "{screen}");
 }

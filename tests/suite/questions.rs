@@ -91,7 +91,7 @@ fn the_paths_are_those_of_the_design() {
     assert_eq!(ids("full").len(), QUESTIONS.len() - 1);
     assert_eq!(ids("review"), ids("full"));
     assert_eq!(ids("pre_lock")[..6], ["Q49", "Q50", "Q37", "Q55", "Q56", "Q57"]);
-    assert_eq!(ids("split_brain")[..3], ["Q04", "Q16", "Q17"]);
+    assert_eq!(ids("split_brain")[..5], ["Q04", "Q49", "Q50", "Q16", "Q17"]);
     // Groups come in one block each on the full path, in the order of the guide.
     let mut groups: Vec<_> = flow::on_path(paths::find("full", None).expect("full")).iter().map(|q| q.group).collect();
     groups.dedup();

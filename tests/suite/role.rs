@@ -42,7 +42,7 @@ fn each_trigger_asks_first_what_it_is_about() {
         ("slo_miss_backlog", "Symptom"),
         ("slo_miss_saturation", "Symptom"),
         ("pre_txn", "Invariants"),
-        ("pre_idempotency", "Invariants"),
+        ("pre_idempotency", "Retries"),
     ] {
         let headers = first(&world, trigger);
         // The system is described before anything is asked about it.

@@ -267,7 +267,7 @@ fn a_default_is_asked_about_once_for_all_entities() {
     press(&mut app, "f");
     assert_eq!(app.session.screen, Screen::Guide);
     let screen = shown(&mut app, 80, 24);
-    assert!(screen.contains("c1, c2 wait for a response?"), "{screen}");
+    assert!(screen.contains("c1 and c2 wait for a response?"), "{screen}");
     press(&mut app, "300ms<cr>");
     let brief = app.session.doc.brief();
     for call in ["c0", "c1", "c2"] {

@@ -84,15 +84,19 @@ fn words_of_ones_own_are_found_again_as_they_would_be_typed() {
 fn an_option_is_found_again_by_its_label() {
     let brief = new_brief();
     let mut found = 0;
+    // A question about a hazard has no step where the brief lacks that hazard.
+    let first = |brief: &Brief, walk: &Walk, question| {
+        flow::steps_of(&Known::new(brief), walk, question, "full").into_iter().next()
+    };
     for question in QUESTIONS {
-        let step = step_of(&brief, &Walk::default(), question.id);
+        let Some(step) = first(&brief, &Walk::default(), question) else { continue };
         for option in step.options() {
             let wanted = step.entries(&Known::new(&brief), option);
             let named = wanted.iter().any(|p| p.what.entry().is_some_and(|(_, suggested)| suggested.is_empty()));
             let typed = if named { vec!["Kim".to_owned(); wanted.len()] } else { Vec::new() };
             let given = Given::Chosen { labels: vec![option.label.into()], typed, other: None };
             let (next, walk) = after(&brief, &step, &given);
-            let now = step_of(&next, &walk, question.id);
+            let Some(now) = first(&next, &walk, question) else { continue };
             let Some(stands) = Stands::of(&Known::new(&next), &walk, &now) else { continue };
             if matches!(now.state, State::Answered) {
                 assert_eq!(stands.labels(), [option.label], "{} in {stands:?}", question.id);

@@ -15,7 +15,7 @@ record! {
     HttpRequest {
         /// Share of the mix that it belongs to.
         kind: RequestKind = O unstated "by method" remark "read for GET and HEAD, delete for DELETE, else write";
-        /// Its method.
+        /// Its HTTP method, such as POST.
         method: HttpMethod = O unstated "GET" default r#""GET""#;
         /// Its path and query; {key} becomes a key of the workload, and {id} a new UUID.
         path: String = O range (1.0, 2000.0);

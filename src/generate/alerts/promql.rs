@@ -80,7 +80,9 @@ pub(super) fn query(text: &str) -> Result<String, String> {
         match c {
             '#' => {
                 chars.by_ref().find(|c| *c == '\n');
-                out.push(' ');
+                if !out.ends_with(' ') {
+                    out.push(' ');
+                }
                 continue;
             }
             '"' | '\'' | '`' => {

@@ -195,7 +195,11 @@ fn a_note_stays_with_what_it_is_about() {
     assert!(noted(load, "unsure").open_question[0].text.as_deref().unwrap().ends_with("until the launch"));
     assert_eq!(noted(load, "skip: no users").skipped[0].text.as_deref(), Some("no users: until the launch"));
     let none = noted("Which tail latency must main meet?", "No latency objective");
-    assert!(none.notes.iter().any(|(_, n)| n.text.as_deref() == Some("until the launch")), "{:?}", none.notes);
+    assert!(
+        none.skipped[0].text.as_deref().is_some_and(|text| text.ends_with("until the launch")),
+        "{:?}",
+        none.skipped
+    );
     // The text after the label of an option is its note.
     let tier = "What is the impact if this system is down or wrong for an hour?";
     let next = answered(&brief, &json!({ "answers": { tier: "Tier 2: only the search" } })).unwrap();

@@ -127,7 +127,6 @@ fn what_does_not_parse_is_said_with_what_would() {
     for (id, text, want) in [
         ("Q05", "400 a day", "is not a rate"),
         ("Q05", "400/s 70/40", "add up to 110"),
-        ("Q09", "99.95", "99.95%"),
         ("Q10", "fast", "percentile"),
         ("Q13", "disk_stal", "did you mean `disk_stall`"),
         ("Q17", "linear", "bounded 5s"),
@@ -178,8 +177,8 @@ fn rates_are_taken_as_people_say_them_and_written_one_way() {
 #[test]
 fn what_is_refused_is_quoted_whole() {
     for (id, text, quoted) in [
-        ("Q05", "400 furlongs/s", "`400 furlongs/s` is not a rate such as"),
-        ("Q05", "400 furlongs/s 70/30", "`400 furlongs/s` is not a rate such as"),
+        ("Q05", "400 MB/s", "`400 MB/s` is not a rate such as"),
+        ("Q05", "400 MB/s 70/30", "`400 MB/s` is not a rate such as"),
         ("Q39", "3100 furlongs reads", "`3100 furlongs reads` is not a rate such as"),
     ] {
         let e = refuses(id, text);

@@ -218,10 +218,14 @@ mod tests {
             }
             session.update(Msg::Do(Action::Down));
             session.update(Msg::Do(Action::Accept));
-            while let Some(top) = session.dialogs.last() {
-                if let crate::session::dialog::Dialog::Entry(entry) = top
-                    && entry.draft.is_empty()
-                {
+            while let Some(crate::session::dialog::Dialog::Entry(entry)) = session.dialogs.last() {
+                // Text that does not fit stays in its field, so the question is left open instead.
+                if entry.error.is_some() {
+                    session.dialogs.clear();
+                    session.update(Msg::Do(Action::Unsure));
+                    break;
+                }
+                if entry.draft.is_empty() {
                     let example = entry.example.clone();
                     session.update(Msg::Draft(example));
                 }

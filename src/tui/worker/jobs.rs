@@ -232,7 +232,7 @@ mod tests {
         let messages = worker.receive();
         assert_eq!((messages.len(), receiver.try_iter().count()), (3, 3));
         assert!(
-            messages.iter().all(|m| matches!(m, Msg::ExportSeen(t) if t.len() == 2 && t[0].path.ends_with("a.md")))
+            messages.iter().all(|m| matches!(m, Msg::ExportSeen(t) if t.len() == 2 + crate::generate::KINDS.len() && t[0].path.ends_with("a.md")))
         );
     }
 
@@ -246,7 +246,7 @@ mod tests {
         worker.connect(Thread::start("test").unwrap(), sender);
         worker.explore(1, brief, plan, None).unwrap();
         worker.stop();
-        drop(worker.mailbox.events.take());
+        drop((worker.mailbox.events.take(), worker.simulations.events.take()));
         // The channel closes when the thread has gone; no outcome came before that.
         while receiver.recv().is_ok() {}
         assert!(!worker.receive().iter().any(|m| matches!(m, Msg::Explored { .. })));

@@ -19,7 +19,7 @@ fn a_provider_below_the_objective() {
     );
     assert_shows(
         &mut app,
-        &["SLO-02", "promises only 99.9%", "21.6 min too much downtime", "queue the call to stripe"],
+        &["x an objective exceeds", "promises only 99.9%", "21.6 min too much downtime", "queue the call to stripe"],
     );
     assert!(document(&app).contains("second provider"), "{}", document(&app));
 }
@@ -27,7 +27,10 @@ fn a_provider_below_the_objective() {
 #[test]
 fn own_writes_with_quorums_that_do_not_overlap() {
     let mut app = session(NEW, &[(PARTS, Text("api -> cassandra")), ("replication scheme", Other("N3 R1 W1"))]);
-    assert_shows(&mut app, &["CON-05", "66.7% of reads", "r = 2, w = 2", "waits for 2 of 3 replicas"]);
+    assert_shows(
+        &mut app,
+        &["x clients can miss their own writes", "66.7% of reads", "r = 2, w = 2", "waits for 2 of 3 replicas"],
+    );
 }
 
 #[test]
@@ -41,7 +44,7 @@ fn three_layers_of_retries() {
             ("How busy", Label("60%")),
         ],
     );
-    assert_shows(&mut app, &["RTY-02", "27 calls", "recovers only below 3.7%"]);
+    assert_shows(&mut app, &["x retries multiply", "27 calls", "recovers only below 3.7%"]);
 }
 
 #[test]
@@ -55,7 +58,7 @@ fn a_lock_with_a_pause_beyond_its_ttl() {
             ("former holder", Label("No")),
         ],
     );
-    assert_shows(&mut app, &["LCK-01", "a pause of 15s outlasts the ttl of 10s"]);
+    assert_shows(&mut app, &["x a correctness lock has no fencing token", "a pause of 15s outlasts the ttl of 10s"]);
     assert!(document(&app).contains("a pause of 15 s outlasts the ttl of 10 s"), "{}", document(&app));
 }
 
@@ -63,7 +66,7 @@ fn a_lock_with_a_pause_beyond_its_ttl() {
 fn a_store_that_is_sized_for_cache_misses() {
     let script =
         [(PARTS, Text("api -> cache -> db")), ("peak request rate", Text("3000/s")), ("hit ratio", Text("97%, 500/s"))];
-    assert_shows(&mut session(NEW, &script), &["OVL-05", "33.3 times as much"]);
+    assert_shows(&mut session(NEW, &script), &["x the backing store cannot handle a cold cache", "33.3 times as much"]);
 }
 
 #[test]
@@ -76,7 +79,7 @@ fn a_two_phase_commit_that_users_wait_for() {
             ("Do users wait", Values(&["accounts ledger", "50ms"])),
         ],
     );
-    assert_shows(&mut app, &["TXN-01", "99.8%", "each key to 20/s", "outbox"]);
+    assert_shows(&mut app, &["x two-phase commit", "99.8%", "each key to 20/s", "outbox"]);
 }
 
 #[test]

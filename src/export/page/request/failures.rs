@@ -58,7 +58,7 @@ fn unanswered_call(call: &CallView<'_>) -> String {
     let stated = call.stated().idempotency().as_ref().is_some_and(|i| i.mode.is_some());
     let key = if stated { "there is no idempotency key" } else { "no idempotency key is stated" };
     match call.idempotency_mode().value {
-        Some(IdempotencyMode::Keyed) => "a repeat has the same idempotency key and no second effect".to_owned(),
+        Some(IdempotencyMode::Keyed) => "its idempotency key prevents a second effect".to_owned(),
         Some(IdempotencyMode::None) | None if retried => format!("**The retry can execute it twice**: {key}"),
         Some(IdempotencyMode::None) | None if stated => format!("**A repeat executes it twice**: {key}"),
         Some(IdempotencyMode::None) | None => format!("a repeat may execute it twice: {key}"),
@@ -91,7 +91,7 @@ fn unanswered_write(store: &DatasetView<'_>) -> String {
     } else if stated.is_empty() || stated.contains(&None) {
         "the write stands; whether a repeat is harmless is not stated"
     } else {
-        "the write stands; it is idempotent, so a repeat has no second effect"
+        "the write stands, and is idempotent"
     };
     text.to_owned()
 }

@@ -23,15 +23,14 @@ pub(super) fn request(p: &Page<'_>) -> String {
     let shown = &steps[..steps.len().min(MOST)];
     let mut text = Paragraph::default();
     let several = p.world.stated().workload().len() > 1;
-    let who =
-        if several { format!("A request of the kind {}", code(&workload)) } else { "A request that writes".to_owned() };
+    let who = if several { format!("A request of the kind {}", code(&workload)) } else { "A write".to_owned() };
     text.say(format!("{who} takes these steps."));
     let mut acting = IndexSet::new();
     if shown.iter().any(|step| !matches!(step, Step::Deliver(..)) && !acting.insert(step.ends().0)) {
         text.say("Within a service, their order may differ.");
     }
     text.say(p.more(steps.len() - shown.len(), "step", "steps", "timeouts-and-retries"));
-    let mut table = Table::new(&["Step", "If it fails", "If it takes effect, but the reply is lost"]);
+    let mut table = Table::new(&["Step", "If it fails", "If it succeeds without a reply"]);
     for (number, step) in (1..).zip(shown) {
         let (from, to) = step.ends();
         let [fails, unanswered] = failures::of(p, step);

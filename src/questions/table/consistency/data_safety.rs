@@ -14,9 +14,9 @@ pub static QUESTION: Question = Question {
     shows: &["D10", "D12", "D16"],
     rules: &["CON-12", "CON-15", "DUR-03", "IDM-07"],
     recommend: &[
-        // Beside another store, these hold copies: caches, search indexes, analytics.
+        // These hold copies: search indexes, analytics, and caches beside another store.
         Recommend::when(
-            r#"dataset.{dataset}.product in ["redis", "redis_sentinel", "valkey", "elasticsearch", "opensearch", "clickhouse"] and count(dataset.*) > 1 or dataset.{dataset}.product = "memcached""#,
+            r#"dataset.{dataset}.product in ["redis", "redis_sentinel", "valkey"] and count(dataset.*) > 1 or dataset.{dataset}.product in ["memcached", "elasticsearch", "opensearch", "clickhouse"]"#,
             &["Nothing critical"],
         ),
         // A store behind a cache is mostly read, so the money is in the other one.
