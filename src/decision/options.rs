@@ -89,7 +89,7 @@ impl Row {
 impl Options {
     /// The table of the opening page and the options without numbers. `None` if there is nothing to compare.
     pub fn table(&self, design: &Design<'_>) -> Option<String> {
-        let table = (self.shown.len() > 1).then(|| self.printed());
+        let table = (self.shown.len() > 1).then(|| self.printed()).flatten();
         let also: Vec<String> =
             design.world.stated().option().iter().filter(|o| o.set.is_none()).filter_map(also_considered).collect();
         let parts: Vec<String> = table.into_iter().chain((!also.is_empty()).then(|| also.join(" "))).collect();
@@ -403,8 +403,8 @@ fn heads(data: &DatasetView<'_>, lead: Option<&Risk<'_>>) -> Vec<String> {
 }
 
 impl Options {
-    /// The table of the page: the first columns in which the options differ.
-    fn printed(&self) -> String {
+    /// The table of the page: the first columns in which the options differ. None if it only repeats the decision.
+    fn printed(&self) -> Option<String> {
         let rows = &self.shown;
         let differs = |i: &usize| {
             let texts: Vec<Option<&str>> = rows.iter().map(|r| r.cells[*i].as_ref().map(|c| c.text.as_str())).collect();
@@ -414,6 +414,9 @@ impl Options {
         let lost = self.head[0] == prose::capital(NO_LOSS);
         let columns: Vec<usize> =
             (0..ALL.len()).filter(|i| differs(i) && !(lost && ALL[*i] == Column::Lost)).take(COLUMNS).collect();
+        if rows.len() == 2 && columns == [0] && !lost {
+            return None;
+        }
         let heads = columns.iter().map(|i| self.head[*i].clone()).collect();
         let line = |cells: Vec<String>| format!("| {} |", cells.join(" | "));
         let mut out = vec![
@@ -427,6 +430,6 @@ impl Options {
                 columns.iter().map(|c| row.cells[*c].as_ref().map_or(String::new(), |c| c.text.clone())).collect();
             out.push(line([vec![name], cells, vec![row.assessment.clone()]].concat()));
         }
-        out.join("\n")
+        Some(out.join("\n"))
     }
 }

@@ -216,7 +216,8 @@ fn actions(argument: &Argument<'_>, next: Option<&Risk<'_>>, confirm: Vec<(Optio
         None if argument.is_complete => "approve the design, or name what is missing.".to_owned(),
         _ => String::new(),
     };
-    if let Some(effect) = interruption_to_confirm(design) {
+    let too_slow = lead.is_some_and(|lead| lead.findings.iter().any(|f| f.rule.id == "FLV-06"));
+    if let Some(effect) = interruption_to_confirm(design).filter(|_| !too_slow) {
         decide = format!("{} {effect}", decide.trim()).trim_end().into();
     }
     if !decide.is_empty() {

@@ -181,6 +181,8 @@ impl Route {
             let about = if new.names.entity == "brief" { String::new() } else { format!(" for {}", new.names.entity) };
             match (&old.state, &new.state) {
                 (State::Moot(_), State::Moot(_)) => {}
+                // A question that its own answer makes moot needs no explanation.
+                (_, State::Moot(_)) if new.question.settled == "false" => {}
                 (State::Moot(_), _) => out.push(format!("{} is asked now{about}", new.header())),
                 (_, State::Moot(why)) => out.push(format!("{} is not asked{about}: {why}", new.header())),
                 _ => {}

@@ -169,6 +169,8 @@ fn eight_services_with_a_database_a_cache_and_a_queue_need_at_most_24_answers() 
         let answer = match header.as_str() {
             "Services" => services,
             "Owner" => "rides-team",
+            "Timeout" => "1s",
+            "Idempotency" => "keyed",
             "Capacity" => "50000/s",
             _ => question["options"][0]["label"].as_str().unwrap(),
         };

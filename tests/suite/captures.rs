@@ -162,7 +162,7 @@ fn a_scan_is_captured() {
     std::fs::create_dir(home.path().join("deploy")).expect("a folder");
     std::fs::write(home.path().join("deploy/shop.yaml"), include_str!("../data/shop.yaml")).expect("a manifest");
     let mut terminal = started(home.path(), &["scan"], 100, 32);
-    terminal.wait_for("to add objectives");
+    terminal.until("the last line", |terminal| terminal.text().contains("objectives and load."));
     let frame = Frame::of(terminal.emulator.screen(), "", 1.0);
     assert!(text(&terminal).contains("error OVL-09"), "{}", text(&terminal));
     assert_eq!(terminal.end().0, 1);

@@ -294,6 +294,7 @@ fn the_examples_of_the_help_run() {
     w.run(&["demo", "--out", "."]).ok();
     w.write("old.brief.toml", &w.read("demo.brief.toml"));
     w.write("answers.json", r#"{"answers":{"Which failures must be invisible to users?":"Zone"}}"#);
+    w.write("services/checkout/README.md", "");
     w.write("deploy/compose.yaml", "services:\n  front:\n    image: shop/front\n");
     w.write(
         "reply.json",

@@ -231,12 +231,13 @@ pub(super) fn slow_failover(c: &Case<'_>) -> Option<RiskText> {
         .reduce(|a, b| if b.1.get() > a.1.get() { b } else { a })?;
     Some(RiskText {
         headline: format!("a failover of {name} takes longer than its RTO"),
-        consequence: format!(
-            "It takes up to {}, but the RTO is {rto}. {} alone takes {}.",
-            longest.beside(&rto),
-            slowest.0,
-            prose::stated_time(slowest.1)
-        ),
+        // Where clients are slow to find the new leader, the message of the finding has that time.
+        consequence: if c.number("D14", "longest", &d.at)? <= d.stated().rto().as_ref()?.value()?.get() {
+            String::new()
+        } else {
+            let (step, time) = (slowest.0, prose::stated_time(slowest.1));
+            format!("It takes up to {}, but the RTO is {rto}. {step} alone takes {time}.", longest.beside(&rto))
+        },
         requirement: format!("{name} must recover within {rto}"),
         question: format!("How should the failover of {name} be shortened?"),
         task: format!("how to shorten the failover of {name}"),

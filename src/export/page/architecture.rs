@@ -308,22 +308,13 @@ fn searched(p: &Page<'_>, out: &mut Paragraph) -> String {
         return String::new();
     }
     let held = |c: &&Checked| matches!(c.found, Some((SearchVerdict::Held, _))) && is_promised(p, c);
-    if let Some((claim, Ok(case))) = p.checked().iter().find(held).map(|c| (&c.claim.text, &c.claim.case)) {
+    if let Some(claim) = p.checked().iter().find(held).map(|c| &c.claim.text) {
         let (entity, claim) = claim.split_once(' ').unwrap_or((claim, "holds"));
-        // Names only the size and the faults of the model; the record has the full bounds.
-        let bounds: Vec<&str> = case.bounds.split(" (").next().unwrap_or_default().split(", ").collect();
-        let last = bounds.last().filter(|_| bounds.len() > 2);
-        let bounds: Vec<&str> = bounds.iter().take(2).chain(last).copied().collect();
         out.say(format!(
-            "A model check found no violation of the claim that {} {} ({}).",
+            "A bounded model check found no violation of the claim that {} {}.",
             code(entity),
-            markdown(claim),
-            markdown(&bounds.join(", "))
+            markdown(claim)
         ));
-        if matches!(&case.machine, crate::model_check::claims::Machine::Leader(all) if all.iter().all(|m| m.bounds.crashes + m.bounds.power_losses == 0))
-        {
-            out.say("It covers replicas that stop responding, but none that lose data.");
-        }
     }
     String::new()
 }

@@ -3,7 +3,7 @@
 use super::grid::{OPEN, grid};
 use super::subject::{Subject, shared};
 use super::{Page, focus};
-use crate::brief::{CapStance, Id, Or, ReadPath, Scheme, ShedKind, VoteRule};
+use crate::brief::{CapStance, Id, Or, ReadPath, Scheme, ShedKind};
 use crate::decision::prose::{
     Paragraph, beside, capital, codes, count, list, not_stated, rate, share, stated_rate, stated_share, stated_time,
     thousands, time,
@@ -84,10 +84,7 @@ fn replication_text(p: &Page<'_>, d: &DatasetView<'_>, who: &Subject) -> String 
     }
     let n = r.n().value.unwrap_or(3);
     out.say(place(p, &r, n, who));
-    if scheme.has_leader() && r.stated().leader_home().is_some() {
-        let home = r.leader_home().value.map_or_else(String::new, |z| code(&z));
-        out.say(format!("The preferred leader zone is {home}."));
-    }
+
     quorums(d, &r, scheme, n, &mut out);
     for (path, operations) in read_paths(d) {
         let only = if operations.is_empty() { String::new() } else { format!(" ({})", codes(&operations)) };
@@ -144,9 +141,6 @@ fn quorums(d: &DatasetView<'_>, r: &ReplicationView<'_>, scheme: Scheme, n: u64,
                 count(n),
                 count(e)
             ));
-            if w + e > n && matches!(r.vote_rule().value, None | Some(VoteRule::TermIndex)) {
-                out.say("The quorums overlap, so a new leader has every acknowledged write.");
-            }
         }
         Scheme::SingleLeaderAsync => out.say("The leader acknowledges a write before the other replicas have it."),
         Scheme::SingleLeaderSemisync | Scheme::SingleLeaderSyncall if w >= n => {
@@ -302,7 +296,7 @@ pub fn queues_caches(p: &Page<'_>) -> String {
                 format!("{name} drains its largest backlog in {}; its messages expire after {age}.", drain.beside(&age))
             }
             (None, Some(age)) => {
-                format!("Messages in {name} expire after {age}; how fast a backlog drains is not stated.")
+                format!("Messages in {name} expire after {age}.")
             }
             _ if q.stated().max_age().is_some() => format!("Messages in {name} do not expire."),
             _ => format!("Not stated: how long {name} keeps its messages."),

@@ -131,7 +131,7 @@ fn what_does_not_parse_is_said_with_what_would() {
         ("Q13", "disk_stal", "did you mean `disk_stall`"),
         ("Q17", "linear", "bounded 5s"),
         ("Q20", "5 moons", "duration"),
-        ("Q22", "raft", "single_leader_async"),
+        ("Q22", "gossip", "single_leader_async"),
         ("Q27", "mars", "the regions are"),
         ("Q31", "full", "the base delay is missing"),
         ("Q45", "chaos", "E04"),

@@ -38,6 +38,7 @@ impl Session {
             self.guide.asking.fields.clear();
             self.refresh_steps();
             self.guide.at = at.min(self.guide.steps.len());
+            self.return_to_new_question();
             self.show_question();
         }
     }

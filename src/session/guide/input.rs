@@ -57,6 +57,11 @@ impl Session {
     pub(in crate::session) fn refresh_steps(&mut self) {
         let here = self.guide.step().map(|s| s.key.clone());
         self.guide.steps = self.guide.asking.stops(self.doc.brief(), &self.facts, &self.guide.path);
+        // A question that went away is new if a later answer brings it back.
+        let keys: foldhash::HashSet<&String> = self.guide.steps.iter().map(|s| &s.key).collect();
+        if self.guide.aside.is_none() {
+            self.guide.visited.retain(|key| keys.contains(key));
+        }
         if let Some(key) = here {
             match self.guide.steps.iter().position(|s| s.key == key) {
                 Some(at) => self.guide.at = at,
@@ -152,19 +157,21 @@ impl Session {
         self.guide.answered = self.old.then(|| after.to_owned());
         let from = self.guide.steps.iter().position(|s| s.key == after).map_or(self.guide.at, |i| i + 1);
         self.guide.at = if self.guide.open_only { self.guide.open_from(from) } else { from };
-        // An answer can add a question before this one.
-        if self.guide.at == self.guide.steps.len() {
-            let new = |s: &Stop| s.state == State::Open && !self.guide.visited.contains(&s.key);
-            if let Some(at) = self.guide.steps.iter().position(new) {
-                (self.guide.at, self.guide.open_only) = (at, true);
-            }
-        }
+        self.return_to_new_question();
         self.show_question();
         if self.guide.step().is_none() && self.guide.aside.is_none() && !self.old && self.screen == Screen::Guide {
             self.go(Screen::Overview);
             self.finished = true;
             let name = self.name.trim_end_matches(".brief.toml");
             self.status = Status::plain(format!("{} Enter exports docs/{name}.md.", self.guide_done()));
+        }
+    }
+
+    /// At the end of the path, goes to a question that an answer has added before it.
+    pub(super) fn return_to_new_question(&mut self) {
+        let new = |s: &Stop| s.state == State::Open && !self.guide.visited.contains(&s.key);
+        if let Some(at) = self.guide.steps.iter().position(new).filter(|_| self.guide.at == self.guide.steps.len()) {
+            (self.guide.at, self.guide.open_only) = (at, true);
         }
     }
 

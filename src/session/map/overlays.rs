@@ -84,7 +84,8 @@ fn after_loss(facts: &Facts, lost: &[Loss]) -> Look {
         down[i] |= s.growth_after(&parts).is_some_and(f64::is_infinite);
     }
     let cold: Vec<usize> = (0..down.len()).filter(|i| down[*i] && graph.parts[*i].table() == "cache").collect();
-    for i in (0..graph.parts.len()).filter(|i| !down[*i]) {
+    let up: Vec<usize> = (0..graph.parts.len()).filter(|i| !down[*i]).collect();
+    for i in up {
         let Some(d) = graph.dataset_of(&w, i) else { continue };
         let (warm, load) = (map::data_load(&w, graph, i, &[]), map::data_load(&w, graph, i, &cold));
         if let Some((load, row)) = load.filter(|_| load != warm).zip(look.cards[i].rows.first_mut()) {

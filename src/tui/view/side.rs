@@ -214,7 +214,7 @@ fn typed_beside(app: &mut App, edits: &[Edit], cells: u16) -> Vec<Line<'static>>
 
 /// The numbers that a question moves and the patterns that answer it, by name; their pages open from the palette.
 fn beside(id: &str, shows: &[String], cells: u16, t: &crate::tui::theme::Theme) -> Vec<Line<'static>> {
-    let numbers = shows.iter().filter_map(|d| crate::numbers::number(d)).map(|n| n.title());
+    let numbers = shows.iter().filter_map(|d| crate::numbers::number(d)).map(crate::numbers::registry::Number::title);
     let patterns = crate::reference::patterns_for(id).into_iter().map(|p| format!("{} {}", p.name(), p.title()));
     let mut out = Vec::new();
     for (heading, list) in [

@@ -91,7 +91,7 @@ fn unanswered_write(store: &DatasetView<'_>) -> String {
     } else if stated.is_empty() || stated.contains(&None) {
         "the write stands; whether a repeat is harmless is not stated"
     } else {
-        "the write stands, and is idempotent"
+        "a repeat is harmless"
     };
     text.to_owned()
 }
