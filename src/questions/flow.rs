@@ -182,7 +182,7 @@ impl Route {
             match (&old.state, &new.state) {
                 (State::Moot(_), State::Moot(_)) => {}
                 // A question that its own answer makes moot needs no explanation.
-                (_, State::Moot(_)) if new.question.settled == "false" => {}
+                (_, State::Moot(_)) if new.question.only_adds() => {}
                 (State::Moot(_), _) => out.push(format!("{} is asked now{about}", new.header())),
                 (_, State::Moot(why)) => out.push(format!("{} is not asked{about}: {why}", new.header())),
                 _ => {}

@@ -49,6 +49,11 @@ pub struct Question {
 }
 
 impl Question {
+    /// Whether it is asked until its findings are gone, so that a second answer adds to the first.
+    pub(crate) fn only_adds(&self) -> bool {
+        self.settled == "false"
+    }
+
     /// The fields that few questions need; the records fill in the rest.
     pub const PLAIN: Self = Self {
         id: "",

@@ -107,7 +107,7 @@ pub fn remarked(
     }
     let mut work = PendingAnswer::new(known.brief, remark);
     // A description of all services is compared with the current ones, so the previous answer is not undone.
-    if step.question.other.parses != "services" {
+    if step.question.other.parses != "services" && !step.question.only_adds() {
         back::take_back(known, walk, step, &mut work)?;
     }
     back::clear_rows(known, step, &mut work)?;
