@@ -32,7 +32,10 @@
 //! # Ok::<(), api::Error>(())
 //! ```
 //!
-//! The default feature `tui` adds the interactive session of the program. [`api`] does not need it.
+//! The default features add the interactive session (`tui`) and the server for agents (`mcp`). [`api`] needs neither.
+
+// Parts of the session are only drawn by the terminal; the default build reports what is really unused.
+#![cfg_attr(not(feature = "tui"), allow(dead_code, unused_imports))]
 
 pub mod api;
 
