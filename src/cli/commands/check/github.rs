@@ -13,7 +13,7 @@ pub fn write(run: CheckRun<'_>, out: &mut Out) -> io::Result<()> {
         }
     }
     // GitHub shows only the first annotations of a step, so the design of all files comes before the gaps of any.
-    let (mut gaps, mut levels) = (Vec::new(), Vec::new());
+    let mut gaps = Vec::new();
     for c in run.briefs {
         for f in run.complete_new_findings(c) {
             let text = match f.fixes.first() {
@@ -21,7 +21,7 @@ pub fn write(run: CheckRun<'_>, out: &mut Out) -> io::Result<()> {
                 None => format!("{}: {}", f.rule.title, f.with_condition()),
             };
             let line = command(f.severity, c.name, position(&f, &c.lines), &f.key(), &text);
-            levels.push(f.severity);
+
             if f.rule.reports_missing() {
                 gaps.push(line);
             } else {
@@ -29,14 +29,13 @@ pub fn write(run: CheckRun<'_>, out: &mut Out) -> io::Result<()> {
             }
         }
     }
-    gaps.iter().try_for_each(|line| writeln!(out, "{line}"))?;
-    count_hidden(&levels, out)
+    gaps.iter().try_for_each(|line| writeln!(out, "{line}"))
 }
 
 /// The annotations of each level that GitHub shows for one step.
 const SHOWN: usize = 10;
 
-/// Says in the log how many annotations GitHub leaves out.
+/// Says in the log how many annotations GitHub leaves out. Not for `check`, whose released output is annotations only.
 pub(crate) fn count_hidden(levels: &[Severity], out: &mut Out) -> io::Result<()> {
     let beyond = |level| levels.iter().filter(|one| **one == level).count().saturating_sub(SHOWN);
     match beyond(Severity::Error) + beyond(Severity::Warn) + beyond(Severity::Info) {
