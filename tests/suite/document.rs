@@ -132,6 +132,8 @@ fn times_and_rates_are_those_of_derive() {
                 let zone_down = s.load_peak().zip(design.number("D19", "factor", &s.at));
                 known.extend(zone_down.map(|(load, factor)| prose::rate(load * factor, "requests").text().to_owned()));
             }
+            // A risk may quote the message of its finding.
+            known.extend(design.report.open.iter().flat_map(|finding| stated(&finding.text)));
             // The delay before the second retry.
             for backoff in brief.call.iter().filter_map(|(_, c)| c.backoff.as_ref()) {
                 let second = backoff.base.map(|base| prose::time(base.get() * backoff.factor.unwrap_or(2.0)));
