@@ -39,7 +39,7 @@ pub(super) fn file(o: &Objective, rule_file: &str) -> (usize, String) {
     cases.push(tests.absent());
     let history = match o.events {
         Events::Queries { .. } => "The cases supply the recorded ratios, so they check the alerts but not the queries.",
-        _ => "In an outage case, the first increase stands for all good requests that the long window still holds.",
+        _ => "In an outage case, the first increase represents all good requests that the long window still holds.",
     };
     let header = [format!("Unit tests of {rule_file}. {history}"), format!(" promtool test rules {}.test.yaml", o.id)];
     let file = json!({ "rule_files": [rule_file], "evaluation_interval": tests.time(1), "tests": cases });

@@ -33,7 +33,7 @@ pub(super) fn of(workload: &WorkloadView<'_>, out: &mut Output) -> Option<Vec<(f
         let requests: Vec<_> = stated.iter().enumerate().filter(|(_, request)| kind(request) == *of).collect();
         if requests.is_empty() {
             let question =
-                format!("{}% of the mix of {id} is {of}. Which request stands for it?", decimal(share * 100.0));
+                format!("{}% of the mix of {id} is {of}. Which request represents it?", decimal(share * 100.0));
             out.ask(Question::new(format!("{at}[{}]", stated.len() + absent), question, example(*of)), None);
             absent += 1;
         }

@@ -87,9 +87,9 @@ fn failed_write(p: &Page<'_>, service: &ServiceView<'_>, store: &DatasetView<'_>
 fn unanswered_write(store: &DatasetView<'_>) -> String {
     let stated: Vec<_> = store.operations().filter(OperationView::writes).map(|o| *o.stated().idempotent()).collect();
     let text = if stated.contains(&Some(Idempotent::No)) {
-        "the write stands, and a repeat that reaches the store applies it again"
+        "the write is stored, and a repeat that reaches the store applies it again"
     } else if stated.is_empty() || stated.contains(&None) {
-        "the write stands; whether a repeat is harmless is not stated"
+        "the write is stored; whether a repeat is harmless is not stated"
     } else {
         "a repeat is harmless"
     };
