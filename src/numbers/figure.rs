@@ -246,14 +246,16 @@ pub fn by_distance(a: &Figure, b: &Figure) -> Ordering {
     }
 }
 
-/// Orders the values of one number: by distance from the target, then undefined ones, then the worse value first.
+/// Orders values by distance from the target, then undefined ones, then the worse value first. Values are compared only
+/// with those that get worse in the same direction, which keeps the order total.
 pub fn worst_first(a: &Figure, b: &Figure) -> Ordering {
-    by_distance(a, b).then_with(|| match (a.amount.number(), b.amount.number(), a.better) {
-        (Some(x), Some(y), Better::Lower) => y.total_cmp(&x),
-        (Some(x), Some(y), Better::Higher) => x.total_cmp(&y),
-        (Some(_), Some(_), Better::Neither) => Ordering::Equal,
-        (x, y, _) => x.is_some().cmp(&y.is_some()),
-    })
+    let group = |f: &Figure| f.amount.number().map(|_| f.better as u8);
+    let merit = |f: &Figure| match (f.amount.number(), f.better) {
+        (Some(x), Better::Lower) => -x,
+        (Some(x), Better::Higher) => x,
+        _ => 0.0,
+    };
+    by_distance(a, b).then(group(a).cmp(&group(b))).then(merit(a).total_cmp(&merit(b)))
 }
 
 /// The change of one number between two briefs.
@@ -322,6 +324,20 @@ pub fn changes<'a>(before: &'a [Figure], after: &'a [Figure]) -> Vec<Change<'a>>
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// A sort panics on an order that is not total.
+    #[test]
+    fn the_order_of_unlike_numbers_is_total() {
+        let brief = crate::brief::read(crate::templates::DEMO).unwrap();
+        let all = crate::numbers::derive_in(&crate::numbers::System::new(&brief));
+        let mut sorted: Vec<&Figure> = all.iter().collect();
+        sorted.sort_by(|a, b| worst_first(a, b));
+        for (i, a) in sorted.iter().enumerate() {
+            for b in &sorted[i..] {
+                assert!(worst_first(a, b).is_le() && worst_first(b, a).is_ge(), "{} and {}", a.key(), b.key());
+            }
+        }
+    }
 
     #[test]
     fn nines_show_where_people_look() {
