@@ -245,6 +245,21 @@ impl CallView<'_> {
 }
 
 impl CacheView<'_> {
+    /// The share of its requests that reach the store while it is warm: the misses, and the stated writes.
+    pub(crate) fn passing_share(&self) -> f64 {
+        let (w, hits) = (self.world, self.raw.hit_ratio.map_or(0.0, crate::brief::Fraction::get));
+        let host = self.raw.on.as_ref().and_then(|on| w.service(on).or_else(|| w.call(on)?.caller()));
+        let host = host.and_then(|host| w.graph.index.get(host.id).copied());
+        let load = |(i, x): (usize, super::facts::WorkloadView<'_>)| {
+            let reach = &w.graph.reach[i];
+            let load = w.graph.flow_of(i)?.for_one(reach.entry?).get(host?)? * reach.rate;
+            let writes = x.mix_writes().value.filter(|_| x.raw.mix.is_some()).map_or(0.0, crate::brief::Fraction::get);
+            Some((load, load * writes))
+        };
+        let (all, writes) = w.workloads().enumerate().filter_map(load).fold((0.0, 0.0), |a, b| (a.0 + b.0, a.1 + b.1));
+        1.0 - hits * (1.0 - if all > 0.0 { writes / all } else { 0.0 })
+    }
+
     /// Lookups per second at the peak: the load of its service, or that of its call without the cache.
     pub fn asked(&self) -> Option<f64> {
         let on = self.raw.on.as_ref()?;

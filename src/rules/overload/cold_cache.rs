@@ -37,7 +37,7 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
         }
         // Writes pass the cache, so the load that the store has is more than the misses.
         let served = backing.service.as_ref().and_then(ServiceView::load_peak).filter(|warm| *warm < load);
-        let warm = hits.map(|hits| instead_of(load, served.unwrap_or(load * (1.0 - hits.get()))));
+        let warm = hits.map(|_| instead_of(load, served.unwrap_or_else(|| load * c.passing_share())));
         let (store, most) = (capacity.of, per_s(capacity.per_s));
         let finding = finding
             .says(format!(
@@ -62,12 +62,20 @@ fn instead_of(cold: f64, warm: f64) -> String {
     if warm <= 0.0 {
         return " instead of nothing".to_owned();
     }
+    // Where nearly all requests are writes, the cache changes nothing.
+    if cold < warm * 1.05 {
+        return String::new();
+    }
     format!(" instead of {} ({} times as much)", per_s(warm), show_short(cold / warm))
 }
 
 /// The open point of a store whose capacity is not stated.
 fn unknown_capacity(rule: &'static Rule, c: &CacheView<'_>, cold: f64, capacity: FieldRef, out: &mut Out<'_>) {
     let Some(store) = capacity.id.filter(|_| *c.stated().cold_tested() != Some(true)) else { return };
+    // A store that gets nearly all requests anyway does not depend on its cache.
+    if c.hit_ratio().stated() && c.passing_share() > 0.95 {
+        return;
+    }
     let mut t = out.trace();
     let hits = t.mention(c.hit_ratio()).filter(|_| c.hit_ratio().stated());
     t.take(c.on());
@@ -75,7 +83,7 @@ fn unknown_capacity(rule: &'static Rule, c: &CacheView<'_>, cold: f64, capacity:
     let rated = c.world.workloads().all(|x| x.stated().rate_peak().is_some());
     out.report(rule, &[&c.at], t, |finding| {
         let (load, condition) = if rated {
-            let warm = hits.map(|hits| instead_of(cold, cold * (1.0 - hits.get()))).unwrap_or_default();
+            let warm = hits.map(|_| instead_of(cold, cold * c.passing_share())).unwrap_or_default();
             (format!("{}{warm}", per_s(cold)), format!("it can handle less than {}", per_s(cold)))
         } else {
             ("every request".to_owned(), "it is sized for the misses only".to_owned())
