@@ -133,6 +133,7 @@ pub fn remarked(
         }
     }
 
+    work.attach_load()?;
     work.write_notes(step)?;
     back::leave_trace(&known, step, &mut work)?;
     work.left_over();
@@ -278,6 +279,19 @@ impl PendingAnswer {
             self.note(&noted.path, noted.source, noted.confidence, &text)?;
         }
         Ok(())
+    }
+
+    /// A new rate without an entry would reach no service. It enters at the only service that nothing calls.
+    fn attach_load(&mut self) -> Result<(), Vec<Error>> {
+        let is_called = |id: &str| self.brief.call.values().any(|call| call.to.as_deref() == Some(id));
+        let rated = self.done.iter().filter_map(|done| done.path.strip_suffix(".rate_peak"));
+        let mut entries = rated.map(|workload| format!("{workload}.entry_service"));
+        let Some(path) = entries.find(|path| path.starts_with("workload.") && !self.brief.has(path)) else {
+            return Ok(());
+        };
+        let first: Vec<String> =
+            self.brief.service.keys().filter(|id| !is_called(id)).map(ToString::to_string).collect();
+        if let [only] = first.as_slice() { self.apply(Edit::set(path, only.as_str())) } else { Ok(()) }
     }
 
     /// A note on where a value comes from.
