@@ -171,7 +171,7 @@ pub fn derive_in(world: &System<'_>) -> Vec<Figure> {
 }
 
 /// The number of calls and services from which a second thread pays off.
-const MANY: usize = 300;
+const MANY: usize = 64;
 
 /// Every number of a brief.
 pub fn derive(brief: &crate::brief::Brief) -> Vec<Figure> {

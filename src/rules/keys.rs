@@ -146,7 +146,7 @@ impl FindingSummaries {
 }
 
 /// The count of numbers from which a second thread pays off.
-const MANY: usize = 2_000;
+const MANY: usize = 500;
 
 /// Runs every rule without building messages.
 pub fn keys(world: &System<'_>, figures: &[Figure], today: Option<Date>) -> FindingSummaries {

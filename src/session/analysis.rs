@@ -11,6 +11,7 @@ use crate::questions::facts::entity_of;
 use crate::questions::free_text::services;
 use crate::questions::skeleton;
 use crate::rules::{self, Finding, FindingSummaries, FindingSummary, Listed, Report};
+use crate::system::graph::CallGraph;
 use crate::system::product_defaults::Running;
 
 pub use crate::rules::UNSTATED;
@@ -25,6 +26,8 @@ pub struct Facts {
     pub keys: FindingSummaries,
     brief: Arc<Brief>,
     running: Option<Arc<Running>>,
+    /// Each frame needs it, and copying it is much faster than building it.
+    graph: Option<CallGraph>,
     today: Option<Date>,
     report: OnceLock<Report>,
     /// The finding whose fixes were tried last, with those that work.
@@ -87,8 +90,8 @@ fn analyse(brief: Arc<Brief>, today: Option<Date>, alone: bool) -> Facts {
     world.alone = alone;
     let (figures, unsampled) = staleness::split(&world);
     let keys = rules::keys(&world, &figures, today);
-    let running = world.running;
-    Facts { figures, unsampled, keys, brief, running, today, ..Facts::default() }
+    let (running, graph) = (world.running, Some(world.graph));
+    Facts { figures, unsampled, keys, brief, running, graph, today, ..Facts::default() }
 }
 
 /// Beyond seven nines, further digits describe the formula and not the system.
@@ -188,7 +191,8 @@ impl Facts {
 
     /// The brief with its defaults and its call graph.
     pub fn world(&self) -> System<'_> {
-        System::with_defaults(&self.brief, self.running.clone())
+        let known = |graph| System::with_graph(&self.brief, self.running.clone(), graph);
+        self.graph.clone().map_or_else(|| System::new(&self.brief), known)
     }
 
     /// Whether the results are small enough to cache for a preview.
@@ -251,6 +255,17 @@ impl Facts {
     /// Calculated on first use.
     pub fn overview(&self) -> &super::overview::Overview {
         self.overview.get_or_init(|| super::overview::of(self))
+    }
+
+    /// Does some work while another thread calculates the overview, unless that is known already.
+    pub(crate) fn beside_overview<T>(&self, work: impl FnOnce() -> T) -> T {
+        std::thread::scope(|scope| {
+            if self.overview.get().is_none() {
+                // Without a thread, the overview is calculated on first use.
+                let _ = std::thread::Builder::new().spawn_scoped(scope, || self.overview());
+            }
+            work()
+        })
     }
 
     /// The map, calculated on first use.
@@ -365,8 +380,8 @@ pub(super) fn deltas(before: &[Figure], after: &[Figure], wanted: fn(&numbers::C
         .collect()
 }
 
-/// The difference between two results; findings have no text.
-pub fn difference(before: &Facts, after: &Facts) -> Difference {
+/// The numbers and findings that differ between two results; findings have no text.
+pub(crate) fn effect(before: &Facts, after: &Facts) -> Difference {
     let numbers = deltas(&before.figures, &after.figures, |_| true);
     let (appear, go) = rules::moved(&before.keys, &after.keys);
     let count = |list: &[&FindingSummary]| list.iter().filter(|k| k.rule.id == UNSTATED).count();
@@ -374,6 +389,11 @@ pub fn difference(before: &Facts, after: &Facts) -> Difference {
     let rows = |list: Vec<&FindingSummary>| {
         list.into_iter().filter(|k| k.rule.id != UNSTATED).map(|k| named(k, false)).collect()
     };
+    Difference { numbers, appear: rows(appear), go: rows(go), settled, asked, ..Difference::default() }
+}
+
+/// The difference between two results, with the fields and the calls that differ; findings have no text.
+pub fn difference(before: &Facts, after: &Facts) -> Difference {
     let (old, new) = (before.brief(), after.brief());
     let (mut writes, mut tree) = (Vec::new(), Vec::new());
     if before.is_small() && after.is_small() {
@@ -384,7 +404,7 @@ pub fn difference(before: &Facts, after: &Facts) -> Difference {
         }
     }
     let mapped = (!tree.is_empty()).then(|| after.shared());
-    Difference { numbers, appear: rows(appear), go: rows(go), settled, asked, writes, tree, mapped }
+    Difference { writes, tree, mapped, ..effect(before, after) }
 }
 
 /// The fields that differ, except for notes on sources.

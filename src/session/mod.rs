@@ -170,6 +170,7 @@ impl Session {
             self.screen = Screen::Overview;
             return Ok(());
         }
+        self.steps_if_due();
         self.guide.at = self.guide.open_from(0);
         self.show_question();
         self.go(Screen::Guide);
@@ -250,6 +251,7 @@ impl Session {
         }
         self.screen = screen;
         if !matches!(screen, Screen::Overview | Screen::Simulate) {
+            self.steps_if_due();
             self.map.trial = None;
         }
         self.map.mode = map::Mode::Select;
@@ -349,7 +351,10 @@ impl Session {
     fn refresh_screens(&mut self) {
         self.state += 1;
         self.map.trial = None;
-        if !self.opening {
+        // The map shows no questions, and in a large brief they take longer than a frame.
+        if self.beside && matches!(self.screen, Screen::Overview | Screen::Simulate) {
+            self.guide.steps_due = true;
+        } else if !self.opening {
             self.refresh_steps();
         }
         if self.screen == Screen::Workbench {

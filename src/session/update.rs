@@ -114,6 +114,7 @@ impl Session {
                     }
                 }
                 self.refresh();
+                self.steps_if_due();
                 self.guide.at = self.guide.open_from(0);
                 self.show_question();
                 let back = format!("{} restored", count(changes.len() - lost, "answer"));
@@ -221,7 +222,10 @@ impl Session {
             Action::Save => return vec![Effect::Save { over: false }],
             Action::Export => return vec![Effect::Export { force: false }],
             Action::Editor => return vec![Effect::Editor],
-            Action::Answers => self.dialogs.push(Dialog::Answers { cursor: self.guide.at }),
+            Action::Answers => {
+                self.steps_if_due();
+                self.dialogs.push(Dialog::Answers { cursor: self.guide.at });
+            }
             Action::Help => self.dialogs.push(Dialog::Help),
             Action::History => self.dialogs.push(Dialog::History { cursor: self.doc.at() }),
             Action::Charts => return self.open_charts(),
@@ -365,7 +369,9 @@ impl Session {
         };
         self.touched = edits.first().map(|e| e.path().to_owned());
         self.refresh();
-        self.show_question();
+        if !self.guide.steps_due {
+            self.show_question();
+        }
         self.status = Status::plain(format!("{}: {what}", if back { "Undone" } else { "Redone" }));
         if edits.is_empty() { Vec::new() } else { vec![Effect::Journal(edits)] }
     }

@@ -13,7 +13,7 @@ pub struct Calls {
 }
 
 /// The requests of the workloads that make the same calls.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Flow {
     /// The workloads, by place in the file; none where one request a second enters at services that no workload reaches.
     pub workloads: Vec<usize>,

@@ -14,7 +14,7 @@ use crate::brief::{Brief, Call, Id, Service, Workload};
 use crate::formulas::retry::{Edge, Graph, GraphError, Loads};
 
 /// The services, the calls between them and their load. Services and calls are numbered by their position in the file.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct CallGraph {
     /// Services in file order.
     pub services: Vec<Id>,

@@ -103,14 +103,14 @@ entities! {
 impl<'a> System<'a> {
     /// Applies product defaults and builds the call graph.
     pub fn new(brief: &'a Brief) -> Self {
-        Self::with_defaults(brief, Running::new(brief).map(Arc::new))
-    }
-
-    /// Like [`Self::new`], reusing the product defaults of another `System` of the same brief.
-    pub(crate) fn with_defaults(brief: &'a Brief, running: Option<Arc<Running>>) -> Self {
-        let unanswered = Unanswered::new(brief);
+        let (running, unanswered) = (Running::new(brief).map(Arc::new), Unanswered::new(brief));
         let graph = CallGraph::new(brief, running.as_deref(), &unanswered);
         Self { brief, graph, running, unanswered, alone: false, memo: Memo::default() }
+    }
+
+    /// Like [`Self::new`], reusing the product defaults and the call graph of another `System` of the same brief.
+    pub(crate) fn with_graph(brief: &'a Brief, running: Option<Arc<Running>>, graph: CallGraph) -> Self {
+        Self { brief, graph, running, unanswered: Unanswered::new(brief), alone: false, memo: Memo::default() }
     }
 
     /// The brief as stated, for printing, waivers and edits.

@@ -106,6 +106,7 @@ impl Session {
     }
 
     pub(in crate::session) fn open_palette(&mut self) {
+        self.steps_if_due();
         self.dialog_state.palette = self.all_lines();
         self.dialogs.push(Dialog::Palette { query: String::new(), cursor: 0 });
     }

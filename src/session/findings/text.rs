@@ -66,6 +66,16 @@ impl Session {
         self.with_fix(found)
     }
 
+    /// Like [`Self::with_fix`], for a view that follows each key: until a worker has tried the fixes, the finding keeps
+    /// the one that its rule suggests.
+    pub(crate) fn with_likely_fix(&self, found: Found) -> Found {
+        if found.fix.is_some() && self.beside && self.facts.tried(&found.key).is_none() {
+            self.finding_texts.untried.replace(Some(found.key.clone()));
+            return found;
+        }
+        self.with_fix(found)
+    }
+
     /// The finding whose fixes the last frame would have shown.
     pub fn untried(&self) -> Option<String> {
         self.finding_texts.untried.take()

@@ -53,8 +53,19 @@ impl Session {
         self.guide.asking.shown(self.doc.brief(), &self.facts, &stop.key)
     }
 
+    /// Rebuilds outdated questions before a screen or a dialog shows them.
+    pub(in crate::session) fn steps_if_due(&mut self) {
+        if self.guide.steps_due {
+            let status = self.status.clone();
+            self.refresh_steps();
+            self.guide.highlight();
+            self.status = status;
+        }
+    }
+
     /// Rebuilds the questions of the path, keeps the position, and reports added or dropped ones.
     pub(in crate::session) fn refresh_steps(&mut self) {
+        self.guide.steps_due = false;
         let here = self.guide.step().map(|s| s.key.clone());
         self.guide.steps = self.guide.asking.stops(self.doc.brief(), &self.facts, &self.guide.path);
         // A question that went away is new if a later answer brings it back.

@@ -31,6 +31,8 @@ pub struct Guide {
     pub preview: Option<prefetch::Preview>,
     /// Whether the preview is outdated.
     pub(super) preview_due: bool,
+    /// Whether the questions are outdated, because the brief changed while no screen showed them.
+    pub(super) steps_due: bool,
     /// Prefetched previews of the answers.
     pub(super) previews: PreviewCache,
     /// The answer on screen, while a worker calculates its preview.

@@ -78,7 +78,13 @@ impl Prefetch {
         for result in self.mailbox.receive() {
             awaited |= match result {
                 Prefetched::Answer(place, effect) => session.foresee(place, effect),
-                Prefetched::Analysis(state, facts) => session.take_results(state, facts),
+                Prefetched::Analysis(state, facts) => {
+                    // Freeing the results of a large brief takes as long as a frame.
+                    let old = Arc::clone(&session.facts);
+                    let taken = session.take_results(state, facts);
+                    self.thread.enqueue(move || drop(old));
+                    taken
+                }
             };
         }
         awaited
