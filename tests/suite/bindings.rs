@@ -218,7 +218,7 @@ const CASES: &[Case] = &[
     ),
     ("review.why", On::Example, REVIEW, |s| s.opened(pager)),
     ("diagnose.toggle", On::Example, "D", |s| s.journalled() && s.after.brief.contains("symptoms = [\"two_leaders\"]")),
-    ("diagnose.accept", On::Example, "D", |s| s.journalled() && s.after.frame.contains("5.1 Split brain")),
+    ("diagnose.accept", On::Example, "D", |s| s.journalled() && s.after.frame.contains("Unfenced failover")),
     ("diagnose.yes", On::Example, "D<cr>", |s| s.journalled() && s.after.brief.contains("=yes\"]")),
     ("diagnose.no", On::Example, "D<cr>", |s| s.journalled() && s.after.brief.contains("=no\"]")),
     ("diagnose.unsure", On::Example, "D<cr>", |s| s.journalled() && s.after.brief.contains("=unknown\"]")),

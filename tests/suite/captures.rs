@@ -50,7 +50,7 @@ const SCREENS: &[(&str, &str, &str)] = &[
     ("verify", "v", "0 violated"),
     ("export", "5p", "Preview of the export"),
     ("review", "R\u{15}Bo\r", "Review: "),
-    ("diagnose", "D\r", "5.1 Split brain"),
+    ("diagnose", "D\r", "Unfenced failover"),
     ("history", "H", "Changes"),
 ];
 

@@ -34,8 +34,7 @@ fn a_review_is_walked_from_what_waits_to_what_waits_and_ends_in_a_report() {
     press(&mut app, "dthe store does this by itself<cr>");
     assert!(text(&app).contains("decision = \"dispute\""), "{}", text(&app));
     assert!(row(&app).waits, "the cursor stays on what is decided");
-    let disputed =
-        app.session.review_rows().into_iter().find(|l| l.label.starts_with(key.split('/').next().unwrap_or("")));
+    let disputed = app.session.review_rows().into_iter().find(|l| l.about == review::About::Finding(key.clone()));
     assert!(disputed.is_some_and(|l| l.state == "disputed" || l.waits));
 
     let late = to_finding(&mut app);
@@ -53,7 +52,8 @@ fn a_review_is_walked_from_what_waits_to_what_waits_and_ends_in_a_report() {
     press(&mut app, "<ctrl-u>accepted until the second site is there, seen by the owner<cr>");
     assert!(text(&app).contains(&format!("finding = \"{waived}\"")) && text(&app).contains("approver = \"Bo\""));
 
-    let item = app.session.review_rows().iter().position(|l| l.label.starts_with("H01")).expect("a checklist");
+    let item =
+        app.session.review_rows().iter().position(|l| l.about == review::About::Item("H01")).expect("a checklist");
     app.session.review.cursor = item;
     press(&mut app, "<cr>j<cr>nobody has read them<cr>");
     assert!(text(&app).contains("decision = \"no\"") && text(&app).contains("nobody has read them"), "{}", text(&app));
@@ -210,7 +210,7 @@ fn an_incident_is_walked_from_a_symptom_to_a_brief_with_a_change_list() {
         rows.iter().position(|l| l.label.starts_with("load stays high")).expect("the symptom");
     press(&mut app, "<cr>");
     let screen = shown(&mut app, 80, 24);
-    assert!(screen.contains("5.3") && screen.contains("No cause is likely yet"), "{screen}");
+    assert!(screen.contains("Retry storm") && screen.contains("No cause is likely yet"), "{screen}");
     assert!(text(&app).contains("trigger = \"retry_storm\""));
     // The question under the cursor is the best one; the sign of retries is answered yes.
     let mut answered = 0;
@@ -230,15 +230,13 @@ fn an_incident_is_walked_from_a_symptom_to_a_brief_with_a_change_list() {
     let brief = app.session.doc.brief();
     let incident = dsbench::diagnose::incident::incident(brief).expect("an incident");
     assert_eq!(incident.cause.as_deref(), Some("5.3.h1"), "{:?}", incident.evidence);
-    assert!(shown(&mut app, 80, 24).contains("H1 Retry amplification is confirmed. Press f to add it to the brief."));
+    assert!(shown(&mut app, 80, 24).contains("Retry amplification is confirmed. Press f to add it to the brief."));
     let at = app.session.diagnose_rows().iter().position(|l| l.state == "confirmed").expect("a confirmed cause");
     app.session.diagnose.cursor = at;
     // The page says what the narrow pane beside the list has no room for.
     press(&mut app, "w");
     let page = shown(&mut app, 80, 60);
-    for want in
-        ["H1 Retry amplification", "Permanent fix:", "For:", "+3 Are there more than 1.5 times as many attempts"]
-    {
+    for want in ["Retry amplification", "Permanent fix:", "For:", "+3 Are there more than 1.5 times as many attempts"] {
         assert!(page.contains(want), "{want} is not on the page:\n{page}");
     }
     press(&mut app, "<esc>f");
@@ -276,14 +274,14 @@ fn only_a_measurement_rules_a_cause_out() {
         press(&mut app, "n");
     }
     let screen = shown(&mut app, 80, 24);
-    for want in ["1. Undo the last change", "3. Keep the evidence", "No cause of 5.3 fits: 6 unlikely.", "Check next"] {
+    for want in ["1. Undo the last change", "3. Keep the evidence", "no cause fits (6 unlikely).", "Check next"] {
         assert!(screen.contains(want), "{want} is not in\n{screen}");
     }
     assert!(!shown(&mut app, 120, 60).contains("ruled out"));
     assert_eq!(press(&mut app, "nnn"), [], "no measurement is answered by the way");
     press(&mut app, "/plain overload<cr>n");
-    assert_eq!(app.session.status.text, "H5 Plain overload is ruled out. Press z to undo.");
-    assert!(shown(&mut app, 80, 24).contains("fits: 5 unlikely, 1 ruled out."));
+    assert_eq!(app.session.status.text, "Plain overload is ruled out. Press z to undo.");
+    assert!(shown(&mut app, 80, 24).contains("fits (5 unlikely, 1 ruled out)."));
     press(&mut app, "f<cr>");
     assert!(text(&app).contains("(7 observations; ruled out: Plain overload; unlikely: Retry"), "{}", text(&app));
 }
@@ -299,7 +297,7 @@ fn enter_goes_on_from_a_symptom_that_is_ticked() {
     assert!(press(&mut app, "<cr>").is_empty());
     assert_eq!(text(&app), ticked, "Enter took the tick away");
     let row = app.session.diagnose_rows()[app.session.diagnose.cursor].clone();
-    assert!(row.next && row.group.starts_with("5.1"), "Enter did not go on: {row:?}");
+    assert!(row.next && row.group == "Split brain", "Enter did not go on: {row:?}");
     // The key that ticked takes the tick away again, and the tree with it.
     let at = app.session.diagnose_rows().iter().position(|l| l.label.starts_with("two leaders")).expect("the symptom");
     app.session.diagnose.cursor = at;

@@ -136,7 +136,7 @@ fn a_click_goes_to_a_row_of_the_review_and_a_second_one_decides() {
     assert_eq!(app.session.review.cursor, at + 1);
     shown(&mut app, 120, 24);
     let text = shown(&mut app, 120, 24);
-    app.click(5, line(&text, &label));
+    app.click(5, line(&text, &format!("? {label}")));
     assert_eq!(app.session.dialogs.len(), 1, "the second click does what Enter does");
     // What lies below an open question is not clicked through it.
     let before = app.session.review.cursor;
@@ -161,12 +161,12 @@ fn a_click_goes_to_a_row_of_the_diagnosis_and_a_second_one_ticks_or_writes() {
     // The question to ask next is wrapped: its second line belongs to it, the heading above it does not.
     app.session.diagnose.cursor = 0;
     let text = shown(&mut app, 46, 40);
-    let heading = line(&text, "5.1 Split brain");
-    let hot = line(&text, "H1 Unfenced failover");
+    let heading = line(&text, "|Split brain  ");
+    let hot = line(&text, "Unfenced failover");
     app.click(5, hot);
-    assert_eq!(cursor(&app).label, "H1 Unfenced failover");
+    assert_eq!(cursor(&app).label, "Unfenced failover");
     app.click(5, heading);
-    assert_eq!(cursor(&app).label, "H1 Unfenced failover", "a heading is no row");
+    assert_eq!(cursor(&app).label, "Unfenced failover", "a heading is no row");
     app.click(5, heading + 2);
     assert!(cursor(&app).next, "{}\n{text}", cursor(&app).label);
     app.click(5, hot);

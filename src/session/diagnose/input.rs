@@ -1,6 +1,6 @@
 //! Keys of the diagnosis: ticking symptoms, answering questions and adding the result to the brief.
 
-use super::{About, CONFIRMED, Line, SHEDDING, cause_name, unknown_cause_question};
+use super::{About, CONFIRMED, Line, SHEDDING, unknown_cause_question};
 use crate::brief::Edit;
 use crate::diagnose::{Answer, Asked, edits, incident};
 use crate::session::dialog::{Confirm, Consequence, Dialog, Pager};
@@ -127,11 +127,9 @@ impl Session {
         if !effects.is_empty() {
             self.status = match (&asked, answer) {
                 (Asked::Number(_, h), Answer::Yes) => {
-                    Status::good(format!("{} is confirmed. Press f to add it to the brief.", cause_name(h)))
+                    Status::good(format!("{} is confirmed. Press f to add it to the brief.", h.name))
                 }
-                (Asked::Number(_, h), Answer::No) => {
-                    Status::good(format!("{} is ruled out. Press z to undo.", cause_name(h)))
-                }
+                (Asked::Number(_, h), Answer::No) => Status::good(format!("{} is ruled out. Press z to undo.", h.name)),
                 _ => Status::good(format!("Answered {}. Press z to undo.", answer.word())),
             };
         }
@@ -143,8 +141,7 @@ impl Session {
         let Some((Asked::Number(_, hypothesis), _)) = Asked::find(id) else { return };
         let mut changes = edits(hypothesis, self.doc.brief());
         if changes.is_empty() {
-            self.status =
-                Status::plain(format!("The brief already contains the changes for {}", cause_name(hypothesis)));
+            self.status = Status::plain(format!("The brief already contains the changes for {}", hypothesis.name));
             return;
         }
         let new: Vec<&str> = changes
@@ -161,7 +158,7 @@ impl Session {
         self.dialogs.push(Dialog::Confirm(Confirm {
             title: "Add to the brief?".into(),
             text,
-            yes: Consequence::Edit { what: format!("changes for {}", cause_name(hypothesis)), edits: changes },
+            yes: Consequence::Edit { what: format!("changes for {}", hypothesis.name), edits: changes },
         }));
     }
 

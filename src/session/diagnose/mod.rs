@@ -7,7 +7,7 @@ use super::Session;
 use crate::brief::Symptom;
 use crate::diagnose::shedding::{self, Shedding};
 use crate::diagnose::{
-    Answer, Answers, Asked, Entry, Evidence, Hypothesis, Opened, Ranking, Standing, TREES, confirm, incident, symptoms,
+    Answer, Answers, Asked, Entry, Evidence, Opened, Ranking, Standing, TREES, confirm, incident, symptoms,
 };
 use crate::text::count;
 
@@ -102,22 +102,16 @@ impl Session {
         let diagnosis = incident::of(self.doc.brief());
         let order = |r: &&Ranking| (r.confirmed().is_none(), r.none_fits(), urgency(r));
         let ranking = diagnosis.trees.iter().map(|t| &t.ranking).min_by_key(order)?;
-        let tree = format!("{} {}", ranking.tree.id, ranking.tree.name);
+        let tree = ranking.tree.name;
         let (action, remark) = match ranking.confirmed() {
             _ if ranking.none_fits() => {
                 let out = ranking.standings.iter().filter(|s| s.ruled_out()).count();
                 let counts = [(ranking.standings.len() - out, UNLIKELY), (out, RULED_OUT)];
                 let counts = counts.iter().filter(|(n, _)| *n > 0).map(|(n, word)| format!("{n} {word}"));
-                (
-                    NO_CAUSE.to_owned(),
-                    format!("No cause of {} fits: {}.", ranking.tree.id, counts.collect::<Vec<_>>().join(", ")),
-                )
+                (NO_CAUSE.to_owned(), format!("{tree}: no cause fits ({}).", counts.collect::<Vec<_>>().join(", ")))
             }
-            Some(s) => {
-                let cause = cause_name(s.hypothesis);
-                (capitalise(s.hypothesis.first), format!("Reversible. Helps if the cause is {cause}."))
-            }
-            None => (ranking.tree.first.to_owned(), format!("Reversible, whatever the cause. {tree}.")),
+            Some(s) => (capitalise(s.hypothesis.first), format!("Reversible. Helps with: {}.", s.hypothesis.name)),
+            None => (ranking.tree.first.to_owned(), format!("{tree}: reversible, whatever the cause.")),
         };
         let shedding =
             Shedding::of(self.doc.brief()).filter(|_| ranking.tree.id == shedding::TREE && !ranking.none_fits());
@@ -154,8 +148,7 @@ impl Session {
 
     fn tree_lines(&self, opened: &Opened, answers: &Answers, trees: usize, out: &mut Vec<Line>) {
         let ranking = &opened.ranking;
-        let group = format!("{} {}", ranking.tree.id, ranking.tree.name);
-        let line = |about, label: &str, detail: String| Line::new(about, &group, label, detail);
+        let line = |about, label: &str, detail: String| Line::new(about, ranking.tree.name, label, detail);
         let fits = !ranking.none_fits();
         // Without any sign of a cause, asking for each measurement in turn would waste time.
         if let Some(next) = opened.next.as_ref().filter(|_| fits) {
@@ -165,7 +158,7 @@ impl Session {
             if let Asked::Number(_, h) = next.asked
                 && let Some(s) = ranking.standings.iter().find(|s| s.hypothesis.id == h.id)
             {
-                detail = format!("Yes confirms {}; no rules it out.\n\n{}", cause_name(h), self.standing_detail(s));
+                detail = format!("Yes confirms \"{}\"; no rules it out.\n\n{}", h.name, self.standing_detail(s));
             }
             out.push(Line { next: true, ..line(About::Question(next.asked.id()), &next.asked.text(), detail) });
         }
@@ -197,7 +190,7 @@ impl Session {
                 state: verdict(s).map_or_else(|| s.points(), str::to_owned),
                 marked: s.supported && !s.ruled_out(),
                 points: verdict(s).is_none().then_some(s.score),
-                ..line(About::Hypothesis(h.id), &cause_name(h), detail)
+                ..line(About::Hypothesis(h.id), h.name, detail)
             });
         }
         let record = format!("f adds an open question to the brief: \"{}\".", unknown_cause_question(ranking, answers));
@@ -257,11 +250,6 @@ impl Session {
     }
 }
 
-/// "H2 Cold cache loop".
-fn cause_name(h: &Hypothesis) -> String {
-    format!("{} {}", h.short(), h.name)
-}
-
 /// The state shown instead of the score. Only a measurement confirms a cause or rules it out.
 fn verdict(s: &Standing) -> Option<&'static str> {
     match s.number {
@@ -309,7 +297,7 @@ fn symptom_line(symptom: Symptom, seen: bool, heading: &str) -> Line {
     let mut opens: Vec<String> = Vec::new();
     for tree in symptoms::trees_of(symptom) {
         looks.extend(tree.looks);
-        opens.push(format!("{} {}", tree.id, tree.name));
+        opens.push(format!("\"{}\"", tree.name));
     }
     let label = format!("{}{}", symptom.in_prose(), symptom_explanation(symptom));
     let detail = format!("Typical signs:\n- {}\n\nOpens {}.", looks.join("\n- "), opens.join(", "));
@@ -320,7 +308,7 @@ fn symptom_line(symptom: Symptom, seen: bool, heading: &str) -> Line {
 fn entry_lines(answers: &Answers, heading: &str) -> Vec<Line> {
     let line = |e: &'static Entry| {
         let tree = TREES.iter().find(|t| t.id == e.opens).map_or(e.opens, |t| t.name);
-        let detail = format!("Answering yes opens {} {tree}.", e.opens);
+        let detail = format!("Answering yes opens \"{tree}\".");
         let state = answers.get(&Asked::Entry(e)).map_or("", Answer::word).to_owned();
         Line { state, ..Line::new(About::Question(e.id.to_owned()), heading, e.text, detail) }
     };

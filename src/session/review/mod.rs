@@ -50,7 +50,15 @@ pub struct Line {
 impl Line {
     /// Whether it matches a filter.
     pub fn fits(&self, filter: &str) -> bool {
-        super::lists::matches(filter, &[self.group, &self.label, &self.state])
+        super::lists::matches(filter, &[self.group, &self.label, &self.state, self.id()])
+    }
+
+    /// The id of its rule or of its item in the checklist; empty for other rows.
+    pub(crate) fn id(&self) -> &str {
+        match (&self.about, &self.found) {
+            (About::Item(id), _) => id,
+            (_, found) => found.as_ref().map_or("", |found| &found.rule),
+        }
     }
 }
 
@@ -113,7 +121,7 @@ fn finding_line(finding: &Finding, state: State, decision: Option<&review::Decis
             Grade::Missing => GROUPS[3],
         },
         severity: Some(found.severity).filter(|_| !finding.rule.reports_missing()),
-        label: format!("{} {}", finding.rule.id, finding.text.lines().next().unwrap_or_default()),
+        label: finding.text.lines().next().unwrap_or_default().to_owned(),
         state: if state == State::Undecided { String::new() } else { state.word().to_owned() },
         // Information needs no decision.
         waits: state.waits() && found.severity != Severity::Info,
@@ -138,7 +146,7 @@ fn item_line(t: &Ticked) -> Line {
         about: About::Item(t.item.id),
         group: "Manual checks",
         severity: None,
-        label: format!("{} {}", t.item.id, t.item.text),
+        label: t.item.text.to_owned(),
         state: state.to_owned(),
         waits: t.answer.is_none(),
         detail,

@@ -66,6 +66,9 @@ pub(super) fn header(app: &App, frame: &mut Frame, area: Rect) {
 /// The tab bar; a narrow terminal shows only the digits of the other screens.
 pub(super) fn tabs(app: &mut App, frame: &mut Frame, area: Rect) {
     let t = &app.theme.clone();
+    // While digits are part of an answer, the function keys lead to the tabs.
+    let is_typing = matches!(app.session.focus(), Focus::Text(_) | Focus::Area(_));
+    let key = if app.session.open && (is_typing || app.session.awaits_value()) { "F" } else { "" };
     let line = |short: bool| {
         let mut spans = vec![Span::raw(" ")];
         for (i, screen) in Screen::TABS.iter().enumerate() {
@@ -76,8 +79,8 @@ pub(super) fn tabs(app: &mut App, frame: &mut Frame, area: Rect) {
                 (false, false) => t.style(Role::Muted),
             };
             let name = if short && !here { String::new() } else { format!(" {}", screen.title()) };
-            spans.push(Span::styled(format!("{}{name}", i + 1), style));
-            spans.push(Span::raw(if short { " " } else { "   " }));
+            spans.push(Span::styled(format!("{}{}{name}", if short { "" } else { key }, i + 1), style));
+            spans.push(Span::raw(if short { " " } else { &"   "[key.len()..] }));
         }
         Line::from(spans)
     };

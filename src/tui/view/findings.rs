@@ -50,10 +50,20 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     };
     let cells = usize::from(list.width);
     let focus = focused(app);
-    rows(app, frame, list, "findings", (total, at), |app, i| {
-        let row = app.session.findings.rows.get(i);
-        row.map(|row| marked(line(app, row, cells, &t), i == at, focus, &t)).unwrap_or_default()
-    });
+    let lines_of = |app: &App, i: usize, whole: bool| -> Vec<Line<'static>> {
+        let own = app.session.findings.rows.get(i).map(|row| lines(app, row, (cells, whole), &t)).unwrap_or_default();
+        own.into_iter().map(|line| marked(line, i == at, focus, &t)).collect()
+    };
+    // Sentences are wrapped instead of cut if all rows fit that way.
+    let height = usize::from(list.height);
+    let whole: Vec<_> = (0..total).filter(|_| total < height).map(|i| lines_of(app, i, true)).collect();
+    if (1..=height).contains(&whole.iter().map(Vec::len).sum()) {
+        let ranges = whole.iter().scan(0, |end, own| Some(std::mem::replace(end, *end + own.len())..*end));
+        super::list(app, frame, list, "findings", &whole.concat(), (0, 0));
+        super::clickable(app, list, "findings", ranges);
+    } else {
+        rows(app, frame, list, "findings", (total, at), |app, i| lines_of(app, i, false).pop().unwrap_or_default());
+    }
     if let Some(area) = detail {
         let lines = explained(app, &row, area, &t);
         scroll::draw(frame, area, &lines, 0, &t);
@@ -115,7 +125,8 @@ fn part_summary(app: &App, row: &Row) -> String {
     }
 }
 
-fn line(app: &App, row: &Row, cells: usize, t: &Theme) -> Line<'static> {
+/// The lines of a row: one, unless its text stays `whole`.
+fn lines(app: &App, row: &Row, (cells, whole): (usize, bool), t: &Theme) -> Vec<Line<'static>> {
     let fold = match row.open {
         Some(true) => t.glyphs.open,
         Some(false) => t.glyphs.closed,
@@ -125,17 +136,20 @@ fn line(app: &App, row: &Row, cells: usize, t: &Theme) -> Line<'static> {
         let used: usize = lead.iter().map(Span::width).sum();
         let room = cells.saturating_sub(used);
         let note = if note.is_empty() || text::width(&note) + 12 > room { String::new() } else { format!("  {note} ") };
-        let title = text::pad(&text::visible(title), room.saturating_sub(text::width(&note)), t.glyphs.ellipsis);
+        let (title, width) = (text::visible(title), room.saturating_sub(text::width(&note)));
+        let parts = if whole { text::wrap(&title, width.max(1)) } else { vec![&*title] };
+        let padded = |part: &str, width| Span::styled(text::pad(part, width, t.glyphs.ellipsis), t.style(role));
         let mut spans = lead;
-        spans.extend([Span::styled(title, t.style(role)), Span::styled(note, t.style(Role::Muted))]);
-        Line::from(spans)
+        spans.extend([padded(parts.first().unwrap_or(&""), width), Span::styled(note, t.style(Role::Muted))]);
+        let rest = parts.iter().skip(1).map(|part| Line::from(vec![Span::raw(" ".repeat(used)), padded(part, room)]));
+        [Line::from(spans)].into_iter().chain(rest).collect()
     };
     if row.about == About::Part {
         let lead = vec![Span::styled(format!(" {fold} "), t.style(Role::Heading))];
         return spread(lead, app.session.title_of(row), part_summary(app, row), Role::Heading);
     }
     let keys = app.session.keys_of(row);
-    let Some(key) = keys.first() else { return Line::default() };
+    let Some(key) = keys.first() else { return vec![Line::default()] };
     let waived = row.part == Part::Waived;
     let (sign, role) = finding_sign(&analysis::named(key, waived), t);
     if row.about == About::Field {

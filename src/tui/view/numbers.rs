@@ -22,7 +22,7 @@ const COLUMNS: [Column; 4] =
 fn widths(cells: usize) -> [usize; 4] {
     let (id, value) = (3, if cells < 60 { 9 } else { 14 });
     let about = (cells / 4).min(30);
-    [id, cells.saturating_sub(id + value + about + 3), value, about]
+    [cells.saturating_sub(id + value + about + 3), value, about, id]
 }
 
 pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {

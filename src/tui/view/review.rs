@@ -40,12 +40,8 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
         more.push(Line::default());
         more.extend(wrapped(rests, cells, Role::Assumed, &t));
     }
-    let title = match &line.about {
-        About::Finding(key) => key.clone(),
-        About::Item(id) => (*id).to_owned(),
-        _ => line.group.to_owned(),
-    };
-    list_detail::detail(app, frame, area, &title, &line.detail, more);
+    let title = line.found.as_ref().map_or(line.group, |found| &found.title);
+    list_detail::detail(app, frame, area, title, &line.detail, more);
 }
 
 fn row(l: &Shown, t: &Theme) -> Row {
@@ -57,8 +53,8 @@ fn row(l: &Shown, t: &Theme) -> Row {
         (None, false, "does not hold" | "rejected" | "not ready") => (t.glyphs.error, Role::Danger),
         (None, false, _) => (t.glyphs.good, Role::Good),
     };
-    let state_role = if l.waits { Role::Warn } else { Role::Muted };
-    let (group, label, state) = (l.group.to_owned(), l.label.clone(), l.state.clone());
+    let state_role = if l.waits && !l.state.is_empty() { Role::Warn } else { Role::Muted };
+    let (group, label, state) = (l.group.to_owned(), l.label.clone(), format!("{} {}", l.state, l.id()).trim().into());
     Row { group, mark, role, label, state, state_role, whole: false }
 }
 
