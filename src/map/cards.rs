@@ -98,18 +98,7 @@ pub(crate) fn data_load<'a>(w: &'a System<'a>, graph: &Graph, part: usize, cold:
             return w.service_at(link.from)?.load_peak();
         }
         let cache = w.cache(from.name())?;
-        let host = w.service(cache.stated().on().as_ref()?)?;
-        let hits = cache
-            .stated()
-            .hit_ratio()
-            .filter(|_| !cold.contains(&link.from))
-            .map_or(0.0, crate::brief::units::Quantity::get);
-        let reaching = w.workloads().enumerate().filter(|(i, _)| w.graph.reaches(*i, host.id));
-        let writes = reaching
-            .filter_map(|(_, x)| x.mix_writes().value)
-            .map(crate::brief::units::Quantity::get)
-            .fold(0.0, f64::max);
-        Some(cache.asked()? * (1.0 - hits * (1.0 - writes)))
+        Some(cache.asked()? * if cold.contains(&link.from) { 1.0 } else { cache.passing_share() })
     };
     let links = graph.links.iter().filter(|link| link.to == part && link.kind == LinkKind::Data);
     links.filter_map(arriving).reduce(|a, b| a + b).filter(|load| *load > 0.0)
@@ -117,7 +106,8 @@ pub(crate) fn data_load<'a>(w: &'a System<'a>, graph: &Graph, part: usize, cold:
 
 /// Without any stated rate, every load would be a multiple of the same default.
 pub(crate) fn is_rate_stated<'a>(w: &'a System<'a>) -> bool {
-    w.workloads().any(|x| x.stated().rate_peak().is_some() || x.stated().rate_avg().is_some())
+    let mut entering = w.workloads().filter(|x| x.stated().entry_service().is_some());
+    entering.any(|x| x.stated().rate_peak().is_some() || x.stated().rate_avg().is_some())
 }
 
 /// The kind of a database, cache or queue and what it is for, in a few words; empty for a service.
@@ -145,7 +135,7 @@ type Figures<'f> = foldhash::HashMap<(&'f str, &'f str, FieldRef), &'f Figure>;
 impl Look {
     /// The values at the peak. Without `figures`, the load after a zone loss and under retries is left out.
     pub fn new<'a>(w: &'a System<'a>, graph: &Graph, figures: &[Figure]) -> Self {
-        let of_load = figures.iter().filter(|f| matches!(f.id, "D19" | "D20") && f.at.kind == "service");
+        let of_load = figures.iter().filter(|f| matches!(f.id, "D19" | "D20" | "D23") && f.at.kind == "service");
         let figures: Figures<'_> = of_load.map(|f| ((f.id, f.part, f.at), f)).collect();
         let is_rate_stated = is_rate_stated(w);
         let rows = |(i, part): (usize, &super::Part)| match part.table() {
@@ -185,10 +175,12 @@ fn service(s: &ServiceView<'_>, figures: &Figures<'_>, is_rate_stated: bool) -> 
             Amount::PerSecond(x) if load.is_some_and(|load| x > load * 1.001) => rate(x),
             _ => return None,
         };
-        let tone = if is_missed(figure) { Tone::Error } else { Tone::Muted };
+        // The worst case leaves retry budgets out; the load of a storm counts them.
+        let is_budgeted = id == "D20" && figures.get(&("D23", "storm", s.at)).is_some_and(|storm| !is_missed(storm));
+        let tone = if is_missed(figure) && !is_budgeted { Tone::Error } else { Tone::Muted };
         Some(Row::new(name, marked(&value, figure.assumed()), tone))
     };
-    let risks = [("D20", "load", "retries"), ("D19", "lost", "zone down")].into_iter().filter_map(row);
+    let risks = [("D20", "load", "worst"), ("D19", "lost", "zone down")].into_iter().filter_map(row);
     rows.extend(risks.reduce(|a, b| if b.tone > a.tone { b } else { a }));
     rows.extend(s.stated().replicas().map(|n| Row::text(count(n, "instance"), Tone::Muted)));
     rows.extend(s.is_external().then(|| Row::text("external", Tone::Muted)));
@@ -220,6 +212,9 @@ fn cache(c: &CacheView<'_>, is_rate_stated: bool) -> Vec<Row> {
     let hits = c.stated().hit_ratio().map(|hits| Row::text(format!("{} hits", percent(hits.get())), Tone::Plain));
     let mut rows = vec![hits.unwrap_or_else(|| Row::text("? hits", Tone::Muted))];
     rows.extend(c.asked().filter(|load| is_rate_stated && *load > 0.0).map(|load| Row::text(rate(load), Tone::Plain)));
+    let misses = c.stated().hit_ratio().map_or(1.0, |hits| 1.0 - hits.get());
+    let writes = Some((c.passing_share() - misses) / (1.0 - misses)).filter(|writes| *writes >= 0.005);
+    rows.extend(writes.map(|writes| Row::text(format!("{} writes", percent(writes)), Tone::Muted)));
     if let Some(Or::A(ttl)) = c.stated().ttl() {
         rows.push(Row::text(format!("TTL {ttl}"), Tone::Muted));
     }

@@ -95,6 +95,8 @@ pub enum Item {
 pub struct Graph {
     pub parts: Vec<Part>,
     pub links: Vec<Link>,
+    /// Whether the brief states a load. Without one, the boxes need no room for numbers.
+    pub has_values: bool,
     /// The item that shows each entity, also those without a box, such as a limiter.
     places: HashMap<String, Item>,
 }
@@ -164,7 +166,8 @@ fn call_kind(c: &CallView<'_>) -> LinkKind {
 
 impl Graph {
     pub fn new<'a>(w: &'a System<'a>) -> Self {
-        let mut graph = Self::default();
+        let has_values = super::is_rate_stated(w) || w.services().any(|s| s.stated().util_peak().is_some());
+        let mut graph = Self { has_values, ..Self::default() };
         graph.add_parts(w);
         let mut links = Links::default();
         let (cached_calls, cached_data) = graph.link_caches(w, &mut links);
@@ -286,7 +289,12 @@ impl Graph {
 
     /// The dataset that a part shows: its own, or the one of the same name that it serves.
     pub(crate) fn dataset_of<'a>(&self, w: &'a System<'a>, part: usize) -> Option<DatasetView<'a>> {
-        w.dataset(self.parts[part].name()).filter(|d| self.item_at(&d.at.to_string()) == Some(Item::Part(part)))
+        w.dataset(self.parts[part].name()).filter(|_| self.is_store(part))
+    }
+
+    /// Whether a part shows a dataset.
+    pub(crate) fn is_store(&self, part: usize) -> bool {
+        self.item_at(&format!("dataset.{}", self.parts[part].name())) == Some(Item::Part(part))
     }
 
     /// The entity of an item.
@@ -347,6 +355,7 @@ impl Graph {
         Self {
             parts: shown.parts.iter().map(|i| self.parts[*i].clone()).collect(),
             links: shown.links.iter().map(|i| link(&self.links[*i])).collect(),
+            has_values: self.has_values,
             places: HashMap::default(),
         }
     }

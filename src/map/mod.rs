@@ -3,18 +3,26 @@
 //! [`Graph`] holds the parts and their links, and [`Layout`] their places. Both depend on the structure alone, so a
 //! changed value moves nothing. [`Look`] holds the values, and a loss or a simulation is drawn by changing it.
 //!
-//! The layout has the steps of Sugiyama's method: `layers` assigns columns and orders them, `place` assigns rows, and
-//! `route` draws the lines. Layout crates return real coordinates, whose lines merge when they are rounded to cells.
+//! The layout has the steps of Sugiyama's method: `columns` and `layers` fill the columns, `order` sorts them, `place`
+//! assigns rows, `route` draws the lines and `grid` spaces them; `fit` repeats that until a style fits. Layout crates
+//! return real coordinates, whose lines merge when they are rounded to cells.
 
 mod canvas;
 mod cards;
+mod columns;
+mod fit;
 mod graph;
+mod grid;
 mod layers;
 mod layout;
 mod look;
+mod names;
+mod order;
 mod paint;
+mod pen;
 mod place;
 mod route;
+mod shared;
 
 pub use canvas::Canvas;
 pub use graph::{Graph, Item, Kind, Link, LinkKind, Part};
@@ -24,7 +32,7 @@ pub use paint::paint;
 
 pub(crate) use cards::{Replicas, data_load, is_rate_stated, percent, purpose, rate, replicas};
 pub(crate) use graph::Shown;
-pub(crate) use paint::legend;
+pub(crate) use pen::legend;
 
 use crate::system::System;
 

@@ -58,9 +58,113 @@ pub(super) fn ports(layers: &Layers, m: Measures, room: usize) -> Vec<usize> {
             }
         }
     }
-    let top = |(slot, row): (usize, &usize)| row - if slot < layers.parts { m.port } else { 0 };
-    let top = rows.iter().enumerate().map(top).min().unwrap_or(0);
-    rows.into_iter().map(|row| row - top).collect()
+    let mut rows: Vec<isize> = rows.into_iter().map(|row| row as isize).collect();
+    let frame = Frame::new(layers, &packed, m);
+    frame.straighten(&mut rows, height);
+    frame.aligned(&rows)
+}
+
+/// The rows with one slot a row higher or lower, if the slots in its way can move within `room` rows.
+pub(super) fn nudged(
+    layers: &Layers,
+    m: Measures,
+    room: usize,
+    rows: &[usize],
+    (slot, by): (usize, isize),
+) -> Option<Vec<usize>> {
+    let frame =
+        Frame::new(layers, &layers.columns.iter().map(|column| packed(layers, column, m)).collect::<Vec<_>>(), m);
+    let mut rows: Vec<isize> = rows.iter().map(|row| *row as isize).collect();
+    frame.push(slot, rows[slot] + by, &mut rows, |_, _| false);
+    let (top, bottom) = frame.extent(&rows);
+    (bottom - top <= room as isize).then(|| frame.aligned(&rows))
+}
+
+/// The constraints on the rows of slots.
+struct Frame<'a> {
+    layers: &'a Layers,
+    m: Measures,
+    /// The slot above and the one below each slot, with the least distance to it.
+    next: Vec<[Option<(usize, isize)>; 2]>,
+    joins: Vec<(usize, usize)>,
+}
+
+/// A bend is as bad as a vertical line of this many rows.
+const BEND: isize = 6;
+
+impl<'a> Frame<'a> {
+    fn new(layers: &'a Layers, packed: &[(Vec<usize>, usize)], m: Measures) -> Self {
+        let mut next = vec![[None; 2]; layers.column_of.len()];
+        for (column, (ports, _)) in layers.columns.iter().zip(packed) {
+            for (slots, ports) in column.windows(2).zip(ports.windows(2)) {
+                let least = (ports[1] - ports[0]) as isize;
+                (next[slots[0]][1], next[slots[1]][0]) = (Some((slots[1], least)), Some((slots[0], least)));
+            }
+        }
+        let joins = |left: &usize| layers.sides[1][*left].iter().map(|right| (*left, *right)).collect::<Vec<_>>();
+        Self { layers, m, next, joins: layers.columns.iter().flatten().flat_map(joins).collect() }
+    }
+
+    /// The first row in use, and the one after the last.
+    fn extent(&self, rows: &[isize]) -> (isize, isize) {
+        let (port, height) = (self.m.port as isize, self.m.height as isize);
+        let own = |slot: &usize| match rows[*slot] {
+            row if *slot < self.layers.parts => (row - port, row - port + height),
+            row => (row, row + 1),
+        };
+        self.layers.columns.iter().flatten().map(own).reduce(|a, b| (a.0.min(b.0), a.1.max(b.1))).unwrap_or_default()
+    }
+
+    fn aligned(&self, rows: &[isize]) -> Vec<usize> {
+        let top = self.extent(rows).0;
+        rows.iter().map(|row| (row - top).max(0) as usize).collect()
+    }
+
+    fn cost(&self, rows: &[isize]) -> isize {
+        let (top, bottom) = self.extent(rows);
+        let lengths = self.joins.iter().map(|(a, b)| (rows[*a] - rows[*b]).abs());
+        lengths.map(|length| length + if length > 0 { BEND } else { 0 }).sum::<isize>() + bottom - top
+    }
+
+    /// Removes bends where that pays: one end of a line moves to the row of the other end.
+    fn straighten(&self, rows: &mut Vec<isize>, height: usize) {
+        let (mut cost, mut moved) = (self.cost(rows), rows.clone());
+        for _ in 0..2 {
+            let before = cost;
+            for (slot, other) in self.joins.iter().flat_map(|(a, b)| [(*b, *a), (*a, *b)]) {
+                // Far jumps disturb more than they gain.
+                if !(1..=BEND).contains(&(rows[slot] - rows[other]).abs()) {
+                    continue;
+                }
+                moved.clone_from(rows);
+                self.push(slot, rows[other], &mut moved, |a, b| rows[a] == rows[b]);
+                let ((top, bottom), after) = (self.extent(&moved), self.cost(&moved));
+                if after < cost && bottom - top <= height as isize {
+                    std::mem::swap(rows, &mut moved);
+                    cost = after;
+                }
+            }
+            if cost == before {
+                return;
+            }
+        }
+    }
+
+    /// Moves a slot to a row, together with the slots in its way and the neighbours that follow them.
+    fn push(&self, slot: usize, row: isize, rows: &mut [isize], follows: impl Fn(usize, usize) -> bool) {
+        let down = row > rows[slot];
+        let mut waiting = vec![(slot, row)];
+        while let Some((slot, row)) = waiting.pop() {
+            if row == rows[slot] || (row > rows[slot]) != down {
+                continue;
+            }
+            rows[slot] = row;
+            let neighbours = self.layers.sides.iter().flat_map(|side| &side[slot]);
+            waiting.extend(neighbours.filter(|other| follows(**other, slot)).map(|other| (*other, row)));
+            let next = self.next[slot][usize::from(down)];
+            waiting.extend(next.map(|(other, least)| (other, if down { row + least } else { row - least })));
+        }
+    }
 }
 
 /// The non-decreasing shifts that are closest to the wished ones: isotonic regression by pooling adjacent violators.

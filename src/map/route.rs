@@ -3,6 +3,7 @@
 //! Lines share a vertical trunk only if they have the same source, or the same set of targets. So every way that the
 //! eye can follow is a link.
 
+use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The directions in which a line leaves a cell.
@@ -33,8 +34,8 @@ struct Trunk {
 
 impl Trunk {
     fn span(&self) -> (usize, usize) {
-        let rows = || self.left.iter().chain(&self.right).copied();
-        (rows().min().unwrap_or(0), rows().max().unwrap_or(0))
+        let ends = [self.left.first(), self.left.last(), self.right.first(), self.right.last()].into_iter().flatten();
+        (ends.clone().min().copied().unwrap_or(0), ends.max().copied().unwrap_or(0))
     }
 
     /// The crossings with another trunk on its right.
@@ -117,6 +118,37 @@ impl Channel {
         let forks = left.forks;
         self.trunks.push(Trunk { left: [row].into(), right, forks, ..Trunk::default() });
         next
+    }
+
+    /// The rows on the left whose trunks block each other, so that one of them has a detour.
+    pub(super) fn blocked(&self) -> Vec<usize> {
+        let detours = || self.trunks.iter().filter_map(|trunk| Some((trunk, &self.trunks[trunk.continued?.0])));
+        let rows = detours().flat_map(|(left, right)| {
+            let others = self.trunks.iter().filter(|other| !other.right.is_disjoint(&left.left));
+            left.left.iter().chain(others.flat_map(|other| other.left.intersection(&right.right)))
+        });
+        rows.copied().collect()
+    }
+
+    /// How hard the lines are to follow: each end of a trunk counts, and crossings and detours count more.
+    pub(super) fn clutter(&self) -> usize {
+        let bent = || self.trunks.iter().filter(|trunk| trunk.track.is_some());
+        let detour = |trunk: &Trunk| if trunk.continued.is_some() { 8 } else { 0 };
+        let crossings = |own: &Trunk| -> usize {
+            let (top, bottom) = own.span();
+            let passing = |other: &Trunk| match other.track.map(|track| Some(track).cmp(&own.track)) {
+                Some(Ordering::Equal) => 0,
+                Some(Ordering::Greater) => other.left.range(top..=bottom).count(),
+                Some(Ordering::Less) | None => other.right.range(top..=bottom).count(),
+            };
+            self.trunks.iter().map(passing).sum()
+        };
+        bent().map(|trunk| trunk.left.len() + trunk.right.len() + 3 * crossings(trunk) + detour(trunk)).sum()
+    }
+
+    /// The track of each trunk, with its first and its last row.
+    pub(super) fn spans(&self) -> impl Iterator<Item = (usize, (usize, usize))> + '_ {
+        self.trunks.iter().filter_map(|trunk| Some((trunk.track?, trunk.span())))
     }
 
     pub(super) fn tracks(&self) -> usize {

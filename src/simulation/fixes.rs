@@ -30,6 +30,16 @@ impl Fix {
     pub fn lines(&self) -> Vec<String> {
         self.edits.iter().map(line).collect()
     }
+
+    /// Like its text, but a new queue is described instead of printed as a table.
+    pub(crate) fn words(&self) -> String {
+        let of_queue = |edit: &Edit| {
+            let Edit::Set { value: Value::Table(fields), .. } = edit else { return None };
+            let (field, value) = fields.iter().find(|(field, _)| !["on", "kind"].contains(&field.as_str()))?;
+            Some(format!("{field} = {} at the queue of {}", entry::shown(value), fields.get("on")?.as_str()?))
+        };
+        self.edits.iter().map(|edit| of_queue(edit).unwrap_or_else(|| line(edit))).collect::<Vec<_>>().join(" and ")
+    }
 }
 
 fn line(edit: &Edit) -> String {

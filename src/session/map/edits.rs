@@ -95,7 +95,7 @@ fn additions(graph: &Graph, item: Option<Item>) -> Vec<Addition> {
     let mut all = Vec::new();
     let mut on = None;
     match item {
-        Some(Item::Part(i)) if graph.parts[i].table() == "service" => {
+        Some(Item::Part(i)) if graph.parts[i].table() == "service" && !graph.is_store(i) => {
             on = Some(graph.parts[i].path.as_str());
             all.extend([Kind::Service, Kind::External, Kind::Database, Kind::Queue].map(|kind| new(kind, on, None)));
             all.extend(graph.links.iter().filter(|link| link.from == i).filter_map(cache));
@@ -116,7 +116,7 @@ fn additions(graph: &Graph, item: Option<Item>) -> Vec<Addition> {
 }
 
 /// The name, with a number if an entity of that table has it already.
-fn unused(brief: &Brief, table: &str, name: &str) -> String {
+pub(super) fn unused(brief: &Brief, table: &str, name: &str) -> String {
     let name = name.get(..60).unwrap_or(name);
     let mut names = (1..usize::MAX).map(|n| if n == 1 { name.to_owned() } else { format!("{name}-{n}") });
     names.find(|name| !brief.has(&format!("{table}.{name}"))).unwrap_or_default()
@@ -129,6 +129,18 @@ fn call(brief: &Brief, from: &str, to: &str, queue: Option<&str>) -> (String, Ve
     let mut edits = vec![Edit::create(path.clone()), set("from", from.into()), set("to", to.into())];
     edits.extend(queue.into_iter().flat_map(|queue| [set("async", true.into()), set("queue", queue.into())]));
     (path, edits)
+}
+
+/// Renames the calls of a service that are named after their ends, so that no message names a service that is gone.
+pub(in crate::session) fn call_renames(brief: &Brief, path: &str, new: &str) -> Vec<Edit> {
+    let Some(old) = path.strip_prefix("service.") else { return Vec::new() };
+    let rename = |(id, call): (&brief::Id, &brief::Call)| {
+        let ends = [call.from.as_deref()?, call.to.as_deref()?];
+        let to = ends.map(|end| if end == old { new } else { end }).join("-");
+        let is_free = brief::id(&to).is_ok() && !brief.has(&format!("call.{to}"));
+        (id.text() == ends.join("-") && is_free).then(|| Edit::Rename { path: format!("call.{id}"), to })
+    };
+    brief.call.iter().filter_map(rename).collect()
 }
 
 /// Adds a dataset to those of a service, or removes it.
@@ -230,7 +242,7 @@ impl Session {
     pub(in crate::session) fn map_create(&mut self, addition: &Addition, name: &str) -> Result<Vec<Effect>, Error> {
         let path = self.free_path(addition.table(), name)?;
         let edits = addition.edits(self.doc.brief(), name.trim());
-        let effects = self.change(&format!("new {path}"), &edits)?;
+        let effects = self.change(&format!("new {} {}", addition.kind.word(), name.trim()), &edits)?;
         self.status = Status::good(format!("Added {}. Press z to undo.", name.trim()));
         self.map_select_path(path);
         if addition.kind == Kind::Cache {
@@ -303,9 +315,12 @@ impl Session {
         };
         let others = some_of(others.iter().map(|path| path.replacen('.', " ", 1)), 6);
         let also = if others.is_empty() { String::new() } else { format!("This also removes {others}. ") };
+        let is_passed = |call: &brief::Call| call.queue.as_ref().is_some_and(|q| path == format!("queue.{}", q.id));
+        let direct =
+            if brief.call.values().any(is_passed) { "Its producers then call its consumers directly. " } else { "" };
         self.dialogs.push(Dialog::Confirm(Confirm {
             title: format!("Remove {what}?"),
-            text: format!("{also}Press z to undo."),
+            text: format!("{also}{direct}Press z to undo."),
             yes: Consequence::Edit { what: format!("removal of {what}"), edits },
         }));
     }

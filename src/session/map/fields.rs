@@ -71,6 +71,18 @@ fn of_dataset(scheme: Option<Scheme>) -> Vec<Named> {
     all
 }
 
+/// The workload that a rate at a service is written to if none enters there: one without an entry, else a new one.
+fn free_workload(brief: &brief::Brief, service: &str) -> String {
+    let free = brief.workload.iter().find(|(_, workload)| workload.entry_service.is_none());
+    free.map_or_else(|| super::edits::unused(brief, "workload", service), |(id, _)| id.to_string())
+}
+
+/// The entry of the workload whose peak rate has this path, unless it is stated.
+fn missing_entry(brief: &brief::Brief, path: &str) -> Option<String> {
+    let workload = path.strip_suffix(".rate_peak").filter(|entity| entity.starts_with("workload."))?;
+    Some(format!("{workload}.entry_service")).filter(|entry| !brief.has(entry))
+}
+
 /// The names and paths of the fields of an entity.
 fn paths(w: &System<'_>, entity: &str) -> Vec<(String, String)> {
     let (table, name) = entity.split_once('.').unwrap_or_default();
@@ -81,6 +93,9 @@ fn paths(w: &System<'_>, entity: &str) -> Vec<(String, String)> {
             let entering: Vec<_> = w.written().workload.iter().filter(|(_, x)| enters(x)).map(|(id, _)| id).collect();
             let label = |id| if entering.len() == 1 { "peak rate".to_owned() } else { format!("peak of {id}") };
             out.extend(entering.iter().take(MOST_WORKLOADS).map(|id| (label(id), format!("workload.{id}.rate_peak"))));
+            if entering.is_empty() && w.calls_to(name).next().is_none() {
+                out.push(("peak rate".to_owned(), format!("workload.{}.rate_peak", free_workload(w.written(), name))));
+            }
             let waiting = w.queues_on(name).find(|q| *q.stated().kind() == Some(brief::QueueKind::InMemory));
             out.extend(waiting.map(|q| ("queue length".to_owned(), format!("{}.bound", q.at))));
             SERVICE.to_vec()
@@ -113,7 +128,7 @@ impl Session {
         let (facts, brief) = (self.map_facts(), self.doc.brief());
         let field = |(label, path): (String, String)| Field {
             label,
-            value: brief.get(&path).as_ref().map(entry::shown),
+            value: brief.get(&path).filter(|_| missing_entry(brief, &path).is_none()).as_ref().map(entry::shown),
             tried: self.tried(&path).map(entry::shown),
             suggested: brief.notes.get(path.as_str()).is_some_and(|note| note.source == Some(NoteSource::Preset)),
             path,
@@ -143,12 +158,23 @@ impl Session {
 
     /// Replaces the trial value of a field, and calculates the results of all trial values.
     fn try_edits(&mut self, path: &str, own: Vec<Edit>) -> Result<(), Error> {
-        let stated = self.doc.brief().get(path);
+        let stated = self.doc.brief().get(path).filter(|_| missing_entry(self.doc.brief(), path).is_none());
         let mut edits: Vec<Edit> = self.map.trial.iter().flat_map(|trial| trial.edits.clone()).collect();
         edits.retain(|edit| edit.path() != path);
         let is_same = |edit: &Edit| matches!(edit, Edit::Set { value, .. } if Some(value) == stated.as_ref());
         edits.extend(own.into_iter().filter(|edit| edit.path() == path && !is_same(edit)));
-        self.map_try(edits)
+        self.map_try(self.with_entry(edits, path))
+    }
+
+    /// The edits, and if they give a field of the selected service its first load, the entry of that load.
+    fn with_entry(&self, mut edits: Vec<Edit>, path: &str) -> Vec<Edit> {
+        if let Some(entry) = missing_entry(self.doc.brief(), path) {
+            edits.retain(|edit| edit.path() != entry);
+            let is_set = edits.iter().any(|edit| matches!(edit, Edit::Set { .. }) && edit.path() == path);
+            let service = self.selected().and_then(|own| own.strip_prefix("service.")).filter(|_| is_set);
+            edits.extend(service.map(|service| Edit::set(entry, service)));
+        }
+        edits
     }
 
     /// Replaces all trial values.
@@ -209,7 +235,7 @@ impl Session {
         let mut edits: Vec<Edit> = self.map.before_typing.iter().flat_map(|trial| trial.edits.clone()).collect();
         edits.retain(|edit| edit.path() != path);
         edits.extend(self.field_edits(path, text)?);
-        self.map_write(edits)
+        self.map_write(self.with_entry(edits, path))
     }
 
     /// Writes the trial values to the brief.

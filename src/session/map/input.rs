@@ -10,6 +10,7 @@ use crate::session::{Action, Effect, Screen, Session, analysis, lists};
 
 impl Session {
     pub(in crate::session) fn map_on(&mut self, action: Action) -> Vec<Effect> {
+        self.map_end_search();
         let in_fields = self.in_fields();
         match (action, self.map.mode.clone()) {
             (Action::Sort, _) => self.map_turn_table(),
@@ -45,6 +46,13 @@ impl Session {
         Vec::new()
     }
 
+    /// A search on the map only leads to a part, so it ends with the next key.
+    fn map_end_search(&mut self) {
+        if self.map.table.is_none() {
+            self.overview.filter.clear();
+        }
+    }
+
     /// Whether the keys go to the fields of the selection.
     pub(crate) fn in_fields(&self) -> bool {
         matches!(self.map.mode, Mode::Fields(_)) && self.map_item().is_some()
@@ -52,6 +60,7 @@ impl Session {
 
     /// Up and Down.
     pub(in crate::session) fn map_step_rows(&mut self, by: isize) {
+        self.map_end_search();
         let is_list = self.map.table.is_some() || self.overview.pane == Pane::Objectives;
         match self.map.mode {
             _ if is_list && self.screen == Screen::Overview => self.overview.step(by, self.facts.overview()),
@@ -184,7 +193,7 @@ impl Session {
             Action::Accept if selected.is_some() => return Some("edit"),
             // In a finished session, the message line explains Enter.
             Action::Accept => table && !self.finished,
-            Action::Close => selected.is_some() || table,
+            Action::Close => selected.is_some() || table || self.map.request.is_some(),
             Action::Apply if selected.is_some() => !self.map_findings().is_empty(),
             Action::Apply => seen().first.is_some(),
             Action::AllFields => selected.is_some(),

@@ -11,6 +11,7 @@ use std::sync::Arc;
 use foldhash::HashMap;
 
 pub use edits::Addition;
+pub(super) use edits::call_renames;
 pub(crate) use fields::Field;
 
 use super::Session;
@@ -130,8 +131,11 @@ pub(crate) struct Map {
     pub table: Option<bool>,
     /// The part whose neighbourhood a large map shows.
     centre: Option<String>,
-    view: Option<Arc<View>>,
+    /// The last layouts, the current one last, so that an undo restores the picture too.
+    views: Vec<Arc<View>>,
 }
+
+const MOST_VIEWS: usize = 32;
 
 /// The room of a map that was not drawn yet.
 const ROOM: Point = (78, 11);
@@ -172,7 +176,7 @@ impl Session {
     pub(crate) fn map_view(&mut self, room: Option<Point>) -> Arc<View> {
         let facts = self.map_facts();
         let whole = &facts.scene().graph;
-        let room = room.or(self.map.view.as_ref().map(|view| view.room)).unwrap_or(ROOM);
+        let room = room.or(self.map.views.last().map(|view| view.room)).unwrap_or(ROOM);
         let centre = self.map.centre.as_ref().and_then(|path| whole.part_at(path));
         let mut shown = whole.shown_around(centre.unwrap_or_else(|| whole.first()));
         if let Some(item) = self.map_item().filter(|item| shown.inner(*item).is_none()) {
@@ -184,8 +188,15 @@ impl Session {
             shown = whole.shown_around(centre);
         }
         let graph = whole.only(&shown);
-        let known = self.map.view.take().filter(|view| view.room == room && view.graph == graph && view.shown == shown);
-        let view = known.unwrap_or_else(|| Arc::new(View { layout: Layout::fit(&graph, room), shown, graph, room }));
-        Arc::clone(self.map.view.insert(view))
+        let views = &mut self.map.views;
+        views.retain(|view| view.room == room);
+        let known = views.iter().position(|view| view.graph == graph && view.shown == shown).map(|at| views.remove(at));
+        let view = known.unwrap_or_else(|| {
+            let kept = views.last().map(|old| old.layout.refit(&old.graph, &graph, room));
+            Arc::new(View { layout: kept.unwrap_or_else(|| Layout::fit(&graph, room)), shown, graph, room })
+        });
+        views.drain(..views.len().saturating_sub(MOST_VIEWS));
+        views.push(Arc::clone(&view));
+        view
     }
 }

@@ -70,14 +70,16 @@ impl Session {
         self.overview.pane = Pane::Load;
     }
 
-    /// Selects the first part whose name matches the filter; one with exactly that name comes first.
+    /// Selects the first part whose name matches the filter; one with exactly that name comes first, and a call of that
+    /// name last.
     pub(in crate::session) fn map_find(&mut self) {
         let (facts, filter) = (self.map_facts(), self.overview.filter.trim());
         let parts = &facts.scene().graph.parts;
         let exact = parts.iter().position(|part| part.name() == filter);
         let found = exact.or_else(|| parts.iter().position(|part| lists::matches(filter, &[part.name()])));
         if !filter.is_empty() && self.map.table.is_none() {
-            self.map_select(found.map(Item::Part));
+            let call = || facts.scene().graph.item_at(&format!("call.{filter}"));
+            self.map_select(found.map(Item::Part).or_else(call));
         }
     }
 

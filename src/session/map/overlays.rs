@@ -116,16 +116,27 @@ fn after_loss(facts: &Facts, lost: &[Loss]) -> Look {
     for (id, now, after) in losses::outcome_of(&w, &facts.figures, lost).load {
         if let Some(card) = w.graph.index.get(&id).map(|i| &mut look.cards[*i]) {
             let was = Row::text(format!("was {}", map::percent(now)), Tone::Muted);
-            card.rows = vec![was, Row::usage(after, false)];
+            card.rows = vec![Row::usage(after, false), was];
         }
     }
-    spread(graph, &down, &mut look);
+    // A box without rows shows the effect by its colour.
+    for card in &mut look.cards {
+        card.tone = card.rows.iter().map(|row| row.tone).max().filter(|tone| *tone >= Tone::Warn);
+    }
+    spread(&w, graph, &down, &mut look);
     look
 }
 
+const FAILS: &str = "fails";
+
 /// Marks the parts that are down, and all that wait for them.
-fn spread(graph: &Graph, down: &[bool], look: &mut Look) {
-    let mut failing = down.to_vec();
+fn spread(w: &System<'_>, graph: &Graph, down: &[bool], look: &mut Look) {
+    // Whether a part fails, and whether it does so for all its requests.
+    let (mut failing, mut wholly) = (down.to_vec(), down.to_vec());
+    let is_always_made = |link: &map::Link| {
+        let call = link.call().and_then(|id| w.call(id));
+        call.and_then(|c| Some(c.load()? >= 0.995 * c.caller()?.load_peak()?)).unwrap_or(true)
+    };
     let mut next: Vec<usize> = (0..down.len()).filter(|i| down[*i]).collect();
     for &i in &next {
         let card = &mut look.cards[i];
@@ -141,14 +152,15 @@ fn spread(graph: &Graph, down: &[bool], look: &mut Look) {
             let (word, tone) = match link.kind {
                 LinkKind::Message if graph.parts[link.from].kind == Kind::Queue => ("fills", Tone::Warn),
                 LinkKind::Optional | LinkKind::Message => ("degraded", Tone::Warn),
-                LinkKind::Call | LinkKind::Data => ("fails", Tone::Error),
+                LinkKind::Call | LinkKind::Data if wholly[part] && is_always_made(link) => (FAILS, Tone::Error),
+                LinkKind::Call | LinkKind::Data => ("some fail", Tone::Error),
             };
             look.labels[i].tone = Some(tone);
-            if !failing[link.from] {
+            if !failing[link.from] || word == FAILS && !wholly[link.from] {
                 let card = &mut look.cards[link.from];
                 (card.rows, card.tone) = (vec![Row::new("", word, tone)], Some(tone));
                 card.mark = Some(Mark::Warning);
-                failing[link.from] = tone == Tone::Error;
+                (failing[link.from], wholly[link.from]) = (tone == Tone::Error, word == FAILS);
                 next.extend(failing[link.from].then_some(link.from));
             }
         }

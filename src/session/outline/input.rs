@@ -423,8 +423,12 @@ impl Session {
 
     pub(in crate::session) fn rename_entity(&mut self, path: &str, to: &str) -> Result<Vec<Effect>, Error> {
         let to = brief::id(to.trim())?;
-        let edit = Edit::Rename { path: path.to_owned(), to: to.to_owned() };
-        let effects = self.change(&format!("rename of {path}"), &[edit])?;
+        let mut edits = vec![Edit::Rename { path: path.to_owned(), to: to.to_owned() }];
+        // The map does not show the names of calls, so they follow their ends.
+        if self.screen == Screen::Overview {
+            edits.extend(crate::session::map::call_renames(self.doc.brief(), path, to));
+        }
+        let effects = self.change(&format!("rename of {path}"), &edits)?;
         if let Some((section, _)) = path.rsplit_once('.') {
             self.outline.show(self.doc.brief(), &format!("{section}.{to}"));
             if self.screen == Screen::Overview {

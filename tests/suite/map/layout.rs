@@ -1,8 +1,10 @@
 //! Properties of the layout on seeded random graphs, and the sizes at which systems must fit.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
-use dsbench::map::{Card, Detail, Graph, Item, Kind, Label, Layout, Link, LinkKind, Look, Part, Point, paint, text};
+use dsbench::map::{
+    Area, Canvas, Card, Detail, Graph, Item, Kind, Label, Layout, Link, LinkKind, Look, Part, Point, paint, text,
+};
 use dsbench::numbers::System;
 use rand::{RngExt, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
@@ -10,11 +12,13 @@ use unicode_width::UnicodeWidthStr;
 
 use super::{DELIVERY, brief_of, names};
 
-/// Short, long and wide names, cycles, calls to the caller itself, repeated calls and parts without any.
+/// Short, long and wide names, cycles, calls to the caller itself, repeated calls and parts without any. Some graphs
+/// are deep, and in some most parts call the last one.
 fn random(seed: u64) -> Graph {
     let mut rng = Xoshiro256PlusPlus::seed_from_u64(seed);
     let count = rng.random_range(1..=if seed.is_multiple_of(10) { 40 } else { 12 });
     let mut graph = Graph::default();
+    graph.has_values = rng.random_bool(0.6);
     for i in 0..count {
         let name = ["a", "orders", "a-very-long-name-of-a-recommendation-service", "注文管理"][rng.random_range(0..4)];
         let kind = [Kind::Service, Kind::External, Kind::Database, Kind::Cache, Kind::Queue][rng.random_range(0..5)];
@@ -25,11 +29,15 @@ fn random(seed: u64) -> Graph {
         let (from, to) = if seed.is_multiple_of(3) { (a, b) } else { (a.min(b), a.max(b)) };
         graph.links.push(Link { from, to, kind: LinkKind::Call, path: String::new() });
     }
+    let chain = (1..count).filter(|_| seed.is_multiple_of(7)).map(|i| (i - 1, i));
+    let shared = (0..count - 1).filter(|_| seed % 11 < 2).map(|i| (i, count - 1));
+    let link = |(from, to)| Link { from, to, kind: LinkKind::Call, path: "call.c".into() };
+    graph.links.extend(chain.chain(shared).map(link));
     graph
 }
 
 fn layouts() -> impl Iterator<Item = (u64, Graph, Layout)> {
-    (0..300).map(|seed| {
+    (0..400).map(|seed| {
         let graph = random(seed);
         let layout = Layout::fit(&graph, [(78, 11), (118, 24), (250, 70), (10, 2)][seed as usize % 4]);
         (seed, graph, layout)
@@ -37,16 +45,22 @@ fn layouts() -> impl Iterator<Item = (u64, Graph, Layout)> {
 }
 
 fn drawn(graph: &Graph, layout: &Layout) -> String {
+    painted(graph, layout).text()
+}
+
+fn painted(graph: &Graph, layout: &Layout) -> Canvas {
     let (cards, labels) = (vec![Card::default(); graph.parts.len()], vec![Label::default(); graph.links.len()]);
-    paint(graph, layout, &Look { cards, labels }, None, true).text()
+    paint(graph, layout, &Look { cards, labels }, None, true)
 }
 
 #[test]
 fn boxes_are_apart_and_lines_join_their_ends_without_crossing_a_box() {
+    let (mut styles, mut connectors) = (BTreeSet::new(), 0);
     for (seed, graph, layout) in layouts() {
+        styles.insert(layout.detail);
         let picture = drawn(&graph, &layout);
         let mut taken: HashSet<Point> = HashSet::new();
-        for (i, area) in layout.boxes.iter().enumerate() {
+        for (i, area) in layout.boxes.iter().enumerate().chain(layout.captions.iter().enumerate()) {
             let cells = (area.x..area.x + area.width).flat_map(|x| (area.y..area.y + area.height).map(move |y| (x, y)));
             for cell in cells {
                 assert!(taken.insert(cell), "boxes overlap, seed {seed}\n{picture}");
@@ -57,6 +71,15 @@ fn boxes_are_apart_and_lines_join_their_ends_without_crossing_a_box() {
         }
         for (link, line) in graph.links.iter().zip(&layout.lines) {
             let (from, to) = (layout.boxes[link.from], layout.boxes[link.to]);
+            if let Some(sign) = layout.sign(link.to) {
+                let canvas = painted(&graph, &layout);
+                let signs: Vec<String> = line.iter().map(|cell| canvas.runs(*cell, 1).remove(0).0).collect();
+                assert_eq!(signs, [sign.to_string(), sign.to_string()], "seed {seed}\n{picture}");
+                assert!(Area { width: from.width + 3, ..from }.contains(line[0]), "seed {seed}\n{picture}");
+                assert_eq!(line[1], (to.x - 1, layout.port(link.to)), "seed {seed}");
+                connectors += 1;
+                continue;
+            }
             assert_eq!(line.first(), Some(&(from.x + from.width, layout.port(link.from))), "seed {seed}");
             assert_eq!(line.last(), Some(&(to.x - 1, layout.port(link.to))), "seed {seed}");
             assert!(line.windows(2).all(|p| p[0].0.abs_diff(p[1].0) + p[0].1.abs_diff(p[1].1) == 1), "seed {seed}");
@@ -65,6 +88,7 @@ fn boxes_are_apart_and_lines_join_their_ends_without_crossing_a_box() {
         }
         assert!(picture.lines().all(|row| row.width() <= layout.width), "seed {seed}");
     }
+    assert!(styles.len() == 6 && connectors > 50, "{styles:?}, {connectors} connectors");
 }
 
 /// Otherwise the eye could change from one line to the other and follow a call that does not exist.
@@ -114,7 +138,7 @@ fn nine_parts_fit_a_small_terminal_and_forty_a_large_one() {
     let chain: Vec<_> = (0..8).map(|i| (i, i + 1)).collect();
     let star = |count: usize| (1..count).map(|i| (0, i)).collect::<Vec<_>>();
     for calls in [chain, star(9), Vec::new()] {
-        fits(&graph_of(&brief_of(&long[..9], &calls)), (78, 11));
+        assert_eq!(fits(&graph_of(&brief_of(&long[..9], &calls)), (78, 11)).names, long[..9], "whole names");
     }
     let tree: Vec<_> = (1..40).map(|i| ((i - 1) / 3, i)).collect();
     for calls in [tree, star(40), Vec::new()] {
@@ -136,6 +160,32 @@ fn a_changed_value_moves_nothing_and_a_new_part_changes_no_column() {
     for caller in 0..12 {
         assert_eq!(order(&[calls.clone(), vec![(caller, 12)]].concat(), 13), order(&calls, 12), "behind s{caller}");
     }
+}
+
+#[test]
+fn a_new_part_leaves_the_others_in_their_order() {
+    let (mut changes, mut kept) = (0, 0);
+    for (_, graph, layout) in layouts().filter(|(seed, ..)| seed % 4 == 1) {
+        let (mut more, count) = (graph.clone(), graph.parts.len());
+        more.parts.push(Part { path: "service.new".into(), kind: Kind::Service, entry: false });
+        more.links.push(Link { from: count / 2, to: count, kind: LinkKind::Call, path: String::new() });
+        let after = layout.refit(&graph, &more, (118, 24));
+        let above = |all: &Layout, a: usize, b: usize| all.boxes[a].x == all.boxes[b].x && all.port(a) < all.port(b);
+        let linked = || (0..count).filter(|i| graph.links.iter().any(|link| link.from == *i || link.to == *i));
+        changes += 1;
+        kept += usize::from(!linked().any(|a| linked().any(|b| above(&layout, a, b) && above(&after, b, a))));
+    }
+    assert!(kept * 100 >= changes * 95, "the order is kept after {kept} of {changes} changes");
+}
+
+#[test]
+fn a_part_that_many_use_is_drawn_without_lines_unless_one_trunk_reaches_them_all() {
+    let signs = |calls: Vec<(usize, usize)>| {
+        let calls: Vec<_> = calls.into_iter().chain((1..9).map(|i| (i, 9))).collect();
+        Layout::fit(&graph_of(&brief_of(&names(10), &calls)), (118, 24)).shared
+    };
+    assert_eq!(signs((1..9).map(|i| ((i - 1) / 2, i)).collect()), [(9, '*')]);
+    assert_eq!(signs((1..9).map(|i| (0, i)).collect()), []);
 }
 
 #[test]

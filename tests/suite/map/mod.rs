@@ -1,6 +1,7 @@
 //! The map: its layout on random graphs, and working on it with keys and the mouse.
 
 mod layout;
+mod panes;
 mod simulate;
 mod working;
 

@@ -111,6 +111,54 @@ fn a_cache_in_front_of_a_database_lowers_its_load_while_the_hit_ratio_is_typed()
 }
 
 #[test]
+fn the_load_behind_a_cache_counts_only_stated_writes_and_agrees_with_its_finding() {
+    let brief = |mix: &str| {
+        format!(
+            "schema = 1\n[workload.read]\nentry_service = \"api\"\nrate_peak = \"900/s\"\n[workload.other]\n\
+             entry_service = \"api\"\nrate_peak = \"100/s\"\n{mix}\n[service.api]\ndatasets = [\"db\"]\n[dataset.db]\n\
+             [cache.c]\non = \"api\"\nstore = \"db\"\nhit_ratio = \"90%\"\n"
+        )
+    };
+    for (mix, load) in [("", "100/s"), ("mix = { write = 1.0 }", "190/s")] {
+        let mut app = on_map(&brief(mix));
+        assert!(shown(&mut app, 120, 40).contains(&format!("~{load}")), "{}", shown(&mut app, 120, 40));
+        let cold = app.session.facts.report().open.iter().find(|finding| finding.rule.id == "OVL-05").unwrap();
+        assert!(cold.text.contains(&format!("1000/s instead of {load}")), "{}", cold.text);
+    }
+}
+
+#[test]
+fn a_system_too_large_for_frames_still_shows_its_numbers_and_a_loss() {
+    let more = "[service.search]\ncapacity = \"9000/s\"\n[service.index]\n[call.gs]\nfrom = \"gateway\"\n\
+                to = \"search\"\n[call.si]\nfrom = \"search\"\nto = \"index\"\n";
+    let mut app = on_map(&format!("{DELIVERY}{more}"));
+    let screen = shown(&mut app, 80, 24);
+    assert!(screen.contains("[orders]") && screen.contains("450/s 56%"), "{screen}");
+    select(&mut app, "index");
+    press(&mut app, "L");
+    let screen = shown(&mut app, 80, 24);
+    let map = screen.split(" Lose ").next().unwrap();
+    assert_eq!(["down", "fails"].map(|word| map.matches(word).count()), [1, 2], "{screen}");
+}
+
+#[test]
+fn the_questions_follow_changes_on_the_map_once_they_are_shown() {
+    let questions = |beside: bool, keys: &str| {
+        let mut app = on_map(DELIVERY);
+        app.session.guide.path = "full".into();
+        app.session.beside = beside;
+        press(&mut app, &format!("ga<cr>search<cr>{keys}"));
+        app.session.guide.steps.iter().map(|step| step.key.clone()).collect::<Vec<_>>()
+    };
+    let at_once = questions(false, "");
+    assert!(at_once.iter().any(|key| key.contains("search")), "{at_once:?}");
+    assert_ne!(questions(true, ""), at_once);
+    for keys in ["<f2>", ":", "<f5>"] {
+        assert_eq!(questions(true, keys), at_once, "{keys}");
+    }
+}
+
+#[test]
 fn a_system_is_built_from_nothing_and_taken_apart_again() {
     let mut app = on_map("schema = 1\n");
     assert!(shown(&mut app, 80, 24).contains("No parts yet"));
@@ -126,14 +174,60 @@ fn a_system_is_built_from_nothing_and_taken_apart_again() {
     assert_eq!(value(&app, "service.web.datasets"), "api-db");
     select(&mut app, "api");
     press(&mut app, "r<ctrl-u>core<cr>");
-    assert_eq!((app.session.selected(), value(&app, "call.web-api.to").as_str()), (Some("service.core"), "core"));
+    assert_eq!((app.session.selected(), value(&app, "call.web-core.to").as_str()), (Some("service.core"), "core"));
     let whole = app.session.doc.text().unwrap();
     press(&mut app, "d");
-    assert!(shown(&mut app, 120, 40).contains("call web-api"), "the calls that go with it are named");
+    assert!(shown(&mut app, 120, 40).contains("call web-core"), "the calls that go with it are named");
     press(&mut app, "<cr>");
     assert!(app.session.doc.brief().call.is_empty() && app.session.doc.brief().service.len() == 2);
     press(&mut app, "z");
     assert_eq!(app.session.doc.text().unwrap(), whole);
+}
+
+#[test]
+fn a_system_without_a_load_gets_one_on_the_map_or_in_the_guide() {
+    let brief = brief_of(&names(2), &[(0, 1)]).replace("[service.s0]\n", "[service.s0]\ncapacity = \"2000/s\"\n");
+    for (more, workload) in [("", "s0"), ("[workload.w]\nrate_peak = \"3000/s\"\n", "w")] {
+        let mut app = on_map(&format!("{brief}{more}"));
+        press(&mut app, "g");
+        let screen = shown(&mut app, 120, 40);
+        assert!(screen.contains("no load is stated") && !screen.contains('~'), "{screen}");
+        press(&mut app, "<cr>3000/s");
+        assert!(shown(&mut app, 120, 40).contains("150%"), "{}", shown(&mut app, 120, 40));
+        press(&mut app, "<cr>");
+        assert_eq!(value(&app, &format!("workload.{workload}.entry_service")), "s0");
+    }
+    let mut app = on_map(&brief);
+    press(&mut app, ":peak request rate<cr>3000/s<cr><f1>");
+    assert!(shown(&mut app, 120, 40).contains("150%"), "{}", shown(&mut app, 120, 40));
+}
+
+#[test]
+fn neither_a_search_nor_an_undone_change_moves_a_box() {
+    let mut app = on_map(DELIVERY);
+    let boxes = |app: &mut App| {
+        let screen = shown(app, 80, 24);
+        let (x, y) = cell(&screen, " gateway -");
+        [" stripe .", " postgres ?", " menus ="].map(|name| cell(&screen, name)).map(|at| (at.0 - x, at.1 - y))
+    };
+    let before = boxes(&mut app);
+    press(&mut app, "/billing-stripe<cr>");
+    assert_eq!((boxes(&mut app), app.session.selected()), (before, Some("call.billing-stripe")));
+    for keys in ["ga<cr>one<cr>", "a<cr>two<cr>", "z"] {
+        press(&mut app, keys);
+        shown(&mut app, 80, 24);
+    }
+    assert_eq!(app.session.overview.filter, "", "a search ends with the next key");
+    press(&mut app, "z");
+    assert_eq!(boxes(&mut app), before);
+}
+
+#[test]
+fn a_service_that_only_runs_a_database_gets_a_cache_in_front() {
+    let store = "[service.s1]\ndatasets = [\"s1\"]\n[dataset.s1]\nproduct = \"postgresql\"\n";
+    let mut app = on_map(&brief_of(&names(2), &[(0, 1)]).replace("[service.s1]\n", store));
+    press(&mut app, "llla<cr><cr>90%<cr>");
+    assert_eq!(["on", "store"].map(|field| value(&app, &format!("cache.s1-cache.{field}"))), ["c0", "s1"]);
 }
 
 #[test]
@@ -158,6 +252,8 @@ fn a_loss_shows_what_fails_and_what_takes_the_load() {
     let stripe = map("stripe", "L");
     assert_eq!(["down", "fails", "fills"].map(|word| stripe.matches(word).count()), [1, 1, 1], "{stripe}");
     assert!(map("redis", "L").contains("~2550/s"), "the store takes all reads");
+    let orders = map("orders", "L");
+    assert!(orders.contains("some fail") && !orders.contains("fails"), "browsing still works\n{orders}");
     let zone = map("gateway", "Lg");
     assert!(zone.contains("75%") && zone.contains("o** 2 of 3") && zone.contains("new leader"), "{zone}");
 }
@@ -169,6 +265,17 @@ fn a_store_names_its_zones_and_the_replicas_that_a_write_needs() {
     let screen = shown(&mut app, 250, 60);
     let words = "3 replicas in eu/a (leader), eu/b, eu/c. A write needs the leader and any 1 more.";
     assert!(screen.contains(words) && screen.contains("2 of 3 confirm"), "{screen}");
+}
+
+#[test]
+fn a_map_that_scrolls_shows_the_callees_of_the_selection() {
+    let long: Vec<String> = (0..14).map(|i| format!("inventory-service-{i}")).collect();
+    let calls: Vec<_> = (1..14).map(|i| ((i - 1).min(4), i)).collect();
+    let mut app = on_map(&brief_of(&long, &calls));
+    assert!(!shown(&mut app, 80, 24).contains("[inventory-service-13]"));
+    select(&mut app, "inventory-service-4");
+    let screen = shown(&mut app, 80, 24);
+    assert!(screen.contains("[inventory-service-4]") && screen.contains("[inventory-service-13]"), "{screen}");
 }
 
 #[test]
@@ -188,6 +295,9 @@ fn digits_answer_an_open_question_and_f_leads_to_the_fix_from_every_screen() {
     let mut app = app_with("schema = 1\n");
     press(&mut app, "<f2><esc><f2>5s");
     assert_eq!((app.session.screen, app.field.text()), (Screen::Guide, "5s"));
+    assert!(shown(&mut app, 80, 24).contains("F1 Map"), "the tabs name the keys that work");
+    press(&mut app, "<f1>");
+    assert!(app.session.screen == Screen::Overview && shown(&mut app, 80, 24).contains(" 1 Map"));
     for screen in ["<f5>", "<f6>", "<f7>", "<f8>", "<f9>"] {
         let mut app = app_with(dsbench::templates::DEMO);
         press(&mut app, &format!("{screen}f"));

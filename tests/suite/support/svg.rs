@@ -138,7 +138,7 @@ pub fn picture(frames: &[Frame], columns: u16, title: &str) -> String {
         if frames.len() > 1 { "@media(prefers-reduced-motion:reduce){.f{animation:none!important}}\n" } else { "" };
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width:.0} {height:.0}\" width=\"{width:.0}\" role=\"img\" xml:space=\"preserve\">\n\
-         <title>{}</title>\n<style>\ntext{{font:14px ui-monospace,SFMono-Regular,Menlo,Consolas,'DejaVu Sans Mono',monospace;white-space:pre}}\n\
+         <title>{}</title>\n<style>\ntext{{font-size:14px;font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,'DejaVu Sans Mono',monospace;white-space:pre}}\n\
          .b{{font-weight:700}}.d{{opacity:.65}}.u{{text-decoration:underline}}.c{{fill:#ffd88a}}\n{still}{css}{calm}</style>\n\
          <defs>\n{defs}</defs>\n<rect width=\"100%\" height=\"100%\" rx=\"8\" fill=\"{GROUND}\"/>\n\
          <g fill=\"{INK}\" transform=\"translate({MARGIN} {MARGIN})\">\n{body}</g>\n</svg>\n",

@@ -10,7 +10,6 @@ use crate::numbers::by_distance;
 use crate::rules::{Grade, Listed};
 use crate::session::analysis;
 use crate::session::map::{Field, Mode};
-use crate::session::view_model::Number;
 use crate::text::{count, some_of};
 use crate::tui::app::{App, Moves};
 use crate::tui::text;
@@ -21,29 +20,42 @@ use crate::tui::view::{AWAITED, WIDE, finding_sign, focused, hanging, marked, ro
 /// The limit of calculated numbers for one part.
 const MOST_NUMBERS: usize = 16;
 
+/// More numbers get a pane of their own in a wide terminal.
+const FEW_NUMBERS: usize = 3;
+
 pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect, item: Item) {
     let t = app.theme.clone();
     let (left, rest) = beside(area, fields_width(area));
     fields(app, frame, left, item);
-    let (middle, right) = if area.width >= WIDE { beside(rest, rest.width * 9 / 20) } else { (rest, rest) };
     let cells = |area: Rect| area.width.saturating_sub(3);
-    let numbers: Section = ("Numbers".into(), false, numbers(app, item, cells(middle), &t));
-    let findings = trial_effect(app, cells(right)).unwrap_or_else(|| {
-        let rows = usize::from(right.height.saturating_sub(2));
-        ("Findings".into(), false, findings(app, (cells(right), rows), &t))
-    });
-    if area.width >= WIDE {
-        stacked(frame, middle, &[numbers], &t);
-        stacked(frame, right, &[findings], &t);
-    } else if app.session.map.trial.is_some() || !app.session.map_findings().is_empty() {
-        stacked(frame, rest, &[findings, numbers], &t);
-    } else {
-        stacked(frame, rest, &[numbers], &t);
+    let (middle, right) = beside(rest, rest.width * 9 / 20);
+    let mut all = if area.width >= WIDE { numbers(app, item, cells(middle), &t) } else { Vec::new() };
+    // A few numbers go below the findings, which then have the whole width.
+    let is_split = all.len() > FEW_NUMBERS;
+    let right = if is_split { right } else { rest };
+    let rows = usize::from(area.height.saturating_sub(2));
+    let findings = trial_effect(app, cells(right))
+        .unwrap_or_else(|| ("Findings".into(), false, findings(app, (cells(right), rows), &t)));
+    let section = |title: &str, all: &[Vec<Line<'static>>]| -> Section { (title.into(), false, all.concat()) };
+    if is_split {
+        // The numbers continue below the findings if there is room for some.
+        let fitting = (1..=all.len()).take_while(|count| all[..*count].iter().map(Vec::len).sum::<usize>() <= rows);
+        let fitting = fitting.count();
+        let mut sections = vec![findings];
+        if fitting < all.len() && sections[0].2.len() + 3 <= rows {
+            sections.push(section("More numbers", &numbers(app, item, cells(right), &t)[fitting..]));
+            all.truncate(fitting);
+        }
+        stacked(frame, middle, &[section("Numbers", &all)], &t);
+        return stacked(frame, right, &sections, &t);
     }
+    let has_findings = app.session.map.trial.is_some() || !app.session.map_findings().is_empty();
+    let numbers = section("Numbers", &numbers(app, item, cells(rest), &t));
+    stacked(frame, rest, &has_findings.then_some(findings).into_iter().chain([numbers]).collect::<Vec<_>>(), &t);
 }
 
 pub(in crate::tui::view) fn fields_width(area: Rect) -> u16 {
-    if area.width < 70 { area.width } else { (area.width / 3).clamp(33, 44) }
+    if area.width < 70 { area.width } else { (area.width / 3).clamp(38, 44) }
 }
 
 /// The pane of the fields, which a value that is being typed covers.
@@ -95,7 +107,7 @@ fn trial_effect(app: &mut App, cells: u16) -> Option<Section> {
         lines
     };
     let lines = match &trial.facts {
-        Some(facts) => lines(&analysis::difference(&app.session.facts, facts)),
+        Some(facts) => lines(&analysis::effect(&app.session.facts, facts)),
         None => match app.effect_of(&format!("trial {:?}", trial.edits), &trial.edits) {
             Moves::This(difference) => lines(difference),
             Moves::Refused(why) => wrapped(&why, cells, Role::Danger, &t),
@@ -105,8 +117,8 @@ fn trial_effect(app: &mut App, cells: u16) -> Option<Section> {
     Some(("Effect of the trial values".into(), false, lines))
 }
 
-/// The load and the replicas, then the calculated numbers, those closest to their targets first.
-fn numbers(app: &App, item: Item, cells: u16, t: &Theme) -> Vec<Line<'static>> {
+/// The load and the replicas, then the calculated numbers, those closest to their targets first; each with its lines.
+fn numbers(app: &App, item: Item, cells: u16, t: &Theme) -> Vec<Vec<Line<'static>>> {
     let facts = app.session.map_facts();
     let (w, graph) = (facts.world(), &facts.scene().graph);
     let (table, name) = graph.path_of(item).split_once('.').unwrap_or_default();
@@ -118,24 +130,31 @@ fn numbers(app: &App, item: Item, cells: u16, t: &Theme) -> Vec<Line<'static>> {
         _ => None,
     };
     if let Some(load) = load.filter(|load| *load > 0.0 && map::is_rate_stated(&w)) {
-        out.extend(pair("load at the peak", &map::rate(load), Role::Number, cells, t));
+        out.push(pair("load at the peak", &map::rate(load), Role::Number, cells, t));
     }
-    if let Some(load) = graph.part_at(&format!("dataset.{name}")).filter(|_| table == "dataset") {
+    if let Some(load) =
+        graph.part_at(&format!("dataset.{name}")).filter(|_| table == "dataset" && map::is_rate_stated(&w))
+    {
         let load = map::data_load(&w, graph, load, &[]).map(|load| format!("~{}", map::rate(load)));
-        out.extend(load.iter().flat_map(|load| pair("load, one access a request", load, Role::Number, cells, t)));
+        out.extend(load.iter().map(|load| pair("load, one access a request", load, Role::Number, cells, t)));
+    }
+    if let Some(cache) = w.cache(name).filter(|c| table == "cache" && c.stated().hit_ratio().is_some()) {
+        out.push(pair("misses and writes pass", &map::percent(cache.passing_share()), Role::Number, cells, t));
     }
     let replicas = graph.part_at(graph.path_of(item)).and_then(|part| map::replicas(&graph.dataset_of(&w, part)?));
-    out.extend(replicas.iter().flat_map(|all| replica_lines(all, cells, t)));
+    out.extend(replicas.iter().map(|all| replica_lines(all, cells, t)));
     let is_own = |f: &&crate::numbers::Figure| f.at.kind == table && f.at.id.is_some_and(|id| id.text() == name);
     let mut figures: Vec<_> = facts.figures.iter().filter(is_own).filter(|f| f.amount.number().is_some()).collect();
+    // Without a load, a number that uses a default describes the default and not the system.
+    figures.retain(|f| graph.has_values || !f.assumed());
     figures.sort_by(|a, b| by_distance(a, b));
-    let rows: Vec<Number> = figures.into_iter().take(MOST_NUMBERS).map(analysis::number).collect();
-    out.extend(number_lines(&rows, cells, t));
+    out.extend(figures.into_iter().take(MOST_NUMBERS).map(|f| number_lines(&[analysis::number(f)], cells, t)));
     if out.is_empty() {
-        hanging(" ", "No numbers yet. They appear with the values.", cells, Role::Muted, t)
-    } else {
-        out
+        let next =
+            if graph.has_values { "They appear with the values." } else { "Give the first service a peak rate." };
+        out.push(hanging(" ", &format!("No numbers yet. {next}"), cells, Role::Muted, t));
     }
+    out
 }
 
 /// The replicas in their zones, and those that a write needs.
@@ -163,7 +182,7 @@ fn findings(app: &App, (cells, rows): (u16, usize), t: &Theme) -> Vec<Line<'stat
     };
     let is_open = all.first().is_some_and(|key| key.grade() == Grade::Open);
     let (sign, role) = finding_sign(&found, t);
-    let found = if is_open { found } else { s.with_tried_fix(found) };
+    let found = if is_open { found } else { s.with_likely_fix(found) };
     let inner = cells.saturating_sub(1);
     let mut fix = match &found.fix {
         _ if is_open => hanging("f  ", "give the answer that settles it", inner, Role::Text, t),

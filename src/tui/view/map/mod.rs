@@ -8,6 +8,7 @@
 //! ```
 
 mod inspector;
+mod others;
 mod summary;
 mod table;
 
@@ -23,8 +24,8 @@ use ratatui::widgets::{Block, Widget};
 
 use super::{focused, hanging, note};
 use crate::brief::Brief;
-use crate::map::{self, Canvas, Graph, Item, Layout, Look, Point, Tone};
-use crate::session::map::Mode;
+use crate::map::{self, Canvas, Graph, Item, Look, Point, Tone};
+use crate::session::map::{Mode, View};
 use crate::session::overview::Pane;
 use crate::session::view_model::{Fix, Touches};
 use crate::system::System;
@@ -38,8 +39,13 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     let below = if app.session.map.table.is_some() {
         listed(app, frame, area)
     } else {
-        let (title, look) = (title(app), app.session.map_look());
-        picture(app, frame, area, (&title, least_below(area)), &look)
+        let (facts, is_summed_up) = (std::sync::Arc::clone(&app.session.facts), app.session.map_item().is_none());
+        let mut draw = || {
+            let (title, look) = (title(app), app.session.map_look());
+            picture(app, frame, area, (&title, least_below(frame)), &look)
+        };
+        // After a change, the layout and the first fix each take a third of a frame.
+        if is_summed_up { facts.beside_overview(draw) } else { draw() }
     };
     app.below_map = below;
     match app.session.map_item() {
@@ -50,13 +56,21 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
 }
 
 /// The rows that the panes below the map keep.
-fn least_below(area: Rect) -> u16 {
-    (area.height / 4).clamp(6, 10).min(area.height / 3)
+fn least_below(frame: &Frame) -> u16 {
+    let height = usual_height(frame);
+    (height / 6).clamp(6, 10).min(height / 3)
+}
+
+/// The rows of a screen without a filter line.
+pub(super) fn usual_height(frame: &Frame) -> u16 {
+    layout::regions(frame.area(), 1, false).map_or(0, |regions| regions.main.height)
 }
 
 fn title(app: &App) -> String {
     let s = &app.session;
+    let has_values = s.map_facts().scene().graph.has_values;
     match (&s.map.mode, &s.map.request) {
+        _ if s.lost().is_some() && !has_values => "After the loss".to_owned(),
         _ if s.lost().is_some() => "After the loss, at the peak".to_owned(),
         _ if !s.overview.filter.trim().is_empty() && !is_found(s) => {
             super::no_match(&s.overview.filter, s.facts.scene().graph.parts.len(), "part")
@@ -64,12 +78,19 @@ fn title(app: &App) -> String {
         (Mode::Connect(from), _) => format!("Connect {} to ...", from.split_once('.').map_or("", |(_, name)| name)),
         _ if s.map.trial.is_some() => "With the trial values, at the peak".to_owned(),
         (_, Some(request)) => format!("Requests of {request}, at the peak"),
-        _ => "Load at the peak".to_owned(),
+        _ if has_values => "Load at the peak".to_owned(),
+        _ => "Parts and calls; no load is stated".to_owned(),
     }
 }
 
 fn is_found(s: &crate::session::Session) -> bool {
-    s.facts.scene().graph.parts.iter().any(|part| crate::session::lists::matches(&s.overview.filter, &[part.name()]))
+    s.map_item().is_some()
+        || s.facts
+            .scene()
+            .graph
+            .parts
+            .iter()
+            .any(|part| crate::session::lists::matches(&s.overview.filter, &[part.name()]))
 }
 
 /// The area below a pane at the top of `area`, with their common border.
@@ -81,7 +102,7 @@ fn under(area: Rect, rows: u16) -> Rect {
 /// Draws the services as a table, and returns the area below it.
 fn listed(app: &mut App, frame: &mut Frame, area: Rect) -> Rect {
     let (s, t) = (&app.session, &app.theme);
-    let most = usize::from(area.height.saturating_sub(3 + least_below(area))).max(3);
+    let most = usize::from(area.height.saturating_sub(3 + least_below(frame))).max(3);
     let lines = table::lines(s.facts.overview(), &s.overview, (area.width.saturating_sub(2), most), t);
     let order = if s.overview.is_by_use(s.facts.overview()) { "most at risk first" } else { "by calls" };
     let own = Rect { height: (lines.len() as u16 + 2).min(area.height), ..area };
@@ -94,12 +115,13 @@ fn listed(app: &mut App, frame: &mut Frame, area: Rect) -> Rect {
 /// Draws the map of the session with a look, leaves at least `kept` rows below it, and returns the area of those.
 pub(super) fn picture(app: &mut App, frame: &mut Frame, area: Rect, (title, kept): (&str, u16), look: &Look) -> Rect {
     let t = app.theme.clone();
-    let room = (area.width.saturating_sub(2), area.height.saturating_sub(3 + kept).max(1));
+    // A filter or a long message takes its rows from the panes below, so that the boxes stay where they are.
+    let room = (area.width.saturating_sub(2), usual_height(frame).saturating_sub(3 + kept).max(1));
     let view = app.session.map_view(Some((room.0.into(), room.1.into())));
     let (layout, all) = (&view.layout, look.cards.len());
     // A free row above and below the boxes, where the panes below can spare it.
     let padding = if layout.height + 6 <= usize::from(room.1) { 2 } else { 0 };
-    let rows = ((layout.height + padding).max(3) as u16).min(room.1);
+    let rows = ((layout.height + padding).max(3) as u16).min(room.1).min(area.height.saturating_sub(2));
     let shown = view.shown.parts.len();
     let some = if shown < all { format!(": {shown} of {}, / finds one", count(all, "part")) } else { String::new() };
     let title = format!("{title}{some}");
@@ -110,10 +132,11 @@ pub(super) fn picture(app: &mut App, frame: &mut Frame, area: Rect, (title, kept
         note(frame, inner, " No parts yet. Press a to add a service, or 2 to answer the questions.", &t);
         return under(area, rows);
     }
-    let legend = format!(" {} ", map::legend(&view.graph, layout.detail, is_unicode(&t)));
-    let width = text::width(&legend) as u16;
-    if width > 2 && text::width(&title) as u16 + width + 7 <= own.width {
-        frame.buffer_mut().set_string(own.right() - width - 2, own.y, legend, t.style(Role::Muted));
+    let entries = map::legend(&view.graph, layout, is_unicode(&t));
+    let mut legends = (1..=entries.len()).rev().map(|count| format!(" {} ", entries[..count].join("  ")));
+    if let Some(legend) = legends.find(|legend| text::width(&title) + text::width(legend) + 7 <= own.width.into()) {
+        let x = own.right() - text::width(&legend) as u16 - 2;
+        frame.buffer_mut().set_string(x, own.y, text::visible(&legend), t.style(Role::Muted));
     }
     let selected = app.session.map_item().and_then(|item| view.shown.inner(item));
     // The accent would cover the failing calls of a lost part.
@@ -121,7 +144,7 @@ pub(super) fn picture(app: &mut App, frame: &mut Frame, area: Rect, (title, kept
     let canvas = map::paint(&view.graph, layout, &look.only(&view.shown), drawn, is_unicode(&t));
     let size = (usize::from(inner.width), usize::from(inner.height));
     let first = Item::Part(view.graph.first());
-    let from = follow(app, layout, selected.unwrap_or(first), size);
+    let from = follow(app, &view, selected.unwrap_or(first), size);
     let lead = (size.0.saturating_sub(layout.width) / 2, size.1.saturating_sub(layout.height) / 2);
     let inside = Rect { x: inner.x + lead.0 as u16, y: inner.y + lead.1 as u16, ..inner }.intersection(inner);
     scroll::draw(frame, inside, &canvas_lines(&canvas, from, (inside.width, inside.height), &t), 0, &t);
@@ -135,12 +158,17 @@ pub(super) fn picture(app: &mut App, frame: &mut Frame, area: Rect, (title, kept
     under(area, rows)
 }
 
-/// The first visible cell, moved as little as possible to show an item with some of its surroundings.
-fn follow(app: &mut App, layout: &Layout, item: Item, size: Point) -> Point {
+/// The first visible cell, moved as little as possible to show an item with some of its surroundings. A part is
+/// shown with its nearest callees, if they fit.
+fn follow(app: &mut App, view: &View, item: Item, size: Point) -> Point {
+    let layout = &view.layout;
     let (first, last) = match item {
         Item::Part(i) => {
             let area = layout.boxes[i];
-            ((area.x.saturating_sub(8), area.y.saturating_sub(1)), (area.x + area.width + 8, area.y + area.height))
+            let callees = view.graph.links.iter().filter(|link| link.from == i).map(|link| layout.boxes[link.to]);
+            let left = area.x.saturating_sub(8);
+            let ends = callees.map(|callee| callee.x + callee.width).filter(|end| *end < left + size.0);
+            ((left, area.y.saturating_sub(1)), (ends.fold(area.x + area.width + 8, usize::max), area.y + area.height))
         }
         Item::Link(i) => {
             let (x, y) = layout.lines[i].last().copied().unwrap_or_default();
@@ -200,7 +228,7 @@ pub(super) fn whole(brief: &Brief, room: (u16, u16), t: &Theme) -> Option<Vec<Li
 fn offered(fix: &Fix, brief: &Brief, cells: u16, t: &Theme) -> Vec<Line<'static>> {
     match fix.touches {
         Touches::Design => hanging("f  ", &fix.text, cells, Role::Good, t),
-        Touches::Fact => hanging("f  ", &format!("record it once it is done: {}", fix.text), cells, Role::Text, t),
+        Touches::Fact => hanging("f  ", &format!("{} (f records that it is done)", fix.text), cells, Role::Text, t),
         Touches::Promise => super::findings::offered("f", fix, brief, cells, t),
     }
 }

@@ -1,11 +1,11 @@
-//! The panes below the map while nothing is selected: the first fix, the objectives and the next answer. From 110
-//! columns on, also the effect of losses and a chart of retries.
+//! The panes below the map while nothing is selected: the first fix, the objectives, the next answer and the other
+//! findings. From 110 columns on, also the effect of losses and a chart of retries.
 
 use ratatui::Frame;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use super::{Section, beside, offered, stacked};
+use super::{Section, beside, offered, others, stacked};
 use crate::brief::Brief;
 use crate::numbers::achievable::Verdict;
 use crate::numbers::charts::Chart;
@@ -20,6 +20,9 @@ use crate::tui::view::{WIDE, chart, finding_sign, focused, hanging, losses, mark
 /// A chart of fewer rows shows no shape.
 const CHART_ROWS: usize = 9;
 
+/// The rows for other findings before a chart gets any.
+const MOST_OTHERS: usize = 4;
+
 pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     let t = app.theme.clone();
     let facts = std::sync::Arc::clone(&app.session.facts);
@@ -30,35 +33,47 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     let rows = usize::from(area.height.saturating_sub(2));
     let section = |pane, title: &str, lines| -> Section { (title.to_owned(), focus && cursor.pane == pane, lines) };
     let first = section(Pane::First, "Fix first", first_lines(overview, app.session.doc.brief(), (cells, rows), &t));
-    let goals = objective_lines(overview, cursor.row_in(Pane::Objectives, overview), side, wide && rows > 12, &t);
-    let goals = section(Pane::Objectives, "Objectives", goals);
-    let next = overview.next.as_ref().map(|next| hanging(" n  ", &next.text, side, Role::Text, &t));
-    let mut others: Vec<Section> =
-        [goals].into_iter().chain(next.map(|l| section(Pane::Next, "Next answer", l))).collect();
+    let goals = |cells| {
+        let here = cursor.row_in(Pane::Objectives, overview);
+        section(Pane::Objectives, "Objectives", objective_lines(overview, here, cells, wide && rows > 12, &t))
+    };
+    let next = |cells| {
+        let lines = hanging(" n  ", &overview.next.as_ref()?.text, cells, Role::Text, &t);
+        Some(section(Pane::Next, "Next answer", lines))
+    };
+    let free = |sections: &[Section]| rows.saturating_sub(sections.iter().map(|(.., lines)| lines.len() + 1).sum());
+    let rest = |app: &App, cells, rows| others::section(&app.session, (cells, rows), &t);
     let mut main = vec![first];
-    if wide {
-        // Trying the loss of each of hundreds of parts takes longer than a frame.
-        let lost = facts.is_small().then(|| losses::summary(facts.losses(), side, &t));
-        let lost = lost.map(|lines| ("If one part is lost (L)".to_owned(), false, lines));
-        let room = rows.saturating_sub(main[0].2.len() + 1);
-        let used: usize = others.iter().map(|(.., lines)| lines.len() + 1).sum();
-        match retries(app, usize::from(cells), room, &t) {
-            Some((title, lines)) => {
-                main.push((title, false, lines));
-                others.extend(lost);
-            }
-            // The losses go where more rows are free.
-            None if room > rows.saturating_sub(used) => {
-                main.extend(lost.map(|(title, ..)| (title, false, losses::summary(facts.losses(), cells, &t))));
-            }
-            None => others.extend(lost),
-        }
-        focus_in_sight(&mut others, rows);
-        stacked(frame, right, &others, &t);
-    } else {
-        main.append(&mut others);
+    if !wide {
+        // Without objectives, their pane would only say so.
+        main.extend((!overview.objectives.is_empty()).then(|| goals(side)));
+        let next = next(side).filter(|(_, focus, lines)| *focus || lines.len() <= free(&main));
+        main.extend(next);
+        main.extend(rest(app, side, free(&main)));
         focus_in_sight(&mut main, rows);
+        return stacked(frame, left, &main, &t);
     }
+    let mut aside: Vec<Section> = [goals(side)].into_iter().chain(next(side)).collect();
+    // Trying the loss of each of hundreds of parts takes longer than a frame.
+    let lost = |cells| {
+        let lines = facts.is_small().then(|| losses::summary(facts.losses(), cells, &t))?;
+        Some(("If one part is lost (L)".to_owned(), false, lines))
+    };
+    let inner = cells.saturating_sub(1);
+    let mut below = Vec::new();
+    match lost(side).filter(|(.., lines)| lines.len() <= free(&aside)) {
+        Some(lost) => aside.push(lost),
+        None if free(&main) > free(&aside) + MOST_OTHERS => below.extend(lost(inner)),
+        None => aside.extend(lost(side)),
+    }
+    // The other findings take the rows that a chart leaves.
+    let few: Vec<Section> = rest(app, inner, MOST_OTHERS).into_iter().collect();
+    let room = free(&[&main[..], &few, &below].concat());
+    below.extend(retries(app, usize::from(cells), room, &t).map(|(title, lines)| (title, false, lines)));
+    main.extend(rest(app, inner, free(&[&main[..], &below].concat())));
+    main.extend(below);
+    focus_in_sight(&mut aside, rows);
+    stacked(frame, right, &aside, &t);
     stacked(frame, left, &main, &t);
 }
 
@@ -103,7 +118,7 @@ fn objective_lines(overview: &Overview, here: Option<usize>, cells: u16, whole: 
 
 /// The sentence of the finding and its fix come first; its title and the effect of the fix follow as far as they fit.
 fn first_lines(overview: &Overview, brief: &Brief, (cells, rows): (u16, usize), t: &Theme) -> Vec<Line<'static>> {
-    let (mut out, cells) = (Vec::new(), cells.saturating_sub(1));
+    let (mut out, cells) = (Vec::new(), cells.saturating_sub(2));
     match &overview.first {
         None => {
             let (verdict, role) = match overview.open_points {

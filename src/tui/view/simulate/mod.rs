@@ -16,7 +16,8 @@ use crate::tui::theme::{Role, Theme};
 
 pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     let (t, look) = (app.theme.clone(), app.session.simulation_look());
-    let kept = (area.height * 2 / 5).clamp(8, 16).min(area.height / 2);
+    let height = super::map::usual_height(frame);
+    let kept = (height * 2 / 5).clamp(8, 16).min(height / 2);
     let title = title(&app.session);
     let mut rest = picture(app, frame, area, (&title, kept), &look);
     if let Some(item) = app.session.map_item().filter(|_| app.session.in_fields()) {
@@ -83,7 +84,7 @@ fn verdict(lead: &str, text: &str, run: &Scenario, cells: u16, t: &Theme) -> Vec
     hanging(&format!(" {sign} "), &format!("{lead}{text}"), cells, role, t)
 }
 
-/// The outcome of each run and the fix; the cause, the highest load and the notes follow as far as they fit.
+/// The outcome of each run and the fix; the cause, the highest load and a hint follow as far as they fit.
 fn result(s: &Session, run: &Scenario, (cells, rows): (u16, usize), t: &Theme) -> Vec<Line<'static>> {
     let state = &s.simulation;
     let mut out = match (&s.map.trial, rows > 4) {
@@ -94,7 +95,7 @@ fn result(s: &Session, run: &Scenario, (cells, rows): (u16, usize), t: &Theme) -
     let mut last = Vec::new();
     if let Some(trial) = &s.map.trial {
         let values = match s.simulation_fix() {
-            Some((fix, true)) => fix.text.clone(),
+            Some((fix, true)) => fix.words(),
             _ => crate::session::fixes::in_words(s.doc.brief(), &trial.edits),
         };
         last.extend(match &state.tried {
@@ -102,7 +103,7 @@ fn result(s: &Session, run: &Scenario, (cells, rows): (u16, usize), t: &Theme) -
             None => hanging("   ", &format!("with {values}: simulating ..."), cells, Role::Muted, t),
         });
     } else if let Some((fix, _)) = s.simulation_fix() {
-        last.extend(hanging(" f ", &format!("{}: {}", fix.text, fix.outcome), cells, Role::Good, t));
+        last.extend(hanging(" f ", &format!("{}: {}", fix.words(), fix.outcome), cells, Role::Good, t));
     } else if run.verdict.fails() && state.failure.is_none() {
         let text =
             if state.fixes.is_some() { "No single change that was tried recovers." } else { "Trying changes ..." };
@@ -116,10 +117,9 @@ fn result(s: &Session, run: &Scenario, (cells, rows): (u16, usize), t: &Theme) -
         }
     }
     out.extend(last);
-    for lines in run.notes.iter().map(|note| hanging("   ", note, cells, Role::Muted, t)) {
-        if out.len() + lines.len() <= rows {
-            out.extend(lines);
-        }
+    let notes = hanging(" w ", "the defaults in use, and what the model leaves out", cells, Role::Muted, t);
+    if !run.notes.is_empty() && out.len() + notes.len() <= rows {
+        out.extend(notes);
     }
     out
 }
