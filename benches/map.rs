@@ -1,5 +1,6 @@
 //! The time from a key on the map to its frame, at 120x40, against the goal of one frame of 16 ms. No terminal is
-//! involved. The work that the session leaves to its worker is done between the keys, and is not counted.
+//! involved. The work that the session leaves to its worker is not counted, but the frame that shows its results is:
+//! the next key could wait for that.
 
 use std::time::{Duration, Instant};
 
@@ -20,13 +21,14 @@ mod large;
 const FRAME: Duration = Duration::from_millis(16);
 const ROUNDS: usize = 9;
 
-/// The name of a case, the keys that lead there, and keys that end where they began.
+/// The name of a case, the keys that lead there, and keys that end where they began. `#` is the number of the
+/// round, so that no round finds its layout among the earlier ones.
 const CASES: [(&str, &str, &str); 7] = [
     ("select", "g", "lljlkhhhg"),
     ("try a value", "g<cr>", "<right><left>"),
     ("type a value", "g<cr>", "900/s<esc>"),
     ("keep a value, undo", "g<cr>", "<right><cr>z"),
-    ("add a part, undo", "g", "a<cr>new<cr>zg"),
+    ("add a part, undo", "g", "a<cr>new-#<cr>zg"),
     ("kind of request", "", "p"),
     ("lose a part", "gL", "jk"),
 ];
@@ -39,17 +41,21 @@ fn app(extent: large::Extent) -> App {
     App::new(session, Keymap::default(), theme)
 }
 
-/// The time of each key with its frame.
+/// The time of each key with its frame, or of the frame with its results if that takes longer.
 fn press(app: &mut App, terminal: &mut Terminal<TestBackend>, keys: &str) -> Vec<Duration> {
     let time = |key| {
         let start = Instant::now();
         app.key(key);
         terminal.draw(|frame| view::draw(app, frame)).expect("a buffer");
         let time = start.elapsed();
-        if let Some(changed) = app.session.changed() {
-            app.session.take_results(changed.state, changed.results());
-        }
-        time
+        let Some((state, results)) = app.session.changed().map(|changed| (changed.state, changed.results())) else {
+            return time;
+        };
+        // The worker also frees the old results.
+        let (_old, start) = (std::sync::Arc::clone(&app.session.facts), Instant::now());
+        app.session.take_results(state, results);
+        terminal.draw(|frame| view::draw(app, frame)).expect("a buffer");
+        time.max(start.elapsed())
     };
     sequence(keys).expect("keys").into_iter().map(time).collect()
 }
@@ -65,7 +71,8 @@ fn main() {
         println!("{size}: the slowest key of each case, median of {rounds} rounds");
         for (name, before, keys) in CASES {
             press(&mut app, &mut terminal, &format!("<f1><esc><esc><esc>{before}"));
-            let all: Vec<Vec<Duration>> = (0..rounds).map(|_| press(&mut app, &mut terminal, keys)).collect();
+            let all: Vec<Vec<Duration>> =
+                (0..rounds).map(|i| press(&mut app, &mut terminal, &keys.replace('#', &i.to_string()))).collect();
             let median = |key: usize| {
                 let mut times: Vec<Duration> = all.iter().map(|round| round[key]).collect();
                 times.sort();
