@@ -25,7 +25,7 @@ impl Addition {
         let noun = if self.kind == Kind::External { "external service" } else { self.kind.word() };
         match (self.kind, on, &self.store) {
             (_, None, _) => noun.to_owned(),
-            (Kind::Cache, _, Some(store)) => format!("cache in front of {store}"),
+            (Kind::Cache, Some((_, on)), Some(store)) => format!("cache in front of {store}, for {on}"),
             (Kind::Queue, Some(("call", _)), _) => "queue in this call, so that the caller does not wait".to_owned(),
             (Kind::Queue, Some((_, on)), _) => format!("queue from {on} to a new consumer"),
             (Kind::Database | Kind::Cache, Some((_, on)), _) => format!("{noun} of {on}"),
@@ -100,7 +100,7 @@ fn additions(graph: &Graph, item: Option<Item>) -> Vec<Addition> {
             all.extend([Kind::Service, Kind::External, Kind::Database, Kind::Queue].map(|kind| new(kind, on, None)));
             all.extend(graph.links.iter().filter(|link| link.from == i).filter_map(cache));
         }
-        Some(Item::Part(i)) => all.extend(graph.links.iter().filter(|link| link.to == i).find_map(cache)),
+        Some(Item::Part(i)) => all.extend(graph.links.iter().filter(|link| link.to == i).filter_map(cache)),
         Some(Item::Link(i)) => {
             let link = &graph.links[i];
             all.extend(cache(link));

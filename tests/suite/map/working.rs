@@ -111,6 +111,17 @@ fn a_cache_in_front_of_a_database_lowers_its_load_while_the_hit_ratio_is_typed()
 }
 
 #[test]
+fn a_database_with_several_users_offers_a_cache_for_each() {
+    let uses = "datasets = [\"db\"]";
+    let mut app = on_map(&format!("schema = 1\n[service.writer]\n{uses}\n[service.reader]\n{uses}\n[dataset.db]\n"));
+    select(&mut app, "db");
+    press(&mut app, "aj");
+    assert!(shown(&mut app, 80, 24).contains("cache in front of db, for reader"));
+    press(&mut app, "<cr><cr>90%<cr>");
+    assert_eq!(value(&app, "cache.db-cache.on"), "reader");
+}
+
+#[test]
 fn the_load_behind_a_cache_counts_only_stated_writes_and_agrees_with_its_finding() {
     let brief = |mix: &str| {
         format!(
