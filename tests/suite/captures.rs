@@ -111,6 +111,12 @@ fn split(keys: &str) -> Vec<&str> {
     out
 }
 
+/// Steps back through a whole run. Playing it again and pausing would race with the timer.
+const REWIND: &str = match str::from_utf8(&[b','; 300]) {
+    Ok(keys) => keys,
+    Err(_) => "",
+};
+
 /// The recorded walk: keys, what they show, its caption, and its length in seconds.
 const WALK: &[(&str, &str, &str, f32)] = &[
     ("", "Fix first", "The system at its peak load, with the worst problem marked where it is", 4.0),
@@ -122,7 +128,7 @@ const WALK: &[(&str, &str, &str, f32)] = &[
     ("g", "Without zone", "Or a zone: the other two take its load", 3.0),
     ("q\t4", "try the fix", "", 0.0),
     ("", "Space play", "", 0.0),
-    ("  ", "at 0s", "4 simulates a fault: orders is down for 10 seconds", 2.0),
+    (REWIND, "at 0s", "4 simulates a fault: orders is down for 10 seconds", 2.0),
     ("...............", "at 15s", "Requests time out and are sent again", 2.0),
     ("..............................", "at 45s", "The fault is over, but the retries keep orders overloaded", 4.0),
     ("f", "✓ with", "", 0.0),
