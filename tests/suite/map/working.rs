@@ -279,6 +279,14 @@ fn a_store_names_its_zones_and_the_replicas_that_a_write_needs() {
 }
 
 #[test]
+fn a_store_without_stated_replication_shows_no_quorum() {
+    let mut app = on_map(&format!("{DELIVERY}[dataset.plain]\n"));
+    select(&mut app, "plain");
+    let screen = shown(&mut app, 250, 60);
+    assert!(screen.contains("database plain") && !screen.contains("majority"), "{screen}");
+}
+
+#[test]
 fn a_map_that_scrolls_shows_the_callees_of_the_selection() {
     let long: Vec<String> = (0..14).map(|i| format!("inventory-service-{i}")).collect();
     let calls: Vec<_> = (1..14).map(|i| ((i - 1).min(4), i)).collect();

@@ -136,17 +136,18 @@ fn numbers(app: &App, item: Item, cells: u16, t: &Theme) -> Vec<Vec<Line<'static
         graph.part_at(&format!("dataset.{name}")).filter(|_| table == "dataset" && map::is_rate_stated(&w))
     {
         let load = map::data_load(&w, graph, load, &[]).map(|load| format!("~{}", map::rate(load)));
-        out.extend(load.iter().map(|load| pair("load, one access a request", load, Role::Number, cells, t)));
+        out.extend(load.iter().map(|load| pair("load (one access per request)", load, Role::Number, cells, t)));
     }
     if let Some(cache) = w.cache(name).filter(|c| table == "cache" && c.stated().hit_ratio().is_some()) {
-        out.push(pair("misses and writes pass", &map::percent(cache.passing_share()), Role::Number, cells, t));
+        out.push(pair("share that reaches the store", &map::percent(cache.passing_share()), Role::Number, cells, t));
     }
     let replicas = graph.part_at(graph.path_of(item)).and_then(|part| map::replicas(&graph.dataset_of(&w, part)?));
     out.extend(replicas.iter().map(|all| replica_lines(all, cells, t)));
     let is_own = |f: &&crate::numbers::Figure| f.at.kind == table && f.at.id.is_some_and(|id| id.text() == name);
     let mut figures: Vec<_> = facts.figures.iter().filter(is_own).filter(|f| f.amount.number().is_some()).collect();
-    // Without a load, a number that uses a default describes the default and not the system.
-    figures.retain(|f| graph.has_values || !f.assumed());
+    // Without a load, or for a store without its replication, such a number would describe only the defaults.
+    let is_described = graph.has_values && (table != "dataset" || replicas.is_some());
+    figures.retain(|f| is_described || !f.assumed());
     figures.sort_by(|a, b| by_distance(a, b));
     out.extend(figures.into_iter().take(MOST_NUMBERS).map(|f| number_lines(&[analysis::number(f)], cells, t)));
     if out.is_empty() {
