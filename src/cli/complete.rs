@@ -16,12 +16,13 @@ use super::error::{Outcome, Verdict};
 use super::output::Out;
 use crate::brief::path::{Named, named};
 use crate::brief::{Brief, Field, Symptom, Trigger, Ty};
-use crate::numbers::{NUMBERS, System};
+use crate::numbers::NUMBERS;
 use crate::questions::table::QUESTIONS;
 use crate::reference::PAGES;
 use crate::rules::{FindingSummary, RULES, Severity};
 use crate::session::analysis;
 use crate::store::is_brief;
+use crate::system::System;
 use crate::templates::PRESETS;
 
 /// The variable by which a script asks for completions; it holds the name of the shell.
@@ -119,8 +120,8 @@ pub fn findings() -> ArgValueCandidates {
 pub fn claims() -> ArgValueCandidates {
     names(|| {
         let Some(brief) = brief() else { return Vec::new() };
-        let world = System::new(&brief);
-        let claims = crate::model_check::claims::claims(&world, &crate::numbers::derive_in(&world));
+        let system = System::new(&brief);
+        let claims = crate::model_check::claims::claims(&system, &crate::numbers::derive_in(&system));
         let mut all: Vec<String> = claims.iter().flat_map(|c| [c.at.to_string(), c.id.clone()]).collect();
         all.sort();
         all.dedup();

@@ -6,13 +6,14 @@ use super::design::number;
 use super::prose;
 use crate::brief::escape::code;
 use crate::brief::{FailureMode, Stance};
-use crate::numbers::facts::{CallView, DatasetView, OperationView, ServiceView};
-use crate::numbers::{FieldRef, Figure, System};
+use crate::numbers::Figure;
 use crate::rules::Rule;
+use crate::system::facts::{CallView, DatasetView, OperationView, ServiceView};
+use crate::system::{FieldRef, System};
 
 /// One or more findings that have the same headline.
 pub struct Case<'a> {
-    pub world: &'a System<'a>,
+    pub system: &'a System<'a>,
     pub figures: &'a [Figure],
     /// The rule and the entities of each finding. A violated claim appears under `CONTRADICTED`.
     pub found: Vec<(&'static Rule, Vec<FieldRef>)>,
@@ -46,17 +47,17 @@ impl<'a> Case<'a> {
 
     /// The first dataset that the findings name.
     pub fn data(&self) -> Option<DatasetView<'a>> {
-        self.world.dataset(self.first("dataset")?)
+        self.system.dataset(self.first("dataset")?)
     }
 
     /// The call that is named last: the one closest to the failure.
     pub fn call(&self) -> Option<CallView<'a>> {
-        self.world.call(self.ids("call").last()?)
+        self.system.call(self.ids("call").last()?)
     }
 
     /// The first service that the findings name, or else the callee of their call.
     pub fn service(&self) -> Option<ServiceView<'a>> {
-        self.first("service").and_then(|id| self.world.service(id)).or_else(|| self.call()?.callee())
+        self.first("service").and_then(|id| self.system.service(id)).or_else(|| self.call()?.callee())
     }
 
     /// The named operations as code spans, or else the linearizable operations of the dataset.
@@ -71,7 +72,7 @@ impl<'a> Case<'a> {
 
     fn names(&self, only_reading: bool) -> Option<String> {
         let places = self.places().into_iter().filter(|at| at.kind == "dataset");
-        let named = |at: FieldRef| self.world.dataset(&at.id?)?.operations().find(|o| Some(o.id) == at.sub.as_ref());
+        let named = |at: FieldRef| self.system.dataset(&at.id?)?.operations().find(|o| Some(o.id) == at.sub.as_ref());
         let mut all: Vec<OperationView<'_>> = places.filter_map(named).collect();
         if all.is_empty() {
             let strict = |o: &OperationView<'_>| o.claimed().value.is_some_and(|c| c.linearizable());
@@ -79,7 +80,7 @@ impl<'a> Case<'a> {
         }
         let mut names: Vec<String> = Vec::new();
         for o in all.iter().filter(|o| !only_reading || o.reads()) {
-            let name = operation_name(self.world, o.dataset.id.text(), o.id.text());
+            let name = operation_name(self.system, o.dataset.id.text(), o.id.text());
             if !names.contains(&name) {
                 names.push(name);
             }
@@ -93,21 +94,21 @@ impl<'a> Case<'a> {
 
     /// The number of simultaneous machine losses to tolerate, that number as a phrase, and the required tolerance.
     pub fn tolerated_machines(&self, data: &DatasetView<'_>) -> Option<(u64, String, &'static str)> {
-        let world = self.world;
-        let failure = world.failures().find(|f| *f.stated().mode() == Some(FailureMode::NodeLoss))?;
+        let system = self.system;
+        let failure = system.failures().find(|f| *f.stated().mode() == Some(FailureMode::NodeLoss))?;
         let lost = failure.concurrent_max().value.unwrap_or(1);
         let what = if lost == 1 {
             "a machine".to_owned()
         } else {
             format!("{} machines at the same time", prose::count(lost))
         };
-        Some((lost, what, tolerance(world.stance_on(FailureMode::NodeLoss, &data.at).value)))
+        Some((lost, what, tolerance(system.stance_on(FailureMode::NodeLoss, &data.at).value)))
     }
 }
 
 /// The name of an operation, with its dataset where several have one of that name: "place", "orders.put".
-pub fn operation_name(world: &System<'_>, data: &str, operation: &str) -> String {
-    let alike = world.datasets().filter(|d| d.operations().any(|o| o.id.text() == operation));
+pub fn operation_name(system: &System<'_>, data: &str, operation: &str) -> String {
+    let alike = system.datasets().filter(|d| d.operations().any(|o| o.id.text() == operation));
     if alike.count() > 1 { format!("{data}.{operation}") } else { operation.to_owned() }
 }
 
@@ -145,8 +146,8 @@ pub fn is_external(s: &ServiceView<'_>) -> bool {
 }
 
 /// Whether a word names a service, a store, a queue or an operation of a store.
-pub(super) fn is_part(world: &System<'_>, word: &str) -> bool {
-    let brief = world.written();
+pub(super) fn is_part(system: &System<'_>, word: &str) -> bool {
+    let brief = system.written();
     let store = word.split_once('.').map_or(word, |(store, _)| store);
     brief.service.contains_key(word) || brief.queue.contains_key(word) || brief.dataset.contains_key(store)
 }

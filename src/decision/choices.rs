@@ -14,9 +14,9 @@ use crate::brief::{
     AckLevel, CapStance, Edit, FailureMode, IdempotencyMode, NoteSource, RetryOn, Scheme, Stance, TxnProtocol,
     UnderPartition, Value,
 };
-use crate::numbers::facts::{CallView, DatasetView, OperationView, region_of};
-use crate::numbers::{FieldRef, Provenance, System};
 use crate::rules::{Finding, FindingSummaries, FindingSummary, Rule, Touches};
+use crate::system::facts::{CallView, DatasetView, OperationView, region_of};
+use crate::system::{FieldRef, Provenance, System};
 
 /// The most decisions that the opening page names.
 const MOST: usize = 4;
@@ -65,7 +65,7 @@ pub fn choices(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Ris
         all.extend(partition(d));
     }
     all.extend(retries(design));
-    all.extend(transactions(design.world));
+    all.extend(transactions(design.system()));
     all.truncate(MOST);
     for choice in &mut all {
         choice.changes = to_change(choice, lead, fixes);
@@ -76,8 +76,8 @@ pub fn choices(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Ris
 
 /// The decisions about all datasets, retries, transactions and locks, without the reasons that are found by trial.
 pub(crate) fn every_choice(design: &Design<'_>, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Vec<Choice> {
-    let data = design.world.datasets().flat_map(|d| replicas(&d).into_iter().chain(partition(&d)));
-    let all = data.chain(retries(design)).chain(transactions(design.world));
+    let data = design.system().datasets().flat_map(|d| replicas(&d).into_iter().chain(partition(&d)));
+    let all = data.chain(retries(design)).chain(transactions(design.system()));
     all.map(|choice| Choice { changes: to_change(&choice, lead, fixes), ..choice }).collect()
 }
 
@@ -155,8 +155,8 @@ fn tolerated_loss(d: &DatasetView<'_>, n: u64) -> String {
     let places =
         [(FailureMode::RegionLoss, "region"), (FailureMode::ZoneLoss, "zone"), (FailureMode::NodeLoss, "machine")];
     let tolerated = |mode: FailureMode| {
-        let stance = d.world.stance_on(mode, &d.at).value;
-        let stated = d.world.failures().any(|f| *f.stated().mode() == Some(mode));
+        let stance = d.system().stance_on(mode, &d.at).value;
+        let stated = d.system().failures().any(|f| *f.stated().mode() == Some(mode));
         stance.filter(|s| stated && matches!(s, Stance::TolerateTransparent | Stance::TolerateDegraded))
     };
     let found = places.into_iter().find_map(|(mode, name)| Some((name, tolerated(mode)?)));
@@ -199,7 +199,7 @@ fn partition(d: &DatasetView<'_>) -> Option<Choice> {
     let regions = d.replication().spans_regions();
     let (side, both) =
         if regions { ("region without a quorum", "both regions") } else { ("minority side", "both sides") };
-    let several = d.world.datasets().count() > 1;
+    let several = d.system().datasets().count() > 1;
     let of = if several { format!(" of {}", code(d.id)) } else { String::new() };
     let mut groups: Vec<(&'static str, Vec<&'static str>)> = Vec::new();
     // An operation without a stated behaviour follows the CAP stance of its dataset.
@@ -261,12 +261,12 @@ fn quorum_reason(d: &DatasetView<'_>) -> String {
 
 /// The retry policy. `None` if a retry can have a second effect, which is listed as a risk instead.
 fn retries(design: &Design<'_>) -> Option<Choice> {
-    let world = design.world;
+    let system = design.system();
     let unsafe_rule = |f: &&Finding| f.rule.id == "RTY-01" || f.rule.id.starts_with("IDM-");
     let at_risk = |c: &CallView<'_>| design.report.open.iter().filter(unsafe_rule).any(|f| f.at.contains(&c.at));
     // A repeated read does no harm.
     let writes = |c: &CallView<'_>| c.stated().operations().is_none() || c.carried().iter().any(OperationView::writes);
-    let repeated: Vec<CallView<'_>> = world.calls().filter(|c| c.retries() && writes(c)).collect();
+    let repeated: Vec<CallView<'_>> = system.calls().filter(|c| c.retries() && writes(c)).collect();
     if repeated.iter().any(at_risk) {
         return None;
     }
@@ -308,10 +308,10 @@ fn retries(design: &Design<'_>) -> Option<Choice> {
 }
 
 /// Transactions across services, and locks.
-fn transactions(world: &System<'_>) -> Vec<Choice> {
+fn transactions(system: &System<'_>) -> Vec<Choice> {
     let name = |id: &str| code(id.rsplit_once('.').map_or(id, |(_, id)| id));
     let mut all: Vec<Choice> = Vec::new();
-    for x in world.transactions() {
+    for x in system.transactions() {
         let who: Vec<String> = x.stated().participants().iter().flatten().map(|p| name(p.id.text())).collect();
         let Some(protocol) = x.stated().protocol().filter(|_| who.len() > 1) else { continue };
         let how = match protocol {
@@ -322,9 +322,9 @@ fn transactions(world: &System<'_>) -> Vec<Choice> {
         let text = format!("{} uses {how} across {}.", code(x.id), prose::list(&who));
         let weaker = vec![vec![Edit::set(x.at.field("protocol").to_string(), "none")]];
         let fields = vec![x.at.field("protocol").to_string()];
-        all.push(Choice { text, weaker, stated: justification(world, &x.at), fields, ..Choice::default() });
+        all.push(Choice { text, weaker, stated: justification(system, &x.at), fields, ..Choice::default() });
     }
-    for l in world.locks() {
+    for l in system.locks() {
         let Some(token) = l.stated().fencing().as_ref().and_then(|f| f.token) else { continue };
         if token.word() == "none" {
             continue;
@@ -332,16 +332,16 @@ fn transactions(world: &System<'_>) -> Vec<Choice> {
         let text = format!("A lock protects {}, and a fencing token stops former holders.", code(l.id));
         let weaker = vec![vec![Edit::set(l.at.field("fencing.token").to_string(), "none")]];
         let fields = vec![l.at.field("fencing").to_string()];
-        all.push(Choice { text, weaker, stated: justification(world, &l.at), fields, ..Choice::default() });
+        all.push(Choice { text, weaker, stated: justification(system, &l.at), fields, ..Choice::default() });
     }
     all
 }
 
 /// The justification of a waiver about an entity.
-fn justification(world: &System<'_>, at: &FieldRef) -> Option<String> {
+fn justification(system: &System<'_>, at: &FieldRef) -> Option<String> {
     let name = at.to_string();
     let about = |finding: &str| finding.split_once('/').is_some_and(|(_, at)| at.split('+').any(|at| at == name));
-    let row = world.stated().waiver().iter().find(|w| w.finding.as_ref().is_some_and(|f| about(&f.id)))?;
+    let row = system.stated().waiver().iter().find(|w| w.finding.as_ref().is_some_and(|f| about(&f.id)))?;
     row.justification.clone()
 }
 
@@ -371,16 +371,16 @@ fn explain(design: &Design<'_>, before: &FindingSummaries, all: &mut [Choice]) {
 /// The requirements that a changed design violates, the most harmful first.
 pub fn requirements(design: &Design<'_>, before: &FindingSummaries, edits: &[Edit]) -> Vec<String> {
     let Some(brief) = design.after(edits) else { return Vec::new() };
-    let world = System::new(&brief);
-    let tried = Tried::of(&world, design.today);
-    violated(&world, &tried, before, edits)
+    let system = System::new(&brief);
+    let tried = Tried::of(&system, design.today);
+    violated(&system, &tried, before, edits)
 }
 
 /// A rule with the places that one of its findings is about.
 type RuleAt = (&'static Rule, Vec<FieldRef>);
 
 /// The requirements violated by the new findings of a changed brief.
-pub fn violated(world: &System<'_>, tried: &Tried, before: &FindingSummaries, edits: &[Edit]) -> Vec<String> {
+pub fn violated(system: &System<'_>, tried: &Tried, before: &FindingSummaries, edits: &[Edit]) -> Vec<String> {
     let mut groups: Vec<(&'static str, Vec<RuleAt>)> = Vec::new();
     // Values that the change itself sets are not requirements of the brief.
     let asked = |at: &FieldRef| edits.iter().any(|e| e.path() == at.field("under_partition").to_string());
@@ -397,7 +397,7 @@ pub fn violated(world: &System<'_>, tried: &Tried, before: &FindingSummaries, ed
     }
     let mut all = Vec::new();
     for (name, found) in groups {
-        let case = Case { world, figures: &tried.figures, found };
+        let case = Case { system, figures: &tried.figures, found };
         let words = of_rule(name).and_then(|h| (h.text)(&case));
         if let Some(words) = words.filter(|w| !w.requirement.is_empty() && !all.contains(&w.requirement)) {
             all.push(words.requirement);
@@ -418,7 +418,7 @@ pub fn so_far(design: &Design<'_>) -> Option<String> {
         }
         said.extend(partition(d).filter(|_| d.cap_on_partition().stated()).map(|c| c.text));
     }
-    let calls: Vec<CallView<'_>> = design.world.calls().collect();
+    let calls: Vec<CallView<'_>> = design.system().calls().collect();
     // With more than two calls, details of single calls are noise.
     let few = if calls.len() > 2 { &[] } else { calls.as_slice() };
     for c in few.iter().filter(|c| c.attempts().stated()) {
@@ -431,7 +431,7 @@ pub fn so_far(design: &Design<'_>) -> Option<String> {
     if said.is_empty() {
         return None;
     }
-    let notes = design.world.stated().notes();
+    let notes = design.system().stated().notes();
     let proposed = |at: &FieldRef| {
         notes.get(&at.to_string()).is_some_and(|n| n.source == Some(NoteSource::Preset) && n.text.is_none())
     };

@@ -4,13 +4,16 @@ use std::cell::Cell;
 
 use crate::brief::{Brief, CapStance, DataClass, Date, Edit, Sli, apply};
 use crate::model_check::claims::Checked;
-use crate::numbers::facts::{CallView, DatasetView, ServiceView, SloView, WorkloadView, region_of};
-use crate::numbers::{FieldRef, Figure, Origin, Provenance, System, derive_in};
+use crate::numbers::{Figure, derive_in};
 use crate::rules::required::{Awaited, unanswered};
 use crate::rules::{FindingSummaries, FindingSummary, Grade, Listed, Report, Severity, keys};
+use crate::system::facts::{CallView, DatasetView, ServiceView, SloView, WorkloadView, region_of};
+use crate::system::{FieldRef, Origin, Provenance, System};
 
 #[derive(Debug)]
 pub struct Design<'a> {
+    /// The name of [`Self::system`] in earlier releases.
+    #[doc(hidden)]
     pub world: &'a System<'a>,
     pub figures: &'a [Figure],
     pub report: &'a Report,
@@ -29,24 +32,30 @@ pub struct Design<'a> {
 }
 
 impl<'a> Design<'a> {
+    /// The brief with its defaults.
+    #[inline]
+    pub fn system(&self) -> &'a System<'a> {
+        self.world
+    }
+
     pub fn new(
-        world: &'a System<'a>,
+        system: &'a System<'a>,
         figures: &'a [Figure],
         report: &'a Report,
         checked: &'a [Checked],
         today: Option<Date>,
     ) -> Self {
-        let workload = world.workloads().reduce(|best, w| if peak(&w) > peak(&best) { w } else { best });
+        let workload = system.workloads().reduce(|best, w| if peak(&w) > peak(&best) { w } else { best });
         Self {
-            world,
+            world: system,
             figures,
             report,
             today,
             checked,
-            data: main_dataset(world),
-            path: workload.as_ref().map(|w| main_path(world, w)).unwrap_or_default(),
+            data: main_dataset(system),
+            path: workload.as_ref().map(|w| main_path(system, w)).unwrap_or_default(),
             workload,
-            missing: unanswered(world, &awaited(report)).0,
+            missing: unanswered(system, &awaited(report)).0,
             variants: Cell::new(0),
         }
     }
@@ -63,19 +72,19 @@ impl<'a> Design<'a> {
 
     /// The entry service of the main workload.
     pub fn entry(&self) -> Option<ServiceView<'a>> {
-        self.world.service(&self.workload.as_ref()?.stated().entry_service().as_ref()?.id)
+        self.system().service(&self.workload.as_ref()?.stated().entry_service().as_ref()?.id)
     }
 
     /// The strictest objective for availability.
     pub fn objective(&self) -> Option<SloView<'a>> {
-        let stated = self.world.slos().filter(|s| s.sli().value == Some(Sli::Availability));
+        let stated = self.system().slos().filter(|s| s.sli().value == Some(Sli::Availability));
         let down = |s: &SloView<'_>| s.stated().objective().map_or(1.0, |o| 1.0 - o.get());
         stated.filter(|s| s.stated().objective().is_some()).min_by(|a, b| down(a).total_cmp(&down(b)))
     }
 
     /// Whether the basic answers about the main dataset are missing.
     pub fn is_draft(&self) -> bool {
-        let open = |stated: bool, at: FieldRef| !stated && self.world.set_aside(&at) != Some(Origin::NotApplicable);
+        let open = |stated: bool, at: FieldRef| !stated && self.system().set_aside(&at) != Some(Origin::NotApplicable);
         let Some(d) = &self.data else { return true };
         let r = d.replication();
         let (class, scheme, n, placed) = (d.class(), r.scheme(), r.n(), r.placement());
@@ -112,7 +121,7 @@ impl<'a> Design<'a> {
     /// The same brief after some edits; None where they cannot be applied.
     pub fn after(&self, edits: &[Edit]) -> Option<Brief> {
         self.variants.set(self.variants.get() + 1);
-        let mut brief = self.world.written().clone();
+        let mut brief = self.system().written().clone();
         apply(&mut brief, edits).ok().map(|_| brief)
     }
 
@@ -123,7 +132,7 @@ impl<'a> Design<'a> {
 
     /// The findings of the brief itself, comparable with those of a changed one.
     pub fn keys(&self) -> FindingSummaries {
-        keys(self.world, &derive_in(self.world), self.today)
+        keys(self.system(), &derive_in(self.system()), self.today)
     }
 }
 
@@ -134,9 +143,9 @@ pub struct Tried {
 }
 
 impl Tried {
-    pub fn of(world: &System<'_>, today: Option<Date>) -> Self {
-        let figures = derive_in(world);
-        let keys = keys(world, &figures, today);
+    pub fn of(system: &System<'_>, today: Option<Date>) -> Self {
+        let figures = derive_in(system);
+        let keys = keys(system, &figures, today);
         Self { figures, keys }
     }
 
@@ -176,30 +185,30 @@ pub(crate) fn class_rank(d: &DatasetView<'_>) -> usize {
     d.stated().class().and_then(|class| CLASSES.iter().position(|c| *c == class)).unwrap_or(CLASSES.len())
 }
 
-fn main_dataset<'a>(world: &'a System<'a>) -> Option<DatasetView<'a>> {
+fn main_dataset<'a>(system: &'a System<'a>) -> Option<DatasetView<'a>> {
     let rank = |d: &DatasetView<'_>| {
         let size = d.stated().size().map_or(0.0, |s| -s.get());
         (class_rank(d), *d.stated().system_of_record() != Some(true), size, *d.id)
     };
-    world.datasets().min_by(|a, b| {
+    system.datasets().min_by(|a, b| {
         let (a, b) = (rank(a), rank(b));
         (a.0, a.1).cmp(&(b.0, b.1)).then(a.2.total_cmp(&b.2)).then(a.3.cmp(&b.3))
     })
 }
 
 /// The longest chain of hard dependencies from the entry service of a workload.
-fn main_path<'a>(world: &'a System<'a>, workload: &WorkloadView<'a>) -> Vec<CallView<'a>> {
-    let graph = &world.graph;
+fn main_path<'a>(system: &'a System<'a>, workload: &WorkloadView<'a>) -> Vec<CallView<'a>> {
+    let graph = &system.graph;
     let entry = workload.stated().entry_service().as_ref().and_then(|s| graph.index.get(&s.id));
     let (Some(entry), true) = (entry, graph.cycle.is_empty()) else { return Vec::new() };
     // Links are in topological order, so the best path to a caller is known before its calls are visited.
     let mut best: Vec<Option<Vec<usize>>> = vec![None; graph.services.len()];
     best[*entry] = Some(Vec::new());
     let name = |way: &[usize]| -> Vec<&str> {
-        way.iter().filter_map(|n| world.call_at(*n)?.stated().to().as_ref().map(|s| s.id.text())).collect()
+        way.iter().filter_map(|n| system.call_at(*n)?.stated().to().as_ref().map(|s| s.id.text())).collect()
     };
     for link in &graph.links {
-        let (Some(before), Some(call)) = (&best[link.from], world.call_at(link.call)) else { continue };
+        let (Some(before), Some(call)) = (&best[link.from], system.call_at(link.call)) else { continue };
         let hard = *call.stated().critical() != Some(false)
             && *call.stated().r#async() != Some(true)
             && call.client_avail_dependency().value.is_none_or(|d| d.word() == "hard");
@@ -218,7 +227,7 @@ fn main_path<'a>(world: &'a System<'a>, workload: &WorkloadView<'a>) -> Vec<Call
         let longer = b.len() > a.len() || (b.len() == a.len() && name(&b) < name(&a));
         if longer { b } else { a }
     });
-    longest.unwrap_or_default().into_iter().filter_map(|n| world.call_at(n)).collect()
+    longest.unwrap_or_default().into_iter().filter_map(|n| system.call_at(n)).collect()
 }
 
 /// A region or zone whose loss leaves a dataset without a quorum.

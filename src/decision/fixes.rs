@@ -10,9 +10,10 @@ use crate::brief::escape::{code, markdown};
 use crate::brief::{Changes, Edit, OptionVerdict, Span, Value};
 use crate::model_check::claims::all_hold;
 use crate::model_check::models::Property;
-use crate::numbers::facts::ServiceView;
-use crate::numbers::{FieldRef, Figure, System};
+use crate::numbers::Figure;
 use crate::rules::{Finding, FindingSummaries, Touches, Trial};
+use crate::system::facts::ServiceView;
+use crate::system::{FieldRef, System};
 
 /// A way to resolve a finding.
 #[derive(Debug, Clone)]
@@ -40,11 +41,11 @@ impl Fix {
     pub fn changed_service<'a>(&self, design: &Design<'a>) -> Option<ServiceView<'a>> {
         let mut steps = self.edits.first()?.path().split('.');
         let (kind, id) = (steps.next()?, steps.next()?);
-        let world = design.world;
+        let system = design.system();
         match kind {
-            "call" => world.call(id)?.caller(),
-            "service" => world.service(id),
-            "dataset" => world.services().find(|s| s.stated().datasets().iter().flatten().any(|d| &**d == id)),
+            "call" => system.call(id)?.caller(),
+            "service" => system.service(id),
+            "dataset" => system.services().find(|s| s.stated().datasets().iter().flatten().any(|d| &**d == id)),
             _ => None,
         }
     }
@@ -61,14 +62,14 @@ impl Fix {
 
 /// The fixes of a risk that work, the smallest first.
 pub fn fixes(design: &Design<'_>, before: &FindingSummaries, risk: &Risk<'_>) -> Vec<Fix> {
-    let brief = design.world.written();
+    let brief = design.system().written();
     let trial = Trial::new(brief, before, design.today);
     let mut all: Vec<Fix> = Vec::new();
     if let Some(finding) = risk.findings.first() {
         let retry_fixes = single_retry_layer(design, finding);
         for (i, fix) in trial.offered(finding).into_iter().enumerate() {
             let own = retry_fixes.iter().find(|own| own.edits == fix.edits);
-            let text = own.map_or_else(|| in_words(design.world, &fix.text, &fix.edits), |own| own.text.clone());
+            let text = own.map_or_else(|| in_words(design.system(), &fix.text, &fix.edits), |own| own.text.clone());
             let rebuilt = fix.edits.iter().find(|e| e.path().ends_with(".system_of_record"));
             if let Some(id) = rebuilt.and_then(|e| e.path().split('.').nth(1)) {
                 let text = format!("no backup, if another store can rebuild {}", code(id));
@@ -77,7 +78,7 @@ pub fn fixes(design: &Design<'_>, before: &FindingSummaries, risk: &Risk<'_>) ->
             }
             // A second provider is a real alternative, though no field states it.
             let provider =
-                |at: &FieldRef| at.id.and_then(|id| design.world.service(&id)).is_some_and(|s| s.is_external());
+                |at: &FieldRef| at.id.and_then(|id| design.system().service(&id)).is_some_and(|s| s.is_external());
             let partial =
                 fix.edits.is_empty() && i > 0 && !(finding.rule.id == "SLO-02" && finding.paths.iter().any(provider));
             if !text.is_empty() && !partial {
@@ -114,7 +115,7 @@ pub fn fixes(design: &Design<'_>, before: &FindingSummaries, risk: &Risk<'_>) ->
             better.truncate(1);
             better.extend(weaker_claim(risk));
         }
-        if better.first().is_some_and(|fix| replaced(design.world, &fix.edits).is_some())
+        if better.first().is_some_and(|fix| replaced(design.system(), &fix.edits).is_some())
             && let Some(smaller) = same_product(design, &trial, risk)
         {
             better.insert(0, smaller);
@@ -137,7 +138,7 @@ pub fn fixes(design: &Design<'_>, before: &FindingSummaries, risk: &Risk<'_>) ->
 
 /// Whether the brief rejects an option that these edits contain.
 fn is_rejected(design: &Design<'_>, edits: &[Edit]) -> bool {
-    let options = design.world.stated().option().iter().filter(|o| o.verdict == Some(OptionVerdict::Rejected));
+    let options = design.system().stated().option().iter().filter(|o| o.verdict == Some(OptionVerdict::Rejected));
     let mut sets = options.filter_map(|o| o.set.as_ref()).map(Changes::edits);
     sets.any(|set| !set.is_empty() && set.iter().all(|edit| edits.contains(edit)))
 }
@@ -167,7 +168,7 @@ fn weaker_claim(risk: &Risk<'_>) -> Option<Fix> {
 /// Variants of the dataset under which its violated claims hold and no error appears.
 fn redesigns_for_claims(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>) -> Vec<Fix> {
     let Some(id) = risk.claims.first().and_then(|c| c.claim.at.id) else { return Vec::new() };
-    let Some(data) = design.world.dataset(&id) else { return Vec::new() };
+    let Some(data) = design.system().dataset(&id) else { return Vec::new() };
     let works = |edits: &[Edit]| {
         resolves(design, risk, edits) && design.after(edits).is_some_and(|after| trial.is_harmless(&after))
     };
@@ -182,9 +183,9 @@ fn redesigns_for_claims(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>)
 /// A variant that keeps the product and stops the loss of writes, though not every stale read.
 fn same_product(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>) -> Option<Fix> {
     let finding = risk.findings.iter().find(|f| f.rule.id == "FLV-02")?;
-    let data = design.world.dataset(&finding.at.first()?.id?)?;
+    let data = design.system().dataset(&finding.at.first()?.id?)?;
     let works = |edits: &[Edit]| {
-        let keeps = replaced(design.world, edits).is_none() && !is_rejected(design, edits);
+        let keeps = replaced(design.system(), edits).is_none() && !is_rejected(design, edits);
         keeps && design.after(edits).is_some_and(|after| trial.is_harmless(&after))
     };
     let v = variants(&data)
@@ -198,7 +199,7 @@ fn same_product(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>) -> Opti
 /// The fix that spreads replicas over three regions or zones, with the name of the dataset.
 fn spread_replicas(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>) -> Option<(Fix, String)> {
     let finding = risk.findings.first().filter(|f| matches!(f.rule.id, "QUO-03" | "QUO-04"))?;
-    let data = design.world.dataset(&finding.at.iter().find(|at| at.kind == "dataset")?.id?)?;
+    let data = design.system().dataset(&finding.at.iter().find(|at| at.kind == "dataset")?.id?)?;
     let kind = if finding.rule.id == "QUO-03" { "region" } else { "zone" };
     let text = format!("place the replicas in three {kind}s, so that none holds a majority");
     let edits: Vec<Edit> = everywhere(&data).into_iter().collect();
@@ -214,7 +215,7 @@ fn single_retry_layer(design: &Design<'_>, finding: &Finding) -> Vec<Fix> {
         return Vec::new();
     }
     let found = vec![(finding.rule, finding.at.clone())];
-    let case = Case { world: design.world, figures: design.figures, found };
+    let case = Case { system: design.system(), figures: design.figures, found };
     let (callers, Some(last)) = (retrying(&case), case.call().and_then(|c| c.callee())) else { return Vec::new() };
     let fixes = finding.fixes.iter().filter(|f| !f.edits.is_empty());
     let names = callers.last().into_iter().zip([true]).chain(callers.first().into_iter().zip([false]));
@@ -235,8 +236,8 @@ fn retry_last_call_only(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>)
     let paths: Vec<&[FieldRef]> = risk.findings.iter().filter(|f| f.rule == rule).map(|f| f.at.as_slice()).collect();
     let inner = paths.iter().flat_map(|path| path.split_last().map_or(&[][..], |(_, inner)| inner));
     let inner: Vec<FieldRef> = inner.filter(|at| at.kind == "call").copied().collect();
-    let calls = |id: &str| design.world.calls().any(|c| c.caller().is_some_and(|s| s.id.text() == id));
-    let above = design.world.calls().filter(|c| c.retries() && c.callee().is_some_and(|s| calls(s.id.text())));
+    let calls = |id: &str| design.system().calls().any(|c| c.caller().is_some_and(|s| s.id.text() == id));
+    let above = design.system().calls().filter(|c| c.retries() && c.callee().is_some_and(|s| calls(s.id.text())));
     let above: Vec<FieldRef> = above.map(|c| c.at).collect();
     [inner, above].into_iter().find_map(|calls| {
         let mut edits: Vec<Edit> = Vec::new();
@@ -253,14 +254,14 @@ fn retry_last_call_only(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>)
 }
 
 /// The text of a fix in prose; a text that names fields is replaced by a description of its edits.
-pub fn in_words(world: &System<'_>, text: &str, edits: &[Edit]) -> String {
+pub fn in_words(system: &System<'_>, text: &str, edits: &[Edit]) -> String {
     let names_a_field = text.contains(" = ") || text.contains('_');
     if !names_a_field {
         let words = text.split(' ').map(|word| match word.parse::<Span>() {
             Ok(span) => prose::stated_time(span).to_string(),
             // The first word is the verb, and a word after "the" is a noun of the sentence.
             Err(_)
-                if is_part(world, word.trim_end_matches([',', ':', ';']))
+                if is_part(system, word.trim_end_matches([',', ':', ';']))
                     && !text.starts_with(word)
                     && !text.contains(&format!("the {word}")) =>
             {
@@ -269,29 +270,29 @@ pub fn in_words(world: &System<'_>, text: &str, edits: &[Edit]) -> String {
             }
             Err(_) => markdown(word),
         });
-        return words.collect::<Vec<_>>().join(" ") + &replaced_time(world, edits);
+        return words.collect::<Vec<_>>().join(" ") + &replaced_time(system, edits);
     }
-    let changes: Vec<String> = edits.iter().filter_map(|e| describe_edit(world, e)).take(3).collect();
+    let changes: Vec<String> = edits.iter().filter_map(|e| describe_edit(system, e)).take(3).collect();
     if changes.is_empty() { String::new() } else { prose::list(&changes) }
 }
 
 /// " instead of 24 hours", where a single stated time is replaced.
-fn replaced_time(world: &System<'_>, edits: &[Edit]) -> String {
+fn replaced_time(system: &System<'_>, edits: &[Edit]) -> String {
     let [Edit::Set { path, value: Value::String(new) }] = edits else { return String::new() };
-    let old = world.written().get(path).and_then(|v| v.as_str()?.parse::<Span>().ok());
+    let old = system.written().get(path).and_then(|v| v.as_str()?.parse::<Span>().ok());
     old.filter(|_| new.parse::<Span>().is_ok())
         .map_or_else(String::new, |old| format!(" instead of {}", prose::stated_time(old)))
 }
 
 /// "set the timeout of `a` to 300 ms".
-fn describe_edit(world: &System<'_>, edit: &Edit) -> Option<String> {
+fn describe_edit(system: &System<'_>, edit: &Edit) -> Option<String> {
     let Edit::Set { path, value } = edit else { return None };
     let mut steps = path.split('.');
     let (kind, id) = (steps.next()?, steps.next()?);
     let field = steps.next_back()?.replace('_', " ");
     let whose = match kind {
         "call" => {
-            let call = world.call(id)?;
+            let call = system.call(id)?;
             format!("calls from {} to {}", code(call.caller()?.id), code(call.callee()?.id))
         }
         _ => code(id),
@@ -320,8 +321,8 @@ fn prose_value(text: &str) -> String {
 /// The effect of a fix, with the value before or its limit beside it.
 fn effect(design: &Design<'_>, risk: &Risk<'_>, fix: &Fix) -> Option<String> {
     let brief = design.after(&fix.edits).filter(|_| !fix.edits.is_empty())?;
-    let world = System::new(&brief);
-    let figures = crate::numbers::derive_in(&world);
+    let system = System::new(&brief);
+    let figures = crate::numbers::derive_in(&system);
     let at = risk
         .findings
         .first()
@@ -333,7 +334,7 @@ fn effect(design: &Design<'_>, risk: &Risk<'_>, fix: &Fix) -> Option<String> {
     match &rule[..rule.len().min(3)] {
         "RTY" if rule == "RTY-02" => retry_load_effect(design, risk, &figures),
         "FLV" if rule == "FLV-06" => {
-            let rto = design.world.dataset(&at.id?)?.stated().rto().as_ref()?.value().copied()?;
+            let rto = design.system().dataset(&at.id?)?.stated().rto().as_ref()?.value().copied()?;
             let (longest, rto) = (prose::time(then("D14", "longest", &at)?), prose::stated_time(rto));
             Some(format!("A failover then takes up to {} (RTO: {rto}).", longest.beside(&rto)))
         }
@@ -377,7 +378,7 @@ fn restored_guarantee(property: Property) -> Option<&'static str> {
 /// The highest load that retries can cause after a fix: on the service that fails, and on those in between.
 fn retry_load_effect(design: &Design<'_>, risk: &Risk<'_>, figures: &[Figure]) -> Option<String> {
     let calls = &risk.findings.first()?.at;
-    let callees = calls.iter().filter_map(|at| design.world.call(at.id.as_deref()?)?.callee());
+    let callees = calls.iter().filter_map(|at| design.system().call(at.id.as_deref()?)?.callee());
     let load_on = |s: &ServiceView<'_>| {
         let load = number(figures, "D20", "load", &s.at)?;
         let before = design.number("D20", "load", &s.at)?;

@@ -7,7 +7,7 @@ use super::risks::{budget, window};
 use crate::brief::escape::code;
 use crate::brief::{DataClass, Id, Or};
 use crate::numbers::dependencies;
-use crate::numbers::facts::{CallView, ServiceView, TransactionView};
+use crate::system::facts::{CallView, ServiceView, TransactionView};
 
 /// Each risk with the share of the error budget that it uses.
 pub(super) fn flow_risks(design: &Design<'_>) -> Vec<(RiskText, f64)> {
@@ -17,9 +17,9 @@ pub(super) fn flow_risks(design: &Design<'_>) -> Vec<(RiskText, f64)> {
 /// The external service whose failures use the most error budget, if that is at least 10%.
 fn provider(design: &Design<'_>) -> Option<(RiskText, f64)> {
     let (slo, budget) = (design.objective()?, prose::time(budget(design)?));
-    let workload = design.world.workload(slo.stated().workload().as_ref()?)?;
+    let workload = design.system().workload(slo.stated().workload().as_ref()?)?;
     let allowed = 1.0 - slo.objective().value?.get();
-    let needs = dependencies(design.world, &workload)?.services.into_iter().filter(|n| n.service.is_external());
+    let needs = dependencies(design.system(), &workload)?.services.into_iter().filter(|n| n.service.is_external());
     let costs = needs.filter_map(|n| {
         let promised = *n.service.stated().availability();
         promised.map(|up| (n.share * (1.0 - up.get()) / allowed, up, n.service.id))
@@ -46,7 +46,7 @@ fn failover(design: &Design<'_>) -> Option<(RiskText, f64)> {
     let d = design.data.as_ref().filter(|d| d.replication().scheme().stated())?;
     let figure = design.figure("D14", "longest", &d.at)?;
     let (longest, budget) = (figure.amount.number().filter(|ms| *ms >= NOTICED_MS)?, budget(design)?);
-    let users = design.world.services().filter(|s| s.stated().datasets().iter().flatten().any(|of| of.id == *d.id));
+    let users = design.system().services().filter(|s| s.stated().datasets().iter().flatten().any(|of| of.id == *d.id));
     let users: Vec<&str> = users.map(|s| s.id.text()).collect();
     let of = if users.is_empty() { String::new() } else { format!(" of {}", prose::names(&users, 3)) };
     let assumed = if figure.trace.assumed().next().is_some() { " (with default timings)" } else { "" };
@@ -67,10 +67,10 @@ fn failover(design: &Design<'_>) -> Option<(RiskText, f64)> {
 
 /// The consumer with the most messages, whose outage no request shows.
 fn backlog(design: &Design<'_>) -> Option<(RiskText, f64)> {
-    let rated = design.world.workloads().all(|x| x.stated().rate_peak().is_some());
-    let queued = design.world.calls().filter(|c| !c.is_awaited());
+    let rated = design.system().workloads().all(|x| x.stated().rate_peak().is_some());
+    let queued = design.system().calls().filter(|c| !c.is_awaited());
     let queued =
-        queued.filter_map(|c| Some((c.load()?, design.world.queue(c.stated().queue().as_ref()?)?, c.callee()?)));
+        queued.filter_map(|c| Some((c.load()?, design.system().queue(c.stated().queue().as_ref()?)?, c.callee()?)));
     let (load, queue, consumer) = queued.max_by(|a, b| a.0.total_cmp(&b.0).then(b.2.id.cmp(a.2.id)))?;
     let (rate, hour) = (prose::rate(load, "messages"), prose::plain_rate(load * 3_600.0));
     let grows = if rated {
@@ -95,24 +95,24 @@ fn backlog(design: &Design<'_>) -> Option<(RiskText, f64)> {
 
 /// The provider that a service waits for beside a write of money or stock, if the brief has no transaction for both.
 pub(crate) fn uncoordinated_provider<'a>(service: &ServiceView<'a>) -> Option<(CallView<'a>, Id)> {
-    let world = service.world;
-    let mut stores = service.stated().datasets().iter().flatten().filter_map(|d| world.dataset(d));
+    let system = service.system();
+    let mut stores = service.stated().datasets().iter().flatten().filter_map(|d| system.dataset(d));
     let store = stores.find(|d| matches!(d.stated().class(), Some(DataClass::Money | DataClass::Inventory)))?;
     let uncoordinated = |provider: &ServiceView<'_>| {
         let covers = |t: TransactionView<'_>| {
             t.stated().participants().as_ref().is_none_or(|parts| parts.iter().any(|part| part.id == *provider.id))
         };
-        provider.is_external() && !world.transactions().any(covers)
+        provider.is_external() && !system.transactions().any(covers)
     };
     let call =
-        world.calls_from(service.id).find(|c| c.is_awaited() && c.callee().is_some_and(|to| uncoordinated(&to)))?;
+        system.calls_from(service.id).find(|c| c.is_awaited() && c.callee().is_some_and(|to| uncoordinated(&to)))?;
     Some((call, *store.id))
 }
 
 /// The open question of a request that has its effect at a provider and then fails to store it.
 pub(super) fn effect_without_record(design: &Design<'_>) -> Option<RiskText> {
     let (call, store) =
-        design.world.services().filter_map(|s| uncoordinated_provider(&s)).min_by_key(|(call, _)| *call.id)?;
+        design.system().services().filter_map(|s| uncoordinated_provider(&s)).min_by_key(|(call, _)| *call.id)?;
     let (from, to, store) = (code(call.caller()?.id), code(call.callee()?.id), code(&store));
     let keyed = call.stated().idempotency().as_ref().is_some_and(|i| i.mode.is_some());
     let again = if keyed {

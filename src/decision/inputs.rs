@@ -7,8 +7,8 @@ use super::headlines::of_rule;
 use super::prose::{self, Number, Stated};
 use crate::brief::escape::{code, markdown};
 use crate::brief::{Confidence, Edit, FailureMode, NoteSource, Value};
-use crate::numbers::{FieldRef, System};
 use crate::rules::{FindingSummary, Severity};
+use crate::system::{FieldRef, System};
 
 /// The most inputs that the opening page names.
 const SHOWN: usize = 3;
@@ -16,8 +16,8 @@ const SHOWN: usize = 3;
 const STEPS: usize = 11;
 
 /// The most variants to calculate; fewer for a large brief, because each is a full check.
-fn variant_limit(world: &System<'_>) -> usize {
-    (12_000 / (world.stated().call().len() + world.stated().service().len() + 30)).min(400)
+fn variant_limit(system: &System<'_>) -> usize {
+    (12_000 / (system.stated().call().len() + system.stated().service().len() + 30)).min(400)
 }
 
 /// How a value is scaled and written.
@@ -143,13 +143,13 @@ impl TurningPoint {
 /// The uncertain inputs, each with its plausible range; those that can change the verdict first. `fix` is applied
 /// before.
 pub fn inputs(design: &Design<'_>, fix: &[Edit]) -> Vec<Input> {
-    let world = design.world;
+    let system = design.system();
     // A stated utilisation would hide a change of the capacity.
-    let measured = world.services().filter(|s| s.stated().capacity().is_some() && s.stated().util_peak().is_some());
+    let measured = system.services().filter(|s| s.stated().capacity().is_some() && s.stated().util_peak().is_some());
     let mut basis: Vec<Edit> = fix.to_vec();
     basis.extend(measured.map(|s| Edit::unset(s.at.field("util_peak").to_string())));
     let Some(stated) = verdict(design, &basis) else { return Vec::new() };
-    let mut left = variant_limit(world);
+    let mut left = variant_limit(system);
     let mut found: Vec<Input> = Vec::new();
     for fact in uncertain_values(design) {
         if left < STEPS + 3 {
@@ -195,9 +195,9 @@ pub fn inputs(design: &Design<'_>, fix: &[Edit]) -> Vec<Input> {
 
 fn zone_down(design: &Design<'_>, fact: &UncertainValue) -> Option<Number> {
     let [name] = fact.names.as_slice() else { return None };
-    let service = design.world.service(name).filter(|_| fact.what == "capacity")?;
+    let service = design.system().service(name).filter(|_| fact.what == "capacity")?;
     let needed = service.load_peak()? * design.number("D19", "factor", &service.at)?;
-    design.world.tolerates(FailureMode::ZoneLoss, &service.at).then(|| fact.unit.number(needed, 0.0))
+    design.system().tolerates(FailureMode::ZoneLoss, &service.at).then(|| fact.unit.number(needed, 0.0))
 }
 
 /// The findings that decide the verdict: serious findings in stated and in default values.
@@ -213,8 +213,8 @@ fn decides(k: &FindingSummary) -> bool {
 
 fn verdict(design: &Design<'_>, edits: &[Edit]) -> Option<Verdict> {
     let brief = design.after(edits)?;
-    let world = System::new(&brief);
-    Some(Tried::of(&world, design.today).keys.open.into_iter().filter(decides).collect())
+    let system = System::new(&brief);
+    Some(Tried::of(&system, design.today).keys.open.into_iter().filter(decides).collect())
 }
 
 /// The finding that a changed input causes or resolves.
@@ -237,17 +237,17 @@ fn verdict_change(
     let mut edits = basis.to_vec();
     edits.extend(input.paths.iter().map(|path| Edit::set(path, value.clone())));
     let brief = design.after(&edits)?;
-    let world = System::new(&brief);
-    let tried = Tried::of(&world, design.today);
+    let system = System::new(&brief);
+    let tried = Tried::of(&system, design.today);
     let same = |a: &FindingSummary, b: &FindingSummary| a.rule == b.rule && a.at == b.at;
     let new = tried.keys.open.iter().find(|k| decides(k) && !before.iter().any(|b| same(b, k)));
     let gone = before.iter().find(|b| !tried.keys.open.iter().any(|k| same(b, k)));
     let (key, appears) = new.map(|k| (k, true)).or_else(|| gone.map(|k| (k, false)))?;
-    let words = |world: &System<'_>, figures: &[crate::numbers::Figure]| {
-        let case = Case { world, figures, found: vec![(key.rule, key.at.to_vec())] };
+    let words = |system: &System<'_>, figures: &[crate::numbers::Figure]| {
+        let case = Case { system, figures, found: vec![(key.rule, key.at.to_vec())] };
         of_rule(key.rule.id).and_then(|h| (h.text)(&case)).map(|w| w.headline)
     };
-    let headline = if appears { words(&world, &tried.figures) } else { words(design.world, design.figures) };
+    let headline = if appears { words(&system, &tried.figures) } else { words(design.system(), design.figures) };
     Some(VerdictChange { headline: headline.unwrap_or_else(|| key.rule.title.to_owned()), appears })
 }
 
@@ -282,10 +282,10 @@ fn turning_point(
 
 /// The team that can confirm a value; for an external service, the owner of the brief.
 fn owner(design: &Design<'_>, path: &str) -> Option<String> {
-    let head = design.world.stated().brief().as_ref().and_then(|h| h.owner.as_deref());
+    let head = design.system().stated().brief().as_ref().and_then(|h| h.owner.as_deref());
     let mut steps = path.split('.');
     let service =
-        if steps.next() == Some("service") { steps.next().and_then(|id| design.world.service(id)) } else { None };
+        if steps.next() == Some("service") { steps.next().and_then(|id| design.system().service(id)) } else { None };
     let own = service.filter(|s| !is_external(s)).and_then(|s| s.stated().owner().as_deref());
     own.or(head).map(markdown)
 }
@@ -295,7 +295,7 @@ fn certainty(design: &Design<'_>, at: &FieldRef, stated: bool) -> (f64, Source) 
     if !stated {
         return (5.0, ("is a default", "are defaults"));
     }
-    let notes = design.world.stated().notes();
+    let notes = design.system().stated().notes();
     let Some(note) = notes.get(&at.to_string()) else {
         return (3.0, ("has no stated source", "have no stated source"));
     };
@@ -319,7 +319,7 @@ fn certainty(design: &Design<'_>, at: &FieldRef, stated: bool) -> (f64, Source) 
 
 /// The most important fields come first, because the limit on variants may cut the list short.
 fn uncertain_values(design: &Design<'_>) -> Vec<UncertainValue> {
-    let world = design.world;
+    let system = design.system();
     let mut inputs: Vec<UncertainValue> = Vec::new();
     let mut add = |what: &'static str,
                    name: Option<&'static str>,
@@ -349,7 +349,7 @@ fn uncertain_values(design: &Design<'_>) -> Vec<UncertainValue> {
             stated,
         });
     };
-    for w in world.workloads() {
+    for w in system.workloads() {
         let peak = w.rate_peak();
         if let Some(rate) = peak.value.filter(|r| r.get() > 0.0) {
             add(
@@ -363,13 +363,13 @@ fn uncertain_values(design: &Design<'_>) -> Vec<UncertainValue> {
             );
         }
     }
-    for s in world.services() {
+    for s in system.services() {
         if let Some(rate) = s.stated().capacity().filter(|r| r.get() > 0.0) {
             let at = s.at.field("capacity");
             add("capacity", Some(s.id.text()), at, Unit::Rate, rate.get(), prose::stated_rate(rate, "requests"), true);
         }
     }
-    for s in world.services() {
+    for s in system.services() {
         let up = s.availability();
         if let Some(share) = up.value.filter(|_| !up.absent() || !is_external(&s)) {
             add(
@@ -383,12 +383,12 @@ fn uncertain_values(design: &Design<'_>) -> Vec<UncertainValue> {
             );
         }
     }
-    let clock = world.clock();
+    let clock = system.clock();
     let skew = clock.skew_bound();
     if let Some(ms) = skew.value {
         add("maximum clock skew", None, skew.at, Unit::Time, ms.get(), prose::stated_time(ms), skew.stated());
     }
-    for f in world.failures() {
+    for f in system.failures() {
         let lasts = f.duration_p50();
         if let (Some(ms), true) = (lasts.value, lasts.stated()) {
             let shown = prose::stated_time(ms);

@@ -6,7 +6,9 @@ use indexmap::IndexSet;
 use super::design::Design;
 use super::prose;
 use crate::brief::escape::code;
-use crate::numbers::{Provenance, ServiceView, dependencies};
+use crate::numbers::dependencies;
+use crate::system::Provenance;
+use crate::system::facts::ServiceView;
 
 /// Missing answers that are given together.
 struct Group {
@@ -106,7 +108,7 @@ pub struct Wanted {
 
 /// Services without a stated availability, except those that no request waits for.
 fn without_availability(d: &Design<'_>) -> Vec<&'static str> {
-    let needs: Option<Vec<_>> = d.world.workloads().map(|x| dependencies(d.world, &x)).collect();
+    let needs: Option<Vec<_>> = d.system().workloads().map(|x| dependencies(d.system(), &x)).collect();
     let awaited: Option<HashSet<_>> = needs
         .filter(|all| !all.is_empty())
         .map(|all| all.iter().flat_map(|of| &of.services).map(|need| need.service.id.address()).collect());
@@ -114,7 +116,7 @@ fn without_availability(d: &Design<'_>) -> Vec<&'static str> {
         awaited.as_ref().is_none_or(|all| all.contains(&s.id.address()))
             || d.missing.contains(&s.at.field("availability").to_string())
     };
-    d.world.services().filter(|s| s.availability().absent() && counts(s)).map(|s| s.id.text()).collect()
+    d.system().services().filter(|s| s.availability().absent() && counts(s)).map(|s| s.id.text()).collect()
 }
 
 /// Paths of availabilities that are not stated. They are not required, but an objective needs them.
@@ -194,7 +196,7 @@ fn together(_: &Design<'_>) -> Option<String> {
 }
 
 fn timeouts(d: &Design<'_>) -> String {
-    let open: Vec<_> = d.world.calls().filter(|c| c.is_awaited() && c.timeout().absent()).collect();
+    let open: Vec<_> = d.system().calls().filter(|c| c.is_awaited() && c.timeout().absent()).collect();
     match open.as_slice() {
         [c] => match (c.caller(), c.callee()) {
             (Some(from), Some(to)) => format!("Timeout of the call from {} to {}", code(from.id), code(to.id)),
@@ -300,7 +302,7 @@ fn consistency(d: &Design<'_>) -> String {
         let name = d.data.as_ref().map_or(String::new(), |d| format!(" of {}", code(d.id)));
         return format!("Behaviour{name} during a network partition");
     }
-    let all = d.data.iter().flat_map(crate::numbers::facts::DatasetView::operations);
+    let all = d.data.iter().flat_map(crate::system::facts::DatasetView::operations);
     let names: Vec<&str> = all.filter(|o| !o.claimed().stated()).map(|o| o.id.text()).collect();
     if names.is_empty() {
         "Consistency of the operations".to_owned()

@@ -12,9 +12,9 @@ use super::risks::Risk;
 use super::variants::{Side, Variant, label, replaced, variants};
 use crate::brief::escape::{code, markdown};
 use crate::brief::{CapStance, DesignOption, Edit, OptionVerdict, PromoteRule, Scheme};
-use crate::numbers::System;
-use crate::numbers::facts::DatasetView;
 use crate::rules::{FindingSummaries, Touches};
+use crate::system::System;
+use crate::system::facts::DatasetView;
 
 /// The most columns between the name and the assessment.
 const COLUMNS: usize = 3;
@@ -91,7 +91,7 @@ impl Options {
     pub fn table(&self, design: &Design<'_>) -> Option<String> {
         let table = (self.shown.len() > 1).then(|| self.printed()).flatten();
         let also: Vec<String> =
-            design.world.stated().option().iter().filter(|o| o.set.is_none()).filter_map(also_considered).collect();
+            design.system().stated().option().iter().filter(|o| o.set.is_none()).filter_map(also_considered).collect();
         let parts: Vec<String> = table.into_iter().chain((!also.is_empty()).then(|| also.join(" "))).collect();
         (!parts.is_empty()).then(|| parts.join("\n\n"))
     }
@@ -141,7 +141,7 @@ pub fn options(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Ris
 fn compared(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Option<Options> {
     let data = design.data.as_ref()?;
     let about = lead.filter(|l| {
-        let named = |at: &crate::numbers::FieldRef| at.kind == "dataset" && at.id.as_ref() == Some(data.id);
+        let named = |at: &crate::system::FieldRef| at.kind == "dataset" && at.id.as_ref() == Some(data.id);
         let claims = l.claims.iter().any(|c| named(&c.claim.at));
         claims || l.findings.first().is_some_and(|f| f.at.first().is_some_and(named) && !f.rule.reports_missing())
     });
@@ -157,7 +157,7 @@ fn compared(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Risk<'
     let tried: Vec<(&Variant, Row)> =
         all.iter().filter_map(|v| Some((v, compare.variant(data, Some(v), &v.edits, &v.task)?))).collect();
     if let Some(fix) = recommended {
-        let condition = match replaced(design.world, &fix.edits) {
+        let condition = match replaced(design.system(), &fix.edits) {
             Some(product) => format!(", but replaces {product}"),
             None if fix.touches == Touches::Fact => ", if the application supports it".to_owned(),
             None => String::new(),
@@ -168,7 +168,7 @@ fn compared(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Risk<'
             rows.push(row);
         }
     }
-    for option in design.world.stated().option().iter() {
+    for option in design.system().stated().option().iter() {
         rows.extend(compare.of_brief(option));
     }
     for side in [Side::Stronger, Side::Weaker] {
@@ -200,8 +200,8 @@ impl Compare<'_> {
     /// The row of a changed design, assessed against the present one.
     fn variant(&self, data: &DatasetView<'_>, v: Option<&Variant>, edits: &[Edit], task: &str) -> Option<Row> {
         let brief = self.design.after(edits)?;
-        let world = System::new(&brief);
-        let changed = world.dataset(data.id)?;
+        let system = System::new(&brief);
+        let changed = system.dataset(data.id)?;
         let consensus = |d: &DatasetView<'_>| d.replication().scheme().value.is_some_and(Scheme::is_consensus);
         let name = if consensus(&changed) && !consensus(data) {
             format!("Consensus with {} replicas", count(changed.replication().n().value?))
@@ -237,9 +237,9 @@ impl Compare<'_> {
     /// Numbers of the brief after some edits. `own` is the present dataset, against which a variant is assessed.
     fn row(&self, name: String, edits: &[Edit], own: Option<&DatasetView<'_>>) -> Option<Row> {
         let brief = self.design.after(edits)?;
-        let world = System::new(&brief);
-        let tried = Tried::of(&world, self.design.today);
-        let data = world.dataset(self.design.data.as_ref()?.id)?;
+        let system = System::new(&brief);
+        let tried = Tried::of(&system, self.design.today);
+        let data = system.dataset(self.design.data.as_ref()?.id)?;
         let cells: Vec<Option<Cell>> = ALL.iter().map(|c| self.cell(*c, &data, &tried, edits)).collect();
         let replicas = data.replication().n().value.unwrap_or(1);
         let mut new: Vec<&str> = tried.new_findings(self.before).map(|k| k.rule.id).collect();
@@ -247,7 +247,7 @@ impl Compare<'_> {
         let mut row =
             Row { name, cells, replicas, assessment: String::new(), edits: edits.to_vec(), new, stated: false };
         if let Some(own) = own {
-            row.assessment = self.assessment(&world, &tried, &row, own);
+            row.assessment = self.assessment(&system, &tried, &row, own);
         }
         Some(row)
     }
@@ -305,8 +305,8 @@ impl Compare<'_> {
     }
 
     /// The advantage of a variant and its cost.
-    fn assessment(&self, world: &System<'_>, tried: &Tried, row: &Row, own: &DatasetView<'_>) -> String {
-        let broken = violated(world, tried, self.before, &row.edits);
+    fn assessment(&self, system: &System<'_>, tried: &Tried, row: &Row, own: &DatasetView<'_>) -> String {
+        let broken = violated(system, tried, self.before, &row.edits);
         let error = tried.keys.errors_since(self.before).next();
         if let Some(first) = broken.iter().find(|r| *r == NO_LOSS).or(broken.first()) {
             return format!("{}: {first}", if error.is_some() { "rejected" } else { "insufficient" });
@@ -334,10 +334,10 @@ impl Compare<'_> {
         }
         if gain.is_some() {
             let scheme = |d: &DatasetView<'_>| d.replication().scheme().value;
-            let migrates = world
+            let migrates = system
                 .dataset(own.id)
                 .is_some_and(|d| scheme(&d).map(Scheme::is_consensus) != scheme(own).map(Scheme::is_consensus));
-            loss = match (replaced(own.world, &row.edits), loss) {
+            loss = match (replaced(own.system(), &row.edits), loss) {
                 (Some(product), Some(loss)) => Some(format!("replaces {product}, and {loss}")),
                 (Some(product), None) => Some(format!("replaces {product}")),
                 (None, None) if migrates => Some("needs another kind of database".to_owned()),

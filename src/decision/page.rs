@@ -10,8 +10,8 @@ use super::status::{preconditions, status};
 use super::{inputs, missing, system_summary};
 use crate::brief::escape::{code, markdown};
 use crate::brief::{CapStance, Scheme};
-use crate::numbers::System;
 use crate::rules::Touches;
+use crate::system::System;
 
 /// The most risks that the opening page names.
 const RISKS: usize = 3;
@@ -28,7 +28,7 @@ pub fn opening(argument: &Argument<'_>, source: &str, record: &str) -> String {
     parts.extend(people(design));
     parts.extend(lead.and_then(counterexample));
     parts.extend(decision(argument));
-    if !draft || design.world.calls().next().is_some() {
+    if !draft || design.system().calls().next().is_some() {
         parts.push(format!("**What we build.** {}", system_summary::paragraph(design)));
     }
     if draft {
@@ -58,7 +58,7 @@ pub fn opening(argument: &Argument<'_>, source: &str, record: &str) -> String {
 }
 
 fn title(design: &Design<'_>, draft: bool) -> String {
-    let title = design.world.stated().brief().as_ref().and_then(|b| b.title.as_deref()).unwrap_or("Untitled");
+    let title = design.system().stated().brief().as_ref().and_then(|b| b.title.as_deref()).unwrap_or("Untitled");
     let replicas = design.data.as_ref().filter(|_| !draft && title.chars().count() <= 24).and_then(|d| {
         let r = d.replication();
         let (scheme, n, w) = (r.scheme().value?, r.n().value.filter(|n| *n > 1)?, r.w().value?);
@@ -82,7 +82,7 @@ fn open_answers(design: &Design<'_>, source: &str, most: usize) -> Option<String
 }
 
 fn people(design: &Design<'_>) -> Option<String> {
-    let head = design.world.stated().brief().as_ref()?;
+    let head = design.system().stated().brief().as_ref()?;
     let owner = head.owner.as_deref().map(markdown);
     let reviewers: Vec<String> = head.reviewers.iter().flatten().map(|r| markdown(r)).collect();
     if owner.is_none() && reviewers.is_empty() {
@@ -130,7 +130,7 @@ fn decision(argument: &Argument<'_>) -> Option<String> {
         if !argument.is_complete {
             return None;
         }
-        let first = design.world.phases().min_by_key(|p| p.order().value);
+        let first = design.system().phases().min_by_key(|p| p.order().value);
         let first = first.and_then(|p| {
             let (share, bake) = (p.share().value?, p.stated().bake().as_ref().copied()?);
             Some(format!(
@@ -149,7 +149,7 @@ fn decision(argument: &Argument<'_>) -> Option<String> {
         if !fix.effect.is_empty() {
             text += &format!(" {}", fix.effect);
         }
-        if let Some(product) = super::variants::replaced(design.world, &fix.edits) {
+        if let Some(product) = super::variants::replaced(design.system(), &fix.edits) {
             text += &format!(" {product} does not do this in its usual setup.");
         }
     }
@@ -206,7 +206,7 @@ fn main_risks(left: &[&Risk<'_>], argument: &Argument<'_>, source: &str) -> Opti
 /// The action items with their owners.
 fn actions(argument: &Argument<'_>, next: Option<&Risk<'_>>, confirm: Vec<(Option<String>, String)>) -> Option<String> {
     let (design, lead, fixes) = (argument.design, argument.lead(), &argument.fixes);
-    let head = design.world.stated().brief().as_ref();
+    let head = design.system().stated().brief().as_ref();
     let owner = head.and_then(|h| h.owner.as_deref()).map(markdown);
     let reviewers: Vec<String> = head.iter().flat_map(|h| h.reviewers.iter().flatten()).map(|r| markdown(r)).collect();
     let mut items: Vec<(Option<String>, String)> = Vec::new();
@@ -228,7 +228,7 @@ fn actions(argument: &Argument<'_>, next: Option<&Risk<'_>>, confirm: Vec<(Optio
     }
     let nobody = owner.is_none() && reviewers.is_empty();
     if nobody {
-        let goal = if design.world.stated().goal().is_empty() {
+        let goal = if design.system().stated().goal().is_empty() {
             "an owner, reviewers and a goal"
         } else {
             "an owner and reviewers"

@@ -4,10 +4,10 @@ use super::argument::Argument;
 use super::prose::capital;
 use super::risks::Risk;
 use crate::brief::escape::code;
-use crate::numbers::System;
 use crate::rules::{Finding, Touches};
 use crate::simulation::bars::{bars, bracket, means, peak};
 use crate::simulation::{Collapse, Kind, Timeline};
+use crate::system::System;
 
 /// The rules that report an overload which sustains itself.
 const RULES: [&str; 4] = ["RTY-02", "RTY-04", "RTY-05", "OVL-05"];
@@ -62,8 +62,8 @@ pub(super) fn add_to(
     source: &str,
 ) -> Option<String> {
     let design = argument.design;
-    let collapse = Collapse::find(design.world)?;
-    let is_same = |risk: &Risk<'_>| risk.findings.iter().any(|f| reports(design.world, f, &collapse));
+    let collapse = Collapse::find(design.system())?;
+    let is_same = |risk: &Risk<'_>| risk.findings.iter().any(|f| reports(design.system(), f, &collapse));
     let fix = argument.fixes.first().filter(|fix| !fix.edits.is_empty() && fix.touches != Touches::Promise);
     let fix = fix.filter(|_| argument.lead().is_some_and(is_same));
     let changed = fix.and_then(|fix| collapse.with_change(&System::new(&design.after(&fix.edits)?)));

@@ -11,8 +11,8 @@ use crate::brief::escape::{code, markdown};
 use crate::brief::{FailureMode, Rate, RiskKind, Span};
 use crate::model_check::claims::Checked;
 use crate::model_check::models::Property;
-use crate::numbers::{FieldRef, System};
 use crate::rules::{CONTRADICTED, Finding, Grade, Listed, Rule, Severity, UNSTATED, rank};
+use crate::system::{FieldRef, System};
 
 /// Why something is a risk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -143,7 +143,7 @@ pub(super) fn lead<'r, 'a>(risks: &'r [Risk<'a>], complete: bool) -> Option<&'r 
 
 /// The most harmful waived finding, if it would otherwise lead the page.
 fn waived<'a>(design: &'a Design<'a>, first: Option<&Risk<'_>>) -> Option<Risk<'a>> {
-    let of = |(finding, row): &'a (Finding, usize)| (finding, design.world.stated().waiver().get(*row));
+    let of = |(finding, row): &'a (Finding, usize)| (finding, design.system().stated().waiver().get(*row));
     let all = design.report.waived.iter().map(of).filter(|(f, _)| is_serious(f) && !f.rule.reports_missing());
     let (finding, waiver) = all.min_by_key(|(f, _)| f.rule.harm())?;
     let harm = finding.rule.harm();
@@ -277,16 +277,16 @@ fn risk<'a>(design: &'a Design<'a>, group: Group<'a>) -> Risk<'a> {
     };
     let mut found: Vec<(&'static Rule, Vec<FieldRef>)> = findings.iter().map(|f| (f.rule, f.at.clone())).collect();
     found.extend(claims.iter().map(|c| (&CONTRADICTED, vec![c.claim.at])));
-    let case = Case { world: design.world, figures: design.figures, found };
+    let case = Case { system: design.system(), figures: design.figures, found };
     let headline = match (findings.first(), claims.first()) {
         (_, Some(claim)) => of_claim(claim.claim.property),
         (Some(finding), None) => of_rule(finding.rule.id),
         (None, None) => None,
     };
     let mut words =
-        headline.and_then(|h| (h.text)(&case)).unwrap_or_else(|| fallback_text(design.world, &findings, &claims));
+        headline.and_then(|h| (h.text)(&case)).unwrap_or_else(|| fallback_text(design.system(), &findings, &claims));
     if let Some(first) = findings.first().filter(|_| words.consequence.is_empty()) {
-        words.consequence = format!("{}.", message(design.world, first));
+        words.consequence = format!("{}.", message(design.system(), first));
     }
     if let Some(condition) = findings.first().filter(|_| kind == Kind::Default).and_then(|f| f.holds_if()) {
         words.consequence += &format!(" This holds only if {}.", markdown(&condition));
@@ -304,8 +304,8 @@ fn risk<'a>(design: &'a Design<'a>, group: Group<'a>) -> Risk<'a> {
 }
 
 /// The message of a finding as a sentence. Names are code, and numbers are written as elsewhere in the document.
-fn message(world: &System<'_>, f: &Finding) -> String {
-    let named = |text: &str| is_part(world, text) || f.at.iter().any(|at| at.id.is_some_and(|id| id.text() == text));
+fn message(system: &System<'_>, f: &Finding) -> String {
+    let named = |text: &str| is_part(system, text) || f.at.iter().any(|at| at.id.is_some_and(|id| id.text() == text));
     let word = |word: &str| {
         let bare = word.trim_end_matches([',', ';', ':', '.']);
         let end = &word[bare.len()..];
@@ -333,7 +333,7 @@ pub fn by_pause(c: &Checked) -> bool {
 }
 
 /// Uses the title and the message of the rule for findings without a headline.
-fn fallback_text(world: &System<'_>, findings: &[&Finding], claims: &[&Checked]) -> RiskText {
+fn fallback_text(system: &System<'_>, findings: &[&Finding], claims: &[&Checked]) -> RiskText {
     let more = findings.len().saturating_sub(1) as u64;
     let more = match more {
         0 => String::new(),
@@ -343,7 +343,7 @@ fn fallback_text(world: &System<'_>, findings: &[&Finding], claims: &[&Checked])
     match (findings.first(), claims.first()) {
         (Some(f), _) => RiskText {
             headline: f.rule.title.to_owned(),
-            consequence: format!("{}.{more}", message(world, f)),
+            consequence: format!("{}.{more}", message(system, f)),
             requirement: String::new(),
             question: String::new(),
             task: format!("how to resolve the finding \"{}\"", f.rule.title),
@@ -377,7 +377,7 @@ pub(super) fn window(design: &Design<'_>) -> String {
 }
 
 fn registered<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
-    let all = design.world.stated().risk().values();
+    let all = design.system().stated().risk().values();
     let told = all.filter_map(|r| {
         let part = |name: &str, text: &Option<String>| {
             text.as_deref().map(|t| format!("{name}: {}.", markdown(t.trim_end_matches('.'))))
@@ -404,11 +404,11 @@ fn blank_risk<'a>(kind: Kind) -> Risk<'a> {
 
 /// Risks from zones with a shared dependency.
 fn shared_places<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
-    let rows = design.world.stated().topology().as_ref().and_then(|t| t.shared_fate.as_ref());
+    let rows = design.system().stated().topology().as_ref().and_then(|t| t.shared_fate.as_ref());
     let told = rows.into_iter().flatten().filter_map(|row| {
         let (zones, cause) = (row.zones.as_ref()?, row.cause.as_deref()?);
-        let zones = design.world.zones_of(zones);
-        let outage = design.world.failures().find(|f| *f.stated().mode() == Some(FailureMode::ZoneLoss));
+        let zones = design.system().zones_of(zones);
+        let outage = design.system().failures().find(|f| *f.stated().mode() == Some(FailureMode::ZoneLoss));
         let lasts = outage.and_then(|f| f.duration_p50().value);
         let budget = budget(design);
         let mut text = format!("They depend on the same {}.", markdown(cause));
@@ -445,7 +445,7 @@ pub fn uncovered(design: &Design<'_>) -> Vec<Place> {
     let Some(d) = &design.data else { return Vec::new() };
     let open = |p: &Place| {
         let mode = if p.kind == "region" { FailureMode::RegionLoss } else { FailureMode::ZoneLoss };
-        design.world.failures().all(|f| *f.stated().mode() != Some(mode))
+        design.system().failures().all(|f| *f.stated().mode() != Some(mode))
     };
     let mut places: Vec<Place> = decisive_places(d).into_iter().filter(open).collect();
     // The loss of a region includes that of its zones.
@@ -477,7 +477,7 @@ fn lost_places<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
 /// The phase that uses the most error budget if the change causes an outage.
 fn phase<'a>(design: &'a Design<'a>) -> Option<Risk<'a>> {
     let (slo, budget) = (design.objective()?, prose::time(budget(design)?));
-    let all = design.world.phases().filter_map(|p| {
+    let all = design.system().phases().filter_map(|p| {
         let back = p.stated().rollback().as_ref()?.time?;
         Some((of_phase(&p, &slo)?, back, p.id))
     });

@@ -1,7 +1,7 @@
 //! The error budget that a failed phase of a rollout uses.
 
 use crate::formulas::slo::{detection_ms, outage_spend};
-use crate::numbers::facts::{PhaseView, SloView};
+use crate::system::facts::{PhaseView, SloView};
 
 /// The first alert of the standard set: 14.4 times the budget over an hour.
 const FIRST_ALERT: (f64, f64) = (14.4, 3_600_000.0);

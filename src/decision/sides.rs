@@ -2,8 +2,8 @@
 //! allow it.
 
 use crate::brief::{Consistency, Guarantee, UnderPartition};
-use crate::numbers::Provenance;
-use crate::numbers::facts::{DatasetView, OperationView};
+use crate::system::Provenance;
+use crate::system::facts::{DatasetView, OperationView};
 
 /// The stated behaviour of an operation on the minority side, limited by its quorum.
 pub fn in_partition(o: &OperationView<'_>) -> Option<UnderPartition> {

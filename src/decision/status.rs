@@ -6,31 +6,31 @@ use super::prose::{self, capital, counted, lower_first};
 use super::risks::{Kind, Risk};
 use crate::brief::escape::markdown;
 use crate::brief::{DataClass, InvariantGuard, Sli};
-use crate::numbers::System;
 use crate::numbers::achievable::{Verdict, achievable};
 use crate::rules::{Counts, FindingSummaries, FindingSummary, Severity, UNSTATED};
+use crate::system::System;
 use crate::text::agree;
 
 /// "22 of 48 required answers are missing".
 pub(super) fn missing_answers(design: &Design<'_>) -> Option<String> {
     let missing = design.missing.len();
-    let all = || crate::rules::required::required_for(design.world, &awaited(design.report)).len();
+    let all = || crate::rules::required::required_for(design.system(), &awaited(design.report)).len();
     (missing > 0).then(|| format!("{missing} of {} required answers {} missing", all(), agree(missing, "is", "are")))
 }
 
 /// The conditions of a review that no finding reports, each as the task that meets it.
 pub(super) fn preconditions(design: &Design<'_>) -> Vec<String> {
-    let world = design.world;
+    let system = design.system();
     let mut tasks = Vec::new();
-    for d in world.datasets().filter(|d| *d.stated().class() == Some(DataClass::Money)) {
+    for d in system.datasets().filter(|d| *d.stated().class() == Some(DataClass::Money)) {
         let all = d.stated().invariants().iter().flatten();
         let unenforced = all.filter(|i| i.guard.is_none_or(|guard| guard == InvariantGuard::None));
         for text in unenforced.filter_map(|i| i.text.as_deref()) {
             tasks.push(format!("enforce the invariant {}", prose::quoted(text)));
         }
     }
-    let judged = achievable(world, design.figures);
-    let stated: Vec<_> = world.slos().zip(&judged).filter(|(slo, _)| slo.stated().objective().is_some()).collect();
+    let judged = achievable(system, design.figures);
+    let stated: Vec<_> = system.slos().zip(&judged).filter(|(slo, _)| slo.stated().objective().is_some()).collect();
     if stated.is_empty() {
         tasks.push("state an objective".to_owned());
     }
@@ -41,7 +41,7 @@ pub(super) fn preconditions(design: &Design<'_>) -> Vec<String> {
             tasks.push(format!("state the numbers that the {} objective depends on", sli.word()));
         }
     }
-    if world.stated().change().is_empty() {
+    if system.stated().change().is_empty() {
         tasks.push("write the change list".to_owned());
     }
     tasks.dedup();
@@ -56,7 +56,7 @@ pub(super) fn is_complete(design: &Design<'_>, findings: &FindingSummaries) -> b
 /// The status paragraph.
 pub(super) fn status(argument: &Argument<'_>) -> String {
     let design = argument.design;
-    let approval = design.world.stated().brief().as_ref().and_then(|b| b.approval.as_ref());
+    let approval = design.system().stated().brief().as_ref().and_then(|b| b.approval.as_ref());
     let approved = approval.and_then(|a| Some((markdown(a.by.as_deref()?), a.on?)));
     if let Some(lead) = argument.lead().filter(|lead| lead.blocks()) {
         let approved = approved.map_or(String::new(), |(_, on)| format!(" Approved on {on}, before this error."));
@@ -87,7 +87,7 @@ fn waivers(design: &Design<'_>) -> String {
     if waived.is_empty() {
         return "No errors are open.".to_owned();
     }
-    let until = waived.iter().filter_map(|(_, row)| design.world.stated().waiver().get(*row)?.expires).min();
+    let until = waived.iter().filter_map(|(_, row)| design.system().stated().waiver().get(*row)?.expires).min();
     let until = until.map_or_else(String::new, |date| format!(" until {date}"));
     format!("{} {} waived{until}.", capital(&counted(waived.len() as u64, "finding")), agree(waived.len(), "is", "are"))
 }

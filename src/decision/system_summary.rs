@@ -7,8 +7,8 @@ use super::design::Design;
 use super::prose;
 use crate::brief::escape::{code, markdown};
 use crate::brief::{DataClass, Fraction, GoalPriority};
-use crate::numbers::FieldRef;
-use crate::numbers::facts::{CallView, DatasetView, ServiceView, WorkloadView, region_of};
+use crate::system::FieldRef;
+use crate::system::facts::{CallView, DatasetView, ServiceView, WorkloadView, region_of};
 
 /// The most calls that are named; a longer path is summarised by its length and its end.
 const NAMED: usize = 3;
@@ -18,7 +18,7 @@ const KINDS: usize = 3;
 /// The summary paragraph without its heading.
 pub fn paragraph(design: &Design<'_>) -> String {
     let mut said: Vec<String> = Vec::new();
-    let head = design.world.stated().brief().as_ref();
+    let head = design.system().stated().brief().as_ref();
     let (title, purpose) = (head.and_then(|h| h.title.as_deref()), head.and_then(|h| h.purpose.as_deref()));
     if let Some(purpose) = purpose.filter(|purpose| !repeats(purpose, title)) {
         said.push(format!("{}.", markdown(purpose.trim_end_matches('.'))));
@@ -31,11 +31,12 @@ pub fn paragraph(design: &Design<'_>) -> String {
         if let Some(regions) = regions(d) {
             return Some(format!("{}{class} is replicated in {regions}.", code(d.id)));
         }
-        let user = design.world.services().find(|s| s.stated().datasets().iter().flatten().any(|of| of.id == *d.id))?;
+        let user =
+            design.system().services().find(|s| s.stated().datasets().iter().flatten().any(|of| of.id == *d.id))?;
         (user.id != d.id).then(|| format!("{} keeps its data in {}{class}.", code(user.id), code(d.id)))
     }));
     said.extend(other_stores(design));
-    let goal = design.world.stated().goal().values().find(|g| matches!(g.priority, None | Some(GoalPriority::Must)));
+    let goal = design.system().stated().goal().values().find(|g| matches!(g.priority, None | Some(GoalPriority::Must)));
     let goal = goal.and_then(|g| g.text.as_deref());
     if let Some(text) = goal.filter(|goal| !repeats(goal, title) && !repeats(goal, purpose)) {
         said.push(format!("Goal: {}.", markdown(text.trim_end_matches('.'))));
@@ -55,7 +56,7 @@ pub fn paragraph(design: &Design<'_>) -> String {
 fn entry_uses(design: &Design<'_>, d: &DatasetView<'_>) -> bool {
     let uses = |s: &ServiceView<'_>| s.stated().datasets().iter().flatten().any(|of| of.id == *d.id);
     design.path.is_empty()
-        && (design.entry().is_some_and(|entry| uses(&entry)) || !design.world.services().any(|s| uses(&s)))
+        && (design.entry().is_some_and(|entry| uses(&entry)) || !design.system().services().any(|s| uses(&s)))
 }
 
 /// "`menu` uses `catalog`, and `sessions` uses `redis`."
@@ -66,7 +67,7 @@ fn other_stores(design: &Design<'_>) -> Option<String> {
             s.stated().datasets().iter().flatten().filter(|d| d.id != *main).map(|d| d.id.text()).collect();
         (!stores.is_empty()).then(|| format!("{} uses {}", code(s.id), prose::names(&stores, NAMED)))
     };
-    let mut all: Vec<String> = design.world.services().filter_map(uses).collect();
+    let mut all: Vec<String> = design.system().services().filter_map(uses).collect();
     all.sort();
     (1..=NAMED).contains(&all.len()).then(|| format!("{}.", prose::list(&all)))
 }
@@ -79,7 +80,7 @@ fn repeats(text: &str, earlier: Option<&str>) -> bool {
 
 /// The change to an existing system, where the brief says how it is before and after.
 fn change(design: &Design<'_>) -> Option<String> {
-    let changes = design.world.stated().change();
+    let changes = design.system().stated().change();
     let told = changes.values().find(|c| c.before.is_some() && c.after.is_some())?;
     let text = |t: &Option<String>| t.as_deref().map(|t| markdown(t.trim_end_matches('.')));
     let more = changes.values().filter(|c| c.after.is_some()).count() - 1;
@@ -94,7 +95,7 @@ fn change(design: &Design<'_>) -> Option<String> {
 fn traffic(design: &Design<'_>) -> Option<String> {
     let (entry, workload) = (design.entry()?, design.workload.as_ref()?);
     // With several kinds of request, each rate stands beside its kind.
-    let several = (2..=KINDS).contains(&design.world.stated().workload().len());
+    let several = (2..=KINDS).contains(&design.system().stated().workload().len());
     let peak = workload.stated().rate_peak().as_ref().filter(|_| !several);
     let receives = match peak {
         Some(peak) => {
@@ -135,14 +136,14 @@ fn traffic(design: &Design<'_>) -> Option<String> {
 
 /// The kinds of request, each with its rate and the services that only some kinds need.
 fn kinds_of_request(design: &Design<'_>) -> Option<String> {
-    let world = design.world;
-    let mut all: Vec<_> = world.workloads().collect();
+    let system = design.system();
+    let mut all: Vec<_> = system.workloads().collect();
     all.sort_by_key(|x| *x.id);
     if all.len() > KINDS {
         return Some(format!("{} in the record.", prose::others(all.len() - 1, "workload is", "workloads are")));
     }
     let kind = |x: &WorkloadView<'_>| {
-        let own = world.calls().filter(|c| c.stated().workloads().is_some() && c.made_for(x.id));
+        let own = system.calls().filter(|c| c.stated().workloads().is_some() && c.made_for(x.id));
         let own: Vec<&str> = own.filter_map(|c| Some(c.callee()?.id.text())).collect();
         let path = (!own.is_empty()).then(|| format!("through {}", prose::names(&own, 3)));
         let rate = x.stated().rate_peak().map(|rate| prose::stated_rate(rate, "requests").to_string());
@@ -179,8 +180,8 @@ fn downstream_calls<'a>(design: &Design<'a>, entry: ServiceView<'a>) -> Vec<Stri
 
 /// The calls that a service makes for the workloads that are named; that of the longest path comes first.
 fn calls<'a>(design: &Design<'a>, caller: &ServiceView<'a>) -> Vec<CallView<'a>> {
-    let own = design.world.calls().filter(|c| c.caller().is_some_and(|s| s.id == caller.id));
-    let named = design.world.stated().workload().len() <= KINDS;
+    let own = design.system().calls().filter(|c| c.caller().is_some_and(|s| s.id == caller.id));
+    let named = design.system().stated().workload().len() <= KINDS;
     let mut own: Vec<_> = own.filter(|c| named || design.workload.as_ref().is_some_and(|w| c.made_for(w.id))).collect();
     own.sort_by_key(|c| !design.path.iter().any(|on| on.id == c.id));
     own
@@ -246,7 +247,7 @@ fn regions(d: &DatasetView<'_>) -> Option<String> {
     if !d.replication().spans_regions() {
         return None;
     }
-    let zones = d.world.zones_of(&d.replication().placement().value?);
+    let zones = d.system().zones_of(&d.replication().placement().value?);
     let mut names: Vec<&str> = Vec::new();
     for zone in &zones {
         if !names.contains(&region_of(zone)) {
@@ -259,7 +260,7 @@ fn regions(d: &DatasetView<'_>) -> Option<String> {
 fn availability(design: &Design<'_>) -> Option<String> {
     let slo = design.objective()?;
     let objective = (*slo.stated().objective())?;
-    let workload = design.world.workload(&slo.stated().workload().as_ref()?.id)?;
+    let workload = design.system().workload(&slo.stated().workload().as_ref()?.id)?;
     let figure = design.figure("D04", "", &workload.at)?;
     let stated = prose::stated_share(objective);
     // With the default availability of a service, the result says nothing about the design.
@@ -268,7 +269,7 @@ fn availability(design: &Design<'_>) -> Option<String> {
     open.dedup();
     if !open.is_empty() {
         let names = prose::names(&open, 3);
-        let of = if design.world.stated().workload().len() > 1 {
+        let of = if design.system().stated().workload().len() > 1 {
             format!(" of {}", code(workload.id))
         } else {
             String::new()

@@ -3,9 +3,9 @@
 use super::prose::{capital, count, names};
 use crate::brief::{AckLevel, ConcurrentWriters, ConflictPolicy, DegradedMode, Edit, Scheme, UnderPartition, Value};
 use crate::formulas::datastore::{Datastore, datastore};
-use crate::numbers::System;
-use crate::numbers::facts::{DatasetView, OperationView, region_of};
 use crate::rules::Touches;
+use crate::system::System;
+use crate::system::facts::{DatasetView, OperationView, region_of};
 use crate::text::agree;
 
 /// Whether a variant gives stronger or weaker guarantees than the design.
@@ -66,7 +66,7 @@ fn resolution(d: &DatasetView<'_>) -> String {
 /// The zones of the regions in use, round-robin by region, those with replicas first.
 fn in_turn(d: &DatasetView<'_>) -> Vec<String> {
     let Some(stated) = d.replication().stated().placement() else { return Vec::new() };
-    let used: Vec<String> = d.world.zones_of(stated).iter().map(ToString::to_string).collect();
+    let used: Vec<String> = d.system().zones_of(stated).iter().map(ToString::to_string).collect();
     let mut regions: Vec<Vec<String>> = Vec::new();
     for zone in &used {
         let region = region_of(zone);
@@ -75,7 +75,7 @@ fn in_turn(d: &DatasetView<'_>) -> Vec<String> {
         }
         let mut zones: Vec<String> = used.iter().filter(|z| region_of(z) == region).cloned().collect();
         zones.dedup();
-        let all = d.world.stated().region().get(region).into_iter().flat_map(|r| r.zone.keys());
+        let all = d.system().stated().region().get(region).into_iter().flat_map(|r| r.zone.keys());
         for other in all.map(|z| format!("{region}/{z}")) {
             if !zones.contains(&other) {
                 zones.push(other);
@@ -114,15 +114,15 @@ fn product(d: &DatasetView<'_>) -> Option<&'static Datastore> {
 }
 
 /// The product that some edits replace.
-pub fn replaced(world: &System<'_>, edits: &[Edit]) -> Option<&'static str> {
-    let data = world.datasets().find(|d| other_system(d).is_some_and(|edit| edits.contains(&edit)))?;
+pub fn replaced(system: &System<'_>, edits: &[Edit]) -> Option<&'static str> {
+    let data = system.datasets().find(|d| other_system(d).is_some_and(|edit| edits.contains(&edit)))?;
     // "Replaces Redis with Sentinel" would be misread.
     product(&data)?.title.split(" with ").next()
 }
 
 /// A round-robin placement over all regions and zones of the brief. `None` with too few of them.
 pub fn everywhere(d: &DatasetView<'_>) -> Option<Edit> {
-    let regions = d.world.stated().region();
+    let regions = d.system().stated().region();
     let zones: Vec<Vec<String>> =
         regions.iter().map(|(region, r)| r.zone.keys().map(|z| format!("{region}/{z}")).collect()).collect();
     let longest = zones.iter().map(Vec::len).max().unwrap_or(0);

@@ -3,7 +3,8 @@
 
 use super::incident::incident;
 use crate::brief::Brief;
-use crate::numbers::{Amount, System, show_short};
+use crate::numbers::{Amount, show_short};
+use crate::system::System;
 
 /// The fields that give the rate, in the order in which they are asked.
 pub(crate) const INPUTS: [&str; 2] = ["brief.incident.capacity", "brief.incident.attempts"];
@@ -30,14 +31,14 @@ impl Shedding {
         if let Some((capacity, attempts)) = measured {
             return Some(Self { service: None, capacity, attempts });
         }
-        let world = System::new(brief);
-        let stated = |s: crate::numbers::ServiceView<'_>| {
-            let (capacity, attempts) = (s.stated().capacity().as_ref()?.get(), world.graph.budgeted_at(s.id)?);
+        let system = System::new(brief);
+        let stated = |s: crate::system::facts::ServiceView<'_>| {
+            let (capacity, attempts) = (s.stated().capacity().as_ref()?.get(), system.graph.budgeted_at(s.id)?);
             let overload = s.load_peak()? * attempts / capacity;
             (attempts > 1.0 && overload >= 1.0)
                 .then(|| (overload, Self { service: Some(s.id.to_string()), capacity, attempts }))
         };
-        world.services().filter_map(stated).max_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, found)| found)
+        system.services().filter_map(stated).max_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, found)| found)
     }
 
     /// Requests per second to admit, rounded down to two digits.

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use super::diagram;
 use super::escape::mermaid as label;
 
-use crate::numbers::System;
+use crate::system::System;
 
 /// With more calls than this, the record draws only the paths with the highest retry amplification.
 pub(super) const MOST_IN_DETAIL: usize = 20;

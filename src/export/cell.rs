@@ -10,10 +10,11 @@ use super::plain;
 use super::source::Source;
 use crate::brief::record::{Ty, in_prose};
 use crate::brief::{Need, Value, field_at, split_number};
-use crate::numbers::fact::{Input, Show};
-use crate::numbers::provenance::assumed_in;
-use crate::numbers::{FieldRef, Figure, Known, Origin, Shown};
+use crate::numbers::Figure;
 use crate::questions::QUESTIONS;
+use crate::system::fact::{Input, Show};
+use crate::system::provenance::assumed_in;
+use crate::system::{FieldRef, Known, Origin, Shown};
 
 /// Formats a value as written, but with keywords in prose and shares in per cent.
 pub fn value_text(ty: &Ty, value: &Value) -> String {
@@ -152,7 +153,7 @@ fn cell(s: &Source<'_>, at: &FieldRef, origin: Origin, value: Option<Shown>) -> 
 
 /// The stated value at a path, formatted and escaped.
 fn written(s: &Source<'_>, path: &str) -> Option<String> {
-    s.world.written().get(path).map(|value| markdown(&as_written(path, &value)))
+    s.system.written().get(path).map(|value| markdown(&as_written(path, &value)))
 }
 
 /// Formats a stated value, and looks up its type only if the text depends on it.
@@ -199,7 +200,7 @@ pub fn stated(s: &Source<'_>, path: &str) -> String {
 
 /// The cell of a field that is marked as not applicable or unsure.
 fn unanswered_cell(s: &Source<'_>, path: &str) -> Option<String> {
-    let brief = s.world.written();
+    let brief = s.system.written();
     if brief.skipped.iter().any(|row| {
         row.path.as_ref().is_some_and(|p| p.id.as_ref() == path)
             && row.reason == Some(crate::brief::SkippedReason::NotApplicable)
@@ -230,14 +231,14 @@ fn readable<'t>(path: &str, text: &'t str) -> Cow<'t, str> {
 
 fn skip_reason(s: &Source<'_>, path: &str) -> String {
     let row =
-        s.world.stated().skipped().iter().find(|s| {
+        s.system.stated().skipped().iter().find(|s| {
             s.path.as_ref().is_some_and(|p| path == p.id.as_ref() || path.starts_with(&format!("{}.", p.id)))
         });
     row.and_then(|s| s.text.as_ref()).map_or(String::new(), |t| format!(": {}", markdown(t)))
 }
 
 fn deferral_note(s: &Source<'_>, path: &str) -> String {
-    let row = s.world.stated().skipped().iter().find(|s| {
+    let row = s.system.stated().skipped().iter().find(|s| {
         s.reason != Some(crate::brief::SkippedReason::NotApplicable)
             && s.path.as_ref().is_some_and(|p| p.id.as_ref() == path)
     });

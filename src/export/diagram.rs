@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::brief::Fallback;
-use crate::numbers::{Provenance, System};
+use crate::system::{Provenance, System};
 use crate::text::count;
 
 /// A replica of a dataset in a zone.

@@ -6,8 +6,9 @@ use indexmap::IndexMap;
 use super::block::{Block, Table};
 use super::cell::{assumptions, entity};
 use super::escape::{code, markdown};
-use crate::numbers::fact::Input;
-use crate::numbers::{FieldRef, Figure, worst_first};
+use crate::numbers::{Figure, worst_first};
+use crate::system::FieldRef;
+use crate::system::fact::Input;
 
 /// The numbers of an entity that have one of these codes and at least one stated input.
 pub fn for_entity<'a>(figures: &'a [Figure], at: &FieldRef, ids: &[&str]) -> Vec<&'a Figure> {

@@ -29,9 +29,10 @@ use minijinja::{AutoEscape, Environment, UndefinedBehavior, Value, context};
 use crate::brief::{Date, escape};
 use crate::decision::{Argument, Design};
 use crate::model_check::claims::{self, Checked, Size};
-use crate::numbers::{Figure, System};
+use crate::numbers::Figure;
 use crate::rules::required::asked;
 use crate::rules::{FindingSummaries, Report, check_first, keys};
+use crate::system::System;
 
 pub use cell::question_for;
 pub use escape::{code as escape_code, markdown as escape_markdown};
@@ -72,13 +73,13 @@ pub struct TemplateError {
 }
 
 /// The findings for a document. Only the first findings of each rule have text, because the others are only counted.
-pub fn report(world: &System<'_>, figures: &[Figure], today: Option<Date>) -> Report {
-    report_of(world, figures, today, &keys(world, figures, today))
+pub fn report(system: &System<'_>, figures: &[Figure], today: Option<Date>) -> Report {
+    report_of(system, figures, today, &keys(system, figures, today))
 }
 
 /// Like [`report`], for findings that are already known.
-pub fn report_of(world: &System<'_>, figures: &[Figure], today: Option<Date>, keys: &FindingSummaries) -> Report {
-    check_first(world, figures, today, keys, record::appendix::MOST)
+pub fn report_of(system: &System<'_>, figures: &[Figure], today: Option<Date>, keys: &FindingSummaries) -> Report {
+    check_first(system, figures, today, keys, record::appendix::MOST)
 }
 
 /// A link to a picture: its path relative to the document, and its alternative text.
@@ -97,24 +98,24 @@ pub struct Parts {
 
 impl Parts {
     /// Renders all parts.
-    pub fn new(world: &System<'_>, figures: &[Figure], report: &Report) -> Self {
-        Self::for_export(world, figures, report, &[], &[], None)
+    pub fn new(system: &System<'_>, figures: &[Figure], report: &Report) -> Self {
+        Self::for_export(system, figures, report, &[], &[], None)
     }
 
     /// Renders all parts, including links to pictures, model check results and the analysis behind the verdict.
     fn for_export(
-        world: &System<'_>,
+        system: &System<'_>,
         figures: &[Figure],
         report: &Report,
         pictures: &[Beside],
         checked: &[Checked],
         argument: Option<&Argument<'_>>,
     ) -> Self {
-        let required = asked(world);
-        let mut source = record::Source::new(world, figures, report, &required, pictures, checked);
+        let required = asked(system);
+        let mut source = record::Source::new(system, figures, report, &required, pictures, checked);
         source.argument = argument;
         let parts = record::all(&source);
-        let title = world.stated().brief().as_ref().and_then(|b| b.title.as_deref()).unwrap_or("Untitled");
+        let title = system.stated().brief().as_ref().and_then(|b| b.title.as_deref()).unwrap_or("Untitled");
         Self { title: title.to_owned(), parts }
     }
 
@@ -129,29 +130,29 @@ impl Parts {
 
 /// The text without its front matter.
 pub fn body(
-    world: &System<'_>,
+    system: &System<'_>,
     figures: &[Figure],
     report: &Report,
     overrides: &Overrides,
 ) -> Result<String, TemplateError> {
-    Parts::new(world, figures, report).body(overrides)
+    Parts::new(system, figures, report).body(overrides)
 }
 
 /// The complete record as one text. `source` is the file name of the brief.
 pub fn markdown(
-    world: &System<'_>,
+    system: &System<'_>,
     figures: &[Figure],
     report: &Report,
     source: &str,
     overrides: &Overrides,
 ) -> Result<String, TemplateError> {
-    Ok(front::wrap(world.written(), source, &body(world, figures, report, overrides)?))
+    Ok(front::wrap(system.written(), source, &body(system, figures, report, overrides)?))
 }
 
 /// The document for a design review, without its front matter. `source` is the name of the brief, `name` that of the
 /// document, and `checked` holds the model check results.
 pub fn document(
-    world: &System<'_>,
+    system: &System<'_>,
     figures: &[Figure],
     report: &Report,
     checked: &[Checked],
@@ -159,7 +160,7 @@ pub fn document(
     overrides: &Overrides,
     name: &str,
 ) -> Result<String, TemplateError> {
-    let design = Design::new(world, figures, report, checked, None);
+    let design = Design::new(system, figures, report, checked, None);
     render_document(&Argument::new(&design), source, overrides, name, &[])
 }
 
@@ -179,10 +180,10 @@ fn render_document(
 }
 
 /// Runs a small model check on the claims of a brief.
-pub fn searched(world: &System<'_>, figures: &[Figure]) -> Vec<Checked> {
+pub fn searched(system: &System<'_>, figures: &[Figure]) -> Vec<Checked> {
     /// A claim whose model has more states than this stays undecided.
     const STATES: usize = 200_000;
-    claims::check(claims::sized(world, figures, Size::Small), STATES, &|| false, &mut |_, _| {})
+    claims::check(claims::sized(system, figures, Size::Small), STATES, &|| false, &mut |_, _| {})
 }
 
 /// The name of the record, in the folder that belongs to a document.
@@ -194,7 +195,7 @@ fn folder(name: &str) -> &str {
 
 /// The files of an export by name: the document, its record, and the pictures if they are wanted.
 pub fn files(
-    world: &System<'_>,
+    system: &System<'_>,
     figures: &[Figure],
     report: &Report,
     source: &str,
@@ -202,7 +203,7 @@ pub fn files(
     name: &str,
     pictures: bool,
 ) -> Result<Vec<(String, String)>, TemplateError> {
-    files_with(world, figures, report, source, overrides, name, Extras { pictures, links: &[] })
+    files_with(system, figures, report, source, overrides, name, Extras { pictures, links: &[] })
 }
 
 /// The optional parts of an export.
@@ -215,7 +216,7 @@ pub(crate) struct Extras<'a> {
 
 /// Like [`files`], with links to generated files.
 pub(crate) fn files_with(
-    world: &System<'_>,
+    system: &System<'_>,
     figures: &[Figure],
     report: &Report,
     source: &str,
@@ -224,18 +225,18 @@ pub(crate) fn files_with(
     Extras { pictures, links }: Extras<'_>,
 ) -> Result<Vec<(String, String)>, TemplateError> {
     let folder = folder(name);
-    let pictures = if pictures { svg::pictures(world) } else { Vec::new() };
+    let pictures = if pictures { svg::pictures(system) } else { Vec::new() };
     let beside: Vec<Beside> =
         pictures.iter().map(|p| Beside { path: escape::url(&p.name), alt: p.alt.clone() }).collect();
-    let checked = searched(world, figures);
-    let design = Design::new(world, figures, report, &checked, None);
+    let checked = searched(system, figures);
+    let design = Design::new(system, figures, report, &checked, None);
     let argument = Argument::new(&design);
-    let mut parts = Parts::for_export(world, figures, report, &beside, &checked, Some(&argument));
+    let mut parts = Parts::for_export(system, figures, report, &beside, &checked, Some(&argument));
     let back = format!("This is the record of [{}](../{}).", escape::markdown(&parts.title), escape::url(name));
     parts.title.push_str(": the record");
     let record = format!("{back}\n\n{}", parts.body(overrides)?);
     let document = render_document(&argument, source, overrides, name, links)?;
-    let brief = world.written();
+    let brief = system.written();
     let mut files = vec![
         (name.to_owned(), front::of_export(brief, source, &document, "document")),
         (format!("{folder}/{RECORD}"), front::of_export(brief, source, &record, "record")),

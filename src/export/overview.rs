@@ -9,8 +9,8 @@ use super::call_graph::LONGEST_HORIZONTAL;
 use super::escape::mermaid as label;
 use crate::brief::Delivery;
 use crate::decision::prose::{OtherRows, plain_rate, stated_plain_rate, stated_rate, stated_share};
-use crate::numbers::System;
-use crate::numbers::facts::{CacheView, CallView, DatasetView, QueueView, ServiceView};
+use crate::system::System;
+use crate::system::facts::{CacheView, CallView, DatasetView, QueueView, ServiceView};
 
 /// The most calls that stay readable.
 const MOST_CALLS: usize = 12;
@@ -59,7 +59,7 @@ impl Chart {
     fn call(&mut self, call: &CallView<'_>) {
         let (Some(caller), Some(callee)) = (call.caller(), call.callee()) else { return };
         let from = self.service(&caller);
-        let queue = call.stated().queue().as_ref().and_then(|q| call.world.queue(q)).map(|q| self.queue(&q));
+        let queue = call.stated().queue().as_ref().and_then(|q| call.system().queue(q)).map(|q| self.queue(&q));
         let to = self.service(&callee);
         let attempts = call.stated_retries();
         let attempts = attempts.map_or_else(String::new, |n| format!("{n} attempts"));
@@ -72,16 +72,16 @@ impl Chart {
 
     /// The stores of a service, each behind its cache if it has one.
     fn stores(&mut self, s: &ServiceView<'_>) {
-        let (world, from) = (s.world, self.service(s));
-        for c in world.caches().filter(|c| c.stated().on().as_ref().is_some_and(|on| on.id == *s.id)) {
+        let (system, from) = (s.system(), self.service(s));
+        for c in system.caches().filter(|c| c.stated().on().as_ref().is_some_and(|on| on.id == *s.id)) {
             let cache = self.cache(&c);
             self.edge(from, "-->", "", cache);
-            if let Some(store) = c.stated().store().as_ref().and_then(|store| world.dataset(store)) {
+            if let Some(store) = c.stated().store().as_ref().and_then(|store| system.dataset(store)) {
                 let store = self.dataset(&store);
                 self.edge(cache, "-->", "misses", store);
             }
         }
-        for d in s.stated().datasets().iter().flatten().filter_map(|d| world.dataset(d)) {
+        for d in s.stated().datasets().iter().flatten().filter_map(|d| system.dataset(d)) {
             if self.nodes.len() < MOST_NODES || self.nodes.contains_key(&('d', d.id.text())) {
                 let store = self.dataset(&d);
                 let cached = self.edges.iter().any(|(_, arrow, to)| *to == store && arrow.contains("misses"));
@@ -126,7 +126,7 @@ fn service_text(s: &ServiceView<'_>) -> Option<String> {
         let up = s.stated().availability().map_or_else(String::new, |up| format!(", {}", stated_share(up)));
         return Some(format!("external{up}"));
     }
-    let rated = s.world.workloads().all(|x| x.stated().rate_peak().is_some());
+    let rated = s.system().workloads().all(|x| x.stated().rate_peak().is_some());
     let load = plain_rate(s.load_peak().filter(|load| *load > 0.0 && rated)?);
     let bound = if s.load_is_upper_bound() { "up to " } else { "" };
     let of = s.stated().capacity().map_or_else(String::new, |most| format!(" of {}", stated_plain_rate(most)));

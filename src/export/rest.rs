@@ -58,7 +58,7 @@ impl Rest {
         let places: HashMap<&str, &Place> = places.map(|p| (p.at.as_str(), p)).collect();
         let mut rest = Self::default();
         let mut walk = Walk { s, places: &places, rest: &mut rest };
-        walk.record(s.world.written(), &mut String::new(), &Position { place: "", base: 0, entity: "" });
+        walk.record(s.system.written(), &mut String::new(), &Position { place: "", base: 0, entity: "" });
         rest.passed_over(s, &places);
         rest
     }
@@ -215,9 +215,9 @@ impl Walk<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::numbers::System;
     use crate::rules::Report;
     use crate::rules::required::required;
+    use crate::system::System;
 
     const CALLS: &str = "schema = 1\n[service.a]\n[service.b]\n[call.one]\nfrom = \"a\"\nto = \"b\"\nper_request = 2\n\
                          [call.two]\nfrom = \"a\"\nto = \"b\"\nper_request = 2\n";
@@ -225,10 +225,10 @@ mod tests {
     /// The remaining fields after those in `said` are printed.
     fn left(text: &str, said: &[&str], places: &[Place]) -> String {
         let brief = crate::brief::read(text).unwrap();
-        let world = System::new(&brief);
-        let required = required(&world);
+        let system = System::new(&brief);
+        let required = required(&system);
         let report = Report::default();
-        let source = Source::new(&world, &[], &report, &required, &[], &[]);
+        let source = Source::new(&system, &[], &report, &required, &[], &[]);
         for path in said {
             source.mark_printed(path);
         }
@@ -271,9 +271,9 @@ mod tests {
         assert!(said.contains("`call.one.per_request` 2; ") && said.contains("`call.two.from` a"), "{said}");
         // In a full record the catch-all place is empty, because each kind has a part.
         let brief = crate::brief::read(include_str!("../../tests/data/briefs/full.brief.toml")).unwrap();
-        let world = System::new(&brief);
-        let (required, report) = (required(&world), Report::default());
-        let source = Source::new(&world, &[], &report, &required, &[], &[]);
+        let system = System::new(&brief);
+        let (required, report) = (required(&system), Report::default());
+        let source = Source::new(&system, &[], &report, &required, &[], &[]);
         let blocks: Vec<_> = super::super::record::PARTS.iter().map(|(_, part)| part(&source)).collect();
         let rest = Rest::new(&source, blocks.iter().flat_map(super::super::block::Block::places));
         assert_eq!(rest.render(&[Place::one("")]), "");

@@ -8,13 +8,14 @@ use super::Beside;
 use crate::brief::field_at;
 use crate::decision::Argument;
 use crate::model_check::claims::Checked;
-use crate::numbers::{Figure, System};
+use crate::numbers::Figure;
 use crate::rules::Report;
 use crate::rules::required::Required;
+use crate::system::System;
 
 /// The inputs of a part.
 pub struct Source<'a> {
-    pub world: &'a System<'a>,
+    pub system: &'a System<'a>,
     pub figures: &'a [Figure],
     pub report: &'a Report,
     /// The required answers.
@@ -43,7 +44,7 @@ pub enum Printed {
 impl<'a> Source<'a> {
     /// Starts with no field printed.
     pub fn new(
-        world: &'a System<'a>,
+        system: &'a System<'a>,
         figures: &'a [Figure],
         report: &'a Report,
         required: &'a [Required],
@@ -51,7 +52,17 @@ impl<'a> Source<'a> {
         checked: &'a [Checked],
     ) -> Self {
         let unmet = required.iter().filter(|r| !r.met).map(|r| r.path.as_str()).collect();
-        Self { world, figures, report, required, pictures, checked, argument: None, unmet, printed: RefCell::default() }
+        Self {
+            system,
+            figures,
+            report,
+            required,
+            pictures,
+            checked,
+            argument: None,
+            unmet,
+            printed: RefCell::default(),
+        }
     }
 
     /// Marks a field or a whole table as printed.

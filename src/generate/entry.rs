@@ -1,23 +1,23 @@
 //! The place at which an objective is measured and a load test enters: the workload and its first server.
 
 use crate::brief::ServiceRole;
-use crate::numbers::{ServiceView, SloView, WorkloadView};
+use crate::system::facts::{ServiceView, SloView, WorkloadView};
 
 /// The workload of an objective: the stated one, else the only one of the brief.
 pub(super) fn workload_of<'a>(slo: &SloView<'a>) -> Option<WorkloadView<'a>> {
     match slo.workload().value {
-        Some(id) => slo.world.workload(&id),
-        None => only(slo.world.workloads()),
+        Some(id) => slo.system().workload(&id),
+        None => only(slo.system().workloads()),
     }
 }
 
 /// The first server of a workload: its entry service, or the only callee if the entry is a client.
 pub(super) fn server_of<'a>(workload: &WorkloadView<'a>) -> Option<ServiceView<'a>> {
-    let entry = workload.world.service(&workload.entry_service().value?)?;
+    let entry = workload.system().service(&workload.entry_service().value?)?;
     if !is_client(&entry) {
         return Some(entry);
     }
-    only(workload.world.calls_from(entry.id).filter(|call| call.made_for(workload.id)))?.callee()
+    only(workload.system().calls_from(entry.id).filter(|call| call.made_for(workload.id)))?.callee()
 }
 
 /// Whether a service is an app or a device outside the system.

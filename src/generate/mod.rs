@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 use std::fmt::Display;
 
 use crate::export::Link;
-use crate::numbers::System;
+use crate::system::System;
 
 /// A kind of generated files.
 #[derive(Debug)]
@@ -69,7 +69,7 @@ pub(crate) fn links(files: &[(String, String)]) -> Vec<Link> {
 
 /// A brief and the place of its files.
 pub(crate) struct Input<'a> {
-    pub world: &'a System<'a>,
+    pub system: &'a System<'a>,
     /// The name of the brief without its extensions, as in the name of its document.
     pub name: &'a str,
     /// The path of the brief for the stamp.

@@ -139,8 +139,8 @@ fn service_kind(s: &ServiceView<'_>) -> Kind {
 /// The dataset of a service that is nothing but the server of a product, as in imported manifests.
 fn runs<'a>(s: &ServiceView<'a>) -> Option<DatasetView<'a>> {
     let [only] = s.stated().datasets().as_deref()? else { return None };
-    let is_server = only.id == *s.id && s.world.calls_from(s.id).next().is_none();
-    s.world.dataset(only).filter(|d| is_server && d.stated().product().is_some())
+    let is_server = only.id == *s.id && s.system().calls_from(s.id).next().is_none();
+    s.system().dataset(only).filter(|d| is_server && d.stated().product().is_some())
 }
 
 fn dataset_kind(d: &DatasetView<'_>) -> Kind {

@@ -68,14 +68,14 @@ pub fn all_copies<'a>(w: &'a System<'_>) -> &'a [Option<Copies>] {
 
 /// The replicas of a dataset. None when its store is managed elsewhere, or a needed input is missing.
 pub fn copies<'a>(d: &DatasetView<'a>) -> Option<&'a Copies> {
-    let place = d.world.stated().dataset().get_index_of(d.id)?;
-    all_copies(d.world).get(place)?.as_ref()
+    let place = d.system().stated().dataset().get_index_of(d.id)?;
+    all_copies(d.system()).get(place)?.as_ref()
 }
 
 fn compute(d: &DatasetView<'_>) -> Option<Copies> {
-    let world = d.world;
+    let system = d.system();
     let r = d.replication();
-    let mut t = world.trace();
+    let mut t = system.trace();
     let scheme = t.take(r.scheme())?;
     if matches!(scheme, Scheme::ExternalManaged | Scheme::Custom) {
         return None;
@@ -85,10 +85,10 @@ fn compute(d: &DatasetView<'_>) -> Option<Copies> {
     {
         let at = r.at.field("replication.quorum");
         t.note(at, Origin::Stated, Shown::Text(format!("reads {reads}, writes {writes}").into()));
-        return expressions(world, &r, &reads.0, &writes.0, t);
+        return expressions(system, &r, &reads.0, &writes.0, t);
     }
     if let Some(sets) = witnessed(&r, scheme, &mut t) {
-        return expressions(world, &r, &sets, &sets, t);
+        return expressions(system, &r, &sets, &sets, t);
     }
     let n = usize::try_from(t.take(r.n())?).ok()?;
     let mut zones = r.zones(&mut t)?;
@@ -101,13 +101,13 @@ fn compute(d: &DatasetView<'_>) -> Option<Copies> {
     }
     let count = if local { zones.as_ref().map_or(n, Vec::len) } else { n };
     let (reads, writes) = needs(&r, scheme, count, &mut t)?;
-    let node = t.num(world.topology().node_availability())?;
+    let node = t.num(system.topology().node_availability())?;
     let answers = zones.and_then(|list| {
         if list.is_empty() {
             return Err("no replica in the clients' region".to_owned());
         }
         let leader = leader_zone(&r, &list, &mut t);
-        let up: Vec<(f64, &Id)> = list.iter().map(|z| (zone_up(world, z, &mut t), z)).collect();
+        let up: Vec<(f64, &Id)> = list.iter().map(|z| (zone_up(system, z, &mut t), z)).collect();
         let read = answer(reads, &up, node, leader.as_ref());
         let write = answer(writes, &up, node, leader.as_ref());
         Ok((read, write, list))
@@ -138,14 +138,14 @@ fn fewest(zones: &[Id]) -> Option<Id> {
 /// The availability of at least k replicas, for k from 1 to n; None if counting does not apply.
 pub fn by_count(d: &DatasetView<'_>) -> Option<Vec<Availability>> {
     let found = copies(d).filter(|c| c.reads.is_some())?;
-    let mut t = d.world.trace();
-    let node = t.num(d.world.topology().node_availability())?;
-    let up: Vec<(f64, &Id)> = found.zones.iter().map(|z| (zone_up(d.world, z, &mut t), z)).collect();
+    let mut t = d.system().trace();
+    let node = t.num(d.system().topology().node_availability())?;
+    let up: Vec<(f64, &Id)> = found.zones.iter().map(|z| (zone_up(d.system(), z, &mut t), z)).collect();
     (1..=found.n).map(|k| answer(Needs::Any(k), &up, node, None).ok()).collect()
 }
 
-fn zone_up(world: &System<'_>, zone: &str, t: &mut Provenance) -> f64 {
-    t.num(world.zone_availability(zone)).unwrap_or(1.0)
+fn zone_up(system: &System<'_>, zone: &str, t: &mut Provenance) -> f64 {
+    t.num(system.zone_availability(zone)).unwrap_or(1.0)
 }
 
 fn leader_zone(r: &ReplicationView<'_>, zones: &[Id], t: &mut Provenance) -> Option<Id> {
@@ -262,14 +262,14 @@ fn interval(s: &Sampled) -> String {
 
 /// Availability from quorum expressions. Nodes map to the placement in order of first appearance.
 fn expressions(
-    world: &System<'_>,
+    system: &System<'_>,
     r: &ReplicationView<'_>,
     reads: &str,
     writes: &str,
     mut t: Provenance,
 ) -> Option<Copies> {
-    let node = t.take(world.topology().node_availability())?.base();
-    let placement = world.zones_of(&t.take(r.placement())?);
+    let node = t.take(system.topology().node_availability())?.base();
+    let placement = system.zones_of(&t.take(r.placement())?);
     let mut found = Copies {
         n: 0,
         reads: None,
@@ -278,23 +278,23 @@ fn expressions(
         write: Err(String::new()),
         write_alone: Err(String::new()),
         zones: Vec::new(),
-        trace: world.trace(),
+        trace: system.trace(),
         sampled: None,
     };
-    let system = QuorumSystem::from_both(reads, writes);
-    let short = system.as_ref().ok().and_then(|system| r.placement_short_of(system.names().len()));
-    let answers = system.and_then(|system| {
-        found.n = system.names().len();
+    let quorums = QuorumSystem::from_both(reads, writes);
+    let short = quorums.as_ref().ok().and_then(|quorums| r.placement_short_of(quorums.names().len()));
+    let answers = quorums.and_then(|quorums| {
+        found.n = quorums.names().len();
         let mut zones: Vec<Id> = Vec::new();
         let mut fates = Fates::independent(found.n, node);
-        found.write_alone = system.availability(&fates).map(|a| a.write).map_err(|why| why.to_string());
+        found.write_alone = quorums.availability(&fates).map(|a| a.write).map_err(|why| why.to_string());
         for i in 0..found.n {
             // Without a stated placement, replicas are assigned to zones round-robin.
             let place = placement.get(i % placement.len().max(1)).map(|zone| {
                 found.zones.push(*zone);
                 zones.iter().position(|z| z == zone).unwrap_or_else(|| {
                     zones.push(*zone);
-                    fates.zones.push(zone_up(world, zone, &mut t));
+                    fates.zones.push(zone_up(system, zone, &mut t));
                     zones.len() - 1
                 })
             });
@@ -302,7 +302,7 @@ fn expressions(
         }
         let mut hash = DefaultHasher::new();
         format!("{reads} {writes} {fates:?}").hash(&mut hash);
-        KNOWN.get(hash.finish(), 0, |_, _| available(&system, &fates))
+        KNOWN.get(hash.finish(), 0, |_, _| available(&quorums, &fates))
     });
     match answers {
         Ok(ExactOrSampled::Exact(a)) => (found.read, found.write) = (Ok(a.read), Ok(a.write)),

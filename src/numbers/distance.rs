@@ -37,9 +37,9 @@ fn exactness(pattern: &str, zone: &str) -> Option<u8> {
 }
 
 /// The round trip between two zones, recording its inputs. An empty zone name (`eu/`) means any zone of the region.
-pub fn between(world: &System<'_>, a: &str, b: &str, t: &mut Provenance) -> RoundTrip {
+pub fn between(system: &System<'_>, a: &str, b: &str, t: &mut Provenance) -> RoundTrip {
     let at = FieldRef::single("topology", "rtt");
-    let rows = world.stated().topology().as_ref().and_then(|x| x.rtt.as_ref());
+    let rows = system.stated().topology().as_ref().and_then(|x| x.rtt.as_ref());
     let mut best: Option<(u8, RoundTrip)> = None;
     for row in rows.into_iter().flatten() {
         let (Some([x, y]), Some(p50)) = (row.between.as_deref(), row.p50) else { continue };
@@ -58,27 +58,27 @@ pub fn between(world: &System<'_>, a: &str, b: &str, t: &mut Provenance) -> Roun
     }
     let (ra, rb) = (region_of(a), region_of(b));
     let p50 = if ra != rb {
-        across(world, ra, rb, t).unwrap_or(ANYWHERE)
+        across(system, ra, rb, t).unwrap_or(ANYWHERE)
     } else if a == b && !a.ends_with('/') {
         SAME_ZONE
     } else {
         SAME_REGION
     };
-    let origin = world.set_aside(&at).filter(|o| o.assumed()).unwrap_or(Origin::Assumed);
+    let origin = system.set_aside(&at).filter(|o| o.assumed()).unwrap_or(Origin::Assumed);
     t.note(at, origin, Shown::Ms(p50));
     RoundTrip { p50, p99: 2.0 * p50 }
 }
 
 /// The floor of the round trip between two regions with stated coordinates, ms.
-pub fn floor(world: &System<'_>, a: &str, b: &str, t: &mut Provenance) -> Option<f64> {
-    let ((a_lat, a_lon), (b_lat, b_lon)) = (world.place_of(a)?, world.place_of(b)?);
+pub fn floor(system: &System<'_>, a: &str, b: &str, t: &mut Provenance) -> Option<f64> {
+    let ((a_lat, a_lon), (b_lat, b_lon)) = (system.place_of(a)?, system.place_of(b)?);
     let from = (t.take(a_lat)?, t.take(a_lon)?);
     let to = (t.take(b_lat)?, t.take(b_lon)?);
     great_circle_km(from, to).and_then(rtt_floor_ms).ok()
 }
 
-fn across(world: &System<'_>, a: &str, b: &str, t: &mut Provenance) -> Option<f64> {
-    Some(floor(world, a, b, t)? * DETOUR)
+fn across(system: &System<'_>, a: &str, b: &str, t: &mut Provenance) -> Option<f64> {
+    Some(floor(system, a, b, t)? * DETOUR)
 }
 
 #[cfg(test)]
@@ -96,10 +96,10 @@ mod tests {
                     { between = [\"eu/a\", \"eu/b\"], p50 = \"3ms\", p99 = \"4ms\" }, \
                     { between = [\"us/*\", \"eu/*\"], p50 = \"85ms\" }]\n";
         let brief = crate::brief::read(text).unwrap();
-        let world = System::new(&brief);
+        let system = System::new(&brief);
         let trip = |a, b| {
             let mut t = Provenance::new();
-            let trip = between(&world, a, b, &mut t);
+            let trip = between(&system, a, b, &mut t);
             (trip.p50, trip.p99, t.inputs.iter().next().unwrap().origin)
         };
         assert_eq!(trip("eu/b", "eu/a"), (3.0, 4.0, Origin::Stated));

@@ -329,7 +329,7 @@ mod tests {
     #[test]
     fn the_order_of_unlike_numbers_is_total() {
         let brief = crate::brief::read(crate::templates::DEMO).unwrap();
-        let all = crate::numbers::derive_in(&crate::numbers::System::new(&brief));
+        let all = crate::numbers::derive_in(&crate::system::System::new(&brief));
         let mut sorted: Vec<&Figure> = all.iter().collect();
         sorted.sort_by(|a, b| worst_first(a, b));
         for (i, a) in sorted.iter().enumerate() {

@@ -6,7 +6,7 @@ use super::provenance::Provenance;
 use super::resolved::System;
 use crate::brief::{Idempotency, IdempotencyMode, Or, Span};
 use crate::formulas::dedup::{Redelivery, window_ms};
-use crate::numbers::Known;
+use crate::system::Known;
 use crate::system::wait::Wait;
 
 /// Milliseconds, or why there is no end.

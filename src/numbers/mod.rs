@@ -36,7 +36,6 @@ pub mod staleness;
 mod tails;
 mod transactions;
 
-pub(crate) use crate::system::memo;
 pub use crate::system::{fact, facts, graph, provenance, resolved};
 
 pub use crate::number;

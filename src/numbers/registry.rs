@@ -117,7 +117,7 @@ macro_rules! number {
             source: $source,
             page: include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/reference/numbers/", $id, ".md")),
             parts: &[$($PART),+],
-            compute: |w, out| $crate::numbers::resolved::Each::each(w, |x| $compute(x, out)),
+            compute: |w, out| $crate::system::resolved::Each::each(w, |x| $compute(x, out)),
         };
     };
 }
@@ -154,16 +154,16 @@ pub fn or_undefined(result: Result<Amount, OutOfDomain>) -> Amount {
 }
 
 /// Every number of a brief, in the order of the table.
-pub fn derive_in(world: &System<'_>) -> Vec<Figure> {
+pub fn derive_in(system: &System<'_>) -> Vec<Figure> {
     // Estimate the count from the size of the brief, to avoid reallocation.
     let most =
-        8 * world.stated().call().len() + 8 * (world.stated().service().len() + world.stated().dataset().len()) + 64;
+        8 * system.stated().call().len() + 8 * (system.stated().service().len() + system.stated().dataset().len()) + 64;
     let run = |number: &Number, before: Vec<Figure>| {
         let mut figures = Figures { all: before };
-        (number.compute)(world, &mut figures);
+        (number.compute)(system, &mut figures);
         figures.all
     };
-    if world.alone || world.stated().call().len() + world.stated().service().len() < MANY {
+    if system.alone || system.stated().call().len() + system.stated().service().len() < MANY {
         return super::NUMBERS.iter().fold(Vec::with_capacity(most), |all, number| run(number, all));
     }
     // Numbers are independent; shared inputs are computed on first use.

@@ -121,8 +121,8 @@ fn magnitude(amount: &Amount) -> Option<f64> {
 /// Recomputes only this number for a changed brief.
 pub fn again(brief: &Brief, figure: &Figure) -> Option<Figure> {
     let mut out = Figures::default();
-    let world = System::new(brief);
-    (number(figure.id)?.compute)(&world, &mut out);
+    let system = System::new(brief);
+    (number(figure.id)?.compute)(&system, &mut out);
     out.all.into_iter().find(|f| f.part == figure.part && f.at == figure.at)
 }
 

@@ -264,13 +264,13 @@ pub fn remember(key: u64, answer: Answer) {
 }
 
 /// Every number of a brief in table order, including the sampled ones. Blocks while sampling.
-pub fn derive_whole(world: &System<'_>) -> Vec<Figure> {
-    derive_whole_telling(world, &|_| true)
+pub fn derive_whole(system: &System<'_>) -> Vec<Figure> {
+    derive_whole_telling(system, &|_| true)
 }
 
 /// [`derive_whole`] with progress: `on` receives the share done, and its return value is ignored.
-pub fn derive_whole_telling(world: &System<'_>, on: &(dyn Fn(f64) -> bool + Sync)) -> Vec<Figure> {
-    let mut open = questions(world);
+pub fn derive_whole_telling(system: &System<'_>, on: &(dyn Fn(f64) -> bool + Sync)) -> Vec<Figure> {
+    let mut open = questions(system);
     open.retain(|q| known(q.key).is_none());
     for (i, question) in open.iter().enumerate() {
         let share = |done: f64| {
@@ -281,19 +281,19 @@ pub fn derive_whole_telling(world: &System<'_>, on: &(dyn Fn(f64) -> bool + Sync
             remember(question.key, answer);
         }
     }
-    derive_known(world)
+    derive_known(system)
 }
 
 /// Every number that is available without waiting; sampled ones only if they are cached.
-pub fn derive_known(world: &System<'_>) -> Vec<Figure> {
-    split(world).0
+pub fn derive_known(system: &System<'_>) -> Vec<Figure> {
+    split(system).0
 }
 
 /// The numbers of [`derive_known`], and the questions that are left.
-pub fn split(world: &System<'_>) -> (Vec<Figure>, Vec<Question>) {
-    let mut figures = super::derive_in(world);
+pub fn split(system: &System<'_>) -> (Vec<Figure>, Vec<Question>) {
+    let mut figures = super::derive_in(system);
     let mut left = Vec::new();
-    for question in questions(world) {
+    for question in questions(system) {
         match known(question.key) {
             Some(answer) => merge(&mut figures, question.figures(&answer)),
             None => left.push(question),
@@ -326,8 +326,8 @@ mod tests {
     }
 
     fn answers(b: &crate::brief::Brief) -> Vec<Figure> {
-        let world = System::new(b);
-        questions(&world).iter().flat_map(|q| q.figures(&q.solve(&|_| true).unwrap())).collect()
+        let system = System::new(b);
+        questions(&system).iter().flat_map(|q| q.figures(&q.solve(&|_| true).unwrap())).collect()
     }
 
     fn number(all: &[Figure], part: &str) -> f64 {
@@ -386,12 +386,12 @@ mod tests {
     #[test]
     fn what_is_known_stands_behind_the_other_figures_of_its_number() {
         let b = brief(1, 1, "staleness_profile = \"lnkd_ssd\"\n");
-        let world = System::new(&b);
-        assert!(derive_known(&world).iter().all(|f| f.part != "fresh"), "nothing was sampled yet");
-        let whole = derive_whole(&world);
+        let system = System::new(&b);
+        assert!(derive_known(&system).iter().all(|f| f.part != "fresh"), "nothing was sampled yet");
+        let whole = derive_whole(&system);
         let place = whole.iter().position(|f| f.part == "fresh").unwrap();
         assert_eq!((whole[place - 1].id, whole[place].id), ("D11", "D11"));
-        assert_eq!(whole, derive_known(&world));
+        assert_eq!(whole, derive_known(&system));
         assert!(whole[place].any_stated() && whole[place].trace.inputs.len() > 4);
     }
 

@@ -11,7 +11,7 @@ use crate::session::fixing::{self, Fixed, Which};
 /// The fixes of one rule, or else all harmless ones, and the edits that apply them to the file.
 pub(crate) fn plan(brief: &Brief, only: Option<&'static Rule>, today: Option<Date>) -> (Fixed, Vec<Edit>) {
     let before = analysis::of(brief, today);
-    let rule = only.map(|rule| rules::reporting(rule, &before.world(), &before.figures, &before.keys).id);
+    let rule = only.map(|rule| rules::reporting(rule, &before.system(), &before.figures, &before.keys).id);
     let fixed = fixing::fixed(before, rule.map_or(Which::Harmless, Which::Rule), today);
     let mut edits = fixed.edits();
     edits.extend(fixing::notes_replaced(brief, &edits));

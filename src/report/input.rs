@@ -3,7 +3,8 @@
 use serde::Serialize;
 
 use super::list::truncated;
-use crate::numbers::{self, Origin};
+use crate::numbers;
+use crate::system::Origin;
 
 #[derive(Serialize)]
 pub(crate) struct Input {

@@ -5,7 +5,8 @@ use crate::brief::{
     ConflictPolicy, Consistency, Edit, FailoverMode, Guarantee, InSyncSet, Level, Or, PromoteRule, ReadPath, Scheme,
     Value, VersionSource,
 };
-use crate::numbers::{DatasetView, FieldRef, Known, OperationView, Origin, Provenance};
+use crate::system::facts::{DatasetView, OperationView};
+use crate::system::{FieldRef, Known, Origin, Provenance};
 
 /// Writes a field of an entity.
 pub(super) fn set(at: &FieldRef, field: &'static str, value: impl Into<Value>) -> Edit {

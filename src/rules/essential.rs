@@ -1,7 +1,7 @@
 //! The answers that the five sections of the document cannot do without. Other fields that the guide asks for are
 //! required only while an open point waits for them.
 
-use crate::numbers::FieldRef;
+use crate::system::FieldRef;
 
 /// Tables with their fields, by section. The conditions of the field table still apply.
 const ESSENTIAL: &[(&str, &[&str])] = &[

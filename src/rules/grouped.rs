@@ -7,8 +7,7 @@ use super::keys::FindingSummary;
 use super::out::Finding;
 use super::rule::{Rule, Severity};
 use super::verdict::{Grade, rank};
-use crate::numbers::FieldRef;
-use crate::system::Certainty;
+use crate::system::{Certainty, FieldRef};
 
 /// Where a finding is listed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]

@@ -13,9 +13,9 @@ use super::rule::{Rule, Severity, Waivable};
 use super::run::Report;
 use super::verdict::{Grade, rank};
 use crate::brief::Date;
+use crate::numbers::Figure;
 use crate::numbers::parallel::between_two;
-use crate::numbers::{FieldRef, Figure, Provenance, System};
-use crate::system::Certainty;
+use crate::system::{Certainty, FieldRef, Provenance, System};
 
 /// The entities that a finding is about; nearly always one.
 #[derive(Debug, Clone, PartialEq)]
@@ -149,18 +149,23 @@ impl FindingSummaries {
 const MANY: usize = 500;
 
 /// Runs every rule without building messages.
-pub fn keys(world: &System<'_>, figures: &[Figure], today: Option<Date>) -> FindingSummaries {
-    keys_of(world, figures, today, &|_| true)
+pub fn keys(system: &System<'_>, figures: &[Figure], today: Option<Date>) -> FindingSummaries {
+    keys_of(system, figures, today, &|_| true)
 }
 
 /// The contradictions of a brief and the findings of one rule; other findings may be missing.
-pub(super) fn errors_and(rule: &Rule, world: &System<'_>, figures: &[Figure], today: Option<Date>) -> FindingSummaries {
+pub(super) fn errors_and(
+    rule: &Rule,
+    system: &System<'_>,
+    figures: &[Figure],
+    today: Option<Date>,
+) -> FindingSummaries {
     let contradicts = |r: &Rule| r.severity == Severity::Error && !r.reports_missing();
-    keys_of(world, figures, today, &|r| rule.looks_back || r == rule || contradicts(r) || ABSORBING.contains(r.id))
+    keys_of(system, figures, today, &|r| rule.looks_back || r == rule || contradicts(r) || ABSORBING.contains(r.id))
 }
 
 fn keys_of(
-    world: &System<'_>,
+    system: &System<'_>,
     figures: &[Figure],
     today: Option<Date>,
     wanted: &(dyn Fn(&Rule) -> bool + Sync),
@@ -171,10 +176,10 @@ fn keys_of(
             return before;
         }
         let mut out = out.apart(before);
-        (rule.check)(rule, world, &mut out);
+        (rule.check)(rule, system, &mut out);
         out.keys
     };
-    let found = if world.alone || figures.len() < MANY {
+    let found = if system.alone || figures.len() < MANY {
         RULES.iter().fold(Vec::new(), |keys, rule| run(rule, keys))
     } else {
         // Rules that read earlier findings run after all the others.
@@ -189,13 +194,13 @@ fn keys_of(
             found
         })
     };
-    let (open, waived) = settle(found, world.written(), today);
+    let (open, waived) = settle(found, system.written(), today);
     FindingSummaries { open, waived }
 }
 
 /// The requested findings in full, in the requested order. `known` holds the summaries of all findings.
 pub fn in_full(
-    world: &System<'_>,
+    system: &System<'_>,
     figures: &[Figure],
     today: Option<Date>,
     known: &FindingSummaries,
@@ -203,14 +208,14 @@ pub fn in_full(
 ) -> Vec<Finding> {
     let rules: foldhash::HashSet<&'static str> = wanted.iter().map(|k| k.rule.id).collect();
     let rules = RULES.iter().filter(|r| rules.contains(r.id));
-    worded(world, figures, today, known, wanted, rules).0.into_iter().flatten().collect()
+    worded(system, figures, today, known, wanted, rules).0.into_iter().flatten().collect()
 }
 
 /// Every finding of a brief, with text and inputs only for the first `most` of each group, since reports print no more.
 /// A group shares rule, severity and whether it is based on defaults alone. Waived findings always have their text.
 /// `keys` holds the summaries of all findings.
 pub fn check_first(
-    world: &System<'_>,
+    system: &System<'_>,
     figures: &[Figure],
     today: Option<Date>,
     keys: &FindingSummaries,
@@ -225,7 +230,7 @@ pub fn check_first(
     let open: Vec<bool> = keys.open.iter().map(among_first).collect();
     let first = keys.open.iter().zip(&open).filter_map(|(key, first)| first.then_some(key));
     let wanted: Vec<&FindingSummary> = first.chain(keys.waived.iter().map(|(key, _)| key)).collect();
-    let (found, not_judged) = worded(world, figures, today, keys, &wanted, RULES.iter());
+    let (found, not_judged) = worded(system, figures, today, keys, &wanted, RULES.iter());
     let mut found = found.into_iter();
     let open = keys.open.iter().zip(open).map(|(key, first)| match first.then(|| found.next().flatten()).flatten() {
         Some(finding) => finding,
@@ -238,7 +243,7 @@ pub fn check_first(
 
 /// Runs the given rules to build the text of the requested findings; also returns the checks that they could not make.
 fn worded<'r>(
-    world: &System<'_>,
+    system: &System<'_>,
     figures: &[Figure],
     today: Option<Date>,
     known: &FindingSummaries,
@@ -259,15 +264,15 @@ fn worded<'r>(
             before.sort_by_key(|(m, _)| *m);
             out.keys = before.into_iter().map(|(_, k)| k.clone()).collect();
         }
-        (rule.check)(rule, world, &mut out);
+        (rule.check)(rule, system, &mut out);
     }
     let mut found: HashMap<(&'static str, Vec<FieldRef>), VecDeque<Finding>> = HashMap::default();
     for mut finding in out.findings {
-        super::fix::order(&mut finding.fixes, world.written());
+        super::fix::order(&mut finding.fixes, system.written());
         found.entry((finding.rule.id, finding.at.clone())).or_default().push_back(finding);
     }
     let mut take = |k: &&FindingSummary| found.get_mut(&(k.rule.id, k.at.to_vec()))?.pop_front();
-    super::run::answerable(world, &mut out.not_judged);
+    super::run::answerable(system, &mut out.not_judged);
     (wanted.iter().map(&mut take).collect(), out.not_judged)
 }
 
@@ -293,11 +298,11 @@ mod tests {
         let full = include_str!("../../tests/data/briefs/full.brief.toml");
         for text in PRESETS.iter().map(|preset| preset.text).chain([DEMO, full]) {
             let brief = crate::brief::read(text).unwrap();
-            let world = System::new(&brief);
-            let figures = crate::numbers::staleness::split(&world).0;
-            let all = keys(&world, &figures, None);
+            let system = System::new(&brief);
+            let figures = crate::numbers::staleness::split(&system).0;
+            let all = keys(&system, &figures, None);
             for rule in all.open.iter().map(|k| k.rule) {
-                let some = errors_and(rule, &world, &figures, None);
+                let some = errors_and(rule, &system, &figures, None);
                 let of_rule =
                     |keys: &FindingSummaries| keys.open.iter().filter(|k| k.rule == rule).cloned().collect::<Vec<_>>();
                 assert!(some.contradictions().eq(all.contradictions()), "{}", rule.id);

@@ -4,7 +4,8 @@ use super::claims::{set, table};
 use super::out::Finding;
 use super::rule::Severity;
 use crate::brief::{Edit, FailureMode, Stance, Value};
-use crate::numbers::{FailureView, FieldRef, Origin, Provenance, System};
+use crate::system::facts::FailureView;
+use crate::system::{FieldRef, Origin, Provenance, System};
 
 /// A loss that the brief does not accept.
 pub(super) struct Loss<'a> {

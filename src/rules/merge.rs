@@ -13,7 +13,8 @@ use super::rule::{Rule, Waivable};
 use super::run::waives;
 use super::verdict::rank;
 use crate::brief::{Brief, Date};
-use crate::numbers::{FieldRef, Figure, System};
+use crate::numbers::Figure;
+use crate::system::{FieldRef, System};
 
 /// A finding with its entities, with or without its text.
 pub(super) trait Located: Listed {
@@ -104,7 +105,7 @@ fn waiver_row(finding: &dyn Located, brief: &Brief, today: Option<Date>) -> Opti
 /// The rule whose open findings include those of `rule`: itself, or the one that they were merged into.
 pub(crate) fn reporting(
     rule: &'static Rule,
-    world: &System<'_>,
+    system: &System<'_>,
     figures: &[Figure],
     keys: &FindingSummaries,
 ) -> &'static Rule {
@@ -112,7 +113,7 @@ pub(crate) fn reporting(
         return rule;
     }
     let mut out = Out::with(figures, None, Detail::Keys);
-    (rule.check)(rule, world, &mut out);
+    (rule.check)(rule, system, &mut out);
     let absorbs = |k: &&FindingSummary| out.keys.iter().any(|own| own.is_merged_into(k));
     keys.open.iter().find(absorbs).map_or(rule, |k| k.rule)
 }

@@ -13,7 +13,8 @@ use super::merge::Located;
 use super::rule::{Rule, Severity, Waivable};
 use super::verdict::Grade;
 use crate::brief::{Date, Edit, Span, Value};
-use crate::numbers::{FieldRef, Figure, Provenance};
+use crate::numbers::Figure;
+use crate::system::{FieldRef, Provenance};
 
 /// A problem that a rule found.
 #[derive(Debug, Clone, PartialEq)]

@@ -29,6 +29,6 @@ pub(super) fn quorum_of(s: &ServiceView<'_>, instances: u64) -> Option<u64> {
         r.stated().scheme().map_or(by_product, Scheme::is_consensus) && members.is_none_or(|n| n == instances)
     };
     let datasets = s.stated().datasets().iter().flatten();
-    (instances >= 3 && s.stores_data() && datasets.filter_map(|d| s.world.dataset(d)).any(votes))
+    (instances >= 3 && s.stores_data() && datasets.filter_map(|d| s.system().dataset(d)).any(votes))
         .then_some(instances / 2 + 1)
 }

@@ -11,7 +11,7 @@ use super::essential::is_essential;
 use crate::brief::model::*;
 use crate::brief::record::{Field, Need, Record, Slot, Ty};
 use crate::brief::{Brief, Id, Or};
-use crate::numbers::{FieldRef, Origin, System};
+use crate::system::{FieldRef, Origin, System};
 
 /// A field that the brief needs, and whether it is there.
 #[derive(Debug, Clone, PartialEq)]
@@ -286,7 +286,7 @@ impl Walk<'_, '_, '_> {
             ("call", name) => w.call(id).is_some_and(|c| match name {
                 "retry_budget" | "backoff" => c.retry().attempts > 1,
                 "idempotency" => {
-                    c.retry().attempts > 1 && c.carried().iter().any(crate::numbers::facts::OperationView::writes)
+                    c.retry().attempts > 1 && c.carried().iter().any(crate::system::facts::OperationView::writes)
                 }
                 "queue" => *c.stated().r#async() == Some(true),
                 _ => false,
@@ -389,7 +389,7 @@ fn clocked(source: Option<VersionSource>, policy: Option<ConflictPolicy>) -> boo
         )
 }
 
-fn dataset(w: &System<'_>, d: &crate::numbers::facts::DatasetView<'_>, path: &str, name: &str) -> bool {
+fn dataset(w: &System<'_>, d: &crate::system::facts::DatasetView<'_>, path: &str, name: &str) -> bool {
     let r = d.replication();
     let scheme = r.scheme();
     let known = scheme.origin == Origin::Stated;

@@ -3,7 +3,7 @@
 
 use super::out::Out;
 use super::verdict::Concern;
-use crate::numbers::System;
+use crate::system::System;
 
 /// The severity of a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -148,7 +148,7 @@ macro_rules! rule {
             looks_back: $crate::rule!(@looks_back $($flag)?),
             absence: matches!($crate::rules::Concern::$concern, $crate::rules::Concern::Review),
             page: include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/reference/rules/", $id, ".md")),
-            check: |rule, w, out| $crate::numbers::resolved::Each::each(w, |x| check(rule, x, out)),
+            check: |rule, w, out| $crate::system::resolved::Each::each(w, |x| check(rule, x, out)),
         };
     };
     (@looks_back looks_back) => { true };

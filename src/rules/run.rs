@@ -8,7 +8,8 @@ use super::out::{Finding, NotJudged, Out};
 use super::required::external;
 use super::rule::{Rule, Severity, Waivable};
 use crate::brief::{Brief, Date, Waiver};
-use crate::numbers::{FieldRef, Figure, System};
+use crate::numbers::Figure;
+use crate::system::{FieldRef, System};
 
 /// The result of checking a brief.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -74,54 +75,54 @@ pub(super) fn waives(waivable: Waivable, waiver: &Waiver, today: Option<Date>) -
     }
 }
 
-fn run_all<'a>(world: &System<'_>, figures: &'a [Figure], today: Option<Date>) -> Out<'a> {
+fn run_all<'a>(system: &System<'_>, figures: &'a [Figure], today: Option<Date>) -> Out<'a> {
     let mut out = Out::new(figures, today);
     for rule in RULES {
-        (rule.check)(rule, world, &mut out);
+        (rule.check)(rule, system, &mut out);
     }
     out
 }
 
 /// Everything that the rules report, before findings of one cause are merged and waivers are applied.
 pub fn unmerged(brief: &Brief, today: Option<Date>) -> Vec<Finding> {
-    let world = System::new(brief);
-    run_all(&world, &crate::numbers::derive_in(&world), today).findings
+    let system = System::new(brief);
+    run_all(&system, &crate::numbers::derive_in(&system), today).findings
 }
 
 /// Checks a brief whose numbers are known.
-pub fn check(world: &System<'_>, figures: &[Figure], today: Option<Date>) -> Report {
-    let mut out = run_all(world, figures, today);
+pub fn check(system: &System<'_>, figures: &[Figure], today: Option<Date>) -> Report {
+    let mut out = run_all(system, figures, today);
     for finding in &mut out.findings {
-        super::fix::order(&mut finding.fixes, world.written());
+        super::fix::order(&mut finding.fixes, system.written());
     }
-    answerable(world, &mut out.not_judged);
-    let (open, waived) = settle(out.findings, world.written(), today);
+    answerable(system, &mut out.not_judged);
+    let (open, waived) = settle(out.findings, system.written(), today);
     Report { open, waived, not_judged: out.not_judged }
 }
 
 /// The findings of some rules that read neither numbers nor other findings, without waivers.
-pub(crate) fn check_only(world: &System<'_>, rules: impl Iterator<Item = &'static Rule>) -> Vec<Finding> {
+pub(crate) fn check_only(system: &System<'_>, rules: impl Iterator<Item = &'static Rule>) -> Vec<Finding> {
     let mut out = Out::new(&[], None);
     for rule in rules {
-        (rule.check)(rule, world, &mut out);
+        (rule.check)(rule, system, &mut out);
     }
     for finding in &mut out.findings {
-        super::fix::order(&mut finding.fixes, world.written());
+        super::fix::order(&mut finding.fixes, system.written());
     }
-    settle(out.findings, world.written(), None).0
+    settle(out.findings, system.written(), None).0
 }
 
 /// Drops requests for the internals of external services, which the author cannot know.
-pub(super) fn answerable(world: &System<'_>, not_judged: &mut Vec<NotJudged>) {
-    let open = |at: &FieldRef| at.field == "availability" || !external(world, at);
+pub(super) fn answerable(system: &System<'_>, not_judged: &mut Vec<NotJudged>) {
+    let open = |at: &FieldRef| at.field == "availability" || !external(system, at);
     not_judged.retain(|n| n.needs.iter().all(open));
 }
 
 /// Checks a brief from scratch.
 pub fn check_brief(brief: &Brief, today: Option<Date>) -> Report {
-    let world = System::new(brief);
-    let figures = crate::numbers::derive_in(&world);
-    check(&world, &figures, today)
+    let system = System::new(brief);
+    let figures = crate::numbers::derive_in(&system);
+    check(&system, &figures, today)
 }
 
 /// The findings that appear and those that go between two reports, by key.

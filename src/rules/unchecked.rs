@@ -3,7 +3,7 @@
 use indexmap::{IndexMap, IndexSet};
 
 use super::out::NotJudged;
-use crate::numbers::System;
+use crate::system::System;
 use crate::text::join;
 
 /// A topic that could not be checked, or only in part.

@@ -6,13 +6,14 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use super::view_model::{Delta, Difference, Fix, Found, Number, Severity};
 use crate::brief::{Brief, Date};
 use crate::numbers::staleness::{self, Question};
-use crate::numbers::{self, Figure, Origin, System};
+use crate::numbers::{self, Figure};
 use crate::questions::facts::entity_of;
 use crate::questions::free_text::services;
 use crate::questions::skeleton;
 use crate::rules::{self, Finding, FindingSummaries, FindingSummary, Listed, Report};
 use crate::system::graph::CallGraph;
 use crate::system::product_defaults::Running;
+use crate::system::{Origin, System};
 
 pub use crate::rules::UNSTATED;
 
@@ -86,11 +87,11 @@ pub fn of_beside(brief: Brief, today: Option<Date>) -> Facts {
 }
 
 fn analyse(brief: Arc<Brief>, today: Option<Date>, alone: bool) -> Facts {
-    let mut world = System::new(&brief);
-    world.alone = alone;
-    let (figures, unsampled) = staleness::split(&world);
-    let keys = rules::keys(&world, &figures, today);
-    let (running, graph) = (world.running, Some(world.graph));
+    let mut system = System::new(&brief);
+    system.alone = alone;
+    let (figures, unsampled) = staleness::split(&system);
+    let keys = rules::keys(&system, &figures, today);
+    let (running, graph) = (system.running, Some(system.graph));
     Facts { figures, unsampled, keys, brief, running, graph, today, ..Facts::default() }
 }
 
@@ -190,9 +191,15 @@ impl Facts {
     }
 
     /// The brief with its defaults and its call graph.
-    pub fn world(&self) -> System<'_> {
+    pub fn system(&self) -> System<'_> {
         let known = |graph| System::with_graph(&self.brief, self.running.clone(), graph);
         self.graph.clone().map_or_else(|| System::new(&self.brief), known)
+    }
+
+    /// The name of [`Self::system`] in earlier releases.
+    #[doc(hidden)]
+    pub fn world(&self) -> System<'_> {
+        self.system()
     }
 
     /// Whether the results are small enough to cache for a preview.
@@ -202,7 +209,7 @@ impl Facts {
 
     /// Every finding with its text, calculated on first use.
     pub fn report(&self) -> &Report {
-        self.report.get_or_init(|| rules::check(&self.world(), &self.figures, self.today))
+        self.report.get_or_init(|| rules::check(&self.system(), &self.figures, self.today))
     }
 
     /// Every finding with the fixes that work on this brief.
@@ -236,20 +243,20 @@ impl Facts {
     }
 
     /// The findings that the document prints. They are not cached, because those of a large brief take much memory.
-    pub fn for_paper(&self, world: &System<'_>) -> Report {
-        let mut report = crate::export::report_of(world, &self.figures, self.today, &self.keys);
+    pub fn for_paper(&self, system: &System<'_>) -> Report {
+        let mut report = crate::export::report_of(system, &self.figures, self.today, &self.keys);
         rules::keep_working(&self.brief, &mut report, self.today);
         report
     }
 
     /// The given findings with their text, in the given order.
     pub fn in_full(&self, wanted: &[&FindingSummary]) -> Vec<Finding> {
-        if wanted.is_empty() { Vec::new() } else { self.in_full_of(&self.world(), wanted) }
+        if wanted.is_empty() { Vec::new() } else { self.in_full_of(&self.system(), wanted) }
     }
 
     /// Like [`Self::in_full`], for a caller that has resolved the brief already.
-    pub(super) fn in_full_of(&self, world: &System<'_>, wanted: &[&FindingSummary]) -> Vec<Finding> {
-        rules::in_full(world, &self.figures, self.today, &self.keys, wanted)
+    pub(super) fn in_full_of(&self, system: &System<'_>, wanted: &[&FindingSummary]) -> Vec<Finding> {
+        rules::in_full(system, &self.figures, self.today, &self.keys, wanted)
     }
 
     /// Calculated on first use.

@@ -46,7 +46,7 @@ pub enum Msg {
     /// A worker has drawn a slow chart, or found that it cannot be drawn.
     ChartDrawn {
         chart: &'static str,
-        at: crate::numbers::FieldRef,
+        at: crate::system::FieldRef,
         key: u64,
         picture: Option<Box<crate::numbers::charts::Picture>>,
     },
@@ -112,7 +112,7 @@ pub enum Effect {
     Draw {
         brief: Box<crate::brief::Brief>,
         chart: &'static str,
-        at: crate::numbers::FieldRef,
+        at: crate::system::FieldRef,
         key: u64,
     },
     /// Rank the inputs of a number on a worker, and reply with `Influence`.

@@ -206,7 +206,7 @@ mod tests {
     use super::*;
     use crate::store::recovery;
 
-    fn world() -> (tempfile::TempDir, Dirs, Identity) {
+    fn system() -> (tempfile::TempDir, Dirs, Identity) {
         let dir = tempfile::tempdir().unwrap();
         let dirs = Dirs::below(dir.path());
         let home = Identity::of(&dir.path().join("a.brief.toml")).unwrap();
@@ -221,7 +221,7 @@ mod tests {
 
     #[test]
     fn nothing_is_written_before_the_first_edit_and_nothing_stays_after_a_save() {
-        let (_dir, dirs, home) = world();
+        let (_dir, dirs, home) = system();
         let mut j = Journal::new(&dirs, &home, None);
         assert!(!dirs.state.exists());
         j.append(&json!({"set": 1})).unwrap();
@@ -233,7 +233,7 @@ mod tests {
 
     #[test]
     fn a_removed_state_folder_costs_nothing() {
-        let (_dir, dirs, home) = world();
+        let (_dir, dirs, home) = system();
         let mut j = Journal::new(&dirs, &home, None);
         j.append(&json!(1)).unwrap();
         fs::remove_dir_all(&dirs.state).unwrap();
@@ -244,7 +244,7 @@ mod tests {
 
     #[test]
     fn an_edit_that_did_not_fit_on_the_disk_is_written_with_the_next() {
-        let (_dir, dirs, home) = world();
+        let (_dir, dirs, home) = system();
         // A file where the folder should be: no journal can be made.
         fs::create_dir_all(&dirs.state).unwrap();
         fs::write(dirs.state.join("journal"), "").unwrap();
@@ -260,7 +260,7 @@ mod tests {
     #[cfg(target_os = "linux")]
     #[test]
     fn a_full_disk_is_named_and_the_edit_is_kept() {
-        let (_dir, dirs, home) = world();
+        let (_dir, dirs, home) = system();
         let mut j = Journal::new(&dirs, &home, None);
         // The name is that of an ordinary file: it is removed when it fails.
         let full = OpenOptions::new().append(true).open("/dev/full").unwrap();
@@ -278,7 +278,7 @@ mod tests {
 
     #[test]
     fn after_one_edit_too_many_no_smaller_one_slips_in() {
-        let (_dir, dirs, home) = world();
+        let (_dir, dirs, home) = system();
         let mut j = Journal::new(&dirs, &home, None);
         j.append(&json!(1)).unwrap();
         let huge = Value::String("x".repeat(LIMIT as usize));

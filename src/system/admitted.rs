@@ -121,7 +121,7 @@ fn settle(s: &ServiceView<'_>, mut offered: Load, consumed: &[QueueView<'_>]) ->
         offered.awaited &= only.is_awaited();
     }
     let mut passed = offered.clone();
-    s.world.limiters_on(s.id).filter_map(|l| l.gate()).for_each(|gate| passed.pass(&gate));
+    s.system().limiters_on(s.id).filter_map(|l| l.gate()).for_each(|gate| passed.pass(&gate));
     (offered, passed)
 }
 
@@ -173,7 +173,7 @@ fn positive(load: &Load) -> Option<&Load> {
 
 impl<'a> ServiceView<'a> {
     fn loads(&self) -> Option<&'a (Load, Load)> {
-        let w = self.world;
+        let w = self.system();
         w.memo.admitted.get_or_init(|| admit(w)).services.get(*w.graph.index.get(self.id)?)
     }
 
@@ -190,7 +190,7 @@ impl<'a> ServiceView<'a> {
 
 impl<'a> CallView<'a> {
     fn loads(&self) -> Option<&'a (Load, Load)> {
-        let w = self.world;
+        let w = self.system();
         w.memo.admitted.get_or_init(|| admit(w)).calls.get(w.brief.call.get_index_of(self.id)?)
     }
 
@@ -211,7 +211,7 @@ impl QueueView<'_> {
         let mut sum = Load::default();
         let mut senders = self.senders();
         if senders.is_empty() {
-            let (w, on) = (self.world, self.raw.on.as_ref()?);
+            let (w, on) = (self.system(), self.raw.on.as_ref()?);
             senders.extend(w.calls_to(on));
             let entering = w.workloads().filter(|x| x.raw.entry_service.as_ref().is_some_and(|s| s.id == on.id));
             entering.for_each(|x| sum.add(&Load::from_workload(&x)));

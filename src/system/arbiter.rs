@@ -53,7 +53,7 @@ impl ReplicationView<'_> {
             return Known::derived(false, self.failover_arbiter().at);
         }
         let at = self.at.field("replication.sync_degrade");
-        resolve(self.world, at, self.raw.sync_degrade, || *Defaults::<Replication>::sync_degrade())
+        resolve(self.system(), at, self.raw.sync_degrade, || *Defaults::<Replication>::sync_degrade())
     }
 
     /// The setting that lets a single leader accept writes without any standby; None if it waits for them.

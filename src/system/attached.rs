@@ -76,7 +76,7 @@ impl<'a> System<'a> {
 impl<'a> QueueView<'a> {
     /// The calls that send to it: those that name it, else the one that it belongs to.
     pub(crate) fn senders(&self) -> Vec<CallView<'a>> {
-        let w = self.world;
+        let w = self.system();
         let named: Vec<_> = w.attached(|all| &all.senders, self.id).filter_map(|id| w.call(id)).collect();
         if named.is_empty() { self.raw.on.iter().filter_map(|on| w.call(on)).collect() } else { named }
     }
@@ -95,7 +95,7 @@ impl<'a> CallView<'a> {
 
     /// The queue between caller and callee.
     pub(crate) fn buffer(&self) -> Option<QueueView<'a>> {
-        let named = self.raw.queue.as_ref().and_then(|q| self.world.queue(q));
-        named.or_else(|| self.world.queues_on(self.id).next())
+        let named = self.raw.queue.as_ref().and_then(|q| self.system().queue(q));
+        named.or_else(|| self.system().queues_on(self.id).next())
     }
 }

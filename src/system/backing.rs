@@ -48,7 +48,7 @@ fn service_capacities(s: &ServiceView<'_>) -> Vec<Capacity> {
         }),
         _ => None,
     };
-    let limits = s.world.limits_of(s.id).filter(|l| l.raw.peak_use.is_none()).filter_map(|l| {
+    let limits = s.system().limits_of(s.id).filter(|l| l.raw.peak_use.is_none()).filter_map(|l| {
         let mut t = Provenance::new();
         let per_s = match t.take(l.limit())? {
             Or::B(rate) => rate.get(),
@@ -72,7 +72,7 @@ fn dataset_capacity(d: &DatasetView<'_>) -> Option<Capacity> {
         let (at, each, shards) = (per_shard.at, t.num(per_shard)?, t.mention(p.shards())?);
         return Some(Capacity { of: *d.id, per_s: each * shards as f64, at, trace: t });
     }
-    let per_node = Some(d.world.topology().node_capacity_rps()).filter(super::Known::stated)?;
+    let per_node = Some(d.system().topology().node_capacity_rps()).filter(super::Known::stated)?;
     let (at, each) = (per_node.at, t.num(per_node)?);
     // At best, reads are spread over all replicas.
     let nodes = match p.raw.nodes {
@@ -85,7 +85,7 @@ fn dataset_capacity(d: &DatasetView<'_>) -> Option<Capacity> {
 impl<'a> CacheView<'a> {
     /// Its store: stated, else the callee, else the only dataset or callee of its service.
     pub(crate) fn backing(&self) -> Option<Backing<'a>> {
-        let w = self.world;
+        let w = self.system();
         let on = self.raw.on.as_ref()?;
         let (call, host) = (w.call(on), w.service(on));
         let made: Vec<_> = call.clone().into_iter().chain(w.calls_from(on).filter(CallView::is_awaited)).collect();
@@ -110,7 +110,7 @@ impl<'a> CacheView<'a> {
 
     /// The load on its store while it is empty; None if no workload reaches it.
     pub(crate) fn cold_load(&self, backing: Option<&Backing<'_>>) -> Option<Load> {
-        let (w, on) = (self.world, self.raw.on.as_ref()?);
+        let (w, on) = (self.system(), self.raw.on.as_ref()?);
         let host = w.service(on).or_else(|| w.call(on)?.caller())?;
         let (load, all) = (host.admitted()?, host.load_peak()?);
         let cold = |c: &CallView<'_>| w.graph.cold_load_of(w.brief.call.get_index_of(c.id)?);
@@ -135,7 +135,7 @@ impl<'a> CacheView<'a> {
 
     /// Whether a limiter or load shedding keeps the misses within a capacity.
     pub(crate) fn is_throttled(&self, backing: &Backing<'_>, capacity: f64) -> bool {
-        let w = self.world;
+        let w = self.system();
         let own = backing.service.iter().flat_map(|s| w.limiters_on(s.id)).filter_map(|l| l.gate());
         let mut gates = backing.calls.iter().flat_map(CallView::gates).chain(own);
         let places = || backing.calls.iter().map(|c| c.id).chain(backing.service.iter().map(|s| s.id));
@@ -146,7 +146,7 @@ impl<'a> CacheView<'a> {
 
     /// The operations behind it, and whether the brief names them for this cache or its call.
     pub(crate) fn operations(&self) -> (Vec<OperationView<'a>>, bool) {
-        let w = self.world;
+        let w = self.system();
         if let Some(named) = &self.raw.operations {
             return (named.iter().filter_map(|o| w.operation(o)).collect(), true);
         }
@@ -165,7 +165,7 @@ impl<'a> CacheView<'a> {
 impl CallView<'_> {
     /// The missing field without which the hits of a cache cannot be subtracted from its load.
     pub(crate) fn uncounted_cache(&self) -> Option<FieldRef> {
-        let w = self.world;
+        let w = self.system();
         let at_caller = self.raw.from.iter().flat_map(|from| w.caches_on(&from.id));
         let before = |c: &CacheView<'_>| c.backing().is_some_and(|b| b.calls.iter().any(|call| call.id == self.id));
         let mut caches = w.caches_on(self.id).chain(at_caller).filter(before);
@@ -181,6 +181,11 @@ impl<'a> ServiceView<'a> {
     /// The lowest of its stated capacity and its quotas on the rate.
     pub(crate) fn rate_limit(&self) -> Option<f64> {
         let quota = |l: super::facts::LimitView<'a>| if let Or::B(rate) = l.raw.limit? { Some(rate) } else { None };
-        self.world.limits_of(self.id).filter_map(quota).chain(self.raw.capacity).map(Rate::get).min_by(f64::total_cmp)
+        self.system()
+            .limits_of(self.id)
+            .filter_map(quota)
+            .chain(self.raw.capacity)
+            .map(Rate::get)
+            .min_by(f64::total_cmp)
     }
 }

@@ -211,7 +211,7 @@ fn hits(brief: &Brief, caches: &Caches<'_>, id: Id, call: &Call) -> f64 {
 impl CallView<'_> {
     /// Requests per second that it carries at the peak, first attempts only; None where the calls form a cycle.
     pub fn load(&self) -> Option<f64> {
-        self.world.graph.load_of(self.world.brief.call.get_index_of(self.id)?)
+        self.system().graph.load_of(self.system().brief.call.get_index_of(self.id)?)
     }
 
     /// Notes the inputs that decide how many of its caller's requests make it.
@@ -223,7 +223,7 @@ impl CallView<'_> {
             }
         }
         let named = self.raw.operations.as_deref().unwrap_or_default();
-        let carried: Vec<_> = named.iter().filter_map(|o| self.world.operation(o)).collect();
+        let carried: Vec<_> = named.iter().filter_map(|o| self.system().operation(o)).collect();
         let shared = !carried.is_empty() && carried.iter().all(|o| o.raw.share.is_some());
         for o in carried.iter().filter(|_| shared) {
             let share = o.raw.share.map_or(Shown::None, |s| Shown::Share(s.get()));
@@ -231,12 +231,12 @@ impl CallView<'_> {
         }
         let writing = carried.iter().filter(|o| o.writes()).count();
         if !carried.is_empty() && !shared && (writing == 0 || writing == carried.len()) {
-            for x in self.world.workloads().filter(|x| x.raw.mix.is_some()) {
+            for x in self.system().workloads().filter(|x| x.raw.mix.is_some()) {
                 t.take(x.mix_writes());
             }
         }
         let at = |on: &Id| *on == *self.id || self.raw.from.as_ref().is_some_and(|from| from.id == *on);
-        for c in self.world.caches().filter(|c| c.raw.hit_ratio.is_some()) {
+        for c in self.system().caches().filter(|c| c.raw.hit_ratio.is_some()) {
             if c.raw.on.as_ref().is_some_and(|on| at(&on.id)) {
                 t.take(c.hit_ratio());
             }
@@ -247,7 +247,7 @@ impl CallView<'_> {
 impl CacheView<'_> {
     /// The share of its requests that reach the store while it is warm: the misses, and the stated writes.
     pub(crate) fn passing_share(&self) -> f64 {
-        let (w, hits) = (self.world, self.raw.hit_ratio.map_or(0.0, crate::brief::Fraction::get));
+        let (w, hits) = (self.system(), self.raw.hit_ratio.map_or(0.0, crate::brief::Fraction::get));
         let host = self.raw.on.as_ref().and_then(|on| w.service(on).or_else(|| w.call(on)?.caller()));
         let host = host.and_then(|host| w.graph.index.get(host.id).copied());
         let load = |(i, x): (usize, super::facts::WorkloadView<'_>)| {
@@ -263,10 +263,10 @@ impl CacheView<'_> {
     /// Lookups per second at the peak: the load of its service, or that of its call without the cache.
     pub fn asked(&self) -> Option<f64> {
         let on = self.raw.on.as_ref()?;
-        if let Some(service) = self.world.service(on) {
+        if let Some(service) = self.system().service(on) {
             return service.load_peak();
         }
-        let call = self.world.brief.call.get_index_of(on.id.as_ref())?;
-        self.world.graph.cold_load_of(call).filter(|load| *load > 0.0)
+        let call = self.system().brief.call.get_index_of(on.id.as_ref())?;
+        self.system().graph.cold_load_of(call).filter(|load| *load > 0.0)
     }
 }

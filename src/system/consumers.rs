@@ -43,7 +43,7 @@ impl<'a> QueueView<'a> {
         if let Some(callee) = self.senders().first().and_then(CallView::callee) {
             return Some(callee);
         }
-        let service = self.world.service(self.raw.on.as_ref()?)?;
+        let service = self.system().service(self.raw.on.as_ref()?)?;
         (self.works_on_data_of(&service) != Some(false)).then_some(service)
     }
 
@@ -57,7 +57,7 @@ impl<'a> QueueView<'a> {
 
     /// The consumer, unless its times may be those of other requests: a service that answers callers also sends to brokers.
     pub(crate) fn worker(&self) -> Option<ServiceView<'a>> {
-        let (w, s) = (self.world, self.consumer()?);
+        let (w, s) = (self.system(), self.consumer()?);
         if !self.senders().is_empty() || self.raw.kind == Some(QueueKind::InMemory) {
             return Some(s);
         }
@@ -79,7 +79,7 @@ impl<'a> QueueView<'a> {
 
     /// The dataset that stores its messages: a log of the same name, else the only log that its consumer reads.
     pub(crate) fn topic(&self) -> Option<DatasetView<'a>> {
-        let w = self.world;
+        let w = self.system();
         let is_log = |d: &DatasetView<'_>| match d.raw.product {
             Some(product) => {
                 product.carries_messages()
@@ -114,7 +114,7 @@ impl<'a> QueueView<'a> {
             return None;
         }
         let of_limit = || {
-            let mut all = self.world.limits_of(worker.id);
+            let mut all = self.system().limits_of(worker.id);
             let limit = all.find(|l| l.raw.kind == Some(ResourceLimitKind::Partition) && l.raw.peak_use.is_none())?;
             let Or::A(count) = limit.raw.limit? else { return None };
             Some(limit.limit().map(|_| count))
@@ -125,7 +125,7 @@ impl<'a> QueueView<'a> {
     /// The keys of the only workload that reaches its consumer, if messages are stated to be ordered by key.
     fn keys(&self, worker: &ServiceView<'_>) -> Option<Known<u64>> {
         self.raw.ordering.filter(|order| *order == QueueOrdering::PerKey)?;
-        let w = self.world;
+        let w = self.system();
         let mut reaching = w.workloads().enumerate().filter(|(place, _)| w.graph.reaches(*place, worker.id));
         let (_, only) = reaching.next().filter(|_| reaching.next().is_none())?;
         let single = only.skew_kind().value == Some(SkewKind::SingleKey);

@@ -7,7 +7,7 @@ use super::facts::{CallView, ServiceView};
 impl ServiceView<'_> {
     /// Whether its load counts requests that may take another branch of a fork above it.
     pub(crate) fn load_is_upper_bound(&self) -> bool {
-        let w = self.world;
+        let w = self.system();
         // Once any call states its requests, the others are meant to take all of them.
         if w.brief.call.values().any(|call| call.workloads.is_some() || call.per_request.is_some()) {
             return false;
@@ -30,7 +30,7 @@ impl ServiceView<'_> {
     /// Whether it has several branches and each of them gets its whole load.
     fn forks_undivided(&self) -> bool {
         let Some(all) = self.load_peak() else { return false };
-        let branches: Vec<_> = self.world.calls_from(self.id).filter(is_branch).collect();
+        let branches: Vec<_> = self.system().calls_from(self.id).filter(is_branch).collect();
         branches.len() > 1 && branches.iter().all(|call| call.load().is_some_and(|load| load >= all * (1.0 - 1e-9)))
     }
 }

@@ -91,7 +91,7 @@ impl CallView<'_> {
 
     /// Its limiters and its pool.
     pub(crate) fn gates(&self) -> impl Iterator<Item = Gate> {
-        self.world.limiters_on(self.id).filter_map(|l| l.gate()).chain(self.pool())
+        self.system().limiters_on(self.id).filter_map(|l| l.gate()).chain(self.pool())
     }
 }
 
@@ -102,11 +102,11 @@ impl LimiterView<'_> {
         if self.raw.scope.is_some() {
             t.take(self.scope());
         }
-        match (self.raw.scope, self.world.service(on)) {
+        match (self.raw.scope, self.system().service(on)) {
             (Some(LimitScope::Client), _) => None,
             (Some(LimitScope::Fleet), _) => Some(Copies::ONE),
             // A counter that callers share has to be built, so it is absent unless stated.
-            (_, None) => Copies::of_callers(&self.world.call(on)?, t),
+            (_, None) => Copies::of_callers(&self.system().call(on)?, t),
             (Some(LimitScope::Instance), Some(s)) => Some(Copies::each_of(&s, t)),
             (None, Some(s)) => Some(Copies::either(&s, self.at.field("scope"), t)),
         }
@@ -122,7 +122,7 @@ impl LimiterView<'_> {
             // The size of a bucket limits bursts, not requests in flight.
             Or::A(_) if self.raw.kind == Some(LimiterKind::TokenBucket) => None,
             Or::A(count) => {
-                let held = self.world.service(on).map_or_else(|| self.world.call(on)?.held(), |s| s.held())?;
+                let held = self.system().service(on).map_or_else(|| self.system().call(on)?.held(), |s| s.held())?;
                 Some(Gate::concurrent(at, count, &held, copies, t))
             }
         }

@@ -42,7 +42,7 @@ impl ServiceView<'_> {
         if !known.stated() {
             known.value?;
             let entering =
-                self.world.workloads().find(|x| x.raw.entry_service.as_ref().is_some_and(|s| s.id == *self.id));
+                self.system().workloads().find(|x| x.raw.entry_service.as_ref().is_some_and(|s| s.id == *self.id));
             known = entering?.service_time_mean();
         }
         let mut trace = Provenance::new();
@@ -57,8 +57,8 @@ impl ServiceView<'_> {
 
     /// Its latency or service time, or else the time for which it waits for its slowest call.
     pub(crate) fn held(&self) -> Option<Held> {
-        let place = *self.world.graph.index.get(self.id)?;
-        self.world.memo.held.get_or_init(|| times_in_flight(self.world))[place].clone()
+        let place = *self.system().graph.index.get(self.id)?;
+        self.system().memo.held.get_or_init(|| times_in_flight(self.system()))[place].clone()
     }
 }
 

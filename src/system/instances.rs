@@ -41,6 +41,7 @@ impl ServiceView<'_> {
 
     /// Whether it only stores data.
     pub(crate) fn stores_data(&self) -> bool {
-        self.raw.datasets.as_ref().is_some_and(|all| !all.is_empty()) && self.world.calls_from(self.id).next().is_none()
+        self.raw.datasets.as_ref().is_some_and(|all| !all.is_empty())
+            && self.system().calls_from(self.id).next().is_none()
     }
 }

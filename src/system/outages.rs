@@ -39,7 +39,7 @@ impl FailureView<'_> {
     fn stops(&self, s: &ServiceView<'_>) -> bool {
         use FailureMode as M;
         let (named, instances) = (self.names(&s.at), s.raw.replicas);
-        let one_zone = || s.raw.placement.as_ref().is_some_and(|zones| self.world.zones_of(zones).len() == 1);
+        let one_zone = || s.raw.placement.as_ref().is_some_and(|zones| self.system().zones_of(zones).len() == 1);
         let all = match self.raw.mode {
             Some(M::DepDown) => true,
             Some(M::ConfigPush | M::OperatorError | M::DnsFail | M::PartitionFull | M::RegionLoss) => named,
@@ -74,7 +74,7 @@ impl FailureView<'_> {
 
 /// A service and its transitive hard dependencies.
 fn needed_by<'a>(s: &ServiceView<'a>) -> Vec<ServiceView<'a>> {
-    let w = s.world;
+    let w = s.system();
     let Some(&start) = w.graph.index.get(s.id) else { return vec![s.clone()] };
     let hard = |call: usize, _| w.call_at(call).is_some_and(|c| c.is_awaited() && !answers_without(c.raw));
     w.graph.reachable(start, hard).into_iter().filter_map(|visit| w.service_at(visit.service)).collect()
@@ -84,7 +84,7 @@ impl QueueView<'_> {
     /// The outages of its consumer and of the consumer's dependencies.
     pub(crate) fn outages(&self) -> Vec<Outage> {
         let Some(consumer) = self.consumer() else { return Vec::new() };
-        let (w, mut all) = (self.world, Vec::new());
+        let (w, mut all) = (self.system(), Vec::new());
         let is_worker = self.worker().is_some();
         let down = |f: &FailureView<'_>| f.raw.mode == Some(FailureMode::DepDown);
         let follow = is_worker && w.failures().any(|f| down(&f));
@@ -134,7 +134,7 @@ impl QueueView<'_> {
 
     /// The stated size of a message: that of an item of its topic, else that of a request of the only workload.
     pub(crate) fn message_bytes(&self, t: &mut Provenance) -> Option<f64> {
-        let only = self.world.workloads().next().filter(|_| self.world.brief.workload.len() == 1);
+        let only = self.system().workloads().next().filter(|_| self.system().brief.workload.len() == 1);
         let sizes = self.topic().map(|d| d.item_bytes_p50()).into_iter().chain(only.map(|x| x.req_bytes_p50()));
         sizes.filter(Known::stated).find_map(|size| t.num(size)).filter(|bytes| *bytes > 0.0)
     }

@@ -190,7 +190,7 @@ impl ReplicationView<'_> {
             return Known::derived(InSyncSet::Dynamic, self.at.field("replication.in_sync.min"));
         }
         let at = self.at.field("replication.in_sync.set");
-        resolve(self.world, at, stated.and_then(|s| s.set), || *Defaults::<InSync>::set())
+        resolve(self.system(), at, stated.and_then(|s| s.set), || *Defaults::<InSync>::set())
     }
 
     /// The zone of each replica, with patterns expanded: stated, else round robin over the first region.
@@ -202,7 +202,7 @@ impl ReplicationView<'_> {
 
     /// The same for another number of replicas: the names of a quorum expression.
     pub fn zones_for(&self, count: usize, t: &mut Provenance) -> Option<Result<Vec<Id>, String>> {
-        let zones = self.world.zones_of(&t.take(self.placement())?);
+        let zones = self.system().zones_of(&t.take(self.placement())?);
         if let Some(why) = self.placement_short_of(count) {
             return Some(Err(why));
         }
@@ -213,7 +213,7 @@ impl ReplicationView<'_> {
     fn by_region(&self, count: u64, t: &mut Provenance) -> Option<Vec<Vec<usize>>> {
         let all = usize::try_from(count).ok()?;
         if self.raw.placement.is_none() {
-            return (self.world.brief.region.len() < 2).then(|| vec![(0..all).collect()]);
+            return (self.system().brief.region.len() < 2).then(|| vec![(0..all).collect()]);
         }
         let zones = self.zones(t)?.ok()?;
         let mut regions: Vec<(&str, Vec<usize>)> = Vec::new();
@@ -235,7 +235,7 @@ impl ReplicationView<'_> {
 
     /// The stated product of its dataset.
     pub(super) fn product(&self) -> Option<StoreProduct> {
-        self.world.brief.dataset.get(self.id).and_then(|d| d.product)
+        self.system().brief.dataset.get(self.id).and_then(|d| d.product)
     }
 
     /// Whether quorums are counted within one of several regions.
@@ -245,7 +245,7 @@ impl ReplicationView<'_> {
 
     /// Whether its replicas are in more than one region.
     pub fn spans_regions(&self) -> bool {
-        let zones = self.placement().value.map(|p| self.world.zones_of(&p)).unwrap_or_default();
+        let zones = self.placement().value.map(|p| self.system().zones_of(&p)).unwrap_or_default();
         zones.iter().any(|z| region_of(z) != region_of(&zones[0]))
     }
 }
@@ -256,7 +256,7 @@ impl ServiceView<'_> {
         if self.is_external() {
             return None;
         }
-        let mut zones = self.world.zones_of(&t.take(self.placement())?);
+        let mut zones = self.system().zones_of(&t.take(self.placement())?);
         zones.sort_unstable();
         zones.dedup();
         Some(zones)

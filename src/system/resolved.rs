@@ -219,7 +219,7 @@ impl<'a> DatasetView<'a> {
     pub fn operations(&self) -> impl Iterator<Item = OperationView<'a>> + use<'a> {
         let dataset = self.clone();
         self.raw.operation.iter().map(move |(id, raw)| OperationView {
-            world: dataset.world,
+            world: dataset.system(),
             id,
             raw,
             at: dataset.at.sub(id),
@@ -229,24 +229,24 @@ impl<'a> DatasetView<'a> {
 
     pub fn operation(&self, id: &str) -> Option<OperationView<'a>> {
         let (_, id, raw) = self.raw.operation.get_full(id)?;
-        Some(OperationView { world: self.world, id, raw, at: self.at.sub(id), dataset: self.clone() })
+        Some(OperationView { world: self.system(), id, raw, at: self.at.sub(id), dataset: self.clone() })
     }
 
     pub fn replication(&self) -> ReplicationView<'a> {
         let raw = self.raw.replication.as_ref().unwrap_or(&EMPTY_REPLICATION);
-        ReplicationView { world: self.world, id: self.id, raw, at: self.at }
+        ReplicationView { world: self.system(), id: self.id, raw, at: self.at }
     }
 
     pub fn partitioning(&self) -> PartitioningView<'a> {
         let raw = self.raw.partitioning.as_ref().unwrap_or(&EMPTY_PARTITIONING);
-        PartitioningView { world: self.world, id: self.id, raw, at: self.at }
+        PartitioningView { world: self.system(), id: self.id, raw, at: self.at }
     }
 }
 
 impl<'a> ReplicationView<'a> {
     /// The dataset it belongs to.
     pub fn dataset(&self) -> Option<DatasetView<'a>> {
-        self.world.dataset(self.id)
+        self.system().dataset(self.id)
     }
 }
 

@@ -40,12 +40,12 @@ fn is_store(s: &ServiceView<'_>) -> bool {
 }
 
 fn is_leaf(s: &ServiceView<'_>) -> bool {
-    s.world.calls_from(s.id).next().is_none()
+    s.system().calls_from(s.id).next().is_none()
 }
 
 impl<'a> LimitView<'a> {
     fn holder(&self) -> Option<ServiceView<'a>> {
-        self.world.service(self.raw.service.as_ref()?)
+        self.system().service(self.raw.service.as_ref()?)
     }
 
     /// Whether each request in flight takes one unit.
@@ -75,7 +75,7 @@ impl<'a> LimitView<'a> {
     fn used_by(&self) -> Option<CallView<'a>> {
         let s = self.holder().filter(|s| !s.is_external())?;
         let to = |wanted: fn(&ServiceView<'a>) -> bool| {
-            only(self.world.calls_from(s.id).filter(move |c| c.callee().as_ref().is_some_and(wanted)))
+            only(self.system().calls_from(s.id).filter(move |c| c.callee().as_ref().is_some_and(wanted)))
         };
         match self.raw.kind? {
             Kind::Quota => to(ServiceView::is_external),
@@ -97,7 +97,7 @@ impl<'a> LimitView<'a> {
 
     /// The calls that count against it.
     pub(crate) fn calls(&self) -> Vec<CallView<'a>> {
-        let incoming = || self.raw.service.iter().flat_map(|s| self.world.calls_to(s)).collect();
+        let incoming = || self.raw.service.iter().flat_map(|s| self.system().calls_to(s)).collect();
         self.used_by().map_or_else(incoming, |call| vec![call])
     }
 
@@ -107,7 +107,7 @@ impl<'a> LimitView<'a> {
         let size = |c: &CallView<'a>| {
             let own = |l: &Self| l.raw.kind == Some(Kind::Pool) && l.used_by().is_some_and(|call| call.id == c.id);
             let of_limit = || {
-                let pool = self.world.limits_of(&c.raw.from.as_ref()?.id).find(own)?;
+                let pool = self.system().limits_of(&c.raw.from.as_ref()?.id).find(own)?;
                 let (Or::A(size), None | Some(LimitScope::Instance)) = (pool.raw.limit?, pool.raw.scope) else {
                     return None;
                 };
@@ -116,14 +116,14 @@ impl<'a> LimitView<'a> {
             c.raw.max_concurrency.map(|_| c.max_concurrency()).or_else(of_limit)
         };
         let pooled = |c: &CallView<'a>| size(c).is_some();
-        let mut calls: Vec<_> = self.world.calls_to(s.id).filter(pooled).collect();
+        let mut calls: Vec<_> = self.system().calls_to(s.id).filter(pooled).collect();
         if calls.is_empty() {
             // A caller may state the limit of its database as its own.
             let to_store = |c: &CallView<'_>| {
-                let unlimited = |db: &ServiceView<'_>| self.world.limits_of(db.id).next().is_none();
+                let unlimited = |db: &ServiceView<'_>| self.system().limits_of(db.id).next().is_none();
                 c.callee().is_some_and(|db| (is_store(&db) || self.raw.grows_with.is_some()) && unlimited(&db))
             };
-            calls.extend(only(self.world.calls_from(s.id).filter(pooled).filter(to_store)));
+            calls.extend(only(self.system().calls_from(s.id).filter(pooled).filter(to_store)));
         }
         let pool = |c: &CallView<'a>| {
             let size = size(c)?;
@@ -152,7 +152,7 @@ impl<'a> LimitView<'a> {
         let shared = matches!(self.raw.kind, Some(Kind::Connections | Kind::Quota | Kind::Pool));
         let called = holder.filter(|s| shared && is_leaf(s));
         let mut callers: Vec<_> =
-            called.iter().flat_map(|s| self.world.calls_to(s.id)).filter_map(|c| c.caller()).collect();
+            called.iter().flat_map(|s| self.system().calls_to(s.id)).filter_map(|c| c.caller()).collect();
         callers.sort_by_key(|s| s.id.text());
         callers.dedup_by_key(|s| *s.id);
         let callers = count(&callers);
@@ -170,10 +170,10 @@ impl<'a> LimitView<'a> {
         let unguarded = |c: &CallView<'_>| {
             let bulkhead = c.raw.max_concurrency.is_some_and(|most| (most as f64) < threads);
             let breaker = c.breaker_kind().value.is_some_and(|kind| kind != BreakerKind::None);
-            c.is_awaited() && !bulkhead && !breaker && self.world.limiters_on(c.id).next().is_none()
+            c.is_awaited() && !bulkhead && !breaker && self.system().limiters_on(c.id).next().is_none()
         };
-        let calls: Vec<_> = self.world.calls_from(s.id).filter(unguarded).collect();
-        let slow = self.world.failures().filter(|f| f.raw.mode == Some(FailureMode::DepSlow));
+        let calls: Vec<_> = self.system().calls_from(s.id).filter(unguarded).collect();
+        let slow = self.system().failures().filter(|f| f.raw.mode == Some(FailureMode::DepSlow));
         slow.flat_map(|f| calls.iter().filter_map(|c| stall(&f, c)).collect::<Vec<_>>()).collect()
     }
 }
@@ -202,7 +202,7 @@ impl CallView<'_> {
                 && f.raw.stance == Some(Stance::TolerateTransparent)
                 && f.raw.magnitude.is_some()
         };
-        let times = self.world.failures().filter(invisible).filter_map(|f| Some(stall(&f, self)?.held));
+        let times = self.system().failures().filter(invisible).filter_map(|f| Some(stall(&f, self)?.held));
         times.filter(|held| held.ms > 0.0).max_by(|a, b| a.ms.total_cmp(&b.ms))
     }
 }

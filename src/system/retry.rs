@@ -70,7 +70,7 @@ fn budget(call: &Call) -> Option<f64> {
 
 impl CallView<'_> {
     pub fn retry(&self) -> Retry {
-        Retry::new(*self.id, self.raw, self.world.running.as_deref(), &self.world.unanswered)
+        Retry::new(*self.id, self.raw, self.system().running.as_deref(), &self.system().unanswered)
     }
 
     /// Whether the brief states that it retries; default attempts alone are a missing answer.

@@ -7,11 +7,11 @@ use super::failure::Failure;
 use super::progress::{Progress, sampled};
 use crate::export::{self, Extras, Overrides};
 use crate::generate;
-use crate::numbers::System;
 use crate::report::export::{ExportedFile, FileState};
 use crate::store::error::shown;
 use crate::store::export_target::{OutDir, Written};
 use crate::store::{Error, listing, source_of};
+use crate::system::System;
 
 /// A file that is rendered but not yet written.
 pub(crate) struct Rendered<'a> {
@@ -37,14 +37,14 @@ pub(crate) fn render(
     overrides: &Overrides,
     pictures: bool,
 ) -> Result<Vec<(String, String)>, Failure> {
-    let world = System::new(&loaded.brief);
-    let figures = sampled(&world);
+    let system = System::new(&loaded.brief);
+    let figures = sampled(&system);
     let _progress = Progress::start("exporting");
-    let report = export::report(&world, &figures, None);
+    let report = export::report(&system, &figures, None);
     let source = source_of(folder, path);
     let name = document_name(path);
     let links = &generate::links(&listing::generated(folder, listing::BELOW_DOCUMENT, path, generate::stamp::origin));
-    export::files_with(&world, &figures, &report, &source, overrides, &name, Extras { pictures, links })
+    export::files_with(&system, &figures, &report, &source, overrides, &name, Extras { pictures, links })
         .map_err(Failure::new)
 }
 

@@ -7,12 +7,13 @@ use super::escape::escaped_json;
 use super::failure::Failure;
 use super::package_owner;
 use crate::brief::Date;
-use crate::numbers::{System, derive_in};
+use crate::numbers::derive_in;
 use crate::report::check::{CheckRun, CheckedBrief, json};
 use crate::review::handoff::{About, Input, Package, Role, package};
 use crate::rules;
 use crate::store::error::shown;
 use crate::store::export_target::OutDir;
+use crate::system::System;
 
 /// The review to ask for, and the folder of its package.
 pub(crate) struct Request<'a> {
@@ -56,9 +57,9 @@ pub(crate) fn write_package(
 
 fn prepare(loaded: &Loaded, path: &Path, request: Request<'_>) -> Result<PreparedPackage, Failure> {
     let Request { about, role, cli, folder, today } = request;
-    let world = System::new(&loaded.brief);
-    let figures = derive_in(&world);
-    let report = rules::check(&world, &figures, Some(today));
+    let system = System::new(&loaded.brief);
+    let figures = derive_in(&system);
+    let report = rules::check(&system, &figures, Some(today));
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     // The findings leave this machine, so they name the file without its folder.
     let checked = [CheckedBrief::from_report(&name, &loaded.brief, &loaded.text.body, report.clone())];

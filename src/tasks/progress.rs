@@ -1,7 +1,8 @@
 //! The progress line of all commands. It appears on stderr after half a second, only on a terminal, and is erased when
 //! the work ends.
 
-use crate::numbers::{Figure, System, derive_whole_telling};
+use crate::numbers::{Figure, derive_whole_telling};
+use crate::system::System;
 use std::io::{self, IsTerminal, Write};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -17,9 +18,9 @@ const INTERVAL: Duration = Duration::from_millis(200);
 const COLUMNS: usize = 50;
 
 /// Calculates all numbers, including the sampled ones, with a progress line.
-pub fn sampled(world: &System<'_>) -> Vec<Figure> {
+pub fn sampled(system: &System<'_>) -> Vec<Figure> {
     let progress = Progress::start("sampling");
-    derive_whole_telling(world, &|done| progress.share(done))
+    derive_whole_telling(system, &|done| progress.share(done))
 }
 
 /// A progress line that is erased on drop.

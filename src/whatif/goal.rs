@@ -351,7 +351,8 @@ impl Op {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::numbers::{FieldRef, Figures, NUMBERS, Part, Provenance};
+    use crate::numbers::{Figures, NUMBERS, Part};
+    use crate::system::{FieldRef, Provenance};
 
     const TEXT: &str = include_str!("../../tests/data/briefs/example.brief.toml");
 

@@ -19,8 +19,9 @@ pub use goal::{Goal, Met};
 pub use sweep::{Outcome, Point, run};
 
 use crate::brief::{Brief, Date};
-use crate::numbers::{self, Figure, System};
+use crate::numbers::{self, Figure};
 use crate::rules::{self, Report};
+use crate::system::System;
 
 /// The default limit on combinations.
 pub const LIMIT: usize = 2_000;
@@ -35,9 +36,9 @@ pub struct State {
 impl State {
     /// Calculates the numbers and checks the rules.
     pub fn of(brief: &Brief, today: Option<Date>) -> State {
-        let world = System::new(brief);
-        let figures = numbers::derive_known(&world);
-        let report = rules::check(&world, &figures, today);
+        let system = System::new(brief);
+        let figures = numbers::derive_known(&system);
+        let report = rules::check(&system, &figures, today);
         State { figures, report }
     }
 

@@ -7,7 +7,8 @@ use super::nudge::nudge;
 use crate::brief::{Brief, Edit, Value, apply, field_at};
 use crate::numbers::parallel::between_two;
 use crate::numbers::sensitivity::again;
-use crate::numbers::{Amount, Better, Figure, Input, Origin, Shown};
+use crate::numbers::{Amount, Better, Figure};
+use crate::system::{Input, Origin, Shown};
 
 /// One step of a field, and the number after it.
 #[derive(Debug, Clone, PartialEq)]

@@ -4,9 +4,10 @@ use serde_json::Value;
 
 use crate::cli::prelude::*;
 use crate::cli::progress::sampled;
-use crate::numbers::provenance::assumed_in;
-use crate::numbers::{Amount, Figure, Input, NUMBERS, System, number};
+use crate::numbers::{Amount, Figure, NUMBERS, number};
 use crate::report::derive::Sensitivity;
+use crate::system::provenance::assumed_in;
+use crate::system::{Input, System};
 
 /// Show the numbers calculated from a brief, and their inputs
 #[derive(Debug, clap::Args)]

@@ -6,10 +6,10 @@ use crate::cli::briefs::document_name;
 use crate::cli::output::wrapped;
 use crate::cli::prelude::*;
 use crate::generate::{self, File, Input, KINDS, stamp};
-use crate::numbers::System;
 use crate::report::generate::{GenerateReport, GeneratedFile, State};
 use crate::store::export_target::{Existing, OutDir, Written};
 use crate::store::{Error, listing, source_of};
+use crate::system::System;
 use crate::text::{agree, count};
 
 /// Write alert rules, a load test, chaos experiments or decision records
@@ -63,10 +63,10 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let document = document_name(&args.file);
     let name = document.strip_suffix(".md").unwrap_or(&document);
     let folder = args.out.clone().unwrap_or_else(|| Path::new("docs").join(kind.folder(name)));
-    let (world, existing) = (System::new(&loaded.brief), listing::file_names(&folder));
+    let (system, existing) = (System::new(&loaded.brief), listing::file_names(&folder));
     let progress = Progress::start("generating");
     let output =
-        kind.generate(&Input { world: &world, name, source: &source_of(&folder, &args.file), existing: &existing });
+        kind.generate(&Input { system: &system, name, source: &source_of(&folder, &args.file), existing: &existing });
     drop(progress);
 
     let states = if args.check {

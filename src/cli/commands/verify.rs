@@ -5,9 +5,10 @@ use crate::cli::Progress;
 use crate::cli::prelude::*;
 use crate::model_check::claims::{self, Checked, Claim};
 use crate::model_check::models::{CAP, Verdict as ModelVerdict};
-use crate::numbers::{System, derive_in};
+use crate::numbers::derive_in;
 use crate::report::verify::VerdictCounts;
 use crate::rules::Finding;
+use crate::system::System;
 
 /// Search for counterexamples to the claims of a brief, with bounded models
 #[derive(Debug, clap::Args)]
@@ -41,9 +42,9 @@ const MAX_STATES: usize = 50_000_000;
 
 pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let loaded = load(&args.file)?;
-    let world = System::new(&loaded.brief);
-    let figures = derive_in(&world);
-    let mut claims = claims::claims(&world, &figures);
+    let system = System::new(&loaded.brief);
+    let figures = derive_in(&system);
+    let mut claims = claims::claims(&system, &figures);
     if !args.claim.is_empty() {
         for name in &args.claim {
             if !claims.iter().any(|c| c.is_named(name)) {

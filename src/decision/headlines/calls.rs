@@ -8,11 +8,11 @@ use super::RiskText;
 use crate::brief::escape::code;
 use crate::brief::units::Quantity;
 use crate::brief::{FailureMode, Or, Stance};
-use crate::numbers::facts::{CallView, OperationView, QueueView, ServiceView};
+use crate::system::facts::{CallView, OperationView, QueueView, ServiceView};
 use crate::text::{agree, join};
 
 fn callees<'a>(c: &Case<'a>) -> impl Iterator<Item = ServiceView<'a>> {
-    c.found.iter().filter_map(|(_, at)| c.world.call(at.first()?.id.as_deref()?)?.callee())
+    c.found.iter().filter_map(|(_, at)| c.system.call(at.first()?.id.as_deref()?)?.callee())
 }
 
 /// " The calls to `a` and `b` have this problem too." Empty if `named` is the only service.
@@ -30,9 +30,9 @@ pub(super) fn applied_twice(c: &Case<'_>) -> Option<RiskText> {
     let call = c.call()?;
     let mut carried: Vec<String> = Vec::new();
     let mut callers: Vec<&str> = Vec::new();
-    for call in c.ids("call").into_iter().filter_map(|id| c.world.call(id)) {
+    for call in c.ids("call").into_iter().filter_map(|id| c.system.call(id)) {
         for o in call.carried().into_iter().filter(OperationView::writes) {
-            let name = operation_name(c.world, o.dataset.id.text(), o.id.text());
+            let name = operation_name(c.system, o.dataset.id.text(), o.id.text());
             if !carried.contains(&name) {
                 carried.push(name);
             }
@@ -74,18 +74,18 @@ pub(super) fn applied_twice(c: &Case<'_>) -> Option<RiskText> {
 pub fn retrying(c: &Case<'_>) -> Vec<&'static str> {
     let calls = c.found.first().map(|(_, at)| at.as_slice()).unwrap_or_default();
     let callers =
-        calls.iter().filter(|at| at.kind == "call").filter_map(|at| c.world.call(at.id.as_deref()?)?.caller());
+        calls.iter().filter(|at| at.kind == "call").filter_map(|at| c.system.call(at.id.as_deref()?)?.caller());
     callers.map(|s| s.id.text()).collect()
 }
 
 pub(super) fn multiplied(c: &Case<'_>) -> Option<RiskText> {
     let (_, at) = c.found.first()?;
     let calls: Vec<_> =
-        at.iter().filter(|at| at.kind == "call").filter_map(|at| c.world.call(at.id.as_deref()?)).collect();
+        at.iter().filter(|at| at.kind == "call").filter_map(|at| c.system.call(at.id.as_deref()?)).collect();
     let last = calls.last()?.callee()?;
     let name = code(last.id);
     let callers = retrying(c);
-    if let Some(queue) = at.iter().find(|at| at.kind == "queue").and_then(|at| c.world.queue(at.id.as_deref()?)) {
+    if let Some(queue) = at.iter().find(|at| at.kind == "queue").and_then(|at| c.system.queue(at.id.as_deref()?)) {
         return through_queue(&queue, &callers);
     }
     if callers.len() < 2 {
@@ -129,7 +129,7 @@ pub(super) fn multiplied(c: &Case<'_>) -> Option<RiskText> {
     }
     let others = c.found.len() - 1;
     if others > 0 {
-        let ends = c.found.iter().skip(1).filter_map(|(_, at)| c.world.call(at.last()?.id.as_deref()?)?.callee());
+        let ends = c.found.iter().skip(1).filter_map(|(_, at)| c.system.call(at.last()?.id.as_deref()?)?.callee());
         text += &same_for("paths to", ends, last.id);
     }
     let headline = match (others, over) {
@@ -202,7 +202,7 @@ pub(super) fn unlimited_retries(c: &Case<'_>) -> Option<RiskText> {
 
 pub(super) fn outlived(c: &Case<'_>) -> Option<RiskText> {
     // The call that exceeds its deadline most.
-    let all = c.found.iter().filter_map(|(_, at)| c.world.call(at.first()?.id.as_deref()?));
+    let all = c.found.iter().filter_map(|(_, at)| c.system.call(at.first()?.id.as_deref()?));
     let by_call = |id: &str, part: &str| -> foldhash::HashMap<_, f64> {
         c.figures
             .iter()
@@ -247,7 +247,7 @@ pub(super) fn outlived(c: &Case<'_>) -> Option<RiskText> {
 }
 
 pub(super) fn torn(c: &Case<'_>) -> Option<RiskText> {
-    let x = c.world.transaction(c.ids("transaction").first()?)?;
+    let x = c.system.transaction(c.ids("transaction").first()?)?;
     let who: Vec<&str> = x
         .stated()
         .participants()
@@ -270,7 +270,7 @@ pub(super) fn torn(c: &Case<'_>) -> Option<RiskText> {
 pub(super) fn overloaded(c: &Case<'_>) -> Option<RiskText> {
     let load = |s: &ServiceView<'_>| Some((s.load_peak()?, (*s.stated().capacity())?));
     let use_of = |s: &ServiceView<'_>| load(s).map_or(0.0, |(load, capacity)| load / capacity.get());
-    let all = c.ids("service").into_iter().filter_map(|id| c.world.service(id));
+    let all = c.ids("service").into_iter().filter_map(|id| c.system.service(id));
     let s = all.reduce(|a, b| if use_of(&b) > use_of(&a) { b } else { a }).or_else(|| c.service())?;
     let name = code(s.id);
     let (load, capacity) = load(&s)?;
@@ -296,9 +296,9 @@ pub(super) fn overloaded(c: &Case<'_>) -> Option<RiskText> {
 
 /// Services that have too little capacity with a zone down. None where another tolerated failure is the cause.
 pub(super) fn survivors(c: &Case<'_>) -> Option<RiskText> {
-    let zone = c.world.failures().find(|f| *f.stated().mode() == Some(FailureMode::ZoneLoss))?;
+    let zone = c.system.failures().find(|f| *f.stated().mode() == Some(FailureMode::ZoneLoss))?;
     let tolerated = matches!(zone.stance().value, Some(Stance::TolerateTransparent | Stance::TolerateDegraded));
-    let all = c.ids("service").into_iter().filter_map(|id| c.world.service(id)).filter(|s| zone.strikes(&s.at));
+    let all = c.ids("service").into_iter().filter_map(|id| c.system.service(id)).filter(|s| zone.strikes(&s.at));
     let all = all.filter_map(|s| Some((c.number("D28", "utilisation", &s.at)?, c.number("D19", "lost", &s.at)?, s.id)));
     let (now, after, id) = all.reduce(|a, b| if b.1 > a.1 { b } else { a }).filter(|(_, after, _)| *after > 0.9)?;
     let (name, now, after) = (code(id), prose::share(now), prose::share(after));
@@ -321,7 +321,7 @@ pub(super) fn survivors(c: &Case<'_>) -> Option<RiskText> {
 
 /// The delay before the retry budgets of the worst path take effect: earlier calls count until they leave the window.
 fn budget_window(c: &Case<'_>) -> Option<String> {
-    let calls = c.found.first()?.1.iter().filter_map(|at| c.world.call(at.id.as_deref()?));
+    let calls = c.found.first()?.1.iter().filter_map(|at| c.system.call(at.id.as_deref()?));
     let windows = calls.filter(|call| call.retry().budget.is_some()).map(|call| {
         let ratio = call.retry_budget_kind().value == Some(crate::brief::RetryBudgetKind::Ratio);
         let window = call.retry_budget_ttl();

@@ -6,8 +6,8 @@ use super::super::prose::{self, capital, count};
 use super::{NO_LOSS, RiskText};
 use crate::brief::escape::{code, markdown};
 use crate::brief::{ConflictPolicy, FailureMode, ReadPath, Scheme, VersionSource};
-use crate::numbers::FieldRef;
-use crate::numbers::facts::OperationView;
+use crate::system::FieldRef;
+use crate::system::facts::OperationView;
 use crate::text::agree;
 
 pub(super) fn own_writes(c: &Case<'_>) -> Option<RiskText> {
@@ -24,7 +24,7 @@ pub(super) fn own_writes(c: &Case<'_>) -> Option<RiskText> {
     let led = d.replication().scheme().value.is_some_and(Scheme::is_single_leader);
     let behind = matches!(d.replication().read_path().value, Some(ReadPath::Follower | ReadPath::Nearest));
     let consequence = if let Some(clocks) = clocks {
-        let unknown = if c.world.clock().skew_bound().stated() { "" } else { ", and their skew is not stated" };
+        let unknown = if c.system.clock().skew_bound().stated() { "" } else { ", and their skew is not stated" };
         format!("{clocks} decide which write survives{unknown}.")
     } else if fallback {
         "While replicas are down, writes go to fallback nodes that reads do not ask.".to_owned()
@@ -60,7 +60,7 @@ pub(super) fn own_writes(c: &Case<'_>) -> Option<RiskText> {
 
 pub(super) fn must_see(c: &Case<'_>) -> Option<String> {
     let weaker = |at: &FieldRef| {
-        let claimed = c.world.dataset(&at.id?)?.operations().find(|o| Some(o.id) == at.sub.as_ref())?.claimed().value;
+        let claimed = c.system.dataset(&at.id?)?.operations().find(|o| Some(o.id) == at.sub.as_ref())?.claimed().value;
         claimed.map(|claim| !claim.linearizable())
     };
     let sees = if c.places().iter().filter_map(weaker).any(|weaker| weaker) {
@@ -159,12 +159,12 @@ pub(super) fn lost_place(c: &Case<'_>) -> Option<RiskText> {
         let kind = if c.has(&["QUO-03"]) { "region" } else { "zone" };
         let mode = if kind == "region" { FailureMode::RegionLoss } else { FailureMode::ZoneLoss };
         let place = decisive_places(&d).into_iter().filter(|p| p.kind == kind).max_by_key(|p| p.here)?;
-        let how = tolerance(c.world.stance_on(mode, &d.at).value);
+        let how = tolerance(c.system.stance_on(mode, &d.at).value);
         (format!("the {kind} {}", code(&place.name)), place.of - place.here, place.of, place.need, how)
     } else {
         let (lost, what, how) = c.tolerated_machines(&d)?;
         let of = d.replication().n().value?;
-        let need = d.quorums(&mut crate::numbers::Provenance::new()).and_then(|q| q.most()).unwrap_or(1);
+        let need = d.quorums(&mut crate::system::Provenance::new()).and_then(|q| q.most()).unwrap_or(1);
         (what, of.saturating_sub(lost), of, need, how)
     };
     let remain = agree(left, "remains", "remain");
@@ -202,7 +202,7 @@ pub(super) fn two_leaders(c: &Case<'_>) -> Option<RiskText> {
 }
 
 pub(super) fn repeated(c: &Case<'_>) -> Option<RiskText> {
-    let d = c.world.dataset(c.ids("dataset").first()?)?;
+    let d = c.system.dataset(c.ids("dataset").first()?)?;
     let writes: Vec<&str> = d.operations().filter(OperationView::writes).map(|o| o.id.text()).collect();
     let ops = format!("{} on {}", prose::names(&writes, 2), code(d.id));
     Some(RiskText {

@@ -61,7 +61,7 @@ pub(super) fn cold_cache(c: &Case<'_>) -> Option<RiskText> {
 }
 
 pub(super) fn two_phase_commit(c: &Case<'_>) -> Option<RiskText> {
-    let x = c.world.transaction(c.ids("transaction").first()?)?;
+    let x = c.system.transaction(c.ids("transaction").first()?)?;
     let who: Vec<&str> = x.stated().participants().iter().flatten().map(|p| p.id.text()).collect();
     let all = if who.is_empty() { "its participants".to_owned() } else { prose::names(&who, 3) };
     Some(asks(

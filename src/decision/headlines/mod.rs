@@ -134,9 +134,9 @@ fn no_backup(c: &Case<'_>) -> Option<RiskText> {
 }
 
 fn missed_objective(c: &Case<'_>) -> Option<RiskText> {
-    let slo = c.world.slo(c.ids("slo").first()?)?;
+    let slo = c.system.slo(c.ids("slo").first()?)?;
     let objective = slo.objective().value?;
-    let at = c.world.workload(&slo.stated().workload().as_ref()?.id)?.at;
+    let at = c.system.workload(&slo.stated().workload().as_ref()?.id)?.at;
     let up = c.number("D04", "", &at)?;
     // The message of the finding leaves out the services whose availability is only a default.
     let figure = c.figures.iter().find(|f| f.id == "D04" && f.part.is_empty() && f.at == at)?;
@@ -168,7 +168,7 @@ fn missed_objective(c: &Case<'_>) -> Option<RiskText> {
 fn undetected(c: &Case<'_>) -> Option<RiskText> {
     let of = |rule: &str| -> Vec<String> {
         let found = c.found.iter().filter(|(r, _)| r.id == rule).flat_map(|(_, at)| at);
-        found.filter_map(|at| Some(failures((*c.world.failure(at.id.as_deref()?)?.stated().mode())?))).collect()
+        found.filter_map(|at| Some(failures((*c.system.failure(at.id.as_deref()?)?.stated().mode())?))).collect()
     };
     let (unseen, untried) = (of("OBS-03"), of("CHA-01"));
     let say = |which: &[String], what: &str| format!("{} have {what}.", capital(&prose::list(which)));

@@ -16,17 +16,18 @@ use crate::export::block::Table;
 use crate::export::escape::{code, markdown};
 use crate::model_check::claims::Checked;
 use crate::model_check::models::Verdict as SearchVerdict;
+use crate::numbers::Amount;
 use crate::numbers::achievable::{Achievable, Verdict, achievable};
-use crate::numbers::facts::{DatasetView, FailureView, OperationView, SloView};
-use crate::numbers::{Amount, FieldRef, Shown};
 use crate::rules::{Finding, Severity};
+use crate::system::facts::{DatasetView, FailureView, OperationView, SloView};
+use crate::system::{FieldRef, Shown};
 
 /// The most goals, invariants or objectives in one paragraph.
 const MOST: usize = 3;
 
 /// The goals, and each objective with its calculated result.
 pub fn goals(p: &Page<'_>) -> String {
-    let w = p.world;
+    let w = p.system();
     let mut out = Paragraph::default();
     let mut missing = Vec::new();
     let mut goals: Vec<_> = w.stated().goal().values().filter(|g| g.text.is_some()).collect();
@@ -76,7 +77,7 @@ pub fn goals(p: &Page<'_>) -> String {
 /// The objective of a workload in a sentence, and how much of it the design uses up.
 fn objective(p: &Page<'_>, slo: &SloView<'_>, judged: &Achievable, out: &mut Paragraph) {
     let Some(objective) = *slo.stated().objective() else { return };
-    let of = slo.stated().workload().as_ref().filter(|_| p.world.stated().workload().len() > 1);
+    let of = slo.stated().workload().as_ref().filter(|_| p.system().stated().workload().len() > 1);
     let of = of.map_or_else(String::new, |id| format!(" of {}", code(id)));
     let asks = Shown::Share(objective.get());
     let sli = slo.stated().sli().unwrap_or(Sli::Availability);
@@ -122,7 +123,7 @@ fn spaced(given: &str) -> String {
 
 /// How much of the error budget the expected failures use.
 fn budget_use(p: &Page<'_>, slo: &SloView<'_>) -> String {
-    let Some(workload) = slo.stated().workload().as_ref().and_then(|id| p.world.workload(id)) else {
+    let Some(workload) = slo.stated().workload().as_ref().and_then(|id| p.system().workload(id)) else {
         return String::new();
     };
     let Some(objective) = slo.objective().value else { return String::new() };
@@ -170,7 +171,7 @@ fn objective_table(p: &Page<'_>, objectives: &[(SloView<'_>, &Achievable)]) -> S
 
 /// How a dataset trades consistency against availability and latency.
 pub fn cap_stance(p: &Page<'_>) -> String {
-    let data = focus::datasets(p.world);
+    let data = focus::datasets(p.system());
     if data.is_empty() {
         return not_stated(&["the datasets"]);
     }
@@ -233,7 +234,7 @@ fn stance(d: &DatasetView<'_>, who: &Subject) -> String {
 
 /// The guarantees of the operations, the model check result and the invariants.
 pub fn consistency_model(p: &Page<'_>) -> String {
-    let data = focus::datasets(p.world);
+    let data = focus::datasets(p.system());
     let mut out = Paragraph::default();
     let mut groups: Vec<(&Consistency, Vec<(String, FieldRef)>)> = Vec::new();
     let broken: Vec<FieldRef> =
@@ -322,7 +323,7 @@ fn searched(p: &Page<'_>, out: &mut Paragraph) -> String {
 /// Whether a checked claim is about an operation that states a guarantee.
 fn is_promised(p: &Page<'_>, checked: &Checked) -> bool {
     let at = checked.claim.at;
-    let data = at.id.and_then(|id| p.world.dataset(&id));
+    let data = at.id.and_then(|id| p.system().dataset(&id));
     let promises = |o: &OperationView<'_>| {
         o.stated().consistency().as_ref().is_some_and(|c| *c != Consistency::Level(Level::Eventual))
     };
@@ -384,7 +385,7 @@ fn guard(guard: Option<InvariantGuard>) -> &'static str {
 
 /// The failures that the design tolerates, and the large ones that it does not.
 pub fn failure_assumptions(p: &Page<'_>) -> String {
-    let w = p.world;
+    let w = p.system();
     let mut out = Paragraph::default();
     // A finding about a failure means that the design does not tolerate it as stated.
     let missed = |f: &FailureView<'_>| {

@@ -12,7 +12,7 @@ use crate::decision::prose::{
 use crate::export::block::Table;
 
 use crate::export::escape::code;
-use crate::numbers::facts::{CallView, OperationView, TransactionView};
+use crate::system::facts::{CallView, OperationView, TransactionView};
 use crate::text::agree;
 
 /// The most calls in the table.
@@ -20,14 +20,15 @@ const ROWS: usize = 6;
 
 /// Timeouts, retries, and the share of the deadline that they use.
 pub fn timeouts_retries(p: &Page<'_>) -> String {
-    let calls: Vec<CallView<'_>> = p.world.calls().filter(|c| *c.stated().r#async() != Some(true)).collect();
+    let calls: Vec<CallView<'_>> = p.system().calls().filter(|c| *c.stated().r#async() != Some(true)).collect();
     if calls.is_empty() {
         return "No service waits for another.".to_owned();
     }
     let mut out = Paragraph::default();
     let retrying: Vec<&CallView<'_>> = calls.iter().filter(|c| c.retries()).collect();
     let attempts = same(&calls, |c| c.attempts().stated().then(|| u64::from(c.retry().attempts)));
-    let by_consumer = |c: &CallView<'_>| c.caller().is_some_and(|s| p.world.calls_to(s.id).any(|to| !to.is_awaited()));
+    let by_consumer =
+        |c: &CallView<'_>| c.caller().is_some_and(|s| p.system().calls_to(s.id).any(|to| !to.is_awaited()));
     match attempts {
         Some(1) if calls.iter().any(by_consumer) => {
             out.say("No caller retries, but a consumer repeats its calls when a message is delivered again.");
@@ -97,7 +98,7 @@ fn delays(c: &CallView<'_>) -> Option<String> {
 fn ends(p: &Page<'_>, c: &CallView<'_>) -> String {
     let (Some(from), Some(to)) = (c.stated().from(), c.stated().to()) else { return code(c.id) };
     let alike =
-        p.world.calls().filter(|x| x.stated().from().as_ref() == Some(from) && x.stated().to().as_ref() == Some(to));
+        p.system().calls().filter(|x| x.stated().from().as_ref() == Some(from) && x.stated().to().as_ref() == Some(to));
     let own = if alike.count() > 1 { format!(" ({})", code(c.id)) } else { String::new() };
     format!("{} to {}{own}", code(from), code(to))
 }
@@ -191,7 +192,7 @@ fn missing(p: &Page<'_>, calls: &[CallView<'_>]) -> String {
 
 /// Idempotency keys, idempotent operations and transactions.
 pub fn idempotency_transactions(p: &Page<'_>) -> String {
-    let w = p.world;
+    let w = p.system();
     let mut out = Paragraph::default();
     let writing: Vec<CallView<'_>> = w
         .calls()
@@ -260,8 +261,8 @@ fn writes_of_unknown_idempotency(p: &Page<'_>) -> Vec<String> {
 }
 
 fn writes(p: &Page<'_>) -> Vec<(String, Option<crate::brief::Idempotent>)> {
-    let several = p.world.stated().dataset().len() > 1;
-    let data = super::focus::datasets(p.world);
+    let several = p.system().stated().dataset().len() > 1;
+    let data = super::focus::datasets(p.system());
     let all = data.iter().flat_map(|d| d.operations().map(move |o| (d, o)));
     all.filter(|(_, o)| o.writes())
         .map(|(d, o)| (if several { format!("{}.{}", d.id, o.id) } else { o.id.to_string() }, *o.stated().idempotent()))

@@ -6,15 +6,15 @@ use crate::brief::Id;
 use crate::decision::prose::{Paragraph, list, not_stated};
 use crate::export::block::Table;
 use crate::export::escape::{code, markdown};
-use crate::numbers::facts::ChangeView;
+use crate::system::facts::ChangeView;
 
 /// The most changes in the table.
 const ROWS: usize = 8;
 
 /// Changes with their owners and rollbacks.
 pub fn change_list(p: &Page<'_>) -> String {
-    let mut all: Vec<ChangeView<'_>> = p.world.changes().collect();
-    let order = |id: &Id| p.world.phase(id).and_then(|x| x.order().value);
+    let mut all: Vec<ChangeView<'_>> = p.system().changes().collect();
+    let order = |id: &Id| p.system().phase(id).and_then(|x| x.order().value);
     all.sort_by_key(|c| c.stated().phase().as_ref().and_then(|x| order(&x.id)).unwrap_or(u64::MAX));
     let targets = |c: &ChangeView<'_>| -> String {
         let all = c.stated().target().clone().unwrap_or_default();

@@ -10,8 +10,9 @@ use crate::decision::prose::{
 };
 use crate::export::block::Table;
 use crate::export::escape::{code, markdown};
-use crate::numbers::facts::{DatasetView, OperationView, ReplicationView, ServiceView};
-use crate::numbers::{Amount, Figure, Shown};
+use crate::numbers::{Amount, Figure};
+use crate::system::Shown;
+use crate::system::facts::{DatasetView, OperationView, ReplicationView, ServiceView};
 
 /// With at least this many different designs, datasets are compared in a table.
 const TABLE_FROM: usize = 4;
@@ -21,7 +22,7 @@ const MOST: usize = 8;
 
 /// The placement and the quorums of the replicas.
 pub fn replication(p: &Page<'_>) -> String {
-    let data = focus::datasets(p.world);
+    let data = focus::datasets(p.system());
     if data.is_empty() {
         return not_stated(&["the datasets and their replication"]);
     }
@@ -116,7 +117,7 @@ pub fn read_paths(d: &DatasetView<'_>) -> Vec<(ReadPath, Vec<&'static str>)> {
 /// "`orders` has one replica in each of `home/a`, `home/b` and `home/c`."
 fn place(p: &Page<'_>, r: &ReplicationView<'_>, n: u64, who: &Subject) -> String {
     let stated = r.stated().placement().clone().filter(|_| r.placement_short().is_none());
-    let zones: Vec<Id> = stated.map(|z| p.world.zones_of(&z)).unwrap_or_default();
+    let zones: Vec<Id> = stated.map(|z| p.system().zones_of(&z)).unwrap_or_default();
     let mut distinct: Vec<Id> =
         zones.iter().copied().cycle().take(usize::try_from(n).unwrap_or(usize::MAX).min(1_000)).collect();
     distinct.sort_unstable();
@@ -225,7 +226,7 @@ fn compared(p: &Page<'_>, data: &[DatasetView<'_>]) -> String {
 /// The load of the hottest shard and its capacity. Empty without partitioning.
 pub fn partitioning(p: &Page<'_>) -> String {
     let mut out = Paragraph::default();
-    for d in focus::datasets(p.world).iter().filter(|d| d.stated().partitioning().is_some()).take(MOST) {
+    for d in focus::datasets(p.system()).iter().filter(|d| d.stated().partitioning().is_some()).take(MOST) {
         let split = d.partitioning();
         if let Some(shards) = split.stated().shards() {
             let by = split.stated().shard_key().as_ref().filter(|k| !k.is_empty());
@@ -252,7 +253,7 @@ pub fn partitioning(p: &Page<'_>) -> String {
 /// The margin of each lease beside the one that is needed. Empty where there are no locks.
 pub fn locks(p: &Page<'_>) -> String {
     let mut out = Paragraph::default();
-    for l in p.world.locks().take(MOST) {
+    for l in p.system().locks().take(MOST) {
         let margin = l.stated().client_margin().map(stated_time);
         let needed = p.value("D40", "needed", &l.at).map(time);
         let protects: Vec<&str> = l.stated().protects().iter().flatten().map(|r| r.id.text()).collect();
@@ -277,14 +278,14 @@ pub fn locks(p: &Page<'_>) -> String {
             out.say(format!("Not stated: what {} protects, its TTL and its fencing.", code(l.id)));
         }
     }
-    out.say(p.more(p.world.locks().count().saturating_sub(MOST), "lock", "locks", "locks"));
+    out.say(p.more(p.system().locks().count().saturating_sub(MOST), "lock", "locks", "locks"));
     out.end()
 }
 
 /// The drain time of queues, and the load behind an empty cache. Empty without queues and caches.
 pub fn queues_caches(p: &Page<'_>) -> String {
     let mut out = Paragraph::default();
-    for q in p.world.queues().take(MOST) {
+    for q in p.system().queues().take(MOST) {
         let drain = p.value("D29", "", &q.at).map(time);
         let age = match q.stated().max_age() {
             Some(Or::A(age)) => Some(stated_time(*age)),
@@ -302,7 +303,7 @@ pub fn queues_caches(p: &Page<'_>) -> String {
             _ => format!("Not stated: how long {name} keeps its messages."),
         });
     }
-    for c in p.world.caches().take(MOST) {
+    for c in p.system().caches().take(MOST) {
         let Some(f) = p.figure("D48", "load", &c.at) else { continue };
         let per_second = |amount: Option<&Amount>| match amount {
             Some(Amount::PerSecond(x)) => Some(rate(*x, "requests")),
@@ -324,7 +325,7 @@ pub fn queues_caches(p: &Page<'_>) -> String {
 /// The utilisation of the busiest service, also with one zone down, and load shedding.
 pub fn overload(p: &Page<'_>) -> String {
     let mut out = Paragraph::default();
-    let w = p.world;
+    let w = p.system();
     let stated = |s: &ServiceView<'_>| s.stated().capacity().is_some() || s.stated().util_peak().is_some();
     let known = w.services().filter(stated).filter_map(|s| Some((p.value("D28", "utilisation", &s.at)?, s)));
     let highest = known.max_by(|a, b| a.0.total_cmp(&b.0).then_with(|| b.1.id.cmp(a.1.id)));

@@ -2,8 +2,8 @@
 
 use crate::brief::{Scheme, Size};
 use crate::decision::class_rank;
-use crate::numbers::System;
-use crate::numbers::facts::DatasetView;
+use crate::system::System;
+use crate::system::facts::DatasetView;
 
 /// The datasets, the most important one first: by class, system of record, size and name.
 pub fn datasets<'a>(w: &'a System<'a>) -> Vec<DatasetView<'a>> {

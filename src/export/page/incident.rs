@@ -8,7 +8,7 @@ use crate::export::escape::markdown;
 
 /// None unless the brief describes an incident.
 pub(super) fn note(p: &Page<'_>) -> Option<String> {
-    let brief = p.world.written();
+    let brief = p.system().written();
     let incident = stored::incident(brief)?;
     let symptoms: Vec<String> = incident.symptoms.iter().flatten().map(|s| s.in_prose()).collect();
     let diagnosis = stored::of(brief);

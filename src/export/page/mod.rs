@@ -24,11 +24,14 @@ use crate::decision::Argument;
 use crate::decision::prose::others;
 use crate::export::escape::{code, markdown};
 use crate::model_check::claims::Checked;
-use crate::numbers::{FieldRef, Figure, System};
+use crate::numbers::Figure;
 use crate::rules::Report;
+use crate::system::{FieldRef, System};
 
 /// The inputs of the document.
 pub struct Page<'a> {
+    /// The name of [`Self::system`] in earlier releases.
+    #[doc(hidden)]
     pub world: &'a System<'a>,
     pub figures: &'a [Figure],
     pub report: &'a Report,
@@ -42,13 +45,19 @@ pub struct Page<'a> {
 }
 
 impl<'a> Page<'a> {
+    /// The brief with its defaults.
+    #[inline]
+    pub fn system(&self) -> &'a System<'a> {
+        self.world
+    }
+
     pub fn new(argument: &'a Argument<'a>, source: &'a str, record: &'a str) -> Self {
-        let (world, figures, report) = (argument.design.world, argument.design.figures, argument.design.report);
+        let (system, figures, report) = (argument.design.system(), argument.design.figures, argument.design.report);
         let mut by_number: HashMap<&str, HashMap<FieldRef, Vec<&Figure>>> = HashMap::new();
         for f in figures {
             by_number.entry(f.id).or_default().entry(f.at).or_default().push(f);
         }
-        Self { world, figures, report, argument, record, source, by_number }
+        Self { world: system, figures, report, argument, record, source, by_number }
     }
 
     /// The claims of the brief that were searched for violations; none while no search has run.
@@ -90,7 +99,7 @@ type Topic = fn(&Page<'_>) -> String;
 pub static TOPICS: &[(&str, Topic, &[&str])] = &[
     ("opening", opening::opening, &[]),
     ("goals", architecture::goals, &["SLO", "MET"]),
-    ("diagram", |p| super::overview::overview(p.world), &[]),
+    ("diagram", |p| super::overview::overview(p.system()), &[]),
     ("request", request::request, &[]),
     ("cap_stance", architecture::cap_stance, &["CON-01", "CON-13", "CON-18"]),
     ("consistency_model", architecture::consistency_model, &["CON", "CLK"]),
@@ -135,7 +144,7 @@ pub fn topics(page: &Page<'_>) -> BTreeMap<&'static str, String> {
 
 /// The waivers of the brief as sentences, each with its rule.
 fn waivers(page: &Page<'_>) -> Vec<(String, String)> {
-    let told = page.world.stated().waiver().iter().filter_map(|waiver| {
+    let told = page.system().stated().waiver().iter().filter_map(|waiver| {
         let finding = waiver.finding.as_ref()?;
         let (rule, about) = finding.split_once('/').unwrap_or((finding, ""));
         let title = crate::rules::rule(rule).map_or_else(|| code(rule), |r| r.title.to_owned());

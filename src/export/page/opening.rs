@@ -10,7 +10,7 @@ pub fn opening(p: &Page<'_>) -> String {
     let Some(note) = super::incident::note(p) else { return page.to_owned() };
     let (title, review) = page.split_once("\n\n").unwrap_or((page, ""));
     // An incident without a design has nothing to review.
-    if p.world.stated().call().is_empty() && p.draft() {
+    if p.system().stated().call().is_empty() && p.draft() {
         return format!("{title}\n\n{note}\n\n*The evidence is in {}.*", p.link(""));
     }
     format!("{title}\n\n{note}\n\n{review}")

@@ -12,14 +12,14 @@ use crate::brief::{
 use crate::decision::prose::{Paragraph, beside, codes, count, not_stated, stated_time, time};
 use crate::decision::{in_partition, session_limit};
 use crate::export::escape::code;
-use crate::numbers::facts::{CallView, DatasetView};
+use crate::system::facts::{CallView, DatasetView};
 
 /// The most groups of datasets that are described separately.
 const MOST: usize = 3;
 
 /// The behaviour of each side of a partition.
 pub fn partition_handling(p: &Page<'_>) -> String {
-    let data = focus::datasets(p.world);
+    let data = focus::datasets(p.system());
     if data.is_empty() {
         return not_stated(&["the datasets"]);
     }
@@ -135,7 +135,7 @@ fn conflicts(d: &DatasetView<'_>) -> String {
 
 /// The protection against writes of a replaced leader.
 pub fn split_brain(p: &Page<'_>) -> String {
-    let data = focus::datasets(p.world);
+    let data = focus::datasets(p.system());
     if data.is_empty() {
         return not_stated(&["the datasets"]);
     }
@@ -220,14 +220,14 @@ fn leaders(d: &DatasetView<'_>, who: &Subject) -> String {
 
 /// Degraded modes of datasets and services.
 pub fn degraded_modes(p: &Page<'_>) -> String {
-    let data = focus::datasets(p.world);
+    let data = focus::datasets(p.system());
     let mut out = Paragraph::default();
     for text in shared(&data, degraded).iter().take(MOST) {
         out.say(text);
     }
     let mut groups: Vec<(Fallback, Vec<Id>)> = Vec::new();
     let (later, now): (Vec<CallView<'_>>, Vec<CallView<'_>>) =
-        p.world.calls().partition(|c| *c.stated().r#async() == Some(true));
+        p.system().calls().partition(|c| *c.stated().r#async() == Some(true));
     for c in now {
         let (Some(fallback), Some(to)) = (*c.stated().fallback(), c.stated().to()) else { continue };
         match groups.iter_mut().find(|(of, _)| *of == fallback) {
@@ -274,7 +274,7 @@ fn degraded(d: &DatasetView<'_>, who: &Subject) -> String {
         d.operations().filter(|o| in_partition(o) == Some(UnderPartition::Fail)).map(|o| o.id.text()).collect();
     let of = |s: &Id| *s == *d.id;
     let cached = mode == DegradedMode::StaleServe
-        && d.world.caches().any(|c| c.stated().store().as_ref().is_some_and(|store| of(&store.id)));
+        && d.system().caches().any(|c| c.stated().store().as_ref().is_some_and(|store| of(&store.id)));
     let nothing = !rejected.is_empty() && rejected.len() == d.operations().count() && !cached;
     let led = d.replication().scheme().value.is_some_and(Scheme::is_single_leader);
     let without = if led { "Without a leader" } else { "Without a quorum" };

@@ -11,8 +11,9 @@ use crate::decision::prose::{
 };
 use crate::export::block::Table;
 use crate::export::escape::{code, markdown};
-use crate::numbers::facts::{FailureView, PhaseView};
-use crate::numbers::{Amount, Shown};
+use crate::numbers::Amount;
+use crate::system::Shown;
+use crate::system::facts::{FailureView, PhaseView};
 use crate::text::agree;
 
 /// The most phases in the table.
@@ -20,7 +21,7 @@ const ROWS: usize = 8;
 
 /// The phases of the rollout with their exit gates and their worst-case use of the error budget.
 pub fn phases(p: &Page<'_>) -> String {
-    let mut all: Vec<PhaseView<'_>> = p.world.phases().collect();
+    let mut all: Vec<PhaseView<'_>> = p.system().phases().collect();
     all.sort_by_key(|x| x.order().value);
     if all.is_empty() {
         let then = if p.draft() { "" } else { " Without phases, the change reaches all users at the same time." };
@@ -102,7 +103,7 @@ pub fn phases(p: &Page<'_>) -> String {
 /// The failures that the design claims to tolerate.
 fn tolerated<'a>(p: &Page<'a>) -> Vec<FailureView<'a>> {
     let tolerates = |s: &Option<Stance>| matches!(s, Some(Stance::TolerateTransparent | Stance::TolerateDegraded));
-    p.world.failures().filter(|f| tolerates(f.stated().stance())).collect()
+    p.system().failures().filter(|f| tolerates(f.stated().stance())).collect()
 }
 
 /// The failures for which `has` is false, as the subject of a sentence, and their number.
@@ -113,7 +114,7 @@ fn without(all: &[FailureView<'_>], has: impl Fn(&FailureView<'_>) -> bool) -> O
 
 /// The experiments with their environment and abort condition, and the load tests.
 pub fn test_plan(p: &Page<'_>) -> String {
-    let w = p.world;
+    let w = p.system();
     let mut out = Paragraph::default();
     let all: Vec<_> = w.experiments().collect();
     if all.is_empty() && w.load_tests().next().is_none() {
@@ -171,7 +172,7 @@ pub fn test_plan(p: &Page<'_>) -> String {
 
 /// The alerts that page, and the tolerated failures without a metric.
 pub fn metrics_alerts(p: &Page<'_>) -> String {
-    let w = p.world;
+    let w = p.system();
     if w.metrics().next().is_none() && w.alerts().next().is_none() {
         let suggested = " Suggested first metrics: the share of failed requests, and for each dataset the number of replicas \
                          that it can still lose.";
@@ -221,7 +222,7 @@ pub fn slo_impact(p: &Page<'_>) -> String {
         }));
     }
     let costs = p
-        .world
+        .system()
         .datasets()
         .filter(|d| super::focus::scheme(d).is_some())
         .filter_map(|d| Some((d.id, p.figure("D03", "year", &d.at)?)));
@@ -231,7 +232,7 @@ pub fn slo_impact(p: &Page<'_>) -> String {
     });
     if let Some((ms, id, f)) = costs.max_by(|a, b| a.0.total_cmp(&b.0)) {
         let yearly = f.target.as_ref().and_then(Amount::number).map(time);
-        let of = if p.world.stated().dataset().len() > 1 { format!(" of {}", code(id)) } else { String::new() };
+        let of = if p.system().stated().dataset().len() > 1 { format!(" of {}", code(id)) } else { String::new() };
         out.say(beside(Some(time(ms)), yearly, |year, budget| {
             let rates = if f.trace.assumed().next().is_some() { "With default values, failovers" } else { "Failovers" };
             format!("{rates}{of} take {year} a year; the objective allows {budget}.")

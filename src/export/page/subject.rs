@@ -2,7 +2,7 @@
 
 use crate::brief::Id;
 use crate::decision::prose::codes;
-use crate::numbers::facts::DatasetView;
+use crate::system::facts::DatasetView;
 use crate::text::agree;
 
 /// The names of one or more entities.

@@ -37,7 +37,7 @@ pub fn findings(s: &Source<'_>) -> Block {
     }
     let mut waived = Table::new(&["Waived", "Scope", "Justification", "Evidence", "Approved by", "Granted", "Expires"])
         .caption("Waived findings:");
-    for waiver in s.world.stated().waiver().iter() {
+    for waiver in s.system.stated().waiver().iter() {
         let text = |v: &Option<String>| v.as_deref().map_or_else(|| "**not stated**".to_owned(), markdown);
         let date = |v: Option<crate::brief::Date>| v.map_or_else(|| "**not stated**".to_owned(), |d| d.to_string());
         waived.row(vec![
@@ -97,7 +97,7 @@ fn listed(findings: &[&Finding], caption: &str, head: &str, name: impl Fn(&Findi
 /// Open questions and skipped fields.
 pub fn open_questions(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     let mut table = Table::new(&[
         "About",
         "Question",
@@ -138,7 +138,7 @@ pub fn open_questions(s: &Source<'_>) -> Block {
 pub fn references(s: &Source<'_>) -> Block {
     let mut block = Block::new();
     let mut notes = Table::new(&["Value", "From", "Confidence", "Notes"]).caption("Sources of stated values:");
-    for (path, note) in s.world.stated().notes().iter() {
+    for (path, note) in s.system.stated().notes().iter() {
         notes.row(vec![
             code(path),
             note.source.map_or_else(String::new, |v| v.word().to_owned()),

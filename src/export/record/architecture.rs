@@ -16,7 +16,7 @@ use crate::text::count;
 /// The summary table, below a banner that counts the missing answers and errors of a draft.
 pub fn summary(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     let (total, missing) = (s.required.len(), s.required.iter().filter(|r| !r.met).count());
     let errors =
         s.report.open.iter().filter(|f| f.severity == Severity::Error && f.rule.id != crate::rules::UNSTATED).count();
@@ -58,7 +58,7 @@ pub fn summary(s: &Source<'_>) -> Block {
 
 /// The reason for the brief, in the wording of the two answers that set its trigger.
 fn why_now(s: &Source<'_>) -> String {
-    let trigger = s.world.head().trigger();
+    let trigger = s.system.head().trigger();
     let in_words = || {
         let word = trigger.value.filter(|_| trigger.stated())?.word();
         let asked = QUESTIONS.iter().find(|q| q.slug == "trigger")?;
@@ -76,7 +76,7 @@ fn why_now(s: &Source<'_>) -> String {
 /// Goals and non-goals.
 pub fn goals(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     if w.stated().goal().is_empty() {
         block.text("**not stated** (Q03): without goals, the effect of the design cannot be measured.");
     }
@@ -98,7 +98,7 @@ pub fn goals(s: &Source<'_>) -> Block {
 /// The CAP and PACELC choices of each dataset, with its RPO and RTO.
 pub fn cap_stance(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     if w.stated().dataset().is_empty() {
         block.text("**not stated** (Q18): no datasets, so behaviour during partitions is undefined.");
         return block;
@@ -130,7 +130,7 @@ pub fn cap_stance(s: &Source<'_>) -> Block {
 /// The guarantees of each operation, the invariants and conflict resolution.
 pub fn consistency_model(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     let mut table = Table::new(&[
         "Operation",
         "Kind",
@@ -199,7 +199,7 @@ pub fn consistency_model(s: &Source<'_>) -> Block {
 /// The failure modes with their expected behaviour, tests and metrics, and the clock assumptions.
 pub fn failure_assumptions(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     if w.stated().failure().is_empty() {
         block.text("**not stated** (Q13): no failure modes, so the design tolerates none explicitly.");
     }

@@ -8,13 +8,14 @@ use crate::export::cell::{entity, field, known, stated};
 use crate::export::escape::{code, markdown};
 use crate::export::figures;
 use crate::export::rest::Place;
-use crate::numbers::facts::{CallView, TransactionView};
-use crate::numbers::{FieldRef, Figure, Origin, Shown};
+use crate::numbers::Figure;
+use crate::system::facts::{CallView, TransactionView};
+use crate::system::{FieldRef, Origin, Shown};
 
 /// The timeouts and retries of each call, and the resulting retry amplification.
 pub fn timeouts_retries(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     if w.stated().call().is_empty() {
         block.text("No calls between services.");
         return block;
@@ -126,7 +127,7 @@ fn breaker(s: &Source<'_>, c: &CallView<'_>) -> String {
 /// Idempotency of calls and queues, and transactions.
 pub fn idempotency_transactions(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     let mut table = Table::new(&[
         "Call or queue",
         "Idempotency",
@@ -140,7 +141,7 @@ pub fn idempotency_transactions(s: &Source<'_>) -> Block {
         "Key size",
     ]);
     for c in w.calls().filter(|c| {
-        c.stated().idempotency().is_some() || c.carried().iter().any(crate::numbers::facts::OperationView::writes)
+        c.stated().idempotency().is_some() || c.carried().iter().any(crate::system::facts::OperationView::writes)
     }) {
         let mode = c.idempotency_mode();
         let keyed = mode.origin != Origin::NotApplicable;
@@ -171,7 +172,7 @@ fn idempotency(s: &Source<'_>, at: &FieldRef, id: &str, mode: String, keyed: boo
 
 /// Adds the transactions with their steps, numbers and waivers.
 fn transactions(s: &Source<'_>, block: &mut Block) {
-    let w = s.world;
+    let w = s.system;
     let mut table = Table::new(&[
         "Transaction",
         "Operations",
@@ -246,7 +247,7 @@ fn steps(s: &Source<'_>, block: &mut Block, t: &TransactionView<'_>) {
 
 /// Adds the waivers about an entity next to its table.
 fn justification(s: &Source<'_>, block: &mut Block, entity: &str) {
-    for waiver in s.world.stated().waiver().iter() {
+    for waiver in s.system.stated().waiver().iter() {
         let Some(finding) = waiver
             .finding
             .as_ref()
@@ -263,7 +264,7 @@ fn justification(s: &Source<'_>, block: &mut Block, entity: &str) {
 /// Locks, leases and leadership outside the replication of a dataset.
 pub fn locks(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     if w.stated().lock().is_empty() {
         block.text("No locks.");
     }

@@ -11,7 +11,7 @@ use crate::export::rest::Place;
 /// Each change with its owner, guardrail and rollback.
 pub fn change_list(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     if w.stated().change().is_empty() {
         block.text("**not stated** (Q47): no changes, so none has an owner.");
     }
@@ -71,7 +71,7 @@ pub fn change_list(s: &Source<'_>) -> Block {
 pub fn files(s: &Source<'_>) -> Block {
     let mut block = Block::new();
     let mut by_target: BTreeMap<&str, Vec<String>> = BTreeMap::new();
-    for c in s.world.changes() {
+    for c in s.system.changes() {
         for target in c.stated().target().iter().flatten() {
             by_target.entry(target).or_default().push(code(c.id));
         }
@@ -79,7 +79,7 @@ pub fn files(s: &Source<'_>) -> Block {
     let mut table = Table::new(&["Service or file", "Changed by", "Owner"]);
     for (target, changes) in by_target {
         let owner =
-            s.world.stated().service().get(target).and_then(|v| v.owner.as_deref()).map_or(String::new(), markdown);
+            s.system.stated().service().get(target).and_then(|v| v.owner.as_deref()).map_or(String::new(), markdown);
         table.row(vec![code(target), changes.join(", "), owner]);
     }
     block.table(&table);
@@ -89,7 +89,7 @@ pub fn files(s: &Source<'_>) -> Block {
 /// How fast each kind of change can spread, and how it is stopped.
 pub fn change_paths(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     let mut table = Table::new(&[
         "Change path",
         "Kind",

@@ -8,7 +8,7 @@ use crate::export::escape::{code, markdown};
 /// The coverage matrix, followed by the claims with missing evidence.
 pub fn claims(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let rows = coverage(s.world.written());
+    let rows = coverage(s.system.written());
     if rows.is_empty() {
         block.text("No claims: the brief has no objectives, tolerated failures, consistency guarantees, RPO or RTO.");
         return block;

@@ -7,13 +7,13 @@ use crate::export::cell::{entity, field, known, stated};
 use crate::export::escape::{code, markdown};
 use crate::export::figures;
 use crate::export::rest::Place;
-use crate::numbers::Shown;
-use crate::numbers::facts::{DatasetView, ReplicationView};
+use crate::system::Shown;
+use crate::system::facts::{DatasetView, ReplicationView};
 
 /// Regions, zones, round-trip times and shared dependencies.
 pub fn topology(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     if w.stated().region().is_empty() {
         block.text("**not stated** (Q14): no regions.");
     }
@@ -72,7 +72,7 @@ pub fn topology(s: &Source<'_>) -> Block {
 /// Lists only regions with stated details, because the diagram already shows all of them.
 fn regions(s: &Source<'_>, block: &mut Block) {
     let mut table = Table::new(&["Region", "Provider name", "Latitude", "Longitude", "Zones and their availability"]);
-    for (id, region) in s.world.stated().region() {
+    for (id, region) in s.system.stated().region() {
         let at = |f: &str| stated(s, &format!("region.{id}.{f}"));
         let up = |zone: &Id| stated(s, &format!("region.{id}.zone.{zone}.availability"));
         let zones: Vec<(&Id, String)> = region.zone.keys().map(|zone| (zone, up(zone))).collect();
@@ -92,7 +92,7 @@ fn regions(s: &Source<'_>, block: &mut Block) {
 /// The replication and the quorums of each dataset, with the calculated numbers.
 pub fn replication(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     if w.stated().dataset().is_empty() {
         block.text("**not stated** (Q22): no datasets.");
     }
@@ -192,7 +192,7 @@ fn replica_rows(s: &Source<'_>, r: &ReplicationView<'_>, scheme: Scheme, table: 
 /// The partitioning of each dataset and the balance of its shards.
 pub fn partitioning(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     let mut any = false;
     for d in w.datasets() {
         let at = d.at.field("partitioning").to_string();

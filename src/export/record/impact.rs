@@ -7,16 +7,16 @@ use crate::decision::{PhaseCost, alerts, of_phase};
 use crate::export::block::{Block, Table};
 use crate::export::escape::{code, markdown};
 use crate::formulas::slo::outage_spend;
-use crate::numbers::System;
-use crate::numbers::facts::SloView;
 use crate::numbers::figure::{show_ms, show_short};
+use crate::system::System;
+use crate::system::facts::SloView;
 
 /// An experiment that causes an outage is assumed to be aborted after five minutes.
 const ABORT_MS: f64 = 300_000.0;
 
 /// Adds a table for each availability objective; nothing where no phase and no experiment is planned.
 pub fn steps(s: &Source<'_>, block: &mut Block) {
-    let w = s.world;
+    let w = s.system;
     let available = |o: &SloView<'_>| o.sli().value == Some(Sli::Availability);
     for slo in w.slos().filter(available) {
         let (Some(objective), Some(window)) = (slo.objective().value, slo.window().value) else { continue };

@@ -11,7 +11,7 @@ use crate::export::escape::{code, markdown};
 /// Empty if the brief has no incident.
 pub fn incident(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let brief = s.world.written();
+    let brief = s.system.written();
     let Some(i) = stored::incident(brief) else { return block };
     s.mark_printed("brief.incident");
     let mut head = Table::new(&["Incident", ""]);

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use crate::export::diagram;
 use crate::export::escape::mermaid as label;
-use crate::numbers::System;
+use crate::system::System;
 
 /// Regions, zones and their replicas.
 pub fn topology(w: &System<'_>) -> String {

@@ -8,16 +8,16 @@ use crate::export::cell::{assumed, entity, field, known, stated};
 use crate::export::escape::{code, markdown};
 use crate::export::figures;
 use crate::export::rest::Place;
-use crate::numbers::Shown;
 use crate::numbers::achievable::{Verdict, achievable};
-use crate::numbers::facts::WorkloadView;
+use crate::system::Shown;
+use crate::system::facts::WorkloadView;
 
 pub fn objectives(s: &Source<'_>) -> Block {
     let mut block = Block::new();
     workloads(s, &mut block);
     slos(s, &mut block);
     reached(s, &mut block);
-    for slo in s.world.slos() {
+    for slo in s.system.slos() {
         let of = figures::for_entity(s.figures, &slo.at, &["D01", "D06"]);
         let asks = if of.iter().any(|f| f.id == "D06") {
             ", and the availability it requires of its dependencies"
@@ -30,7 +30,7 @@ pub fn objectives(s: &Source<'_>) -> Block {
 }
 
 fn workloads(s: &Source<'_>, block: &mut Block) {
-    let w = s.world;
+    let w = s.system;
     if w.stated().workload().is_empty() {
         block.text("**not stated**: no workloads.");
     }
@@ -96,7 +96,7 @@ fn mix(s: &Source<'_>, l: &WorkloadView<'_>) -> String {
 }
 
 fn slos(s: &Source<'_>, block: &mut Block) {
-    let w = s.world;
+    let w = s.system;
     if w.stated().slo().is_empty() {
         block.text("**not stated** (Q09): no objectives, so there is no error budget.");
     }
@@ -142,8 +142,8 @@ fn slos(s: &Source<'_>, block: &mut Block) {
 fn reached(s: &Source<'_>, block: &mut Block) {
     let mut table = Table::new(&["Objective", "Target", "Calculated", "Met", "Reason"])
         .caption("Calculated result against each objective, based on the stated parts:");
-    let judged = achievable(s.world, s.figures);
-    for (slo, a) in s.world.slos().zip(&judged) {
+    let judged = achievable(s.system, s.figures);
+    for (slo, a) in s.system.slos().zip(&judged) {
         let mark = |assumed: bool| if assumed { "~" } else { "" };
         let (objective, threshold) = (slo.objective(), slo.threshold());
         let timed = *slo.stated().sli() != Some(Sli::Availability);

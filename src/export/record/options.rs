@@ -10,7 +10,7 @@ pub const OPTIONS: &str = "options considered";
 /// The comparisons and options of the brief, and the calculated variants.
 pub fn options(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    for note in s.world.stated().review_note().iter().filter(|n| n.prompt.as_deref() == Some(OPTIONS)) {
+    for note in s.system.stated().review_note().iter().filter(|n| n.prompt.as_deref() == Some(OPTIONS)) {
         let mut table = Table::new(&["Option", "Description", "Chosen"]);
         for point in note.points.iter().flatten() {
             table.row(vec![
@@ -21,7 +21,7 @@ pub fn options(s: &Source<'_>) -> Block {
         }
         block.table(&table);
     }
-    let options = s.world.stated().option();
+    let options = s.system.stated().option();
     let mut table = Table::new(&["Option", "Changes", "Verdict", "Reason"]);
     for o in options.iter() {
         let changes = o.set.iter().flat_map(crate::brief::Changes::edits).map(|edit| code(&edit.to_string()));

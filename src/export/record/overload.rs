@@ -6,7 +6,7 @@ use crate::export::cell::{field, known, share, stated};
 use crate::export::escape::code;
 use crate::export::rest::Place;
 use crate::numbers::Figure;
-use crate::numbers::facts::ServiceView;
+use crate::system::facts::ServiceView;
 
 /// Services, queues, limits and caches, with their calculated utilisation.
 pub fn overload(s: &Source<'_>) -> Block {
@@ -22,7 +22,7 @@ pub fn overload(s: &Source<'_>) -> Block {
 }
 
 fn services(s: &Source<'_>, block: &mut Block) {
-    let w = s.world;
+    let w = s.system;
     let mut table = Table::new(&[
         "Service",
         "Owner",
@@ -74,7 +74,7 @@ fn role(s: &Source<'_>, v: &ServiceView<'_>) -> String {
 }
 
 fn waiting(s: &Source<'_>, block: &mut Block) {
-    let w = s.world;
+    let w = s.system;
     let mut queues = Table::new(&[
         "Queue",
         "Location",
@@ -117,7 +117,7 @@ fn waiting(s: &Source<'_>, block: &mut Block) {
 
 /// Admission limits, load shedding and resource limits.
 fn limits(s: &Source<'_>, block: &mut Block) {
-    let w = s.world;
+    let w = s.system;
     let mut limiters = Table::new(&["Limiter", "Location", "Kind", "Limit", "Signal"]).caption("Admission limits:");
     for v in w.limiters() {
         let cell = |f: &str| field(s, &format!("{}.{f}", v.at));
@@ -164,7 +164,7 @@ fn limits(s: &Source<'_>, block: &mut Block) {
 }
 
 fn caches(s: &Source<'_>, block: &mut Block) {
-    let w = s.world;
+    let w = s.system;
     let mut caches = Table::new(&[
         "Cache",
         "Location",

@@ -10,7 +10,7 @@ use crate::export::escape::{code, markdown};
 /// Empty without reviews.
 pub fn reviews(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let brief = s.world.written();
+    let brief = s.system.written();
     let mut table =
         Table::new(&["Reviewer", "Verdict", "Date", "Revision", "Disputes", "Deferred", "Note"]).caption("Reviews:");
     for review in brief.review.iter() {
@@ -41,7 +41,7 @@ pub fn reviews(s: &Source<'_>) -> Block {
 /// The external reviewers and their verdicts.
 fn answers(s: &Source<'_>, block: &mut Block) {
     let mut table = Table::new(&["Tool", "Role", "Verdict", "Completed"]).caption("Reviews by other tools:");
-    for note in s.world.stated().review_note().iter().filter(|n| n.prompt.as_deref() != Some(OPTIONS)) {
+    for note in s.system.stated().review_note().iter().filter(|n| n.prompt.as_deref() != Some(OPTIONS)) {
         table.row(vec![
             note.cli.as_deref().map_or(String::new(), markdown),
             note.role.map_or_else(String::new, |r| in_prose(r.word())),
@@ -56,7 +56,7 @@ fn answers(s: &Source<'_>, block: &mut Block) {
 fn comments(s: &Source<'_>, block: &mut Block) {
     let head = ["Comment", "Tool", "About", "Impact", "Suggested fix", "Accepted"];
     let mut points = Table::new(&head).caption("Review comments:");
-    for note in s.world.stated().review_note().iter().filter(|n| n.prompt.as_deref() != Some(OPTIONS)) {
+    for note in s.system.stated().review_note().iter().filter(|n| n.prompt.as_deref() != Some(OPTIONS)) {
         for p in note.points.iter().flatten().filter(|p| p.accepted != Some(false)) {
             let severity = p.severity.map_or_else(String::new, |s| format!("**{}** ", s.word()));
             points.row(vec![

@@ -7,13 +7,13 @@ use crate::export::block::{Block, Table};
 use crate::export::cell::{entity, field, known, stated};
 use crate::export::escape::{code, markdown};
 use crate::export::rest::Place;
-use crate::numbers::facts::ReplicationView;
 use crate::rules::Finding;
+use crate::system::facts::ReplicationView;
 
 /// The behaviour of each dataset's operations during a network partition.
 pub fn partition_handling(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     if w.stated().dataset().is_empty() {
         block.text("**not stated**: no datasets.");
     }
@@ -71,7 +71,7 @@ pub fn partition_handling(s: &Source<'_>) -> Block {
 /// The protection against two active leaders or lock holders.
 pub fn split_brain(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     let mut table = Table::new(&["Dataset", "Promotion rule", "Old leader", "Quorum overlap", "Replica rejoin"]);
     for d in w.datasets() {
         let r = d.replication();
@@ -137,7 +137,7 @@ fn fenced(s: &Source<'_>, r: &ReplicationView<'_>) -> String {
 /// The degraded modes of datasets and the fallbacks of calls.
 pub fn degraded_modes(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     let data: Vec<String> =
         w.datasets().map(|d| format!("{}: {}", entity(&d.at), known(s, &d.degraded_mode()))).collect();
     block.list(&data);
@@ -160,7 +160,7 @@ pub fn degraded_modes(s: &Source<'_>) -> Block {
 /// The registered risks, ordered by likelihood times impact.
 pub fn register(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     let mut rows: Vec<_> = w.stated().risk().iter().collect();
     rows.sort_by_key(|(_, r)| std::cmp::Reverse(r.likelihood.unwrap_or(3) * r.impact.unwrap_or(3)));
     let mut table = Table::new(&[

@@ -7,12 +7,12 @@ use crate::export::cell::{field, known, stated};
 use crate::export::escape::code;
 use crate::export::figures;
 use crate::export::rest::Place;
-use crate::numbers::Shown;
+use crate::system::Shown;
 
 /// The phases in their order.
 pub fn phases(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     if w.stated().phase().is_empty() {
         block.text("**not stated** (Q44): no phases, so the change would reach all users at once.");
     }
@@ -63,7 +63,7 @@ pub fn phases(s: &Source<'_>) -> Block {
 /// Experiments, load tests and model checks.
 pub fn test_plan(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     if w.stated().experiment().is_empty() {
         block.text("**not stated** (Q45): no experiments, so no failure mode is tested.");
     }
@@ -124,7 +124,7 @@ pub fn test_plan(s: &Source<'_>) -> Block {
 /// Metrics, alerts and tracing.
 pub fn metrics_alerts(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     let mut metrics = Table::new(&["Metric", "Expression", "Unit", "Catalogue entry", "Measured on", "Detects"]);
     for m in w.metrics() {
         let at = |f: &str| format!("{}.{f}", m.at);
@@ -173,7 +173,7 @@ pub fn metrics_alerts(s: &Source<'_>) -> Block {
 fn burn_alerts(s: &Source<'_>, block: &mut Block) {
     let mut table = Table::new(&["Objective", "Burn rate", "Long window", "Short window", "Budget used"])
         .caption("Burn-rate alerts:");
-    for slo in s.world.slos().filter(|slo| slo.stated().alert_pairs().is_some()) {
+    for slo in s.system.slos().filter(|slo| slo.stated().alert_pairs().is_some()) {
         s.mark_rows_printed(&slo.at.field("alert_pairs").to_string(), slo.stated().alert_pairs().as_ref());
         for pair in slo.stated().alert_pairs().iter().flatten() {
             let time = |t: Option<crate::brief::Span>| t.map_or_else(String::new, |t| t.to_string());
@@ -192,7 +192,7 @@ fn burn_alerts(s: &Source<'_>, block: &mut Block) {
 /// The share of each error budget that the rollout and the expected failures use.
 pub fn slo_impact(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let w = s.world;
+    let w = s.system;
     if w.stated().slo().is_empty() {
         block.text("No objectives, so there is no error budget to spend during the rollout.");
         return block;

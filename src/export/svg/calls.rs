@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use super::{Anchor, CHAR, Canvas, LINE, Picture, cut, n};
 use crate::map::{self, Area, Detail, Graph, Kind, Layout, LinkKind, Look, Point};
-use crate::numbers::System;
+use crate::system::System;
 
 const PAD: f64 = 16.0;
 /// The height of a row of the layout.

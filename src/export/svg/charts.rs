@@ -4,8 +4,8 @@ use std::collections::HashMap;
 
 use super::super::scale::Scale;
 use super::{Anchor, Canvas, LINE, Picture, cut, n, width};
-use crate::numbers::System;
 use crate::numbers::charts::{Axis, Chart, Drawn, Grade, Heat, Line, Picture as Shown, listed};
+use crate::system::System;
 
 /// The most entities for which one chart is drawn.
 const MOST_OF_ONE: usize = 4;

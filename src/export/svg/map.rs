@@ -2,7 +2,7 @@
 
 use super::{Anchor, Canvas, LINE, Picture, cut, width};
 use crate::export::diagram::{Topology, topology};
-use crate::numbers::System;
+use crate::system::System;
 
 /// The most replicas drawn in one zone; the others are counted.
 const MOST_COPIES: usize = 12;

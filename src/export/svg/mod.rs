@@ -9,7 +9,7 @@ use std::fmt::Write;
 
 use super::front::hash;
 use super::{Standing, escape};
-use crate::numbers::System;
+use crate::system::System;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Picture {

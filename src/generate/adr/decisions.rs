@@ -45,7 +45,7 @@ pub(super) fn all(argument: &Argument<'_>) -> Vec<Decision> {
     let choices = every_choice(design, argument.lead(), &argument.fixes);
     let mut all: Vec<Decision> = choices.iter().filter_map(|choice| of_choice(argument, choice)).collect();
     all.extend(needed(argument));
-    all.extend(design.world.stated().option().iter().filter_map(|option| of_option(argument, option)));
+    all.extend(design.system().stated().option().iter().filter_map(|option| of_option(argument, option)));
     for decision in &mut all {
         compare(&mut decision.options);
     }
@@ -66,18 +66,18 @@ struct Topic {
 
 /// Recognises a key decision by its first field; `None` for one that only defaults make.
 fn topic(design: &Design<'_>, choice: &Choice) -> Option<Topic> {
-    let world = design.world;
+    let system = design.system();
     let mut steps = choice.fields.first()?.split('.');
     let (kind, id, field) = (steps.next()?, steps.next()?, steps.next()?);
     let name = code(id);
     let (title, question, (chosen, weaker, price)) = match (kind, field) {
-        ("dataset", "replication") if world.dataset(id)?.replication().scheme().stated() => (
+        ("dataset", "replication") if system.dataset(id)?.replication().scheme().stated() => (
             format!("Replication of {name}"),
             format!("How should {name} be replicated, and when is a write acknowledged?"),
             (PRESENT.to_owned(), "", ""),
         ),
         ("dataset", "cap_on_partition") => {
-            let data = world.dataset(id)?;
+            let data = system.dataset(id)?;
             if !data.cap_on_partition().stated() && !data.operations().any(|o| o.under_partition().stated()) {
                 return None;
             }
@@ -107,7 +107,7 @@ fn topic(design: &Design<'_>, choice: &Choice) -> Option<Topic> {
             },
         ),
         ("transaction", _) => {
-            let protocol = (*world.transaction(id)?.stated().protocol()).filter(|p| *p != TxnProtocol::None)?;
+            let protocol = (*system.transaction(id)?.stated().protocol()).filter(|p| *p != TxnProtocol::None)?;
             (
                 format!("Protocol of {name}"),
                 format!("How should the participants of {name} stay consistent if one of them fails?"),
@@ -186,8 +186,8 @@ fn of_choice(argument: &Argument<'_>, choice: &Choice) -> Option<Decision> {
 /// Names the present replication, and adds the variants that the document compares it with.
 fn replication(argument: &Argument<'_>, entity: &str, all: &mut Vec<Considered>) {
     let present = argument.design;
-    let mut design = Design::new(present.world, present.figures, present.report, present.checked, None);
-    design.data = present.world.datasets().find(|data| data.at.reads(entity));
+    let mut design = Design::new(present.system(), present.figures, present.report, present.checked, None);
+    design.data = present.system().datasets().find(|data| data.at.reads(entity));
     let compared = options(&design, &argument.before, argument.lead(), &argument.fixes);
     let rows = compared.rows();
     if let (Some(first), Some(row)) = (all.first_mut(), rows.get(1)) {
@@ -202,7 +202,7 @@ fn replication(argument: &Argument<'_>, entity: &str, all: &mut Vec<Considered>)
 
 /// The alternative to accepting writes on both sides.
 fn one_side(argument: &Argument<'_>, entity: &str) -> Option<Considered> {
-    let data = argument.design.world.datasets().find(|data| data.at.reads(entity))?;
+    let data = argument.design.system().datasets().find(|data| data.at.reads(entity))?;
     let mut edits = vec![Edit::set(data.at.field("cap_on_partition").to_string(), "CP")];
     edits.extend(data.operations().map(|o| Edit::set(o.at.field("under_partition").to_string(), "fail")));
     Considered::tried(argument, ONE_SIDE.to_owned(), &edits, None)
@@ -227,9 +227,9 @@ fn confirmation(argument: &Argument<'_>, entity: &str) -> Vec<String> {
     if !hold.is_empty() {
         all.push(format!("A check of a small model (`dsbench verify`) found no violation of: {}.", hold.join("; ")));
     }
-    let world = argument.design.world;
+    let system = argument.design.system();
     let names = |target: &str| target == entity || entity.split_once('.').is_some_and(|(_, id)| id == target);
-    let tests = world.experiments().filter(|e| e.target().value.is_some_and(|target| names(&target)));
+    let tests = system.experiments().filter(|e| e.target().value.is_some_and(|target| names(&target)));
     let tests: Vec<String> = tests.map(|experiment| code(experiment.id)).collect();
     if !tests.is_empty() {
         all.push(format!("Experiments: {}.", list(&tests)));

@@ -9,7 +9,8 @@ use super::syntax::{line, yaml_value};
 use super::{Input, Kind, Output, Question};
 use crate::brief::escape::markdown;
 use crate::decision::{Argument, Design, system_summary};
-use crate::numbers::{System, derive_in};
+use crate::numbers::derive_in;
+use crate::system::System;
 use crate::{decision, export};
 use decisions::{Decision, Status};
 
@@ -23,10 +24,10 @@ pub(super) const KIND: Kind = Kind {
 };
 
 fn write(input: &Input<'_>, out: &mut Output) {
-    let world = input.world;
-    let figures = derive_in(world);
-    let (report, checked) = (export::report(world, &figures, None), export::searched(world, &figures));
-    let design = Design::new(world, &figures, &report, &checked, None);
+    let system = input.system;
+    let figures = derive_in(system);
+    let (report, checked) = (export::report(system, &figures, None), export::searched(system, &figures));
+    let design = Design::new(system, &figures, &report, &checked, None);
     let argument = Argument::new(&design);
     let decisions = decisions::all(&argument);
     if decisions.is_empty() {
@@ -56,16 +57,20 @@ fn write(input: &Input<'_>, out: &mut Output) {
             },
             |(number, _)| *number,
         );
-        let status = status(world, decision.status);
+        let status = status(system, decision.status);
         let about = format!("{status}, {}", crate::text::count(decision.options.len(), "option"));
-        out.file(format!("{number:04}-{slug}"), about, front_matter(world, status) + &body(world, decision, &context));
+        out.file(
+            format!("{number:04}-{slug}"),
+            about,
+            front_matter(system, status) + &body(system, decision, &context),
+        );
         slugs.push(slug);
     }
 }
 
 /// A decision is accepted once the brief is approved.
-fn status(world: &System<'_>, status: Status) -> &'static str {
-    let approval = world.head().stated().approval().as_ref();
+fn status(system: &System<'_>, status: Status) -> &'static str {
+    let approval = system.head().stated().approval().as_ref();
     match status {
         Status::Rejected => "rejected",
         Status::Decided if approval.is_some_and(|a| a.by.is_some() && a.on.is_some()) => "accepted",
@@ -73,8 +78,8 @@ fn status(world: &System<'_>, status: Status) -> &'static str {
     }
 }
 
-fn front_matter(world: &System<'_>, status: &str) -> String {
-    let head = world.head();
+fn front_matter(system: &System<'_>, status: &str) -> String {
+    let head = system.head();
     let approval = head.stated().approval().clone().unwrap_or_default();
     let people = |names: Vec<String>| {
         let mut names: Vec<String> = names.iter().map(|name| line(name)).collect();
@@ -92,7 +97,7 @@ fn front_matter(world: &System<'_>, status: &str) -> String {
     format!("---\n{}---\n\n", yaml_value(&keys.into()))
 }
 
-fn body(world: &System<'_>, d: &Decision, context: &str) -> String {
+fn body(system: &System<'_>, d: &Decision, context: &str) -> String {
     let bullets = |items: &[String]| items.iter().map(|item| format!("* {item}")).collect::<Vec<_>>().join("\n");
     let mut parts = vec![format!("# {}", d.title)];
     let mut section = |heading: &str, text: String| {
@@ -111,7 +116,7 @@ fn body(world: &System<'_>, d: &Decision, context: &str) -> String {
     let each = d.options.iter().skip(1).map(|option| format!("### {}\n\n{}", option.name, options::assessment(option)));
     let compared: Vec<String> = options::table(&d.options).into_iter().chain(each).collect();
     section("## Pros and Cons of the Options", compared.join("\n\n"));
-    let title = world.head().title().value.map(|title| format!(" \"{}\"", markdown(&title))).unwrap_or_default();
+    let title = system.head().title().value.map(|title| format!(" \"{}\"", markdown(&title))).unwrap_or_default();
     let source = format!("This record is generated from the brief{title}. To change the decision, change the brief.");
     section("## More Information", source);
     parts.join("\n\n") + "\n"

@@ -5,8 +5,9 @@ use indexmap::{IndexMap, IndexSet};
 use crate::brief::Edit;
 use crate::brief::escape::{code, markdown};
 use crate::decision::{Argument, Tried, violated};
-use crate::numbers::{Amount, FieldRef, Figure, System, changes};
+use crate::numbers::{Amount, Figure, changes};
 use crate::rules::{FindingSummaries, FindingSummary, Severity, moved};
+use crate::system::{FieldRef, System};
 
 /// The most numbers in the table, and the most points for or against an option.
 const NUMBERS: usize = 8;
@@ -48,9 +49,9 @@ impl Considered {
     /// The design after some edits; `None` if they do not fit the brief.
     pub(super) fn tried(argument: &Argument<'_>, name: String, edits: &[Edit], remark: Option<String>) -> Option<Self> {
         let brief = argument.design.after(edits)?;
-        let world = System::new(&brief);
-        let tried = Tried::of(&world, None);
-        let violates = violated(&world, &tried, &argument.before, edits);
+        let system = System::new(&brief);
+        let tried = Tried::of(&system, None);
+        let violates = violated(&system, &tried, &argument.before, edits);
         let results = Some((tried.figures, tried.keys));
         Some(Self { edits: edits.to_vec(), violates, results, ..Self::in_words(name, remark) })
     }

@@ -6,7 +6,7 @@ use crate::brief::{MeasuredAt, Or, Sli, SloSeries, Span};
 use crate::generate::entry::{server_of, workload_of};
 use crate::generate::syntax::{decimal, prometheus_duration};
 use crate::generate::{Output, Question};
-use crate::numbers::SloView;
+use crate::system::facts::SloView;
 use crate::text::join;
 
 pub(super) enum Events {
@@ -67,7 +67,7 @@ pub(super) fn of(slo: &SloView<'_>, out: &mut Output) -> Option<Events> {
     {
         return queries(slo, &series, out);
     }
-    let names = slo.world.validation().stated().metrics().map(metrics::of);
+    let names = slo.system().validation().stated().metrics().map(metrics::of);
     let question = "Which metrics count the requests: istio, linkerd, opentelemetry or spring? For other metrics, \
                     state series.error_query and series.total_query in each objective.";
     let metrics = out.need(names, Question::new("validation.metrics", question, r#""opentelemetry""#));
@@ -117,7 +117,7 @@ fn matchers(slo: &SloView<'_>, series: &SloSeries, metrics: &Metrics, out: &mut 
     let side = at_caller.unwrap_or(&metrics.at_server);
     let server = workload_of(slo).as_ref().and_then(server_of);
     let own = if let (None, Some(server)) = (&series.labels, &server) {
-        let sharing = slo.world.workloads().filter(|w| server_of(w).is_some_and(|other| other.id == server.id));
+        let sharing = slo.system().workloads().filter(|w| server_of(w).is_some_and(|other| other.id == server.id));
         if sharing.count() > 1 {
             out.note(format!(
                 "The rules of {} count all requests to {}, also those of other workloads. Narrow them with {}.",

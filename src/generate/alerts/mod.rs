@@ -11,7 +11,7 @@ use super::{Input, Kind, Output, Question};
 use crate::brief::{Fraction, Sli, SloAccounting, Span};
 use crate::formulas::alert_windows::fitting_pairs;
 use crate::formulas::slo::{DAY_MS, detection_ms};
-use crate::numbers::SloView;
+use crate::system::facts::SloView;
 use crate::text::{agree, count, some_of};
 use events::Events;
 
@@ -82,12 +82,12 @@ impl Objective {
 }
 
 fn write(input: &Input<'_>, out: &mut Output) {
-    let world = input.world;
-    if world.slos().next().is_none() {
+    let system = input.system;
+    if system.slos().next().is_none() {
         let example = r#"{ sli = "availability", objective = "99.9%" }"#;
         return out.ask(Question::new("slo.availability", "Which objective should the alerts protect?", example), None);
     }
-    for slo in world.slos() {
+    for slo in system.slos() {
         let Some(objective) = objective(&slo, input.name, out) else { continue };
         let (name, first) = (format!("{}.rules.yaml", objective.id), objective.pairs[0]);
         let about = format!(
@@ -100,7 +100,7 @@ fn write(input: &Input<'_>, out: &mut Output) {
         out.file(name, about, rules::file(&objective));
         out.file(format!("{}.test.yaml", objective.id), count(cases, "unit test"), tests);
     }
-    let others: Vec<_> = world.alerts().filter(|alert| alert.metric().stated()).map(|alert| alert.id).collect();
+    let others: Vec<_> = system.alerts().filter(|alert| alert.metric().stated()).map(|alert| alert.id).collect();
     if !others.is_empty() && !out.files.is_empty() {
         out.note(format!(
             "Not included: the {} {}. Only burn-rate alerts are generated.",
@@ -122,7 +122,8 @@ fn objective(slo: &SloView<'_>, brief: &str, out: &mut Output) -> Option<Objecti
         out.note(format!("{id} counts time periods, but its rules count events."));
     }
     // An alert of the brief that names the objective and no metric describes its burn-rate alerts.
-    let described = slo.world.alerts().filter(|a| !a.metric().stated() && a.slo().value.is_some_and(|of| *of == *id));
+    let described =
+        slo.system().alerts().filter(|a| !a.metric().stated() && a.slo().value.is_some_and(|of| *of == *id));
     Some(Objective {
         id,
         brief: brief.to_owned(),
@@ -132,7 +133,7 @@ fn objective(slo: &SloView<'_>, brief: &str, out: &mut Output) -> Option<Objecti
         threshold: slo.stated().threshold().filter(|_| sli != Sli::Availability),
         events,
         pairs,
-        owner: slo.world.head().owner().value.as_deref().map(line).filter(|owner| !owner.is_empty()),
+        owner: slo.system().head().owner().value.as_deref().map(line).filter(|owner| !owner.is_empty()),
         runbook: described.filter_map(|alert| alert.runbook().value).map(|text| line(&text)).find(|t| !t.is_empty()),
     })
 }

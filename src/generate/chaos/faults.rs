@@ -7,7 +7,8 @@ use super::parts::{Cluster, Part, label_value};
 use crate::brief::{FailureMode as Mode, Fraction, Id, Or, Span};
 use crate::generate::syntax::{decimal, go_duration};
 use crate::generate::{Output, Question};
-use crate::numbers::{region_of, show_ms};
+use crate::numbers::show_ms;
+use crate::system::facts::region_of;
 use crate::text::{join, some_of};
 
 /// The magnitudes of the experiments E08 to E10.
@@ -109,19 +110,19 @@ fn pod(cluster: &Cluster<'_>, case: &Case<'_>, part: &Part<'_>, out: &mut Output
 
 /// Stops the pods of the parts in one zone or region. Other pods of the namespace keep running.
 fn place(cluster: &Cluster<'_>, case: &Case<'_>, parts: &[Part<'_>], out: &mut Output) -> Option<Fault> {
-    let world = cluster.world;
+    let system = cluster.system;
     let inside: Vec<&Part<'_>> = parts.iter().filter(|part| !part.is_outside()).collect();
     let scope = case.failure.scope().value.unwrap_or_default();
     let scoped: Vec<_> =
         scope.iter().filter(|name| name.contains('/')).map(|name| crate::brief::refs::Ref::new(name)).collect();
     // The zone of a leader is the hardest to lose.
     let datasets_first = inside.iter().filter(|p| matches!(p, Part::Dataset(_))).chain(&inside);
-    let zone = world.zones_of(&scoped).into_iter().chain(datasets_first.flat_map(|part| part.zones())).next();
+    let zone = system.zones_of(&scoped).into_iter().chain(datasets_first.flat_map(|part| part.zones())).next();
     let question =
         Question::new("region.home.zone.a", "In which zones do the services run?", r#"{ name = "eu-west-1a" }"#);
     let zone: Id = out.need(zone, question)?;
     let (kind, id, name) = if case.mode == Mode::ZoneLoss {
-        let name = world.zone_name(&zone);
+        let name = system.zone_name(&zone);
         let question = format!("Which value does the node label topology.kubernetes.io/zone have in {zone}?");
         (
             "zone",
@@ -130,7 +131,7 @@ fn place(cluster: &Cluster<'_>, case: &Case<'_>, parts: &[Part<'_>], out: &mut O
         )
     } else {
         let region = region_of(zone.text());
-        let name = world.stated().region().get(region).and_then(|region| region.name.as_deref());
+        let name = system.stated().region().get(region).and_then(|region| region.name.as_deref());
         let question = format!("Which value does the node label topology.kubernetes.io/region have in {region}?");
         (
             "region",
@@ -281,7 +282,7 @@ fn from_callers(
 
 /// Sets the wall clock of one pod back, which breaks more assumptions than setting it forward.
 fn clock(cluster: &Cluster<'_>, case: &Case<'_>, part: &Part<'_>, out: &mut Output) -> Option<Fault> {
-    let usual = cluster.world.clock().skew_bound().value?.get() * CLOCK_STEP_IN_SKEW_BOUNDS;
+    let usual = cluster.system.clock().skew_bound().value?.get() * CLOCK_STEP_IN_SKEW_BOUNDS;
     let ms = stated_ms(case, out).unwrap_or(usual).max(1.0);
     if case.mode == Mode::ClockDrift {
         out.note(format!("Chaos Mesh cannot make a clock drift, so {} is tested with a step.", case.failure.at));

@@ -9,8 +9,10 @@ use super::syntax::{decimal, json_string, line};
 use super::{Input, Kind, Output, Question};
 use crate::brief::record::Defaults;
 use crate::brief::{Experiment, FailureMode, Sli, Span, Stance};
-use crate::numbers::{ExperimentView, FailureView, System, show_ms};
+use crate::numbers::show_ms;
 use crate::rules::required::tests_of;
+use crate::system::System;
+use crate::system::facts::{ExperimentView, FailureView};
 use crate::text::join;
 use parts::{Cluster, Part};
 
@@ -49,11 +51,11 @@ impl Case<'_> {
 }
 
 fn write(input: &Input<'_>, out: &mut Output) {
-    let world = input.world;
+    let system = input.system;
     let tolerated =
         |f: &FailureView<'_>| matches!(f.stance().value, Some(Stance::TolerateTransparent | Stance::TolerateDegraded));
-    let failures: Vec<FailureView<'_>> = world.failures().filter(tolerated).collect();
-    let settings = world.validation().stated().chaos().clone().unwrap_or_default();
+    let failures: Vec<FailureView<'_>> = system.failures().filter(tolerated).collect();
+    let settings = system.validation().stated().chaos().clone().unwrap_or_default();
     let question = "In which Kubernetes namespace may the experiments run?";
     let namespace = out.parsed(
         settings.namespace.as_deref(),
@@ -72,7 +74,7 @@ fn write(input: &Input<'_>, out: &mut Output) {
         out.ask(Question::new("failure.node", "Which failures must the system tolerate?", example), None);
     }
     // The faults are planned even without a namespace, so that one run names all missing inputs.
-    let cluster = Cluster { world, settings: &settings, namespace: namespace.as_deref().unwrap_or_default() };
+    let cluster = Cluster { system, settings: &settings, namespace: namespace.as_deref().unwrap_or_default() };
     let place = namespace.as_deref().zip(health_url.as_deref());
     for failure in failures {
         let question =
@@ -84,7 +86,7 @@ fn write(input: &Input<'_>, out: &mut Output) {
         }
         let tests =
             |e: &ExperimentView<'_>| e.stated().failure().iter().flat_map(tests_of).any(|id| id == **failure.id);
-        let experiments: Vec<_> = world.experiments().filter(tests).map(Some).collect();
+        let experiments: Vec<_> = system.experiments().filter(tests).map(Some).collect();
         for experiment in if experiments.is_empty() { vec![None] } else { experiments } {
             let case = Case { failure: failure.clone(), mode, experiment };
             let groups = parts::targets(&case, out);
@@ -130,7 +132,7 @@ fn plan(
     let texts = [
         ("failure", Some(format!("{} ({})", case.failure.id, case.mode.in_prose()))),
         ("hypothesis", Some(case.text(|e| e.hypothesis().value).unwrap_or_else(|| hypothesis(case)))),
-        ("steady-state", case.text(|e| e.steady_state().value).or_else(|| objectives(input.world))),
+        ("steady-state", case.text(|e| e.steady_state().value).or_else(|| objectives(input.system))),
         ("fault", Some(format!("{}, for {}", fault.in_words, show_ms(duration_ms)))),
         ("expect", Some(fault.observation.clone())),
         ("abort", Some(check.in_words())),
@@ -154,8 +156,8 @@ fn hypothesis(case: &Case<'_>) -> String {
 }
 
 /// The stated objectives for requests as a steady state.
-fn objectives(world: &System<'_>) -> Option<String> {
-    let told = world.slos().filter_map(|slo| {
+fn objectives(system: &System<'_>) -> Option<String> {
+    let told = system.slos().filter_map(|slo| {
         let share = decimal(slo.stated().objective().as_ref()?.get() * 100.0);
         let to = workload_of(&slo).as_ref().and_then(server_of).map(|s| format!(" to {}", s.id)).unwrap_or_default();
         match slo.sli().value? {

@@ -7,7 +7,8 @@ use crate::brief::{ChaosSettings, ChaosTarget, FailureMode, Id, Scheme, Span};
 use crate::generate::entry::{is_client, server_of};
 use crate::generate::syntax::{Labels, json_string, labels};
 use crate::generate::{Output, Question};
-use crate::numbers::{DatasetView, ExperimentView, FieldRef, ServiceView, System};
+use crate::system::facts::{DatasetView, ExperimentView, ServiceView};
+use crate::system::{FieldRef, System};
 
 #[derive(Clone)]
 pub(super) enum Part<'a> {
@@ -45,13 +46,13 @@ impl<'a> Part<'a> {
 
     /// Whether it has no pods: another company runs it, it is a client, or its host is stated.
     pub(super) fn is_outside(&self) -> bool {
-        let (world, outside) = match self {
+        let (system, outside) = match self {
             Self::Service(s) => {
-                (s.world, s.is_external() || is_client(s) || s.owner().value.as_deref() == Some("external"))
+                (s.system(), s.is_external() || is_client(s) || s.owner().value.as_deref() == Some("external"))
             }
-            Self::Dataset(d) => (d.world, d.replication().scheme().value == Some(Scheme::ExternalManaged)),
+            Self::Dataset(d) => (d.system(), d.replication().scheme().value == Some(Scheme::ExternalManaged)),
         };
-        let stated = world.validation().stated().chaos().as_ref().and_then(|settings| target(settings, self));
+        let stated = system.validation().stated().chaos().as_ref().and_then(|settings| target(settings, self));
         stated.map_or(outside, |(_, target)| target.labels.is_none() && (outside || target.host.is_some()))
     }
 
@@ -59,21 +60,21 @@ impl<'a> Part<'a> {
     pub(super) fn callers(&self) -> Vec<Part<'a>> {
         let uses = |caller: &ServiceView<'a>| match self {
             Self::Service(s) => {
-                s.world.calls_to(s.id).any(|call| call.from().value.is_some_and(|from| from.id == *caller.id))
+                s.system().calls_to(s.id).any(|call| call.from().value.is_some_and(|from| from.id == *caller.id))
             }
             Self::Dataset(d) => caller.datasets().value.iter().flatten().any(|used| used.id == *d.id),
         };
-        let world = match self {
-            Self::Service(service) => service.world,
-            Self::Dataset(dataset) => dataset.world,
+        let system = match self {
+            Self::Service(service) => service.system(),
+            Self::Dataset(dataset) => dataset.system(),
         };
-        world.services().filter(uses).map(Part::Service).filter(|part| !part.is_outside()).collect()
+        system.services().filter(uses).map(Part::Service).filter(|part| !part.is_outside()).collect()
     }
 
     /// Its zones, the one of a preferred leader first.
     pub(super) fn zones(&self) -> Vec<Id> {
         match self {
-            Self::Service(s) => s.world.zones_of(&s.placement().value.unwrap_or_default()),
+            Self::Service(s) => s.system().zones_of(&s.placement().value.unwrap_or_default()),
             Self::Dataset(d) => {
                 let replication = d.replication();
                 let names = replication
@@ -81,7 +82,7 @@ impl<'a> Part<'a> {
                     .value
                     .into_iter()
                     .chain(replication.placement().value.unwrap_or_default());
-                d.world.zones_of(&names.collect::<Vec<_>>())
+                d.system().zones_of(&names.collect::<Vec<_>>())
             }
         }
     }
@@ -89,15 +90,15 @@ impl<'a> Part<'a> {
 
 /// The parts that a case hits, as one list for each workflow. Only the loss of a place hits several parts at once.
 pub(super) fn targets<'a>(case: &Case<'a>, out: &mut Output) -> Vec<Vec<Part<'a>>> {
-    let world = case.failure.world;
+    let system = case.failure.system();
     let place = matches!(case.mode, FailureMode::ZoneLoss | FailureMode::RegionLoss);
     let dependency = matches!(case.mode, FailureMode::DepDown | FailureMode::DepSlow);
     let scope = case.failure.scope().value.unwrap_or_default();
-    let scope: Vec<Part<'a>> = scope.iter().flat_map(|name| named(world, name)).collect();
+    let scope: Vec<Part<'a>> = scope.iter().flat_map(|name| named(system, name)).collect();
     let mut parts = match case.experiment.as_ref().map(ExperimentView::target).filter(|known| known.value.is_some()) {
         Some(known) => {
             let text = known.value.as_deref().unwrap_or_default();
-            let mut parts = named(world, text);
+            let mut parts = named(system, text);
             if parts.is_empty() && scope.is_empty() && !place {
                 let question =
                     Question::new(known.at, "Which service or dataset does the fault hit?", r#""service.shop""#);
@@ -119,29 +120,29 @@ pub(super) fn targets<'a>(case: &Case<'a>, out: &mut Output) -> Vec<Vec<Part<'a>
         parts = scope;
     }
     if place {
-        let all = world.services().map(Part::Service).chain(world.datasets().map(Part::Dataset));
+        let all = system.services().map(Part::Service).chain(system.datasets().map(Part::Dataset));
         return vec![if parts.is_empty() { all.collect() } else { parts }];
     }
     if parts.is_empty() {
         let question = format!("Which service or dataset does {} hit?", case.failure.id);
         let question = Question::new(case.failure.at.field("scope"), question, r#"["service.shop"]"#);
-        parts.extend(out.need(usual(world, case.mode).filter(|_| !dependency), question));
+        parts.extend(out.need(usual(system, case.mode).filter(|_| !dependency), question));
     }
     parts.into_iter().map(|part| vec![part]).collect()
 }
 
 /// The parts that `service.ID`, `dataset.ID` or a bare id names, the service first.
-fn named<'a>(world: &'a System<'a>, name: &str) -> Vec<Part<'a>> {
-    let service = world.service(name.strip_prefix("service.").unwrap_or(name)).map(Part::Service);
-    let dataset = world.dataset(name.strip_prefix("dataset.").unwrap_or(name)).map(Part::Dataset);
+fn named<'a>(system: &'a System<'a>, name: &str) -> Vec<Part<'a>> {
+    let service = system.service(name.strip_prefix("service.").unwrap_or(name)).map(Part::Service);
+    let dataset = system.dataset(name.strip_prefix("dataset.").unwrap_or(name)).map(Part::Dataset);
     service.into_iter().chain(dataset).collect()
 }
 
 /// The target of a failure that can hit anything: the first replicated dataset, else the first server of a workload.
-fn usual<'a>(world: &'a System<'a>, mode: FailureMode) -> Option<Part<'a>> {
+fn usual<'a>(system: &'a System<'a>, mode: FailureMode) -> Option<Part<'a>> {
     let replicated = |d: &DatasetView<'_>| d.replication().scheme().stated() && d.replication().n().value > Some(1);
-    let data = world.datasets().filter(replicated).filter(|_| mode != FailureMode::DnsFail).map(Part::Dataset);
-    let servers = world.workloads().filter_map(|workload| server_of(&workload)).chain(world.services());
+    let data = system.datasets().filter(replicated).filter(|_| mode != FailureMode::DnsFail).map(Part::Dataset);
+    let servers = system.workloads().filter_map(|workload| server_of(&workload)).chain(system.services());
     data.chain(servers.map(Part::Service)).find(|part| !part.is_outside())
 }
 
@@ -152,7 +153,7 @@ fn target<'s>(settings: &'s ChaosSettings, part: &Part<'_>) -> Option<(usize, &'
 
 /// The cluster in which the experiments run.
 pub(super) struct Cluster<'a> {
-    pub world: &'a System<'a>,
+    pub system: &'a System<'a>,
     pub settings: &'a ChaosSettings,
     pub namespace: &'a str,
 }
@@ -162,7 +163,7 @@ impl Cluster<'_> {
     pub(super) fn pods(&self, part: &Part<'_>, out: &mut Output) -> Option<Value> {
         let stated = target(self.settings, part).and_then(|(_, target)| target.labels.as_deref());
         // The common label cannot separate a dataset from the service of the same id.
-        let ambiguous = matches!(part, Part::Dataset(d) if self.world.service(d.id).is_some());
+        let ambiguous = matches!(part, Part::Dataset(d) if self.system.service(d.id).is_some());
         let labels = if stated.is_some() || ambiguous {
             let question = format!("Which labels do the pods of {} have?", part.name());
             out.parsed(stated, pod_labels, self.question(part, "labels", &question, &format!("app={}-db", part.id())))?

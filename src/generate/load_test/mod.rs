@@ -12,8 +12,8 @@ use super::{Input, Kind, Output, Question};
 use crate::brief::record::Defaults;
 use crate::brief::{ArrivalKind, LoadTest, LoadTestShape, Sli, Span};
 use crate::decision::prose::thousands;
-use crate::numbers::facts::LoadTestView;
-use crate::numbers::{WorkloadView, show_short};
+use crate::numbers::show_short;
+use crate::system::facts::{LoadTestView, WorkloadView};
 use crate::text::{agree, join};
 use steps::{Profile, Step};
 
@@ -42,20 +42,20 @@ struct Limit {
 }
 
 fn write(input: &Input<'_>, out: &mut Output) {
-    let world = input.world;
-    if world.workloads().next().is_none() {
+    let system = input.system;
+    if system.workloads().next().is_none() {
         let question = "Which requests reach the system, and how many at the peak?";
         let example = r#"{ rate_peak = "100/s", requests = [{ path = "/" }] }"#;
         return out.ask(Question::new("workload.main", question, example), None);
     }
-    let stated: Vec<Option<LoadTestView<'_>>> = world.load_tests().map(Some).collect();
+    let stated: Vec<Option<LoadTestView<'_>>> = system.load_tests().map(Some).collect();
     for test in if stated.is_empty() { vec![None] } else { stated } {
         let name = test.as_ref().map_or("recovery", |test| test.id.text());
         let Some(profile) = profile(test.as_ref(), out) else { continue };
         // A script has one address, so workloads with different entries get a script each.
         let only = test.as_ref().and_then(|test| test.workload().value);
         let mut groups: IndexMap<&str, Vec<WorkloadView<'_>>> = IndexMap::new();
-        for workload in world.workloads().filter(|w| only.as_ref().is_none_or(|only| only.id == *w.id)) {
+        for workload in system.workloads().filter(|w| only.as_ref().is_none_or(|only| only.id == *w.id)) {
             groups.entry(server_of(&workload).map_or(workload.id.text(), |s| s.id.text())).or_default().push(workload);
         }
         for (entry, workloads) in &groups {
@@ -147,7 +147,7 @@ fn peak(workload: &WorkloadView<'_>, out: &mut Output) -> Option<f64> {
 /// The latency that virtual users are allocated for: the p99 of the entry, else the threshold of an objective.
 fn latency_ms(workload: &WorkloadView<'_>) -> f64 {
     let p99 = server_of(workload).and_then(|server| server.latency_p99().value);
-    let slos = workload.world.slos().filter(|slo| workload_of(slo).is_some_and(|of| of.id == workload.id));
+    let slos = workload.system().slos().filter(|slo| workload_of(slo).is_some_and(|of| of.id == workload.id));
     let threshold = || slos.filter(|slo| slo.sli().value == Some(Sli::Latency)).find_map(|s| *s.stated().threshold());
     p99.or_else(threshold).map_or(LATENCY_MS, Span::get)
 }
@@ -157,7 +157,7 @@ fn limits(workloads: &[WorkloadView<'_>], out: &mut Output) -> Option<Vec<Limit>
     let (mut all, mut complete) = (Vec::new(), true);
     for workload in workloads {
         let id = workload.id.text();
-        let slos = workload.world.slos().filter(|slo| workload_of(slo).is_some_and(|of| of.id == workload.id));
+        let slos = workload.system().slos().filter(|slo| workload_of(slo).is_some_and(|of| of.id == workload.id));
         let (mut failed, mut slow): (Vec<f64>, Vec<f64>) = (Vec::new(), Vec::new());
         for slo in slos.filter(|slo| matches!(slo.sli().value, Some(Sli::Availability | Sli::Latency))) {
             let question = format!("Which share of events must be good for {}?", slo.id);
@@ -243,10 +243,10 @@ fn remarks(name: &str, workloads: &[WorkloadView<'_>], profile: &Profile, users:
 /// The multiple of the peak at which the first service reaches its stated capacity. Loads of other workloads count
 /// too, so the true multiple can only be higher.
 fn overload_multiple(workloads: &[WorkloadView<'_>]) -> Option<f64> {
-    let world = workloads.first()?.world;
-    let places = world.workloads().enumerate().filter(|(_, w)| workloads.iter().any(|tested| tested.id == w.id));
-    let reached: Vec<&Vec<bool>> = places.filter_map(|(i, _)| Some(&world.graph.reach.get(i)?.services)).collect();
-    let services = world.services().enumerate().filter(|(i, _)| reached.iter().any(|all| all.get(*i) == Some(&true)));
+    let system = workloads.first()?.system();
+    let places = system.workloads().enumerate().filter(|(_, w)| workloads.iter().any(|tested| tested.id == w.id));
+    let reached: Vec<&Vec<bool>> = places.filter_map(|(i, _)| Some(&system.graph.reach.get(i)?.services)).collect();
+    let services = system.services().enumerate().filter(|(i, _)| reached.iter().any(|all| all.get(*i) == Some(&true)));
     let multiples = services.filter_map(|(_, s)| Some(s.capacity().value?.get() / s.load_peak()?));
     multiples.min_by(f64::total_cmp)
 }

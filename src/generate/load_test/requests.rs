@@ -5,7 +5,7 @@ use serde_json::{Map, Value, json};
 use crate::brief::{Fraction, HttpMethod, HttpRequest, RequestKind, SkewKind};
 use crate::generate::syntax::{decimal, json_string};
 use crate::generate::{Output, Question};
-use crate::numbers::WorkloadView;
+use crate::system::facts::WorkloadView;
 
 const KEY: &str = "{key}";
 const READ: &str = r#"{ path = "/items/{key}" }"#;

@@ -50,7 +50,7 @@ fn run(call: &Call) -> Outcome {
         following.splice(0..0, after_check(&loaded.name, &facts, scope == "design"));
     }
     let unchecked =
-        (scope == "design").then(|| Unchecked::sentences(&rules::unchecked(&facts.world(), &report.not_judged)));
+        (scope == "design").then(|| Unchecked::sentences(&rules::unchecked(&facts.system(), &report.not_judged)));
     let advice = by_rule(report.open.iter().filter(|f| scope == "design" && f.grade() == Grade::Advice));
     let advice = advice.iter().map(|group| format!("{} {}", group[0].rule.id, group[0].rule.title));
     let body = json!({

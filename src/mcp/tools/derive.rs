@@ -1,7 +1,8 @@
 //! The tool `derive`: the numbers that follow from a brief.
 
 use super::prelude::*;
-use crate::numbers::{self, Figure, NUMBERS, System, by_distance, derive_whole_telling};
+use crate::numbers::{self, Figure, NUMBERS, by_distance, derive_whole_telling};
+use crate::system::System;
 
 pub(super) static DERIVE: Tool = Tool {
     name: "derive",

@@ -3,8 +3,9 @@
 use super::prelude::*;
 use crate::model_check::claims;
 use crate::model_check::models::CAP;
-use crate::numbers::{System, derive_in};
+use crate::numbers::derive_in;
 use crate::report::verify::VerdictCounts;
+use crate::system::System;
 
 pub(super) static VERIFY: Tool = Tool {
     name: "verify",

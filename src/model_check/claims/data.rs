@@ -140,7 +140,7 @@ fn case(
 }
 
 /// The setting that most directly decides an operation's guarantee.
-fn settles(o: &OperationView<'_>, property: Property) -> crate::numbers::FieldRef {
+fn settles(o: &OperationView<'_>, property: Property) -> crate::system::FieldRef {
     let scheme = o.scheme().at;
     match property {
         Property::ReadYourWrites | Property::MonotonicReads if o.reads() => o.read_path().at,

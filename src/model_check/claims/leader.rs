@@ -29,7 +29,7 @@ pub(super) fn consensus(
     let ack = if_stated(&s.ack, t).ok_or(MISSING)?;
     // Losing a disk is modelled as a power loss that can drop any part of the log.
     let wiped = wiped(d, t);
-    let power_losses = if wiped || forgets(d.world, ack, t) { scope.faults } else { 0 };
+    let power_losses = if wiped || forgets(d.system(), ack, t) { scope.faults } else { 0 };
     let model = Leader {
         acks: Acks::Followers(if leader_alone(ack) { 0 } else { w.saturating_sub(1) }),
         durable: durable(ack) && !wiped,
@@ -105,7 +105,7 @@ pub(super) fn single(
     } else {
         Acks::Followers(if w == copies { n - 1 } else { w.saturating_sub(1).min(u64::from(n) - 1) as u8 })
     };
-    let forgetting = forgets(d.world, ack, t);
+    let forgetting = forgets(d.system(), ack, t);
     let model = Leader {
         acks,
         durable: durable(ack),
@@ -175,7 +175,7 @@ pub(super) fn alone(
     t: &mut Provenance,
 ) -> Result<Case, NoModel> {
     let ack = if_stated(&s.ack, t).ok_or(MISSING)?;
-    let forgetting = forgets(d.world, ack, t);
+    let forgetting = forgets(d.system(), ack, t);
     let (crashes, power_losses) = if forgetting { (0, scope.faults) } else { (scope.faults, 0) };
     let bounds = Bounds { terms: 1, crashes, power_losses };
     let model = Leader { durable: durable(ack), bounds, ..Leader::single(1, 0, script::ONE_WRITE) };
@@ -216,7 +216,7 @@ fn anywhere(voted: bool) -> Reads {
 /// Whether no election can succeed while a leader considers its lease valid. Unbounded clock drift breaks this, and so
 /// does an unbounded pause between the lease check and the answer.
 fn lease_holds(r: &ReplicationView<'_>, t: &mut Provenance) -> bool {
-    let clock = r.world.clock();
+    let clock = r.system().clock();
     let drifts = !matches!(t.take(clock.drift()), Some(Or::A(_)));
     let pauses = !r.lease_by_clock() && !matches!(t.take(clock.max_pause()), Some(Or::A(_)));
     !drifts && (!pauses || t.take(r.lease_recheck_after_read()) == Some(true))

@@ -47,7 +47,7 @@ pub(super) fn quorum(
         fallbacks: u8::from(sloppy),
         write_back: t.take(r.read_repair()) == Some(ReadRepair::Blocking),
         versions: if clocks { Versions::Clocks(SKEWED) } else { Versions::Query },
-        amnesia: if wiped(d, t) || if_stated(&s.ack, t).is_some_and(|ack| forgets(d.world, ack, t)) {
+        amnesia: if wiped(d, t) || if_stated(&s.ack, t).is_some_and(|ack| forgets(d.system(), ack, t)) {
             scope.faults.min(2)
         } else {
             0
@@ -90,7 +90,7 @@ fn keeps_both(policy: ConflictPolicy) -> bool {
 /// Whether all clients are in one region.
 fn one_region(d: &DatasetView<'_>) -> bool {
     let mut all = d.workloads().filter_map(|w| w.stated().client_regions().as_ref().map(|shares| shares.0.len()));
-    d.world.stated().region().len() <= 1 || all.all(|n| n <= 1)
+    d.system().stated().region().len() <= 1 || all.all(|n| n <= 1)
 }
 
 /// Scales quorums down to the size of the model, preserving majorities and non-intersection.

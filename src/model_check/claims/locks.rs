@@ -76,7 +76,7 @@ fn case(l: &LockView<'_>, figures: &[Figure], t: &mut Provenance) -> Case {
 
 /// Whether the lock's store can grant it on both sides of a network partition.
 fn splits(l: &LockView<'_>, t: &mut Provenance) -> bool {
-    let Some(d) = l.stated().store().as_ref().and_then(|s| l.world.dataset(&s.id)) else { return false };
+    let Some(d) = l.stated().store().as_ref().and_then(|s| l.system().dataset(&s.id)) else { return false };
     let r = d.replication();
     match t.take(r.scheme()) {
         Some(Scheme::MultiLeaderLww | Scheme::MultiLeaderVc | Scheme::Crdt) => true,

@@ -48,16 +48,16 @@ impl Checked {
 }
 
 /// Every claim of a brief that a model could check, in the order of the file.
-pub fn claims(world: &System<'_>, figures: &[Figure]) -> Vec<Claim> {
-    sized(world, figures, Size::Full)
+pub fn claims(system: &System<'_>, figures: &[Figure]) -> Vec<Claim> {
+    sized(system, figures, Size::Full)
 }
 
 /// The same with models of the given size.
-pub fn sized(world: &System<'_>, figures: &[Figure], size: Size) -> Vec<Claim> {
-    let mut all = data::claims(world, size);
-    all.extend(locks::claims(world, figures));
-    all.extend(transactions::claims(world));
-    all.extend(once::claims(world, figures));
+pub fn sized(system: &System<'_>, figures: &[Figure], size: Size) -> Vec<Claim> {
+    let mut all = data::claims(system, size);
+    all.extend(locks::claims(system, figures));
+    all.extend(transactions::claims(system));
+    all.extend(once::claims(system, figures));
     all
 }
 

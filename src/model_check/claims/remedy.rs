@@ -98,8 +98,8 @@ pub fn remedies(brief: &Brief, checked: &mut [Checked], cancelled: &dyn Fn() -> 
 }
 
 fn found(brief: &Brief) -> FindingSummaries {
-    let world = System::new(brief);
-    keys(&world, &derive_in(&world), None)
+    let system = System::new(brief);
+    keys(&system, &derive_in(&system), None)
 }
 
 fn of_entity(
@@ -143,7 +143,7 @@ fn of_entity(
 
 /// The single changes worth trying, among the inputs of these claims' models.
 fn candidates(brief: &Brief, broken: &[&Checked]) -> Vec<Edit> {
-    let world = System::new(brief);
+    let system = System::new(brief);
     let mut out: Vec<Edit> = Vec::new();
     for (field, values) in SETTINGS {
         for c in broken {
@@ -151,11 +151,11 @@ fn candidates(brief: &Brief, broken: &[&Checked]) -> Vec<Edit> {
             let now: Vec<(FieldRef, String)> = inputs.map(|i| (i.at, i.shown.to_string())).collect();
             for (at, shown) in now {
                 // `w` matters only to quorum schemes; other schemes imply it.
-                if *field == "replication.w" && !counts(&world, &at) {
+                if *field == "replication.w" && !counts(&system, &at) {
                     continue;
                 }
                 for value in *values {
-                    let Some(value) = written(&world, &at, value) else { continue };
+                    let Some(value) = written(&system, &at, value) else { continue };
                     let edit = Edit::set(at.to_string(), value.clone());
                     let same = value.as_str().map_or_else(|| value.to_string(), ToOwned::to_owned) == shown;
                     if !same && !out.contains(&edit) {
@@ -169,15 +169,15 @@ fn candidates(brief: &Brief, broken: &[&Checked]) -> Vec<Edit> {
 }
 
 /// Whether the scheme of a dataset is one of quorums.
-fn counts(world: &System<'_>, at: &FieldRef) -> bool {
-    let scheme = at.id.as_deref().and_then(|d| world.dataset(d)).and_then(|d| d.replication().scheme().value);
+fn counts(system: &System<'_>, at: &FieldRef) -> bool {
+    let scheme = at.id.as_deref().and_then(|d| system.dataset(d)).and_then(|d| d.replication().scheme().value);
     scheme.is_some_and(|s| s.is_consensus() || s == Scheme::LeaderlessQuorum)
 }
 
-fn written(world: &System<'_>, at: &FieldRef, value: &str) -> Option<Value> {
+fn written(system: &System<'_>, at: &FieldRef, value: &str) -> Option<Value> {
     Some(match value {
         "majority" => {
-            let d = world.dataset(at.id.as_deref()?)?;
+            let d = system.dataset(at.id.as_deref()?)?;
             Value::from(i64::try_from(majority(d.replication().n().value?)).ok()?)
         }
         "true" | "false" => Value::from(value == "true"),
@@ -188,8 +188,8 @@ fn written(world: &System<'_>, at: &FieldRef, value: &str) -> Option<Value> {
 /// Whether all claims of an entity hold in a brief, and the number of states searched. A claim that disappears or loses
 /// its model does not count as fixed, except that fencing turns a lock's exclusion claim into an order claim.
 fn holds(brief: &Brief, at: &FieldRef, broken: &[&Checked], cancelled: &dyn Fn() -> bool) -> (bool, usize) {
-    let world = System::new(brief);
-    let about: Vec<_> = claims(&world, &derive_in(&world)).into_iter().filter(|c| c.at == *at).collect();
+    let system = System::new(brief);
+    let about: Vec<_> = claims(&system, &derive_in(&system)).into_iter().filter(|c| c.at == *at).collect();
     let gone = |c: &&Checked| at.kind != "lock" && !about.iter().any(|x| x.id == c.claim.id);
     if about.is_empty() || about.iter().any(|c| c.case.is_err()) || broken.iter().any(gone) {
         return (false, 0);
@@ -202,9 +202,9 @@ fn holds(brief: &Brief, at: &FieldRef, broken: &[&Checked], cancelled: &dyn Fn()
 /// Whether the violated claims of some datasets, and all others about the same places, hold in a changed brief. Small
 /// models answer at once.
 pub fn all_hold(brief: &Brief, broken: &[&Checked]) -> bool {
-    let world = System::new(brief);
+    let system = System::new(brief);
     let here = |c: &Claim| broken.iter().any(|b| b.claim.at == c.at);
-    let about: Vec<Claim> = data::claims(&world, Size::Small).into_iter().filter(here).collect();
+    let about: Vec<Claim> = data::claims(&system, Size::Small).into_iter().filter(here).collect();
     let kept = broken.iter().all(|b| about.iter().any(|c| c.id == b.claim.id));
     kept && about.iter().all(|c| c.case.is_ok())
         && check(about, STATES, &|| false, &mut |_, _| ()).iter().all(|c| matches!(c.found, Some((Verdict::Held, _))))
@@ -214,8 +214,8 @@ pub fn all_hold(brief: &Brief, broken: &[&Checked]) -> bool {
 /// unavailable.
 fn stops_at_once(before: &Brief, after: &Brief, at: &FieldRef) -> bool {
     let survives = |brief: &Brief| {
-        let world = System::new(brief);
-        let dataset = at.id.as_ref().filter(|_| at.kind == "dataset").and_then(|id| world.dataset(id));
+        let system = System::new(brief);
+        let dataset = at.id.as_ref().filter(|_| at.kind == "dataset").and_then(|id| system.dataset(id));
         dataset.and_then(|d| d.quorums(&mut Provenance::new())).is_none_or(|q| q.tolerance() > 0)
     };
     survives(before) && !survives(after)

@@ -1,7 +1,7 @@
 //! The effective settings of an operation: its overrides, or else those of its dataset.
 
-use crate::numbers::fact::Show;
 use crate::numbers::prelude::*;
+use crate::system::fact::Show;
 
 /// How a dataset is written and read. A value is read only when it matters, so that a verdict lists only its real
 /// inputs.
@@ -106,5 +106,5 @@ pub(super) fn wiped(d: &DatasetView<'_>, t: &mut Provenance) -> bool {
     let rejoin = d.replication().rejoin();
     rejoin.stated()
         && t.take(rejoin) == Some(Rejoin::VoteImmediately)
-        && tolerated(d.world, |mode| mode == FailureMode::DiskLoss, t)
+        && tolerated(d.system(), |mode| mode == FailureMode::DiskLoss, t)
 }

@@ -14,7 +14,7 @@ number! {
 }
 
 fn compute(d: &DatasetView<'_>, out: &mut Figures) {
-    let mut t = d.world.trace();
+    let mut t = d.system().trace();
     let r = d.replication();
     let Some(scheme) = t.take(r.scheme()) else { return };
     if !scheme.is_consensus() {
@@ -29,5 +29,5 @@ fn compute(d: &DatasetView<'_>, out: &mut Figures) {
     if n % 2 == 0 {
         f.tell(|| format!("{} voters tolerate as many", n - 1));
     }
-    f.aim(losses_assumed(d.world, d));
+    f.aim(losses_assumed(d.system(), d));
 }

@@ -12,7 +12,7 @@ number! {
 }
 
 fn compute(s: &ServiceView<'_>, out: &mut Figures) {
-    let w = s.world;
+    let w = s.system();
     let mut t = w.trace();
     let Some(zones) = s.zones(&mut t).filter(|zones| zones.len() > 1) else { return };
     let Some(node) = t.num(w.topology().node_availability()) else { return };

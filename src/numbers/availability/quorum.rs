@@ -20,7 +20,7 @@ fn compute(d: &DatasetView<'_>, out: &mut Figures) {
             f.tell(|| format!("needs {} of {} replicas", needs.count(), c.n));
         }
         f.tell(|| c.sampled.as_deref().unwrap_or_default());
-        f.tell(|| shared_fate(d.world));
+        f.tell(|| shared_fate(d.system()));
     }
 }
 

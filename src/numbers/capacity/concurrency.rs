@@ -15,7 +15,7 @@ number! {
 }
 
 fn compute(s: &ServiceView<'_>, out: &mut Figures) {
-    let w = s.world;
+    let w = s.system();
     let mut t = w.trace();
     let inside = if let Some(p) = pool(s, &mut t) {
         p.queue.ok().map(|q| (p.arrivals, q.mean_response_ms, "including queueing"))

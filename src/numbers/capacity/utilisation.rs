@@ -1,7 +1,7 @@
 //! The peak arrivals and the utilisation of a service.
 
-use crate::numbers::memo::Utilisation;
 use crate::numbers::prelude::*;
+use crate::system::memo::Utilisation;
 
 /// Peak utilisation of a service with its origin: stated, else load over capacity, else the default.
 pub(crate) fn utilisation(s: &ServiceView<'_>, t: &mut Provenance) -> Option<(f64, Origin)> {
@@ -19,14 +19,14 @@ pub(crate) fn arrivals(s: &ServiceView<'_>, t: &mut Provenance) -> Option<f64> {
 
 /// The utilisation of a service, with its inputs kept separately.
 pub(in crate::numbers) fn busy_of<'a>(s: &ServiceView<'a>) -> Option<&'a Utilisation> {
-    let place = *s.world.graph.index.get(s.id)?;
-    s.world.memo.utilisation.get_or_init(|| s.world.services().map(|s| busy(&s)).collect()).get(place)
+    let place = *s.system().graph.index.get(s.id)?;
+    s.system().memo.utilisation.get_or_init(|| s.system().services().map(|s| busy(&s)).collect()).get(place)
 }
 
 fn busy(s: &ServiceView<'_>) -> Utilisation {
     let mut found = Utilisation { arrivals: s.load_peak(), ..Utilisation::default() };
-    let place = s.world.graph.index.get(s.id).filter(|_| found.arrivals.is_some());
-    for (x, reach) in s.world.workloads().zip(&s.world.graph.reach) {
+    let place = s.system().graph.index.get(s.id).filter(|_| found.arrivals.is_some());
+    for (x, reach) in s.system().workloads().zip(&s.system().graph.reach) {
         if place.is_some_and(|v| reach.services[*v]) {
             found.sources.take(x.rate_peak());
         }
@@ -72,8 +72,8 @@ impl UtilisationCheck {
 /// The stated utilisation of a service with its capacity and arrival rate. None where one of the three is not stated.
 pub(crate) fn beside(s: &ServiceView<'_>, t: &mut Provenance) -> Option<UtilisationCheck> {
     let (stated, capacity) = ((*s.stated().util_peak())?.get(), (*s.stated().capacity())?.get());
-    let place = *s.world.graph.index.get(s.id)?;
-    let reaching = || s.world.workloads().zip(&s.world.graph.reach).filter(|(_, reach)| reach.services[place]);
+    let place = *s.system().graph.index.get(s.id)?;
+    let reaching = || s.system().workloads().zip(&s.system().graph.reach).filter(|(_, reach)| reach.services[place]);
     let arrivals =
         s.load_peak().filter(|_| capacity > 0.0 && reaching().all(|(x, _)| x.stated().rate_peak().is_some()))?;
     t.take(s.util_peak());

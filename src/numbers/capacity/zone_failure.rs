@@ -14,7 +14,7 @@ number! {
 }
 
 fn compute(s: &ServiceView<'_>, out: &mut Figures) {
-    let mut t = s.world.trace();
+    let mut t = s.system().trace();
     let Some(zones) = s.zones(&mut t) else { return };
     let count = zones.len() as u64;
     let factor = s.growth_without(1, count, &mut t);
@@ -27,7 +27,7 @@ fn compute(s: &ServiceView<'_>, out: &mut Figures) {
         let after = rho * factor;
         let f = out.push(&LOST, &s.at, Amount::Share(after), &t);
         f.aim(
-            (origin != Origin::Assumed && s.world.tolerates(FailureMode::ZoneLoss, &s.at))
+            (origin != Origin::Assumed && s.system().tolerates(FailureMode::ZoneLoss, &s.at))
                 .then_some(Amount::Share(1.0)),
         )
         .tell(|| format!("{count} zones, one down"));

@@ -180,8 +180,8 @@ mod tests {
         let text = "schema = 1\n[workload.w]\nentry_service = \"a\"\nrate_peak = \"80/s\"\n[service.a]\ncapacity = \"100/s\"\n\
                     service_time = { mean = \"100ms\" }\n";
         let brief = crate::brief::read(text).unwrap();
-        let world = System::new(&brief);
-        let picture = wait(&world, &world.service("a").unwrap().at, 19).unwrap();
+        let system = System::new(&brief);
+        let picture = wait(&system, &system.service("a").unwrap().at, 19).unwrap();
         let Drawn::Lines(lines) = &picture.drawn else { panic!("{picture:?}") };
         let at80 = |i: usize| lines[i].points.iter().find(|p| (p.0 - 0.8).abs() < 1e-9).unwrap().1;
         assert!((at80(1) - 20.46).abs() < 0.005 && (at80(0) - 185.6).abs() < 0.05);
@@ -193,13 +193,13 @@ mod tests {
     #[test]
     fn more_shards_do_not_get_below_the_hottest_key() {
         let brief = crate::brief::read(include_str!("../../../tests/data/briefs/full.brief.toml")).unwrap();
-        let world = System::new(&brief);
-        let picture = world.datasets().find_map(|d| shards(&world, &d.at, 12)).unwrap();
+        let system = System::new(&brief);
+        let picture = system.datasets().find_map(|d| shards(&system, &d.at, 12)).unwrap();
         let Drawn::Lines(lines) = &picture.drawn else { panic!("{picture:?}") };
         let hottest = &lines[0].points;
         assert!(hottest.windows(2).all(|p| p[1].1 <= p[0].1 && p[1].0 > p[0].0));
-        let d = world.datasets().find(|d| d.at == picture.at).unwrap();
-        let hot = hottest_writes(&world, &d, &mut Provenance::new()).unwrap();
+        let d = system.datasets().find(|d| d.at == picture.at).unwrap();
+        let hot = hottest_writes(&system, &d, &mut Provenance::new()).unwrap();
         let alone = hot.writes_per_s * hot.share / hot.salts as f64;
         assert!(hottest.iter().all(|h| h.1 >= alone), "{hottest:?} below {alone}");
         let here = picture.here.unwrap();

@@ -395,8 +395,8 @@ mod tests {
             let mut drawn = 0;
             for text in BRIEFS {
                 let brief = crate::brief::read(text).unwrap();
-                let world = System::new(&brief);
-                for picture in chart.entities(&world).iter().filter_map(|at| chart.draw(&world, at)) {
+                let system = System::new(&brief);
+                for picture in chart.entities(&system).iter().filter_map(|at| chart.draw(&system, at)) {
                     drawn += 1;
                     let rows = picture.rows(chart);
                     assert!(!rows.rows.is_empty(), "{} of {} is empty", chart.id, picture.at);

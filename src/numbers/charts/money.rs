@@ -6,7 +6,7 @@ use crate::numbers::availability::stated_factors;
 use crate::numbers::failover::YEARLY_COST;
 use crate::numbers::prelude::*;
 use crate::numbers::registry::Figures;
-use crate::numbers::resolved::entity;
+use crate::system::resolved::entity;
 
 /// The error budget by cause.
 pub(super) static BUDGET: Chart = Chart {
@@ -71,8 +71,8 @@ mod tests {
     #[test]
     fn a_default_availability_uses_no_budget() {
         let brief = example(&[]);
-        let world = System::new(&brief);
-        let picture = draw(&world, &world.slo("checkout-success").unwrap().at, 1).unwrap();
+        let system = System::new(&brief);
+        let picture = draw(&system, &system.slo("checkout-success").unwrap().at, 1).unwrap();
         assert_eq!(picture.result, "The known causes use 55.4% of the error budget.");
         assert_eq!(picture.notes, ["Availability unknown: gateway, cart."]);
     }
@@ -81,8 +81,8 @@ mod tests {
     fn bars_far_below_the_budget_are_compared_with_each_other() {
         let limit = |objective: &str| {
             let brief = example(&[Edit::set("slo.checkout-success.objective", objective)]);
-            let world = System::new(&brief);
-            draw(&world, &world.slo("checkout-success").unwrap().at, 1).unwrap().limit.is_some()
+            let system = System::new(&brief);
+            draw(&system, &system.slo("checkout-success").unwrap().at, 1).unwrap().limit.is_some()
         };
         assert_eq!((limit("99.95%"), limit("99%")), (true, false));
     }
@@ -90,14 +90,14 @@ mod tests {
     #[test]
     fn the_budget_is_spent_by_the_weakest_first() {
         let brief = example(&[Edit::set("service.gateway.availability", "99.9%")]);
-        let world = System::new(&brief);
-        let picture = draw(&world, &world.slo("checkout-success").unwrap().at, 1).unwrap();
+        let system = System::new(&brief);
+        let picture = draw(&system, &system.slo("checkout-success").unwrap().at, 1).unwrap();
         let Drawn::Bars(bars) = &picture.drawn else { panic!("{picture:?}") };
         assert!((bars[0].1 - 2.0).abs() < 1e-9, "99.9% spends twice what 99.95% allows: {bars:?}");
         assert!(bars.windows(2).all(|b| b[0].1 >= b[1].1));
         let failover = bars.iter().find(|b| b.0 == "failover of orders").unwrap();
         // 0.05% of a year is 15,768 s; the election alone costs 15 s of it.
-        let figures = crate::numbers::derive_in(&world);
+        let figures = crate::numbers::derive_in(&system);
         let yearly = figures.iter().find(|f| f.key() == "D03/dataset.orders#year").unwrap().amount.number().unwrap();
         assert!((failover.1 - yearly / 15_768_000.0).abs() < 1e-9, "{failover:?}, {yearly} ms a year");
         assert!(failover.1 > 0.0);
@@ -107,8 +107,8 @@ mod tests {
     fn a_service_and_a_dataset_of_one_name_are_told_apart() {
         let brief = example(&[Edit::set("service.gateway.availability", "99.9%")]);
         assert!(brief.service.get("orders").is_some() && brief.dataset.get("orders").is_some());
-        let world = System::new(&brief);
-        let picture = draw(&world, &world.slo("checkout-success").unwrap().at, 1).unwrap();
+        let system = System::new(&brief);
+        let picture = draw(&system, &system.slo("checkout-success").unwrap().at, 1).unwrap();
         let Drawn::Bars(bars) = &picture.drawn else { panic!("{picture:?}") };
         let names: std::collections::BTreeSet<&str> = bars.iter().map(|b| b.0.as_str()).collect();
         assert_eq!(names.len(), bars.len(), "two bars are called the same: {bars:?}");

@@ -157,9 +157,9 @@ mod tests {
              scheme = \"{scheme}\"\nn = 3\n{more}\n"
         );
         let brief = crate::brief::read(&text).unwrap();
-        let world = System::new(&brief);
-        let at = world.dataset("d").unwrap().at;
-        [&QUORUM_SIZES, &ELECTION_SIZES].iter().filter_map(|c| Some((c.id, c.draw(&world, &at)?))).collect()
+        let system = System::new(&brief);
+        let at = system.dataset("d").unwrap().at;
+        [&QUORUM_SIZES, &ELECTION_SIZES].iter().filter_map(|c| Some((c.id, c.draw(&system, &at)?))).collect()
     }
 
     fn grades(picture: &Picture) -> String {

@@ -83,9 +83,9 @@ mod tests {
 
     fn pictures(text: &str) -> Vec<(Picture, Vec<crate::numbers::Figure>)> {
         let brief = crate::brief::read(text).unwrap();
-        let world = System::new(&brief);
-        let figures = derive_in(&world);
-        let drawn = LOAD.entities(&world).into_iter().filter_map(|at| LOAD.draw(&world, &at));
+        let system = System::new(&brief);
+        let figures = derive_in(&system);
+        let drawn = LOAD.entities(&system).into_iter().filter_map(|at| LOAD.draw(&system, &at));
         drawn.map(|p| (p, figures.clone())).collect()
     }
 

@@ -83,10 +83,10 @@ mod tests {
         let text = "schema = 1\n[region.eu.zone.a]\n[dataset.d.replication]\nscheme = \"leaderless_quorum\"\nn = 3\nr = 1\n\
                     w = 1\nstaleness_profile = \"lnkd_disk\"\n";
         let brief = crate::brief::read(text).unwrap();
-        let world = System::new(&brief);
-        let at = world.dataset("d").unwrap().at;
-        assert!(FRESHNESS.key(&world, &at).is_some());
-        let picture = FRESHNESS.draw(&world, &at).unwrap();
+        let system = System::new(&brief);
+        let at = system.dataset("d").unwrap().at;
+        assert!(FRESHNESS.key(&system, &at).is_some());
+        let picture = FRESHNESS.draw(&system, &at).unwrap();
         let Drawn::Lines(lines) = &picture.drawn else { panic!("{picture:?}") };
         let points = &lines[0].points;
         assert!(points.windows(2).all(|p| p[1].1 >= p[0].1 && p[1].0 > p[0].0));

@@ -19,14 +19,14 @@ fn compute(d: &DatasetView<'_>, out: &mut Figures) {
     if raw.commit_wait != Some(true) && raw.version_source != Some(VersionSource::Truetime) {
         return;
     }
-    let mut t = d.world.trace();
+    let mut t = d.system().trace();
     let r = d.replication();
     if raw.commit_wait == Some(true) {
         t.take(r.commit_wait());
     } else {
         t.take(r.version_source());
     }
-    let skew = d.world.clock().skew_mean();
+    let skew = d.system().clock().skew_mean();
     // TrueTime keeps its uncertainty far below that of other clocks.
     let eps = if skew.origin.assumed() && r.version_source().value == Some(VersionSource::Truetime) {
         t.note(skew.at, Origin::Assumed, Shown::Ms(TRUETIME_MS));

@@ -16,14 +16,14 @@ number! {
 
 fn compute(d: &DatasetView<'_>, out: &mut Figures) {
     let r = d.replication();
-    let mut t = d.world.trace();
+    let mut t = d.system().trace();
     if !t.take(r.scheme()).is_some_and(Scheme::is_multi_writer) {
         return;
     }
     if t.take(d.concurrent_writers()) != Some(ConcurrentWriters::Many) {
         return;
     }
-    let (Some((lag, _)), Some(eps)) = (lag_of(d, &mut t), t.num(d.world.clock().skew_bound())) else { return };
+    let (Some((lag, _)), Some(eps)) = (lag_of(d, &mut t), t.num(d.system().clock().skew_bound())) else { return };
     let mut rate: Option<f64> = None;
     for x in d.workloads() {
         let Some(Ok(share)) = hottest_share(&x, &mut t) else { continue };

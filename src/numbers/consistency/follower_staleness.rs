@@ -19,7 +19,7 @@ fn compute(d: &DatasetView<'_>, out: &mut Figures) {
     if own.is_none() && !whole {
         return;
     }
-    let mut t = d.world.trace();
+    let mut t = d.system().trace();
     match own {
         Some(o) if !whole => t.take(o.read_path()),
         _ => t.take(d.replication().read_path()),

@@ -14,7 +14,7 @@ number! {
 
 fn compute(d: &DatasetView<'_>, out: &mut Figures) {
     let r = d.replication();
-    let mut t = d.world.trace();
+    let mut t = d.system().trace();
     if t.take(r.scheme()) != Some(Scheme::LeaderlessQuorum)
         || t.take(d.delete_semantics()) != Some(DatasetDeleteSemantics::Tombstone)
     {

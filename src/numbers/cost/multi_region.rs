@@ -13,7 +13,7 @@ number! {
 }
 
 fn compute(d: &DatasetView<'_>, out: &mut Figures) {
-    let w = d.world;
+    let w = d.system();
     let Some(placement) = d.stated().replication().as_ref().and_then(|r| r.placement.as_ref()) else { return };
     let zones = w.zones_of(placement);
     let mut names: Vec<&str> = zones.iter().map(|z| region_of(z)).collect();

@@ -12,7 +12,7 @@ number! {
 }
 
 fn compute(c: &CallView<'_>, out: &mut Figures) {
-    let w = c.world;
+    let w = c.system();
     let mut t = w.trace();
     let Some((ms, limit)) = left_for(w, c, &mut t) else { return };
     let f = out.push(&VALUE, &c.at, Amount::Ms(ms), &t);

@@ -12,8 +12,8 @@ number! {
 }
 
 fn compute(d: &DatasetView<'_>, out: &mut Figures) {
-    let Some(burst) = burst(d.world, d) else { return };
-    let mut t = d.world.trace();
+    let Some(burst) = burst(d.system(), d) else { return };
+    let mut t = d.system().trace();
     let Some((failed, nodes, p)) = burst_loss(d, &burst, &mut t) else { return };
     let f = out.push(&VALUE, &d.at, or_undefined(p.map(Amount::Share)), &t);
     f.tell(|| format!("{failed} of {nodes} nodes fail together"));

@@ -15,7 +15,7 @@ number! {
 }
 
 fn compute(d: &DatasetView<'_>, out: &mut Figures) {
-    let w = d.world;
+    let w = d.system();
     let Some(failure) = copy_loss(w, &d.at) else { return };
     let mut t = w.trace();
     let Some(n) = full_copies(d, &mut t).filter(|n| *n > 0) else { return };

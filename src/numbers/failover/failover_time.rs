@@ -14,7 +14,7 @@ number! {
 }
 
 fn compute(d: &DatasetView<'_>, out: &mut Figures) {
-    let w = d.world;
+    let w = d.system();
     let mut t = w.trace();
     let Some(found) = takeover(w, d, &mut t) else { return };
     let target = match *d.stated().rto() {

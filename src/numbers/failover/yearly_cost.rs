@@ -15,7 +15,7 @@ number! {
 }
 
 fn compute(d: &DatasetView<'_>, out: &mut Figures) {
-    let w = d.world;
+    let w = d.system();
     let mut t = w.trace();
     let found = match takeover(w, d, &mut t) {
         Some(Ok(found)) => found,

@@ -13,7 +13,7 @@ number! {
 
 fn compute(d: &DatasetView<'_>, out: &mut Figures) {
     let Some(keys) = d.workloads().find(|x| x.stated().key_count().is_some()) else { return };
-    let mut t = d.world.trace();
+    let mut t = d.system().trace();
     let (Some(ids), Some(bits)) = (t.take(keys.key_count()), t.take(d.id_bits())) else { return };
     let bits = u32::try_from(bits).unwrap_or(u32::MAX);
     let p = or_undefined(dedup::collision(ids as f64, bits).map(Amount::Share));

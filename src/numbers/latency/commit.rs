@@ -17,8 +17,8 @@ fn compute(d: &DatasetView<'_>, out: &mut Figures) {
     if d.stated().replication().is_none() && d.operations().all(|o| !o.writes()) {
         return;
     }
-    let mut t = d.world.trace();
-    let Some(found) = commit_of(d.world, d, &mut t) else { return };
+    let mut t = d.system().trace();
+    let Some(found) = commit_of(d.system(), d, &mut t) else { return };
     let ms = found.clone().map_or_else(Amount::Undefined, |c| Amount::Ms(c.ms));
     let f = out.push(&COMMIT, &d.at, ms, &t);
     f.say("median, excluding queueing and lock waits");

@@ -2,7 +2,7 @@
 
 use crate::numbers::distance::{between, floor};
 use crate::numbers::prelude::*;
-use crate::numbers::resolved::entity;
+use crate::system::resolved::entity;
 
 number! {
     "D13" "rtt-floor" "round-trip floor", compute;

@@ -14,7 +14,7 @@ number! {
 }
 
 fn compute(l: &LockView<'_>, out: &mut Figures) {
-    let w = l.world;
+    let w = l.system();
     let mut t = w.trace();
     let (Some(ttl), Some(delay), Some(retry), Some(jitter)) =
         (t.take(l.ttl()), t.num(l.lock_delay()), t.num(l.retry()), t.take(l.retry_jitter()))

@@ -14,8 +14,8 @@ number! {
 }
 
 fn compute(l: &LockView<'_>, out: &mut Figures) {
-    let mut t = l.world.trace();
-    let clock = l.world.clock();
+    let mut t = l.system().trace();
+    let clock = l.system().clock();
     let (ttl, margin) = (t.take(l.ttl()), t.num(l.client_margin()));
     let (drift, pause, delay) = (t.take(clock.drift()), t.take(clock.max_pause()), t.take(clock.max_msg_delay()));
     let (Some(ttl), Some(margin), Some(drift), Some(pause), Some(delay)) = (ttl, margin, drift, pause, delay) else {

@@ -24,9 +24,9 @@ const ALERTS: [(&Part, &Part); 4] =
     [(&ALERT_1, &DETECT_1), (&ALERT_2, &DETECT_2), (&ALERT_3, &DETECT_3), (&ALERT_4, &DETECT_4)];
 
 fn compute(s: &SloView<'_>, out: &mut Figures) {
-    let mut t = s.world.trace();
+    let mut t = s.system().trace();
     let (Some(objective), Some(window)) = (t.num(s.objective()), t.num(s.window())) else { return };
-    let workload = s.stated().workload().as_ref().and_then(|id| s.world.workload(id));
+    let workload = s.stated().workload().as_ref().and_then(|id| s.system().workload(id));
     // Only a stated rate is evidence of low traffic.
     let stated = workload.filter(|x| x.stated().rate_avg().is_some() || x.stated().rate_peak().is_some());
     let rate = stated.and_then(|x| x.rate_avg().value).map(crate::brief::units::Quantity::get);
@@ -71,7 +71,7 @@ fn alerts(s: &SloView<'_>, window: f64, t: &mut Provenance) -> Vec<(f64, f64)> {
             .collect();
     }
     let Ok(pairs) = alert_windows::fitting_pairs(window) else { return Vec::new() };
-    match s.world.set_aside(&at) {
+    match s.system().set_aside(&at) {
         Some(Origin::NotApplicable) => return Vec::new(),
         aside => t.note(at, aside.unwrap_or(Origin::Assumed), Shown::Count(pairs.len() as u64)),
     }

@@ -13,11 +13,11 @@ number! {
 }
 
 fn compute(s: &SloView<'_>, out: &mut Figures) {
-    let mut t = s.world.trace();
+    let mut t = s.system().trace();
     let (Some(objective), Some(window)) = (t.num(s.objective()), t.num(s.window())) else { return };
     let amount = or_undefined(slo::budget_ms(objective, window).map(Amount::Ms));
     out.push(&TIME, &s.at, amount, &t);
-    let workload = s.stated().workload().as_ref().and_then(|id| s.world.workload(id));
+    let workload = s.stated().workload().as_ref().and_then(|id| s.system().workload(id));
     let Some(workload) = workload else { return };
     if let Some(rate) = t.num(workload.rate_avg()) {
         let requests = rate * window / 1000.0;

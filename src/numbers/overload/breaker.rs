@@ -13,7 +13,7 @@ number! {
 }
 
 fn compute(c: &CallView<'_>, out: &mut Figures) {
-    let w = c.world;
+    let w = c.system();
     let Some(raw) = c.stated().breaker().as_ref().filter(|b| b.kind.is_some_and(|k| k != BreakerKind::None)) else {
         return;
     };

@@ -15,7 +15,7 @@ number! {
 }
 
 fn compute(c: &CacheView<'_>, out: &mut Figures) {
-    let w = c.world;
+    let w = c.system();
     let mut t = w.trace();
     let Some(hits) = t.num(c.hit_ratio()) else { return };
     let backing = c.backing();

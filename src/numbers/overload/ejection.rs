@@ -76,9 +76,9 @@ mod tests {
         };
         let failed = |max: &str| {
             let brief = crate::brief::read(&text(max)).unwrap();
-            let world = System::new(&brief);
+            let system = System::new(&brief);
             let mut out = Figures::default();
-            compute(&world, &mut out);
+            compute(&system, &mut out);
             out.all.iter().find(|f| f.part == "failed").unwrap().amount.number().unwrap()
         };
         assert!((failed("100%") - 0.7348).abs() < 1e-3, "{}", failed("100%"));

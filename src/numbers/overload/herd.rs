@@ -16,7 +16,7 @@ number! {
 
 fn compute(c: &CallView<'_>, out: &mut Figures) {
     let Some(callee) = c.callee() else { return };
-    let mut t = c.world.trace();
+    let mut t = c.system().trace();
     if c.clients().value.is_none() {
         return;
     }

@@ -23,7 +23,7 @@ fn compute(d: &DatasetView<'_>, out: &mut Figures) {
     if shards <= nodes || nodes < 2 {
         return;
     }
-    let mut t = d.world.trace();
+    let mut t = d.system().trace();
     t.take(p.shards());
     t.take(p.nodes());
     let found = FULL.get(nodes, shards, |n, m| bins::fullest(n, m, 1, 1));

@@ -15,7 +15,7 @@ number! {
 }
 
 fn compute(x: &WorkloadView<'_>, out: &mut Figures) {
-    let mut t = x.world.trace();
+    let mut t = x.system().trace();
     let Some(share) = hottest_share(x, &mut t) else { return };
     out.push(&TOP1, &x.at, or_undefined(share.map(Amount::Share)), &t);
     if !matches!(x.skew_kind().value, Some(SkewKind::Zipf | SkewKind::Latest)) {

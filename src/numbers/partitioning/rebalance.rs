@@ -15,7 +15,7 @@ number! {
 fn compute(d: &DatasetView<'_>, out: &mut Figures) {
     let p = d.partitioning();
     let Some(nodes) = *p.stated().nodes() else { return };
-    let mut t = d.world.trace();
+    let mut t = d.system().trace();
     let share = if let Some(stated) = t_stated(p.rebalance_moved(), &mut t) {
         Ok(stated)
     } else {
@@ -39,7 +39,7 @@ fn compute(d: &DatasetView<'_>, out: &mut Figures) {
         Or::B(_) => None,
     };
     // All of it arrives through the network interface of the new node.
-    let nic = Some(d.world.topology().node_capacity_nic()).filter(Known::stated).and_then(|nic| t.num(nic));
+    let nic = Some(d.system().topology().node_capacity_nic()).filter(Known::stated).and_then(|nic| t.num(nic));
     let amount = match throttled.into_iter().chain(nic).reduce(f64::min) {
         Some(speed) => or_undefined(rebalance::duration_ms(size * share, speed, 1).map(Amount::Ms)),
         None => Amount::Undefined("not throttled: limited only by the network".to_owned()),

@@ -23,7 +23,7 @@ fn compute(d: &DatasetView<'_>, out: &mut Figures) {
     if !matches!(*p.stated().scheme(), Some(PartitionScheme::ConsistentHash)) || p.stated().nodes().is_none() {
         return;
     }
-    let mut t = d.world.trace();
+    let mut t = d.system().trace();
     t.take(p.scheme());
     let (Some(nodes), Some(tokens)) = (t.take(p.nodes()), t.take(p.vnodes_per_node())) else { return };
     let found = RINGS.get(nodes, tokens, ring::imbalance);

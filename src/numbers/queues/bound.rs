@@ -13,7 +13,7 @@ number! {
 }
 
 fn compute(q: &QueueView<'_>, out: &mut Figures) {
-    let mut t = q.world.trace();
+    let mut t = q.system().trace();
     let Some(rate) = q.take_rate_out(&mut t) else { return };
     let patience = match *q.stated().max_age() {
         Some(Or::A(age)) => {

@@ -57,7 +57,7 @@ fn compute(w: &System<'_>, out: &mut Figures) {
 /// The burst that puts the most load on a service, recording its inputs.
 fn worst(s: &ServiceView<'_>, stated: &[(WorkloadView<'_>, Vec<f64>)], t: &mut Provenance) -> Option<ArrivingBurst> {
     let all = s.load_peak()?;
-    let place = *s.world.graph.index.get(s.id)?;
+    let place = *s.system().graph.index.get(s.id)?;
     let above = |x: &WorkloadView<'_>, base: &[f64]| (x.burst_ratio().value.unwrap_or(1.0) - 1.0) * base[place];
     let reaching = stated.iter().filter(|(_, base)| base[place] > 0.0);
     let (x, base) = reaching.max_by(|a, b| above(&a.0, &a.1).total_cmp(&above(&b.0, &b.1)))?;

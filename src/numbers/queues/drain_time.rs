@@ -13,7 +13,7 @@ number! {
 }
 
 fn compute(q: &QueueView<'_>, out: &mut Figures) {
-    let mut t = q.world.trace();
+    let mut t = q.system().trace();
     if q.stated().backlog().is_none() {
         return;
     }

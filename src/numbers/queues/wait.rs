@@ -17,7 +17,7 @@ number! {
 }
 
 fn compute(s: &ServiceView<'_>, out: &mut Figures) {
-    let w = s.world;
+    let w = s.system();
     let mut t = w.trace();
     if let Some((rho, _)) = utilisation(s, &mut t) {
         let other = beside(s, &mut t).filter(UtilisationCheck::contradicts);

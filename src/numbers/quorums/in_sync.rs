@@ -19,7 +19,7 @@ fn compute(d: &DatasetView<'_>, out: &mut Figures) {
     if set.and_then(|s| s.set) != Some(InSyncSet::Dynamic) && set.and_then(|s| s.min).is_none() {
         return;
     }
-    let mut t = d.world.trace();
+    let mut t = d.system().trace();
     t.take(r.in_sync_set());
     let small = |x: Option<u64>| x.and_then(|x| u32::try_from(x).ok());
     let (Some(n), Some(least)) = (small(t.take(r.n())), small(t.take(r.in_sync_min()))) else { return };
@@ -32,7 +32,7 @@ fn compute(d: &DatasetView<'_>, out: &mut Figures) {
     };
     let found = consensus::log_tolerance(n, least, unclean);
     let writes = or_undefined(found.clone().map(|x| Amount::Count(f64::from(x.write_available))));
-    let target = losses_assumed(d.world, d);
+    let target = losses_assumed(d.system(), d);
     out.push(&WRITES, &d.at, writes, &t).aim(target.clone());
     // A minimum of connected replicas does not make them hold a write.
     if *r.stated().scheme() == Some(Scheme::SingleLeaderAsync) {

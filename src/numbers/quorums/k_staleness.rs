@@ -22,7 +22,7 @@ number! {
 
 fn compute(d: &DatasetView<'_>, out: &mut Figures) {
     let r = d.replication();
-    let mut t = d.world.trace();
+    let mut t = d.system().trace();
     let Some((n, reads, writes)) = counted(d, &r, &mut t) else { return };
     for (part, k) in [(&K1, 1), (&K3, 3), (&K10, 10)] {
         let p = staleness::older_than_versions(n, reads, writes, k).map(Amount::Share);

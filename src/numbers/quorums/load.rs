@@ -78,7 +78,7 @@ fn read_share(d: &DatasetView<'_>, t: &mut Provenance) -> Option<f64> {
 }
 
 fn compute(d: &DatasetView<'_>, out: &mut Figures) {
-    let w = d.world;
+    let w = d.system();
     let mut t = w.trace();
     let quorums = d.replication().stated();
     if quorums.quorum().is_none() && quorums.scheme().is_none() {
@@ -122,7 +122,7 @@ fn compute(d: &DatasetView<'_>, out: &mut Figures) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::numbers::System;
+    use crate::system::System;
 
     fn figures(more: &str) -> Vec<crate::numbers::Figure> {
         let text = format!(
@@ -131,9 +131,9 @@ mod tests {
              [dataset.d.replication]\nscheme = \"leaderless_quorum\"\n{more}"
         );
         let brief = crate::brief::read(&text).unwrap();
-        let world = System::new(&brief);
+        let system = System::new(&brief);
         let mut out = Figures::default();
-        (NUMBER.compute)(&world, &mut out);
+        (NUMBER.compute)(&system, &mut out);
         out.all
     }
 

@@ -33,7 +33,7 @@ fn overlap_wanted(d: &DatasetView<'_>) -> Option<Amount> {
 }
 
 fn compute(d: &DatasetView<'_>, out: &mut Figures) {
-    let w = d.world;
+    let w = d.system();
     let r = d.replication();
     let mut t = w.trace();
     if r.stated().quorum().is_some() {
@@ -97,7 +97,7 @@ fn expressions(d: &DatasetView<'_>, out: &mut Figures) {
     let r = d.replication();
     let Some(pair) = r.stated().quorum() else { return };
     let (Some(reads), Some(writes)) = (&pair.reads, &pair.writes) else { return };
-    let mut t = d.world.trace();
+    let mut t = d.system().trace();
     t.note(
         r.at.field("replication.quorum"),
         Origin::Stated,

@@ -6,7 +6,7 @@ use super::path::{PathInputs, Paths};
 use super::timeline;
 use crate::numbers::capacity::busy_of;
 use crate::numbers::prelude::*;
-use crate::numbers::resolved::entity;
+use crate::system::resolved::entity;
 
 number! {
     "D20" "worst-case-amplification" "worst-case amplification", compute;

@@ -4,7 +4,7 @@ use super::path::{PathInputs, Paths};
 use crate::formulas::retry::stable_below;
 use crate::numbers::capacity::busy_of;
 use crate::numbers::prelude::*;
-use crate::numbers::resolved::entity;
+use crate::system::resolved::entity;
 
 number! {
     "D23" "metastable-threshold" "metastable threshold", compute;

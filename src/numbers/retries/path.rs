@@ -36,20 +36,20 @@ impl Paths {
 
 /// The inputs of the load that calls make. Paths share those of their common beginning.
 pub(super) struct PathInputs<'w> {
-    world: &'w System<'w>,
+    system: &'w System<'w>,
     budgets: bool,
     /// For a flow and a call, those of the path down to this call.
     begun: HashMap<(usize, usize), Provenance>,
 }
 
 impl<'w> PathInputs<'w> {
-    pub fn new(world: &'w System<'w>, budgets: bool) -> Self {
-        Self { world, budgets, begun: HashMap::default() }
+    pub fn new(system: &'w System<'w>, budgets: bool) -> Self {
+        Self { system, budgets, begun: HashMap::default() }
     }
 
     fn look_up(&self, number: usize) -> Provenance {
-        let mut t = self.world.trace();
-        if let Some(c) = self.world.call_at(number) {
+        let mut t = self.system.trace();
+        if let Some(c) = self.system.call_at(number) {
             c.take_retry(&mut t);
             c.take_share(&mut t);
             if self.budgets {
@@ -65,7 +65,7 @@ impl<'w> PathInputs<'w> {
     pub fn to(&mut self, service: usize, paths: &Paths, calls: &[usize]) -> Provenance {
         let flow = paths.worst[service];
         let known = calls.iter().rposition(|call| self.begun.contains_key(&(flow, *call)));
-        let mut t = known.map_or_else(|| self.world.trace(), |at| self.begun[&(flow, calls[at])].clone());
+        let mut t = known.map_or_else(|| self.system.trace(), |at| self.begun[&(flow, calls[at])].clone());
         for call in &calls[known.map_or(0, |at| at + 1)..] {
             t.extend(&self.look_up(*call));
             self.begun.insert((flow, *call), t.clone());

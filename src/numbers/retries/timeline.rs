@@ -5,7 +5,7 @@
 use super::amplification::HANG;
 use crate::formulas::retry::timeline::{Tier, timeline};
 use crate::numbers::prelude::*;
-use crate::numbers::resolved::entity;
+use crate::system::resolved::entity;
 use crate::system::wait::wait_of;
 
 /// Paths that are simulated, the most amplified first.

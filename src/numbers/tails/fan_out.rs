@@ -34,12 +34,12 @@ fn stalls(w: &System<'_>, x: &WorkloadView<'_>, out: &mut Figures) {
 }
 
 fn compute(x: &WorkloadView<'_>, out: &mut Figures) {
-    let mut t = x.world.trace();
+    let mut t = x.system().trace();
     let Some(n) = t.take(x.fan_out()).and_then(|n| u32::try_from(n).ok()).filter(|n| *n > 1) else { return };
     let slow = or_undefined(fan_out_slow(0.01, n).map(Amount::Share));
     let f = out.push(&SLOW, &x.at, slow, &t);
     f.tell(|| format!("{n} leaf calls; lower if several reach the same server"));
-    stalls(x.world, x, out);
+    stalls(x.system(), x, out);
     let Some(slo) = x.slos().find(|s| *s.stated().sli() == Some(Sli::Latency)) else { return };
     let Some(objective) = t.num(slo.objective()) else { return };
     let leaf = or_undefined(leaf_quantile(objective, n).map(|up| Amount::Availability { up, down: 1.0 - up }));

@@ -15,7 +15,7 @@ number! {
 
 fn compute(c: &CallView<'_>, out: &mut Figures) {
     let Some(after) = c.stated().hedge().as_ref().and_then(|h| h.after) else { return };
-    let mut t = c.world.trace();
+    let mut t = c.system().trace();
     t.note(c.at.field("hedge.after"), Origin::Stated, Shown::Text(after_text(&after)));
     let Some(callee) = c.callee() else { return };
     let slow = match after {

@@ -18,7 +18,7 @@ fn compute(x: &TransactionView<'_>, out: &mut Figures) {
     if told.is_empty() || told.len() < steps.len() {
         return;
     }
-    let mut t = x.world.trace();
+    let mut t = x.system().trace();
     let count = Shown::Count(steps.len() as u64);
     t.note(x.at.field("steps"), Origin::Stated, count);
     let found = commit::saga(&told);

@@ -53,7 +53,7 @@ impl CheckedBrief<'_> {
         let (facts, report) = (&self.facts, &self.report);
         let complete = self.deferred.map_or(report.open.len(), |(start, _)| start);
         let rest = self.deferred.into_iter().flat_map(move |(start, today)| {
-            let system = facts.world();
+            let system = facts.system();
             let starts = (start..report.open.len()).step_by(batch_size(facts));
             starts.flat_map(move |start| batch(facts, &system, today, report, start))
         });

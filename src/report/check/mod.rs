@@ -46,7 +46,7 @@ pub(crate) enum Detail {
 impl<'t> CheckedBrief<'t> {
     pub fn check(name: &'t str, brief: Brief, lines: Lines<'t>, today: Date, detail: Detail) -> Self {
         let facts = analysis::of_own(brief, Some(today));
-        let system = facts.world();
+        let system = facts.system();
         let mut deferred = None;
         let report = match detail {
             Detail::FirstOfEachRule(n) => rules::check_first(&system, &facts.figures, Some(today), &facts.keys, n),

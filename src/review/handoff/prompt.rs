@@ -7,8 +7,9 @@ use crate::brief::Brief;
 use crate::coverage::coverage;
 use crate::model_check::claims;
 use crate::model_check::models::Verdict;
-use crate::numbers::{Figure, System};
+use crate::numbers::Figure;
 use crate::rules::{Finding, Listed, Report};
+use crate::system::System;
 
 /// The most characters that the tool takes as a prompt.
 pub const PROMPT_LIMIT: usize = 60_000;
@@ -182,8 +183,8 @@ const MOST_STATES: usize = 200_000;
 
 /// The model check results, violated claims first.
 fn searched(input: &Input<'_>) -> Vec<String> {
-    let world = System::new(input.brief);
-    let claims = claims::claims(&world, input.figures);
+    let system = System::new(input.brief);
+    let claims = claims::claims(&system, input.figures);
     let mut all = claims::check(claims, MOST_STATES, &|| false, &mut |_, _| ());
     all.sort_by_key(|c| c.steps().is_none());
     let one = |c: &claims::Checked| {

@@ -23,7 +23,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     for o in &own {
         t.take(o.read_path());
     }
-    let clock = d.world.clock();
+    let clock = d.system().clock();
     let (Some(drift), Some(pause), Some(recheck)) =
         (t.mention(clock.drift()), t.take(clock.max_pause()), t.take(r.lease_recheck_after_read()))
     else {

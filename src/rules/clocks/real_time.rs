@@ -48,7 +48,7 @@ fn beyond_bound(w: &System<'_>, f: &FailureView<'_>, eps: f64, t: &mut Provenanc
 }
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
-    let w = d.world;
+    let w = d.system();
     let mut t = out.trace();
     let Some(source) = ordering_clock(d, &mut t) else { return };
     if !matches!(source, VersionSource::Hlc | VersionSource::ServerClock)

@@ -38,7 +38,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     }
     let mut t = out.trace();
     let Some(source) = ordering_clock(d, &mut t) else { return };
-    let skew = d.world.clock().skew_bound();
+    let skew = d.system().clock().skew_bound();
     let unknown = skew.absent();
     let Some(eps) = t.num(skew) else { return };
     // A leader orders concurrent writes without a clock, and a single writer per key has none.

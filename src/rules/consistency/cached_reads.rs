@@ -39,7 +39,7 @@ fn of_read(o: &OperationView<'_>) -> Option<Promise> {
 
 /// The tightest freshness objective of the workloads that reach a cache.
 fn of_objective(c: &CacheView<'_>) -> Option<Promise> {
-    let (w, host) = (c.world, c.world.service_behind(c.stated().on().as_ref()?)?);
+    let (w, host) = (c.system(), c.system().service_behind(c.stated().on().as_ref()?)?);
     let fresh = w.slos().filter(|s| *s.stated().sli() == Some(Sli::Freshness)).filter_map(|s| {
         let place = w.stated().workload().get_index_of(&s.stated().workload().as_ref()?.id)?;
         let (threshold, mut trace) =

@@ -1,8 +1,9 @@
 //! CON-18: the stated behaviour during a partition needs the quorum that is lost.
 
 use crate::brief::{CapStance, DegradedMode, Edit, Scheme, UnderPartition};
-use crate::numbers::{DatasetView, FieldRef, OperationView, Provenance, System};
 use crate::rules::{Out, Rule, named, needs_contact, rule, set};
+use crate::system::facts::{DatasetView, OperationView};
+use crate::system::{FieldRef, Provenance, System};
 
 rule!("CON-18" "partition-answer-needs-quorum" Error Justified Outage, "the stated partition behaviour needs a quorum");
 

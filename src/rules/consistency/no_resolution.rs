@@ -1,8 +1,9 @@
 //! CON-11: both sides of a partition accept writes, and no conflict resolution is stated.
 
 use crate::brief::{CapStance, ConcurrentWriters, Edit, UnderPartition};
-use crate::numbers::{DatasetView, FieldRef, OperationView, Provenance};
 use crate::rules::{Out, Rule, merge_rule, rule, set};
+use crate::system::facts::{DatasetView, OperationView};
+use crate::system::{FieldRef, Provenance};
 
 rule!("CON-11" "no-merge-rule" Error Never Data, "concurrent writes have no conflict resolution");
 

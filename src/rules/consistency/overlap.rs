@@ -47,7 +47,7 @@ fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
     let lww = *o.dataset.stated().conflict_policy() == Some(ConflictPolicy::Lww);
     let clocked = order.take(r.version_source()).is_some_and(by_clock);
     if lww || clocked {
-        let skew = t.mention(o.world.clock().skew_bound()).map_or(500.0, Span::get);
+        let skew = t.mention(o.system().clock().skew_bound()).map_or(500.0, Span::get);
         reasons.push(if lww { out.trace() } else { order });
         words.push("use logical versions with compare-and-set");
         why.push(format!("clocks order the writes, and can be wrong by {}", show_ms(skew)));

@@ -16,7 +16,7 @@ fn reads_inside(w: &System<'_>, o: &OperationView<'_>) -> bool {
 }
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
-    for o in d.operations().filter(|o| reads_inside(d.world, o)) {
+    for o in d.operations().filter(|o| reads_inside(d.system(), o)) {
         let Some(claim) = o.stated().consistency().as_ref().and_then(asked) else { continue };
         if strength(claim) < strength(Isolation::Snapshot) || claim == Isolation::RepeatableRead {
             continue;

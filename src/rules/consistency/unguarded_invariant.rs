@@ -37,7 +37,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             continue;
         };
         for o in names.iter().filter_map(|n| d.operation(n)) {
-            let Some(why) = unguarded(d.world, guard, &o) else { continue };
+            let Some(why) = unguarded(d.system(), guard, &o) else { continue };
             if let Some(known) = found.iter_mut().find(|f| f.operation.at == o.at) {
                 known.invariants.push((i, invariant));
                 continue;

@@ -34,7 +34,7 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
         }
     }
     let Some((dataset, first)) = harmed.first() else { return };
-    let invariants = x.world.dataset(dataset).map_or_else(|| x.at, |d| d.at.field("invariants"));
+    let invariants = x.system().dataset(dataset).map_or_else(|| x.at, |d| d.at.field("invariants"));
     t.note(invariants, Origin::Stated, Shown::Text(text_of(first).into()));
     out.report(rule, &[&x.at], t, |finding| {
         let more = if harmed.len() > 1 { format!(" and {} more", harmed.len() - 1) } else { String::new() };

@@ -15,7 +15,7 @@ fn wait(c: &CallView<'_>) -> Option<f64> {
 fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     let Some(limit) = *s.stated().time_limit() else { return };
     // One caller that waits longer, or not at all, can need the whole time.
-    let waits: Option<Vec<_>> = s.world.calls_to(s.id).map(|c| Some((wait(&c)?, c))).collect();
+    let waits: Option<Vec<_>> = s.system().calls_to(s.id).map(|c| Some((wait(&c)?, c))).collect();
     let Some((longest, call)) = waits.into_iter().flatten().max_by(|a, b| a.0.total_cmp(&b.0)) else { return };
     // Limits are set in whole seconds, and one more makes no difference.
     if limit.get() <= longest + 1000.0 {

@@ -11,7 +11,7 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     }
     let mut t = out.trace();
     t.take(c.deadline_form());
-    let (Some(skew), Some(reserve)) = (t.num(c.world.clock().skew_bound()), t.num(c.deadline_reserve())) else {
+    let (Some(skew), Some(reserve)) = (t.num(c.system().clock().skew_bound()), t.num(c.deadline_reserve())) else {
         return;
     };
     // A reserve that equals the skew is enough.

@@ -9,7 +9,7 @@ rule!("DUR-02" "loss-above-target" Error Justified Data, "the expected annual lo
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let Some(figure) = out.figure(rule, "D17", "object", &d.at) else { return };
     let Amount::Share(loss) = figure.amount else { return };
-    let Some(failure) = copy_loss(d.world, &d.at) else { return };
+    let Some(failure) = copy_loss(d.system(), &d.at) else { return };
     // Most lost nodes come back with their data, so the default target applies to lost disks only.
     let stated = d.stated().durability().as_ref();
     let asked = stated.is_some_and(|x| x.target_annual_loss.is_some());

@@ -13,7 +13,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     if matches!(level, AckLevel::LeaderMem | AckLevel::KMem) {
         erasing.push(FailureMode::ProcessCrash);
     }
-    erasing.retain(|m| d.world.tolerates(*m, &d.at));
+    erasing.retain(|m| d.system().tolerates(*m, &d.at));
     let (Some(mode), true) = (erasing.first(), zero_rpo(d, &mut t)) else { return };
     let r = d.replication();
     let fixed = t.take(r.in_sync_set()) == Some(InSyncSet::Fixed);
@@ -22,7 +22,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         return;
     }
     for m in &erasing {
-        t.take(d.world.stance_on(*m, &d.at));
+        t.take(d.system().stance_on(*m, &d.at));
     }
     if r.stated().rejoin().is_some() {
         t.take(r.rejoin());

@@ -6,7 +6,7 @@ use crate::rules::prelude::*;
 rule!("DUR-01" "power-loss-loses-writes" Error Justified Data, "a power failure can lose acknowledged writes", suppressed_by ["DUR-06"]);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
-    let w = d.world;
+    let w = d.system();
     let mut t = out.trace();
     let Some(ack) = volatile_ack(d) else { return };
     let (place, Some(level)) = (ack.at, t.take(ack)) else { return };

@@ -17,10 +17,12 @@ fn check(rule: &'static Rule, e: &ExperimentView<'_>, out: &mut Out<'_>) {
             _ => "no steady state is stated, so the result cannot be judged",
         };
         let mut edits = Vec::new();
-        for (name, value) in
-            [abort.then(|| ("abort_when", ABORT.to_owned())), steady.then(|| ("steady_state", steady_state(e.world)))]
-                .into_iter()
-                .flatten()
+        for (name, value) in [
+            abort.then(|| ("abort_when", ABORT.to_owned())),
+            steady.then(|| ("steady_state", steady_state(e.system()))),
+        ]
+        .into_iter()
+        .flatten()
         {
             finding = finding.fields([name]);
             edits.push(Edit::set(e.at.field(name).to_string(), value));

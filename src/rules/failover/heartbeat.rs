@@ -13,7 +13,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();
     let (Some(beat), Some(timeout)) = (t.num(r.heartbeat()), t.num(r.election_timeout())) else { return };
     let mut far = out.trace();
-    let rtt = widest(d.world, d, &mut far);
+    let rtt = widest(d.system(), d, &mut far);
     let why = if beat > timeout / 5.0 {
         format!("too long for an election timeout of {}", show_ms(timeout))
     } else if let Some(rtt) = rtt.filter(|rtt| beat < rtt / 2.0) {

@@ -126,7 +126,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     }
     let mut replicas = out.trace();
     let Some(n) = replicas.take(r.n()).filter(|n| *n > 1) else { return };
-    let Some(gap) = gap(d.world, d, n, &mut t) else { return };
+    let Some(gap) = gap(d.system(), d, n, &mut t) else { return };
     t.include(&replicas, matches!(gap, Gap::Missed(_)) && r.in_sync_set().value != Some(InSyncSet::Dynamic));
     let (why, field) = match gap {
         Gap::LeaderOnly(why, field) => (format!("{why}{}", at_risk(d, &mut t).unwrap_or_default()), field),
@@ -140,7 +140,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         let lag = lag_of(d, &mut Provenance::new()).map_or(2500.0, |(lag, _)| lag);
         let accepted = Span::natural((2.0 * lag).max(1000.0));
         let accept = vec![set(&d.at, "rpo", accepted.to_string())];
-        with_fix(finding, d.world, d, n).fix(1, format!("accept the loss: rpo = {accepted}"), accept)
+        with_fix(finding, d.system(), d, n).fix(1, format!("accept the loss: rpo = {accepted}"), accept)
     });
 }
 

@@ -11,7 +11,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         return;
     };
     let mut t = out.trace();
-    let Some(Ok(found)) = takeover(d.world, d, &mut t) else { return };
+    let Some(Ok(found)) = takeover(d.system(), d, &mut t) else { return };
     if found.longest <= rto.get() {
         return;
     }

@@ -13,7 +13,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         return;
     }
     // FLV-09 covers a single replica.
-    let (Some(2..), Some(loss)) = (t.mention(r.n()), Loss::expected(d.world, FailureMode::NodeLoss, &d.at, &mut t))
+    let (Some(2..), Some(loss)) = (t.mention(r.n()), Loss::expected(d.system(), FailureMode::NodeLoss, &d.at, &mut t))
     else {
         return;
     };
@@ -30,6 +30,6 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             .about(format!("failover is off, so the loss of the leader's machine stops all writes{promise}"))
             .fields(["replication.failover.mode"])
             .fix(3, "fail over automatically, and fence the old leader first", edits);
-        loss.accepted(d.world, finding, "accept that writes stop until the leader is repaired")
+        loss.accepted(d.system(), finding, "accept that writes stop until the leader is repaired")
     });
 }

@@ -9,10 +9,10 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();
     let mut t = out.trace();
     let (prevote, quorum) = (t.mention(r.prevote()) == Some(true), t.mention(r.check_quorum()) == Some(true));
-    if prevote && quorum || !elects(d, &mut t) || !d.world.tolerates(FailureMode::PartitionPartial, &d.at) {
+    if prevote && quorum || !elects(d, &mut t) || !d.system().tolerates(FailureMode::PartitionPartial, &d.at) {
         return;
     }
-    let stance = d.world.stance_on(FailureMode::PartitionPartial, &d.at);
+    let stance = d.system().stance_on(FailureMode::PartitionPartial, &d.at);
     let at = stance.at;
     t.take(stance);
     out.report(rule, &[&d.at], t, |finding| {

@@ -14,7 +14,8 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         return;
     }
     let r = d.replication();
-    let Some((timeout, rtt)) = out.needed(t.num(r.election_timeout()).zip(widest(d.world, d, &mut t)), rule, &d.at, &t)
+    let Some((timeout, rtt)) =
+        out.needed(t.num(r.election_timeout()).zip(widest(d.system(), d, &mut t)), rule, &d.at, &t)
     else {
         return;
     };

@@ -20,7 +20,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     if *d.stated().class() == Some(DataClass::Cache) && *d.stated().system_of_record() == Some(false) {
         return;
     }
-    let Some(loss) = Loss::expected(d.world, FailureMode::NodeLoss, &d.at, &mut t) else { return };
+    let Some(loss) = Loss::expected(d.system(), FailureMode::NodeLoss, &d.at, &mut t) else { return };
     out.report_at(loss.severity(), rule, &[&d.at], t, |finding| {
         let mut standby = vec![
             set(&d.at, "replication.scheme", "single_leader_semisync"),
@@ -44,6 +44,6 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             .says(format!("{} has only one replica, {effect}", d.id))
             .fields(["replication.scheme"])
             .fix(3, "add two standbys, wait for one of them, and fence the old leader before promotion", standby);
-        loss.accepted(d.world, finding, format!("accept that {} stops when its node is lost", d.id))
+        loss.accepted(d.system(), finding, format!("accept that {} stops when its node is lost", d.id))
     });
 }

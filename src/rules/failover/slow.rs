@@ -56,7 +56,7 @@ fn seconds(ms: f64) -> String {
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
-    let (found, rto) = (leaderless(d.world, d, &mut t), t.take(d.rto()));
+    let (found, rto) = (leaderless(d.system(), d, &mut t), t.take(d.rto()));
     let (Some(elected), Some(rto)) = (found, rto) else {
         if d.replication().scheme().value.is_some_and(Scheme::has_leader) {
             out.unjudged(rule, std::slice::from_ref(&d.at), &t);
@@ -65,7 +65,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     };
     let Or::A(rto) = rto else { return };
     let mut steering = out.trace();
-    let steered = rediscovery(d.world, &mut steering);
+    let steered = rediscovery(d.system(), &mut steering);
     t.include(&steering, elected <= rto.get());
     if let Some(least) = stated_part(d, rto.get() - if steering.is_proven() { steered } else { 0.0 }) {
         let all = std::mem::replace(&mut t, least);

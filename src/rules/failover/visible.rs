@@ -8,7 +8,7 @@ rule!("FLV-13" "visible-failover" Warn Justified Outage, "users notice a failove
 const NOTICED_MS: f64 = 10_000.0;
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
-    let (w, r) = (d.world, d.replication());
+    let (w, r) = (d.system(), d.replication());
     let (stance, detect) = (w.stance_on(FailureMode::NodeLoss, &d.at), r.failover_detect());
     // An RTO states which interruption is accepted; FLV-06 compares it.
     let promised = stance.stated() && stance.value == Some(Stance::TolerateTransparent);

@@ -44,7 +44,7 @@ fn durability(d: &DatasetView<'_>, t: &mut Provenance) -> Option<(Medium, u64)> 
 
 fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
-    if !relies_on_keys(c.world, c, &mut t) {
+    if !relies_on_keys(c.system(), c, &mut t) {
         return;
     }
     // A key that is committed with the effect is as durable as the effect.
@@ -72,7 +72,7 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
         Or::A(_) if medium == Medium::Memory && n <= 1 => return,
         Or::A(_) => "in memory".to_owned(),
         Or::B(name) => {
-            let Some(kept) = c.world.dataset(name).filter(|k| k.id != effect.id) else { return };
+            let Some(kept) = c.system().dataset(name).filter(|k| k.id != effect.id) else { return };
             let Some((kept_in, k)) = durability(&kept, &mut t) else { return };
             if kept_in >= medium && k >= n {
                 return;

@@ -35,7 +35,7 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
     }
 
     crate::rules::retries::take_harm(&harmed, q.idempotency_mode().stated(), &mut t);
-    if found_on_call(rule, q.world, q, if t.is_proven() { Grade::Error } else { Grade::Open }, out) {
+    if found_on_call(rule, q.system(), q, if t.is_proven() { Grade::Error } else { Grade::Open }, out) {
         return;
     }
     out.report(rule, &[&q.at], t, |finding| {

@@ -6,16 +6,16 @@ rule!("IDM-07" "critical-write-without-key" Warn Justified Data, "a repeated req
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let class = *d.stated().class();
-    if !matches!(class, Some(DataClass::Money | DataClass::Inventory)) || d.world.workloads().next().is_none() {
+    if !matches!(class, Some(DataClass::Money | DataClass::Inventory)) || d.system().workloads().next().is_none() {
         return;
     }
     let retried: Vec<FieldRef> = out.so_far(rule).filter(|f| f.rule().id == "RTY-01").map(|f| f.at()[0]).collect();
     let unsafe_writes = d.operations().filter(|o| o.writes() && *o.stated().idempotent() == Some(Idempotent::No));
     let open: Vec<_> = unsafe_writes
         .filter(|o| {
-            let mut carrying = d.world.calls().filter(|c| c.carried().iter().any(|x| x.at == o.at));
+            let mut carrying = d.system().calls().filter(|c| c.carried().iter().any(|x| x.at == o.at));
             // RTY-01 and IDM-05 check the retries and redeliveries that the brief describes.
-            let queued = d.world.queues().any(|q| q.carried().iter().any(|x| x.at == o.at));
+            let queued = d.system().queues().any(|q| q.carried().iter().any(|x| x.at == o.at));
             !queued
                 && !carrying
                     .any(|c| c.idempotency_mode().value == Some(IdempotencyMode::Keyed) || retried.contains(&c.at))
@@ -32,7 +32,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         let names: Vec<String> = open.iter().map(|o| format!("`{}`", o.id)).collect();
         let text = format!("a client that repeats {} after a timeout executes it twice", names.join(" or "));
         let mut edits = Vec::new();
-        for c in d.world.calls().filter(|c| c.carried().iter().any(|x| open.iter().any(|o| o.at == x.at))) {
+        for c in d.system().calls().filter(|c| c.carried().iter().any(|x| open.iter().any(|o| o.at == x.at))) {
             edits.push(set(&c.at, "idempotency.mode", "keyed"));
             edits.push(set(&c.at, "idempotency.key_source", "client_intent"));
             edits.push(set(&c.at, "idempotency.window", "24h"));

@@ -12,7 +12,7 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     let (Some(here), Some(there)) = (caller.zones(&mut t), callee.zones(&mut t)) else { return };
     let trip = |a: &Id, b: &Id| {
         let mut inner = Provenance::new();
-        (between(c.world, a, b, &mut inner).p50, inner)
+        (between(c.system(), a, b, &mut inner).p50, inner)
     };
     // Callers in the worst zone, each with its nearest instance.
     let nearest =

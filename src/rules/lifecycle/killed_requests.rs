@@ -18,7 +18,7 @@ pub(super) fn longest_request(s: &ServiceView<'_>, t: &mut Provenance) -> Option
         }
     };
     add(s.stated().service_time(), s.at);
-    for x in s.world.workloads().filter(|x| x.stated().entry_service().as_ref().is_some_and(|e| e.id == *s.id)) {
+    for x in s.system().workloads().filter(|x| x.stated().entry_service().as_ref().is_some_and(|e| e.id == *s.id)) {
         add(x.stated().service_time(), x.at);
     }
     let ms = |known: &Known<Span>| known.value.map_or(0.0, Span::get);
@@ -28,11 +28,12 @@ pub(super) fn longest_request(s: &ServiceView<'_>, t: &mut Provenance) -> Option
 
 /// The longest stated time for which a caller waits for a service, ms.
 fn longest_wait(s: &ServiceView<'_>) -> Option<(f64, FieldRef)> {
-    let calls = s.world.calls_to(s.id).filter_map(|c| match c.stated().timeout() {
+    let calls = s.system().calls_to(s.id).filter_map(|c| match c.stated().timeout() {
         Some(Or::A(timeout)) => Some((timeout.get(), c.at.field("timeout"))),
         _ => None,
     });
-    let entering = s.world.workloads().filter(|x| x.stated().entry_service().as_ref().is_some_and(|e| e.id == *s.id));
+    let entering =
+        s.system().workloads().filter(|x| x.stated().entry_service().as_ref().is_some_and(|e| e.id == *s.id));
     let deadlines = entering.filter_map(|x| Some((x.stated().deadline().as_ref()?.get(), x.at.field("deadline"))));
     calls.chain(deadlines).max_by(|a, b| a.0.total_cmp(&b.0))
 }

@@ -9,7 +9,7 @@ rule!("LIF-04" "liveness-needs-dependency" Error Justified Outage, "the outage o
 fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     let Some(probe) = s.stated().liveness() else { return };
     // A service often has the name of its dataset.
-    let other = |name: &&str| *name != s.id.text() || s.world.dataset(name).is_some();
+    let other = |name: &&str| *name != s.id.text() || s.system().dataset(name).is_some();
     let names: Vec<&str> = probe.depends_on.iter().flatten().map(|name| name.id.text()).filter(other).collect();
     let Some(first) = names.first() else { return };
     let mut t = out.trace();

@@ -34,20 +34,20 @@ fn of_failure(f: &FailureView<'_>) -> Outage {
 
 fn of_dataset(d: &DatasetView<'_>, all: &mut Vec<Outage>) {
     let (r, mut trace) = (d.replication(), Provenance::new());
-    match takeover(d.world, d, &mut trace) {
+    match takeover(d.system(), d, &mut trace) {
         Some(Ok(found)) if trace.is_proven() => all.push(Outage { what: "A failover", ms: found.longest, trace }),
         // A failover takes at least its detection, wherever the replicas are.
         _ => all.extend(stated("A failover", r.failover_detect())),
     }
-    all.extend(expected(d.world, &DOWN, d.at).map(|f| of_failure(&f)));
+    all.extend(expected(d.system(), &DOWN, d.at).map(|f| of_failure(&f)));
     if *r.stated().scheme() == Some(Scheme::None) || *r.stated().n() == Some(1) {
-        all.extend(expected(d.world, &LOST, d.at).map(|f| of_failure(&f)));
+        all.extend(expected(d.system(), &LOST, d.at).map(|f| of_failure(&f)));
     }
 }
 
 /// The longest outage of the service or dataset with that name; an outage with a duration comes before one without.
 pub(super) fn longer_than(limit: f64, prober: &ServiceView<'_>, name: &str) -> Option<Outage> {
-    let (w, mut all) = (prober.world, Vec::new());
+    let (w, mut all) = (prober.system(), Vec::new());
     if let Some(s) = w.service(name).filter(|s| s.id != prober.id) {
         all.extend(expected(w, &DOWN, s.at).map(|f| of_failure(&f)));
         all.extend(stated("The recovery", s.recovery()));

@@ -26,7 +26,7 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
         let only_detected = f.stated().detect().is_some() && f.stated().stance().is_none();
         longest.map_or(!only_detected, |duration| duration.get() >= restart)
     };
-    let stall = expected(s.world, &STALLS, s.at).find(lasts);
+    let stall = expected(s.system(), &STALLS, s.at).find(lasts);
     if let Some(failure) = &stall {
         t.take(failure.mode());
     }

@@ -7,7 +7,7 @@ rule!("LIF-02" "stops-before-deregistration" Error Justified Outage, "an instanc
 
 fn receives_requests(s: &ServiceView<'_>) -> bool {
     let enters = |x: WorkloadView<'_>| x.stated().entry_service().as_ref().is_some_and(|entry| entry.id == *s.id);
-    s.world.calls_to(s.id).any(|c| *c.stated().r#async() != Some(true)) || s.world.workloads().any(enters)
+    s.system().calls_to(s.id).any(|c| *c.stated().r#async() != Some(true)) || s.system().workloads().any(enters)
 }
 
 fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {

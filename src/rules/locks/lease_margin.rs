@@ -18,7 +18,7 @@ fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     if fenced && !l.fencing_checked_by().stated() {
         t.wait_for(l.at.field("fencing.checked_by"));
     }
-    let c = l.world.clock();
+    let c = l.system().clock();
     let (Some(margin), Some(ttl)) = (t.num(l.client_margin()), t.take(l.ttl())) else { return };
     let mut bounds = out.trace();
     let (Some(drift), Some(pause), Some(delay)) =

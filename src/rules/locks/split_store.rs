@@ -20,7 +20,7 @@ fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     if !for_correctness(l, &mut t) {
         return;
     }
-    let store = l.stated().store().as_ref().and_then(|d| l.world.dataset(d));
+    let store = l.stated().store().as_ref().and_then(|d| l.system().dataset(d));
     // A described store decides; without one the kind of provider does.
     let described = match store.filter(|d| d.replication().stated().scheme().is_some()) {
         Some(d) => {

@@ -13,7 +13,7 @@ fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     out.report(rule, &[&l.at], t, |finding| {
         let protects = protected(l);
         let what = if protects.is_empty() { "the protected resource".to_owned() } else { protects.join(", ") };
-        let cause = match (*l.world.clock().stated().max_pause(), *l.stated().ttl()) {
+        let cause = match (*l.system().clock().stated().max_pause(), *l.stated().ttl()) {
             (Some(Or::A(pause)), Some(Or::A(ttl))) if pause.get() >= ttl.get() => {
                 format!("a pause of {pause} outlasts the ttl of {ttl}, and the old holder")
             }

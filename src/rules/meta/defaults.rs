@@ -2,8 +2,8 @@
 
 use foldhash::HashMap;
 
-use crate::numbers::provenance::Walked;
 use crate::rules::prelude::*;
+use crate::system::provenance::Walked;
 
 rule!("MET-03" "mostly-assumed" Info Acknowledged Review, "many numbers are based on defaults");
 

@@ -68,7 +68,7 @@ fn objectives<'a>(
 fn spares(w: &System<'_>, service: &ServiceView<'_>) -> bool {
     w.calls_to(service.id).all(|c| {
         let carried = c.carried();
-        !carried.is_empty() && !carried.iter().any(crate::numbers::OperationView::writes)
+        !carried.is_empty() && !carried.iter().any(crate::system::facts::OperationView::writes)
     })
 }
 

@@ -12,7 +12,8 @@ fn check(rule: &'static Rule, s: &SloView<'_>, out: &mut Out<'_>) {
     let (Some(objective), Some(window)) = (t.num(s.objective()), t.num(s.window())) else { return };
     let pairs = s.stated().alert_pairs().as_deref().unwrap_or_default();
     let never = pairs.iter().filter_map(|p| p.burn).find(|burn| burn * (1.0 - objective) >= 1.0 - 1e-9);
-    if never.is_none() && !pairs.is_empty() || pairs.is_empty() && s.world.set_aside(&at) == Some(Origin::NotApplicable)
+    if never.is_none() && !pairs.is_empty()
+        || pairs.is_empty() && s.system().set_aside(&at) == Some(Origin::NotApplicable)
     {
         return;
     }

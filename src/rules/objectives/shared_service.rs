@@ -38,10 +38,10 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
     t.take(s.role());
     let callers: Vec<String> =
-        s.world.calls_to(s.id).filter_map(|c| c.stated().from().as_ref().map(ToString::to_string)).collect();
+        s.system().calls_to(s.id).filter_map(|c| c.stated().from().as_ref().map(ToString::to_string)).collect();
     let shared = matches!(role, ServiceRole::Discovery | ServiceRole::Config | ServiceRole::Coordination);
     let uncached = shared && !callers.is_empty() && t.take(s.local_copy()) == Some(false);
-    let cycle = cycle(s.world, s);
+    let cycle = cycle(s.system(), s);
     if cycle.is_some() {
         t.take(s.recovery_depends_on());
     } else if !uncached {

@@ -12,7 +12,7 @@ fn led<'a>(x: &WorkloadView<'a>) -> Vec<DatasetView<'a>> {
     let one_leader = |d: &DatasetView<'_>| {
         d.replication().stated().scheme().is_some_and(Scheme::has_leader) && d.partitioning().shards().value == Some(1)
     };
-    all.iter().filter_map(|d| x.world.dataset(d)).filter(one_leader).collect()
+    all.iter().filter_map(|d| x.system().dataset(d)).filter(one_leader).collect()
 }
 
 /// The stated detection time of a failure, else the longest one of the leaders that it takes along.
@@ -27,7 +27,7 @@ fn detection(f: &FailureView<'_>, x: &WorkloadView<'_>) -> (f64, FieldRef) {
 /// The share of a workload's requests that fail until traffic has moved, and whether DNS moves it.
 fn exposure(f: &FailureView<'_>, x: &WorkloadView<'_>, t: &mut Provenance) -> Option<(f64, bool)> {
     use FailureMode as M;
-    let w = f.world;
+    let w = f.system();
     let entry = x.stated().entry_service().as_ref().and_then(|s| w.service(s));
     let one_region = w.stated().region().len() < 2;
     match (*f.stated().mode())? {
@@ -84,7 +84,7 @@ fn cost<'a>(f: FailureView<'a>, s: &SloView<'_>, x: &WorkloadView<'_>, window: f
     if detect > 0.0 {
         t.note(detect_at, Origin::Stated, Shown::Ms(detect));
     }
-    let ttl = steered.then(|| dns_ttl(f.world, &mut t)).flatten().unwrap_or(0.0);
+    let ttl = steered.then(|| dns_ttl(f.system(), &mut t)).flatten().unwrap_or(0.0);
     let lasts = [f.duration_p99(), f.duration_p50()].into_iter().find(Known::stated).and_then(|known| t.num(known));
     let events =
         Some(f.rate()).filter(Known::stated).and_then(|rate| t.num(rate)).map_or(1.0, |rate| rate * window / 1000.0);

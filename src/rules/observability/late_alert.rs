@@ -10,7 +10,7 @@ fn check(rule: &'static Rule, s: &SloView<'_>, out: &mut Out<'_>) {
         return;
     }
     let wait = |a: &AlertView<'_>| a.stated().r#for().map_or(0.0, Span::get);
-    let own = s.world.alerts().filter(|a| a.stated().slo().as_ref().is_some_and(|slo| slo.id == *s.id));
+    let own = s.system().alerts().filter(|a| a.stated().slo().as_ref().is_some_and(|slo| slo.id == *s.id));
     let Some(first) = own.min_by(|a, b| wait(a).total_cmp(&wait(b))).filter(|a| wait(a) > 0.0) else { return };
     let mut t = out.trace();
     let (Some(objective), Some(window)) = (t.num(s.objective()), t.num(s.window())) else { return };

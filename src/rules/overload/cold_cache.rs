@@ -29,7 +29,8 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
     let guarded = t.take(c.stampede_guard()).is_some_and(|guard| guard != StampedeGuard::None);
     let tested = t.take(c.cold_tested()) == Some(true);
     // The cache fills again if misses are limited, and may do so if they are coalesced.
-    let recovers = tested || c.is_throttled(backing, capacity.per_s) || guarded && !many_keys(c.world, capacity.per_s);
+    let recovers =
+        tested || c.is_throttled(backing, capacity.per_s) || guarded && !many_keys(c.system(), capacity.per_s);
     out.report_at(error_if(!recovers), rule, &[&c.at], t, |finding| {
         let mut edits = vec![set(&c.at, "cold_tested", true)];
         if !guarded {
@@ -80,7 +81,7 @@ fn unknown_capacity(rule: &'static Rule, c: &CacheView<'_>, cold: f64, capacity:
     let hits = t.mention(c.hit_ratio()).filter(|_| c.hit_ratio().stated());
     t.take(c.on());
     t.wait_for(capacity);
-    let rated = c.world.workloads().all(|x| x.stated().rate_peak().is_some());
+    let rated = c.system().workloads().all(|x| x.stated().rate_peak().is_some());
     out.report(rule, &[&c.at], t, |finding| {
         let (load, condition) = if rated {
             let warm = hits.map(|_| instead_of(cold, cold * c.passing_share())).unwrap_or_default();

@@ -81,7 +81,7 @@ fn compare(rule: &'static Rule, out: &mut Out<'_>, gate: &Gate, load: &Load, har
 
 /// Requests that wait for a server count against a limiter, too.
 fn queued(rule: &'static Rule, out: &mut Out<'_>, l: &LimiterView<'_>, gate: &Gate) {
-    let Some(s) = l.stated().on().as_ref().and_then(|on| l.world.service(on)) else { return };
+    let Some(s) = l.stated().on().as_ref().and_then(|on| l.system().service(on)) else { return };
     let Some(inside) = out.figure(rule, "D31", "inside", &s.at).filter(|_| gate.held_ms.is_some()) else { return };
     let allowed = gate.limit * gate.copies.most;
     let Some(count) = inside.amount.number().filter(|n| inside.target.is_some() && exceeds(*n, allowed)) else {
@@ -101,7 +101,7 @@ fn queued(rule: &'static Rule, out: &mut Out<'_>, l: &LimiterView<'_>, gate: &Ga
 
 fn shedding(rule: &'static Rule, shed: &ShedView<'_>, out: &mut Out<'_>) {
     let (Some(on), Some(starts)) = (shed.stated().on(), *shed.stated().threshold()) else { return };
-    let Some(s) = shed.world.service(on).filter(|_| *shed.stated().kind() != Some(ShedKind::None)) else { return };
+    let Some(s) = shed.system().service(on).filter(|_| *shed.stated().kind() != Some(ShedKind::None)) else { return };
     if s.stated().util_peak().is_none() && s.stated().capacity().is_none() || s.admitted().is_some_and(|l| l.limited) {
         return;
     }

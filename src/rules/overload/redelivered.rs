@@ -56,13 +56,14 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
                 .because(s.at.field("time_limit"))
                 .set(0, format!("visibility = {enough}"), "visibility", enough.to_string())
         });
-    } else if let Some((call, worst)) = slowest_call(q.world, &s, &mut t).filter(|(_, worst)| *worst > visibility.get())
+    } else if let Some((call, worst)) =
+        slowest_call(q.system(), &s, &mut t).filter(|(_, worst)| *worst > visibility.get())
     {
         let slows = |f: FailureView<'_>| {
             matches!(*f.stated().mode(), Some(FailureMode::DepSlow | FailureMode::DepDown))
                 && call.callee().is_some_and(|callee| f.is_expected_of(&callee.at))
         };
-        out.report_at(error_if(doubles && q.world.failures().any(slows)), rule, &[&q.at], t, |finding| {
+        out.report_at(error_if(doubles && q.system().failures().any(slows)), rule, &[&q.at], t, |finding| {
             let (worst, enough) = (Span::natural(worst), rounded_up(2.0 * worst));
             finding
                 .says(format!(

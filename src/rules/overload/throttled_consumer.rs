@@ -6,7 +6,7 @@ rule!("OVL-20" "consumer-throttled" Error Justified Outage, "a queue starts more
 
 fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
     let Some(s) = q.consumer() else { return };
-    for l in q.world.limiters_on(s.id) {
+    for l in q.system().limiters_on(s.id) {
         let shared = *l.stated().scope() == Some(LimitScope::Fleet);
         let fixed = *l.stated().kind() == Some(LimiterKind::FixedConcurrency);
         let (true, Some(Or::A(limit))) = (shared && fixed, *l.stated().limit()) else { continue };

@@ -8,7 +8,7 @@ rule!("OVL-01" "unbounded-queue" Error Never Overload, "a queue on the request p
 /// Whether the brief states a load or a failure that fills a queue.
 fn fills(q: &QueueView<'_>) -> bool {
     use FailureMode::{DepDown, DepSlow, Overload};
-    let w = q.world;
+    let w = q.system();
     let service = q.stated().on().as_ref().and_then(|on| w.service_behind(on));
     let capacity = service.as_ref().and_then(|s| *s.stated().capacity()).map(Rate::get);
     let ratio = |x: WorkloadView<'_>| x.stated().burst().as_ref()?.ratio;
@@ -23,7 +23,7 @@ fn fills(q: &QueueView<'_>) -> bool {
 }
 
 fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
-    let w = q.world;
+    let w = q.system();
     let mut t = out.trace();
     let Some(bound) = t.take(q.bound()) else { return };
     if !q.is_awaited() || !matches!(bound, Or::B(Or::B(Or::B(_)))) {

@@ -9,7 +9,7 @@ rule!("OVL-13" "capacity-not-stated" Warn Justified Overload, "the capacity of a
 const NAMED: usize = 12;
 
 fn lacks_capacity(s: &ServiceView<'_>) -> bool {
-    let skipped = |field| s.world.set_aside(&s.at.field(field)) == Some(Origin::NotApplicable);
+    let skipped = |field| s.system().set_aside(&s.at.field(field)) == Some(Origin::NotApplicable);
     s.load_peak().is_some()
         && s.stated().capacity().is_none()
         && s.stated().util_peak().is_none()

@@ -5,7 +5,7 @@ use crate::rules::prelude::*;
 rule!("PRT-12" "nodes-too-small" Error Justified Overload, "the data does not fit on the nodes");
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
-    let (p, room) = (d.partitioning(), d.world.topology().node_capacity_bytes());
+    let (p, room) = (d.partitioning(), d.system().topology().node_capacity_bytes());
     if p.stated().nodes().is_none() || d.stated().size().is_none() || !room.stated() {
         return;
     }

@@ -62,7 +62,7 @@ impl Hottest {
         let ((reads, writes), p) = (self.peaks(), d.partitioning());
         let (mut of_reads, mut of_writes) = (Provenance::new(), Provenance::new());
         of_reads.take(p.shard_cap_rps_r());
-        cached(d.world, d, &mut of_reads);
+        cached(d.system(), d, &mut of_reads);
         of_writes.take(p.shard_cap_rps_w());
         let reasons =
             [exceeds(writes, self.cap_w).then_some(&of_writes), exceeds(reads, self.cap_r).then_some(&of_reads)];

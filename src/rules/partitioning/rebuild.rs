@@ -29,7 +29,8 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     }
     // Probability that another node fails during a rebuild.
     let others = nodes.map_or(0, |n| n.saturating_sub(1)) as f64;
-    let rate = d.world.failure_of(&[FailureMode::NodeLoss, FailureMode::DiskLoss], &d.at).and_then(|f| t.num(f.rate()));
+    let rate =
+        d.system().failure_of(&[FailureMode::NodeLoss, FailureMode::DiskLoss], &d.at).and_then(|f| t.num(f.rate()));
     let chance = |ms: f64| rate.map(|rate| -f64::exp_m1(-rate * others * ms / 1000.0));
     let now = time(parallel);
     let risk = now.and_then(|ms| Some((ms, chance(ms)?))).filter(|(_, p)| *p > SECOND);

@@ -20,16 +20,16 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
 
 /// The loss that takes the instance away: one that must be tolerated, else that of its machine.
 fn loss<'a>(s: &ServiceView<'a>, t: &mut Provenance) -> Option<Loss<'a>> {
-    let outage = s.world.failure_of(&[FailureMode::DepDown], &s.at).filter(|f| f.stated().scope().is_some());
+    let outage = s.system().failure_of(&[FailureMode::DepDown], &s.at).filter(|f| f.stated().scope().is_some());
     if outage.is_some_and(|f| matches!(f.stated().stance(), Some(Stance::FailStop | Stance::OutOfScope))) {
         return None;
     }
-    let machine = Loss::expected(s.world, FailureMode::NodeLoss, &s.at, t)?;
+    let machine = Loss::expected(s.system(), FailureMode::NodeLoss, &s.at, t)?;
     if machine.tolerated {
         return Some(machine);
     }
     let mut others = [FailureMode::ProcessCrash, FailureMode::ZoneLoss].into_iter();
-    others.find_map(|mode| Loss::expected(s.world, mode, &s.at, t).filter(|loss| loss.tolerated)).or(Some(machine))
+    others.find_map(|mode| Loss::expected(s.system(), mode, &s.at, t).filter(|loss| loss.tolerated)).or(Some(machine))
 }
 
 fn report(rule: &'static Rule, x: &WorkloadView<'_>, s: &ServiceView<'_>, share: f64, out: &mut Out<'_>) {
@@ -51,6 +51,6 @@ fn report(rule: &'static Rule, x: &WorkloadView<'_>, s: &ServiceView<'_>, share:
             edits.extend((*s.stated().max_replicas() == Some(1)).then(|| set(&s.at, "max_replicas", 2)));
             finding.fix(3, "run 2 instances, in different zones", edits)
         };
-        loss.accepted(s.world, finding, format!("accept that requests fail while {} is replaced", s.id))
+        loss.accepted(s.system(), finding, format!("accept that requests fail while {} is replaced", s.id))
     });
 }

@@ -108,7 +108,7 @@ fn check_unstated_loss(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'
     let mut t = out.trace();
     let Some((now, _)) = utilisation(s, &mut t).filter(|_| t.is_proven()) else { return };
     let after = utilisation_after(now, 1, of);
-    if after <= 1.0 + 1e-9 || s.is_external() || s.world.failure_of(&[FailureMode::NodeLoss], &s.at).is_some() {
+    if after <= 1.0 + 1e-9 || s.is_external() || s.system().failure_of(&[FailureMode::NodeLoss], &s.at).is_some() {
         return;
     }
     t.take(s.replicas());

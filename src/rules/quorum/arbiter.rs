@@ -7,7 +7,7 @@ rule!("QUO-15" "arbiter-loses-majority" Error Justified Outage, "one failure rem
 /// The zone whose loss leaves no majority of the members, and the members there.
 fn deciding_zone(d: &DatasetView<'_>, members: &[Id]) -> Option<(Id, usize)> {
     let r = d.replication();
-    let replicas = r.stated().placement().as_ref().map(|zones| d.world.zones_of(zones));
+    let replicas = r.stated().placement().as_ref().map(|zones| d.system().zones_of(zones));
     // Monitors are needed only if the leader is lost with them.
     let matters =
         |zone: &Id| r.arbiter() != Some(Arbiter::Monitors) || replicas.as_ref().is_none_or(|r| r.contains(zone));
@@ -17,7 +17,7 @@ fn deciding_zone(d: &DatasetView<'_>, members: &[Id]) -> Option<(Id, usize)> {
 }
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
-    let (r, w) = (d.replication(), d.world);
+    let (r, w) = (d.replication(), d.system());
     let Some(failover) = r.stated().failover().as_ref().filter(|f| f.arbiter_placement.is_some()) else { return };
     let mut t = out.trace();
     let members = w.zones_of(&t.take(r.failover_arbiter_placement()).unwrap_or_default());

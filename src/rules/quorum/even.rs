@@ -22,7 +22,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     if n < 2 || n % 2 == 1 || flexible || r.stated().quorum().is_some() {
         return;
     }
-    let node = t.mention(d.world.topology().node_availability()).map_or(0.999, Fraction::get);
+    let node = t.mention(d.system().topology().node_availability()).map_or(0.999, Fraction::get);
     out.report(rule, &[&d.at], t, |finding| {
         let up = |n: u64| {
             let small = |x: u64| usize::try_from(x).unwrap_or(usize::MAX);
@@ -58,7 +58,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         if voters > 2 {
             finding = finding.fix(1, "make one voter a learner: it keeps its data but does not vote", fewer);
         }
-        match room(d.world, d) {
+        match room(d.system(), d) {
             Room::Free => finding.fix(3, "add a witness in another failure domain", witness),
             Room::Zone(zone) => {
                 witness.push(Edit::append(d.at.field("replication.placement").to_string(), zone.as_str()));

@@ -9,7 +9,7 @@ rule!("QUO-07" "tolerated-loss-stops-writes" Error Justified Outage, "a lost mac
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
-    let Some(loss) = Loss::expected(d.world, FailureMode::NodeLoss, &d.at, &mut t) else { return };
+    let Some(loss) = Loss::expected(d.system(), FailureMode::NodeLoss, &d.at, &mut t) else { return };
     let failure = loss.failure.as_ref();
     // The stated degraded mode can include that writes stop.
     let meant = failure.is_some_and(|f| f.stance().value == Some(Stance::TolerateDegraded))
@@ -48,7 +48,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         finding = finding
             .condition(format!("there are fewer than {} replicas", quorums.count + lost - quorum.need.tolerance()));
         loss.accepted(
-            d.world,
+            d.system(),
             repaired(finding, d, quorum, lost),
             "accept that writes stop until the machine is replaced",
         )

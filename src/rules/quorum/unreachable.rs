@@ -54,7 +54,7 @@ fn repaired(mut finding: Finding, d: &DatasetView<'_>, all: &[Unreachable]) -> F
     };
     let lower = |u: &Unreachable| {
         // A consistency level overrides the number.
-        d.world.written().has(&u.setting.at.to_string()).then_some(())?;
+        d.system().written().has(&u.setting.at.to_string()).then_some(())?;
         let leader = u.needed - u.setting.value?;
         Some(majority(u.replicas.value?) - leader).filter(|value| *value > 0)
     };

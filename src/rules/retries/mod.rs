@@ -45,7 +45,8 @@ pub(super) fn repeated(c: &CallView<'_>, t: &mut Provenance) -> Option<String> {
         return None;
     }
     // The only call to a service performs all its operations.
-    let only = !c.carried().is_empty() && c.stated().to().as_ref().is_some_and(|to| c.world.calls_to(to).count() == 1);
+    let only =
+        !c.carried().is_empty() && c.stated().to().as_ref().is_some_and(|to| c.system().calls_to(to).count() == 1);
     if only {
         t.mention(c.operations())?
     } else {

@@ -5,14 +5,14 @@ use crate::rules::prelude::*;
 rule!("ROL-07" "change-before-dependency" Warn Justified Operations, "a change is rolled out before one that it depends on");
 
 fn phase_of<'a>(c: &ChangeView<'a>) -> Option<(PhaseView<'a>, u64)> {
-    let phase = c.world.phase(c.stated().phase().as_ref()?)?;
+    let phase = c.system().phase(c.stated().phase().as_ref()?)?;
     let order = phase.order().value?;
     Some((phase, order))
 }
 
 fn check(rule: &'static Rule, c: &ChangeView<'_>, out: &mut Out<'_>) {
     let Some((own, position)) = phase_of(c) else { return };
-    let needed = c.stated().depends_on().iter().flatten().filter_map(|id| c.world.change(id));
+    let needed = c.stated().depends_on().iter().flatten().filter_map(|id| c.system().change(id));
     let later = needed.filter_map(|other| Some((phase_of(&other)?, other))).filter(|((_, order), _)| *order > position);
     let Some(((phase, _), other)) = later.max_by_key(|((_, order), _)| *order) else { return };
     let mut t = out.trace();

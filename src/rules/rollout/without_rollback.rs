@@ -25,7 +25,7 @@ fn check(rule: &'static Rule, p: &PhaseView<'_>, out: &mut Out<'_>) {
         }
         if no_gate {
             finding = finding.fields(["exit_gate"]);
-            let Some(slo) = p.world.slos().next() else {
+            let Some(slo) = p.system().slos().next() else {
                 return finding.advise("state the metric and threshold that must hold before the next phase");
             };
             let objective = slo.objective().value.map_or_else(String::new, |o| o.to_string());

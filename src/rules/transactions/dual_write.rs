@@ -8,7 +8,7 @@ use crate::rules::prelude::*;
 rule!("TXN-02" "dual-write" Error Never Data, "one change is written to two stores without an outbox");
 
 fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
-    let w = x.world;
+    let w = x.system();
     let bare = matches!(*x.stated().protocol(), Some(TxnProtocol::None | TxnProtocol::LocalAcid));
     if !bare || x.stated().outbox().as_ref().is_some_and(|o| o.via.is_some()) {
         return;

@@ -32,8 +32,8 @@ mod tests {
                     protocol = \"tcc\"\nsteps = [{ id = \"one\", on = \"a\" }, { id = \"two\", on = \"a\" }, { id = \"three\", on = \"a\" }]\n\
                     pivot_step = \"two\"\n";
         let brief = crate::brief::read(text).unwrap();
-        let world = crate::numbers::System::new(&brief);
-        let saga = world.transaction("t").unwrap();
+        let system = crate::system::System::new(&brief);
+        let saga = system.transaction("t").unwrap();
         let ids: Vec<_> = super::undoable(&saga).iter().map(|(i, s)| super::name(*i, s)).collect();
         assert_eq!(ids, ["one"]);
         assert!(super::is_saga(&saga));

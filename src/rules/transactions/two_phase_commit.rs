@@ -28,11 +28,11 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     t.include(&reach, protocol != TxnProtocol::TwoPcXa);
     let (mut ups, mut cost, mut assumed) = (Vec::new(), out.trace(), false);
     for name in x.stated().participants().iter().flatten() {
-        let known = x.world.service(name).map(|s| s.availability());
+        let known = x.system().service(name).map(|s| s.availability());
         assumed |= known.as_ref().is_none_or(|known| !known.stated());
         ups.push(known.and_then(|known| cost.num(known)).unwrap_or(USUAL));
     }
-    let held = hold(x.world, x, &mut cost);
+    let held = hold(x.system(), x, &mut cost);
     t.mention_all(&cost);
     out.report(rule, &[&x.at], t, |finding| {
         let mut costs = Vec::new();

@@ -4,8 +4,8 @@ use std::collections::{HashMap, HashSet, VecDeque};
 
 use super::{new_errors, with_edits};
 use crate::brief::{Brief, Date, Edit, misfits};
-use crate::numbers::FieldRef;
 use crate::rules::{Finding, FindingSummaries, FindingSummary, Fix, Ids, Rule, Touches, UNSTATED};
+use crate::system::FieldRef;
 
 /// The heaviest fix applied by default: a number, a flag or configuration. Heavier fixes, and those that change a fact
 /// or weaken a requirement, need `--rule`.

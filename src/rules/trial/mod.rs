@@ -8,7 +8,8 @@ use super::out::Finding;
 use super::rule::Rule;
 use super::{Fix, Grade, Listed, Report, Touches};
 use crate::brief::{Brief, Date, Edit, Problem, apply};
-use crate::numbers::{Figure, System, derive_in, staleness};
+use crate::numbers::{Figure, derive_in, staleness};
+use crate::system::System;
 
 /// Limits the findings whose fixes are tried for a report, because each trial checks the whole brief.
 fn max_tried_findings(brief: &Brief) -> usize {
@@ -63,9 +64,9 @@ impl<'a> Trial<'a> {
     /// Tries edits: their outcome, and the numbers after them.
     fn outcome(&self, finding: &FindingSummary, edits: &[Edit]) -> (Outcome, Vec<Figure>) {
         let Ok(after) = with_edits(self.brief, edits) else { return (Outcome::Harms, Vec::new()) };
-        let world = System::new(&after);
-        let figures = staleness::split(&world).0;
-        let after = errors_and(finding.rule, &world, &figures, self.today);
+        let system = System::new(&after);
+        let figures = staleness::split(&system).0;
+        let after = errors_and(finding.rule, &system, &figures, self.today);
         let outcome = if !new_errors(self.before, &after, finding.rule, edits).is_empty() {
             Outcome::Harms
         } else if after
@@ -86,8 +87,8 @@ impl<'a> Trial<'a> {
     ///
     /// A redesign can affect any rule, so this runs all of them on all numbers.
     fn findings_if_harmless(&self, after: &Brief) -> Option<FindingSummaries> {
-        let world = System::new(after);
-        let findings = keys(&world, &derive_in(&world), self.today);
+        let system = System::new(after);
+        let findings = keys(&system, &derive_in(&system), self.today);
         let harmless = findings.errors_since(self.before).next().is_none();
         harmless.then_some(findings)
     }

@@ -53,33 +53,33 @@ impl Sheet {
 
     /// The generated files of a kind; `None` if the export omits it.
     pub(crate) fn generate(&self, kind: &Kind, source: &str, existing: &[String]) -> Option<Output> {
-        let generate = || kind.generate(&Input { world: &self.facts.world(), name: self.name(), source, existing });
+        let generate = || kind.generate(&Input { system: &self.facts.system(), name: self.name(), source, existing });
         self.generated.contains(&kind.name).then(generate)
     }
 
     /// Like [`Self::files`], with links to generated files.
     pub(crate) fn files_with(&self, links: &[Link]) -> Vec<(String, String)> {
-        let mut world = self.facts.world();
+        let mut system = self.facts.system();
         // For a large brief, the other core draws the screen.
-        world.alone = !self.facts.is_small();
+        system.alone = !self.facts.is_small();
         // The document includes sampled numbers, even those that the screen has not sampled yet.
-        let figures = numbers::derive_whole(&world);
+        let figures = numbers::derive_whole(&system);
         // No date, as on the command line, so that the output is reproducible.
-        let report = &export::report(&world, &figures, None);
+        let report = &export::report(&system, &figures, None);
         let extras = Extras { pictures: self.pictures, links };
-        let files = export::files_with(&world, &figures, report, &self.source, &self.templates, &self.file, extras);
+        let files = export::files_with(&system, &figures, report, &self.source, &self.templates, &self.file, extras);
         files.unwrap_or_else(|error| vec![(self.file.clone(), format!("The document cannot be created: {error}\n"))])
     }
 
     /// The document without its front matter.
     pub fn markdown(&self) -> String {
         let facts = &self.facts;
-        let mut world = facts.world();
+        let mut system = facts.system();
         // The other core draws the screen, and each extra thread retains memory.
-        world.alone = true;
-        let report = facts.for_paper(&world);
-        let checked = export::searched(&world, &facts.figures);
-        export::document(&world, &facts.figures, &report, &checked, &self.source, &self.templates, &self.file)
+        system.alone = true;
+        let report = facts.for_paper(&system);
+        let checked = export::searched(&system, &facts.figures);
+        export::document(&system, &facts.figures, &report, &checked, &self.source, &self.templates, &self.file)
             .unwrap_or_else(|error| format!("The document cannot be created: {error}\n"))
     }
 }

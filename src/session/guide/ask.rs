@@ -165,7 +165,7 @@ impl Facts {
     /// The fields without an answer: the required ones that are not waived, and the optional ones.
     fn unanswered(&self) -> (Vec<String>, Vec<String>) {
         let awaited = self.keys.open.iter().flat_map(|key| key.waits_for.iter().copied()).collect();
-        let (mut required, optional) = crate::rules::required::unanswered(&self.world(), &awaited);
+        let (mut required, optional) = crate::rules::required::unanswered(&self.system(), &awaited);
         let waived = self.keys.waived.iter().filter(|(key, _)| key.rule.id == UNSTATED);
         let waived: Vec<_> = waived.filter_map(|(key, _)| key.at.first()).collect();
         required.retain(|path| !waived.iter().any(|at| at.reads(path)));

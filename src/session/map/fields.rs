@@ -133,7 +133,7 @@ impl Session {
             suggested: brief.notes.get(path.as_str()).is_some_and(|note| note.source == Some(NoteSource::Preset)),
             path,
         };
-        let (w, graph) = (facts.world(), &facts.scene().graph);
+        let (w, graph) = (facts.system(), &facts.scene().graph);
         let mut all = paths(&w, entity);
         // The server of a product has its size, then the fields of its data.
         let served = graph.part_at(entity).and_then(|part| graph.dataset_of(&w, part));

@@ -31,9 +31,9 @@ pub(crate) struct Scene {
 
 impl Scene {
     pub(super) fn new(facts: &Facts) -> Self {
-        let world = facts.world();
-        let graph = Graph::new(&world);
-        let (mut look, mut findings) = (Look::new(&world, &graph, &facts.figures), HashMap::<_, Vec<_>>::default());
+        let system = facts.system();
+        let graph = Graph::new(&system);
+        let (mut look, mut findings) = (Look::new(&system, &graph, &facts.figures), HashMap::<_, Vec<_>>::default());
         for (i, key) in facts.keys.open.iter().enumerate() {
             let mark = match key.grade() {
                 Grade::Error => Mark::Error,

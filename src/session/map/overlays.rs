@@ -17,7 +17,7 @@ impl Session {
         }
         let mut look = scene.look.clone();
         if let Some(request) = &self.map.request {
-            light(&facts.world(), &scene.graph, request, &mut look);
+            light(&facts.system(), &scene.graph, request, &mut look);
         }
         for (part, card) in scene.graph.parts.iter().zip(&mut look.cards) {
             if !lists::matches(&self.overview.filter, &[part.name()]) {
@@ -69,7 +69,7 @@ fn light(w: &System<'_>, graph: &Graph, request: &str, look: &mut Look) {
 
 /// The map after a loss: the parts that are down, those that fail with them, and those that take their load.
 fn after_loss(facts: &Facts, lost: &[Loss]) -> Look {
-    let (w, graph) = (facts.world(), &facts.scene().graph);
+    let (w, graph) = (facts.system(), &facts.scene().graph);
     let mut look = facts.scene().look.unmarked();
     // The load under other failures would be mistaken for an effect of this one.
     look.cards.iter_mut().for_each(|card| card.rows.retain(|row| row.bar.is_some() || row.value.is_empty()));

@@ -5,13 +5,13 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use crate::numbers::charts::{CHARTS, Chart, Listed, Picture, listed};
-use crate::numbers::{FieldRef, System};
 use crate::session::action::Action;
 use crate::session::lists::{self, List};
 use crate::session::msg::Effect;
 use crate::session::status::Status;
 use crate::session::update::PAGE;
 use crate::session::{Screen, Session};
+use crate::system::{FieldRef, System};
 
 /// The scroll limit of a table.
 const MOST_LINES: usize = 400;
@@ -76,13 +76,13 @@ impl Session {
 
     /// Draws a chart of the current brief; `None` if an input is missing.
     pub fn sheet(&self, chart: &'static Chart, at: &FieldRef) -> Option<Shown> {
-        let world = if self.old { System::new(self.doc.brief()) } else { self.facts.world() };
+        let system = if self.old { System::new(self.doc.brief()) } else { self.facts.system() };
         if !chart.slow {
-            let mut picture = chart.draw(&world, at)?;
+            let mut picture = chart.draw(&system, at)?;
             self.add_fix(chart, &mut picture);
             return Some(Shown::Picture(Box::new(picture)));
         }
-        let key = chart.key(&world, at)?;
+        let key = chart.key(&system, at)?;
         match self.charts.done.get(&(chart.id, *at)) {
             Some((known, picture)) if *known == key => picture.clone().map(|p| Shown::Picture(Box::new(p))),
             _ => Some(Shown::Drawing),
@@ -229,14 +229,14 @@ impl Session {
     /// The chart for the question on screen, drawn for its entity.
     pub fn chart_beside(&self) -> Option<(&'static Chart, Picture)> {
         let about = self.guide.steps.get(self.guide.at).map(|s| s.about.clone()).unwrap_or_default();
-        let world = System::new(self.doc.brief());
+        let system = System::new(self.doc.brief());
         self.charts_beside().find_map(|chart| {
-            let mut all = chart.entities(&world);
+            let mut all = chart.entities(&system);
             // The chart of another entity would be mistaken for this one's.
             if let Some(own) = all.iter().find(|at| format!("{about}.").starts_with(&format!("{at}."))) {
                 all = vec![*own];
             }
-            all.iter().take(3).find_map(|at| chart.draw(&world, at)).map(|p| (chart, p))
+            all.iter().take(3).find_map(|at| chart.draw(&system, at)).map(|p| (chart, p))
         })
     }
 }

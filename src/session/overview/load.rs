@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::numbers::capacity::{MAX_AFTER_FAILURE, arrivals, utilisation};
-use crate::numbers::facts::{CallView, ServiceView};
-use crate::numbers::{Amount, Figure, Provenance, System};
+use crate::numbers::{Amount, Figure};
+use crate::system::facts::{CallView, ServiceView};
+use crate::system::{Provenance, System};
 use crate::text::count;
 
 /// A value as it is shown, and how it compares with its limit.
@@ -105,7 +106,7 @@ pub(super) fn services(w: &System<'_>, figures: &[Figure]) -> Vec<Service> {
 
 /// The mark of a service that has all its instances in one of several zones.
 fn down(s: &ServiceView<'_>) -> Option<Measured> {
-    let several = s.world.stated().region().values().map(|r| r.zone.len()).sum::<usize>() > 1;
+    let several = s.system().stated().region().values().map(|r| r.zone.len()).sum::<usize>() > 1;
     let mut inputs = Provenance::new();
     let zones = several.then(|| s.zones(&mut inputs))??.len() as u64;
     let gone = s.growth_without(1, zones, &mut inputs).is_infinite();

@@ -2,14 +2,15 @@
 
 use crate::brief::{Id, Scheme};
 use crate::numbers::capacity::utilisation;
-use crate::numbers::facts::DatasetView;
 use crate::numbers::figure::show_short;
-use crate::numbers::{Amount, Figure, Provenance, System, dependencies};
+use crate::numbers::{Amount, Figure, dependencies};
 use crate::session::Session;
 use crate::session::analysis::Facts;
 use crate::session::dialog::{Dialog, Pick, Purpose};
 use crate::session::status::Status;
+use crate::system::facts::DatasetView;
 use crate::system::loss::{RemainingReplicas, parts};
+use crate::system::{Provenance, System};
 use crate::text::{agree, count, some_of};
 
 pub use crate::system::loss::Part;
@@ -100,7 +101,7 @@ fn without_cache(w: &System<'_>, id: &str, load: &mut Vec<(Id, f64, f64)>) -> (S
         .service
         .as_ref()
         .filter(|s| *s.id == capacity.of)
-        .and_then(crate::numbers::facts::ServiceView::load_peak);
+        .and_then(crate::system::facts::ServiceView::load_peak);
     load.extend(warm.map(|warm| (capacity.of, warm / capacity.per_s, cold.peak / capacity.per_s)));
     let text = format!("{} gets {gets}; its capacity is {}", capacity.of, Amount::PerSecond(capacity.per_s));
     (text, cold.peak > capacity.per_s)
@@ -127,7 +128,7 @@ pub struct Outcome {
 
 /// The worst consequence of each single loss. Parts with the same one share a row.
 pub fn summary(facts: &Facts) -> Vec<(Vec<String>, Consequence)> {
-    let w = facts.world();
+    let w = facts.system();
     let mut rows: Vec<(Vec<String>, Consequence)> = Vec::new();
     let parts = parts(&w);
     let zones: Vec<String> = parts.iter().filter(|part| matches!(part, Part::Zone(_))).map(Part::name).collect();
@@ -288,7 +289,7 @@ impl Session {
     /// Lists the parts that can be lost.
     pub(in crate::session) fn ask_loss(&mut self) {
         let facts = std::sync::Arc::clone(&self.facts);
-        let w = facts.world();
+        let w = facts.system();
         let more = w.caches().map(|c| Loss::Cache(*c.id)).chain(w.datasets().map(|d| Loss::Dataset(*d.id)));
         let parts: Vec<Loss> = parts(&w).into_iter().map(Loss::Part).chain(more).collect();
         if parts.is_empty() {
@@ -317,8 +318,8 @@ impl Session {
 
     /// Opens the failure that describes a loss, or the list of failures.
     pub(in crate::session) fn open_failure(&mut self, loss: &Loss) {
-        let world = self.facts.world();
-        let failure = if let Loss::Part(part) = loss { part.failure(&world) } else { None };
+        let system = self.facts.system();
+        let failure = if let Loss::Part(part) = loss { part.failure(&system) } else { None };
         let path = failure.map(|f| f.at.field("stance").to_string());
         self.go_to_field(path.as_deref().unwrap_or("failure"));
     }

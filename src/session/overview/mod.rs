@@ -12,10 +12,10 @@ use foldhash::{HashMap, HashSet};
 use super::analysis::{self, Facts, UNSTATED};
 use super::view_model::{Delta, Difference, Found};
 use crate::decision::{Design, lost_at_once, most_important};
+use crate::numbers::Figure;
 use crate::numbers::achievable::{Verdict, achievable};
-use crate::numbers::{FieldRef, Figure, System};
 use crate::rules::{self, Finding, FindingSummary, Group, Listed, Report, Unchecked};
-use crate::system::Certainty;
+use crate::system::{Certainty, FieldRef, System};
 use crate::text::{agree, count};
 
 /// An objective and what the design can deliver.
@@ -61,12 +61,12 @@ pub struct Next {
 }
 
 pub fn of(facts: &Facts) -> Overview {
-    let world = facts.world();
-    let services = load::services(&world, &facts.figures);
+    let system = facts.system();
+    let services = load::services(&system, &facts.figures);
     let first = facts.keys.open.first().filter(|k| k.grade().is_problem() && k.certainty != Certainty::Product);
     let mut effect = Vec::new();
     let found = first.map(|key| {
-        let Some(finding) = facts.in_full_of(&world, &[key]).pop() else { return analysis::named(key, false) };
+        let Some(finding) = facts.in_full_of(&system, &[key]).pop() else { return analysis::named(key, false) };
         let fix = facts.first_fix(&finding).map(|(fix, after)| {
             let difference =
                 Difference { numbers: analysis::deltas(&facts.figures, &after, matters), ..Difference::default() };
@@ -78,24 +78,24 @@ pub fn of(facts: &Facts) -> Overview {
     // Of all findings, only open points decide which answer comes next.
     let assumed: Vec<&FindingSummary> =
         facts.keys.open.iter().filter(|k| k.group() == Group::Defaults && facts.is_small()).collect();
-    let report = Report { open: facts.in_full_of(&world, &assumed), ..Report::default() };
+    let report = Report { open: facts.in_full_of(&system, &assumed), ..Report::default() };
     let needed = facts.is_small() && (first.is_none_or(|k| !k.grade().is_proven()) || facts.counts().missing() > 0);
-    let design = needed.then(|| Design::new(&world, &facts.figures, &report, &[], None));
+    let design = needed.then(|| Design::new(&system, &facts.figures, &report, &[], None));
     Overview {
         services,
         effect,
-        objectives: objectives(&world, &facts.figures),
+        objectives: objectives(&system, &facts.figures),
         more: facts.keys.contradictions().filter(|k| Some(*k) != first).count(),
         absent: facts.counts().absent,
         open_points: facts.counts().on_defaults,
-        unchecked: Unchecked::sentences(&rules::unchecked(&world, &[])),
+        unchecked: Unchecked::sentences(&rules::unchecked(&system, &[])),
         first: found,
         next: design
             .as_ref()
             .filter(|_| facts.counts().missing() > 0)
             .and_then(most_important_answer)
             .or_else(|| next_answer(facts, &report)),
-        amplified: amplified(&world),
+        amplified: amplified(&system),
         risk: design.as_ref().filter(|_| first.is_none()).and_then(lost_at_once).map(|text| text.replace('`', "")),
     }
 }
@@ -113,7 +113,7 @@ fn amplified(w: &System<'_>) -> Option<FieldRef> {
 fn most_important_answer(design: &Design<'_>) -> Option<Next> {
     // Fields with an open question are not asked for again.
     let open = |path: &String| {
-        let questions = design.world.stated().open_question().iter();
+        let questions = design.system().stated().open_question().iter();
         !questions.filter_map(|q| q.path.as_ref()).any(|of| of.id.as_ref() == path.as_str())
     };
     let first = most_important(design, usize::MAX).into_iter().find(|g| g.paths.iter().any(open))?;

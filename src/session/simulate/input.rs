@@ -33,7 +33,7 @@ impl Session {
 
     /// Lists the faults of the selection, or those of the whole system.
     fn ask_fault(&mut self) {
-        let w = self.facts.world();
+        let w = self.facts.system();
         let own = self.selected().map_or_else(Vec::new, |part| simulation::faults_for(&w, part));
         let faults = if own.is_empty() { simulation::default_faults(&w).0 } else { own };
         let mut items: Vec<(String, String)> = faults.iter().map(|fault| (fault.title(), String::new())).collect();
@@ -57,7 +57,7 @@ impl Session {
     }
 
     pub(in crate::session) fn start_fault(&mut self, text: &str) -> Result<Vec<Effect>, Error> {
-        let fault = Fault::parse(&self.facts.world(), text.trim());
+        let fault = Fault::parse(&self.facts.system(), text.trim());
         self.simulation.fault = Some(fault.map_err(|why| Error::Fault(format!("{why}. {}", why.hint())))?);
         self.simulation.forget_runs();
         Ok(Vec::new())

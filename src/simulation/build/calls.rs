@@ -75,7 +75,7 @@ fn breaker_of(c: &CallView<'_>) -> Option<Breaker> {
 }
 
 fn guards_of(c: &CallView<'_>, hosts: u32) -> Guards {
-    let (w, stated) = (c.world, c.stated());
+    let (w, stated) = (c.system(), c.stated());
     let ejection = stated.outlier_ejection().as_ref().map(|_| Ejection {
         consecutive: count(&c.outlier_ejection_consecutive()),
         length: span(&c.outlier_ejection_base()),
@@ -109,7 +109,7 @@ fn hedge_of(c: &CallView<'_>, service_time: Time) -> Option<Hedge> {
 
 impl Design {
     fn call_of(&self, c: &CallView<'_>, callee: usize) -> Call {
-        let w = c.world;
+        let w = c.system();
         let inbox = match broker_of(c) {
             Some(q) => self.stations.iter().position(|part| {
                 part.is_broker && part.queue == Some(*q.id) && part.service == self.stations[callee].service

@@ -43,7 +43,7 @@ pub(super) fn gate_of(l: &LimiterView<'_>) -> Option<Gate> {
 /// Threads, which a request holds during its calls too, or the quota of a service that makes no calls.
 pub(super) fn resource_gate(l: &LimitView<'_>) -> Option<Gate> {
     let (service, scope) = (l.service().value?, l.scope().value);
-    let is_leaf = l.world.calls_from(&service).next().is_none();
+    let is_leaf = l.system().calls_from(&service).next().is_none();
     match (l.kind().value.filter(|_| scope != Some(LimitScope::Client))?, l.limit().value?) {
         (ResourceLimitKind::Threads, Or::A(count)) => Some(Gate {
             limit: Limit::InFlight(small(count)),
@@ -81,7 +81,7 @@ fn apply_queue(station: &mut Station, q: &QueueView<'_>, per_s: Option<f64>, mea
 }
 
 fn of_service(s: &ServiceView<'_>) -> (Station, StationPart) {
-    let w = s.world;
+    let w = s.system();
     let direct = || w.calls_to(s.id).filter(|c| broker_of(c).is_none());
     let own = w.queues_on(s.id).find(|q| q.is_awaited() && q.senders().iter().all(|c| broker_of(c).is_none()));
     let queue = own.or_else(|| direct().find_map(|c| c.buffer()));

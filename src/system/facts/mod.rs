@@ -36,16 +36,16 @@ mod prelude {
 
 /// Resolves one field.
 pub(super) fn resolve<T>(
-    world: &System<'_>,
+    system: &System<'_>,
     at: FieldRef,
     stated: Option<T>,
     default: impl FnOnce() -> Option<T>,
 ) -> Known<T> {
     if stated.is_some() {
-        let origin = world.running.as_ref().and_then(|r| r.maker(&at)).map_or(Origin::Stated, Origin::Product);
+        let origin = system.running.as_ref().and_then(|r| r.maker(&at)).map_or(Origin::Stated, Origin::Product);
         return Known { value: stated, at, origin };
     }
-    let aside = world.set_aside(&at);
+    let aside = system.set_aside(&at);
     let value = if aside == Some(Origin::NotApplicable) { None } else { default() };
     let origin = aside.unwrap_or(if value.is_some() { Origin::Assumed } else { Origin::Missing });
     Known { value, at, origin }
@@ -57,7 +57,8 @@ macro_rules! views {
         $(#[doc = $doc])*
         #[derive(Debug, Clone)]
         pub struct $View<'a> {
-            /// The system that it belongs to.
+            /// The name of [`Self::system`] in earlier releases.
+            #[doc(hidden)]
             pub world: &'a System<'a>,
             $( $(#[doc = $about])* pub $field: $ty, )*
             /// The record without the defaults of the field table.
@@ -67,6 +68,12 @@ macro_rules! views {
         }
 
         impl<'a> $View<'a> {
+            /// The system that it belongs to.
+            #[inline]
+            pub fn system(&self) -> &'a System<'a> {
+                self.world
+            }
+
             /// Its stated values.
             #[inline]
             pub fn stated(&self) -> Stated<'a, crate::brief::$Rec> {
@@ -163,12 +170,12 @@ macro_rules! facts {
         }
     };
     (@get $s:ident, $Rec:ident, $text:literal, $f:ident) => {
-        resolve($s.world, $s.at.field($text), $s.raw.$f.clone(), || Defaults::<$Rec>::$f().clone())
+        resolve($s.system(), $s.at.field($text), $s.raw.$f.clone(), || Defaults::<$Rec>::$f().clone())
     };
     (@get $s:ident, $Rec:ident, $text:literal, $a:ident [$A:ident] . $f:ident) => {
-        resolve($s.world, $s.at.field($text), $s.raw.$a.as_ref().and_then(|x| x.$f.clone()), || Defaults::<$A>::$f().clone())
+        resolve($s.system(), $s.at.field($text), $s.raw.$a.as_ref().and_then(|x| x.$f.clone()), || Defaults::<$A>::$f().clone())
     };
     (@get $s:ident, $Rec:ident, $text:literal, $a:ident [$A:ident] . $b:ident [$B:ident] . $f:ident) => {
-        resolve($s.world, $s.at.field($text), $s.raw.$a.as_ref().and_then(|x| x.$b.as_ref()).and_then(|x| x.$f.clone()), || Defaults::<$B>::$f().clone())
+        resolve($s.system(), $s.at.field($text), $s.raw.$a.as_ref().and_then(|x| x.$b.as_ref()).and_then(|x| x.$f.clone()), || Defaults::<$B>::$f().clone())
     };
 }

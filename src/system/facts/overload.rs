@@ -68,6 +68,6 @@ facts! { LimitView of ResourceLimit {
 impl QueueView<'_> {
     /// The processing rate as stated, which [`QueueView::rate_out`] may lower.
     pub(in crate::system) fn claimed_rate_out(&self) -> Known<Rate> {
-        resolve(self.world, self.at.field("rate_out"), self.raw.rate_out, || None)
+        resolve(self.system(), self.at.field("rate_out"), self.raw.rate_out, || None)
     }
 }

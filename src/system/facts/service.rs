@@ -45,7 +45,7 @@ impl ServiceView<'_> {
     /// The most instances that run at once: the stated limit of autoscaling, else the instances.
     pub fn max_replicas(&self) -> Known<u64> {
         match self.raw.max_replicas {
-            Some(most) => resolve(self.world, self.at.field("max_replicas"), Some(most), || None),
+            Some(most) => resolve(self.system(), self.at.field("max_replicas"), Some(most), || None),
             None => self.replicas(),
         }
     }

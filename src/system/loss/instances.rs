@@ -33,7 +33,7 @@ impl ServiceView<'_> {
             _ => return None,
         };
         // Among several regions, the default placement is only a guess.
-        let placed = self.stated().placement().is_some() || self.world.stated().region().len() == 1;
+        let placed = self.stated().placement().is_some() || self.system().stated().region().len() == 1;
         let mut places = self.zones(&mut Provenance::new()).filter(|_| placed)?;
         if unit == Unit::Region {
             places = places.iter().map(|zone| region_of(zone).into()).collect();

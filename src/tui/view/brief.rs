@@ -4,8 +4,8 @@ use ratatui::Frame;
 use ratatui::layout::Rect;
 
 use super::{drawing, focused, note, page, pane};
-use crate::numbers::System;
 use crate::session::Paper;
+use crate::system::System;
 use crate::tui::app::{App, Preview};
 
 pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
@@ -18,12 +18,12 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     }
     let sought = s.paper_filter.clone();
     if app.session.paper != Paper::Document {
-        let world = System::new(app.session.doc.brief());
+        let system = System::new(app.session.doc.brief());
         let lines = match app.session.paper {
-            Paper::Topology => drawing::topology(&world, cells, &t),
-            _ => drawing::calls(&world, cells, &t),
+            Paper::Topology => drawing::topology(&system, cells, &t),
+            _ => drawing::calls(&system, cells, &t),
         };
-        drop(world);
+        drop(system);
         return page::draw(app, frame, inner, ("drawing", &sought), lines.len(), |at| lines[at].clone());
     }
     let state = app.session.state();

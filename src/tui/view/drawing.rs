@@ -7,7 +7,7 @@ use ratatui::text::{Line, Span};
 
 use super::wrapped;
 use crate::export::diagram::{self, Calls, Copy, Role as Part, Zone};
-use crate::numbers::System;
+use crate::system::System;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 
@@ -21,8 +21,8 @@ const ZONE: usize = 16;
 const MOST_COPIES: usize = 12;
 
 /// Every region as a box, its zones in it beside each other as far as they fit, and the distances below.
-pub(super) fn topology(world: &System<'_>, cells: usize, t: &Theme) -> Vec<Line<'static>> {
-    let Some(map) = diagram::topology(world) else {
+pub(super) fn topology(system: &System<'_>, cells: usize, t: &Theme) -> Vec<Line<'static>> {
+    let Some(map) = diagram::topology(system) else {
         return wrapped("No regions yet.", cells as u16, Role::Muted, t);
     };
     let mut out = Vec::new();
@@ -97,8 +97,8 @@ fn part(copy: &Copy) -> Role {
 }
 
 /// The calls as a tree below each entry; a service that was drawn already is named and not opened again.
-pub(super) fn calls(world: &System<'_>, cells: usize, t: &Theme) -> Vec<Line<'static>> {
-    let Some(graph) = diagram::calls(world, MOST_CALLS) else {
+pub(super) fn calls(system: &System<'_>, cells: usize, t: &Theme) -> Vec<Line<'static>> {
+    let Some(graph) = diagram::calls(system, MOST_CALLS) else {
         return wrapped("No calls between services yet.", cells as u16, Role::Muted, t);
     };
     let mut tree = Tree { graph: &graph, cells, t, seen: BTreeSet::new(), out: Vec::new() };

@@ -77,7 +77,7 @@ fn empty_list(app: &App, cells: u16, t: &Theme) -> Vec<Line<'static>> {
         let all = s.facts.keys.open.len() + s.facts.keys.waived.len();
         return wrapped(&super::no_match(filter, all, "finding"), cells, Role::Muted, t);
     }
-    let unchecked = Unchecked::sentences(&unchecked(&s.facts.world(), &s.facts.report().not_judged));
+    let unchecked = Unchecked::sentences(&unchecked(&s.facts.system(), &s.facts.report().not_judged));
     let mut lines = wrapped("No problems found, and no answer is missing.", cells, Role::Good, t);
     lines.extend(wrapped(&unchecked, cells, Role::Text, t));
     lines

@@ -34,12 +34,12 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect, pick: &Pick, pa
     let lost = app.session.lost().unwrap_or_default();
     let names: Vec<String> = lost.iter().map(Loss::name).collect();
     let inner = panel(frame, side, &format!("Without {}", names.join(", ")), false, &t);
-    let world = app.session.facts.world();
-    let outcome = losses::outcome_of(&world, &app.session.facts.figures, &lost);
+    let system = app.session.facts.system();
+    let outcome = losses::outcome_of(&system, &app.session.facts.figures, &lost);
     let mut lines: Vec<Line> = outcome.consequences.iter().flat_map(|c| consequence("", c, inner.width, &t)).collect();
     if let [Loss::Part(part)] = lost.as_slice() {
         lines.push(Line::default());
-        lines.extend(hanging(" ", &losses::evidence(&world, part), inner.width, Role::Muted, &t));
+        lines.extend(hanging(" ", &losses::evidence(&system, part), inner.width, Role::Muted, &t));
     }
     let name = usize::from(inner.width).saturating_sub(26).min(24);
     if !outcome.load.is_empty() {

@@ -62,7 +62,7 @@ fn sample(questions: &[Question], job: &Job<()>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::numbers::System;
+    use crate::system::System;
 
     fn questions(mean: &str) -> Vec<Question> {
         let text = format!(

@@ -6,7 +6,7 @@ use crate::brief::{Delivery, Fallback, Id, IdempotencyMode, Idempotent, Or, Queu
 use crate::decision::prose::{OtherRows, capital, stated_time, time};
 use crate::decision::uncoordinated_provider;
 use crate::export::escape::code;
-use crate::numbers::facts::{CallView, DatasetView, OperationView, QueueView, ServiceView};
+use crate::system::facts::{CallView, DatasetView, OperationView, QueueView, ServiceView};
 
 /// The two cells of a step.
 pub(super) fn of(p: &Page<'_>, step: &Step<'_>) -> [String; 2] {
@@ -22,7 +22,7 @@ pub(super) fn of(p: &Page<'_>, step: &Step<'_>) -> [String; 2] {
 /// The outcome for a service that only consumers of messages reach, or else for the request.
 fn gives_up(call: &CallView<'_>) -> &'static str {
     let consumer = call.caller().is_some_and(|s| {
-        let mut calls = call.world.calls_to(s.id).peekable();
+        let mut calls = call.system().calls_to(s.id).peekable();
         calls.peek().is_some() && calls.all(|c| !c.is_awaited())
     });
     match call.stated().fallback() {
@@ -97,15 +97,15 @@ fn unanswered_write(store: &DatasetView<'_>) -> String {
 }
 
 fn publish(p: &Page<'_>, service: &ServiceView<'_>, queue: &QueueView<'_>, store: Option<Id>) -> [String; 2] {
-    let about = |t: &crate::numbers::facts::TransactionView<'_>| {
+    let about = |t: &crate::system::facts::TransactionView<'_>| {
         let mut parts = t.stated().participants().iter().flatten();
         t.id == service.id || parts.any(|part| part.id == *service.id || part.id == *queue.id || Some(part.id) == store)
     };
-    let relays = |t: &crate::numbers::facts::TransactionView<'_>| {
+    let relays = |t: &crate::system::facts::TransactionView<'_>| {
         *t.stated().protocol() == Some(TxnProtocol::Outbox) || t.stated().outbox().is_some()
     };
-    let outbox =
-        *queue.stated().kind() == Some(QueueKind::DbOutbox) || p.world.transactions().any(|t| about(&t) && relays(&t));
+    let outbox = *queue.stated().kind() == Some(QueueKind::DbOutbox)
+        || p.system().transactions().any(|t| about(&t) && relays(&t));
     let fails = match store {
         _ if outbox => "the message stays in the outbox and is sent later".to_owned(),
         Some(store) => format!("**The change in {} has no message**: no outbox is stated", code(&store)),

@@ -19,10 +19,10 @@ const MOST: usize = 8;
 
 /// Empty unless a request has an effect in at least two steps.
 pub(super) fn request(p: &Page<'_>) -> String {
-    let Some(Request { workload, steps }) = steps::most_critical(p.world) else { return String::new() };
+    let Some(Request { workload, steps }) = steps::most_critical(p.system()) else { return String::new() };
     let shown = &steps[..steps.len().min(MOST)];
     let mut text = Paragraph::default();
-    let several = p.world.stated().workload().len() > 1;
+    let several = p.system().stated().workload().len() > 1;
     let who = if several { format!("A request of the kind {}", code(&workload)) } else { "A write".to_owned() };
     text.say(format!("{who} takes these steps."));
     let mut acting = IndexSet::new();

@@ -4,8 +4,8 @@ use foldhash::HashSet;
 
 use crate::brief::Id;
 use crate::decision::{class_rank, is_external};
-use crate::numbers::System;
-use crate::numbers::facts::{CallView, DatasetView, OperationView, QueueView, ServiceView};
+use crate::system::System;
+use crate::system::facts::{CallView, DatasetView, OperationView, QueueView, ServiceView};
 use crate::system::hazards::is_record;
 
 /// Deeper paths are cut, which also bounds the recursion.
@@ -48,10 +48,10 @@ pub(super) struct Request<'a> {
 }
 
 /// The request that reaches an external service, else the most valuable data, else the one with the most steps.
-pub(super) fn most_critical<'a>(world: &'a System<'a>) -> Option<Request<'a>> {
+pub(super) fn most_critical<'a>(system: &'a System<'a>) -> Option<Request<'a>> {
     const WORKLOADS: usize = 16;
-    let requests = world.workloads().take(WORKLOADS).filter_map(|x| {
-        let entry = world.service(x.stated().entry_service().as_ref()?)?;
+    let requests = system.workloads().take(WORKLOADS).filter_map(|x| {
+        let entry = system.service(x.stated().entry_service().as_ref()?)?;
         let mut walk = Walk { workload: *x.id, seen: HashSet::default() };
         let steps = walk.from(&entry, None, 0);
         (steps.len() > 1).then_some(Request { workload: *x.id, steps })
@@ -74,8 +74,8 @@ impl Walk {
         if depth > DEEPEST || !self.seen.insert(*s.id) {
             return Vec::new();
         }
-        let world = s.world;
-        let mut calls: Vec<CallView<'a>> = world.calls_from(s.id).filter(|c| c.made_for(&self.workload)).collect();
+        let system = s.system();
+        let mut calls: Vec<CallView<'a>> = system.calls_from(s.id).filter(|c| c.made_for(&self.workload)).collect();
         calls.sort_by_key(|c| *c.id);
         let mut steps = Vec::new();
         for c in calls.iter().filter(|c| c.is_awaited()) {
@@ -86,17 +86,17 @@ impl Walk {
                 steps.extend(below);
             }
         }
-        let stores = s.stated().datasets().iter().flatten().filter_map(|d| world.dataset(d));
+        let stores = s.stated().datasets().iter().flatten().filter_map(|d| system.dataset(d));
         let written = |d: &DatasetView<'_>| {
             let writable = d.operations().next().is_none() || d.operations().any(|o| o.writes());
             writable && !call.is_some_and(only_reads)
         };
         let stores: Vec<DatasetView<'a>> = stores.filter(written).collect();
-        let store = stores.iter().map(|d| *d.id).find(|id| world.written().dataset.get(id).is_some_and(is_record));
+        let store = stores.iter().map(|d| *d.id).find(|id| system.written().dataset.get(id).is_some_and(is_record));
         steps.extend(stores.into_iter().map(|d| Step::Write(s.clone(), d)));
         let mut published = HashSet::default();
         for c in calls.iter().filter(|c| !c.is_awaited()) {
-            let queue = c.stated().queue().as_ref().and_then(|q| world.queue(q));
+            let queue = c.stated().queue().as_ref().and_then(|q| system.queue(q));
             let (Some(queue), Some(consumer)) = (queue, c.callee()) else { continue };
             if published.insert(*queue.id) {
                 steps.push(Step::Publish { service: s.clone(), queue: queue.clone(), store });

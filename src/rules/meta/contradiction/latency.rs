@@ -39,7 +39,7 @@ pub(super) fn below_callee(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<
     let (Some(caller), Some(callee)) = (c.caller(), c.callee()) else { return };
     // Requests that a cache answers do not wait for the callee.
     let cached =
-        c.world.caches().any(|x| x.stated().on().as_ref().is_some_and(|on| on.id == *caller.id || on.id == *c.id));
+        c.system().caches().any(|x| x.stated().on().as_ref().is_some_and(|on| on.id == *caller.id || on.id == *c.id));
     let p99 = |s: &ServiceView<'_>| s.stated().latency().as_ref().and_then(|l| l.p99);
     let (Some(own), Some(below)) = (p99(&caller), p99(&callee)) else { return };
     // A call takes no longer than its timeout.

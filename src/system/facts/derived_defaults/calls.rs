@@ -5,7 +5,7 @@ use crate::system::facts::prelude::*;
 impl ServiceView<'_> {
     /// Its tier: stated, else that of the brief.
     pub fn tier(&self) -> Known<Tier> {
-        let head = self.world.head().criticality();
+        let head = self.system().head().criticality();
         match self.raw.tier {
             Some(tier) => Known { value: Some(tier), at: self.at.field("tier"), origin: Origin::Stated },
             None => head,
@@ -14,8 +14,8 @@ impl ServiceView<'_> {
 
     /// Requests per second that reach it at peak, first attempts only.
     pub fn load_peak(&self) -> Option<f64> {
-        let place = *self.world.graph.index.get(self.id)?;
-        let load = self.world.graph.loads.as_ref()?.base.get(place).copied()?;
+        let place = *self.system().graph.index.get(self.id)?;
+        let load = self.system().graph.loads.as_ref()?.base.get(place).copied()?;
         (load > 0.0).then_some(load)
     }
 
@@ -24,7 +24,7 @@ impl ServiceView<'_> {
         if let Some(known) = self.util_from_load() {
             return known;
         }
-        resolve(self.world, self.at.field("util_peak"), self.raw.util_peak.map(Fraction::get), || {
+        resolve(self.system(), self.at.field("util_peak"), self.raw.util_peak.map(Fraction::get), || {
             match (self.raw.capacity, self.load_peak()) {
                 (Some(capacity), Some(load)) if capacity.get() > 0.0 => Some(load / capacity.get()),
                 _ => (!self.is_external()).then_some(0.6),
@@ -35,8 +35,8 @@ impl ServiceView<'_> {
     /// The peak utilisation that follows from stated values.
     pub fn util_from_load(&self) -> Option<Known<f64>> {
         let at = self.at.field("util_peak");
-        let rates = self.world.brief.workload.values().all(|w| w.rate_peak.is_some());
-        let open = self.raw.util_peak.is_none() && self.world.set_aside(&at).is_none();
+        let rates = self.system().brief.workload.values().all(|w| w.rate_peak.is_some());
+        let open = self.raw.util_peak.is_none() && self.system().set_aside(&at).is_none();
         let capacity = self.raw.capacity.filter(|c| open && rates && c.get() > 0.0)?;
         Some(Known::derived(self.load_peak()? / capacity.get(), self.at.field("capacity")))
     }
@@ -48,16 +48,16 @@ impl ServiceView<'_> {
 
     /// Where its instances run: stated, else every zone of the first region.
     pub fn placement(&self) -> Known<Vec<Ref<ToZone>>> {
-        resolve(self.world, self.at.field("placement"), self.raw.placement.clone(), || {
-            self.world.home_zones().filter(|_| !self.is_external())
+        resolve(self.system(), self.at.field("placement"), self.raw.placement.clone(), || {
+            self.system().home_zones().filter(|_| !self.is_external())
         })
     }
 
     /// Mean service time: stated, else that of a workload that enters here.
     pub fn service_time_mean(&self) -> Known<Span> {
         let stated = self.raw.service_time.as_ref().and_then(super::load::mean_of);
-        resolve(self.world, self.at.field("service_time"), stated, || {
-            self.world
+        resolve(self.system(), self.at.field("service_time"), stated, || {
+            self.system()
                 .workloads()
                 .find(|w| w.raw.entry_service.as_ref().is_some_and(|s| s.id == *self.id))
                 .and_then(|w| w.service_time_mean().value)
@@ -66,9 +66,9 @@ impl ServiceView<'_> {
 
     /// Recovery time: stated, else the median duration of a `dep_down` failure that covers it.
     pub fn recovery(&self) -> Known<Span> {
-        resolve(self.world, self.at.field("recovery"), self.raw.recovery, || {
+        resolve(self.system(), self.at.field("recovery"), self.raw.recovery, || {
             let me = format!("service.{}", self.id);
-            self.world.failures().filter(|f| f.raw.mode == Some(FailureMode::DepDown)).find_map(|f| {
+            self.system().failures().filter(|f| f.raw.mode == Some(FailureMode::DepDown)).find_map(|f| {
                 let mine = f.raw.scope.as_ref().is_none_or(|s| s.iter().any(|r| **r == *me));
                 if mine { f.duration_p50().value } else { None }
             })
@@ -79,21 +79,21 @@ impl ServiceView<'_> {
 impl<'a> CallView<'a> {
     /// The caller, when it exists.
     pub fn caller(&self) -> Option<ServiceView<'a>> {
-        self.world.service(self.raw.from.as_ref()?)
+        self.system().service(self.raw.from.as_ref()?)
     }
 
     /// The callee, when it exists.
     pub fn callee(&self) -> Option<ServiceView<'a>> {
-        self.world.service(self.raw.to.as_ref()?)
+        self.system().service(self.raw.to.as_ref()?)
     }
 
     /// Its operations: stated, else every operation of the callee's datasets.
     pub fn operations(&self) -> Known<Vec<Ref<ToOperation>>> {
-        resolve(self.world, self.at.field("operations"), self.raw.operations.clone(), || {
+        resolve(self.system(), self.at.field("operations"), self.raw.operations.clone(), || {
             let callee = self.callee()?;
             let mut all = Vec::new();
             for dataset in callee.raw.datasets.iter().flatten() {
-                if let Some(set) = self.world.dataset(dataset) {
+                if let Some(set) = self.system().dataset(dataset) {
                     all.extend(set.operations().map(|o| Ref::new(&format!("{dataset}.{}", o.id))));
                 }
             }
@@ -104,13 +104,13 @@ impl<'a> CallView<'a> {
     /// The views of [`CallView::operations`], without building the names of default operations.
     pub fn carried(&self) -> Vec<OperationView<'a>> {
         if let Some(stated) = &self.raw.operations {
-            return stated.iter().filter_map(|o| self.world.operation(o)).collect();
+            return stated.iter().filter_map(|o| self.system().operation(o)).collect();
         }
-        if self.world.set_aside(&self.at.field("operations")) == Some(Origin::NotApplicable) {
+        if self.system().set_aside(&self.at.field("operations")) == Some(Origin::NotApplicable) {
             return Vec::new();
         }
         let datasets = self.callee().and_then(|s| s.raw.datasets.as_ref());
-        datasets.into_iter().flatten().filter_map(|d| self.world.dataset(d)).flat_map(|d| d.operations()).collect()
+        datasets.into_iter().flatten().filter_map(|d| self.system().dataset(d)).flat_map(|d| d.operations()).collect()
     }
 
     /// Whether it is made for requests of a workload.
@@ -120,25 +120,25 @@ impl<'a> CallView<'a> {
 
     /// Concurrent clients: stated, else the instances of the caller.
     pub fn clients(&self) -> Known<u64> {
-        resolve(self.world, self.at.field("clients"), self.raw.clients, || self.caller()?.raw.replicas)
+        resolve(self.system(), self.at.field("clients"), self.raw.clients, || self.caller()?.raw.replicas)
     }
 
     /// The least remaining time with which a call starts: stated, else one round trip.
     pub fn deadline_min_remaining(&self) -> Known<Span> {
         let stated = self.raw.deadline.as_ref().and_then(|d| d.min_remaining);
-        resolve(self.world, self.at.field("deadline.min_remaining"), stated, || Some(Span::base(1.0)))
+        resolve(self.system(), self.at.field("deadline.min_remaining"), stated, || Some(Span::base(1.0)))
     }
 
     /// Its idempotency: stated, else that of its operations, else none.
     pub fn idempotency_mode(&self) -> Known<IdempotencyMode> {
         let stated = self.raw.idempotency.as_ref().and_then(|i| i.mode);
-        resolve(self.world, self.at.field("idempotency.mode"), stated, || Some(mode_of(&self.carried())))
+        resolve(self.system(), self.at.field("idempotency.mode"), stated, || Some(mode_of(&self.carried())))
     }
 
     /// Whether it propagates the trace context: stated, else the system's tracing setting.
     pub fn trace_context(&self) -> Known<bool> {
-        resolve(self.world, self.at.field("trace_context"), self.raw.trace_context, || {
-            let propagation = self.world.validation().propagation().value;
+        resolve(self.system(), self.at.field("trace_context"), self.raw.trace_context, || {
+            let propagation = self.system().validation().propagation().value;
             Some(!matches!(propagation, None | Some(ValidationPropagation::None)))
         })
     }
@@ -172,7 +172,7 @@ impl CallView<'_> {
     /// The kind of dependency that follows from the stated response to a failure.
     pub fn dependency_from_fallback(&self) -> Option<Known<CallClientAvailDependency>> {
         let at = self.at.field("client_avail_dependency");
-        let open = self.raw.client_avail_dependency.is_none() && self.world.set_aside(&at).is_none();
+        let open = self.raw.client_avail_dependency.is_none() && self.system().set_aside(&at).is_none();
         self.raw.fallback.filter(|_| open)?;
         let soft = answers_without(self.raw);
         let dependency = if soft { CallClientAvailDependency::Soft } else { CallClientAvailDependency::Hard };
@@ -184,7 +184,7 @@ impl CallView<'_> {
         if let Some(known) = self.dependency_from_fallback() {
             return known;
         }
-        resolve(self.world, self.at.field("client_avail_dependency"), self.raw.client_avail_dependency, || {
+        resolve(self.system(), self.at.field("client_avail_dependency"), self.raw.client_avail_dependency, || {
             let soft = answers_without(self.raw);
             Some(if soft { CallClientAvailDependency::Soft } else { CallClientAvailDependency::Hard })
         })
@@ -194,33 +194,33 @@ impl CallView<'_> {
 impl<'a> QueueView<'a> {
     /// Peak arrival rate: stated, else the peak of the workloads that reach its service or call.
     pub fn rate_in(&self) -> Known<Rate> {
-        resolve(self.world, self.at.field("rate_in"), self.raw.rate_in, || {
+        resolve(self.system(), self.at.field("rate_in"), self.raw.rate_in, || {
             self.sent().map(|load| Rate::base(load.peak))
         })
     }
 
     /// Oldest message that may be replayed: stated, else none without a dead-letter queue, else 14 days.
     pub fn dlq_replay(&self) -> Known<Span> {
-        resolve(self.world, self.at.field("dlq_replay"), self.raw.dlq_replay, || {
+        resolve(self.system(), self.at.field("dlq_replay"), self.raw.dlq_replay, || {
             Some(if self.raw.dlq == Some(false) { Span::base(0.0) } else { Span::natural(14.0 * 86_400_000.0) })
         })
     }
 
     /// The operations of its consumers.
     pub fn carried(&self) -> Vec<OperationView<'a>> {
-        self.raw.operations.iter().flatten().filter_map(|o| self.world.operation(o)).collect()
+        self.raw.operations.iter().flatten().filter_map(|o| self.system().operation(o)).collect()
     }
 
     /// The idempotency of a redelivery: stated, else that of its operations.
     pub fn idempotency_mode(&self) -> Known<IdempotencyMode> {
         let stated = self.raw.idempotency.as_ref().and_then(|i| i.mode);
-        resolve(self.world, self.at.field("idempotency.mode"), stated, || Some(mode_of(&self.carried())))
+        resolve(self.system(), self.at.field("idempotency.mode"), stated, || Some(mode_of(&self.carried())))
     }
 
     /// Whether it propagates the trace context.
     pub fn trace_context(&self) -> Known<bool> {
-        resolve(self.world, self.at.field("trace_context"), self.raw.trace_context, || {
-            self.world.validation().span_links_async().value
+        resolve(self.system(), self.at.field("trace_context"), self.raw.trace_context, || {
+            self.system().validation().span_links_async().value
         })
     }
 }
@@ -236,7 +236,7 @@ impl FailureView<'_> {
 
     /// The stance on this failure: stated, else tolerated for the modes that affect every system.
     pub fn stance(&self) -> Known<Stance> {
-        resolve(self.world, self.at.field("stance"), self.raw.stance, || {
+        resolve(self.system(), self.at.field("stance"), self.raw.stance, || {
             use FailureMode::{
                 MsgDup, MsgLoss, MsgReorder, NodeLoss, PartitionFull, ProcessCrash, ProcessPause, ZoneLoss,
             };
@@ -250,19 +250,19 @@ impl FailureView<'_> {
 
     /// Events per year and unit: stated, else as observed for its mode.
     pub fn rate(&self) -> Known<Rate> {
-        resolve(self.world, self.at.field("rate"), self.raw.rate, || self.observed(|o| o.1))
+        resolve(self.system(), self.at.field("rate"), self.raw.rate, || self.observed(|o| o.1))
     }
 
     /// Usual duration: stated, else as observed for its mode.
     pub fn duration_p50(&self) -> Known<Span> {
         let stated = self.raw.duration.as_ref().and_then(|d| d.p50);
-        resolve(self.world, self.at.field("duration.p50"), stated, || self.observed(|o| o.2))
+        resolve(self.system(), self.at.field("duration.p50"), stated, || self.observed(|o| o.2))
     }
 
     /// Long duration: stated, else as observed for its mode.
     pub fn duration_p99(&self) -> Known<Span> {
         let stated = self.raw.duration.as_ref().and_then(|d| d.p99);
-        resolve(self.world, self.at.field("duration.p99"), stated, || self.observed(|o| o.3))
+        resolve(self.system(), self.at.field("duration.p99"), stated, || self.observed(|o| o.3))
     }
 
     fn observed<T: std::str::FromStr>(&self, column: fn(&Observed) -> &'static str) -> Option<T> {
@@ -308,14 +308,14 @@ impl<'a> System<'a> {
 impl ChangeView<'_> {
     /// The parts that it changes: stated, else derived from its kind.
     pub fn touches(&self) -> Known<Vec<Touches>> {
-        resolve(self.world, self.at.field("touches"), self.raw.touches.clone(), || {
+        resolve(self.system(), self.at.field("touches"), self.raw.touches.clone(), || {
             Some(if self.raw.kind == Some(ChangeKind::Schema) { vec![Touches::Schema] } else { Vec::new() })
         })
     }
 
     /// Voters changed in one step: stated, else two where a quorum is touched.
     pub fn voters_at_once(&self) -> Known<u64> {
-        resolve(self.world, self.at.field("voters_at_once"), self.raw.voters_at_once, || {
+        resolve(self.system(), self.at.field("voters_at_once"), self.raw.voters_at_once, || {
             self.touches().value?.contains(&Touches::Quorum).then_some(2)
         })
     }
@@ -324,8 +324,8 @@ impl ChangeView<'_> {
 impl TransactionView<'_> {
     /// Transactions per second: stated, else the peak of the workloads that touch its datasets.
     pub fn rate(&self) -> Known<Rate> {
-        resolve(self.world, self.at.field("rate"), self.raw.rate, || {
-            let operation = self.world.operation(self.raw.operations.as_ref()?.first()?)?;
+        resolve(self.system(), self.at.field("rate"), self.raw.rate, || {
+            let operation = self.system().operation(self.raw.operations.as_ref()?.first()?)?;
             let share = operation.raw.share.map_or(1.0, Fraction::get);
             operation.dataset.rate_peak().value.map(|r| Rate::base(r.get() * share))
         })
@@ -333,6 +333,6 @@ impl TransactionView<'_> {
 
     /// The operations it groups, resolved.
     pub fn carried(&self) -> Vec<OperationView<'_>> {
-        self.raw.operations.iter().flatten().filter_map(|o| self.world.operation(o)).collect()
+        self.raw.operations.iter().flatten().filter_map(|o| self.system().operation(o)).collect()
     }
 }

@@ -14,7 +14,7 @@ pub fn majority(n: u64) -> u64 {
 impl DatasetView<'_> {
     /// Concurrent writers of one item: stated, else many if the scheme or the stance allows them.
     pub fn concurrent_writers(&self) -> Known<ConcurrentWriters> {
-        resolve(self.world, self.at.field("concurrent_writers"), self.raw.concurrent_writers, || {
+        resolve(self.system(), self.at.field("concurrent_writers"), self.raw.concurrent_writers, || {
             let scheme = self.replication().scheme().value.unwrap_or(Scheme::ConsensusRaft);
             let many = scheme.is_multi_writer() || self.raw.cap_on_partition == Some(CapStance::Ap);
             Some(if many { ConcurrentWriters::Many } else { ConcurrentWriters::OnePerKey })
@@ -23,7 +23,7 @@ impl DatasetView<'_> {
 
     /// The stated RPO, without a default: only a stated target can be missed.
     pub fn promised_rpo(&self) -> Known<Or<Span, UnboundedWord>> {
-        resolve(self.world, self.at.field("rpo"), self.raw.rpo, || None)
+        resolve(self.system(), self.at.field("rpo"), self.raw.rpo, || None)
     }
 
     /// Whether it is stated that all reads return the latest write.
@@ -42,9 +42,9 @@ impl DatasetView<'_> {
 
     /// The workloads that touch it, with their place in the file.
     pub fn workloads(&self) -> impl Iterator<Item = WorkloadView<'_>> {
-        self.world
+        self.system()
             .workloads()
-            .zip(&self.world.graph.reach)
+            .zip(&self.system().graph.reach)
             .filter(|(_, r)| r.datasets.contains(self.id))
             .map(|(w, _)| w)
     }
@@ -61,7 +61,7 @@ impl DatasetView<'_> {
         if r.placement_short().is_some() {
             return Known { value: None, at: r.at.field("replication.placement"), origin: Origin::Missing };
         }
-        let zones = self.world.zones_of(&placed);
+        let zones = self.system().zones_of(&placed);
         let copies = usize::try_from(copies).unwrap_or(usize::MAX).min(10_000);
         match zones.iter().cycle().take(copies).filter(|z| region_of(z) == home.as_ref()).count() {
             0 => n,
@@ -90,7 +90,7 @@ impl DatasetView<'_> {
 impl OperationView<'_> {
     /// Its consistency: stated, else linearizable where a wrong answer costs most, else session guarantees.
     pub fn consistency(&self) -> Known<Consistency> {
-        resolve(self.world, self.at.field("consistency"), self.raw.consistency.clone(), || {
+        resolve(self.system(), self.at.field("consistency"), self.raw.consistency.clone(), || {
             let class = self.dataset.class().value;
             let semantics = self.dataset.raw.semantics;
             let strict = matches!(class, Some(DataClass::Money | DataClass::Inventory | DataClass::Identity))
@@ -105,7 +105,7 @@ impl OperationView<'_> {
 
     /// The stated consistency, without a default: only a stated guarantee can be violated.
     pub fn claimed(&self) -> Known<Consistency> {
-        resolve(self.world, self.at.field("consistency"), self.raw.consistency.clone(), || None)
+        resolve(self.system(), self.at.field("consistency"), self.raw.consistency.clone(), || None)
     }
 
     /// Whether it reads.
@@ -192,7 +192,7 @@ impl ReplicationView<'_> {
             let witnesses = self.raw.witnesses.unwrap_or(0);
             return voters.map(|v| v + witnesses);
         }
-        resolve(self.world, self.at.field("replication.n"), self.raw.n, || {
+        resolve(self.system(), self.at.field("replication.n"), self.raw.n, || {
             Some(if scheme == Scheme::None { 1 } else { 3 })
         })
     }
@@ -204,7 +204,7 @@ impl ReplicationView<'_> {
 
     /// The read quorum: stated, else a majority without a leader, else the leader alone.
     pub fn r(&self) -> Known<u64> {
-        resolve(self.world, self.at.field("replication.r"), self.raw.r, || {
+        resolve(self.system(), self.at.field("replication.r"), self.raw.r, || {
             let n = self.n().value?;
             Some(if self.scheme_used() == Scheme::LeaderlessQuorum { majority(n) } else { 1 })
         })
@@ -244,17 +244,17 @@ impl ReplicationView<'_> {
         let n = self.n();
         // The majority of a stated number is not a default.
         if let (None, Some(n), false) = (self.raw.election_quorum, n.value, n.origin.assumed())
-            && self.world.set_aside(&at).is_none()
+            && self.system().set_aside(&at).is_none()
         {
             return Known::derived(majority(n), at);
         }
-        resolve(self.world, at, self.raw.election_quorum, || n.value.map(majority))
+        resolve(self.system(), at, self.raw.election_quorum, || n.value.map(majority))
     }
 
     /// The zone of each replica and witness: stated, else round robin over the first region.
     pub fn placement(&self) -> Known<Vec<Ref<ToZone>>> {
-        resolve(self.world, self.at.field("replication.placement"), self.raw.placement.clone(), || {
-            let (region, first) = self.world.brief.region.first()?;
+        resolve(self.system(), self.at.field("replication.placement"), self.raw.placement.clone(), || {
+            let (region, first) = self.system().brief.region.first()?;
             let n = usize::try_from(self.n().value?).ok()?;
             if first.zone.is_empty() {
                 return None;
@@ -275,7 +275,7 @@ impl ReplicationView<'_> {
     /// The same for the number of replicas in a quorum expression.
     pub fn placement_short_of(&self, copies: usize) -> Option<String> {
         let stated = self.raw.placement.as_ref()?;
-        let zones = self.world.zones_of(stated).len();
+        let zones = self.system().zones_of(stated).len();
         let pattern = zones > 0 && stated.iter().any(|z| z.ends_with('*'));
         (!pattern && zones < copies)
             .then(|| format!("placement names {} for {copies} replicas", crate::text::count(zones, "zone")))
@@ -283,14 +283,14 @@ impl ReplicationView<'_> {
 
     /// The leader's usual zone: stated, else the first of the placement.
     pub fn leader_home(&self) -> Known<Ref<ToZone>> {
-        resolve(self.world, self.at.field("replication.leader_home"), self.raw.leader_home.clone(), || {
-            Some(Ref::new(self.world.zones_of(&self.placement().value?).first()?))
+        resolve(self.system(), self.at.field("replication.leader_home"), self.raw.leader_home.clone(), || {
+            Some(Ref::new(self.system().zones_of(&self.placement().value?).first()?))
         })
     }
 
     /// How reads are served: stated, else by quorum where there is no leader, else through the leader with a read index.
     pub fn read_path(&self) -> Known<ReadPath> {
-        resolve(self.world, self.at.field("replication.read_path"), self.raw.read_path, || {
+        resolve(self.system(), self.at.field("replication.read_path"), self.raw.read_path, || {
             Some(if self.scheme_used() == Scheme::LeaderlessQuorum { ReadPath::Quorum } else { ReadPath::ReadIndex })
         })
     }
@@ -307,7 +307,7 @@ impl ReplicationView<'_> {
         if let Some(rule) = self.promotion_by_arbiter(stated) {
             return rule;
         }
-        resolve(self.world, self.at.field("replication.failover.promote_rule"), stated, || {
+        resolve(self.system(), self.at.field("replication.failover.promote_rule"), stated, || {
             Some(if self.scheme_used().is_consensus() { PromoteRule::MajorityElection } else { PromoteRule::AnyAlive })
         })
     }
@@ -327,7 +327,7 @@ impl ReplicationView<'_> {
         {
             return fence;
         }
-        resolve(self.world, self.at.field("replication.failover.fence_old"), stated, || {
+        resolve(self.system(), self.at.field("replication.failover.fence_old"), stated, || {
             Some(behind_fence || self.scheme_used().is_consensus())
         })
     }
@@ -335,13 +335,13 @@ impl ReplicationView<'_> {
     /// Failure detection time: stated, else the election timeout.
     pub fn failover_detect(&self) -> Known<Span> {
         let stated = self.raw.failover.as_ref().and_then(|f| f.detect);
-        resolve(self.world, self.at.field("replication.failover.detect"), stated, || self.election_timeout().value)
+        resolve(self.system(), self.at.field("replication.failover.detect"), stated, || self.election_timeout().value)
     }
 
     /// The granularity of the election timeout: stated, else the heartbeat interval, as in Raft stores.
     /// There is none for a timeout below five heartbeats, or in other schemes.
     pub fn tick(&self) -> Known<Span> {
-        resolve(self.world, self.at.field("replication.tick"), self.raw.tick, || {
+        resolve(self.system(), self.at.field("replication.tick"), self.raw.tick, || {
             let beat = self.heartbeat().value?;
             let counted = self.scheme_used() == Scheme::ConsensusRaft
                 && self.failover_detect().value?.get() >= ELECTION_PER_HEARTBEAT * beat.get();
@@ -352,12 +352,12 @@ impl ReplicationView<'_> {
     /// The write pause of a leader move: stated, else that of a failover.
     pub fn failover_handover(&self, lost: Span) -> Known<Span> {
         let stated = self.raw.failover.as_ref().and_then(|f| f.handover);
-        resolve(self.world, self.at.field("replication.failover.handover"), stated, || Some(lost))
+        resolve(self.system(), self.at.field("replication.failover.handover"), stated, || Some(lost))
     }
 
     /// The source of versions: stated, else the leader's log, else the product's clock.
     pub fn version_source(&self) -> Known<VersionSource> {
-        resolve(self.world, self.at.field("replication.version_source"), self.raw.version_source, || {
+        resolve(self.system(), self.at.field("replication.version_source"), self.raw.version_source, || {
             Some(match self.product() {
                 _ if self.scheme_used().has_leader() => VersionSource::LeaderLog,
                 Some(product) if product.stamped_by_clients() => VersionSource::ClientClock,
@@ -368,14 +368,14 @@ impl ReplicationView<'_> {
 
     /// Whether a new leader commits an entry in its term before it serves reads: stated, else yes except in custom schemes.
     pub fn term_start_barrier(&self) -> Known<bool> {
-        resolve(self.world, self.at.field("replication.term_start_barrier"), self.raw.term_start_barrier, || {
+        resolve(self.system(), self.at.field("replication.term_start_barrier"), self.raw.term_start_barrier, || {
             Some(!matches!(self.scheme_used(), Scheme::Custom | Scheme::ConsensusCustom))
         })
     }
 
     /// The token a session carries: stated, else an index where reads follow a session, else none.
     pub fn session_token(&self) -> Known<ReplicationSessionToken> {
-        resolve(self.world, self.at.field("replication.session_token"), self.raw.session_token, || {
+        resolve(self.system(), self.at.field("replication.session_token"), self.raw.session_token, || {
             let follows = self.read_path().value == Some(ReadPath::FollowerSession);
             Some(if follows { ReplicationSessionToken::Index } else { ReplicationSessionToken::None })
         })
@@ -384,13 +384,13 @@ impl ReplicationView<'_> {
     /// Median time to make a write durable on one replica.
     pub fn fsync_p50(&self) -> Known<Span> {
         let stated = self.raw.fsync.as_ref().and_then(|f| f.p50);
-        resolve(self.world, self.at.field("replication.fsync.p50"), stated, || Some(Span::base(1.0)))
+        resolve(self.system(), self.at.field("replication.fsync.p50"), stated, || Some(Span::base(1.0)))
     }
 
     /// The 99th percentile of the same.
     pub fn fsync_p99(&self) -> Known<Span> {
         let stated = self.raw.fsync.as_ref().and_then(|f| f.p99);
-        resolve(self.world, self.at.field("replication.fsync.p99"), stated, || Some(Span::base(10.0)))
+        resolve(self.system(), self.at.field("replication.fsync.p99"), stated, || Some(Span::base(10.0)))
     }
 }
 
@@ -418,38 +418,38 @@ impl PartitioningView<'_> {
     ) -> Known<Rate> {
         let at = self.at.field(field);
         let of_product = || {
-            let d = self.world.dataset(self.id)?;
+            let d = self.system().dataset(self.id)?;
             let product = d.raw.product?.word();
             // Without a stated size the highest limit is used, so that a finding holds for every size.
             let bytes = d.raw.item_bytes.as_ref().and_then(|size| size.p50).map_or(0.0, Size::get);
             let value = Some(Rate::base(limit(Limits::of(product)?, bytes, &d)));
             Some(Known { value, at, origin: Origin::Product(Maker::of_store(datastore(product)?)) })
         };
-        stated.is_none().then(of_product).flatten().unwrap_or_else(|| resolve(self.world, at, stated, || default))
+        stated.is_none().then(of_product).flatten().unwrap_or_else(|| resolve(self.system(), at, stated, || default))
     }
 
     /// The scheme: stated, else a directory where there is more than one shard.
     pub fn scheme(&self) -> Known<PartitionScheme> {
-        resolve(self.world, self.at.field("partitioning.scheme"), self.raw.scheme, || {
+        resolve(self.system(), self.at.field("partitioning.scheme"), self.raw.scheme, || {
             Some(if self.raw.shards.unwrap_or(1) > 1 { PartitionScheme::Directory } else { PartitionScheme::None })
         })
     }
 
     /// Distinct shard keys: stated, else the keys of the first workload that touches the dataset.
     pub fn key_cardinality(&self) -> Known<u64> {
-        resolve(self.world, self.at.field("partitioning.key_cardinality"), self.raw.key_cardinality, || {
-            let dataset = self.world.dataset(self.id)?;
+        resolve(self.system(), self.at.field("partitioning.key_cardinality"), self.raw.key_cardinality, || {
+            let dataset = self.system().dataset(self.id)?;
             dataset.workloads().find_map(|w| w.raw.key_count)
         })
     }
 
     /// Share of operations that touch more than one shard: stated, else the multi-key share where there is more than one.
     pub fn cross_shard_ops(&self) -> Known<Fraction> {
-        resolve(self.world, self.at.field("partitioning.cross_shard_ops"), self.raw.cross_shard_ops, || {
+        resolve(self.system(), self.at.field("partitioning.cross_shard_ops"), self.raw.cross_shard_ops, || {
             if self.raw.shards.unwrap_or(1) <= 1 {
                 return Some(Fraction::base(0.0));
             }
-            let dataset = self.world.dataset(self.id)?;
+            let dataset = self.system().dataset(self.id)?;
             dataset.workloads().find_map(|w| w.multi_key_ops().value)
         })
     }
@@ -458,6 +458,6 @@ impl PartitioningView<'_> {
 impl ClockView<'_> {
     /// Mean clock uncertainty: stated, else the bound.
     pub fn skew_mean(&self) -> Known<Span> {
-        resolve(self.world, self.at.field("skew_mean"), self.raw.skew_mean, || self.skew_bound().value)
+        resolve(self.system(), self.at.field("skew_mean"), self.raw.skew_mean, || self.skew_bound().value)
     }
 }

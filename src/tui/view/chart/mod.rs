@@ -125,8 +125,8 @@ fn table(chart: &Chart, p: &Picture, cells: usize, t: &Theme) -> Vec<Line<'stati
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::numbers::System;
     use crate::numbers::charts::{CHARTS, Grade};
+    use crate::system::System;
     use crate::tui::theme::{Abilities, Palette};
 
     const BRIEFS: [&str; 3] = [
@@ -143,9 +143,9 @@ mod tests {
     fn each(cells: usize, rows: usize, t: &Theme, mut f: impl FnMut(&Chart, &Picture, Vec<String>)) {
         for source in BRIEFS {
             let brief = crate::brief::read(source).unwrap();
-            let world = System::new(&brief);
+            let system = System::new(&brief);
             for chart in CHARTS.iter().filter(|c| !c.slow) {
-                for p in chart.entities(&world).iter().filter_map(|at| chart.draw(&world, at)) {
+                for p in chart.entities(&system).iter().filter_map(|at| chart.draw(&system, at)) {
                     let drawn = lines(chart, &p, cells, rows, t).iter().map(ToString::to_string).collect();
                     f(chart, &p, drawn);
                 }
@@ -196,8 +196,8 @@ mod tests {
                  [call.bc]\nfrom = \"b\"\nto = \"c\"\nattempts = 5\n"
             );
             let brief = crate::brief::read(&text).unwrap();
-            let world = System::new(&brief);
-            let p = CHARTS[0].draw(&world, &world.service("c").unwrap().at).unwrap();
+            let system = System::new(&brief);
+            let p = CHARTS[0].draw(&system, &system.service("c").unwrap().at).unwrap();
             for rows in 12..22 {
                 let text: Vec<String> =
                     lines(CHARTS[0], &p, 76, rows, &theme(true)).iter().map(Line::to_string).collect();

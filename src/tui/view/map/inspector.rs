@@ -120,7 +120,7 @@ fn trial_effect(app: &mut App, cells: u16) -> Option<Section> {
 /// The load and the replicas, then the calculated numbers, those closest to their targets first; each with its lines.
 fn numbers(app: &App, item: Item, cells: u16, t: &Theme) -> Vec<Vec<Line<'static>>> {
     let facts = app.session.map_facts();
-    let (w, graph) = (facts.world(), &facts.scene().graph);
+    let (w, graph) = (facts.system(), &facts.scene().graph);
     let (table, name) = graph.path_of(item).split_once('.').unwrap_or_default();
     let mut out = Vec::new();
     let load = match (table, item) {

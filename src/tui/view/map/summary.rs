@@ -88,7 +88,7 @@ fn focus_in_sight(sections: &mut [Section], rows: usize) {
 
 /// The load of the most endangered service when calls fail, with its title, where there is room for it.
 fn retries(app: &mut App, cells: usize, rows: usize, t: &Theme) -> Option<(String, Vec<Line<'static>>)> {
-    if rows < CHART_ROWS || !crate::map::is_rate_stated(&app.session.facts.world()) {
+    if rows < CHART_ROWS || !crate::map::is_rate_stated(&app.session.facts.system()) {
         return None;
     }
     let (of, at) = (Chart::named("amplification")?, app.session.facts.overview().amplified?);
