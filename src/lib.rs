@@ -65,6 +65,7 @@ pub(crate) mod mcp;
 pub mod model_check;
 #[doc(hidden)]
 pub mod numbers;
+mod parallel;
 #[doc(hidden)]
 pub mod questions;
 #[doc(hidden)]

@@ -25,7 +25,7 @@ fn inline(value: &Value) -> String {
         }
         Value::Array(list) => format!("[{}]", list.iter().map(inline).collect::<Vec<_>>().join(", ")),
         // Print 0, not 0.0, like all other numbers.
-        Value::Float(x) => crate::brief::units::show_number(*x),
+        Value::Float(x) => crate::text::number::show_number(*x),
         other => other.to_string(),
     }
 }

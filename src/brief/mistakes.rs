@@ -294,13 +294,7 @@ fn explained(text: &str, line: &Range<usize>, at: usize, message: &str) -> RawPr
 
 /// A part of the text for a message: on one line, and not too long.
 fn shown(text: &str) -> String {
-    const MOST: usize = 60;
-    let text = text.trim();
-    let mut out: String = text.chars().take(MOST).map(|c| if c.is_control() { ' ' } else { c }).collect();
-    if text.chars().nth(MOST).is_some() {
-        out.push_str("...");
-    }
-    out
+    crate::text::clip::clip(text.trim(), super::reader::QUOTED).replace(char::is_control, " ")
 }
 
 /// Reports an unknown key, with the table it belongs in or the nearest valid name.

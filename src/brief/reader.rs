@@ -210,14 +210,13 @@ pub fn describe(node: &Node<'_>) -> String {
     }
 }
 
-/// At most 60 characters of a text, with control characters made visible.
+/// The start of a text for a message, with control characters made visible.
 pub fn clip(text: &str) -> String {
-    let mut out: String = text.chars().take(60).flat_map(char::escape_debug).collect();
-    if text.chars().nth(60).is_some() {
-        out.push_str("...");
-    }
-    out
+    crate::text::clip::clip(text, QUOTED).chars().flat_map(char::escape_debug).collect()
 }
+
+/// The most characters of a file that a message quotes.
+pub(super) const QUOTED: usize = 63;
 
 /// The most similar name, if one is similar enough to suggest.
 pub fn nearest<'a>(name: &str, among: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {

@@ -4,6 +4,10 @@
 use std::fmt;
 use std::marker::PhantomData;
 
+// Paths of earlier releases.
+#[doc(hidden)]
+pub use crate::text::number::{show_number, show_short, significant};
+
 /// A unit: its suffix and its size in base units. The size is a fraction, so that `99.95%` becomes exactly the double
 /// nearest to 0.9995.
 #[derive(Debug)]
@@ -348,51 +352,6 @@ pub fn show_ms(ms: f64) -> String {
     let natural = Span::natural(ms);
     // Rounding may reach the next unit.
     Span::natural(natural.with_number(significant(natural.number())).get()).to_string()
-}
-
-/// The same number with three significant digits.
-pub fn significant(x: f64) -> f64 {
-    if x == 0.0 {
-        return 0.0;
-    }
-    let factor = 10f64.powi(2 - x.abs().log10().floor() as i32);
-    (x * factor).round() / factor
-}
-
-/// A number with three significant digits, without an exponent unless it is very large or small.
-pub fn show_short(x: f64) -> String {
-    if x == 0.0 {
-        return "0".to_owned();
-    }
-    let magnitude = x.abs().log10().floor() as i32;
-    if (-4..6).contains(&magnitude) {
-        let decimals = (2 - magnitude).clamp(0, 9) as usize;
-        // Halves round up, as in the document; the formatter would round them to even.
-        let scale = 10f64.powi(decimals as i32);
-        let text = format!("{:.decimals$}", (x * scale).round() / scale);
-        if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
-    } else {
-        format!("{x:.2e}")
-    }
-}
-
-/// Prints a number without trailing zeros, and without an exponent unless it is very large or small.
-pub fn show_number(x: f64) -> String {
-    if x == 0.0 {
-        return "0".to_owned();
-    }
-    let magnitude = x.abs();
-    if x.fract() == 0.0 && magnitude < 1e15 {
-        // Formatting a whole number with a precision takes the slow, exact algorithm.
-        (x as i64).to_string()
-    } else if (1e-4..1e15).contains(&magnitude) {
-        // Twelve significant digits hide the noise of 99.95 / 100 * 100 and keep every typed digit.
-        let digits = (11 - magnitude.log10().floor() as i32).clamp(0, 15) as usize;
-        let text = format!("{x:.digits$}");
-        if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
-    } else {
-        format!("{x:e}")
-    }
 }
 
 impl<D: Dimension> fmt::Display for Quantity<D> {

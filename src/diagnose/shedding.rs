@@ -3,8 +3,9 @@
 
 use super::incident::incident;
 use crate::brief::Brief;
-use crate::numbers::{Amount, show_short};
+use crate::numbers::Amount;
 use crate::system::System;
+use crate::text::number::show_short;
 
 /// The fields that give the rate, in the order in which they are asked.
 pub(crate) const INPUTS: [&str; 2] = ["brief.incident.capacity", "brief.incident.attempts"];

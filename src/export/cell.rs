@@ -39,7 +39,7 @@ pub fn value_text(ty: &Ty, value: &Value) -> String {
         (Ty::Quantity { units, .. }, Value::Float(x)) if units.contains(&"%/y") => format!("{}/y", Shown::Share(*x)),
         (_, Value::String(text)) => text.clone(),
         (_, Value::Integer(n)) => n.to_string(),
-        (_, Value::Float(x)) => crate::brief::units::show_number(*x),
+        (_, Value::Float(x)) => crate::text::number::show_number(*x),
         (_, Value::Boolean(b)) => if *b { "yes" } else { "no" }.to_owned(),
         (_, Value::Datetime(d)) => d.to_string(),
         (_, Value::Array(list)) => list.iter().map(|v| value_text(ty, v)).collect::<Vec<_>>().join(", "),

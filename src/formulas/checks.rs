@@ -1,6 +1,7 @@
 //! Shared argument checks. Each error names the argument in user-facing terms.
 
 use super::{OutOfDomain, Result};
+use crate::text::number::exact_percent;
 
 /// Larger amounts are probably typos; a product of four is still finite.
 const MOST: f64 = 1e75;
@@ -37,14 +38,9 @@ pub(super) fn positive(what: &'static str, x: f64) -> Result<f64> {
     if x.is_finite() && x > 0.0 { Ok(x) } else { Err(OutOfDomain::new(what, x, "a number above 0")) }
 }
 
-/// A fraction as a percentage, without floating-point noise.
-pub(super) fn percent(x: f64) -> String {
-    format!("{}%", (x * 1e8).round() / 1e6)
-}
-
 /// A probability or a fraction, both ends included.
 pub(super) fn fraction(what: &'static str, x: f64) -> Result<f64> {
-    if (0.0..=1.0).contains(&x) { Ok(x) } else { Err(OutOfDomain::new(what, percent(x), "0% to 100%")) }
+    if (0.0..=1.0).contains(&x) { Ok(x) } else { Err(OutOfDomain::new(what, exact_percent(x), "0% to 100%")) }
 }
 
 /// The level of a quantile whose distribution has no largest value: 1 is excluded.
@@ -52,13 +48,13 @@ pub(super) fn level(what: &'static str, q: f64) -> Result<f64> {
     if (0.0..1.0).contains(&q) {
         Ok(q)
     } else {
-        Err(OutOfDomain::new(what, percent(q), "less than 100%: latency has no upper bound"))
+        Err(OutOfDomain::new(what, exact_percent(q), "less than 100%: latency has no upper bound"))
     }
 }
 
 /// A fraction that may be 0 but not 1.
 pub(super) fn below_one(what: &'static str, x: f64) -> Result<f64> {
-    if (0.0..1.0).contains(&x) { Ok(x) } else { Err(OutOfDomain::new(what, percent(x), "0% to less than 100%")) }
+    if (0.0..1.0).contains(&x) { Ok(x) } else { Err(OutOfDomain::new(what, exact_percent(x), "0% to less than 100%")) }
 }
 
 /// An argument in a range, which `expected` names.

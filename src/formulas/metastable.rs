@@ -4,6 +4,7 @@
 //! in 10^9. Sources: Bronson et al., HotOS 2021; Huang et al., OSDI 2022.
 
 use super::{OutOfDomain, Result, checks};
+use crate::text::number::exact_percent;
 
 /// The stability of a load relative to a capacity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -74,7 +75,7 @@ pub fn behind_cache(store_per_s: f64, hit_ratio: f64, load_per_s: f64) -> Result
     checks::above_zero("capacity of the store", store_per_s)?;
     checks::amount("load", load_per_s)?;
     if !(0.0..1.0).contains(&hit_ratio) {
-        return Err(OutOfDomain::new("hit ratio", checks::percent(hit_ratio), "0% to less than 100%"));
+        return Err(OutOfDomain::new("hit ratio", exact_percent(hit_ratio), "0% to less than 100%"));
     }
     let amplification = 1.0 / (1.0 - hit_ratio);
     let advertised_per_s = checks::finite("advertised capacity", store_per_s * amplification)?;

@@ -10,6 +10,7 @@ use super::source::{Imported, Source};
 use super::{Found, Place, unread};
 use crate::brief::edit::{Edit, apply};
 use crate::brief::{Brief, Confidence, Error, Note, NoteSource, Span, Value, read, rewrite};
+use crate::text::clip::marked;
 
 /// Choices where the brief and the files differ.
 #[derive(Debug, Clone, Default)]
@@ -417,15 +418,11 @@ fn questions(brief: &Brief, found: &Found, out: &mut Merge) {
         if asked || answered(path) || skipped(brief, path) {
             continue;
         }
-        let row = [("path".to_owned(), path.as_str().into()), ("text".to_owned(), cut(text).into())];
+        let row = [("path".to_owned(), path.as_str().into()), ("text".to_owned(), marked(text, TEXT, "…").into())];
         edits.push(Edit::append("open_question", Value::Table(row.into_iter().collect())));
         out.questions += 1;
     }
     out.edits.extend(edits);
-}
-
-fn cut(text: &str) -> String {
-    if text.chars().count() <= TEXT { text.to_owned() } else { text.chars().take(TEXT - 1).chain(['…']).collect() }
 }
 
 /// Fields that name another entity, and its kind.

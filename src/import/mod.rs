@@ -53,8 +53,7 @@ mod unread;
 mod variables;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 pub use formats::{FORMATS, Format};
 pub use join::System;
@@ -64,6 +63,8 @@ pub use resources::{About, Fact, Remark, RemarkKind, Resources};
 pub use source::{Imported, Place, Source};
 
 use doc::{Doubt, Unreadable};
+
+use crate::parallel::{self, PAIR};
 
 /// A file to import.
 #[derive(Debug, Clone)]
@@ -155,31 +156,16 @@ pub(crate) fn import_rendered(files: &[File<'_>], options: &Options, failures: &
         .iter()
         .flat_map(|file| text::documents(&file.name, file.text).into_iter().map(move |(line, text)| (file, line, text)))
         .collect();
-    let next = AtomicUsize::new(0);
-    let parts = Mutex::new(Vec::new());
-    let failed = Mutex::new(Vec::new());
-    let work = || {
-        let (mut mine, mut bad) = (Vec::new(), Vec::new());
-        while let Some((i, (file, line, text))) = {
-            let i = next.fetch_add(1, Ordering::Relaxed);
-            documents.get(i).map(|d| (i, d))
-        } {
-            let (parts, unreadable) = read(file, *line, text, i, &options.map);
-            mine.extend(parts);
-            bad.extend(unreadable.into_iter().map(|why| (i, file.name.clone(), why)));
-        }
-        parts.lock().unwrap_or_else(PoisonError::into_inner).extend(mine);
-        failed.lock().unwrap_or_else(PoisonError::into_inner).extend(bad);
+    let read_one = |i: usize| {
+        let (file, line, text) = &documents[i];
+        read(file, *line, text, i, &options.map)
     };
-    if documents.len() > 1 {
-        std::thread::scope(|scope| {
-            scope.spawn(work);
-            work();
-        });
-    } else {
-        work();
+    let (mut parts, mut bad) = (Vec::<Part>::new(), Vec::new());
+    for ((found, unreadable), (file, ..)) in parallel::map(documents.len(), PAIR, read_one).into_iter().zip(&documents)
+    {
+        parts.extend(found);
+        bad.extend(unreadable.into_iter().map(|why| (file.name.clone(), why)));
     }
-    let mut parts: Vec<Part> = parts.into_inner().unwrap_or_else(PoisonError::into_inner);
     let (mut in_projects, mut broken) = (HashMap::new(), Vec::new());
     for project in formats::projects(&files, wanted) {
         let formats::Project { place, files, environment, found, unreadable } = project;
@@ -193,11 +179,9 @@ pub(crate) fn import_rendered(files: &[File<'_>], options: &Options, failures: &
         let (defines, doubts) = (String::new(), Vec::new());
         parts.push(Part { defines, place, hash: 0, order: 0, environment, owner: None, doubts, found });
     }
-    // Sort, so that the result does not depend on argument order or thread timing.
+    // Sort, so that the result does not depend on the order of the arguments.
     parts.sort_by(|a, b| (&a.place, a.order).cmp(&(&b.place, b.order)));
-    let mut bad = failed.into_inner().unwrap_or_else(PoisonError::into_inner);
-    bad.sort_by_key(|(i, ..)| *i);
-    let bad: Vec<_> = bad.into_iter().map(|(_, file, why)| (file, why)).chain(broken).collect();
+    bad.extend(broken);
     out.broken(&bad, |name| documents.iter().filter(|(file, ..)| &*file.name == name).count());
     // The environment of a rendered text was chosen before it was rendered.
     for part in parts.iter_mut().filter(|part| render::source_of(&part.place.file).is_some()) {

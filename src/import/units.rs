@@ -11,7 +11,7 @@ const UNITS: [(&str, f64); 5] =
 pub fn span(ms: f64) -> String {
     let fits = |size: f64| ms >= size && (ms / size).fract().abs() < 1e-9;
     let (unit, size) = UNITS.into_iter().find(|(_, size)| fits(*size)).unwrap_or(("ms", 1.0));
-    format!("{}{unit}", crate::brief::units::show_number(ms / size))
+    format!("{}{unit}", crate::text::number::show_number(ms / size))
 }
 
 /// Delays between attempts as a brief writes them.
@@ -114,7 +114,7 @@ fn significant(key: &str) -> impl Iterator<Item = char> {
 
 /// A share: `10%`.
 pub fn per_cent(n: f64) -> String {
-    format!("{}%", crate::brief::units::show_number(n))
+    format!("{}%", crate::text::number::show_number(n))
 }
 
 /// `HighErrorRate` in small letters with a dash between its words.
@@ -152,7 +152,7 @@ pub fn size(text: &str) -> Option<String> {
         "Ti" => "TiB",
         _ => return None,
     };
-    Some(format!("{} {unit}", crate::brief::units::show_number(number)))
+    Some(format!("{} {unit}", crate::text::number::show_number(number)))
 }
 
 /// A duration of Go, Kubernetes and Protobuf in milliseconds: `2s`, `1m30s`, `0.5s`, `500ms`.

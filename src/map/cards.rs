@@ -9,30 +9,10 @@ use crate::system::facts::{CacheView, CallView, DatasetView, QueueView, ServiceV
 use crate::system::replicas::{Need, Purpose};
 use crate::system::{FieldRef, Provenance, System};
 use crate::text::count;
+use crate::text::number::{compact_percent, compact_rate};
 
 /// More replicas are counted instead of drawn.
 const MOST_DOTS: usize = 5;
-
-/// A rate in at most seven cells.
-pub(crate) fn rate(per_s: f64) -> String {
-    match per_s {
-        x if x >= 1e8 => format!("{:.0}M/s", x / 1e6),
-        x if x >= 999_500.0 => format!("{:.1}M/s", x / 1e6),
-        x if x >= 9_999.5 => format!("{:.0}k/s", x / 1e3),
-        x if x >= 10.0 || x == 0.0 => format!("{x:.0}/s"),
-        x => Amount::PerSecond(x).to_string(),
-    }
-}
-
-/// A share in whole per cent; a multiple from ten on, so that it stays short.
-pub(crate) fn percent(share: f64) -> String {
-    match share {
-        x if x >= 999.5 => ">999x".to_owned(),
-        x if x >= 9.995 => format!("{x:.0}x"),
-        x if x > 0.0 && x < 0.005 => "<1%".to_owned(),
-        x => format!("{:.0}%", (x * 100.0).round()),
-    }
-}
 
 fn marked(text: &str, assumed: bool) -> String {
     format!("{}{text}", if assumed { "~" } else { "" })
@@ -161,7 +141,7 @@ impl Look {
 fn service(s: &ServiceView<'_>, figures: &Figures<'_>, is_rate_stated: bool) -> Vec<Row> {
     let (mut rows, mut inputs) = (Vec::new(), Provenance::new());
     let load = arrivals(s, &mut inputs).filter(|load| is_rate_stated && *load > 0.0);
-    rows.extend(load.map(|load| Row::text(marked(&rate(load), inputs.any_assumed()), Tone::Plain)));
+    rows.extend(load.map(|load| Row::text(marked(&compact_rate(load), inputs.any_assumed()), Tone::Plain)));
     // Without a stated utilisation or capacity, the utilisation would be a guess.
     let is_measured = s.stated().util_peak().is_some() || (s.stated().capacity().is_some() && load.is_some());
     let mut inputs = Provenance::new();
@@ -171,8 +151,8 @@ fn service(s: &ServiceView<'_>, figures: &Figures<'_>, is_rate_stated: bool) -> 
     let row = |(id, part, name): (&str, &str, &str)| {
         let figure = figures.get(&(id, part, s.at)).filter(|_| is_measured)?;
         let value = match figure.amount {
-            Amount::Share(x) => percent(x),
-            Amount::PerSecond(x) if load.is_some_and(|load| x > load * 1.001) => rate(x),
+            Amount::Share(x) => compact_percent(x),
+            Amount::PerSecond(x) if load.is_some_and(|load| x > load * 1.001) => compact_rate(x),
             _ => return None,
         };
         // The worst case leaves retry budgets out; the load of a storm counts them.
@@ -188,7 +168,8 @@ fn service(s: &ServiceView<'_>, figures: &Figures<'_>, is_rate_stated: bool) -> 
 }
 
 fn dataset(d: &DatasetView<'_>, load: Option<f64>) -> Vec<Row> {
-    let mut rows: Vec<Row> = load.iter().map(|load| Row::text(marked(&rate(*load), true), Tone::Plain)).collect();
+    let mut rows: Vec<Row> =
+        load.iter().map(|load| Row::text(marked(&compact_rate(*load), true), Tone::Plain)).collect();
     if let Some(all) = replicas(d).filter(|all| !all.assumed) {
         let mut zones: Vec<&String> = all.zones.iter().collect();
         zones.sort_unstable();
@@ -209,12 +190,15 @@ fn dataset(d: &DatasetView<'_>, load: Option<f64>) -> Vec<Row> {
 }
 
 fn cache(c: &CacheView<'_>, is_rate_stated: bool) -> Vec<Row> {
-    let hits = c.stated().hit_ratio().map(|hits| Row::text(format!("{} hits", percent(hits.get())), Tone::Plain));
+    let hits =
+        c.stated().hit_ratio().map(|hits| Row::text(format!("{} hits", compact_percent(hits.get())), Tone::Plain));
     let mut rows = vec![hits.unwrap_or_else(|| Row::text("? hits", Tone::Muted))];
-    rows.extend(c.asked().filter(|load| is_rate_stated && *load > 0.0).map(|load| Row::text(rate(load), Tone::Plain)));
+    rows.extend(
+        c.asked().filter(|load| is_rate_stated && *load > 0.0).map(|load| Row::text(compact_rate(load), Tone::Plain)),
+    );
     let misses = c.stated().hit_ratio().map_or(1.0, |hits| 1.0 - hits.get());
     let writes = Some((c.passing_share() - misses) / (1.0 - misses)).filter(|writes| *writes >= 0.005);
-    rows.extend(writes.map(|writes| Row::text(format!("{} writes", percent(writes)), Tone::Muted)));
+    rows.extend(writes.map(|writes| Row::text(format!("{} writes", compact_percent(writes)), Tone::Muted)));
     if let Some(Or::A(ttl)) = c.stated().ttl() {
         rows.push(Row::text(format!("TTL {ttl}"), Tone::Muted));
     }
@@ -224,7 +208,7 @@ fn cache(c: &CacheView<'_>, is_rate_stated: bool) -> Vec<Row> {
 fn queue(q: &QueueView<'_>, is_rate_stated: bool) -> Vec<Row> {
     let arriving =
         q.rate_in().value.filter(|_| is_rate_stated || q.rate_in().stated()).map(crate::brief::units::Quantity::get);
-    let mut rows: Vec<Row> = arriving.iter().map(|load| Row::text(rate(*load), Tone::Plain)).collect();
+    let mut rows: Vec<Row> = arriving.iter().map(|load| Row::text(compact_rate(*load), Tone::Plain)).collect();
     let most = q.rate_out().value.map(crate::brief::units::Quantity::get).filter(|most| *most > 0.0);
     rows.extend(arriving.zip(most).map(|(load, most)| Row::usage(load / most, false)));
     rows.extend(q.stated().consumers().map(|n| Row::text(count(n, "consumer"), Tone::Muted)));
@@ -237,7 +221,7 @@ fn call(c: &CallView<'_>) -> Label {
     let timeout = c.stated().timeout().as_ref().filter(|_| c.is_awaited()).map(ToString::to_string);
     let attempts = c.attempts().value.filter(|n| *n > 1 && c.attempts().stated()).map(|n| format!("x{n}"));
     let share = c.load().zip(c.caller().and_then(|s| s.load_peak())).map(|(own, all)| own / all);
-    let share = share.filter(|share| *share > 0.0 && *share < 0.995).map(percent);
+    let share = share.filter(|share| *share > 0.0 && *share < 0.995).map(compact_percent);
     let texts = match (timeout, share, attempts) {
         (Some(timeout), Some(share), Some(attempts)) if share.len() + attempts.len() < 7 => {
             [timeout, format!("{share} {attempts}")]

@@ -59,7 +59,7 @@ impl Row {
             used if used >= 0.8 => Tone::Warn,
             _ => Tone::Good,
         };
-        let value = format!("{}{}", if assumed { "~" } else { "" }, super::percent(used));
+        let value = format!("{}{}", if assumed { "~" } else { "" }, crate::text::number::compact_percent(used));
         Self { text: String::new(), bar: Some(used), value, tone }
     }
 }

@@ -30,7 +30,7 @@ pub use layout::{Area, Detail, Layout, Point};
 pub use look::{Card, Label, Look, Mark, Row, Tone};
 pub use paint::paint;
 
-pub(crate) use cards::{Replicas, data_load, is_rate_stated, percent, purpose, rate, replicas};
+pub(crate) use cards::{Replicas, data_load, is_rate_stated, purpose, replicas};
 pub(crate) use graph::Shown;
 pub(crate) use pen::legend;
 

@@ -4,6 +4,7 @@ use serde_json::{Map, Value, json};
 
 use crate::brief::reader::did_you_mean;
 use crate::tasks::failure::Failure;
+use crate::text::clip::clip;
 
 /// The search for a similar name takes time in proportion to the length of a text.
 const TEXT_BYTES: usize = 4_000;
@@ -104,9 +105,9 @@ impl Arguments {
         let mut wrong = Vec::new();
         for (name, value) in &given {
             if name.len() > TEXT_BYTES || is_too_long(value) {
-                wrong.push(format!("{}: found a text of more than {TEXT_BYTES} bytes", super::result::clip(name, 60)));
+                wrong.push(format!("{}: found a text of more than {TEXT_BYTES} bytes", clip(name, 60)));
             } else if let Some(parameter) = parameters.iter().find(|p| p.name == name) {
-                let found = || super::result::clip(&value.to_string(), 60);
+                let found = || clip(&value.to_string(), 60);
                 wrong.extend(
                     parameter.kind.mismatch(value).map(|what| format!("{name}: found {}, expected {what}", found())),
                 );

@@ -8,6 +8,7 @@ use crate::report;
 use crate::rules::{self, Counts, FindingSummary, Grade, Listed};
 use crate::session::analysis::{self, Facts};
 use crate::tasks::failure::Failure;
+use crate::text::clip::clip;
 use crate::text::count;
 
 /// The items of a page take at most this many bytes, because some clients cut a result at 10 KiB.
@@ -64,10 +65,6 @@ pub(super) fn first(items: impl IntoIterator<Item = String>, most: usize) -> Vec
     let mut listed: Vec<String> = items.by_ref().take(most).collect();
     listed.extend(Some(items.count()).filter(|more| *more > 0).map(|more| format!("and {more} more")));
     listed
-}
-
-pub(super) fn clip(text: &str, most: usize) -> String {
-    text.char_indices().nth(most).map_or_else(|| text.to_owned(), |(end, _)| format!("{}...", &text[..end]))
 }
 
 /// A part of a list.

@@ -26,6 +26,7 @@ use super::tools::{Access, Call, Reply, TOOLS, Tool};
 use super::{pages, result};
 use crate::brief::Date;
 use crate::tasks::failure::Failure;
+use crate::text::clip::clip;
 
 /// A longer message is answered with an error, without being held in memory.
 const MESSAGE_BYTES: usize = 1 << 20;
@@ -164,7 +165,7 @@ fn internal(error: impl std::fmt::Display) -> ErrorData {
 
 fn unknown<'a>(kind: &str, name: &str, known: impl Iterator<Item = &'a str>) -> ErrorData {
     let known = known.collect::<Vec<_>>().join(", ");
-    ErrorData::invalid_params(format!("unknown {kind} \"{}\"; expected one of {known}", result::clip(name, 60)), None)
+    ErrorData::invalid_params(format!("unknown {kind} \"{}\"; expected one of {known}", clip(name, 60)), None)
 }
 
 fn described(tool: &Tool) -> rmcp::model::Tool {
@@ -235,7 +236,7 @@ impl ServerHandler for Server {
         _: Context,
     ) -> Result<ReadResourceResponse, ErrorData> {
         let page = pages::at(&request.uri).ok_or_else(|| {
-            let uri = result::clip(&request.uri, 100);
+            let uri = clip(&request.uri, 100);
             ErrorData::resource_not_found(format!("there is no page {uri}; resources/list names all pages"), None)
         })?;
         Ok(ReadResourceResult::new(vec![ResourceContents::text(page.read(), request.uri).with_mime_type(MARKDOWN)])

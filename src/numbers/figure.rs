@@ -7,11 +7,12 @@ use std::fmt;
 use super::fact::FieldRef;
 use super::provenance::Provenance;
 use super::registry::number;
-use crate::brief::units::show_number;
 use crate::brief::units::significant;
 pub use crate::brief::units::{show_ms, show_short};
 use crate::brief::{Rate, Size};
 use crate::formulas::availability::Availability;
+use crate::text::number::percent;
+pub use crate::text::number::show_availability;
 
 /// A value with its unit.
 #[derive(Debug, Clone, PartialEq)]
@@ -68,41 +69,12 @@ impl Amount {
     }
 }
 
-/// An availability in per cent with as many digits as its nines ask for: 99.9993%, 99.9999997%.
-pub fn show_availability(up: f64, down: f64) -> String {
-    if down <= 0.0 {
-        return "100%".to_owned();
-    }
-    if down >= 0.01 {
-        return format!("{}%", show_number((up * 1e4).round() / 1e2));
-    }
-    // Digits of the complement up to its second significant one, counted in per cent; then count down from 100. One
-    // digit would hide that unavailability doubled: 0.0015% and 0.0024% would both leave 99.998%.
-    let decimals = (1 - (down * 100.0).log10().floor() as i32).clamp(2, 16);
-    let scaled = (down * 100.0 * 10f64.powi(decimals)).round();
-    let whole = 10f64.powi(decimals) * 100.0;
-    if decimals <= 12 {
-        let digits = decimals.unsigned_abs() as usize;
-        let text = format!("{:.digits$}", (whole - scaled) / 10f64.powi(decimals));
-        return format!("{}%", text.trim_end_matches('0').trim_end_matches('.'));
-    }
-    format!("1 - {}", show_short(down))
-}
-
-/// Shares below this are negligible, so their exponent is not shown.
-const NEVER: f64 = 1e-15;
-
-/// A share in per cent; one too small to matter says so.
-fn show_share(x: f64) -> String {
-    if x > 0.0 && x < NEVER { format!("<{:e}%", NEVER * 100.0) } else { format!("{}%", show_short(x * 100.0)) }
-}
-
 impl fmt::Display for Amount {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Ms(x) => f.write_str(&show_ms(*x)),
             Self::PerSecond(x) => write!(f, "{}", Rate::base(significant(*x))),
-            Self::Share(x) => f.write_str(&show_share(*x)),
+            Self::Share(x) => f.write_str(&percent(*x)),
             Self::Availability { up, down } => f.write_str(&show_availability(*up, *down)),
             Self::Factor(x) => write!(f, "{}x", show_short(*x)),
             Self::Count(x) => f.write_str(&if (x.fract() == 0.0 || x.abs() >= 1000.0) && x.abs() < 1e15 {

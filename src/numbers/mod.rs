@@ -24,7 +24,6 @@ mod locks;
 pub(crate) mod needs;
 mod objectives;
 mod overload;
-pub(crate) mod parallel;
 pub(crate) mod partitioning;
 mod queues;
 mod quorums;

@@ -2,10 +2,10 @@
 
 use super::fact::FieldRef;
 use super::figure::{Amount, Better, Figure};
-use super::parallel::between_two;
 use super::provenance::Provenance;
 use super::resolved::System;
 use crate::formulas::OutOfDomain;
+use crate::parallel::{self, PAIR};
 
 /// Whether a number bounds the true value, and from which side.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -167,7 +167,7 @@ pub fn derive_in(system: &System<'_>) -> Vec<Figure> {
         return super::NUMBERS.iter().fold(Vec::with_capacity(most), |all, number| run(number, all));
     }
     // Numbers are independent; shared inputs are computed on first use.
-    between_two(super::NUMBERS.len(), most, |i, all| run(super::NUMBERS[i], all))
+    parallel::flat_map(super::NUMBERS.len(), PAIR, |i| run(super::NUMBERS[i], Vec::new()))
 }
 
 /// The number of calls and services from which a second thread pays off.

@@ -3,14 +3,13 @@
 
 use std::str::FromStr;
 
-use crate::brief::{
-    self, Bandwidth, Error, Fraction, Rate, Size, Span, Value,
-    entry::shown,
-    typed::two_ways,
-    units::{show_number, whole},
-};
+use crate::brief::entry::shown;
+use crate::brief::typed::two_ways;
+use crate::brief::units::whole;
+use crate::brief::{self, Bandwidth, Error, Fraction, Rate, Size, Span, Value};
 
 use super::record::EntryKind;
+use crate::text::number::show_number;
 
 /// The typed text as a value, or what was expected instead.
 pub fn parse(kind: EntryKind, text: &str, measured: Option<bool>) -> Result<Value, Error> {

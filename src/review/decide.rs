@@ -5,6 +5,7 @@ use toml::Table;
 
 use crate::brief::{Brief, Date, Edit, ReviewNoteVerdict, Value};
 use crate::rules::{Fix, MAX_WAIVER_DAYS, MIN_JUSTIFICATION};
+use crate::text::clip::head;
 
 /// The person who decides, and the date.
 #[derive(Debug, Clone, Copy)]
@@ -74,7 +75,7 @@ pub fn decide(brief: &Brief, who: Reviewer<'_>, choice: &Choice<'_>) -> Result<V
         Choice::Waive { finding, why, until } => return waiver(finding, why, who.by, who.today, *until),
         Choice::Fix { finding, fix } => {
             edits.extend(fix.edits.iter().cloned());
-            row([("finding", finding), ("decision", "fix"), ("note", &clipped(&fix.text))])
+            row([("finding", finding), ("decision", "fix"), ("note", &head(&fix.text, LONGEST_NOTE).to_owned())])
         }
         Choice::Dispute { finding, note } => {
             let note = explained(note, "a dispute", "why the finding is wrong here")?;
@@ -214,10 +215,6 @@ fn short(note: &str) -> Result<&str, Error> {
     let note = note.trim();
     let length = note.chars().count();
     if length > LONGEST_NOTE { Err(Error::LongNote(length)) } else { Ok(note) }
-}
-
-fn clipped(text: &str) -> String {
-    text.chars().take(LONGEST_NOTE).collect()
 }
 
 fn later(today: Date, days: i64) -> Date {

@@ -14,7 +14,7 @@ use super::run::Report;
 use super::verdict::{Grade, rank};
 use crate::brief::Date;
 use crate::numbers::Figure;
-use crate::numbers::parallel::between_two;
+use crate::parallel::{self, PAIR};
 use crate::system::{Certainty, FieldRef, Provenance, System};
 
 /// The entities that a finding is about; nearly always one.
@@ -183,8 +183,8 @@ fn keys_of(
         RULES.iter().fold(Vec::new(), |keys, rule| run(rule, keys))
     } else {
         // Rules that read earlier findings run after all the others.
-        let piece = |i: usize, keys| if RULES[i].looks_back { keys } else { run(RULES[i], keys) };
-        let found = between_two(RULES.len(), figures.len(), piece);
+        let of_rule = |i: usize| if RULES[i].looks_back { Vec::new() } else { run(RULES[i], Vec::new()) };
+        let found = parallel::flat_map(RULES.len(), PAIR, of_rule);
         let place = |rule: &Rule| RULES.iter().position(|r| *r == rule);
         RULES.iter().filter(|r| r.looks_back).fold(found, |mut found, rule| {
             let behind = found.partition_point(|k| place(k.rule) < place(rule));

@@ -72,6 +72,7 @@ mod prelude {
     // Resolves names that several layers define.
     pub use crate::brief::{Change, Touches};
     pub use crate::numbers::*;
+    pub(crate) use crate::text::number::{per_s, per_s_at_least, percent};
 }
 
 /// The rules by family, in the order in which findings are listed within a severity.

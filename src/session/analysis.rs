@@ -266,13 +266,7 @@ impl Facts {
 
     /// Does some work while another thread calculates the overview, unless that is known already.
     pub(crate) fn beside_overview<T>(&self, work: impl FnOnce() -> T) -> T {
-        std::thread::scope(|scope| {
-            if self.overview.get().is_none() {
-                // Without a thread, the overview is calculated on first use.
-                let _ = std::thread::Builder::new().spawn_scoped(scope, || self.overview());
-            }
-            work()
-        })
+        if self.overview.get().is_some() { work() } else { crate::parallel::beside(|| _ = self.overview(), work) }
     }
 
     /// The map, calculated on first use.

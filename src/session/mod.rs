@@ -12,7 +12,6 @@ pub mod dialog;
 pub mod document;
 mod error;
 mod filters;
-pub mod lines;
 pub mod lists;
 pub mod msg;
 pub mod results;
@@ -401,4 +400,7 @@ impl Trial {
 
 // Names of earlier releases.
 #[doc(hidden)]
-pub use {analysis as facts, export_plan as paper, prefetch as ahead, verify as searching, view_model as rows};
+pub use {
+    crate::text::diff as lines, analysis as facts, export_plan as paper, prefetch as ahead, verify as searching,
+    view_model as rows,
+};

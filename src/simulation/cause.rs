@@ -6,9 +6,9 @@ use super::build::Design;
 use super::engine::model::{Budget, NEVER, Plan, SECOND, Time};
 use super::engine::{Counts, LAST_SECONDS, Log, Tally};
 use super::measured::{has_backlog, recovers, recovery_ms};
-use super::{about, amount, percent, roughly};
 use crate::brief::Id;
 use crate::brief::units::show_ms;
+use crate::text::number::{about, amount, roughly, whole_percent};
 
 /// The part that keeps the system from working, which decides the changes that are worth a trial.
 #[derive(Debug, Clone, PartialEq)]
@@ -138,7 +138,7 @@ impl Window<'_> {
             let Some(cache) = design.model.calls[call].cache else { continue };
             let (hits, misses) = (self.on(call, |c| c.hits), self.on(call, |c| c.first));
             if misses > 1.5 * normal {
-                let (cache, hits) = (design.caches[cache], percent(hits / (hits + misses)));
+                let (cache, hits) = (design.caches[cache], whole_percent(hits / (hits + misses)));
                 let late = format!("Answers after the timeout of {} fill no entry", shown(patience));
                 let reason = if is_late { &late } else { "Too few answers fill its entries" };
                 return format!("{reason}, so cache {cache} answers only {hits} of the lookups.");
@@ -193,17 +193,17 @@ impl Window<'_> {
                 self.call_with_most(|c| c.rejected).map(|(i, x)| (design.calls[i].to_string(), x, Culprit::None))?
             }
         };
-        Some(Cause { culprit, text: format!("A limit of {name} rejects {} of the attempts.", percent(share)) })
+        Some(Cause { culprit, text: format!("A limit of {name} rejects {} of the attempts.", whole_percent(share)) })
     }
 
     fn lateness(&self) -> Cause {
         let Some((call, share)) = self.call_with_most(|c| c.timeouts) else {
-            let late = percent(1.0 - Tally::sum(&self.log.seconds[self.seconds.clone()]).share());
+            let late = whole_percent(1.0 - Tally::sum(&self.log.seconds[self.seconds.clone()]).share());
             return Cause { culprit: Culprit::None, text: format!("{late} of the requests get no answer in time.") };
         };
         let (id, model) = (self.design.calls[call], &self.design.model.calls[call]);
         let limit = shown(self.design.flow.patience[model.to]);
-        let text = format!("{} of the attempts of {id} get no answer within {limit}.", percent(share));
+        let text = format!("{} of the attempts of {id} get no answer within {limit}.", whole_percent(share));
         Cause { culprit: Culprit::Timeout(id), text }
     }
 

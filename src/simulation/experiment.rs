@@ -9,9 +9,10 @@ use super::engine::{self, LAST_SECONDS, Log, Stop};
 use super::fault::{Fault, Kind};
 use super::measured::recovers;
 use super::options::{Control, Error, LONGEST_RUN, Options};
-use super::{amount, parallel};
 use crate::brief::units::show_ms;
+use crate::parallel;
 use crate::system::System;
+use crate::text::number::amount;
 
 /// The seconds after a fault for which a run without a given length lasts at least and at most.
 const AFTER_FAULT: (f64, f64) = (32.0, 270.0);
@@ -122,7 +123,7 @@ impl Experiment {
         keep: impl Fn(Log) -> Result<T, Error> + Sync,
     ) -> Result<Vec<T>, Error> {
         let (seeds, done) = (options.seeds.max(1) as usize, AtomicUsize::new(0));
-        parallel::each(seeds, options.threads, |i| {
+        parallel::try_map(seeds, options.threads, |i| {
             let log = self.run(options.seed.wrapping_add(i as u64), control)?;
             (control.progress)(done.fetch_add(1, Ordering::Relaxed) + 1, seeds);
             keep(log)
@@ -131,7 +132,7 @@ impl Experiment {
 
     /// The runs if every one recovers. It stops at the first that does not, or that outgrows the limits.
     pub fn if_all_recover(&self, options: &Options, control: &Control<'_>) -> Result<Option<Vec<Log>>, Error> {
-        let runs = parallel::each(options.seeds.max(1) as usize, options.threads, |i| {
+        let runs = parallel::try_map(options.seeds.max(1) as usize, options.threads, |i| {
             match self.run(options.seed.wrapping_add(i as u64), control) {
                 Ok(log) if recovers(&self.design, &log) => Ok(log),
                 Ok(_) | Err(Error::TooLarge { .. }) => Err(None),

@@ -3,12 +3,12 @@
 use std::fmt;
 
 use super::options::{Error, parse_span};
-use super::{amount, percent};
-use crate::brief::units::{show_ms, show_number};
+use crate::brief::units::show_ms;
 use crate::brief::{Fraction, ServiceRole};
 use crate::numbers::failover::takeover;
 use crate::system::System;
 use crate::system::loss::{Part, parts};
+use crate::text::number::{amount, show_number, whole_percent};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
@@ -247,12 +247,12 @@ impl Fault {
         let (on, x) = (self.on.as_deref().unwrap_or_default(), self.amount);
         let what = match self.kind {
             Kind::Capacity if x == 0.0 => format!("{on} is down"),
-            Kind::Capacity => format!("{on} has {} of its capacity", percent(x)),
+            Kind::Capacity => format!("{on} has {} of its capacity", whole_percent(x)),
             Kind::Slow => format!("{on} is {} times slower", amount(x)),
             Kind::Refuses => format!("{on} refuses connections"),
-            Kind::Errors => format!("{on} fails {} of the attempts", percent(x)),
+            Kind::Errors => format!("{on} fails {} of the attempts", whole_percent(x)),
             Kind::Silent if x == 1.0 => format!("{on} does not answer"),
-            Kind::Silent => format!("{on} loses {} of the attempts", percent(x)),
+            Kind::Silent => format!("{on} loses {} of the attempts", whole_percent(x)),
             Kind::Load if on.is_empty() => format!("the load is {} times higher", amount(x)),
             Kind::Load => format!("the load of {on} is {} times higher", amount(x)),
             Kind::Cold if on.is_empty() => return "the caches are emptied".to_owned(),

@@ -7,9 +7,10 @@ use super::experiment::Experiment;
 use super::fault::Fault;
 use super::options::{Control, Error, Options};
 use super::scenario::{Scenario, median, recovery_words};
-use crate::brief::units::{show_ms, show_number, significant};
+use crate::brief::units::show_ms;
 use crate::brief::{self, Edit, Id, Value, entry};
 use crate::system::System;
+use crate::text::number::{show_number, significant};
 
 const MOST_FIXES: usize = 4;
 

@@ -5,8 +5,8 @@ use super::experiment::Experiment;
 use super::fault::Fault;
 use super::options::{Control, Error, Options};
 use super::scenario::Scenario;
-use super::{about, amount, percent};
 use crate::system::System;
+use crate::text::number::{about, amount, whole_percent};
 
 /// The search covers loads from a 32nd of the present one to eight times as much.
 const RANGE: (f64, f64) = (1.0 / 32.0, 8.0);
@@ -47,7 +47,7 @@ impl LoadLimit {
                 )
             }
             (Some(load), _) => {
-                let margin = percent(load / self.present - 1.0);
+                let margin = whole_percent(load / self.present - 1.0);
                 format!("It recovers up to {} requests/s, {margin} above this load.", amount(load))
             }
         }
@@ -82,7 +82,7 @@ fn narrowed(
             (None, Some(high)) if high > present * RANGE.0 => high / 2.0,
             _ => break,
         };
-        let options = Options { load: Some(crate::brief::units::significant(load)), ..options.clone() };
+        let options = Options { load: Some(crate::text::number::significant(load)), ..options.clone() };
         // A load that is too small or too large to simulate ends the search.
         let Ok(experiment) = Experiment::new(w, &design, fault, &options) else { break };
         let recovers = experiment.if_all_recover(&options, &control.quiet())?.is_some();

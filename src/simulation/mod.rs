@@ -15,7 +15,6 @@ mod fixes;
 mod load_limit;
 mod measured;
 mod options;
-mod parallel;
 mod scenario;
 mod stability;
 mod study;
@@ -32,29 +31,3 @@ pub use scenario::{Scenario, Verdict, simulate};
 pub use stability::StabilityMap;
 pub use study::{Request, Study, study};
 pub use timeline::{PartSeries, Timeline};
-
-/// A rate or a count with three significant digits.
-pub(crate) fn amount(x: f64) -> String {
-    use crate::brief::units::{show_number, significant};
-    show_number(significant(x))
-}
-
-/// A measured rate or count with two significant digits, which is the accuracy of one run.
-pub(crate) fn about(x: f64) -> String {
-    let step = 10_f64.powf(x.max(1.0).log10().floor() - 1.0);
-    amount((x / step).round() * step)
-}
-
-/// A share in whole per cent.
-pub(crate) fn percent(share: f64) -> String {
-    format!("{:.0}%", share * 100.0)
-}
-
-/// A measured time, no more exact than the runs: "14s", "2min".
-pub(crate) fn roughly(ms: f64) -> String {
-    match ms / 1000.0 {
-        s if s < 100.0 => format!("{}s", s.ceil()),
-        s if s < 6000.0 => format!("{}min", (s / 60.0).round()),
-        s => format!("{}h", (s / 3600.0).round()),
-    }
-}

@@ -25,7 +25,7 @@ pub struct Options {
 
 impl Default for Options {
     fn default() -> Self {
-        let threads = std::thread::available_parallelism().map_or(1, usize::from);
+        let threads = crate::parallel::cores();
         Self { load: None, duration_ms: None, seeds: 10, seed: 1, watch: None, threads, budget: 6e6 }
     }
 }

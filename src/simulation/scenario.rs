@@ -8,8 +8,8 @@ use super::fault::{Fault, Target};
 use super::measured::{Measured, recovers, recovery_ms};
 use super::options::{Control, Error, Options};
 use super::timeline::Timeline;
-use super::{amount, roughly};
 use crate::system::System;
+use crate::text::number::{amount, roughly};
 use crate::text::{agree, count, some_of};
 
 /// The worst first.

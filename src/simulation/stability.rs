@@ -7,9 +7,9 @@ use super::experiment::Experiment;
 use super::fault::Fault;
 use super::measured::recovers;
 use super::options::{Control, Error, Options};
-use super::parallel;
-use crate::brief::units::significant;
+use crate::parallel;
 use crate::system::System;
+use crate::text::number::significant;
 
 const COLUMNS: u32 = 8;
 const LENGTHS_MS: [f64; 6] = [1000.0, 2000.0, 5000.0, 10_000.0, 30_000.0, 60_000.0];
@@ -75,7 +75,7 @@ impl StabilityMap {
         }
         cells.sort_by_key(|(row, column, ..)| row.abs_diff(self.present.0) + column.abs_diff(self.present.1));
         let (runs, done) = (self.runs as usize, AtomicUsize::new(0));
-        let result = parallel::each(cells.len() * runs, options.threads, |i| {
+        let result = parallel::try_map(cells.len() * runs, options.threads, |i| {
             let (row, column, cell, (recovered, finished)) = &cells[i / runs];
             match cell.run(options.seed.wrapping_add((i % runs) as u64), control) {
                 Ok(log) => {

@@ -6,6 +6,8 @@
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 
+use crate::text::number::bytes;
+
 /// An action whose failure does not stop the session and has a separate hint.
 pub(crate) const JOURNAL: &str = "write the journal";
 pub(crate) const LOCK: &str = "lock";
@@ -213,11 +215,6 @@ pub fn shown(path: &Path) -> String {
         }
     }
     out
-}
-
-fn bytes(n: u64) -> String {
-    const MIB: u64 = 1 << 20;
-    if n >= MIB && n.is_multiple_of(MIB) { format!("{} MiB", n / MIB) } else { format!("{n} bytes") }
 }
 
 #[cfg(test)]

@@ -15,6 +15,7 @@ use crate::import::render::charts::{self, Chart, within};
 use crate::import::render::overlays::{self, Overlay};
 use crate::import::render::{Input, Rendered, Rendering, Texts};
 use crate::import::text::below;
+use crate::parallel::{self, PAIR};
 use crate::text::{agree, some_of};
 
 /// The time that one run of a program may take, unless the user gives another.
@@ -146,13 +147,7 @@ impl Renderer<'_> {
             }
             outcome
         };
-        let half = |start: usize| inputs.iter().enumerate().skip(start).step_by(2).map(one).collect::<Vec<_>>();
-        let halves = std::thread::scope(|scope| {
-            let odd = (inputs.len() > 1).then(|| scope.spawn(|| half(1)));
-            [half(0), odd.and_then(|thread| thread.join().ok()).unwrap_or_default()]
-        });
-        let mut halves = halves.map(Vec::into_iter);
-        (0..inputs.len()).filter_map(|i| halves[i % 2].next()).collect()
+        parallel::map(inputs.len(), PAIR, |i| one((i, &inputs[i])))
     }
 
     fn overlay(&self, overlay: &Overlay, limit: Duration) -> Outcome {

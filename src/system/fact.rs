@@ -3,9 +3,10 @@
 use std::fmt::{self, Write};
 
 use super::product_defaults::Maker;
-use crate::brief::units::{Dimension, Quantity, show_number, show_short};
+use crate::brief::units::{Dimension, Quantity};
 use crate::brief::words::Word;
 use crate::brief::{Bandwidth, Consistency, Date, Drift, Fraction, Growth, Id, Or, Rate, Size, Span};
+use crate::text::number::{show_number, show_short};
 
 /// A reference to an entity or a field; cheap to copy, and formatted only for display.
 #[derive(Debug, Clone, Copy, Eq)]

@@ -2,7 +2,9 @@
 
 use std::borrow::Cow;
 
-use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
+use unicode_width::UnicodeWidthStr;
+
+use crate::text::clip::truncate;
 
 /// A text with control and direction characters as visible escapes; line ends and tabs stay.
 pub fn clean(text: &str) -> Cow<'_, str> {
@@ -39,13 +41,6 @@ pub const WIDTH: usize = 80;
 /// A source line after its position, cut at [`WIDTH`] columns but given at least 30.
 pub fn clipped(place: &str, source: &str) -> String {
     let source = clean(source.trim());
-    let mut room = WIDTH.saturating_sub(place.width()).max(30);
-    if source.width() <= room {
-        return format!("{place}{source}");
-    }
-    let fits = |c: &char| {
-        room = room.saturating_sub(c.width().unwrap_or(1));
-        room >= 3
-    };
-    format!("{place}{}...", source.chars().take_while(fits).collect::<String>())
+    let room = WIDTH.saturating_sub(place.width()).max(30);
+    format!("{place}{}", truncate(&source, room, "..."))
 }

@@ -6,17 +6,10 @@ use std::fmt::Write;
 use std::ops::Range;
 
 use ratatui::buffer::Buffer;
-use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
+use unicode_width::UnicodeWidthChar;
 
-/// The display width in cells.
-pub fn width(text: &str) -> usize {
-    if printable_ascii(text) { text.len() } else { text.width() }
-}
-
-/// Without an early exit, so that the compiler checks many bytes at once.
-fn printable_ascii(text: &str) -> bool {
-    text.bytes().fold(true, |all, c| all & matches!(c, b' '..=b'~'))
-}
+use crate::text::clip::printable_ascii;
+pub use crate::text::clip::{fit, truncate, width};
 
 /// Whether a character could control the terminal or reorder text: control characters, bidirectional overrides and
 /// invisible separators. This includes line feeds, so split lines first.
@@ -73,33 +66,6 @@ pub fn guard(buffer: &mut Buffer) {
             let safe: String = cell.symbol().chars().filter(|&c| !hidden(c)).collect();
             cell.set_symbol(if safe.is_empty() { "?" } else { &safe });
         }
-    }
-}
-
-/// The longest start of `text` that fits in `cells`, cut between characters, never before a combining mark.
-pub fn fit(text: &str, cells: usize) -> &str {
-    if width(text) <= cells {
-        return text;
-    }
-    let mut end = 0;
-    for (at, c) in text.char_indices() {
-        let next = at + c.len_utf8();
-        if width(&text[..next]) > cells {
-            break;
-        }
-        end = next;
-    }
-    &text[..end]
-}
-
-/// `text` cut to `cells`, with `mark` (one cell) at the end where something was left out.
-pub fn truncate<'a>(text: &'a str, cells: usize, mark: &str) -> Cow<'a, str> {
-    if width(text) <= cells {
-        return Cow::Borrowed(text);
-    }
-    match cells.checked_sub(width(mark)) {
-        Some(room) => Cow::Owned(format!("{}{mark}", fit(text, room))),
-        None => Cow::Borrowed(fit(text, cells)),
     }
 }
 

@@ -3,8 +3,8 @@
 use super::Error;
 use crate::brief::path::{Named, Path, Step, named};
 use crate::brief::record::Record;
-use crate::brief::units::show_number;
 use crate::brief::{self, Brief, Field, Ty, Value, entry, split_number};
+use crate::text::number::show_number;
 
 /// The default number of steps in a range that is not of whole numbers.
 const STEPS: u32 = 8;

@@ -3,9 +3,9 @@
 
 use super::{Error, State};
 use crate::brief::{self, Fraction, Rate, Size, Span, split_number};
-use crate::numbers::figure::show_availability;
 use crate::numbers::{Amount, Figure, former, number};
 use crate::rules::{RULES, Severity};
+use crate::text::number::show_availability;
 
 /// A condition on the numbers or findings of a brief.
 #[derive(Debug, Clone, PartialEq)]
@@ -320,7 +320,7 @@ impl Goal {
     pub fn target(&self) -> String {
         match &self.to {
             Target::Number(x) if *x > 0.5 && *x < 1.0 => show_availability(*x, 1.0 - x),
-            Target::Number(x) => crate::brief::units::show_number(*x),
+            Target::Number(x) => crate::text::number::show_number(*x),
             Target::Word(word) => word.clone(),
         }
     }

@@ -5,9 +5,9 @@ use std::collections::HashSet;
 use super::fields;
 use super::nudge::nudge;
 use crate::brief::{Brief, Edit, Value, apply, field_at};
-use crate::numbers::parallel::between_two;
 use crate::numbers::sensitivity::again;
 use crate::numbers::{Amount, Better, Figure};
+use crate::parallel::{self, PAIR};
 use crate::system::{Input, Origin, Shown};
 
 /// One step of a field, and the number after it.
@@ -43,8 +43,8 @@ pub fn steps(brief: &Brief, figure: &Figure) -> Vec<Step> {
     let all: Vec<_> = all.filter(|(path, ..)| seen.insert(path.clone())).collect();
     // On one thread, opening the Lab takes longer than a frame.
     let batches: Vec<_> = all.chunks(all.len().div_ceil(BATCHES).max(1)).collect();
-    let mut out = between_two(batches.len(), all.len(), |batch, mut out: Vec<Step>| {
-        let mut trial = brief.clone();
+    let mut out = parallel::flat_map(batches.len(), PAIR, |batch| {
+        let (mut trial, mut out) = (brief.clone(), Vec::<Step>::new());
         for (path, value, stated) in batches[batch] {
             let tried = [false, true].into_iter().filter_map(|up| step(&mut trial, figure, path, value, *stated, up));
             out.extend(tried.max_by(|a, b| a.effect.total_cmp(&b.effect)));

@@ -5,9 +5,10 @@ use std::path::Path;
 
 use crate::borders::{code, sources};
 
-/// The layers from the bottom up, each with the layers that it may use. All of them may use `text`.
+/// The layers from the bottom up, each with the layers that it may use. All of them may use `text` and `parallel`.
 const LAYERS: &[(&str, &str)] = &[
     ("text", ""),
+    ("parallel", ""),
     ("templates", ""),
     ("brief", ""),
     ("formulas", ""),
@@ -150,7 +151,11 @@ fn each_layer_uses_only_the_layers_listed_for_it() {
             continue;
         };
         for used in used_layers(&module, &source) {
-            if used != own && used != "text" && !allowed.split_whitespace().any(|name| name == used) {
+            if used != own
+                && used != "text"
+                && used != "parallel"
+                && !allowed.split_whitespace().any(|name| name == used)
+            {
                 wrong.push(format!("{} uses {used}, which is not listed for {own}", path.display()));
             }
         }

@@ -8,9 +8,9 @@ use crate::cli::prelude::*;
 use crate::import::merge::files_of;
 use crate::import::report::{self as import_report, Line};
 use crate::import::{Choices, FORMATS, Found, Merge, merge, new_brief};
-use crate::session::lines::difference;
 use crate::store::imports::{self, Request};
 use crate::store::{create_new, schema_beside, sources};
+use crate::text::diff::difference;
 
 /// Write or update a brief from configuration files
 ///

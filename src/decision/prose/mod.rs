@@ -8,8 +8,8 @@ pub use number::{
 };
 
 use crate::brief::escape::{code, markdown};
-use crate::brief::units::show_number;
 use crate::text;
+pub use crate::text::number::thousands;
 
 /// A count: in words up to twelve.
 pub fn count(n: u64) -> String {
@@ -21,20 +21,6 @@ pub fn count(n: u64) -> String {
 /// "one replica", "three replicas".
 pub fn counted(n: u64, noun: &str) -> String {
     format!("{} {}", count(n), text::noun(n, noun))
-}
-
-/// A number with commas from 1,000 on.
-pub fn thousands(x: f64) -> String {
-    if x >= 1e6 {
-        return format!("{} million", show_number(x / 1e6));
-    }
-    let text = show_number(x);
-    let (whole, rest) = text.split_at(text.find('.').unwrap_or(text.len()));
-    if whole.len() <= 3 {
-        return text;
-    }
-    let (first, last) = whole.split_at(whole.len() - 3);
-    format!("{first},{last}{rest}")
 }
 
 /// "a", "a and b", "a, b and c".

@@ -4,8 +4,8 @@
 use std::fmt;
 
 use super::thousands;
-use crate::brief::units::show_number;
 use crate::brief::{Fraction, Rate, Span};
+use crate::text::number::{exact_percent, rounded, show_number};
 
 /// A calculated number. It has no `Display`: see [`Number::beside`].
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -108,18 +108,7 @@ fn in_unit(number: f64, (_, short, long, _): &(f64, &str, &str, f64)) -> Text {
 
 /// Two significant digits, half up.
 pub fn two_digits(x: f64) -> f64 {
-    significant(x, 2)
-}
-
-fn significant(x: f64, digits: i32) -> f64 {
-    if x == 0.0 || !x.is_finite() {
-        return x;
-    }
-    let step = 10f64.powi(x.abs().log10().floor() as i32 + 1 - digits);
-    // A decimal half can be slightly smaller in floating point.
-    let rounded = (x / step + 0.5 + 1e-9).floor() * step;
-    // Removes the floating-point error of the step.
-    (rounded * 1e9).round() / 1e9
+    rounded(x, 2)
 }
 
 /// A calculated time: "1.6 s", "43 minutes".
@@ -133,9 +122,7 @@ pub fn time(ms: f64) -> Number {
 pub fn times(a: f64, b: f64) -> (Number, Number) {
     let digits = |ms: f64, n: i32| {
         let unit = UNITS.iter().rev().find(|unit| ms >= unit.3).unwrap_or(&UNITS[0]);
-        let step = 10f64.powi(ms.abs().max(1e-9).log10().floor() as i32 + 1 - n);
-        let rounded = (ms / step).round() * step;
-        Number(in_unit((rounded / unit.0 * 1e9).round() / 1e9, unit))
+        Number(in_unit((rounded(ms, n) / unit.0 * 1e9).round() / 1e9, unit))
     };
     let (first, second) = (time(a), time(b));
     if a == b || !first.same(&second) {
@@ -162,12 +149,12 @@ pub fn stated_time(span: Span) -> Stated {
 
 /// A calculated rate: "2,430 calls/s". With three digits, its share of a capacity can be recalculated.
 pub fn rate(per_second: f64, what: &str) -> Number {
-    Number(Text::new(format!("{} {what}/s", thousands(significant(per_second, 3)))))
+    Number(Text::new(format!("{} {what}/s", thousands(rounded(per_second, 3)))))
 }
 
 /// A calculated rate without its unit, after one that has it.
 pub fn plain_rate(per_second: f64) -> Number {
-    Number(Text::new(thousands(significant(per_second, 3))))
+    Number(Text::new(thousands(rounded(per_second, 3))))
 }
 
 /// A stated rate: "900 requests/s".
@@ -191,7 +178,7 @@ pub fn share(x: f64) -> Number {
 
 /// A stated share.
 pub fn stated_share(x: Fraction) -> Stated {
-    Stated(Text::new(format!("{}%", show_number((x.get() * 1e8).round() / 1e6))))
+    Stated(Text::new(exact_percent(x.get())))
 }
 
 /// A calculated availability with one more decimal than its target, or as many as are needed to distinguish them.

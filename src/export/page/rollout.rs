@@ -3,7 +3,6 @@
 use super::Page;
 use super::architecture::failure;
 use super::grid::{OPEN, grid};
-use crate::brief::units::show_number;
 use crate::brief::{AlertSeverity, ExperimentEnv, Stance};
 use crate::decision::of_phase;
 use crate::decision::prose::{
@@ -15,6 +14,7 @@ use crate::numbers::Amount;
 use crate::system::Shown;
 use crate::system::facts::{FailureView, PhaseView};
 use crate::text::agree;
+use crate::text::number::show_number;
 
 /// The most phases in the table.
 const ROWS: usize = 8;

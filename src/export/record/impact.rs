@@ -7,9 +7,10 @@ use crate::decision::{PhaseCost, alerts, of_phase};
 use crate::export::block::{Block, Table};
 use crate::export::escape::{code, markdown};
 use crate::formulas::slo::outage_spend;
-use crate::numbers::figure::{show_ms, show_short};
+use crate::numbers::figure::show_ms;
 use crate::system::System;
 use crate::system::facts::SloView;
+use crate::text::number::{percent, show_short};
 
 /// An experiment that causes an outage is assumed to be aborted after five minutes.
 const ABORT_MS: f64 = 300_000.0;
@@ -71,8 +72,4 @@ fn experiments(w: &System<'_>, objective: f64, window: f64, table: &mut Table) {
         let hits = e.blast_radius().value.map_or_else(|| "~everything".to_owned(), |b| markdown(&b));
         table.row(vec![name, hits, markdown(&show_ms(most)), percent(spent)]);
     }
-}
-
-fn percent(share: f64) -> String {
-    format!("{}%", show_short(share * 100.0))
 }

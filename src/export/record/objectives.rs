@@ -1,7 +1,6 @@
 //! Section 1: workloads, their objectives, and whether the design meets them.
 
 use super::Source;
-use crate::brief::units::show_number;
 use crate::brief::{self, Sli};
 use crate::export::block::{Block, Table};
 use crate::export::cell::{assumed, entity, field, known, stated};
@@ -11,6 +10,7 @@ use crate::export::rest::Place;
 use crate::numbers::achievable::{Verdict, achievable};
 use crate::system::Shown;
 use crate::system::facts::WorkloadView;
+use crate::text::number::show_number;
 
 pub fn objectives(s: &Source<'_>) -> Block {
     let mut block = Block::new();

@@ -1,13 +1,13 @@
 //! Section 4: phases, chaos and test plan, metrics and alerts, SLO impact.
 
 use super::Source;
-use crate::brief::units::show_number;
 use crate::export::block::{Block, Table};
 use crate::export::cell::{field, known, stated};
 use crate::export::escape::code;
 use crate::export::figures;
 use crate::export::rest::Place;
 use crate::system::Shown;
+use crate::text::number::show_number;
 
 /// The phases in their order.
 pub fn phases(s: &Source<'_>) -> Block {

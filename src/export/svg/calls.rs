@@ -2,9 +2,10 @@
 
 use std::fmt::Write;
 
-use super::{Anchor, CHAR, Canvas, LINE, Picture, cut, n};
+use super::{Anchor, CHAR, Canvas, LINE, Picture, n};
 use crate::map::{self, Area, Detail, Graph, Kind, Layout, LinkKind, Look, Point};
 use crate::system::System;
+use crate::text::clip::clip;
 
 const PAD: f64 = 16.0;
 /// The height of a row of the layout.
@@ -25,7 +26,7 @@ pub(super) fn picture(w: &System<'_>) -> Option<Picture> {
         let row = look.cards[i].summary();
         let values = if row.value.is_empty() { row.text } else { format!("{} {} used", row.text, row.value) };
         let all = [graph.parts[i].name().to_owned(), map::purpose(w, &whole, *part), values];
-        let mut all: Vec<String> = all.iter().map(|text| cut(text.trim(), MOST_LETTERS)).collect();
+        let mut all: Vec<String> = all.iter().map(|text| clip(text.trim(), MOST_LETTERS)).collect();
         all.retain(|text| !text.is_empty());
         all.dedup();
         all

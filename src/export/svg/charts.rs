@@ -3,9 +3,10 @@
 use std::collections::HashMap;
 
 use super::super::scale::Scale;
-use super::{Anchor, Canvas, LINE, Picture, cut, n, width};
+use super::{Anchor, Canvas, LINE, Picture, n, width};
 use crate::numbers::charts::{Axis, Chart, Drawn, Grade, Heat, Line, Picture as Shown, listed};
 use crate::system::System;
+use crate::text::clip::clip;
 
 /// The most entities for which one chart is drawn.
 const MOST_OF_ONE: usize = 4;
@@ -38,7 +39,7 @@ pub(super) fn pictures(w: &System<'_>) -> Vec<Picture> {
 fn picture(chart: &Chart, p: &Shown, name: &str) -> Picture {
     let mut canvas = Canvas::default();
     let title = chart.title_of(&p.at);
-    canvas.text("text", 16.0, 22.0, Anchor::Start, &cut(&title, 70));
+    canvas.text("text", 16.0, 22.0, Anchor::Start, &clip(&title, 70));
     let bottom = match &p.drawn {
         Drawn::Lines(_) => plot(&mut canvas, chart, p),
         Drawn::Heat(heat) => heat_map(&mut canvas, chart, p, heat),
@@ -54,7 +55,7 @@ fn picture(chart: &Chart, p: &Shown, name: &str) -> Picture {
     let mut wide = LEFT + WIDE + 40.0;
     for (note, class) in &notes {
         y += LINE;
-        let note = cut(note, 110);
+        let note = clip(note, 110);
         canvas.text(class, 16.0, y, Anchor::Start, &note);
         wide = wide.max(width(&note) + 32.0);
     }
@@ -182,13 +183,13 @@ fn heat_map(canvas: &mut Canvas, chart: &Chart, p: &Shown, heat: &Heat) -> f64 {
 
 fn bar_rows(canvas: &mut Canvas, chart: &Chart, p: &Shown, bars: &[(String, f64)]) -> f64 {
     canvas.text("muted", 16.0, TOP - 2.0, Anchor::Start, &format!("{} by {}", chart.y.name, chart.x.name));
-    let names = bars.iter().map(|(name, _)| width(&cut(name, 28))).fold(40.0, f64::max) + 26.0;
+    let names = bars.iter().map(|(name, _)| width(&clip(name, 28))).fold(40.0, f64::max) + 26.0;
     let most = bars.iter().map(|b| b.1).chain(p.limit.as_ref().map(|l| l.value)).fold(f64::MIN_POSITIVE, f64::max);
     let room = WIDE - 80.0;
     let mut y = TOP + 10.0;
     for (name, x) in bars.iter().take(MOST_BARS) {
         let over = p.limit.as_ref().is_some_and(|l| *x > l.value);
-        canvas.text("text", names - 10.0, y + 14.0, Anchor::End, &cut(name, 28));
+        canvas.text("text", names - 10.0, y + 14.0, Anchor::End, &clip(name, 28));
         canvas.rect(if over { "bad" } else { "bar" }, names, y + 2.0, x / most * room, 16.0);
         let value = format!("{}{}", chart.y.unit.show(*x), if over { " !" } else { "" });
         canvas.text("muted", names + x / most * room + 8.0, y + 14.0, Anchor::Start, &value);

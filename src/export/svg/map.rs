@@ -1,8 +1,9 @@
 //! The topology as SVG: nested boxes for regions, zones and replicas, with the round-trip times below.
 
-use super::{Anchor, Canvas, LINE, Picture, cut, width};
+use super::{Anchor, Canvas, LINE, Picture, width};
 use crate::export::diagram::{Topology, topology};
 use crate::system::System;
+use crate::text::clip::clip;
 
 /// The most replicas drawn in one zone; the others are counted.
 const MOST_COPIES: usize = 12;
@@ -22,18 +23,18 @@ pub(super) fn picture(w: &System<'_>) -> Option<Picture> {
             .zones
             .iter()
             .map(|z| {
-                let mut copies: Vec<String> = z.copies.iter().take(MOST_COPIES).map(|c| cut(&c.words(), 28)).collect();
+                let mut copies: Vec<String> = z.copies.iter().take(MOST_COPIES).map(|c| clip(&c.words(), 28)).collect();
                 if z.copies.len() > MOST_COPIES {
                     copies.push(format!("and {} more", z.copies.len() - MOST_COPIES));
                 }
-                (cut(&z.name, 28), copies)
+                (clip(&z.name, 28), copies)
             })
             .collect();
         let cell =
             zones.iter().flat_map(|(name, copies)| copies.iter().chain([name])).map(|t| width(t)).fold(80.0, f64::max)
                 + 2.0 * PAD;
         let columns = zones.len().clamp(1, ROW);
-        let title = format!("region {}", cut(&region.id, 40));
+        let title = format!("region {}", clip(&region.id, 40));
         let wide = (columns as f64 * (cell + PAD) + PAD).max(width(&title) + 2.0 * PAD);
         let mut inside = y + LINE + PAD;
         let top = y;
@@ -66,8 +67,8 @@ pub(super) fn picture(w: &System<'_>) -> Option<Picture> {
         let name = |i: usize| map.regions.get(i).map_or("", |r| r.id.as_str());
         notes.push(format!(
             "{} to {}: {} round trip",
-            cut(name(link.ends.0), 40),
-            cut(name(link.ends.1), 40),
+            clip(name(link.ends.0), 40),
+            clip(name(link.ends.1), 40),
             link.label
         ));
     }

@@ -10,6 +10,7 @@ use std::fmt::Write;
 use super::front::hash;
 use super::{Standing, escape};
 use crate::system::System;
+use crate::text::number::decimals;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Picture {
@@ -166,22 +167,12 @@ impl Anchor {
 
 /// A coordinate with at most two decimals, the same on every machine.
 pub(super) fn n(x: f64) -> String {
-    let text = format!("{:.2}", (x * 100.0).round() / 100.0);
-    let text = text.trim_end_matches('0').trim_end_matches('.');
-    if text == "-0" { "0".to_owned() } else { text.to_owned() }
+    decimals((x * 100.0).round() / 100.0, 2)
 }
 
 /// The approximate width of a text, in pixels.
 pub(super) fn width(text: &str) -> f64 {
     unicode_width::UnicodeWidthStr::width(text) as f64 * CHAR
-}
-
-/// Truncates a text to `most` characters, including the ellipsis.
-pub(super) fn cut(text: &str, most: usize) -> String {
-    if text.chars().count() <= most {
-        return text.to_owned();
-    }
-    format!("{}...", text.chars().take(most.saturating_sub(3)).collect::<String>())
 }
 
 #[cfg(test)]

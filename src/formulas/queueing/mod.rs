@@ -13,7 +13,8 @@ pub use erlang::{MAX_SERVERS, erlang_b, erlang_c};
 pub use mmc::{Mmc, Pooling, Sensitivity, mmc, pooling, sensitivity};
 pub use single::{Kingman, Mg1, Mm1, kingman, mg1, mm1};
 
-use super::{OutOfDomain, Result, checks};
+use super::{OutOfDomain, Result};
+use crate::text::number::exact_percent;
 
 /// Rejects a load that reaches capacity: such a queue grows without end and has no steady state.
 fn stable(utilisation: f64) -> Result<()> {
@@ -22,7 +23,7 @@ fn stable(utilisation: f64) -> Result<()> {
     } else {
         Err(OutOfDomain::new(
             "utilisation",
-            checks::percent(utilisation),
+            exact_percent(utilisation),
             "less than 100%: otherwise the queue grows without limit",
         ))
     }

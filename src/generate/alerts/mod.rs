@@ -174,7 +174,7 @@ fn pairs(slo: &SloView<'_>, target: f64, window_ms: f64, out: &mut Output) -> Op
             out.note(format!(
                 "{id} has no alert at burn rate {}: even a full outage reaches only {}.",
                 decimal(burn),
-                crate::numbers::show_short(1.0 / budget(target))
+                crate::text::number::show_short(1.0 / budget(target))
             ));
             continue;
         };

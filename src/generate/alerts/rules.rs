@@ -6,7 +6,7 @@ use super::promql::{Matcher, Selector};
 use super::{Objective, Pair};
 use crate::formulas::slo::DAY_MS;
 use crate::generate::syntax::{Labels, decimal, prometheus_duration, time, yaml};
-use crate::numbers::show_short;
+use crate::text::number::show_short;
 
 /// Prometheus finds a series for five minutes after its last sample; the alert for missing metrics waits as long again.
 pub(super) const ABSENT_MS: f64 = 300_000.0;

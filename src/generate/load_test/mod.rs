@@ -12,8 +12,8 @@ use super::{Input, Kind, Output, Question};
 use crate::brief::record::Defaults;
 use crate::brief::{ArrivalKind, LoadTest, LoadTestShape, Sli, Span};
 use crate::decision::prose::thousands;
-use crate::numbers::show_short;
 use crate::system::facts::{LoadTestView, WorkloadView};
+use crate::text::number::{per_s_grouped, show_short};
 use crate::text::{agree, join};
 use steps::{Profile, Step};
 
@@ -127,7 +127,7 @@ fn script(stem: &str, workloads: &[WorkloadView<'_>], profile: &Profile, out: &m
     let header = comment("//", &header(&name, workloads, &steps, &limits));
     let text = format!("{header}\n{imports}\n\nconst PLAN = {};\n\n{}", json(&plan), include_str!("script.js"));
     let rates = if profile.multiple > 1.0 { vec![peak, highest, peak] } else { vec![highest] };
-    let rates: Vec<String> = rates.into_iter().map(steps::rate).collect();
+    let rates: Vec<String> = rates.into_iter().map(per_s_grouped).collect();
     out.file(name, format!("{} in {}", rates.join(", then "), time(profile.length_ms)), text);
     Some(())
 }

@@ -3,9 +3,8 @@
 use serde_json::{Value, json};
 
 use crate::brief::LoadTestShape;
-use crate::decision::prose::thousands;
 use crate::generate::syntax::{rounded, time};
-use crate::numbers::show_short;
+use crate::text::number::{per_s_grouped, show_short};
 
 /// The share of an overload that k6 may drop while it adds virtual users.
 const OVERLOAD_MAY_DROP: f64 = 0.2;
@@ -88,11 +87,6 @@ impl Step {
             }
             Role::Transition => String::new(),
         };
-        format!("{}: {} {how} {}{role}", self.name, time(self.length_ms), rate(self.rates.1))
+        format!("{}: {} {how} {}{role}", self.name, time(self.length_ms), per_s_grouped(self.rates.1))
     }
-}
-
-/// "3,600/s".
-pub(super) fn rate(per_second: f64) -> String {
-    format!("{}/s", if per_second >= 1000.0 { thousands(per_second.round()) } else { show_short(per_second) })
 }

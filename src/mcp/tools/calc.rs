@@ -3,8 +3,8 @@
 use super::prelude::*;
 use crate::brief::reader::did_you_mean;
 use crate::mcp::arguments::Object;
-use crate::mcp::result::clip;
 use crate::tasks::calc::{CALCULATORS, Calculator, Inputs, Need};
+use crate::text::clip::clip;
 
 pub(super) static CALC: Tool = Tool {
     name: "calc",

@@ -7,11 +7,12 @@ use super::prelude::*;
 use crate::mcp::arguments::{Object, Parameter};
 use crate::mcp::edits;
 use crate::mcp::form::{self, Filled, Form, Question};
-use crate::mcp::result::{PAGE_BYTES, clip, effect, verdict};
+use crate::mcp::result::{PAGE_BYTES, effect, verdict};
 use crate::questions::askuser::{Applied, batch};
 use crate::questions::{Route, Walk};
 use crate::session::analysis::Facts;
 use crate::tasks::asking::{self, PathName};
+use crate::text::clip::clip;
 
 /// Clients repeat a call at most ten times.
 const FORMS_PER_CALL: usize = 8;

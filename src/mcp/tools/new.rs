@@ -9,11 +9,12 @@ use crate::brief::{self, Brief, Edit, Trigger};
 use crate::import::new_brief;
 use crate::mcp::arguments::Object;
 use crate::mcp::fields;
-use crate::mcp::result::{clip, verdict};
+use crate::mcp::result::verdict;
 use crate::store::imports;
 use crate::store::{self, error::shown};
 use crate::tasks::{briefs, new};
 use crate::templates::{PRESETS, preset};
+use crate::text::clip::clip;
 
 pub(super) static NEW: Tool = Tool {
     name: "new",

@@ -4,9 +4,9 @@ use std::path::{Path, PathBuf};
 
 use super::prelude::*;
 use crate::mcp::arguments::Parameter;
-use crate::mcp::result::clip;
 use crate::scan::Scan;
 use crate::store::imports::{self, Read, Request};
+use crate::text::clip::clip;
 
 pub(super) const ENVIRONMENT: Parameter =
     optional("env", Kind::Text, "The environment to read where the files hold several. Default: production.");

@@ -54,7 +54,7 @@ fn run(call: &Call) -> Outcome {
     let replaced = changed.clone().filter_map(|field| {
         let old = field.before.as_deref().filter(|old| *old != "present")?;
         let line = format!("{}: {old} -> {}", field.path, field.after.as_deref().unwrap_or("removed"));
-        Some(crate::mcp::result::clip(&line, 200))
+        Some(crate::text::clip::clip(&line, 200))
     });
     let head = json!({ "changed_fields": changed.count(), "replaced": first(replaced, LISTED) });
     let name = after.name;

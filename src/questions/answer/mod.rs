@@ -16,6 +16,7 @@ use super::{
     step::{Step, covers},
     writes::{Planned, What},
 };
+use crate::text::clip::head;
 
 /// The longest text of a note, an open question and a skipped row.
 const MOST: usize = 280;
@@ -229,7 +230,7 @@ impl PendingAnswer {
         if text.chars().count() > most {
             self.out.says.push(format!("a note has at most {most} characters; the rest is cut"));
         }
-        clipped(text, most)
+        head(text, most).to_owned()
     }
 
     /// Writes values where nothing is stated.
@@ -526,10 +527,6 @@ fn write(planned: &Planned, work: &mut PendingAnswer) -> Result<(), Vec<Error>> 
 
 fn note_path(path: &str) -> String {
     format!("notes.\"{path}\"")
-}
-
-fn clipped(text: &str, most: usize) -> String {
-    text.chars().take(most).collect()
 }
 
 fn free_text(known: &Known, step: &Step, text: &str, work: &mut PendingAnswer) -> Result<(), Vec<Error>> {

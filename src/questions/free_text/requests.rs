@@ -3,10 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::brief::{Brief, Error, Fraction, Rate, to_id, units::show_number};
+use crate::brief::{Brief, Error, Fraction, Rate, to_id};
 use crate::questions::{entry, facts::ids};
 
 use super::{Reading, Subject, chain::named_by, parts};
+use crate::text::number::show_number;
 
 /// One kind of request.
 struct Kind {

@@ -3,6 +3,7 @@
 use crate::brief::{Error, Value};
 
 use super::{Reading, Subject, entry, id_for, skeleton, word_at};
+use crate::text::clip::whole_parts;
 
 /// Free text, kept as a goal, a rule, a question, or as itself.
 pub(super) fn text(at: &Subject) -> Result<Reading, Error> {
@@ -28,11 +29,8 @@ pub(super) fn within(text: &str, most: usize) -> Result<&str, Error> {
 
 /// A title has room for 80 characters; a longer text ends with a whole word.
 fn shortened(text: &str) -> String {
-    let title: String = text.chars().take(80).collect();
-    match title.rsplit_once(' ') {
-        Some((words, _)) if title.len() < text.len() => words.trim_end_matches([',', ';', ':']).to_owned(),
-        _ => title,
-    }
+    let title = whole_parts(text, 80, " ");
+    if title.len() < text.len() { title.trim_end_matches([',', ';', ':']) } else { title }.to_owned()
 }
 
 /// The purpose; also the title until that is edited.

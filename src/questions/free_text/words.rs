@@ -1,9 +1,11 @@
 //! Turns stated values back into the free text that would be typed under "Other": the inverse of the parsers.
 
-use crate::brief::{Fraction, Value, entry::shown, units::show_number};
+use crate::brief::entry::shown;
+use crate::brief::{Fraction, Value};
 use crate::questions::{condition::Facts, facts::Known, record::EntryKind, step::Step, writes::same};
 
 use super::{Subject, entry, read};
+use crate::text::number::show_number;
 
 /// Free text that parses to the stated answer of a question; `None` if this kind of text cannot express it.
 pub fn words(known: &Known, step: &Step) -> Option<String> {

@@ -5,7 +5,8 @@ use unicode_width::UnicodeWidthStr;
 use super::step_of;
 use crate::brief::units::show_ms;
 use crate::simulation::bars::{bars, bracket, means, peak};
-use crate::simulation::{Fault, Fix, Scenario, StabilityMap, Study, about, amount};
+use crate::simulation::{Fault, Fix, Scenario, StabilityMap, Study};
+use crate::text::number::{about, amount};
 use crate::text::{count, some_of};
 
 const WIDTH: usize = 80;

@@ -10,6 +10,7 @@ use crate::model_check::models::Verdict;
 use crate::numbers::Figure;
 use crate::rules::{Finding, Listed, Report};
 use crate::system::System;
+use crate::text::clip::clip;
 
 /// The most characters that the tool takes as a prompt.
 pub const PROMPT_LIMIT: usize = 60_000;
@@ -274,10 +275,5 @@ fn form(role: Role) -> String {
 /// Flattens a text to one line of at most `most` characters.
 pub(super) fn line(text: &str, most: usize) -> String {
     let flat: String = text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
-    let flat = flat.split_whitespace().collect::<Vec<_>>().join(" ");
-    if flat.chars().count() <= most {
-        flat
-    } else {
-        flat.chars().take(most.saturating_sub(3)).collect::<String>() + "..."
-    }
+    clip(&flat.split_whitespace().collect::<Vec<_>>().join(" "), most)
 }

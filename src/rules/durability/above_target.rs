@@ -3,6 +3,7 @@
 use crate::formulas::durability::{Repair, YEAR_H, annual_loss, mttdl_h, mttf_from_afr_h};
 use crate::numbers::durability::copy_loss;
 use crate::rules::prelude::*;
+use crate::text::number::probability;
 
 rule!("DUR-02" "loss-above-target" Error Justified Data, "the expected annual loss exceeds the target", reads ["D17"]);
 
@@ -31,7 +32,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         let text = format!(
             "the annual loss probability is {}, above the target of {}{all}",
             show_short(loss),
-            show_target(target)
+            probability(target)
         );
         let field = if asked { d.at.field("durability.target_annual_loss") } else { failure.at.field("repair") };
         let mut finding = finding
@@ -70,9 +71,4 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         let accepted = 10f64.powf(loss.log10().ceil()).min(1.0);
         finding.set(1, format!("relax the target to {accepted:e}"), "durability.target_annual_loss", accepted)
     });
-}
-
-/// A target in its usual notation: 1e-11.
-fn show_target(x: f64) -> String {
-    if x < 1e-3 { format!("{x:e}") } else { show_short(x) }
 }

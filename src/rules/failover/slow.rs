@@ -2,6 +2,7 @@
 
 use crate::numbers::failover::takeover;
 use crate::rules::prelude::*;
+use crate::text::number::seconds;
 
 rule!("FLV-06" "failover-longer-than-rto" Error Justified Outage, "failover takes longer than the RTO");
 
@@ -47,11 +48,6 @@ fn leaderless(w: &System<'_>, d: &DatasetView<'_>, t: &mut Provenance) -> Option
     let drawn = if mode == FailoverMode::Auto && scheme.is_consensus() { t.num(r.election_timeout())? } else { 0.0 };
     let detect = drawn + t.num(if stated { r.failover_detect() } else { r.election_timeout() })?;
     Some(detect.max(t.num(r.leader_lease()).unwrap_or(0.0)) + t.num(r.failover_catch_up())?)
-}
-
-/// A duration in seconds, so that the parts of a failover have the same unit.
-fn seconds(ms: f64) -> String {
-    format!("{}s", show_short(ms / 1000.0))
 }
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {

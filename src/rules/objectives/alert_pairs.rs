@@ -15,11 +15,6 @@ pub(super) fn rounded(burn: f64) -> f64 {
     (burn * 100.0).round() / 100.0
 }
 
-/// A share of the budget as a brief states it.
-pub(super) fn share(budget: f64) -> String {
-    format!("{}%", show_short(budget * 100.0))
-}
-
 /// The pairs as a value of `alert_pairs`.
 pub(super) fn value(pairs: &[AlertPair]) -> Value {
     let row = |p: &AlertPair| {
@@ -27,7 +22,7 @@ pub(super) fn value(pairs: &[AlertPair]) -> Value {
             ("burn", Value::from(rounded(p.threshold))),
             ("long", Value::from(Span::natural(p.long_ms).to_string())),
             ("short", Value::from(Span::natural(p.short_ms).to_string())),
-            ("budget", Value::from(share(p.budget_share))),
+            ("budget", Value::from(percent(p.budget_share))),
         ])
     };
     Value::Array(pairs.iter().map(row).collect())

@@ -1,6 +1,6 @@
 //! SLO-12: the burn rates of alerts do not match the window of their objective.
 
-use super::alert_pairs::{fitting, rounded, share, value};
+use super::alert_pairs::{fitting, rounded, value};
 use crate::formulas::slo::threshold;
 use crate::rules::prelude::*;
 
@@ -49,11 +49,11 @@ impl Mismatch {
             (Some(whole), Some(budget)) => {
                 let right = self
                     .right()
-                    .map_or_else(String::new, |r| format!("; for {} it is {}", share(budget), show_short(r)));
-                let spent = share(burn / whole);
+                    .map_or_else(String::new, |r| format!("; for {} it is {}", percent(budget), show_short(r)));
+                let spent = percent(burn / whole);
                 format!(
                     "a burn rate of {burn} for {long} uses {spent} of the {window} budget, not {}{right}",
-                    share(budget)
+                    percent(budget)
                 )
             }
             _ => format!("at a burn rate of {burn}, the error budget outlasts the SLO window of {window}"),
@@ -72,7 +72,7 @@ fn check(rule: &'static Rule, s: &SloView<'_>, out: &mut Out<'_>) {
         let at = s.at.field("alert_pairs");
         let finding = finding.about(first.text(window)).because(at).fields(["window"]);
         let burn = |m: &Mismatch| Some(Edit::set(format!("{at}[{}].burn", m.place), rounded(m.right()?)));
-        let budget = |m: &Mismatch| Some(Edit::set(format!("{at}[{}].budget", m.place), share(m.spent()?)));
+        let budget = |m: &Mismatch| Some(Edit::set(format!("{at}[{}].budget", m.place), percent(m.spent()?)));
         if let Some(burns) = wrong.iter().map(burn).collect() {
             let finding = finding.fix(0, "use the burn rates for this window", burns);
             return match wrong.iter().map(budget).collect() {

@@ -1,6 +1,6 @@
 //! OVL-16: a stated burst exceeds the capacity, the bound of a queue or a deadline.
 
-use super::{enough, per_s, slow_consumers::speed_up};
+use super::slow_consumers::speed_up;
 use crate::rules::prelude::*;
 
 rule!(
@@ -47,10 +47,14 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         out.report_at(severity, rule, &[&at], t, |finding| {
             let finding = finding.about(text).condition(format!("the burst leaves a backlog of {}", backlog.amount));
             if let Some((rate, _)) = rate {
-                let words = format!("provide capacity for the burst: {}", enough(rate));
+                let words = format!("provide capacity for the burst: {}", per_s_at_least(rate));
                 let finding = finding.fields(["capacity"]).advise("shed the lowest priority during a burst");
                 let stated = at.id.and_then(|id| w.service(&id)).is_some_and(|s| s.stated().util_peak().is_some());
-                return if stated { finding.advise(words) } else { finding.set(1, words, "capacity", enough(rate)) };
+                return if stated {
+                    finding.advise(words)
+                } else {
+                    finding.set(1, words, "capacity", per_s_at_least(rate))
+                };
             }
             let finding = finding.fields([if missed(backlog).is_some() { "bound" } else { "max_age" }]);
             let Some(q) = at.id.and_then(|id| w.queue(&id)) else { return finding };

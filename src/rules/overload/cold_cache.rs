@@ -1,6 +1,6 @@
 //! OVL-05: the backing store cannot handle a cold cache.
 
-use super::{enough, error_if, per_s};
+use super::error_if;
 use crate::rules::prelude::*;
 
 rule!("OVL-05" "load-bearing-cache" Error Justified Overload, "the backing store cannot handle a cold cache");
@@ -54,7 +54,11 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
         if capacity.at.field != "capacity" {
             return finding;
         }
-        finding.fix(3, format!("scale {store} to {}", enough(load)), vec![set(&capacity.at, "capacity", enough(load))])
+        finding.fix(
+            3,
+            format!("scale {store} to {}", per_s_at_least(load)),
+            vec![set(&capacity.at, "capacity", per_s_at_least(load))],
+        )
     });
 }
 

@@ -1,6 +1,7 @@
 //! OVL-08: queued messages expire before they are processed.
 
-use super::{error_if, outage, per_s, slow_consumers::speed_up};
+use super::slow_consumers::speed_up;
+use super::{error_if, outage};
 use crate::formulas::queueing::{drain_ms, oldest_ms};
 use crate::rules::prelude::*;
 

@@ -58,16 +58,6 @@ fn has_breaker(c: &CallView<'_>) -> bool {
     c.stated().breaker().as_ref().is_some_and(|b| b.kind.is_some_and(|kind| kind != BreakerKind::None))
 }
 
-/// A rate in a message.
-fn per_s(rate: f64) -> String {
-    format!("{}/s", show_short(rate))
-}
-
-/// A rate that a fix writes, rounded up.
-fn enough(rate: f64) -> String {
-    format!("{:.0}/s", (rate - 1e-9).ceil().max(1.0))
-}
-
 /// A count with its noun: "1 instance", "4 instances".
 fn counted(count: f64, noun: &str) -> String {
     format!("{} {}", Amount::Count(count), crate::text::noun(count, noun))

@@ -2,7 +2,7 @@
 
 use std::cell::OnceCell;
 
-use super::{PLANNED, counted, enough, error_if, per_s};
+use super::{PLANNED, counted, error_if};
 use crate::numbers::capacity::utilisation;
 use crate::rules::prelude::*;
 use crate::system::admitted::{Load, exceeds};
@@ -58,9 +58,9 @@ fn compare(rule: &'static Rule, out: &mut Out<'_>, gate: &Gate, load: &Load, har
             let text = format!("{} arrive at the peak, but {shared} {passes}", per_s(rate));
             return finding.about(text).set(
                 0,
-                format!("raise the limit to {}", enough(raised)),
+                format!("raise the limit to {}", per_s_at_least(raised)),
                 "limit",
-                enough(raised),
+                per_s_at_least(raised),
             );
         };
         let text = format!(

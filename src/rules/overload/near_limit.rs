@@ -1,6 +1,6 @@
 //! OVL-09: the use of a resource exceeds its limit, or is about to.
 
-use super::{PLANNED, counted, error_if, per_s};
+use super::{PLANNED, counted, error_if};
 use crate::rules::prelude::*;
 use crate::system::admitted::exceeds;
 use crate::system::gates::{Copies, Gate};

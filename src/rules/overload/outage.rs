@@ -1,6 +1,6 @@
 //! The part of OVL-08 about outages: the consumers are down for longer than the queue keeps or holds their messages.
 
-use super::{error_if, per_s};
+use super::error_if;
 use crate::rules::prelude::*;
 use crate::system::admitted::exceeds;
 use crate::system::outages::Outage;

@@ -1,6 +1,6 @@
 //! OVL-02: peak load exceeds the capacity.
 
-use super::{PLANNED, per_s, slow_consumers};
+use super::{PLANNED, slow_consumers};
 use crate::numbers::capacity::{UtilisationCheck, beside, busiest_first};
 use crate::rules::partitioning::highest_safe_utilisation;
 use crate::rules::prelude::*;
@@ -53,7 +53,7 @@ fn service(rule: &'static Rule, w: &System<'_>, s: &ServiceView<'_>, out: &mut O
         let (most, why) = planned(w, s);
         let percent = show_short(most * 100.0);
         let finding = if let Some((load, capacity)) = rates {
-            let need = format!("{:.0}/s", (load / most).ceil());
+            let need = per_s_at_least(load / most);
             let sheds = w.shed_on(s.id).is_some();
             let effect = if sheds {
                 format!("{}% of its requests are rejected", show_short((1.0 - capacity.get() / load) * 100.0))
@@ -87,7 +87,7 @@ fn service(rule: &'static Rule, w: &System<'_>, s: &ServiceView<'_>, out: &mut O
 fn contradicted(w: &System<'_>, s: &ServiceView<'_>, rates: &UtilisationCheck, finding: Finding) -> Finding {
     let (arrive, capacity) = (show_short(rates.arrivals), show_short(rates.capacity));
     let (most, why) = planned(w, s);
-    let (need, percent) = (format!("{:.0}/s", (rates.arrivals / most).ceil()), show_short(most * 100.0));
+    let (need, percent) = (per_s_at_least(rates.arrivals / most), show_short(most * 100.0));
     let mut finding = finding
         .says(format!(
             "{}: peak utilisation is stated as {}%, but {arrive}/s with a capacity of {capacity}/s are {}%",
@@ -104,7 +104,7 @@ fn contradicted(w: &System<'_>, s: &ServiceView<'_>, rates: &UtilisationCheck, f
             vec![Edit::unset(s.at.field("util_peak").to_string()), set(&s.at, "capacity", need)],
         );
     if rates.stated > 0.0 {
-        let meant = format!("{:.0}/s", (rates.arrivals / rates.stated).ceil());
+        let meant = per_s_at_least(rates.arrivals / rates.stated);
         finding = finding.fix(
             1,
             format!("if the utilisation was measured at {arrive}/s, state a capacity of {meant}"),

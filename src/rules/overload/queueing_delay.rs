@@ -1,11 +1,11 @@
 //! OVL-03: queueing delay alone breaks the latency objective.
 
-use super::{error_if, per_s};
-use crate::brief::units::show_number;
+use super::error_if;
 use crate::formulas::queueing::{MAX_SERVERS, mmc};
 use crate::rules::prelude::*;
 use crate::system::admitted::exceeds;
 use crate::system::facts::answers_without;
+use crate::text::number::show_number;
 
 rule!("OVL-03" "waiting-breaks-objective" Error Justified Latency, "queueing delay alone breaks the latency objective");
 
@@ -107,7 +107,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             } else {
                 match (servers as u32 + 1..servers as u32 * 2 + 64).find(|c| fits(arrivals, *c)) {
                     Some(c) => {
-                        let need = format!("{:.0}/s", (f64::from(c) * 1000.0 / busy).ceil());
+                        let need = per_s_at_least(f64::from(c) * 1000.0 / busy);
                         let words = format!("use {c} servers instead of {servers:.0}: {need}");
                         finding.set(3, words, "capacity", need)
                     }

@@ -1,6 +1,5 @@
 //! OVL-17: the replicas of a dataset cannot handle its load.
 
-use super::{enough, per_s};
 use crate::rules::prelude::*;
 use crate::system::admitted::exceeds;
 
@@ -20,8 +19,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             t.mention_all(&f.trace);
         }
         out.report(rule, &[&f.at], t, |finding| {
-            let (field, need) =
-                (FieldRef::single("topology", "node_capacity.rps"), enough(node.get() * load / most / super::PLANNED));
+            let (field, need) = (
+                FieldRef::single("topology", "node_capacity.rps"),
+                per_s_at_least(node.get() * load / most / super::PLANNED),
+            );
             finding
                 .about(format!("{} arrive at the peak, but its quorums handle at most {}", per_s(load), per_s(most)))
                 .because(field)

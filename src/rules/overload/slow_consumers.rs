@@ -1,6 +1,6 @@
 //! The part of OVL-02 about queues: more messages arrive than the consumers process.
 
-use super::{PLANNED, counted, enough, per_s};
+use super::{PLANNED, counted};
 use crate::rules::prelude::*;
 use crate::system::consumers::{Active, Bottleneck, Throughput};
 
@@ -20,7 +20,7 @@ fn cause(active: &Active) -> String {
 
 /// Adds the fix that lets the consumers of a queue process a rate.
 pub(super) fn speed_up(finding: Finding, q: &QueueView<'_>, rate: f64) -> Finding {
-    let (mut edits, mut words) = (Vec::new(), format!("add consumers for {}", enough(rate)));
+    let (mut edits, mut words) = (Vec::new(), format!("add consumers for {}", per_s_at_least(rate)));
     if let Some(active) = q.calculated().filter(|found| found.per_s < rate).and_then(|found| found.active) {
         let count = (rate * active.ms / 1000.0).ceil() as u64;
         words = format!("use {count} consumers");
@@ -39,10 +39,10 @@ pub(super) fn speed_up(finding: Finding, q: &QueueView<'_>, rate: f64) -> Findin
         }
     }
     if q.stated().rate_out().is_some_and(|stated| stated.get() < rate) {
-        edits.push(set(&q.at, "rate_out", enough(rate)));
+        edits.push(set(&q.at, "rate_out", per_s_at_least(rate)));
     }
     let slow = |s: &ServiceView<'_>| s.load_peak().is_none() && s.stated().capacity().is_some_and(|c| c.get() < rate);
-    edits.extend(q.worker().filter(slow).map(|s| set(&s.at, "capacity", enough(rate))));
+    edits.extend(q.worker().filter(slow).map(|s| set(&s.at, "capacity", per_s_at_least(rate))));
     finding.fix(1, words, edits)
 }
 

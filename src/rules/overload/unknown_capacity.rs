@@ -1,6 +1,5 @@
 //! OVL-13: a request rate is stated, but the capacity of services on its path is not.
 
-use super::per_s;
 use crate::rules::prelude::*;
 
 rule!("OVL-13" "capacity-not-stated" Warn Justified Overload, "the capacity of a service under load is not stated");

@@ -171,7 +171,7 @@ fn check_service(
             let growth = more.zip(instances).map_or(now / most, |(more, n)| more / n);
             let then = (now / growth * 100.0 - 1e-9).ceil() / 100.0;
             let mut edits = vec![match (*s.stated().util_peak(), *s.stated().capacity()) {
-                (None, Some(capacity)) => set(&s.at, "capacity", format!("{:.0}/s", (capacity.get() * growth).ceil())),
+                (None, Some(capacity)) => set(&s.at, "capacity", per_s_at_least(capacity.get() * growth)),
                 _ => set(&s.at, "util_peak", then),
             }];
             let mut words = format!("add capacity for at most {}% utilisation at the peak", show_short(then * 100.0));

@@ -22,7 +22,6 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             continue;
         }
         out.report(rule, &[&c.at], t, |finding| {
-            let percent = |share: f64| format!("{}%", show_short(share * 100.0));
             let mut finding = finding
                 .about(format!(
                     "retries can raise the utilisation of {} from {} to {}, even within their budget",

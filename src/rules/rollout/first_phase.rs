@@ -1,8 +1,8 @@
 //! ROL-03: the first phase is too large or too short.
 
-use crate::brief::units::show_number;
 use crate::formulas::canary;
 use crate::rules::prelude::*;
+use crate::text::number::show_number;
 
 rule!("ROL-03" "first-step-shows-nothing" Info Justified Operations, "the first phase is too large or too short");
 

@@ -9,8 +9,8 @@ use crate::generate::{KINDS, Kind, Output};
 use crate::session::dialog::{Dialog, Pager};
 use crate::session::msg::Effect;
 use crate::session::status::Status;
-use crate::session::{Session, lines, lists};
-use crate::text::{count, join};
+use crate::session::{Session, lists};
+use crate::text::{count, diff, join};
 
 /// The state of the file at a target path.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -163,7 +163,7 @@ impl Session {
     /// Shows the diff between the file on disk and this session.
     pub(in crate::session) fn show_file_difference(&mut self, theirs: &str) {
         let ours = self.doc.text().unwrap_or_default();
-        let difference = lines::difference(theirs, &ours);
+        let difference = diff::difference(theirs, &ours);
         let text = if difference.is_empty() {
             "The two versions are identical.\n".to_owned()
         } else {
@@ -185,7 +185,7 @@ fn fenced(text: &str) -> String {
 pub fn target(path: String, old: Result<Option<String>, String>, new: &str) -> Target {
     let (there, difference) = match old {
         Err(why) => (There::Unreadable(why), String::new()),
-        Ok(None) => (There::Nothing, lines::difference("", new)),
+        Ok(None) => (There::Nothing, diff::difference("", new)),
         Ok(Some(old)) if old == new => (There::Same, String::new()),
         Ok(Some(old)) => {
             let there = match plan::standing(&path, &old) {
@@ -193,7 +193,7 @@ pub fn target(path: String, old: Result<Option<String>, String>, new: &str) -> T
                 crate::export::Standing::Edited => There::Edited,
                 crate::export::Standing::Foreign => There::Foreign,
             };
-            (there, lines::difference(&old, new))
+            (there, diff::difference(&old, new))
         }
     };
     Target { path, there, difference }

@@ -7,6 +7,7 @@ use crate::session::msg::Effect;
 use crate::session::status::Status;
 use crate::session::view_model::Difference;
 use crate::session::{Error, Session, entry, lists};
+use crate::text::clip::whole_parts;
 
 /// More variants than this do not fit beside each other.
 pub const MOST: usize = 4;
@@ -288,10 +289,5 @@ fn or_none(value: &str) -> &str {
 
 /// Truncates a text at a semicolon to fit a comment of a review note.
 fn shortened(text: &str) -> String {
-    if text.chars().count() <= POINT {
-        return text.to_owned();
-    }
-    let start: String = text.chars().take(POINT - 6).collect();
-    let cut = start.rfind("; ").unwrap_or(start.len());
-    format!("{}; ...", &start[..cut])
+    if text.chars().count() <= POINT { text.to_owned() } else { format!("{}; ...", whole_parts(text, POINT - 6, "; ")) }
 }

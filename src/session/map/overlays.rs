@@ -6,6 +6,7 @@ use crate::session::losses::{self, Loss, Part};
 use crate::session::{Session, lists};
 use crate::system::System;
 use crate::system::loss::RemainingReplicas;
+use crate::text::number::{compact_percent, compact_rate};
 
 impl Session {
     /// The look of the whole map, as the session shows it now.
@@ -61,7 +62,7 @@ fn light(w: &System<'_>, graph: &Graph, request: &str, look: &mut Look) {
     let loads = w.graph.flow_of(at).zip(reach.entry).map_or_else(Vec::new, |(flow, entry)| flow.for_one(entry));
     let tilde = if workload.rate_peak().stated() { "" } else { "~" };
     for (i, card) in look.cards.iter_mut().enumerate() {
-        let load = loads.get(i).filter(|_| lit[i]).map(|each| format!("{tilde}{}", map::rate(each * reach.rate)));
+        let load = loads.get(i).filter(|_| lit[i]).map(|each| format!("{tilde}{}", compact_rate(each * reach.rate)));
         card.rows = load.into_iter().map(|load| Row::text(load, Tone::Plain)).collect();
         card.tone = Some(if lit[i] { Tone::Accent } else { Tone::Muted });
     }
@@ -89,7 +90,7 @@ fn after_loss(facts: &Facts, lost: &[Loss]) -> Look {
         let Some(d) = graph.dataset_of(&w, i) else { continue };
         let (warm, load) = (map::data_load(&w, graph, i, &[]), map::data_load(&w, graph, i, &cold));
         if let Some((load, row)) = load.filter(|_| load != warm).zip(look.cards[i].rows.first_mut()) {
-            *row = Row::text(format!("~{}", map::rate(load)), Tone::Warn);
+            *row = Row::text(format!("~{}", compact_rate(load)), Tone::Warn);
         }
         let Some((all, left)) = map::replicas(&d).zip(RemainingReplicas::after(&d, &parts)) else { continue };
         let is_up = |i: usize| {
@@ -115,7 +116,7 @@ fn after_loss(facts: &Facts, lost: &[Loss]) -> Look {
     }
     for (id, now, after) in losses::outcome_of(&w, &facts.figures, lost).load {
         if let Some(card) = w.graph.index.get(&id).map(|i| &mut look.cards[*i]) {
-            let was = Row::text(format!("was {}", map::percent(now)), Tone::Muted);
+            let was = Row::text(format!("was {}", compact_percent(now)), Tone::Muted);
             card.rows = vec![Row::usage(after, false), was];
         }
     }

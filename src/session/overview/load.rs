@@ -7,6 +7,7 @@ use crate::numbers::{Amount, Figure};
 use crate::system::facts::{CallView, ServiceView};
 use crate::system::{Provenance, System};
 use crate::text::count;
+use crate::text::number::whole_percent;
 
 /// A value as it is shown, and how it compares with its limit.
 #[derive(Debug, Clone, PartialEq)]
@@ -55,7 +56,7 @@ pub(super) fn services(w: &System<'_>, figures: &[Figure]) -> Vec<Service> {
     let measured = |id, part, at| {
         known.get(&(id, part, at)).filter(|f| !matches!(f.amount, Amount::Undefined(_))).map(|f| Measured {
             text: match f.amount {
-                Amount::Share(x) => format!("{}{:.0}%", if f.assumed() { "~" } else { "" }, (100.0 * x).round()),
+                Amount::Share(x) => format!("{}{}", if f.assumed() { "~" } else { "" }, whole_percent(x)),
                 _ => f.shown(),
             },
             missed: f.distance().is_some_and(|d| d > 0.0),

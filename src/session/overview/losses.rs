@@ -2,7 +2,6 @@
 
 use crate::brief::{Id, Scheme};
 use crate::numbers::capacity::utilisation;
-use crate::numbers::figure::show_short;
 use crate::numbers::{Amount, Figure, dependencies};
 use crate::session::Session;
 use crate::session::analysis::Facts;
@@ -11,6 +10,7 @@ use crate::session::status::Status;
 use crate::system::facts::DatasetView;
 use crate::system::loss::{RemainingReplicas, parts};
 use crate::system::{Provenance, System};
+use crate::text::number::{show_short, whole_percent};
 use crate::text::{agree, count, some_of};
 
 pub use crate::system::loss::Part;
@@ -215,14 +215,14 @@ pub fn outcome(w: &System<'_>, figures: &[Figure], lost: &[Part]) -> Outcome {
 /// The busiest service after a loss, or how much the load grows where no utilisation is known.
 fn describe_load(load: &[(Id, f64, f64)], growth: f64) -> Option<Consequence> {
     let Some(((id, _, used), rest)) = load.split_first() else {
-        let text = format!("the other zones get up to {:.0}% more load", 100.0 * (growth - 1.0));
+        let text = format!("the other zones get up to {} more load", whole_percent(growth - 1.0));
         return (growth > 1.0).then_some(Consequence { text, harmful: false });
     };
     let others = match rest.iter().filter(|(.., used)| *used > 1.0).count() {
         0 => String::new(),
         n => format!("; {} {} overloaded", count(n, "more service"), agree(n, "is", "are")),
     };
-    let text = format!("{id} runs at {:.0}% of its capacity{others}", (100.0 * used).round());
+    let text = format!("{id} runs at {} of its capacity{others}", whole_percent(*used));
     Some(Consequence { text, harmful: *used > 1.0 })
 }
 

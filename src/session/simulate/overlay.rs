@@ -1,8 +1,9 @@
 //! One second of a run, as values and tones on the map.
 
-use crate::map::{self, Item, Label, Look, Mark, Row, Tone};
+use crate::map::{Item, Label, Look, Mark, Row, Tone};
 use crate::session::Session;
 use crate::simulation::PartSeries;
+use crate::text::number::{compact_percent, compact_rate};
 
 /// From this share of failed attempts on, a part or a call is red.
 const FAILING: f64 = 0.1;
@@ -20,15 +21,15 @@ fn attempts(series: &PartSeries, second: usize) -> (f64, f64) {
 
 fn rows(series: &PartSeries, second: usize) -> Vec<Row> {
     let ((all, failing), waiting) = (attempts(series, second), at(&series.queue, second));
-    let mut rows = vec![Row::text(map::rate(all), Tone::Plain)];
+    let mut rows = vec![Row::text(compact_rate(all), Tone::Plain)];
     rows.extend(series.capacity.filter(|most| *most > 0.0).map(|most| Row::usage(all / most, false)));
     // A queue that one second of work empties is normal.
     if waiting >= series.capacity.unwrap_or(0.0).max(1.0) {
-        let waiting = map::rate(waiting);
+        let waiting = compact_rate(waiting);
         rows[0].value = format!("+{}", waiting.trim_end_matches("/s"));
         rows[0].tone = Tone::Warn;
     }
-    rows.extend((failing >= 0.01).then(|| Row::new("failing", map::percent(failing), Tone::Error)));
+    rows.extend((failing >= 0.01).then(|| Row::new("failing", compact_percent(failing), Tone::Error)));
     rows
 }
 
@@ -48,7 +49,7 @@ impl Session {
             let tone = (failing >= FAILING).then_some(Tone::Error);
             match graph.item_at(&series.part) {
                 Some(Item::Link(i)) if graph.links[i].path == series.part => {
-                    look.labels[i] = Label { texts: [map::rate(all), String::new()], mark: None, tone };
+                    look.labels[i] = Label { texts: [compact_rate(all), String::new()], mark: None, tone };
                 }
                 Some(Item::Part(i)) if graph.parts[i].path == series.part => {
                     (look.cards[i].rows, look.cards[i].tone) = (rows(series, second), tone);

@@ -10,6 +10,7 @@ use crate::numbers::by_distance;
 use crate::rules::{Grade, Listed};
 use crate::session::analysis;
 use crate::session::map::{Field, Mode};
+use crate::text::number::{compact_percent, compact_rate};
 use crate::text::{count, some_of};
 use crate::tui::app::{App, Moves};
 use crate::tui::text;
@@ -130,16 +131,16 @@ fn numbers(app: &App, item: Item, cells: u16, t: &Theme) -> Vec<Vec<Line<'static
         _ => None,
     };
     if let Some(load) = load.filter(|load| *load > 0.0 && map::is_rate_stated(&w)) {
-        out.push(pair("load at the peak", &map::rate(load), Role::Number, cells, t));
+        out.push(pair("load at the peak", &compact_rate(load), Role::Number, cells, t));
     }
     if let Some(load) =
         graph.part_at(&format!("dataset.{name}")).filter(|_| table == "dataset" && map::is_rate_stated(&w))
     {
-        let load = map::data_load(&w, graph, load, &[]).map(|load| format!("~{}", map::rate(load)));
+        let load = map::data_load(&w, graph, load, &[]).map(|load| format!("~{}", compact_rate(load)));
         out.extend(load.iter().map(|load| pair("load (one access per request)", load, Role::Number, cells, t)));
     }
     if let Some(cache) = w.cache(name).filter(|c| table == "cache" && c.stated().hit_ratio().is_some()) {
-        out.push(pair("share that reaches the store", &map::percent(cache.passing_share()), Role::Number, cells, t));
+        out.push(pair("share that reaches the store", &compact_percent(cache.passing_share()), Role::Number, cells, t));
     }
     let replicas = graph.part_at(graph.path_of(item)).and_then(|part| map::replicas(&graph.dataset_of(&w, part)?));
     out.extend(replicas.iter().map(|all| replica_lines(all, cells, t)));

@@ -3,6 +3,7 @@
 use ratatui::text::{Line, Span};
 
 use crate::session::overview::{Cursor, Measured, Overview, Pane, Service};
+use crate::text::number::whole_percent;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 use crate::tui::view::{hanging, marked, no_match};
@@ -26,7 +27,7 @@ pub(crate) fn usage(used: f64, assumed: bool, bar: usize, t: &Theme) -> Span<'st
         _ if assumed => Role::Assumed,
         _ => Role::Good,
     };
-    let share = format!("{}{:.0}%", if assumed { "~" } else { "" }, (used * 100.0).round());
+    let share = format!("{}{}", if assumed { "~" } else { "" }, whole_percent(used));
     Span::styled(format!("{out:bar$}{share:>5}"), t.style(role))
 }
 

@@ -3,9 +3,9 @@
 
 use ratatui::text::{Line, Span};
 
-use crate::map::{percent, rate};
 use crate::session::Session;
 use crate::simulation::Scenario;
+use crate::text::number::{compact_percent, compact_rate};
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 
@@ -76,7 +76,7 @@ pub(super) fn lines(s: &Session, run: &Scenario, (cells, rows): (u16, usize), t:
         let top = if quantity == 2 { top.max(run.load) } else { top * 1.1 };
         for (i, series) in all.iter().enumerate() {
             let now = series.values.get(axis.now).or(series.values.last()).copied().unwrap_or(0.0);
-            let now = if quantity == 0 { percent(now) } else { rate(now) };
+            let now = if quantity == 0 { compact_percent(now) } else { compact_rate(now) };
             let now = if quantity == 2 { now.trim_end_matches("/s") } else { &now };
             for row in 0..height {
                 let (label, role) = match (i, row) {

@@ -2,9 +2,9 @@
 
 use ratatui::text::{Line, Span};
 
-use crate::map::rate;
 use crate::numbers::Amount;
 use crate::session::Session;
+use crate::text::number::compact_rate;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 use crate::tui::view::{AWAITED, hanging};
@@ -26,7 +26,7 @@ pub(super) fn lines(s: &Session, (cells, rows): (u16, usize), t: &Theme) -> Vec<
         Some(_) => (t.glyphs.shade[0], Role::Good),
     };
     let step = NAMED.div_ceil(width);
-    let loads = map.loads.iter().step_by(step).map(|load| text::pad(&rate(*load), width * step, ""));
+    let loads = map.loads.iter().step_by(step).map(|load| text::pad(&compact_rate(*load), width * step, ""));
     let mut out = vec![Line::styled(format!("{:LEAD$}{}", "", loads.collect::<String>()), t.style(Role::Muted))];
     for (row, (length, all)) in map.lengths_ms.iter().zip(&map.cells).enumerate() {
         for line in 0..height {

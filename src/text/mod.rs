@@ -1,4 +1,8 @@
-//! Counts and lists in English sentences. Every layer words them here.
+//! Numbers, counts, lists and shortened texts as people read them. Every layer words them here.
+
+pub(crate) mod clip;
+pub mod diff;
+pub(crate) mod number;
 
 use std::fmt::Display;
 
