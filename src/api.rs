@@ -2,7 +2,8 @@
 //!
 //! No function reads a file, the clock or the environment. Texts and today's date are arguments, and results are values.
 
-use crate::model_check::{claims, models};
+use crate::assessment::{self, claims};
+use crate::model_check::models;
 use crate::system::System;
 use crate::{brief, export, import, numbers, rules};
 
@@ -145,11 +146,7 @@ pub fn import(title: &str, files: &[(&str, &str)]) -> Result<ImportedBrief, Erro
 /// # Ok::<(), api::Error>(())
 /// ```
 pub fn verify(brief: &Brief) -> Vec<Checked> {
-    let system = System::new(brief);
-    let all = claims::claims(&system, &numbers::derive_in(&system));
-    let mut checked = claims::check(all, models::CAP, &|| false, &mut |_, _| {});
-    claims::remedies(brief, &mut checked, &|| false);
-    checked
+    claims::verified(brief, claims::all(brief), models::CAP, &|| false, &mut |_, _| {})
 }
 
 /// One file from [`export()`].
@@ -180,10 +177,9 @@ pub struct ExportedFile {
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 pub fn export(brief: &Brief, name: &str) -> Result<Vec<ExportedFile>, TemplateError> {
-    let system = System::new(brief);
-    let figures = numbers::derive_whole(&system);
-    let report = export::report(&system, &figures, None);
+    let whole = assessment::sampled(brief.clone().into(), None, &|_| true);
+    let extras = export::Extras { pictures: false, links: &[] };
     let (source, document) = (format!("{name}.brief.toml"), format!("{name}.md"));
-    let files = export::files(&system, &figures, &report, &source, &export::Overrides::new(), &document, false)?;
+    let files = export::files_of(&whole, &whole.system(), &source, &export::Overrides::new(), &document, extras)?;
     Ok(files.into_iter().map(|(path, text)| ExportedFile { path, text }).collect())
 }

@@ -40,6 +40,7 @@
 pub mod api;
 
 // The layers of the program, which CONTRIBUTING.md describes. They are public for its tests and for clients of earlier releases.
+pub(crate) mod assessment;
 #[doc(hidden)]
 pub mod brief;
 #[doc(hidden)]

@@ -36,3 +36,9 @@ pub static DEMO: &str = include_str!("../templates/demo.brief.toml");
 pub fn preset(name: &str) -> Option<&'static Preset> {
     PRESETS.iter().find(|p| p.name == name)
 }
+
+/// The file that `dsbench demo` writes.
+pub const EXAMPLE_FILE: &str = "demo.brief.toml";
+
+/// Shown below the example until the first key.
+pub const EXAMPLE_HINT: &str = "This example has one deliberate mistake: f fixes it, 5 shows the document.";

@@ -14,15 +14,14 @@ use super::briefs::load;
 use super::commands::explain::with_names;
 use super::error::{Outcome, Verdict};
 use super::output::Out;
+use crate::assessment;
 use crate::brief::path::{Named, named};
 use crate::brief::{Brief, Field, Symptom, Trigger, Ty};
 use crate::numbers::NUMBERS;
 use crate::questions::table::QUESTIONS;
 use crate::reference::PAGES;
 use crate::rules::{FindingSummary, RULES, Severity};
-use crate::session::analysis;
 use crate::store::is_brief;
-use crate::system::System;
 use crate::templates::PRESETS;
 
 /// The variable by which a script asks for completions; it holds the name of the shell.
@@ -100,7 +99,7 @@ pub fn numbers() -> ArgValueCandidates {
 /// Rules; those with an open finding, where the command names a brief.
 pub fn rules() -> ArgValueCandidates {
     names(|| {
-        let open = brief().map(|brief| analysis::of_own(brief, None).keys);
+        let open = brief().map(|brief| assessment::of_own(brief, None).keys);
         let found = |k: &FindingSummary, id| k.rule.id == id && k.severity > Severity::Info;
         let fits = |id| open.as_ref().is_none_or(|keys| keys.open.iter().any(|k| found(k, id)));
         RULES.iter().filter(|r| fits(r.id)).map(|r| candidate(r.id, r.title)).collect()
@@ -110,7 +109,7 @@ pub fn rules() -> ArgValueCandidates {
 /// Keys of the open findings of the brief.
 pub fn findings() -> ArgValueCandidates {
     names(|| {
-        let keys = brief().map(|brief| analysis::of_own(brief, None).keys);
+        let keys = brief().map(|brief| assessment::of_own(brief, None).keys);
         let open = keys.iter().flat_map(|keys| &keys.open);
         open.map(|key: &FindingSummary| candidate(key.text(), key.rule.title)).collect()
     })
@@ -120,8 +119,7 @@ pub fn findings() -> ArgValueCandidates {
 pub fn claims() -> ArgValueCandidates {
     names(|| {
         let Some(brief) = brief() else { return Vec::new() };
-        let system = System::new(&brief);
-        let claims = crate::model_check::claims::claims(&system, &crate::numbers::derive_in(&system));
+        let claims = assessment::claims::all(&brief);
         let mut all: Vec<String> = claims.iter().flat_map(|c| [c.at.to_string(), c.id.clone()]).collect();
         all.sort();
         all.dedup();

@@ -9,11 +9,11 @@ use super::briefs::{Loaded, load, not_stdin};
 use super::error::{Failure, Outcome, Verdict};
 use super::output::{Style, clean};
 use super::{Context, count, effects};
+use crate::assessment::{self, Assessment};
 use crate::brief::{Date, Edit};
 use crate::questions::answer_text::{RECOMMENDED, understand};
 use crate::questions::writes::What;
 use crate::questions::{self, Given, Known, Route, Stands, State, Step, Walk, answer, current_answer, entry, skeleton};
-use crate::session::analysis::{self, Facts};
 use crate::store::{Text, create_new, error::shown, schema_beside};
 
 /// A parsed line of input.
@@ -32,7 +32,7 @@ struct Prompt<'a> {
     loaded: Loaded,
     /// Whether the file exists; a new one is created with the first answer.
     exists: bool,
-    facts: Facts,
+    facts: Assessment,
     walk: Walk,
     today: Date,
     /// The questions that were answered in this run, in order.
@@ -47,7 +47,7 @@ pub fn run(path: &Path, name: Option<PathName>, context: &mut Context) -> Outcom
     let today = context.today()?;
     let exists = path.exists();
     let loaded = if exists { load(path)? } else { new_brief(path)? };
-    let facts = analysis::of(&loaded.brief, Some(today));
+    let facts = assessment::of(&loaded.brief, Some(today));
     let mut p = Prompt { path, loaded, exists, facts, walk: Walk::default(), today, given: Vec::new(), back: None };
     let mut lines = io::stdin().lock().lines();
     let mut at: Option<String> = None;
@@ -208,13 +208,13 @@ impl Prompt<'_> {
             }
             // Another program has saved the file meanwhile, so the answer is applied to the new content.
             self.loaded = load(self.path)?;
-            self.facts = analysis::of(&self.loaded.brief, Some(self.today));
+            self.facts = assessment::of(&self.loaded.brief, Some(self.today));
         };
-        let facts = analysis::of(&after.brief, Some(self.today));
+        let facts = assessment::of(&after.brief, Some(self.today));
         for said in &answered.says {
             writeln!(context.out, "{}", clean(said))?;
         }
-        let difference = analysis::difference(&self.facts, &facts);
+        let difference = assessment::difference(&self.facts, &facts);
         if !difference.tree.is_empty() {
             writeln!(context.out, "Understood as")?;
             difference.tree.iter().try_for_each(|line| writeln!(context.out, "  {line}"))?;

@@ -2,6 +2,8 @@
 
 use std::cell::Cell;
 
+use crate::assessment::Assessment;
+use crate::assessment::faults::Faults;
 use crate::brief::{Brief, CapStance, DataClass, Date, Edit, Sli, apply};
 use crate::model_check::claims::Checked;
 use crate::numbers::{Figure, derive_in};
@@ -28,6 +30,7 @@ pub struct Design<'a> {
     pub path: Vec<CallView<'a>>,
     /// The required answers that are missing.
     pub missing: Vec<String>,
+    pub(super) faults: Faults,
     variants: Cell<usize>,
 }
 
@@ -56,8 +59,15 @@ impl<'a> Design<'a> {
             path: workload.as_ref().map(|w| main_path(system, w)).unwrap_or_default(),
             workload,
             missing: unanswered(system, &awaited(report)).0,
+            faults: Faults::default(),
             variants: Cell::new(0),
         }
+    }
+
+    /// The design of an assessment, with the findings that the page may print.
+    pub(crate) fn of(assessment: &'a Assessment, system: &'a System<'a>, report: &'a Report) -> Self {
+        let design = Self::new(system, &assessment.figures, report, assessment.claims(), None);
+        Self { faults: assessment.faults.clone(), ..design }
     }
 
     /// A calculated number with its inputs.

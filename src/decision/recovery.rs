@@ -62,8 +62,8 @@ pub(super) fn add_to(
     source: &str,
 ) -> Option<String> {
     let design = argument.design;
-    let collapse = Collapse::find(design.system())?;
-    let is_same = |risk: &Risk<'_>| risk.findings.iter().any(|f| reports(design.system(), f, &collapse));
+    let collapse = design.faults.collapse(design.system())?;
+    let is_same = |risk: &Risk<'_>| risk.findings.iter().any(|f| reports(design.system(), f, collapse));
     let fix = argument.fixes.first().filter(|fix| !fix.edits.is_empty() && fix.touches != Touches::Promise);
     let fix = fix.filter(|_| argument.lead().is_some_and(is_same));
     let changed = fix.and_then(|fix| collapse.with_change(&System::new(&design.after(&fix.edits)?)));
@@ -74,7 +74,7 @@ pub(super) fn add_to(
         Some((_, false)) => format!("The recommended change is not enough. {others}"),
         None => others,
     };
-    let (fault, reason) = story(&collapse);
+    let (fault, reason) = story(collapse);
     let result = format!("the system does not recover after {fault}");
     if let Some((text, _)) = told.iter_mut().zip(risks).find(|(_, risk)| is_same(risk)) {
         *text += &format!(" In a simulation, {result}. {advice}");
@@ -83,5 +83,5 @@ pub(super) fn add_to(
         let text = format!("**{} (open).** In a simulation, {reason}. {advice}", capital(&result));
         told.insert(place, text);
     }
-    Some(chart(&collapse, changed.as_ref().map(|(timeline, _)| timeline)))
+    Some(chart(collapse, changed.as_ref().map(|(timeline, _)| timeline)))
 }

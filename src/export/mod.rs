@@ -26,14 +26,17 @@ use std::collections::BTreeMap;
 use minijinja::syntax::SyntaxConfig;
 use minijinja::{AutoEscape, Environment, UndefinedBehavior, Value, context};
 
+use crate::assessment::Assessment;
 use crate::brief::{Date, escape};
 use crate::decision::{Argument, Design};
-use crate::model_check::claims::{self, Checked, Size};
+use crate::model_check::claims::Checked;
 use crate::numbers::Figure;
 use crate::rules::required::asked;
 use crate::rules::{FindingSummaries, Report, check_first, keys};
 use crate::system::System;
 
+#[doc(hidden)]
+pub use crate::assessment::claims::searched;
 pub use cell::question_for;
 pub use escape::{code as escape_code, markdown as escape_markdown};
 pub use front::{FORMAT, Standing, brief_hash, format_of, hash, origin, standing, unwrapped, wrap};
@@ -79,7 +82,7 @@ pub fn report(system: &System<'_>, figures: &[Figure], today: Option<Date>) -> R
 
 /// Like [`report`], for findings that are already known.
 pub fn report_of(system: &System<'_>, figures: &[Figure], today: Option<Date>, keys: &FindingSummaries) -> Report {
-    check_first(system, figures, today, keys, record::appendix::MOST)
+    check_first(system, figures, today, keys, LISTED)
 }
 
 /// A link to a picture: its path relative to the document, and its alternative text.
@@ -179,13 +182,6 @@ fn render_document(
     rendered("page.md", overrides, context! { topics })
 }
 
-/// Runs a small model check on the claims of a brief.
-pub fn searched(system: &System<'_>, figures: &[Figure]) -> Vec<Checked> {
-    /// A claim whose model has more states than this stays undecided.
-    const STATES: usize = 200_000;
-    claims::check(claims::sized(system, figures, Size::Small), STATES, &|| false, &mut |_, _| {})
-}
-
 /// The name of the record, in the folder that belongs to a document.
 pub const RECORD: &str = "record.md";
 
@@ -203,7 +199,14 @@ pub fn files(
     name: &str,
     pictures: bool,
 ) -> Result<Vec<(String, String)>, TemplateError> {
-    files_with(system, figures, report, source, overrides, name, Extras { pictures, links: &[] })
+    let checked = searched(system, figures);
+    files_for(
+        &Design::new(system, figures, report, &checked, None),
+        source,
+        overrides,
+        name,
+        Extras { pictures, links: &[] },
+    )
 }
 
 /// The optional parts of an export.
@@ -214,24 +217,56 @@ pub(crate) struct Extras<'a> {
     pub links: &'a [Link],
 }
 
-/// Like [`files`], with links to generated files.
-pub(crate) fn files_with(
+/// Like [`files`], for an assessment without a date, so that the same brief always gives the same bytes.
+pub(crate) fn files_of(
+    assessment: &Assessment,
     system: &System<'_>,
-    figures: &[Figure],
-    report: &Report,
+    source: &str,
+    overrides: &Overrides,
+    name: &str,
+    extras: Extras<'_>,
+) -> Result<Vec<(String, String)>, TemplateError> {
+    let report = assessment.first_of_each_rule(system, LISTED);
+    files_for(&Design::of(assessment, system, &report), source, overrides, name, extras)
+}
+
+/// Like [`document`], for an assessment.
+pub(crate) fn document_of(
+    assessment: &Assessment,
+    system: &System<'_>,
+    source: &str,
+    overrides: &Overrides,
+    name: &str,
+) -> Result<String, TemplateError> {
+    let report = assessment.for_paper(system);
+    render_document(&Argument::new(&Design::of(assessment, system, &report)), source, overrides, name, &[])
+}
+
+/// The findings of one rule that a document prints.
+pub(crate) const LISTED: usize = record::appendix::MOST;
+
+impl Assessment {
+    /// The findings that the document prints.
+    pub fn for_paper(&self, system: &System<'_>) -> Report {
+        let mut report = self.first_of_each_rule(system, LISTED);
+        self.keep_working(&mut report);
+        report
+    }
+}
+
+fn files_for(
+    design: &Design<'_>,
     source: &str,
     overrides: &Overrides,
     name: &str,
     Extras { pictures, links }: Extras<'_>,
 ) -> Result<Vec<(String, String)>, TemplateError> {
-    let folder = folder(name);
+    let (system, folder) = (design.system(), folder(name));
     let pictures = if pictures { svg::pictures(system) } else { Vec::new() };
     let beside: Vec<Beside> =
         pictures.iter().map(|p| Beside { path: escape::url(&p.name), alt: p.alt.clone() }).collect();
-    let checked = searched(system, figures);
-    let design = Design::new(system, figures, report, &checked, None);
-    let argument = Argument::new(&design);
-    let mut parts = Parts::for_export(system, figures, report, &beside, &checked, Some(&argument));
+    let argument = Argument::new(design);
+    let mut parts = Parts::for_export(system, design.figures, design.report, &beside, design.checked, Some(&argument));
     let back = format!("This is the record of [{}](../{}).", escape::markdown(&parts.title), escape::url(name));
     parts.title.push_str(": the record");
     let record = format!("{back}\n\n{}", parts.body(overrides)?);

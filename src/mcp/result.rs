@@ -4,9 +4,9 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::arguments::Object;
+use crate::assessment::{self, Assessment};
 use crate::report;
 use crate::rules::{self, Counts, FindingSummary, Grade, Listed};
-use crate::session::analysis::{self, Facts};
 use crate::tasks::failure::Failure;
 use crate::text::clip::clip;
 use crate::text::count;
@@ -97,7 +97,7 @@ impl Page {
 }
 
 /// "Design: 1 error, 2 open points. Review: 3 required answers missing."
-pub(super) fn verdict(facts: &Facts) -> String {
+pub(super) fn verdict(facts: &Assessment) -> String {
     let n = Counts::of(&facts.keys.open);
     let problems = [(n.errors, "error"), (n.warnings, "warning"), (n.open_points, "open point")];
     let problems: Vec<String> = problems.iter().filter(|(n, _)| *n > 0).map(|(n, word)| count(n, word)).collect();
@@ -110,7 +110,7 @@ pub(super) fn verdict(facts: &Facts) -> String {
 }
 
 /// The keys `new_findings`, `resolved` and `changed_numbers`: the effect of a change on the design.
-pub(super) fn effect(before: &Facts, after: &Facts) -> Value {
+pub(super) fn effect(before: &Assessment, after: &Assessment) -> Value {
     let (mut appear, mut go) = rules::moved(&before.keys, &after.keys);
     let of_design = |finding: &&FindingSummary| finding.grade() != Grade::Missing;
     appear.retain(of_design);
@@ -119,7 +119,7 @@ pub(super) fn effect(before: &Facts, after: &Facts) -> Value {
     let mut new: Vec<String> =
         worst.iter().map(|f| format!("{} {}: {}", f.grade().word(), f.rule.id, f.text)).collect();
     new.extend((appear.len() > EFFECTS).then(|| format!("and {} more", appear.len() - EFFECTS)));
-    let mut numbers = analysis::difference(before, after).numbers;
+    let mut numbers = assessment::difference(before, after).numbers;
     numbers.retain(|n| !n.before.is_empty() && !n.after.is_empty());
     numbers.sort_by_key(|n| (!n.missed, n.target.is_empty()));
     let numbers = numbers.iter().map(|n| {

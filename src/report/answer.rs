@@ -6,7 +6,6 @@ use super::difference::Difference;
 use super::list::strings;
 use crate::brief::Edit;
 use crate::questions::askuser::Applied;
-use crate::session::view_model;
 
 #[derive(Serialize)]
 pub(crate) struct AnswerReport<'a> {
@@ -27,7 +26,11 @@ struct AnsweredQuestion<'a> {
     edits: &'a [Edit],
 }
 
-pub(crate) fn report<'a>(file: &'a str, applied: &'a Applied, difference: &view_model::Difference) -> AnswerReport<'a> {
+pub(crate) fn report<'a>(
+    file: &'a str,
+    applied: &'a Applied,
+    difference: &crate::assessment::difference::Difference,
+) -> AnswerReport<'a> {
     let answered = applied.answered.iter();
     AnswerReport {
         schema: "dsbench/answer/1",

@@ -2,13 +2,20 @@
 
 use serde::Serialize;
 
+use crate::assessment::difference::{Delta, Difference};
+use crate::assessment::rows::Found;
+use crate::assessment::{self, Assessment};
 use crate::brief::Date;
 use crate::questions::askuser::questions_json;
 use crate::questions::{Choice, Given, Known, Step, Walk, answer};
-use crate::session::analysis::{self, Facts};
-use crate::session::view_model::{Delta, Difference, Found};
 
-pub(crate) fn report(known: &Known<'_>, walk: &Walk, facts: &Facts, steps: &[&Step], today: Date) -> impl Serialize {
+pub(crate) fn report(
+    known: &Known<'_>,
+    walk: &Walk,
+    facts: &Assessment,
+    steps: &[&Step],
+    today: Date,
+) -> impl Serialize {
     let preview = |step: &Step, choice: &'static Choice| preview(known, walk, facts, step, choice, today);
     questions_json(known, steps, Some(&preview))
 }
@@ -17,7 +24,7 @@ pub(crate) fn report(known: &Known<'_>, walk: &Walk, facts: &Facts, steps: &[&St
 fn preview(
     known: &Known<'_>,
     walk: &Walk,
-    facts: &Facts,
+    facts: &Assessment,
     step: &Step,
     choice: &'static Choice,
     today: Date,
@@ -26,7 +33,7 @@ fn preview(
     let edits = answer(known, walk, step, &given).ok()?.edits;
     let mut next = known.brief.clone();
     crate::brief::apply(&mut next, &edits).ok()?;
-    let difference = analysis::difference(facts, &analysis::of(&next, Some(today)));
+    let difference = assessment::difference(facts, &assessment::of(&next, Some(today)));
     let lines = if difference.tree.is_empty() { summary(&difference) } else { difference.tree };
     (!lines.is_empty()).then(|| lines.join("\n"))
 }

@@ -3,16 +3,14 @@
 use serde::Serialize;
 
 use super::difference::Difference;
+use crate::assessment::{self, Assessment};
 use crate::brief::{Brief, Date, differences};
 use crate::export::page::changed;
 use crate::export::{self, Overrides};
-use crate::session::analysis::{self, Facts};
-use crate::session::view_model;
-use crate::system::System;
 
 pub(crate) struct Comparison {
     pub decisions: Vec<DecisionChange>,
-    pub difference: view_model::Difference,
+    pub difference: crate::assessment::difference::Difference,
     pub document: Vec<TopicChange>,
 }
 
@@ -34,8 +32,8 @@ pub(crate) struct TopicChange {
 pub(crate) fn compare(a: &Brief, b: &Brief, today: Option<Date>) -> Result<Comparison, export::TemplateError> {
     // Notes record the sources of values and are not decisions.
     let decisions = differences(a, b).into_iter().filter(|d| !d.path.starts_with("notes."));
-    let (old, new) = (analysis::of(a, today), analysis::of(b, today));
-    let difference = analysis::difference_in_full(&old, &new);
+    let (old, new) = (assessment::of(a, today), assessment::of(b, today));
+    let difference = assessment::difference_in_full(&old, &new);
     let topics = changed(&document(&old)?, &document(&new)?).into_iter();
     Ok(Comparison {
         decisions: decisions.map(|d| DecisionChange { path: d.path, before: d.before, after: d.after }).collect(),
@@ -44,11 +42,8 @@ pub(crate) fn compare(a: &Brief, b: &Brief, today: Option<Date>) -> Result<Compa
     })
 }
 
-fn document(facts: &Facts) -> Result<String, export::TemplateError> {
-    let system = System::new(facts.brief());
-    let report = facts.for_paper(&system);
-    let checked = export::searched(&system, &facts.figures);
-    export::document(&system, &facts.figures, &report, &checked, "", &Overrides::new(), "document.md")
+fn document(facts: &Assessment) -> Result<String, export::TemplateError> {
+    export::document_of(facts, &facts.system(), "", &Overrides::new(), "document.md")
 }
 
 #[derive(Serialize)]

@@ -2,7 +2,8 @@
 
 use serde::Serialize;
 
-use crate::session::view_model::{self, Delta, Found, Severity};
+use crate::assessment::difference::Delta;
+use crate::assessment::rows::{Found, Severity};
 
 /// The keys `numbers` and `findings`, to be flattened into a report.
 #[derive(Serialize)]
@@ -38,7 +39,7 @@ struct ChangedFinding {
 }
 
 impl Difference {
-    pub fn new(difference: &view_model::Difference) -> Self {
+    pub fn new(difference: &crate::assessment::difference::Difference) -> Self {
         Self {
             numbers: difference.numbers.iter().map(NumberChange::new).collect(),
             findings: FindingChanges {

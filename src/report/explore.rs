@@ -4,8 +4,8 @@ use indexmap::IndexMap;
 use serde::Serialize;
 
 use super::difference::{Difference, FindingChanges, NumberChange};
+use crate::assessment;
 use crate::brief::{Brief, Date, apply};
-use crate::session::{analysis, view_model};
 use crate::whatif::{self, Plan, Point, cost};
 
 /// A finished sweep of one brief.
@@ -19,10 +19,10 @@ pub(crate) struct Sweep<'a> {
 
 impl Sweep<'_> {
     /// The effect of a combination on the brief, or `None` if the combination is invalid.
-    pub fn difference(&self, point: &Point) -> Option<view_model::Difference> {
+    pub fn difference(&self, point: &Point) -> Option<crate::assessment::difference::Difference> {
         let mut changed = self.brief.clone();
         apply(&mut changed, &point.edits(&self.plan.axes)).ok()?;
-        Some(analysis::difference(&analysis::of(self.brief, self.today), &analysis::of(&changed, self.today)))
+        Some(assessment::difference(&assessment::of(self.brief, self.today), &assessment::of(&changed, self.today)))
     }
 }
 

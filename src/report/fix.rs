@@ -3,14 +3,14 @@
 use serde::Serialize;
 
 use super::difference::Difference;
+use crate::assessment;
+use crate::assessment::fixing::{self, Fixed, Which};
 use crate::brief::{Brief, Date, Edit};
 use crate::rules::{self, Rule};
-use crate::session::analysis;
-use crate::session::fixing::{self, Fixed, Which};
 
 /// The fixes of one rule, or else all harmless ones, and the edits that apply them to the file.
 pub(crate) fn plan(brief: &Brief, only: Option<&'static Rule>, today: Option<Date>) -> (Fixed, Vec<Edit>) {
-    let before = analysis::of(brief, today);
+    let before = assessment::of(brief, today);
     let rule = only.map(|rule| rules::reporting(rule, &before.system(), &before.figures, &before.keys).id);
     let fixed = fixing::fixed(before, rule.map_or(Which::Harmless, Which::Rule), today);
     let mut edits = fixed.edits();
@@ -52,6 +52,6 @@ pub(crate) fn report<'a>(file: &'a str, fixed: &'a Fixed, only: Option<&Rule>, d
         written: !fixed.made.is_empty() && !dry_run,
         fixes: fixes.collect(),
         not_applied: not_applied(fixed, only),
-        difference: Difference::new(&analysis::difference(&fixed.before, &fixed.after)),
+        difference: Difference::new(&assessment::difference(&fixed.before, &fixed.after)),
     }
 }

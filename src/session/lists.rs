@@ -1,7 +1,7 @@
 //! The cursor and filter that lists share.
 
-use super::analysis::Counts;
 use super::{Screen, Session};
+use crate::assessment::Counts;
 
 /// A cursor and a filter.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

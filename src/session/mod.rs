@@ -7,6 +7,7 @@
 
 // Shared by all screens.
 pub mod action;
+#[doc(hidden)]
 pub mod analysis;
 pub mod dialog;
 pub mod document;
@@ -48,20 +49,20 @@ pub use screen::{Focus, Screen, Side};
 // The shells import these modules without their folder.
 pub use dialog::{history, importing, palette};
 pub use export::{panel as exporting, plan as export_plan};
-pub use findings::{fixes, fixing};
+pub use findings::fixes;
 pub use guide::{ask, prefetch};
 pub use lab::{sweep as exploring, variants, verify};
 pub use numbers::charts;
 pub use overview::losses;
 pub use reference::pages;
 
+use crate::assessment::difference::Difference;
+use crate::assessment::{self, Assessment};
 use crate::brief::{Date, Edit, Problem};
-use analysis::Facts;
 use dialog::Dialog;
 use document::Document;
 use lists::List;
 use status::Status;
-use view_model::Difference;
 
 /// The state that a shell draws.
 #[derive(Debug, Default)]
@@ -73,7 +74,7 @@ pub struct Session {
     /// Whether a brief is open.
     pub open: bool,
     pub doc: Document,
-    pub facts: Arc<Facts>,
+    pub facts: Arc<Assessment>,
     /// `facts` is outdated, and a worker calculates the new results.
     pub old: bool,
     /// Differs for each state of the brief and of its results.
@@ -316,8 +317,8 @@ impl Session {
         Trial { facts: Arc::clone(&self.facts), edits: edits.to_vec(), today: self.today }
     }
 
-    pub(crate) fn facts_of(&self, brief: &crate::brief::Brief) -> Facts {
-        analysis::of(brief, self.today)
+    pub(crate) fn facts_of(&self, brief: &crate::brief::Brief) -> Assessment {
+        assessment::of(brief, self.today)
     }
 
     /// The numbers that still need sampling.
@@ -337,11 +338,11 @@ impl Session {
             self.old = true;
             self.refresh_screens();
         } else {
-            self.set_facts(Arc::new(analysis::of_shared(self.doc.shared(), self.today)));
+            self.set_facts(Arc::new(assessment::of_shared(self.doc.shared(), self.today)));
         }
     }
 
-    fn set_facts(&mut self, facts: Arc<Facts>) {
+    fn set_facts(&mut self, facts: Arc<Assessment>) {
         (self.facts, self.old) = (facts, false);
         self.refresh_screens();
     }
@@ -384,7 +385,7 @@ impl Session {
 /// Edits to try on the current brief.
 #[derive(Debug)]
 pub(crate) struct Trial {
-    facts: Arc<Facts>,
+    facts: Arc<Assessment>,
     edits: Vec<Edit>,
     today: Option<Date>,
 }
@@ -393,14 +394,14 @@ impl Trial {
     /// The effect of the edits, or why they are invalid; `beside` keeps a core free for the interface.
     pub(crate) fn run(&self, beside: bool) -> Result<Difference, Error> {
         let next = crate::rules::with_edits(self.facts.brief(), &self.edits)?;
-        let follow = if beside { analysis::of_beside } else { analysis::of_own };
-        Ok(analysis::difference(&self.facts, &follow(next, self.today)))
+        let follow = if beside { assessment::of_beside } else { assessment::of_own };
+        Ok(assessment::difference(&self.facts, &follow(next, self.today)))
     }
 }
 
 // Names of earlier releases.
 #[doc(hidden)]
 pub use {
-    crate::text::diff as lines, analysis as facts, export_plan as paper, prefetch as ahead, verify as searching,
-    view_model as rows,
+    crate::assessment::fixing, crate::text::diff as lines, analysis as facts, export_plan as paper, prefetch as ahead,
+    verify as searching, view_model as rows,
 };

@@ -3,9 +3,9 @@
 
 use std::sync::Arc;
 
-use super::analysis::{self, Facts};
 use super::status::Status;
 use super::{Action, Screen, Session};
+use crate::assessment::{self, Assessment};
 use crate::brief::{Brief, Date};
 
 /// A state of the brief whose results are missing.
@@ -21,8 +21,8 @@ pub struct Changed {
 
 impl Changed {
     /// Calculates the results.
-    pub fn results(&self) -> Arc<Facts> {
-        let facts = analysis::of_shared(Arc::clone(&self.brief), self.today);
+    pub fn results(&self) -> Arc<Assessment> {
+        let facts = assessment::of_shared(Arc::clone(&self.brief), self.today);
         if self.mapped {
             // Otherwise the next frame would calculate them.
             let _ = (facts.scene(), facts.overview());
@@ -91,7 +91,7 @@ impl Session {
     }
 
     /// Accepts results from a worker, and returns false if they are outdated.
-    pub fn take_results(&mut self, state: u64, results: Arc<Facts>) -> bool {
+    pub fn take_results(&mut self, state: u64, results: Arc<Assessment>) -> bool {
         let wanted = self.old && self.state == state;
         if wanted {
             let said = std::mem::take(&mut self.status);
@@ -111,7 +111,7 @@ impl Session {
     }
 
     /// Current results, calculated now if they are pending.
-    pub(super) fn current(&self) -> Arc<Facts> {
+    pub(super) fn current(&self) -> Arc<Assessment> {
         self.changed().map_or_else(|| Arc::clone(&self.facts), |changed| changed.results())
     }
 

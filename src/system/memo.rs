@@ -29,6 +29,10 @@ pub(crate) struct Utilisation {
 pub(crate) struct AnyCell(OnceLock<Box<dyn Any + Send + Sync>>);
 
 impl AnyCell {
+    pub fn is_set(&self) -> bool {
+        self.0.get().is_some()
+    }
+
     /// The result, calculated on first use. All callers must use the same type.
     pub fn get_or_init<T: Any + Send + Sync>(&self, make: impl FnOnce() -> T) -> &T {
         let value = self.0.get_or_init(|| Box::new(make()));

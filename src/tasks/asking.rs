@@ -6,11 +6,11 @@ use clap::ValueEnum;
 
 use super::briefs::Loaded;
 use super::failure::Failure;
+use crate::assessment::{self, Assessment};
 use crate::brief::{Brief, Date};
 use crate::questions::askuser::{Applied, apply_answers};
 use crate::questions::{Known, Route, Step, Walk};
 use crate::rules::Severity;
-use crate::session::analysis::{self, Facts};
 
 /// The path through the questions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -35,7 +35,7 @@ impl PathName {
 }
 
 /// The facts about a brief that the conditions of questions can read.
-pub fn known<'a>(brief: &'a Brief, facts: &'a Facts, figure: &'a dyn Fn(&str, &str) -> Option<f64>) -> Known<'a> {
+pub fn known<'a>(brief: &'a Brief, facts: &'a Assessment, figure: &'a dyn Fn(&str, &str) -> Option<f64>) -> Known<'a> {
     Known { brief, figure, errors: Some(facts.keys.count(Severity::Error)), missing: Some(facts) }
 }
 
@@ -78,8 +78,8 @@ pub(crate) fn read_answers(
     loaded: &Loaded,
     document: &serde_json::Value,
     today: Date,
-) -> Result<(Facts, Applied), Vec<crate::questions::Error>> {
-    let before = analysis::of(&loaded.brief, Some(today));
+) -> Result<(Assessment, Applied), Vec<crate::questions::Error>> {
+    let before = assessment::of(&loaded.brief, Some(today));
     let figure = |id: &str, place: &str| before.figure(id, place);
     let applied = apply_answers(&known(&loaded.brief, &before, &figure), &Walk::default(), document)?;
     Ok((before, applied))

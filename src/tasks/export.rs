@@ -1,17 +1,17 @@
 //! Renders the documents of briefs and writes them, all or none.
 
 use std::path::Path;
+use std::sync::Arc;
 
 use super::briefs::{Loaded, WriteLog, document_name, judge};
 use super::failure::Failure;
-use super::progress::{Progress, sampled};
+use super::progress::Progress;
 use crate::export::{self, Extras, Overrides};
-use crate::generate;
 use crate::report::export::{ExportedFile, FileState};
 use crate::store::error::shown;
 use crate::store::export_target::{OutDir, Written};
 use crate::store::{Error, listing, source_of};
-use crate::system::System;
+use crate::{assessment, generate};
 
 /// A file that is rendered but not yet written.
 pub(crate) struct Rendered<'a> {
@@ -37,14 +37,15 @@ pub(crate) fn render(
     overrides: &Overrides,
     pictures: bool,
 ) -> Result<Vec<(String, String)>, Failure> {
-    let system = System::new(&loaded.brief);
-    let figures = sampled(&system);
+    let whole = {
+        let progress = Progress::start("sampling");
+        assessment::sampled(Arc::new(loaded.brief.clone()), None, &|done| progress.share(done))
+    };
     let _progress = Progress::start("exporting");
-    let report = export::report(&system, &figures, None);
     let source = source_of(folder, path);
     let name = document_name(path);
     let links = &generate::links(&listing::generated(folder, listing::BELOW_DOCUMENT, path, generate::stamp::origin));
-    export::files_with(&system, &figures, &report, &source, overrides, &name, Extras { pictures, links })
+    export::files_of(&whole, &whole.system(), &source, overrides, &name, Extras { pictures, links })
         .map_err(Failure::new)
 }
 

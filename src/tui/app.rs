@@ -11,12 +11,12 @@ use super::theme::Theme;
 use super::widget::field::Field;
 use super::widget::textarea::Area;
 use super::worker::PreviewKey;
+use crate::assessment::difference::Difference;
 use crate::brief::Edit;
 use crate::numbers::charts::{Chart, Picture};
 use crate::session::charts::Shown;
 use crate::session::dialog::Dialog;
 use crate::session::findings::Plan;
-use crate::session::view_model::Difference;
 use crate::session::{Action, Effect, Focus, Msg, Paper, Screen, Session};
 use crate::system::FieldRef;
 

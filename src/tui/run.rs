@@ -16,11 +16,10 @@ use super::view;
 use super::worker::{Prefetch, Previews, Sampler, Source, Thread};
 use crate::brief::Date;
 use crate::session::Session;
-use crate::session::start::EXAMPLE_FILE;
 use crate::session::status::Status;
 use crate::store::marks::Marks;
 use crate::store::{Dirs, config, load, recent};
-use crate::templates::DEMO;
+use crate::templates::{DEMO, EXAMPLE_FILE};
 
 /// The minimum time between two checks for changes to the file by other programs.
 const FILE_CHECK_INTERVAL: Duration = Duration::from_secs(2);

@@ -26,47 +26,48 @@ const LAYERS: &[(&str, &str)] = &[
     ("coverage", "brief system rules"),
     ("whatif", "templates brief system numbers rules"),
     ("model_check/claims", "brief model_check/models system numbers rules"),
-    ("decision", "brief formulas model_check/models system numbers simulation rules model_check/claims"),
+    ("assessment", "templates brief system numbers simulation rules questions model_check/claims"),
+    ("decision", "brief formulas model_check/models system numbers simulation rules model_check/claims assessment"),
     (
         "export",
         "brief formulas model_check/models system numbers reference rules questions diagnose coverage \
-         model_check/claims decision map",
+         model_check/claims assessment decision map",
     ),
-    ("generate", "brief formulas model_check/models system numbers rules decision export"),
+    ("generate", "brief formulas model_check/models system numbers rules assessment decision export"),
     ("review/handoff", "brief model_check/models system numbers rules coverage model_check/claims"),
     ("review", "brief system rules export review/handoff"),
     ("store", "brief import"),
     (
-        "session",
-        "templates brief model_check/models system numbers reference rules questions diagnose import coverage whatif \
-         model_check/claims decision export review map simulation generate",
-    ),
-    (
         "report",
         "templates brief formulas model_check/models system numbers reference rules questions diagnose import coverage \
-         whatif model_check/claims decision export review/handoff review session scan simulation generate",
+         whatif model_check/claims assessment decision export review/handoff review scan simulation generate",
+    ),
+    (
+        "session",
+        "templates brief model_check/models system numbers reference rules questions diagnose import coverage whatif \
+         model_check/claims assessment decision export review map simulation generate",
     ),
     (
         "tui",
         "templates brief model_check/models system numbers reference rules questions whatif model_check/claims export \
-         store session report map simulation generate",
+         assessment store session report map simulation generate",
     ),
     (
         "tasks",
-        "brief formulas system numbers reference rules questions diagnose export generate review/handoff review store session \
-         report",
+        "brief formulas system numbers reference rules questions diagnose export generate review/handoff review store \
+         assessment report",
     ),
     (
         "mcp",
         "templates brief model_check/models system numbers simulation reference rules questions diagnose import scan \
-         model_check/claims export review/handoff review store session report tasks",
+         model_check/claims assessment export review/handoff review store report tasks",
     ),
     (
         "cli",
         "templates brief formulas model_check/models system numbers reference rules questions diagnose import whatif \
-         model_check/claims export review/handoff review store session report tui scan simulation generate tasks mcp",
+         model_check/claims assessment export review/handoff review store report tui scan simulation generate tasks mcp",
     ),
-    ("api", "brief model_check/models system numbers rules import model_check/claims export"),
+    ("api", "brief model_check/models system numbers rules import model_check/claims assessment export"),
 ];
 
 /// Exported macros have a path at the root of the crate, but belong to a layer.

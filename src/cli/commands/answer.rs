@@ -1,12 +1,12 @@
 //! `dsbench answer`: applies the output of AskUserQuestion, and lists the invalid answers and the effect of the others.
 
+use crate::assessment;
+use crate::assessment::difference::Difference;
 use crate::cli::asking::read_answers;
 use crate::cli::commands::ask::load_or_say;
 use crate::cli::prelude::*;
 use crate::questions::askuser::Applied;
 use crate::review::handoff;
-use crate::session::analysis;
-use crate::session::view_model::Difference;
 use crate::store::load;
 
 /// Apply answers from AskUserQuestion output
@@ -48,7 +48,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
             .map_err(|all| Failure::at(all.iter().map(|p| format!("{name}: {p}")).collect()))?;
         Ok((loaded.edited(&applied.edits)?, (before, applied)))
     })?;
-    let difference = analysis::difference(&before, &analysis::of(&after.brief, Some(today)));
+    let difference = assessment::difference(&before, &assessment::of(&after.brief, Some(today)));
     let unchanged = format!("no question was answered; {} is unchanged", after.name);
     // Answers that change nothing must fail, or a client that loops until nothing is open would never end.
     let given = document["answers"].as_object().is_some_and(|answers| !answers.is_empty());

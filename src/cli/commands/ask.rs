@@ -1,11 +1,11 @@
 //! `dsbench ask`: the next questions, as AskUserQuestion input or as line prompts.
 
+use crate::assessment;
 use crate::cli::asking::{PathName, drop_seen, known, route, start};
 use crate::cli::plain;
 use crate::cli::prelude::*;
 use crate::questions::Walk;
 use crate::questions::askuser::batch;
-use crate::session::analysis;
 
 /// Answer the next questions of a brief
 ///
@@ -36,7 +36,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     }
     let today = context.today()?;
     let loaded = load_or_say(&args.file)?;
-    let facts = analysis::of(&loaded.brief, Some(today));
+    let facts = assessment::of(&loaded.brief, Some(today));
     let figure = |id: &str, place: &str| facts.figure(id, place);
     let known = known(&loaded.brief, &facts, &figure);
     let walk = Walk::default();

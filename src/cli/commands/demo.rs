@@ -1,17 +1,16 @@
 //! `dsbench demo`: shows the answers, numbers, findings, fix and document of an embedded example. On a terminal it
 //! opens the example in the session.
 
+use crate::assessment::{self, Assessment};
 use crate::brief::Date;
 use crate::cli::asking::known;
 use crate::cli::briefs::judge;
 use crate::cli::commands::export::files;
 use crate::cli::prelude::*;
 use crate::questions::{Route, State, Walk};
-use crate::session::analysis::{self, Facts};
-use crate::session::start::EXAMPLE_FILE;
 use crate::store::create_new;
 use crate::store::export_target::OutDir;
-use crate::templates::DEMO;
+use crate::templates::{DEMO, EXAMPLE_FILE};
 
 /// The numbers that the demo shows, in this order.
 const KEY_NUMBERS: [&str; 9] = ["D01", "D04", "D08", "D10", "D12", "D14", "D20", "D24", "D28"];
@@ -34,7 +33,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let (dir, path) = write(args)?;
     context.wrote(&path);
     let loaded = load(&path)?;
-    let before = analysis::of(&loaded.brief, Some(today));
+    let before = assessment::of(&loaded.brief, Some(today));
     let out = &mut context.out;
     intro(&loaded, &path, &before, out)?;
     answers(&loaded, &before, out)?;
@@ -89,7 +88,7 @@ fn session(args: &Args, context: &mut Context) -> Result<Option<Verdict>, Failur
         file: args.out.as_ref().map(|_| write(args)).transpose()?.map(|(_, path)| path),
         today: context.today()?,
         no_color: context.no_color,
-        hint: Some(crate::session::start::EXAMPLE_HINT.to_owned()),
+        hint: Some(crate::templates::EXAMPLE_HINT.to_owned()),
     };
     let said = |failure: Failure| [failure.lines, failure.hints].concat().join("\n").replacen("error: ", "", 1);
     let make = || write(args).map(|(_, path)| path).map_err(said);
@@ -107,17 +106,17 @@ fn heading(text: &str, out: &mut Out) -> io::Result<()> {
     writeln!(out, "\n{text}")
 }
 
-fn intro(loaded: &Loaded, path: &Path, facts: &Facts, out: &mut Out) -> io::Result<()> {
+fn intro(loaded: &Loaded, path: &Path, facts: &Assessment, out: &mut Out) -> io::Result<()> {
     let title = loaded.brief.brief.as_ref().and_then(|b| b.title.as_deref()).unwrap_or("Untitled");
     let title = out.paint(Style::Bold, title);
     writeln!(out, "{title}: {}", shown(path))?;
     writeln!(out, "A shop that takes orders and charges cards, with one deliberate mistake.")?;
-    let Some(found) = &facts.overview().first else { return Ok(()) };
+    let Some((found, _)) = facts.lead(&facts.system()) else { return Ok(()) };
     writeln!(out, "  {}", clean(found.text.lines().next().unwrap_or_default()))?;
     found.fix.iter().try_for_each(|fix| writeln!(out, "  fix: {}", clean(&fix.text)))
 }
 
-fn answers(loaded: &Loaded, facts: &Facts, out: &mut Out) -> Result<(), Failure> {
+fn answers(loaded: &Loaded, facts: &Assessment, out: &mut Out) -> Result<(), Failure> {
     let figure = |id: &str, place: &str| facts.figure(id, place);
     let known = known(&loaded.brief, facts, &figure);
     let route = Route::new(&known, &Walk::default(), "quick").map_err(Failure::new)?;
@@ -132,11 +131,11 @@ fn answers(loaded: &Loaded, facts: &Facts, out: &mut Out) -> Result<(), Failure>
     Ok(())
 }
 
-fn numbers(facts: &Facts, out: &mut Out) -> io::Result<()> {
+fn numbers(facts: &Assessment, out: &mut Out) -> io::Result<()> {
     heading("2. Calculated numbers", out)?;
     let mut table = Table::new();
     for id in KEY_NUMBERS {
-        for n in facts.figures.iter().filter(|f| f.id == id).take(MOST_OF_ONE).map(analysis::number) {
+        for n in facts.figures.iter().filter(|f| f.id == id).take(MOST_OF_ONE).map(assessment::number) {
             table.row([n.id.as_str(), &n.place, &n.name, &n.value]);
         }
     }
@@ -144,7 +143,7 @@ fn numbers(facts: &Facts, out: &mut Out) -> io::Result<()> {
     writeln!(out, "  {} in total: dsbench derive", facts.figures.len())
 }
 
-fn findings(facts: &Facts, out: &mut Out) -> io::Result<()> {
+fn findings(facts: &Assessment, out: &mut Out) -> io::Result<()> {
     heading("3. Findings", out)?;
     let (missing, others): (Vec<_>, Vec<_>) =
         facts.report().open.iter().partition(|f| f.rule.id == crate::rules::UNSTATED);
@@ -164,14 +163,14 @@ fn findings(facts: &Facts, out: &mut Out) -> io::Result<()> {
 }
 
 /// Prints the first automatic fix and its effect.
-fn the_fix(loaded: &Loaded, before: &Facts, today: Date, out: &mut Out) -> Result<(), Failure> {
+fn the_fix(loaded: &Loaded, before: &Assessment, today: Date, out: &mut Out) -> Result<(), Failure> {
     let report = before.offered();
     let fix = report.open.iter().find_map(|f| f.fixes.iter().find(|x| !x.edits.is_empty()).map(|x| (f, x)));
     let Some((finding, fix)) = fix else { return Ok(()) };
     heading("4. The suggested fix", out)?;
     writeln!(out, "  {}: {}", clean(&finding.key()), clean(&fix.text))?;
     let after = loaded.edited(&fix.edits)?;
-    effects::write(&analysis::difference(before, &analysis::of(&after.brief, Some(today))), out)?;
+    effects::write(&assessment::difference(before, &assessment::of(&after.brief, Some(today))), out)?;
     writeln!(out, "  to apply it: dsbench fix {} --rule {}", clean(&loaded.name), finding.rule.id)?;
     Ok(())
 }

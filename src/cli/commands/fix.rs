@@ -2,12 +2,12 @@
 
 use std::collections::HashMap;
 
+use crate::assessment;
+use crate::assessment::fixing::Made;
+use crate::assessment::rows::Found;
 use crate::cli::output::wrapped;
 use crate::cli::prelude::*;
 use crate::rules::{RULES, rule};
-use crate::session::analysis;
-use crate::session::fixing::Made;
-use crate::session::view_model::Found;
 
 /// Apply the suggested fix of each finding
 #[derive(Debug, clap::Args)]
@@ -48,7 +48,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         return Ok(Verdict::Yes);
     }
     let (mut difference, not_applied) = Progress::during("comparing", || {
-        (analysis::difference(&fixed.before, &fixed.after), report::fix::not_applied(&fixed, only))
+        (assessment::difference(&fixed.before, &fixed.after), report::fix::not_applied(&fixed, only))
     });
     write_fixes(&fixed.made, &args.file, (only.map(|rule| rule.id), args.dry_run), context)?;
     write_not_applied(&not_applied, &mut context.out)?;

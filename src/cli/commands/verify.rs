@@ -1,14 +1,13 @@
 //! `dsbench verify`: bounded model checking of the claims of a brief. It prints a counterexample and exits with 1 if
 //! one is violated.
 
+use crate::assessment;
 use crate::cli::Progress;
 use crate::cli::prelude::*;
 use crate::model_check::claims::{self, Checked, Claim};
 use crate::model_check::models::{CAP, Verdict as ModelVerdict};
-use crate::numbers::derive_in;
 use crate::report::verify::VerdictCounts;
 use crate::rules::Finding;
-use crate::system::System;
 
 /// Search for counterexamples to the claims of a brief, with bounded models
 #[derive(Debug, clap::Args)]
@@ -42,9 +41,7 @@ const MAX_STATES: usize = 50_000_000;
 
 pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let loaded = load(&args.file)?;
-    let system = System::new(&loaded.brief);
-    let figures = derive_in(&system);
-    let mut claims = claims::claims(&system, &figures);
+    let mut claims = assessment::claims::all(&loaded.brief);
     if !args.claim.is_empty() {
         for name in &args.claim {
             if !claims.iter().any(|c| c.is_named(name)) {
@@ -55,9 +52,9 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     }
     let checked = {
         let progress = Progress::start("searching");
-        let mut all = claims::check(claims, args.max_states, &|| false, &mut |done, of| progress.parts(done, of));
-        claims::remedies(&loaded.brief, &mut all, &|| false);
-        all
+        assessment::claims::verified(&loaded.brief, claims, args.max_states, &|| false, &mut |done, of| {
+            progress.parts(done, of)
+        })
     };
     let findings = claims::findings(&checked);
     if args.json {

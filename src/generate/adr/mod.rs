@@ -9,9 +9,8 @@ use super::syntax::{line, yaml_value};
 use super::{Input, Kind, Output, Question};
 use crate::brief::escape::markdown;
 use crate::decision::{Argument, Design, system_summary};
-use crate::numbers::derive_in;
 use crate::system::System;
-use crate::{decision, export};
+use crate::{assessment, decision, export};
 use decisions::{Decision, Status};
 
 pub(super) const KIND: Kind = Kind {
@@ -25,9 +24,9 @@ pub(super) const KIND: Kind = Kind {
 
 fn write(input: &Input<'_>, out: &mut Output) {
     let system = input.system;
-    let figures = derive_in(system);
-    let (report, checked) = (export::report(system, &figures, None), export::searched(system, &figures));
-    let design = Design::new(system, &figures, &report, &checked, None);
+    let assessment = assessment::of(system.written(), None);
+    let report = assessment.first_of_each_rule(system, export::LISTED);
+    let design = Design::of(&assessment, system, &report);
     let argument = Argument::new(&design);
     let decisions = decisions::all(&argument);
     if decisions.is_empty() {

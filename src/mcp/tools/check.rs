@@ -1,10 +1,10 @@
 //! The tool `check`: the verdict on a brief, and its findings with their fixes.
 
 use super::prelude::*;
+use crate::assessment::Assessment;
 use crate::brief::read::Lines;
 use crate::mcp::result::{effect, verdict};
 use crate::rules::{self, Counts, Finding, Grade, Listed, UNSTATED, Unchecked, by_rule};
-use crate::session::analysis::Facts;
 
 /// Fixes of one finding; the smallest comes first.
 const FIXES: usize = 2;
@@ -33,7 +33,7 @@ pub(super) static CHECK: Tool = Tool {
 fn run(call: &Call) -> Outcome {
     let loaded = call.load()?;
     let tried = call.tried(&loaded)?;
-    let facts = analysis::of(&tried.as_ref().unwrap_or(&loaded).brief, Some(call.today));
+    let facts = assessment::of(&tried.as_ref().unwrap_or(&loaded).brief, Some(call.today));
     let scope = call.arguments.text("scope").unwrap_or("design");
     let report = facts.report();
     let in_scope = report.open.iter().filter(|f| scope_of(f) == scope);
@@ -45,7 +45,7 @@ fn run(call: &Call) -> Outcome {
     }
     let mut head = json!({ "verdict": verdict(&facts) });
     if tried.is_some() {
-        head["what_if"] = effect(&analysis::of(&loaded.brief, Some(call.today)), &facts);
+        head["what_if"] = effect(&assessment::of(&loaded.brief, Some(call.today)), &facts);
     } else {
         following.splice(0..0, after_check(&loaded.name, &facts, scope == "design"));
     }
@@ -72,7 +72,7 @@ fn scope_of(finding: &Finding) -> &'static str {
     }
 }
 
-fn finding(f: &Finding, facts: &Facts, file: &str, lines: &Lines<'_>) -> Value {
+fn finding(f: &Finding, facts: &Assessment, file: &str, lines: &Lines<'_>) -> Value {
     let report = report::finding::Finding::new(f, file, lines);
     let fixes = facts.fixes(&f.key());
     let fixes = fixes.iter().take(FIXES).map(|fix| compact(json!({ "text": fix.says(), "edits": fix.edits })));
@@ -80,7 +80,7 @@ fn finding(f: &Finding, facts: &Facts, file: &str, lines: &Lines<'_>) -> Value {
     merged(pick(&report, &keys), json!({ "fixes": fixes.collect::<Vec<_>>() }))
 }
 
-fn after_check(brief: &str, facts: &Facts, of_design: bool) -> Vec<Value> {
+fn after_check(brief: &str, facts: &Assessment, of_design: bool) -> Vec<Value> {
     let n = Counts::of(&facts.keys.open);
     let mut out = Vec::new();
     if of_design && n.errors + n.warnings > 0 {
@@ -100,7 +100,7 @@ fn after_check(brief: &str, facts: &Facts, of_design: bool) -> Vec<Value> {
 }
 
 /// The calls that follow a change of a brief.
-pub(super) fn after_change(brief: &str, facts: &Facts) -> Vec<Value> {
+pub(super) fn after_change(brief: &str, facts: &Assessment) -> Vec<Value> {
     let n = Counts::of(&facts.keys.open);
     let problems = n.errors + n.warnings + n.open_points > 0;
     let arguments = || json!({ "brief": brief });

@@ -55,7 +55,7 @@ fn export(call: &Call) -> Outcome {
     call.unless_cancelled()?;
     let written = write_files(&rendered, &out, false, &mut Vec::<String>::new()).map_err(in_terms_of_tools)?;
     let files = written.iter().take(LISTED).map(|file| pick(file, &["file", "state"]));
-    let facts = analysis::of_own(loaded.brief, Some(call.today));
+    let facts = assessment::of_own(loaded.brief, Some(call.today));
     done(json!({ "files": files.collect::<Vec<_>>(), "verdict": verdict(&facts) }))
 }
 

@@ -4,13 +4,13 @@ use serde::{Deserialize, Serialize};
 
 use super::Reply;
 use super::prelude::*;
+use crate::assessment::Assessment;
 use crate::mcp::arguments::{Object, Parameter};
 use crate::mcp::edits;
 use crate::mcp::form::{self, Filled, Form, Question};
 use crate::mcp::result::{PAGE_BYTES, effect, verdict};
 use crate::questions::askuser::{Applied, batch};
 use crate::questions::{Route, Walk};
-use crate::session::analysis::Facts;
 use crate::tasks::asking::{self, PathName};
 use crate::text::clip::clip;
 
@@ -99,7 +99,7 @@ fn ask(call: &Call) -> Outcome {
         }
     }
     let loaded = call.load()?;
-    let facts = analysis::of_own(loaded.brief, Some(call.today));
+    let facts = assessment::of_own(loaded.brief, Some(call.today));
     let open = Open::of(call, &facts)?;
     if use_forms && !open.is_empty() && interview.forms < FORMS_PER_CALL {
         interview.shown = open.for_form()?;
@@ -150,8 +150,8 @@ fn answer(call: &Call) -> Outcome {
 /// The brief before and after some answers.
 struct Saved {
     name: String,
-    before: Facts,
-    after: Facts,
+    before: Assessment,
+    after: Assessment,
     applied: Applied,
 }
 
@@ -160,7 +160,7 @@ fn save(call: &Call, answers: &Object, by_agent: bool) -> Result<Saved, Failure>
     let document = json!({ "answers": answers });
     let (after, (before, applied)) = call.change(|loaded| {
         let (before, applied) = asking::read_answers(loaded, &document, call.today).unwrap_or_else(|refused| {
-            (analysis::of(&loaded.brief, Some(call.today)), Applied { refused, ..Applied::default() })
+            (assessment::of(&loaded.brief, Some(call.today)), Applied { refused, ..Applied::default() })
         });
         let mut all = applied.edits.clone();
         if by_agent {
@@ -168,7 +168,7 @@ fn save(call: &Call, answers: &Object, by_agent: bool) -> Result<Saved, Failure>
         }
         Ok((all, (before, applied)))
     })?;
-    Ok(Saved { name: after.name, before, after: analysis::of_own(after.brief, Some(call.today)), applied })
+    Ok(Saved { name: after.name, before, after: assessment::of_own(after.brief, Some(call.today)), applied })
 }
 
 /// The arguments that continue on the same path.
@@ -187,7 +187,7 @@ struct Open {
 }
 
 impl Open {
-    fn of(call: &Call, facts: &Facts) -> Result<Self, Failure> {
+    fn of(call: &Call, facts: &Assessment) -> Result<Self, Failure> {
         let figure = |id: &str, place: &str| facts.figure(id, place);
         let (known, walk) = (asking::known(facts.brief(), facts, &figure), Walk::default());
         let route = match call.arguments.text("path") {

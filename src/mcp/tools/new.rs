@@ -72,7 +72,7 @@ fn run(call: &Call) -> Outcome {
             json!({ "wrote": wrote, "field_formats": fields::common(), "next": [set, next("ask", arguments(), "get the rest")] }),
         );
     }
-    let verdict = verdict(&analysis::of_own(brief, Some(call.today)));
+    let verdict = verdict(&assessment::of_own(brief, Some(call.today)));
     let following = [
         next("set", arguments(), "add load, objectives and values from the code"),
         next("check", arguments(), "see the findings"),

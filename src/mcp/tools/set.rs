@@ -58,7 +58,8 @@ fn run(call: &Call) -> Outcome {
     });
     let head = json!({ "changed_fields": changed.count(), "replaced": first(replaced, LISTED) });
     let name = after.name;
-    let (before, after) = (analysis::of_own(before, Some(call.today)), analysis::of_own(after.brief, Some(call.today)));
+    let (before, after) =
+        (assessment::of_own(before, Some(call.today)), assessment::of_own(after.brief, Some(call.today)));
     let tail = json!({ "verdict": verdict(&after), "next": super::check::after_change(&name, &after) });
     done(merged(merged(head, effect(&before, &after)), tail))
 }

@@ -1,11 +1,9 @@
 //! The tool `verify`: a bounded search for counterexamples to the claims of a brief.
 
 use super::prelude::*;
-use crate::model_check::claims;
+use crate::assessment::claims;
 use crate::model_check::models::CAP;
-use crate::numbers::derive_in;
 use crate::report::verify::VerdictCounts;
-use crate::system::System;
 
 pub(super) static VERIFY: Tool = Tool {
     name: "verify",
@@ -20,11 +18,8 @@ pub(super) static VERIFY: Tool = Tool {
 
 fn run(call: &Call) -> Outcome {
     let loaded = call.load_tried()?;
-    let system = System::new(&loaded.brief);
-    let figures = derive_in(&system);
-    let cancelled = || (call.cancelled)();
-    let mut checked = claims::check(claims::claims(&system, &figures), CAP, &cancelled, &mut |_, _| {});
-    claims::remedies(&loaded.brief, &mut checked, &cancelled);
+    let checked =
+        claims::verified(&loaded.brief, claims::all(&loaded.brief), CAP, &|| (call.cancelled)(), &mut |_, _| {});
     call.unless_cancelled()?;
     let report = report::to_value(&report::verify::report(&loaded.name, &loaded.text.body, &checked, &[]));
     let mut all = report["claims"].as_array().cloned().unwrap_or_default();

@@ -5,21 +5,21 @@
 use std::borrow::Cow;
 
 use super::CheckedBrief;
+use crate::assessment::Assessment;
 use crate::brief::Date;
 use crate::rules::{self, Finding, FindingSummary, Report};
-use crate::session::analysis::Facts;
 use crate::system::System;
 
 /// Bounds the product of findings in a batch and entities in the brief, which bounds the edits in memory.
 const EDITS_PER_BATCH: usize = 1_000_000;
 
-pub(super) fn batch_size(facts: &Facts) -> usize {
+pub(super) fn batch_size(facts: &Assessment) -> usize {
     let entities = facts.brief().call.len() + facts.brief().service.len();
     (EDITS_PER_BATCH / entities.max(1)).max(16)
 }
 
 /// A report in which only the first open findings have their message and fixes, and the number of those.
-pub(super) fn head(facts: &Facts, system: &System<'_>, today: Date) -> (Report, usize) {
+pub(super) fn head(facts: &Assessment, system: &System<'_>, today: Date) -> (Report, usize) {
     let mut report = rules::check_first(system, &facts.figures, Some(today), &facts.keys, 0);
     let size = batch_size(facts);
     let (mut complete, mut with_edits) = (0, 0);
@@ -36,7 +36,7 @@ pub(super) fn head(facts: &Facts, system: &System<'_>, today: Date) -> (Report, 
 }
 
 /// The complete form of one batch of the open findings of `report`, from index `start`.
-fn batch(facts: &Facts, system: &System<'_>, today: Date, report: &Report, start: usize) -> Vec<Finding> {
+fn batch(facts: &Assessment, system: &System<'_>, today: Date, report: &Report, start: usize) -> Vec<Finding> {
     let keys: Vec<&FindingSummary> = facts.keys.open[start..].iter().take(batch_size(facts)).collect();
     let mut built = rules::in_full(system, &facts.figures, Some(today), &facts.keys, &keys).into_iter().peekable();
     let summaries = report.open[start..].iter().take(keys.len());

@@ -11,10 +11,10 @@ use std::borrow::Cow;
 
 use serde::Serialize;
 
+use crate::assessment::{self, Assessment};
 use crate::brief::read::Lines;
 use crate::brief::{Brief, Date};
 use crate::rules::{self, Finding, Report, Severity, Unchecked};
-use crate::session::analysis::{self, Facts};
 use crate::system::System;
 use baseline::Baseline;
 
@@ -22,7 +22,7 @@ use baseline::Baseline;
 pub(crate) struct CheckedBrief<'t> {
     pub name: &'t str,
     pub lines: Lines<'t>,
-    pub facts: Facts,
+    pub facts: Assessment,
     /// Lists every finding, but a message and fixes only as far as [`Detail`] asks for them.
     pub report: Report,
     pub unchecked: Vec<Unchecked>,
@@ -45,11 +45,11 @@ pub(crate) enum Detail {
 
 impl<'t> CheckedBrief<'t> {
     pub fn check(name: &'t str, brief: Brief, lines: Lines<'t>, today: Date, detail: Detail) -> Self {
-        let facts = analysis::of_own(brief, Some(today));
+        let facts = assessment::of_own(brief, Some(today));
         let system = facts.system();
         let mut deferred = None;
         let report = match detail {
-            Detail::FirstOfEachRule(n) => rules::check_first(&system, &facts.figures, Some(today), &facts.keys, n),
+            Detail::FirstOfEachRule(n) => facts.first_of_each_rule(&system, n),
             Detail::Streamed if facts.keys.open.len() > batches::batch_size(&facts) => {
                 let (report, complete) = batches::head(&facts, &system, today);
                 deferred = Some((complete, today));
@@ -68,7 +68,7 @@ impl<'t> CheckedBrief<'t> {
         Self {
             name,
             lines: Lines::of(text),
-            facts: Facts::default(),
+            facts: Assessment::default(),
             report,
             unchecked,
             missing_targets: Vec::new(),

@@ -125,7 +125,7 @@ impl Session {
             let text = format!("{} {}: {}", s.id, s.header, self.guide.asking.text(self.doc.brief(), &s.key));
             out.push(Line { kind: "question", text, target: Target::Question(s.key.clone()) });
         }
-        for f in self.facts.keys.open.iter().filter(|f| f.rule.id != crate::session::analysis::UNSTATED) {
+        for f in self.facts.keys.open.iter().filter(|f| f.rule.id != crate::rules::UNSTATED) {
             let key = f.text();
             out.push(Line { kind: "finding", text: format!("{key} {}", f.rule.title), target: Target::Finding(key) });
         }

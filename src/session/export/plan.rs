@@ -2,16 +2,15 @@
 
 use std::sync::Arc;
 
+use crate::assessment::{self, Assessment};
 use crate::export::{self, Extras, Link, Overrides, Standing};
 use crate::generate::{Input, Kind, Output, stamp};
-use crate::numbers;
 use crate::session::Session;
-use crate::session::analysis::Facts;
 
 /// The inputs of the document, detached from the session for a worker.
 #[derive(Debug)]
 pub struct Sheet {
-    facts: Arc<Facts>,
+    facts: Arc<Assessment>,
     /// The name of the brief in the document.
     source: String,
     templates: Overrides,
@@ -59,15 +58,13 @@ impl Sheet {
 
     /// Like [`Self::files`], with links to generated files.
     pub(crate) fn files_with(&self, links: &[Link]) -> Vec<(String, String)> {
-        let mut system = self.facts.system();
-        // For a large brief, the other core draws the screen.
-        system.alone = !self.facts.is_small();
         // The document includes sampled numbers, even those that the screen has not sampled yet.
-        let figures = numbers::derive_whole(&system);
-        // No date, as on the command line, so that the output is reproducible.
-        let report = &export::report(&system, &figures, None);
+        let whole = assessment::sampled(self.facts.shared(), None, &|_| true);
+        let mut system = whole.system();
+        // For a large brief, the other core draws the screen.
+        system.alone = !whole.is_small();
         let extras = Extras { pictures: self.pictures, links };
-        let files = export::files_with(&system, &figures, report, &self.source, &self.templates, &self.file, extras);
+        let files = export::files_of(&whole, &system, &self.source, &self.templates, &self.file, extras);
         files.unwrap_or_else(|error| vec![(self.file.clone(), format!("The document cannot be created: {error}\n"))])
     }
 
@@ -77,9 +74,7 @@ impl Sheet {
         let mut system = facts.system();
         // The other core draws the screen, and each extra thread retains memory.
         system.alone = true;
-        let report = facts.for_paper(&system);
-        let checked = export::searched(&system, &facts.figures);
-        export::document(&system, &facts.figures, &report, &checked, &self.source, &self.templates, &self.file)
+        export::document_of(facts, &system, &self.source, &self.templates, &self.file)
             .unwrap_or_else(|error| format!("The document cannot be created: {error}\n"))
     }
 }

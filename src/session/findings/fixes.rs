@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use crate::assessment::difference::Difference;
+use crate::assessment::rows::Severity;
 use crate::brief::{Brief, Edit};
 use crate::questions::facts::entity_of;
 use crate::rules::Fix;
 use crate::session::dialog::{Confirm, Consequence, Dialog, Pick, Purpose};
 use crate::session::msg::Effect;
 use crate::session::status::Status;
-use crate::session::view_model::{Difference, Severity};
 use crate::session::{Screen, Session, entry};
 use crate::text::count;
 

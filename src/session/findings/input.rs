@@ -1,13 +1,12 @@
 //! Keys of the list of findings: opening rows, and settling them with a fix or an answer.
 
 use super::{ANSWERS, About, Part, Plan, Row};
+use crate::assessment::rows::Found;
 use crate::reference::with_sources;
-use crate::rules::{self, Group};
-use crate::session::analysis::UNSTATED;
+use crate::rules::{self, Group, UNSTATED};
 use crate::session::dialog::{Dialog, Pager};
 use crate::session::msg::Effect;
 use crate::session::status::Status;
-use crate::session::view_model::Found;
 use crate::session::{Action, Session};
 
 impl Session {

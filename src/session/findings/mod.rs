@@ -2,19 +2,21 @@
 //! each rule, which can be opened. The shell draws the rows.
 
 pub mod fixes;
-pub mod fixing;
 mod input;
 pub(super) mod text;
 pub(super) mod waive;
 
 use std::collections::BTreeSet;
 
-use super::analysis::{self, Facts, UNSTATED};
 use super::lists::{matches, moved};
-use super::view_model::{Difference, Found};
 use super::{Screen, Session};
+use crate::assessment::difference::Difference;
+#[doc(hidden)]
+pub use crate::assessment::fixing;
+use crate::assessment::rows::Found;
+use crate::assessment::{self, Assessment};
 use crate::brief::Edit;
-use crate::rules::{self, Finding, FindingSummary, Grade, Group, Listed, Rule, Touches};
+use crate::rules::{self, Finding, FindingSummary, Grade, Group, Listed, Rule, Touches, UNSTATED};
 use fixing::Which;
 
 /// The part of the list that a row is in.
@@ -134,11 +136,11 @@ pub struct Plan {
 
 impl Plan {
     /// Tries the fixes of a rule: changes of the design, or else of facts, or else of requirements.
-    pub fn of(facts: &Facts, state: u64, rule: &'static str, today: Option<crate::brief::Date>) -> Plan {
+    pub fn of(facts: &Assessment, state: u64, rule: &'static str, today: Option<crate::brief::Date>) -> Plan {
         let tried = |touches| (fixing::fixed(facts.clone(), Which::Only(rule, touches), today), touches);
         let mut first = [Touches::Design, Touches::Fact].into_iter().map(tried);
         let (done, touches) = first.find(|(done, _)| !done.made.is_empty()).unwrap_or_else(|| tried(Touches::Promise));
-        let difference = analysis::difference(&done.before, &done.after);
+        let difference = assessment::difference(&done.before, &done.after);
         Plan {
             state,
             rule,

@@ -2,10 +2,10 @@
 
 use std::cell::RefCell;
 
-use crate::rules::FindingSummary;
+use crate::assessment;
+use crate::assessment::rows::{Fix, Found};
+use crate::rules::{FindingSummary, UNSTATED};
 use crate::session::Session;
-use crate::session::analysis::{self, UNSTATED};
-use crate::session::view_model::{Fix, Found};
 
 /// Several screens of findings; above this, the cache is cleared.
 const MAX_CACHED: usize = 400;
@@ -29,7 +29,7 @@ impl Session {
     /// The most harmful findings without their text; required answers are left out.
     pub fn most_harmful(&self, most: usize) -> Vec<Found> {
         let keys = self.facts.keys.open.iter().filter(|k| k.rule.id != UNSTATED);
-        keys.take(most).map(|k| analysis::named(k, false)).collect()
+        keys.take(most).map(|k| assessment::named(k, false)).collect()
     }
 
     /// The given findings with their text, fix and inputs. Each comes with whether it is waived.
@@ -42,10 +42,10 @@ impl Session {
         let missing: Vec<&FindingSummary> =
             wanted.iter().map(|(k, _)| *k).filter(|k| cache.found.iter().all(|(known, _)| known != *k)).collect();
         let full = self.facts.in_full(&missing);
-        cache.found.extend(full.iter().map(|f| (FindingSummary::of(f), analysis::found(f, false))));
+        cache.found.extend(full.iter().map(|f| (FindingSummary::of(f), assessment::found(f, false))));
         let full = |(key, waived): &(&FindingSummary, bool)| {
             let found = cache.found.iter().find(|(k, _)| k == *key);
-            found.map_or_else(|| analysis::named(key, *waived), |(_, f)| Found { waived: *waived, ..f.clone() })
+            found.map_or_else(|| assessment::named(key, *waived), |(_, f)| Found { waived: *waived, ..f.clone() })
         };
         wanted.iter().map(full).collect()
     }

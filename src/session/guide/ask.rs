@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use crate::assessment::Assessment;
 use crate::brief::Brief;
 use crate::questions::writes::What;
 use crate::questions::{self, Answered, Given, Known, Route, SkipReason, Stands, Walk, current_answer, entry};
-use crate::session::analysis::{Facts, UNSTATED};
+use crate::rules::UNSTATED;
 use crate::session::error::Error;
 use crate::session::view_model::{Opt, Reply, State, Step, Stop, Wanted};
 
@@ -25,7 +26,7 @@ pub struct Asking {
 
 impl Asking {
     /// The questions of a path; moot ones are left out. An unknown path has none.
-    pub fn stops(&mut self, brief: &Brief, facts: &Facts, path: &str) -> Vec<Stop> {
+    pub fn stops(&mut self, brief: &Brief, facts: &Assessment, path: &str) -> Vec<Stop> {
         let figure = questions::facts::figure_in(&facts.figures);
         let known = question_context(brief, facts, &figure);
         let before = self.route.take();
@@ -43,13 +44,13 @@ impl Asking {
     }
 
     /// A question of the path in full.
-    pub fn step(&self, brief: &Brief, facts: &Facts, key: &str) -> Option<Step> {
+    pub fn step(&self, brief: &Brief, facts: &Assessment, key: &str) -> Option<Step> {
         let figure = questions::facts::figure_in(&facts.figures);
         self.route.as_ref()?.step(key).map(|s| step_view(&question_context(brief, facts, &figure), &self.walk, s))
     }
 
     /// The current answer to a question, as text.
-    pub fn shown(&self, brief: &Brief, facts: &Facts, key: &str) -> String {
+    pub fn shown(&self, brief: &Brief, facts: &Assessment, key: &str) -> String {
         let figure = questions::facts::figure_in(&facts.figures);
         let step = self.route.as_ref().and_then(|r| r.step(key));
         let known = question_context(brief, facts, &figure);
@@ -75,7 +76,7 @@ impl Asking {
     }
 
     /// The edits of an answer, or why it is invalid. Changes nothing.
-    pub fn answer(&self, brief: &Brief, facts: &Facts, key: &str, reply: &Reply) -> Result<Answered, Error> {
+    pub fn answer(&self, brief: &Brief, facts: &Assessment, key: &str, reply: &Reply) -> Result<Answered, Error> {
         let step = self.asked(key)?;
         let figure = questions::facts::figure_in(&facts.figures);
         questions::answer(&question_context(brief, facts, &figure), &self.walk, step, &to_given(reply))
@@ -83,7 +84,7 @@ impl Asking {
     }
 
     /// A copy of the brief with the answer applied.
-    pub fn tried(&self, brief: &Brief, facts: &Facts, key: &str, reply: &Reply) -> Result<Brief, Error> {
+    pub fn tried(&self, brief: &Brief, facts: &Assessment, key: &str, reply: &Reply) -> Result<Brief, Error> {
         let step = self.asked(key)?;
         let figure = questions::facts::figure_in(&facts.figures);
         let outcome = questions::outcome(&question_context(brief, facts, &figure), &self.walk, step, &to_given(reply));
@@ -107,7 +108,7 @@ impl Asking {
     pub fn same(
         &self,
         brief: &Brief,
-        facts: &Facts,
+        facts: &Assessment,
         key: &str,
         reply: &Reply,
     ) -> (Vec<(String, Answered)>, Vec<String>) {
@@ -157,11 +158,11 @@ fn to_given(reply: &Reply) -> Given {
     }
 }
 
-fn question_context<'a>(brief: &'a Brief, facts: &'a Facts, figure: questions::facts::FigureOf<'a>) -> Known<'a> {
+fn question_context<'a>(brief: &'a Brief, facts: &'a Assessment, figure: questions::facts::FigureOf<'a>) -> Known<'a> {
     Known { brief, figure, errors: Some(facts.keys.count(crate::rules::Severity::Error)), missing: Some(facts) }
 }
 
-impl Facts {
+impl Assessment {
     /// The fields without an answer: the required ones that are not waived, and the optional ones.
     fn unanswered(&self) -> (Vec<String>, Vec<String>) {
         let awaited = self.keys.open.iter().flat_map(|key| key.waits_for.iter().copied()).collect();
@@ -173,7 +174,7 @@ impl Facts {
     }
 }
 
-impl questions::Missing for Facts {
+impl questions::Missing for Assessment {
     fn missing(&self) -> Vec<String> {
         self.unanswered().0
     }

@@ -2,11 +2,13 @@
 
 use super::prefetch::Seen;
 use super::{END, PendingAnswer};
+use crate::assessment;
+use crate::assessment::difference::Difference;
 use crate::session::dialog::{Dialog, Entry, Pager, Pick, Purpose};
 use crate::session::msg::Effect;
 use crate::session::status::Status;
-use crate::session::view_model::{Difference, Reply, State, Step, Stop};
-use crate::session::{Action, Error, Screen, Session, analysis, lists};
+use crate::session::view_model::{Reply, State, Step, Stop};
+use crate::session::{Action, Error, Screen, Session, lists};
 
 impl Session {
     pub(in crate::session) fn guide_on(&mut self, action: Action) -> Vec<Effect> {
@@ -123,7 +125,7 @@ impl Session {
             self.guide.awaited = Some(reply);
             return;
         }
-        let seen = Seen::new(reply, &self.facts, tried.map(|next| analysis::of_own(next, self.today)));
+        let seen = Seen::new(reply, &self.facts, tried.map(|next| assessment::of_own(next, self.today)));
         self.guide.preview = Some(seen.preview.clone());
         if let Some(place) = self.place() {
             self.foresee(place, seen);

@@ -4,9 +4,10 @@
 use std::sync::Arc;
 
 use super::ask::Asking;
+use crate::assessment::difference::Difference;
+use crate::assessment::{self, Assessment};
 use crate::brief::{Brief, Date};
-use crate::session::analysis::{self, Facts};
-use crate::session::view_model::{Difference, Reply};
+use crate::session::view_model::Reply;
 use crate::session::{Error, Screen, Session};
 
 /// The effect of an answer, or why it is invalid.
@@ -30,7 +31,7 @@ pub struct Outlook {
     pub large: bool,
     awaited: Option<Reply>,
     asking: Asking,
-    facts: Arc<Facts>,
+    facts: Arc<Assessment>,
     today: Option<Date>,
 }
 
@@ -38,7 +39,7 @@ impl Outlook {
     /// Calculates the preview of one answer.
     pub fn look(&self, reply: &Reply) -> Seen {
         // While the screen waits for this preview, both cores are free for it.
-        let follow = if self.awaited.as_ref() == Some(reply) { analysis::of_own } else { analysis::of_beside };
+        let follow = if self.awaited.as_ref() == Some(reply) { assessment::of_own } else { assessment::of_beside };
         let tried = self.asking.tried(self.facts.brief(), &self.facts, &self.place.key, reply);
         Seen::new(reply.clone(), &self.facts, tried.map(|next| follow(next, self.today)))
     }
@@ -50,13 +51,13 @@ pub struct Seen {
     reply: Reply,
     pub(in crate::session) preview: Preview,
     /// The full results, reused if the answer is submitted; not kept for a large brief.
-    facts: Option<Arc<Facts>>,
+    facts: Option<Arc<Assessment>>,
 }
 
 impl Seen {
-    pub(in crate::session) fn new(reply: Reply, now: &Facts, then: Result<Facts, Error>) -> Self {
-        let preview = then.as_ref().map(|then| analysis::difference(now, then)).map_err(Clone::clone);
-        Self { reply, preview, facts: then.ok().filter(Facts::is_small).map(Arc::new) }
+    pub(in crate::session) fn new(reply: Reply, now: &Assessment, then: Result<Assessment, Error>) -> Self {
+        let preview = then.as_ref().map(|then| assessment::difference(now, then)).map_err(Clone::clone);
+        Self { reply, preview, facts: then.ok().filter(Assessment::is_small).map(Arc::new) }
     }
 }
 
@@ -80,7 +81,7 @@ impl PreviewCache {
     }
 
     /// The cached results of a brief, if a previewed answer produced it.
-    pub(in crate::session) fn facts(&self, state: u64, brief: &Brief) -> Option<Arc<Facts>> {
+    pub(in crate::session) fn facts(&self, state: u64, brief: &Brief) -> Option<Arc<Assessment>> {
         let known = self.seen.iter().filter(|_| self.place.state == state).filter_map(|seen| seen.facts.as_ref());
         known.into_iter().find(|facts| facts.brief() == brief).map(Arc::clone)
     }
@@ -185,7 +186,7 @@ mod tests {
         let mut session = open();
         let place = session.place().unwrap();
         let reply = session.guide.reply_at(0).unwrap();
-        let old = Seen::new(reply.clone(), &Facts::default(), Err(Error::Empty("of old")));
+        let old = Seen::new(reply.clone(), &Assessment::default(), Err(Error::Empty("of old")));
         session.foresee(place.clone(), old);
         assert!(session.guide.previews.find(session.state, &place.key, &reply).is_some());
         session.refresh();

@@ -1,11 +1,11 @@
 //! Variants: pinned sets of trial values that can be compared, applied, or recorded as options considered.
 
+use crate::assessment::difference::Difference;
 use crate::brief::{Edit, Value};
 use crate::rules::{Severity, with_edits};
 use crate::session::dialog::{Confirm, Consequence, Dialog};
 use crate::session::msg::Effect;
 use crate::session::status::Status;
-use crate::session::view_model::Difference;
 use crate::session::{Error, Session, entry, lists};
 use crate::text::clip::whole_parts;
 
@@ -83,7 +83,7 @@ impl Session {
         let changes = changes.collect();
         let outcome = with_edits(self.doc.brief(), &edits).map_err(Error::from).map(|next| {
             let facts = self.facts_of(&next);
-            let difference = crate::session::analysis::difference(&self.facts, &facts);
+            let difference = crate::assessment::difference(&self.facts, &facts);
             Judged { difference, errors: facts.count(Severity::Error), warnings: facts.count(Severity::Warn) }
         });
         Variant { name, edits, changes, outcome, state: self.state }

@@ -3,10 +3,11 @@
 use std::sync::Arc;
 
 use super::{Mode, Trial};
+use crate::assessment;
 use crate::brief::{self, Edit, NoteSource, Scheme, Value, entry};
 use crate::session::dialog::{Dialog, Purpose};
 use crate::session::status::Status;
-use crate::session::{Effect, Error, Session, analysis};
+use crate::session::{Effect, Error, Session};
 use crate::system::System;
 use crate::whatif::nudge::nudge;
 
@@ -180,7 +181,7 @@ impl Session {
     /// Replaces all trial values.
     pub(in crate::session) fn map_try(&mut self, edits: Vec<Edit>) -> Result<(), Error> {
         let next = crate::rules::with_edits(self.doc.brief(), &edits)?;
-        let facts = (!self.works_beside()).then(|| Arc::new(analysis::of_own(next, self.today)));
+        let facts = (!self.works_beside()).then(|| Arc::new(assessment::of_own(next, self.today)));
         self.map.trial = (!edits.is_empty()).then_some(Trial { edits, facts });
         Ok(())
     }
@@ -254,7 +255,7 @@ impl Session {
         let values: Vec<Edit> = edits.iter().filter(|edit| !edit.path().contains('[')).cloned().collect();
         let what = crate::session::fixes::in_words(brief, &values);
         // The source of the old value says nothing about the new one.
-        edits.extend(crate::session::fixing::notes_replaced(brief, &values));
+        edits.extend(crate::assessment::fixing::notes_replaced(brief, &values));
         let effects = self.change(if what.is_empty() { "confirmed value" } else { &what }, &edits)?;
         self.map.trial = None;
         if !what.is_empty() {

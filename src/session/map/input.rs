@@ -1,12 +1,13 @@
 //! The keys of the map.
 
 use super::Mode;
+use crate::assessment;
+use crate::assessment::rows::Found;
 use crate::map::Item;
 use crate::rules::{FindingSummary, Grade, Listed};
 use crate::session::overview::Pane;
 use crate::session::status::Status;
-use crate::session::view_model::Found;
-use crate::session::{Action, Effect, Screen, Session, analysis, lists};
+use crate::session::{Action, Effect, Screen, Session, lists};
 
 impl Session {
     pub(in crate::session) fn map_on(&mut self, action: Action) -> Vec<Effect> {
@@ -155,7 +156,7 @@ impl Session {
     /// The first finding of the selection, with its text.
     pub(crate) fn map_finding(&self) -> Option<Found> {
         let key = self.map_findings().into_iter().next().filter(|_| self.map.trial.is_none())?;
-        Some(self.in_words(&[(&key, false)]).pop().unwrap_or_else(|| analysis::named(&key, false)))
+        Some(self.in_words(&[(&key, false)]).pop().unwrap_or_else(|| assessment::named(&key, false)))
     }
 
     /// Fixes the finding that is shown for the selection, or asks for the answer that it depends on.

@@ -15,7 +15,7 @@ pub(super) use edits::call_renames;
 pub(crate) use fields::Field;
 
 use super::Session;
-use super::analysis::Facts;
+use crate::assessment::Assessment;
 use crate::brief::Edit;
 use crate::map::{Graph, Item, Layout, Look, Mark, Point, Shown};
 use crate::rules::{Grade, Listed};
@@ -29,8 +29,15 @@ pub(crate) struct Scene {
     pub findings: HashMap<Item, Vec<usize>>,
 }
 
+impl Assessment {
+    /// The map, calculated on first use.
+    pub(crate) fn scene(&self) -> &Scene {
+        self.views.map.get_or_init(|| Scene::new(self))
+    }
+}
+
 impl Scene {
-    pub(super) fn new(facts: &Facts) -> Self {
+    fn new(facts: &Assessment) -> Self {
         let system = facts.system();
         let graph = Graph::new(&system);
         let (mut look, mut findings) = (Look::new(&system, &graph, &facts.figures), HashMap::<_, Vec<_>>::default());
@@ -113,7 +120,7 @@ pub(crate) enum Mode {
 pub(crate) struct Trial {
     pub edits: Vec<Edit>,
     /// Their results; for a large brief, a worker calculates only their effect.
-    pub facts: Option<Arc<Facts>>,
+    pub facts: Option<Arc<Assessment>>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -142,7 +149,7 @@ const ROOM: Point = (78, 11);
 
 impl Session {
     /// The results that the map shows: those of the trial values, if there are any.
-    pub(crate) fn map_facts(&self) -> Arc<Facts> {
+    pub(crate) fn map_facts(&self) -> Arc<Assessment> {
         let tried = self.map.trial.as_ref().and_then(|trial| trial.facts.as_ref());
         Arc::clone(tried.unwrap_or(&self.facts))
     }

@@ -1,8 +1,8 @@
 //! Overlays on the values of the map: the path of one kind of request, a loss, or the matches of a filter.
 
+use crate::assessment::Assessment;
+use crate::assessment::losses::{self, Loss, Part};
 use crate::map::{self, Graph, Item, Kind, LinkKind, Look, Mark, Row, Tone};
-use crate::session::analysis::Facts;
-use crate::session::losses::{self, Loss, Part};
 use crate::session::{Session, lists};
 use crate::system::System;
 use crate::system::loss::RemainingReplicas;
@@ -69,7 +69,7 @@ fn light(w: &System<'_>, graph: &Graph, request: &str, look: &mut Look) {
 }
 
 /// The map after a loss: the parts that are down, those that fail with them, and those that take their load.
-fn after_loss(facts: &Facts, lost: &[Loss]) -> Look {
+fn after_loss(facts: &Assessment, lost: &[Loss]) -> Look {
     let (w, graph) = (facts.system(), &facts.scene().graph);
     let mut look = facts.scene().look.unmarked();
     // The load under other failures would be mistaken for an effect of this one.

@@ -9,7 +9,8 @@ use std::collections::BTreeSet;
 
 use super::entry;
 use super::error::Error;
-use super::view_model::{Difference, Row, RowKind, State};
+use super::view_model::{Row, RowKind, State};
+use crate::assessment::difference::Difference;
 use crate::brief::record::Record;
 use crate::brief::{Brief, Edit, Field, Need, Ty, Value};
 

@@ -9,13 +9,14 @@ pub use load::{Measured, Service};
 
 use foldhash::{HashMap, HashSet};
 
-use super::analysis::{self, Facts, UNSTATED};
-use super::view_model::{Delta, Difference, Found};
+use crate::assessment::Assessment;
+use crate::assessment::difference::Delta;
+use crate::assessment::rows::Found;
 use crate::decision::{Design, lost_at_once, most_important};
 use crate::numbers::Figure;
 use crate::numbers::achievable::{Verdict, achievable};
-use crate::rules::{self, Finding, FindingSummary, Group, Listed, Report, Unchecked};
-use crate::system::{Certainty, FieldRef, System};
+use crate::rules::{self, Finding, FindingSummary, Group, Listed, Report, UNSTATED, Unchecked};
+use crate::system::{FieldRef, System};
 use crate::text::{agree, count};
 
 /// An objective and what the design can deliver.
@@ -60,21 +61,23 @@ pub struct Next {
     pub fields: Vec<String>,
 }
 
-pub fn of(facts: &Facts) -> Overview {
+impl Assessment {
+    /// Calculated on first use.
+    pub fn overview(&self) -> &Overview {
+        self.views.overview.get_or_init(|| of(self))
+    }
+
+    /// Does some work while another thread calculates the overview, unless that is known already.
+    pub(crate) fn beside_overview<T>(&self, work: impl FnOnce() -> T) -> T {
+        if self.views.overview.is_set() { work() } else { crate::parallel::beside(|| _ = self.overview(), work) }
+    }
+}
+
+pub fn of(facts: &Assessment) -> Overview {
     let system = facts.system();
     let services = load::services(&system, &facts.figures);
-    let first = facts.keys.open.first().filter(|k| k.grade().is_problem() && k.certainty != Certainty::Product);
-    let mut effect = Vec::new();
-    let found = first.map(|key| {
-        let Some(finding) = facts.in_full_of(&system, &[key]).pop() else { return analysis::named(key, false) };
-        let fix = facts.first_fix(&finding).map(|(fix, after)| {
-            let difference =
-                Difference { numbers: analysis::deltas(&facts.figures, &after, matters), ..Difference::default() };
-            effect = difference.ranked().into_iter().take(2).cloned().collect();
-            super::view_model::Fix { text: fix.text.clone(), edits: fix.edits.clone(), touches: fix.touches }
-        });
-        Found { fix, ..analysis::found(&finding, false) }
-    });
+    let first = facts.worst_problem();
+    let (found, effect) = facts.lead(&system).unzip();
     // Of all findings, only open points decide which answer comes next.
     let assumed: Vec<&FindingSummary> =
         facts.keys.open.iter().filter(|k| k.group() == Group::Defaults && facts.is_small()).collect();
@@ -83,7 +86,7 @@ pub fn of(facts: &Facts) -> Overview {
     let design = needed.then(|| Design::new(&system, &facts.figures, &report, &[], None));
     Overview {
         services,
-        effect,
+        effect: effect.unwrap_or_default(),
         objectives: objectives(&system, &facts.figures),
         more: facts.keys.contradictions().filter(|k| Some(*k) != first).count(),
         absent: facts.counts().absent,
@@ -123,7 +126,7 @@ fn most_important_answer(design: &Design<'_>) -> Option<Next> {
 }
 
 /// The answer that settles most open points, or else the missing one that most numbers depend on.
-fn next_answer(facts: &Facts, report: &Report) -> Option<Next> {
+fn next_answer(facts: &Assessment, report: &Report) -> Option<Next> {
     let found: Vec<&Finding> = report.open.iter().filter(|f| f.group() == Group::Defaults).collect();
     if let Some(answer) = rules::answers(&found, 1).first.first() {
         let n = answer.findings.len();
@@ -168,12 +171,6 @@ fn field_phrase(field: &str, entities: &str) -> String {
     if entities.is_empty() { format!("the {name}") } else { format!("the {name} of {entities}") }
 }
 
-/// Whether a number gets worse, or misses its target before or after a fix.
-fn matters(change: &crate::numbers::Change<'_>) -> bool {
-    let missed = |f: &Figure| f.distance().is_some_and(|d| d > 0.0);
-    change.improved() == Some(false) || change.before.into_iter().chain(change.after).any(missed)
-}
-
 fn objectives(w: &System<'_>, figures: &[Figure]) -> Vec<Objective> {
     let judged = achievable(w, figures);
     let rows = w.slos().zip(judged).filter_map(|(slo, judged)| {
@@ -209,7 +206,7 @@ mod tests {
     use super::*;
 
     fn overview(text: &str) -> Overview {
-        of(&analysis::of(&crate::brief::read(text).unwrap(), None))
+        of(&crate::assessment::of(&crate::brief::read(text).unwrap(), None))
     }
 
     #[test]

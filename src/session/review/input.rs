@@ -1,6 +1,7 @@
 //! Keys and dialogs of the review: deciding on findings, checklist items, comments and the verdict.
 
 use super::{About, Line};
+use crate::assessment;
 use crate::brief::ReviewNoteVerdict;
 use crate::reference::with_sources;
 use crate::review::{self, Choice, Readiness, Reviewer, State};
@@ -8,7 +9,7 @@ use crate::session::dialog::{Dialog, Pager, Pick, Purpose};
 use crate::session::findings::waive::split_date;
 use crate::session::msg::Effect;
 use crate::session::status::Status;
-use crate::session::{Action, Error, Screen, Session, analysis};
+use crate::session::{Action, Error, Screen, Session};
 use crate::text::{agree, count};
 
 impl Session {
@@ -216,9 +217,9 @@ impl Session {
 
     fn review_why(&mut self, row: &Line) {
         let text = match &row.about {
-            About::Finding(key) => {
-                analysis::Facts::page(key.split('/').next().unwrap_or_default()).map(with_sources).unwrap_or_default()
-            }
+            About::Finding(key) => assessment::Assessment::page(key.split('/').next().unwrap_or_default())
+                .map(with_sources)
+                .unwrap_or_default(),
             About::Item(id) => {
                 review::item(id).map(|i| format!("# {} {}\n\n{}", i.id, i.text, i.why)).unwrap_or_default()
             }

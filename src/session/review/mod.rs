@@ -3,8 +3,9 @@
 
 mod input;
 
-use super::view_model::{Found, Severity};
-use super::{Session, analysis};
+use super::Session;
+use crate::assessment;
+use crate::assessment::rows::{Found, Severity};
 use crate::brief::Decision;
 use crate::review::{self, Point, State, Ticked};
 use crate::rules::{Finding, Grade, Listed};
@@ -105,7 +106,7 @@ impl Session {
 
 fn finding_line(finding: &Finding, state: State, decision: Option<&review::Decision>) -> Line {
     let waived = state == State::Waived;
-    let found = analysis::found(finding, waived);
+    let found = assessment::found(finding, waived);
     let mut detail = found.text.clone();
     if let Some(d) = decision {
         let on = d.on.map_or_else(String::new, |on| format!(" on {on}"));

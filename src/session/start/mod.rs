@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::Screen;
 use crate::brief::schema::with_directive;
+pub use crate::templates::{EXAMPLE_FILE, EXAMPLE_HINT};
 use crate::text::count;
 
 /// One line of the start screen.
@@ -92,12 +93,6 @@ const TRIGGERS: &[(&str, &str, &str)] = &[
     ("Before a transaction", "pre_txn", "Changes that must take effect together."),
     ("Before an idempotency key", "pre_idempotency", "Safe retries of writes, and how long keys are kept."),
 ];
-
-/// The file that `dsbench demo` writes.
-pub const EXAMPLE_FILE: &str = "demo.brief.toml";
-
-/// Shown below the example until the first key.
-pub const EXAMPLE_HINT: &str = "This example has one deliberate mistake: f fixes it, 5 shows the document.";
 
 /// The text a new brief starts with.
 pub fn text(from: From, title: &str) -> String {

@@ -5,7 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 use ratatui::widgets::{Clear, Widget};
 
-use crate::session::analysis;
+use crate::assessment;
 use crate::session::dialog::{Dialog, Purpose};
 use crate::session::findings::Row;
 use crate::session::status::Tone;
@@ -175,7 +175,7 @@ fn number_strip(app: &App, frame: &mut Frame, area: Rect) {
     let t = &app.theme;
     let shown = app.session.numbers_shown();
     let Some(figure) = shown.get(app.session.numbers.cursor.min(shown.len().saturating_sub(1))) else { return };
-    let row = analysis::number(figure);
+    let row = assessment::number(figure);
     let mut spans =
         vec![Span::styled(format!(" [{}]", row.group), t.style(Role::Focus)), Span::raw(format!("  {}", row.name))];
     if let Some(target) = &figure.target {

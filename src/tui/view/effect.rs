@@ -5,8 +5,9 @@ use std::collections::HashMap;
 use ratatui::text::{Line, Span};
 
 use super::finding_sign;
-pub(super) use crate::session::view_model::about;
-use crate::session::view_model::{Difference, Found, Number};
+use crate::assessment::difference::Difference;
+pub(super) use crate::assessment::difference::about;
+use crate::assessment::rows::{Found, Number};
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 
@@ -170,7 +171,7 @@ mod tests {
         assert_eq!(fitted("main-availability: 1st alert above", 20, "~"), "main-av~: 1st alert~");
         assert_eq!(fitted("no entity in this name", 10, "~"), "no entity~");
     }
-    use crate::session::view_model::Delta;
+    use crate::assessment::difference::Delta;
     use crate::tui::theme::{Abilities, Palette};
 
     fn delta(id: &str, place: &str, name: &str) -> Delta {

@@ -7,13 +7,15 @@ use ratatui::text::{Line, Span};
 
 use super::stack;
 use super::{AWAITED, WIDE, finding_sign, focused, hanging, marked, rows, wrapped};
+use crate::assessment;
+use crate::assessment::difference::Difference;
+use crate::assessment::rows::{Fix, Found};
 use crate::brief::{Brief, field_at};
 use crate::rules::{Counts, Group, Listed, UNPLANNED, Unchecked, unchecked};
 use crate::session::Action;
-use crate::session::analysis::{self};
 use crate::session::findings::{About, Part, Plan, Row};
 use crate::session::fixes;
-use crate::session::view_model::{Difference, Fix, Found, Touches};
+use crate::session::view_model::Touches;
 use crate::text::{agree, count};
 use crate::tui::app::{App, Moves};
 use crate::tui::layout;
@@ -151,7 +153,7 @@ fn lines(app: &App, row: &Row, (cells, whole): (usize, bool), t: &Theme) -> Vec<
     let keys = app.session.keys_of(row);
     let Some(key) = keys.first() else { return vec![Line::default()] };
     let waived = row.part == Part::Waived;
-    let (sign, role) = finding_sign(&analysis::named(key, waived), t);
+    let (sign, role) = finding_sign(&assessment::named(key, waived), t);
     if row.about == About::Field {
         let place = key.at.first();
         let path = place.map(ToString::to_string).unwrap_or_default();

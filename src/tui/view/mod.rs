@@ -43,7 +43,8 @@ use super::layout::{self, Regions, SMALLEST};
 use super::text;
 use super::theme::{Role, Theme};
 use super::widget::scroll;
-use crate::session::view_model::{Found, Group};
+use crate::assessment::rows::Found;
+use crate::session::view_model::Group;
 use crate::session::{Focus, Screen};
 use crate::text::count;
 
@@ -260,8 +261,8 @@ fn finding_sign(found: &Found, theme: &Theme) -> (&'static str, Role) {
 }
 
 /// The sign and role of a severity.
-fn sign(severity: crate::session::view_model::Severity, theme: &Theme) -> (&'static str, Role) {
-    use crate::session::view_model::Severity;
+fn sign(severity: crate::assessment::rows::Severity, theme: &Theme) -> (&'static str, Role) {
+    use crate::assessment::rows::Severity;
     match severity {
         Severity::Error => (theme.glyphs.error, Role::Danger),
         Severity::Warn => (theme.glyphs.warn, Role::Warn),

@@ -6,8 +6,8 @@ use ratatui::text::Line;
 
 use super::groups::{self, Groups};
 use super::{WIDE, focused, pane, stack};
-use crate::session::analysis;
-use crate::session::view_model::Number;
+use crate::assessment;
+use crate::assessment::rows::Number;
 use crate::tui::app::App;
 use crate::tui::layout::{self, Regions};
 use crate::tui::markdown;
@@ -52,7 +52,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
     let (offset, sight) = groups::sight(app, "numbers", usize::from(body.height), &groups, at);
     // Only the visible rows are built.
     let line =
-        |i: usize| table::line(&COLUMNS, &widths, &row(&analysis::number(shown[i])), (i == at).then_some(mark), &t);
+        |i: usize| table::line(&COLUMNS, &widths, &row(&assessment::number(shown[i])), (i == at).then_some(mark), &t);
     let lines: Vec<Line<'static>> = sight.map(line).collect();
     groups::draw(app, frame, body, "numbers", &groups, offset, &lines);
     if let Some(inner) = detail {

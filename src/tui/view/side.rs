@@ -6,11 +6,12 @@ use ratatui::text::{Line, Span};
 
 use super::effect::{difference_beside, finding_lines, number_lines};
 use super::{chart, difference_lines, pane, wrapped};
+use crate::assessment;
+use crate::assessment::difference::Difference;
+use crate::assessment::rows::Number;
 use crate::brief::{Edit, field_at};
-use crate::session::analysis;
 use crate::session::dialog::Dialog;
 use crate::session::outline::Typed;
-use crate::session::view_model::{Difference, Number};
 use crate::session::{Action, Screen, Side};
 use crate::text::count;
 use crate::tui::app::{App, Moves};
@@ -138,7 +139,7 @@ fn follows(app: &mut App, area: Rect) -> Vec<Line<'static>> {
     let (s, t) = (&app.session, &app.theme);
     if s.screen == Screen::Guide {
         let Some(step) = s.guide.step() else {
-            let rows: Vec<Number> = s.numbers_that_matter(10).into_iter().map(analysis::number).collect();
+            let rows: Vec<Number> = s.numbers_that_matter(10).into_iter().map(assessment::number).collect();
             if rows.is_empty() {
                 let text = "No targets yet. Objectives, deadlines and limits are targets.";
                 return wrapped(text, cells, Role::Muted, t);
@@ -195,7 +196,7 @@ fn follows(app: &mut App, area: Rect) -> Vec<Line<'static>> {
         let place = f.at.to_string();
         place.starts_with(&path) || (!place.is_empty() && path.starts_with(&place))
     });
-    let rows: Vec<Number> = near.take(SHOWN).map(analysis::number).collect();
+    let rows: Vec<Number> = near.take(SHOWN).map(assessment::number).collect();
     if rows.is_empty() {
         return wrapped("No numbers for this entry.", cells, Role::Muted, t);
     }

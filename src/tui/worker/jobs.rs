@@ -7,11 +7,11 @@ use std::sync::mpsc::{self, Receiver, Sender};
 use std::time::{Duration, Instant};
 
 use super::{Mailbox, Source, Thread};
+use crate::assessment::claims;
 use crate::brief::{Brief, Date};
-use crate::model_check::claims;
 use crate::model_check::models::CAP;
 use crate::numbers::charts::Chart;
-use crate::numbers::{Figure, derive_in, sensitivity};
+use crate::numbers::{Figure, sensitivity};
 use crate::session::Msg;
 use crate::session::export_plan::Sheet;
 use crate::system::{FieldRef, System};
@@ -120,12 +120,8 @@ impl Jobs {
     /// Searches for counterexamples to the claims, superseding the running sweep or model check.
     pub fn verify(&mut self, ticket: u64, brief: Brief) -> io::Result<()> {
         self.mailbox.superseding_job().spawn("verify", move |job| {
-            let system = System::new(&brief);
-            let claims = claims::claims(&system, &derive_in(&system));
-            let stale = || job.is_stale();
-            let mut found =
-                claims::check(claims, CAP, &stale, &mut |done, of| job.send(Msg::Verifying { ticket, done, of }));
-            claims::remedies(&brief, &mut found, &stale);
+            let (stale, mut progress) = (|| job.is_stale(), |done, of| job.send(Msg::Verifying { ticket, done, of }));
+            let found = claims::verified(&brief, claims::all(&brief), CAP, &stale, &mut progress);
             if !stale() {
                 job.send(Msg::Verified { ticket, found });
             }

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::sync::mpsc::Sender;
 
 use super::{Job, Mailbox, Source, Thread};
+use crate::assessment::Assessment;
 use crate::session::Session;
-use crate::session::analysis::Facts;
 use crate::session::prefetch::{Outlook, Place, Seen};
 use crate::session::view_model::Reply;
 use crate::tui::input::Event;
@@ -16,7 +16,7 @@ use crate::tui::input::Event;
 enum Prefetched {
     Answer(Place, Seen),
     /// The analysis of a session state.
-    Analysis(u64, Arc<Facts>),
+    Analysis(u64, Arc<Assessment>),
 }
 
 #[derive(Debug, PartialEq)]

@@ -1,10 +1,10 @@
 //! The result of `dsbench fix --rule`, without writing it.
 
+use crate::assessment::Assessment;
+use crate::assessment::fixing::{self, Which};
 use crate::brief::{Date, Edit};
 use crate::numbers::Figure;
 use crate::rules::{Finding, Fix};
-use crate::session::analysis::Facts;
-use crate::session::fixing::{self, Which};
 
 pub(super) struct Plan {
     pub edits: Vec<Edit>,
@@ -14,7 +14,7 @@ pub(super) struct Plan {
 
 impl Plan {
     /// For the rule of a finding.
-    pub fn for_rule(facts: &Facts, finding: &Finding, today: Date) -> Self {
+    pub fn for_rule(facts: &Assessment, finding: &Finding, today: Date) -> Self {
         let fixed = fixing::fixed(facts.clone(), Which::Rule(finding.rule.id), Some(today));
         Self { edits: fixed.edits(), after: fixed.after.figures }
     }

@@ -1,12 +1,12 @@
 //! Turns the flags of `review` into decisions and their edits. All invalid flags are reported at once.
 
 use super::Decisions;
+use crate::assessment::{self, Assessment};
 use crate::brief::{Date, Edit, ReviewNoteVerdict};
 use crate::cli::prelude::*;
 use crate::review::handoff;
 use crate::review::{Choice, Error, Reviewer, decide, judge, verdict};
 use crate::rules::Finding;
-use crate::session::analysis::{self, Facts};
 use crate::store;
 
 /// The error of a flag, printed after it.
@@ -24,7 +24,7 @@ pub(super) struct AppliedDecision {
 /// A copy of the brief to which decisions are applied in order, so that each sees the earlier ones.
 struct Draft<'a> {
     now: Loaded,
-    facts: Facts,
+    facts: Assessment,
     who: Reviewer<'a>,
     note: &'a str,
     made: Vec<AppliedDecision>,
@@ -49,7 +49,7 @@ pub(super) fn from_flags(
     today: Option<Date>,
 ) -> Result<Vec<AppliedDecision>, Failure> {
     let who = Reviewer { by: args.by.as_deref().unwrap_or_default(), today };
-    let facts = analysis::of(&loaded.brief, today);
+    let facts = assessment::of(&loaded.brief, today);
     let now = loaded.edited(&[])?;
     let note = args.note.as_deref().unwrap_or_default();
     let mut draft = Draft { now, facts, who, note, made: Vec::new(), errors: Vec::new() };
@@ -151,8 +151,8 @@ impl Draft<'_> {
     /// Errors that edits would create.
     fn new_errors(&self, edits: &[Edit]) -> Result<Vec<String>, FlagError> {
         let next = self.now.edited(edits).map_err(|f| f.lines.join("; "))?;
-        let difference = analysis::difference(&self.facts, &analysis::of(&next.brief, self.who.today));
-        let error = |f: &&crate::session::view_model::Found| f.severity == crate::session::view_model::Severity::Error;
+        let difference = assessment::difference(&self.facts, &assessment::of(&next.brief, self.who.today));
+        let error = |f: &&crate::assessment::rows::Found| f.severity == crate::assessment::rows::Severity::Error;
         Ok(difference.appear.iter().filter(error).map(|f| f.key.clone()).collect())
     }
 
@@ -163,7 +163,7 @@ impl Draft<'_> {
         });
         match applied {
             Ok((text, edits, next)) => {
-                self.facts = analysis::of(&next.brief, self.who.today);
+                self.facts = assessment::of(&next.brief, self.who.today);
                 self.now = next;
                 self.made.push(AppliedDecision { text, edits });
             }

@@ -2,14 +2,14 @@
 
 mod decisions;
 
+use crate::assessment;
+use crate::assessment::difference::Difference;
 use crate::brief::Date;
 use crate::cli::briefs::{Behind, document_name, judge, missing_targets};
 use crate::cli::prelude::*;
 use crate::export::wrap;
 use crate::report::review::ReviewedFile;
 use crate::review::{self, Readiness};
-use crate::session::analysis;
-use crate::session::view_model::Difference;
 use crate::store::export_target::OutDir;
 use crate::store::source_of;
 
@@ -112,7 +112,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         for one in &made[1..] {
             now = now.edited(&one.edits)?;
         }
-        Ok((now, (made, Some(analysis::of(&loaded.brief, today)))))
+        Ok((now, (made, Some(assessment::of(&loaded.brief, today)))))
     })?;
     if let Some(old) = now.migrated.as_ref().filter(|_| made.is_empty()) {
         context.say(&format!(
@@ -120,9 +120,9 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
             now.name, old.from
         ));
     }
-    let facts = analysis::of(&now.brief, today);
+    let facts = assessment::of(&now.brief, today);
     if let Some(before) = before.filter(|_| !args.json) {
-        write_decisions(&made, &analysis::difference(&before, &facts), path, &mut context.out)?;
+        write_decisions(&made, &assessment::difference(&before, &facts), path, &mut context.out)?;
     }
     let found = facts.offered();
     let review = review::review(&now.brief, &found, today);

@@ -5,10 +5,10 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use super::{Section, beside, offered, panel, stacked};
+use crate::assessment;
 use crate::map::{self, Item};
 use crate::numbers::by_distance;
 use crate::rules::{Grade, Listed};
-use crate::session::analysis;
 use crate::session::map::{Field, Mode};
 use crate::text::number::{compact_percent, compact_rate};
 use crate::text::{count, some_of};
@@ -90,7 +90,7 @@ fn field(field: &Field, cells: usize, t: &Theme) -> Line<'static> {
 /// The numbers and findings that the trial values change.
 fn trial_effect(app: &mut App, cells: u16) -> Option<Section> {
     let (trial, t) = (app.session.map.trial.clone()?, app.theme.clone());
-    let lines = |d: &crate::session::view_model::Difference| {
+    let lines = |d: &crate::assessment::difference::Difference| {
         let mut lines = Vec::new();
         for (title, rows) in [("new", &d.appear), ("resolved", &d.go)] {
             for mut line in finding_lines(rows, cells, title, &t) {
@@ -100,7 +100,7 @@ fn trial_effect(app: &mut App, cells: u16) -> Option<Section> {
                 lines.push(line);
             }
         }
-        let numbers = crate::session::view_model::Difference { numbers: d.numbers.clone(), ..Default::default() };
+        let numbers = crate::assessment::difference::Difference { numbers: d.numbers.clone(), ..Default::default() };
         let mut numbers = difference_lines(&numbers, cells, &t);
         // Its last line is about findings, which were left out.
         numbers.truncate(numbers.len() - usize::from(!lines.is_empty()));
@@ -108,7 +108,7 @@ fn trial_effect(app: &mut App, cells: u16) -> Option<Section> {
         lines
     };
     let lines = match &trial.facts {
-        Some(facts) => lines(&analysis::effect(&app.session.facts, facts)),
+        Some(facts) => lines(&assessment::effect(&app.session.facts, facts)),
         None => match app.effect_of(&format!("trial {:?}", trial.edits), &trial.edits) {
             Moves::This(difference) => lines(difference),
             Moves::Refused(why) => wrapped(&why, cells, Role::Danger, &t),
@@ -150,7 +150,7 @@ fn numbers(app: &App, item: Item, cells: u16, t: &Theme) -> Vec<Vec<Line<'static
     let is_described = graph.has_values && (table != "dataset" || replicas.is_some());
     figures.retain(|f| is_described || !f.assumed());
     figures.sort_by(|a, b| by_distance(a, b));
-    out.extend(figures.into_iter().take(MOST_NUMBERS).map(|f| number_lines(&[analysis::number(f)], cells, t)));
+    out.extend(figures.into_iter().take(MOST_NUMBERS).map(|f| number_lines(&[assessment::number(f)], cells, t)));
     if out.is_empty() {
         let next =
             if graph.has_values { "They appear with the values." } else { "Give the first service a peak rate." };
@@ -201,7 +201,7 @@ fn findings(app: &App, (cells, rows): (u16, usize), t: &Theme) -> Vec<Line<'stat
     }
     out.extend(fix);
     let others: Vec<_> =
-        all.iter().skip(1).filter(|k| k.rule.id != found.rule).map(|k| analysis::named(k, false)).collect();
+        all.iter().skip(1).filter(|k| k.rule.id != found.rule).map(|k| assessment::named(k, false)).collect();
     out.extend(finding_lines(&others, cells, "", t));
     out
 }

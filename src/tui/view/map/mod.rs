@@ -23,11 +23,12 @@ use ratatui::text::{Line, Span};
 use ratatui::widgets::{Block, Widget};
 
 use super::{focused, hanging, note};
+use crate::assessment::rows::Fix;
 use crate::brief::Brief;
 use crate::map::{self, Canvas, Graph, Item, Look, Point, Tone};
 use crate::session::map::{Mode, View};
 use crate::session::overview::Pane;
-use crate::session::view_model::{Fix, Touches};
+use crate::session::view_model::Touches;
 use crate::system::System;
 use crate::text::count;
 use crate::tui::app::{App, Spot};

@@ -3,8 +3,9 @@
 use ratatui::text::{Line, Span};
 
 use super::Section;
+use crate::assessment;
 use crate::rules::{FindingSummary, Grade, Listed};
-use crate::session::{Session, analysis};
+use crate::session::Session;
 use crate::text::{count, some_of};
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
@@ -43,7 +44,7 @@ pub(super) fn section(s: &Session, (cells, rows): (u16, usize), t: &Theme) -> Op
 
 /// The title of a rule, and as many of its places as fit.
 fn line(same: &[&FindingSummary], cells: usize, t: &Theme) -> Line<'static> {
-    let found = analysis::named(same[0], false);
+    let found = assessment::named(same[0], false);
     let (sign, role) = finding_sign(&found, t);
     let title = text::truncate(&found.title, cells.saturating_sub(3), t.glyphs.ellipsis).into_owned();
     let mut seen = foldhash::HashSet::default();

@@ -6,10 +6,10 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use super::{Section, beside, offered, others, stacked};
+use crate::assessment::rows::TO_DO;
 use crate::brief::Brief;
 use crate::numbers::achievable::Verdict;
 use crate::numbers::charts::Chart;
-use crate::session::analysis::TO_DO;
 use crate::session::overview::{Overview, Pane};
 use crate::text::{agree, count};
 use crate::tui::app::App;

@@ -1,19 +1,19 @@
-//! Batches of fixes on the results of a session; `rules::trial` plans and judges them.
+//! Batches of fixes on an assessment; `rules::trial` plans and judges them.
 
+use super::Assessment;
 use crate::brief::{Brief, Date, Edit};
 use crate::rules::batch::{Analysis, apply_all, distinct_edits};
 use crate::rules::{Finding, FindingSummaries, FindingSummary};
-use crate::session::analysis::{self, Facts};
 
 pub use crate::rules::batch::{Made, Which};
 
-impl Analysis for Facts {
+impl Analysis for Assessment {
     fn analyse(brief: Brief, today: Option<Date>) -> Self {
-        analysis::of_own(brief, today)
+        super::of_own(brief, today)
     }
 
     fn brief(&self) -> &Brief {
-        Facts::brief(self)
+        Assessment::brief(self)
     }
 
     fn summaries(&self) -> &FindingSummaries {
@@ -28,8 +28,8 @@ impl Analysis for Facts {
 /// Results of a brief before and after its fixes, and the fixes.
 #[derive(Debug)]
 pub struct Fixed {
-    pub before: Facts,
-    pub after: Facts,
+    pub before: Assessment,
+    pub after: Assessment,
     pub made: Vec<Made>,
 }
 
@@ -47,14 +47,14 @@ impl Fixed {
 }
 
 /// Applies every selected fix that works.
-pub fn fixed(before: Facts, which: Which<'_>, today: Option<Date>) -> Fixed {
+pub fn fixed(before: Assessment, which: Which<'_>, today: Option<Date>) -> Fixed {
     let mut after = before.clone();
     let made = apply_all(&mut after, which, today);
     Fixed { before, after, made }
 }
 
 /// The rules whose first open finding still has a fix with edits.
-pub fn left(known: &Facts) -> Vec<&'static str> {
+pub fn left(known: &Assessment) -> Vec<&'static str> {
     let keys: Vec<&FindingSummary> = known.keys.open.iter().collect();
     let first = keys.chunk_by(|a, b| a.rule == b.rule).map(|keys| keys[0]);
     let mut rules: Vec<&'static str> = known
