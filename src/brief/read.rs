@@ -33,6 +33,18 @@ pub fn with_lines(text: &str) -> Result<(Brief, Lines<'_>), Vec<Problem>> {
     parsed(text).map(|(brief, body, root)| (brief, Lines::new(body, root)))
 }
 
+/// The values of a valid brief that may be meant otherwise than they are read, such as `12.000/s`.
+pub(crate) fn doubts(text: &str) -> Vec<Problem> {
+    // Few briefs have such a number, so most are not parsed again.
+    if !text.as_bytes().windows(4).any(|at| matches!(at, [b'.', b'0'..=b'9', b'0'..=b'9', b'0'])) {
+        return Vec::new();
+    }
+    let body = text.strip_prefix('\u{feff}').unwrap_or(text);
+    let mut reader = Reader::default();
+    read_record(&mut Brief::default(), &Lines::of(body).root, &mut reader);
+    located(body, reader.doubts)
+}
+
 fn parsed(text: &str) -> Result<(Brief, &str, Node<'_>), Vec<Problem>> {
     if text.len() > MAX_BYTES {
         let help = "split the system into several briefs".to_owned();

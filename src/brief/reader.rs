@@ -80,6 +80,8 @@ pub struct Reader {
     /// The path of the value being read.
     path: String,
     pub problems: Vec<RawProblem>,
+    /// Values that are read, although they may be meant otherwise.
+    pub(super) doubts: Vec<RawProblem>,
     /// References to check once every entity is known.
     pub references: Vec<Reference>,
     /// Tables entered, to bound nesting and counts.
@@ -140,6 +142,12 @@ impl Reader {
     ) {
         let problem = Problem::new(&self.path, found, expected, help);
         self.problems.push(RawProblem { span, problem, once: false });
+    }
+
+    /// Records a value that is read, although it may be meant otherwise.
+    pub(super) fn doubt(&mut self, span: Range<usize>, found: String, expected: String, help: String) {
+        let problem = Problem::new(&self.path, found, expected, Some(help));
+        self.doubts.push(RawProblem { span, problem, once: false });
     }
 
     /// Records a problem that is merged with equal ones.

@@ -130,12 +130,15 @@ impl<D: Dimension> FieldValue for Quantity<D> {
     }
     fn read(node: &Node<'_>, field: &Field, reader: &mut Reader) -> Option<Self> {
         let parsed = match (node.get_ref(), number(node)) {
-            (DeValue::String(text), _) => Self::parse(text).and_then(|q| match padded::<D>(text) {
-                Some(Error::Ambiguous { decimal, thousands, .. }) => Err(format!(
-                    "{} that is not ambiguous: \"{decimal}\" for a decimal point or \"{thousands}\" for thousands",
-                    D::NAME
-                )),
-                _ => Ok(q),
+            (DeValue::String(text), _) => Self::parse(text).inspect(|_| {
+                if let Some(Error::Ambiguous { decimal, thousands, .. }) = padded::<D>(text) {
+                    let expected = format!(
+                        "{} that is not ambiguous: \"{decimal}\" for a decimal point or \"{thousands}\" for thousands",
+                        D::NAME
+                    );
+                    let help = format!("it is read as {decimal}");
+                    reader.doubt(node.span(), describe(node), expected, help);
+                }
             }),
             (_, Some(x)) if D::BARE => Ok(Self::base(x)),
             (_, Some(_)) => Self::parse(&describe(node).replace("the number ", "")),

@@ -1,5 +1,5 @@
 //! Ambiguous typed numbers: `1.200/s` is 1.2/s in some locales and 1200/s in others, so it is rejected with both
-//! readings. In a file the point is a decimal point, unless trailing zeros show that it separates thousands.
+//! readings. In a file the point is a decimal point, with a warning where trailing zeros suggest thousands.
 
 use super::Error;
 use super::record::{Field, Ty};

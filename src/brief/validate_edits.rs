@@ -6,8 +6,12 @@ use super::path::{Named, named};
 use super::record::{Field, Ty, record_value};
 use super::{Brief, Edit, Problem, Value, constraints, read};
 
-/// The problems that reading the saved brief would report. `brief` has the edits applied already.
+/// The problems and warnings that reading the saved brief would report. `brief` has the edits applied already.
 pub fn misfits(brief: &Brief, edits: &[Edit]) -> Vec<Problem> {
+    let doubts = ambiguous(edits);
+    if !doubts.is_empty() {
+        return doubts;
+    }
     // A removed name may be referenced anywhere, so this rare case checks the whole brief.
     if edits.iter().any(takes_names) {
         return whole(brief);
@@ -16,6 +20,16 @@ pub fn misfits(brief: &Brief, edits: &[Edit]) -> Vec<Problem> {
     let broken = constraints::broken(brief).into_iter();
     problems.extend(broken.map(|(path, found, expected)| Problem::new(&path, found, expected, None)));
     problems
+}
+
+/// A stored value such as `12.000/s` is read with a warning, but a new one is not written.
+fn ambiguous(edits: &[Edit]) -> Vec<Problem> {
+    let read = |edit: &Edit| match edit {
+        Edit::Set { path, value } => super::format::reread(path, value.clone()),
+        _ => None,
+    };
+    let doubts = edits.iter().filter_map(read).flat_map(|reader| reader.doubts);
+    doubts.map(|doubt| Problem { help: None, ..doubt.problem }).collect()
 }
 
 /// Whether an edit can remove the target of a reference: an entity, or the steps of a transaction.

@@ -10,6 +10,7 @@ pub mod commands;
 pub mod complete;
 pub mod effects;
 pub mod error;
+mod loading;
 pub mod output;
 pub mod plain;
 pub mod table;
@@ -32,7 +33,8 @@ use table::Table;
 
 /// Imports that all commands share.
 mod prelude {
-    pub use super::briefs::{Loaded, change, load, not_stdin};
+    pub use super::briefs::{Loaded, change, not_stdin};
+    pub(crate) use super::loading::{load, load_each};
     pub use super::*;
     pub(crate) use crate::report;
     pub use crate::store::error::shown;

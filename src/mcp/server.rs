@@ -1,7 +1,7 @@
 //! The protocol: lists, calls on worker threads, cancellation, progress, and elicitation in both generations.
 
 use std::path::Path;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use rmcp::model::{
@@ -90,12 +90,13 @@ impl Server {
             has_forms: has_forms(context),
             filled,
             cancelled: Box::new(move || token.is_cancelled()),
+            warnings: OnceLock::new(),
         };
         let work = async {
             let permit = Arc::clone(&self.workers).acquire_owned().await;
             let worker = tokio::task::spawn_blocking(move || {
                 let _permit = permit;
-                (tool.run)(&call)
+                call.run()
             });
             worker.await.unwrap_or_else(|e| Err(Failure::new(format_args!("{} failed unexpectedly: {e}", tool.name))))
         };

@@ -147,6 +147,10 @@ impl Source {
         Ok(Self { name, text, migrated })
     }
 
+    pub(crate) fn warnings(&self) -> Vec<String> {
+        warnings(&self.name, &self.text)
+    }
+
     /// The brief in the text, and the lines of its paths.
     pub fn read(&self) -> Result<(Brief, Lines<'_>), Unread> {
         let unread =
@@ -227,7 +231,16 @@ pub fn line(name: &str, problem: &Problem) -> String {
     if problem.line > 0 { format!("{name}:{problem}") } else { format!("{name}: {problem}") }
 }
 
+/// A line for each value that may be meant otherwise than it is read.
+fn warnings(name: &str, text: &Text) -> Vec<String> {
+    brief::read::doubts(&text.body).iter().map(|doubt| format!("warning: {}", line(name, doubt))).collect()
+}
+
 impl Loaded {
+    pub(crate) fn warnings(&self) -> Vec<String> {
+        warnings(&self.name, &self.text)
+    }
+
     /// Applies edits to a copy in memory; the error names the edit that is invalid.
     pub fn edited(&self, edits: &[Edit]) -> Result<Self, Failure> {
         let body = brief::rewrite(&self.text.body, edits).map_err(Failure::new)?;

@@ -83,6 +83,7 @@ impl Files {
             text.clone_from(&migrated.text);
         }
         app.session.source = Some(crate::store::source_of(Path::new(exports::OUT), path));
+        let doubt = crate::brief::read::doubts(&text).into_iter().next();
         app.update(Msg::Opened { name, text });
         // A brief with answers opens on the map, unless a review or a diagnosis was asked for.
         let begun = exists && app.session.describes_something();
@@ -101,6 +102,9 @@ impl Files {
                 "Schema {} was read as schema {OLDEST}; saving keeps the old file as .bak",
                 migrated.from
             ));
+        }
+        if let Some(doubt) = doubt.filter(|_| app.session.open) {
+            app.session.status = Status::problem(format!("Line {}: {}", doubt.line, doubt.words()));
         }
         if let Some(holder) = other {
             app.update(Msg::Trouble(format!("{}: saving asks before it overwrites its changes", holder.words())));

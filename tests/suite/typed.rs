@@ -186,9 +186,14 @@ fn what_is_used_when_nothing_is_stated_is_a_value_without_remarks() {
 }
 
 #[test]
-fn a_file_is_rejected_only_where_zeros_show_a_point_between_thousands() {
-    let read = |table: &str, key: &str, text: &str| {
-        dsbench::brief::read(&format!("schema = 2\n[brief]\ntitle = \"A\"\n[{table}]\n{key} = \"{text}\"\n"))
+fn a_file_opens_with_a_warning_where_zeros_suggest_a_point_between_thousands() {
+    let world = crate::cli_support::Sandbox::new();
+    let file = |table: &str, key: &str, text: &str| format!("schema = 2\n[{table}]\n{key} = \"{text}\"\n");
+    let warning = |text: &str| {
+        world.write("a.brief.toml", text);
+        let ran = world.run(&["derive", "a.brief.toml"]);
+        assert_eq!(ran.code, 0, "{}", ran.err);
+        ran.err
     };
     let (rate, time, size) = (("service.a", "capacity"), ("service.a", "startup"), ("dataset.a", "size"));
     for ((table, key), text, decimal, thousands) in [
@@ -197,10 +202,17 @@ fn a_file_is_rejected_only_where_zeros_show_a_point_between_thousands() {
         (time, "1.500ms", "1.5ms", "1500ms"),
         (size, "2.000 GB", "2 GB", "2000 GB"),
     ] {
-        let why = read(table, key, text).unwrap_err()[0].to_string();
+        let stored = file(table, key, text);
+        let (why, brief) = (warning(&stored), dsbench::brief::read(&stored).unwrap());
+        assert_eq!(brief, dsbench::brief::read(&file(table, key, decimal)).unwrap());
+        assert!(why.starts_with("warning: a.brief.toml:3:") && why.contains(text), "{why}");
+        assert!(world.run(&["check", "a.brief.toml"]).err.contains(&why));
         for meaning in [decimal, thousands] {
-            assert!(why.contains(&format!("\"{meaning}\"")) && read(table, key, meaning).is_ok(), "{why}");
+            assert!(why.contains(&format!("\"{meaning}\"")), "{why}");
+            assert_eq!(warning(&file(table, key, meaning)), "");
         }
+        let typed = [dsbench::brief::Edit::set(format!("{table}.{key}"), text)];
+        assert_eq!(dsbench::brief::misfits(&brief, &typed).len(), 1, "a new value has to be unambiguous");
     }
     let share = ("service.a", "availability");
     for ((table, key), text) in [
@@ -211,6 +223,6 @@ fn a_file_is_rejected_only_where_zeros_show_a_point_between_thousands() {
         (time, "2.000s"),
         (share, "99.900%"),
     ] {
-        assert!(read(table, key, text).is_ok(), "{text}");
+        assert_eq!(warning(&file(table, key, text)), "", "{text}");
     }
 }

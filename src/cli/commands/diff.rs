@@ -1,6 +1,6 @@
 //! `dsbench diff`: decisions, numbers and findings that differ between two briefs.
 
-use crate::cli::briefs::{all_read, load_each};
+use crate::cli::briefs::all_read;
 use crate::cli::prelude::*;
 use crate::report::diff::Comparison;
 

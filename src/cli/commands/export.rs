@@ -1,6 +1,6 @@
 //! `dsbench export`: the brief as a markdown document.
 
-use crate::cli::briefs::{all_read, document_name, load_each};
+use crate::cli::briefs::{all_read, document_name};
 use crate::cli::prelude::*;
 use crate::export::{RECORD, format_of, links_in, origin};
 use crate::report::export::{ExportedFile, FileState};

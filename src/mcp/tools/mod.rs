@@ -14,14 +14,14 @@ mod simulate;
 mod verify;
 
 use std::path::PathBuf;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use serde_json::Value;
 
 use super::arguments::{Arguments, Kind, Parameter, optional, required};
 use super::edits;
 use super::form::{Filled, Form};
-use super::result::{Page, compact, next};
+use super::result::{LISTED, Page, compact, first, merged, next};
 use super::root::Root;
 use crate::brief::{Date, Edit};
 use crate::store::error::shown;
@@ -114,9 +114,19 @@ pub(super) struct Call {
     /// The reply to the form that the tool returned last.
     pub filled: Option<Filled>,
     pub cancelled: Box<dyn Fn() -> bool + Send + Sync>,
+    /// About the values of the brief that was loaded.
+    pub warnings: OnceLock<Vec<String>>,
 }
 
 impl Call {
+    /// Runs the tool, and adds the warnings about its brief to the result.
+    pub(super) fn run(mut self) -> Outcome {
+        let reply = (self.tool.run)(&self)?;
+        let Reply::Done(result) = reply else { return Ok(reply) };
+        let warnings = first(self.warnings.take().unwrap_or_default(), LISTED);
+        Ok(Reply::Done(merged(result, serde_json::json!({ "ambiguous_values": warnings }))))
+    }
+
     /// The path in the argument `brief`. Its ending also rules out `-`, which would read the stream of the protocol.
     fn brief_path(&self) -> Result<PathBuf, Failure> {
         let given = self.arguments.text("brief").unwrap_or_default();
@@ -143,7 +153,7 @@ impl Call {
         if !path.exists() {
             return Err(self.with_briefs(Failure::new(format_args!("{} does not exist", shown(&path)))));
         }
-        briefs::load(&path)
+        briefs::load(&path).inspect(|loaded| _ = self.warnings.set(loaded.warnings()))
     }
 
     /// The brief with the trial values of the call, if it has any.

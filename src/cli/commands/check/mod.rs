@@ -122,7 +122,12 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
             progress.parts(i, files.len());
         }
         let source = text.map(|source| &*slot.insert(source));
-        match source.and_then(|source| Ok((&source.name, source.read()?))) {
+        let read = source.and_then(|source| {
+            let read = source.read()?;
+            crate::cli::loading::warn(&source.warnings());
+            Ok((&source.name, read))
+        });
+        match read {
             Ok((name, (brief, lines))) => {
                 let mut checked = CheckedBrief::check(name, brief, lines, today, detail);
                 // Outside a repository the listed files are rarely present, so only JSON reports them.
