@@ -4,6 +4,7 @@
 //! can decide.
 
 mod checks;
+mod harmless;
 pub(crate) mod patch;
 mod quote;
 mod reach;

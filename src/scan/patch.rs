@@ -1,15 +1,16 @@
 //! Fixes as changes of single values in the source files, and their unified diff.
 
 use std::collections::{BTreeMap, HashSet};
+use std::ops::Range;
 use std::sync::Arc;
 
 use super::checks::Check;
+use super::harmless::is_harmless;
 use super::quote::{Token, token};
 use super::reach::Reach;
 use super::{Files, Scan};
 use crate::brief::{Edit, Span, Value, apply};
 use crate::import::render::Texts;
-use crate::import::secrets::masked;
 use crate::import::{Found, Imported, Place, Source};
 use crate::rules::{self, Touches};
 
@@ -82,16 +83,54 @@ pub(crate) struct Patch {
     pub diff: String,
     /// The findings that it resolves.
     pub fixed: usize,
-    /// Changes that are left out because their lines may hold a secret.
-    pub withheld: Vec<String>,
+    /// Changes that are left out, each with the reason.
+    pub withheld: Vec<(Withheld, String)>,
+}
+
+/// Why a change is not part of a patch.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Withheld {
+    /// Its line or the next one is not known to be harmless.
+    Secret,
+    /// The bytes of these lines differ from the text that was read, so `git apply` would reject the patch.
+    Encoding,
+}
+
+/// The texts of the files, as they were read and as they are stored.
+#[derive(Clone, Copy)]
+struct Lines<'t> {
+    texts: &'t Texts,
+    stored: &'t dyn Fn(&str) -> Option<Vec<u8>>,
+}
+
+impl Lines<'_> {
+    /// Why one of these lines cannot be printed. `changed` is the setting that the patch changes in the first.
+    fn obstacle(self, file: &str, rows: Range<usize>, changed: Option<&Token>) -> Option<Withheld> {
+        let all = self.texts.get(file).into_iter().flat_map(|text| text.split_inclusive('\n'));
+        let lines: Vec<&str> = all.skip(rows.start).take(rows.len()).collect();
+        let known = |i: usize| changed.filter(|_| i == 0).map(|token| token.bytes.clone());
+        if !lines.iter().enumerate().all(|(i, line)| is_harmless(line, known(i), file)) {
+            return Some(Withheld::Secret);
+        }
+        let bytes = (self.stored)(file)?;
+        let stored = bytes.split_inclusive(|byte| *byte == b'\n').skip(rows.start).take(rows.len());
+        (!stored.eq(lines.iter().map(|line| line.as_bytes()))).then_some(Withheld::Encoding)
+    }
+
+    /// `git apply` needs the line after a change as well.
+    fn withholds(self, token: &Token) -> Option<Withheld> {
+        let at = token.place.line as usize - 1;
+        self.obstacle(&token.place.file, at..at + 2, Some(token))
+    }
 }
 
 /// One fix can cause another finding, such as a second pod with its pool.
 const ROUNDS: usize = 3;
 
 impl Patch {
-    /// The patch for the findings that a scan lists.
-    pub(crate) fn new(scan: &Scan, found: &Found, texts: &Texts) -> Self {
+    /// The patch for the findings that a scan lists. `stored` gives the bytes of a file, if it has any.
+    pub(crate) fn new(scan: &Scan, found: &Found, texts: &Texts, stored: &dyn Fn(&str) -> Option<Vec<u8>>) -> Self {
+        let lines = Lines { texts, stored };
         let (files, reach, mut brief) = (Files::new(found, texts), Reach::new(found), scan.brief.clone());
         let listed: HashSet<&str> = scan.findings.iter().map(|finding| finding.key.as_str()).collect();
         let mut all: BTreeMap<Arc<str>, BTreeMap<(u32, usize), Change>> = BTreeMap::new();
@@ -106,8 +145,10 @@ impl Patch {
                 // A finding of the baseline stays as it is.
                 let wanted = listed.contains(key.as_str()) || !first.contains(&key);
                 let Some(changes) = changes(check, &finding, &files).filter(|_| wanted) else { continue };
-                if let Some(change) = changes.iter().find(|change| shows_a_secret(&change.token.place, texts)) {
-                    out.withheld.extend((round == 0).then(|| format!("{}: {}", change.token.place, change.shown())));
+                if let Some(why) = changes.iter().find_map(|change| lines.withholds(&change.token)) {
+                    let told =
+                        changes.iter().map(|change| (why, format!("{}: {}", change.token.place, change.shown())));
+                    out.withheld.extend(told.filter(|_| round == 0));
                     continue;
                 }
                 fixed.extend(listed.get(key.as_str()));
@@ -123,31 +164,14 @@ impl Patch {
         }
         out.fixed = HashSet::<&str>::len(&fixed);
         for (file, changes) in &all {
-            out.diff += &diff(file, texts.get(file).map_or("", String::as_str), changes);
+            out.diff += &diff(file, lines, changes);
         }
         out
     }
 }
 
-/// Whether a line may hold a credential: by its key, its form, or a long word that looks generated.
-fn is_secret(line: &str) -> bool {
-    let line = line.trim_end();
-    let generated =
-        |word: &str| word.len() >= 16 && word.contains(char::is_numeric) && word.contains(char::is_alphabetic);
-    let key = line.split([':', '=']).next().unwrap_or_default().trim_matches([' ', '"', '-']).to_ascii_lowercase();
-    let named = ["key", "salt", "dsn", "auth", "secret", "passw"].iter().any(|word| key.contains(word))
-        && !line.ends_with([':', '{']);
-    named || masked(line) != line || line.split(|c: char| !c.is_ascii_alphanumeric()).any(generated)
-}
-
-/// `git apply` needs the line after a change as well.
-fn shows_a_secret(place: &Place, texts: &Texts) -> bool {
-    let lines = texts.get(&place.file).into_iter().flat_map(|text| text.lines());
-    lines.skip(place.line as usize - 1).take(2).any(is_secret)
-}
-
-fn diff(file: &str, text: &str, changes: &BTreeMap<(u32, usize), Change>) -> String {
-    let old: Vec<&str> = text.split_inclusive('\n').collect();
+fn diff(file: &str, lines: Lines<'_>, changes: &BTreeMap<(u32, usize), Change>) -> String {
+    let old: Vec<&str> = lines.texts.get(file).into_iter().flat_map(|text| text.split_inclusive('\n')).collect();
     let mut new: BTreeMap<usize, String> = BTreeMap::new();
     for ((line, _), change) in changes.iter().rev() {
         let at = *line as usize - 1;
@@ -155,7 +179,7 @@ fn diff(file: &str, text: &str, changes: &BTreeMap<(u32, usize), Change>) -> Str
     }
     let mut hunks: Vec<(usize, usize)> = Vec::new();
     for at in new.keys().copied() {
-        let harmless = |before: &usize| !is_secret(old[*before]) && !old[*before].contains("value");
+        let harmless = |before: &usize| lines.obstacle(file, *before..at, None).is_none();
         let (start, end) = (at.checked_sub(1).filter(harmless).unwrap_or(at), (at + 2).min(old.len()));
         match hunks.last_mut() {
             Some(last) if start <= last.1 => last.1 = end,

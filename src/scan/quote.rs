@@ -35,7 +35,7 @@ impl Token {
     }
 }
 
-fn is_plain(value: &str) -> bool {
+pub(super) fn is_plain(value: &str) -> bool {
     let unit = value.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
     let number = value.starts_with(|c: char| c.is_ascii_digit()) && value.len() - unit.len() <= 9;
     number && ["", "%", "ms", "s", "m", "min", "h", "d"].contains(&unit)

@@ -99,6 +99,11 @@ pub(super) fn one_file(path: &Path, border: Option<&Path>) -> Option<String> {
     Some(decode(bytes(path, FILE).ok().filter(|_| is_within(path, border))?, true).unwrap_or_default())
 }
 
+/// The bytes of a file before they are decoded.
+pub(crate) fn stored(path: &Path) -> Option<Vec<u8>> {
+    bytes(path, FILE).ok()
+}
+
 const OUTSIDE: &str = "it leads outside the folder";
 
 /// The same, without the files and folders that lead outside `border`.

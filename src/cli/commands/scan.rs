@@ -12,7 +12,7 @@ use crate::report::check::{gitlab, sarif};
 use crate::report::scan::{annotations, document};
 use crate::rules::{Grade, Severity};
 use crate::scan::Scan;
-use crate::scan::patch::Patch;
+use crate::scan::patch::{Patch, Withheld};
 use crate::scan::text::{Kind, Line, lines};
 use crate::store::imports::{self, Read, Request};
 use crate::store::sources;
@@ -117,7 +117,8 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         scan.notes.extend((old > 0).then(|| format!("{} hides {}", shown(path), count(old, "known finding"))));
     }
     if args.diff {
-        return diff(&Patch::new(&scan, &found, &texts), scan.findings.len(), context);
+        let stored = |file: &str| sources::stored(Path::new(file));
+        return diff(&Patch::new(&scan, &found, &texts, &stored), scan.findings.len(), context);
     }
     let (denied, out) = (args.deny.severity(), &mut context.out);
     let format = if args.json { Format::Json } else { args.format };
@@ -202,10 +203,18 @@ fn diff(patch: &Patch, findings: usize, context: &mut Context) -> Outcome {
     let parts: Vec<_> = patch.diff.split("\r\n").map(clean).collect();
     write!(context.out, "{}", parts.join("\r\n"))?;
     context.out.flush()?;
-    for change in &patch.withheld {
-        context.say(&format!("change by hand, because the patch could show a secret: {change}"));
+    for (why, change) in &patch.withheld {
+        let why = match why {
+            Withheld::Secret => "the patch could show a secret",
+            Withheld::Encoding => "the file has a byte-order mark or is not UTF-8",
+        };
+        context.say(&format!("change by hand, because {why}: {change}"));
     }
-    let rest = if patch.fixed < findings { "; the others need more than a changed value" } else { "" };
+    let rest = if patch.fixed < findings && patch.withheld.is_empty() {
+        "; the others need more than a changed value"
+    } else {
+        ""
+    };
     context.say(&format!("the patch fixes {} of {}{rest}", patch.fixed, count(findings, "finding")));
     Ok(Verdict::Yes)
 }
