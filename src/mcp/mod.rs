@@ -7,6 +7,7 @@ mod arguments;
 mod edits;
 mod fields;
 mod form;
+mod input;
 mod pages;
 mod prompts;
 mod result;

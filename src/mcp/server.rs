@@ -5,12 +5,12 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use rmcp::model::{
-    CallToolRequestParams, CallToolResponse, CallToolResult, ClientResult, ElicitRequest, ElicitRequestParams,
-    ElicitResult, ElicitationAction, GetPromptRequestParams, GetPromptResponse, GetPromptResult, Implementation,
-    InputRequest, InputRequiredResult, ListPromptsResult, ListResourcesResult, ListToolsResult, PaginatedRequestParams,
-    ProgressNotificationParam, Prompt, PromptArgument, PromptMessage, ProtocolVersion, ReadResourceRequestParams,
-    ReadResourceResponse, ReadResourceResult, Resource, ResourceContents, Role, ServerCapabilities, ServerConfig,
-    ServerRequest, ToolAnnotations,
+    CallToolRequestParams, CallToolResponse, CallToolResult, ClientResult, CustomRequest, CustomResult, ElicitRequest,
+    ElicitRequestParams, ElicitResult, ElicitationAction, ErrorCode, GetPromptRequestParams, GetPromptResponse,
+    GetPromptResult, Implementation, InputRequest, InputRequiredResult, ListPromptsResult, ListResourcesResult,
+    ListToolsResult, PaginatedRequestParams, ProgressNotificationParam, Prompt, PromptArgument, PromptMessage,
+    ProtocolVersion, ReadResourceRequestParams, ReadResourceResponse, ReadResourceResult, Resource, ResourceContents,
+    Role, ServerCapabilities, ServerConfig, ServerRequest, ToolAnnotations,
 };
 use rmcp::service::{PeerRequestOptions, RequestContext, ServerInitializeError};
 use rmcp::transport::async_rw::AsyncRwTransport;
@@ -23,7 +23,7 @@ use super::form::{Filled, Form};
 use super::prompts::{INSTRUCTIONS, PROMPTS};
 use super::root::Root;
 use super::tools::{Access, Call, Reply, TOOLS, Tool};
-use super::{pages, result};
+use super::{input, pages, result};
 use crate::brief::Date;
 use crate::tasks::failure::Failure;
 use crate::text::clip::clip;
@@ -57,8 +57,9 @@ pub(crate) fn serve(folder: &Path, today: Clock) -> Result<(), Failure> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().thread_stack_size(8 << 20).build();
     let runtime = runtime.map_err(|e| Failure::new(format_args!("cannot start the server: {e}")))?;
     let served = runtime.block_on(async {
-        let transport =
-            AsyncRwTransport::new(tokio::io::stdin(), tokio::io::stdout()).with_max_line_length(MESSAGE_BYTES);
+        let (messages, forwarded) = tokio::io::duplex(1 << 16);
+        tokio::spawn(input::forward(tokio::io::stdin(), forwarded, MESSAGE_BYTES));
+        let transport = AsyncRwTransport::new(messages, tokio::io::stdout()).with_max_line_length(MESSAGE_BYTES);
         match server.serve(transport).await {
             Ok(running) => drop(running.waiting().await),
             Err(ServerInitializeError::ConnectionClosed(_)) => {}
@@ -184,6 +185,14 @@ impl ServerHandler for Server {
         ServerConfig::new(ServerCapabilities::builder().enable_prompts().enable_resources().enable_tools().build())
             .with_server_info(Implementation::new("dsbench", env!("CARGO_PKG_VERSION")))
             .with_instructions(INSTRUCTIONS)
+    }
+
+    async fn on_custom_request(&self, request: CustomRequest, _: Context) -> Result<CustomResult, ErrorData> {
+        let reason = request.params.as_ref().and_then(|params| params["reason"].as_str());
+        Err(match reason.filter(|_| request.method == input::UNREADABLE) {
+            Some(reason) => ErrorData::parse_error(format!("the request cannot be read: {reason}"), None),
+            None => ErrorData::new(ErrorCode::METHOD_NOT_FOUND, request.method.clone(), None),
+        })
     }
 
     async fn list_tools(&self, _: Option<PaginatedRequestParams>, _: Context) -> Result<ListToolsResult, ErrorData> {

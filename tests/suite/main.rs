@@ -100,6 +100,8 @@ mod rules_flow;
 mod running;
 mod saving;
 mod scan;
+#[cfg(feature = "mcp")]
+mod server;
 mod session;
 #[cfg(all(feature = "tui", unix))]
 mod shells;
