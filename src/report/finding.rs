@@ -1,5 +1,7 @@
 //! A finding with its position in the file, its inputs and its fixes.
 
+use std::cell::Cell;
+
 use serde::Serialize;
 
 use super::input::InputList;
@@ -46,9 +48,40 @@ struct Fix<'a> {
     weight: u8,
     touches: &'static str,
     edits: &'a [Edit],
+    #[serde(skip_serializing_if = "Option::is_none")]
+    edits_omitted: Option<usize>,
+}
+
+/// A fix with more edits is long.
+const SHORT_FIX: usize = 20;
+
+/// The edits of long fixes that a report may still list. Each of many findings can have a fix that edits most calls, so
+/// complete lists would grow with the square of the brief.
+#[derive(Debug)]
+pub(crate) struct EditBudget(Cell<usize>);
+
+impl Default for EditBudget {
+    fn default() -> Self {
+        Self(Cell::new(10_000))
+    }
+}
+
+impl EditBudget {
+    /// Whether a fix is listed. It has all its edits or none, because half a fix would do harm.
+    fn admits(&self, edits: usize) -> bool {
+        edits <= SHORT_FIX || self.0.get().checked_sub(edits).map(|left| self.0.set(left)).is_some()
+    }
 }
 
 impl<'a> Finding<'a> {
+    /// Leaves out the edits of long fixes that exceed the budget of the report.
+    pub fn within(mut self, budget: &EditBudget) -> Self {
+        for fix in self.fixes.iter_mut().filter(|fix| !budget.admits(fix.edits.len())) {
+            (fix.edits_omitted, fix.edits) = (Some(fix.edits.len()), &[]);
+        }
+        self
+    }
+
     pub fn new(finding: &'a rules::Finding, file: &'a str, lines: &Lines<'_>) -> Self {
         let (line, column) = position(finding, lines).unzip();
         // Listing the inputs walks a graph, so the list is shared with `rests_on`.
@@ -92,7 +125,13 @@ impl<'a> Finding<'a> {
 
 impl<'a> Fix<'a> {
     fn new(fix: &'a rules::Fix) -> Self {
-        Self { text: &fix.text, weight: fix.weight, touches: fix.touches.word(), edits: &fix.edits }
+        Self {
+            text: &fix.text,
+            weight: fix.weight,
+            touches: fix.touches.word(),
+            edits: &fix.edits,
+            edits_omitted: None,
+        }
     }
 }
 

@@ -286,3 +286,28 @@ fn fix_names_each_change_and_each_resolved_rule_once_in_short_lines() {
         assert_eq!(out.matches(once).count(), 1, "{once}: {out}");
     }
 }
+
+/// In a chain with equal timeouts, the fix of each call raises the timeouts of all calls above it.
+#[test]
+fn the_edits_in_json_are_bounded_and_no_fix_is_cut_in_half() {
+    let calls = (0..130).map(|i| {
+        format!(
+            "service.s{0} = {{}}\ncall.c{i} = {{ from = \"s{i}\", to = \"s{0}\", timeout = \"1s\", attempts = 1 }}\n",
+            i + 1
+        )
+    });
+    let world = Sandbox::new();
+    world.write(
+        "a.brief.toml",
+        &format!("schema = 1\nservice.s0 = {{}}\n{}", calls.collect::<String>().replace("= 1 }", "= 2 }")),
+    );
+    let report: serde_json::Value = serde_json::from_str(&world.run(&["check", "a.brief.toml", "--json"]).out).unwrap();
+    let fixes = report["findings"].as_array().unwrap().iter().flat_map(|finding| finding["fixes"].as_array().unwrap());
+    let (cut, whole): (Vec<_>, Vec<_>) = fixes.partition(|fix| fix.get("edits_omitted").is_some());
+    let long: usize = whole.iter().map(|fix| fix["edits"].as_array().unwrap().len()).filter(|n| *n > 20).sum();
+    assert!((9_000..=10_000).contains(&long), "{long}");
+    assert!(
+        !cut.is_empty()
+            && cut.iter().all(|fix| fix["edits"] == serde_json::json!([]) && fix["edits_omitted"].as_u64() > Some(20))
+    );
+}

@@ -1,11 +1,12 @@
 //! The report of `check --json`.
 
 use std::borrow::Cow;
+use std::rc::Rc;
 
 use serde::{Serialize, Serializer};
 
 use super::{CheckRun, CheckedBrief, MissingTarget, ReadProblem};
-use crate::report::finding::Finding;
+use crate::report::finding::{EditBudget, Finding};
 use crate::report::list::{LazyList, strings};
 use crate::rules::{self, Counts, Severity};
 
@@ -26,6 +27,7 @@ struct OpenFinding<'a> {
     brief: &'a CheckedBrief<'a>,
     finding: Cow<'a, rules::Finding>,
     in_baseline: bool,
+    budget: Rc<EditBudget>,
 }
 
 impl Serialize for OpenFinding<'_> {
@@ -36,7 +38,7 @@ impl Serialize for OpenFinding<'_> {
             finding: Finding<'f>,
             in_baseline: bool,
         }
-        let finding = Finding::new(&self.finding, self.brief.name, &self.brief.lines);
+        let finding = Finding::new(&self.finding, self.brief.name, &self.brief.lines).within(&self.budget);
         Keys { finding, in_baseline: self.in_baseline }.serialize(serializer)
     }
 }
@@ -84,12 +86,19 @@ pub(crate) fn report(run: CheckRun<'_>) -> CheckReport<'_> {
     let findings = LazyList::new(move || {
         run.briefs.iter().flat_map(move |brief| {
             let in_scope = brief.complete_findings().filter(move |f| run.in_scope(f));
-            in_scope.map(move |finding| OpenFinding { brief, in_baseline: run.in_baseline(brief, &finding), finding })
+            let budget = Rc::<EditBudget>::default();
+            in_scope.map(move |finding| OpenFinding {
+                brief,
+                in_baseline: run.in_baseline(brief, &finding),
+                finding,
+                budget: Rc::clone(&budget),
+            })
         })
     });
     let waived_findings = LazyList::new(move || {
-        waived(run).map(|(brief, (f, row))| WaivedFinding {
-            finding: Finding::new(f, brief.name, &brief.lines),
+        let budget = EditBudget::default();
+        waived(run).map(move |(brief, (f, row))| WaivedFinding {
+            finding: Finding::new(f, brief.name, &brief.lines).within(&budget),
             waiver: format!("waiver[{row}]"),
         })
     });
