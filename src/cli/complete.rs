@@ -193,7 +193,7 @@ fn files() -> Vec<PathBuf> {
 /// The brief that the command is about.
 fn brief() -> Option<Brief> {
     let [file] = &files()[..] else { return None };
-    super::briefs::load(file).ok().map(|loaded| loaded.brief)
+    load(file).ok().map(|loaded| loaded.brief)
 }
 
 /// Paths of the entities and fields that the briefs state.

@@ -105,6 +105,8 @@ pub fn run(args: impl IntoIterator<Item = OsString>) -> ExitCode {
         context.out.flush()?;
         Ok(verdict)
     });
+    // A worker of the session or of the server may still be rendering.
+    crate::store::programs::stop_all();
     let outcome = outcome.map_err(|failure| failure.after(&context.written));
     finish(outcome.inspect_err(|failure| print_json_failure(failure, &args, &mut context.out)))
 }

@@ -322,6 +322,11 @@ impl<'d> Node<'d> {
         matches!(self.kind(), Kind::Text(..)) && self.text().is_none()
     }
 
+    /// Whether it is a text without quotes, which may be a number or a flag.
+    pub(crate) fn is_unquoted(self) -> bool {
+        matches!(self.kind(), Kind::Text(_, true))
+    }
+
     pub(crate) fn is_list(self) -> bool {
         matches!(self.kind(), Kind::List(_))
     }

@@ -8,6 +8,7 @@ use super::render::overlays::is_kustomization as is_plan;
 use super::resources::{Remark, RemarkKind};
 use super::text::below;
 use super::{File, Imported, Source};
+use crate::import::text::has_ending;
 use crate::text::count;
 
 /// The patches of overlays that were not rendered.
@@ -86,7 +87,7 @@ pub(super) fn select<'t>(
         let plan = above(&file.name).find(|folder| folders.contains(folder));
         let mut paths = above(&file.name).take_while(|folder| Some(*folder) != plan).chain([&*file.name]);
         let listed = plan.is_none() || paths.any(|path| listed.contains(path));
-        let resource = [".yaml", ".yml", ".json"].iter().any(|end| file.name.ends_with(end)) && !is_plan(&file.name);
+        let resource = has_ending(&file.name, &[".yaml", ".yml", ".json"]) && !is_plan(&file.name);
         if !patch && (listed || !resource) {
             out.push(file.clone());
         }

@@ -106,6 +106,12 @@ pub fn variable(line: &str) -> Option<(&str, Cow<'_, str>)> {
     Some((name, Cow::Borrowed(value)))
 }
 
+/// Whether a name has one of these endings, in any letter case.
+pub(crate) fn has_ending(name: &str, endings: &[&str]) -> bool {
+    let name = name.to_ascii_lowercase();
+    endings.iter().any(|end| name.ends_with(end))
+}
+
 /// The folder of a file; empty at the top.
 pub(super) fn folder_of(file: &str) -> &str {
     file.rsplit_once('/').map_or("", |(folder, _)| folder)

@@ -27,7 +27,7 @@ pub(crate) mod listing;
 pub mod load;
 pub mod lock;
 pub mod marks;
-mod programs;
+pub(crate) mod programs;
 pub mod recent;
 pub mod recovery;
 pub(crate) mod render;

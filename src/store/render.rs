@@ -9,12 +9,13 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use super::programs::{Failed, installed, output};
+use super::programs::{Failed, Workspace, installed, output};
 use super::sources::{FILES, is_within, one_file};
 use crate::import::render::charts::{self, Chart, within};
 use crate::import::render::overlays::{self, Overlay};
+use crate::import::render::sealed::sealed;
 use crate::import::render::{Input, Rendered, Rendering, Texts};
-use crate::import::text::below;
+use crate::import::text::{below, has_ending};
 use crate::parallel::{self, PAIR};
 use crate::text::{agree, some_of};
 
@@ -54,7 +55,7 @@ pub(super) struct Prepared {
 }
 
 /// The output of a program with its command, and the parts that it lacks.
-type Outcome = Result<(String, String, Vec<(String, String)>), String>;
+type Outcome = Result<(String, String, Vec<(String, String)>), Failed>;
 
 fn here(folder: &str) -> &str {
     if folder.is_empty() { "." } else { folder }
@@ -80,7 +81,7 @@ impl Renderer<'_> {
         let mut unrendered = Vec::new();
         let outcomes = self.run_all(&inputs, texts);
         for (input, outcome) in inputs.into_iter().zip(outcomes) {
-            match (outcome, &input) {
+            match (outcome.map_err(Failed::reason), &input) {
                 (Ok((text, command, gaps)), _) => {
                     if let Input::Overlay(overlay) = &input {
                         out.replaced.extend(overlay.all_files().cloned());
@@ -107,8 +108,7 @@ impl Renderer<'_> {
             .map(|f| f.rsplit_once('/').map_or("", |(folder, _)| folder))
             .collect();
         let unlisted = |file: &str| {
-            let resource =
-                matches!(file.rsplit('.').next(), Some("yaml" | "yml" | "json")) && !file.contains("compose");
+            let resource = has_ending(file, &[".yaml", ".yml", ".json"]) && !file.contains("compose");
             resource && listing.contains(file.rsplit_once('/').map_or("", |(folder, _)| folder))
         };
         let template = |file: &str| {
@@ -129,20 +129,19 @@ impl Renderer<'_> {
     fn run_all(&self, inputs: &[Input], texts: &Texts) -> Vec<Outcome> {
         let hung = [AtomicBool::new(false), AtomicBool::new(false)];
         let one = |(i, input): (usize, &Input)| -> Outcome {
-            let Some(limit) = self.limit else { return Err("rendering is turned off".to_owned()) };
+            let Some(limit) = self.limit else { return Err("rendering is turned off".to_owned().into()) };
             if i >= MOST_OVERLAYS {
-                return Err(format!("only {MOST_OVERLAYS} folders are rendered at once"));
+                return Err(format!("only {MOST_OVERLAYS} folders are rendered at once").into());
             }
             // One slow input must not cost the others, so a program counts as hung only at its second timeout.
             if hung[1].load(Ordering::Relaxed) {
-                return Err("two earlier runs exceeded the time limit".to_owned());
+                return Err("two earlier runs exceeded the time limit".to_owned().into());
             }
             let outcome = match input {
-                Input::Overlay(overlay) => self.overlay(overlay, limit),
+                Input::Overlay(overlay) => Self::overlay(overlay, texts, limit),
                 Input::Chart(chart) => self.chart(chart, texts, limit),
             };
-            if outcome.as_ref().is_err_and(|why| why.ends_with("was stopped")) && hung[0].swap(true, Ordering::Relaxed)
-            {
+            if matches!(outcome, Err(Failed::Stopped(_))) && hung[0].swap(true, Ordering::Relaxed) {
                 hung[1].store(true, Ordering::Relaxed);
             }
             outcome
@@ -150,30 +149,40 @@ impl Renderer<'_> {
         parallel::map(inputs.len(), PAIR, |i| one((i, &inputs[i])))
     }
 
-    fn overlay(&self, overlay: &Overlay, limit: Duration) -> Outcome {
+    /// Renders a sealed copy of the overlay.
+    fn overlay(overlay: &Overlay, texts: &Texts, limit: Duration) -> Outcome {
         if let Some(why) = &overlay.obstacle {
-            return Err(why.clone());
+            return Err(why.clone().into());
         }
         let found = [("kustomize", "build"), ("kubectl", "kustomize")]
             .into_iter()
             .find_map(|(name, verb)| Some((installed(name)?, name, verb)));
-        let (program, name, verb) = found.ok_or("neither kustomize nor kubectl is installed")?;
-        let folder = std::path::absolute(self.base.join(&overlay.folder)).map_err(|e| e.to_string())?;
+        let (program, name, verb) = found.ok_or("neither kustomize nor kubectl is installed".to_owned())?;
+        let not_copied = |e: io::Error| format!("the overlay cannot be copied to a temporary folder: {e}");
+        let (workspace, copy) = (Workspace::new().map_err(not_copied)?, sealed(overlay, texts));
+        for (name, text) in &copy.files {
+            let path = workspace.path().join(name);
+            path.parent()
+                .map_or(Ok(()), fs::create_dir_all)
+                .and_then(|()| fs::write(&path, text))
+                .map_err(not_copied)?;
+        }
+        let folder = workspace.path().join(&copy.folder);
         let mut command = Command::new(program);
         // Plugins are off by default, and git could only be started for a remote base.
-        command.arg(verb).arg(folder).env("GIT_ALLOW_PROTOCOL", "none");
+        command.arg(verb).arg(folder).env("GIT_ALLOW_PROTOCOL", "none").env("TMPDIR", workspace.path());
         match output(command, limit) {
             Ok(text) => Ok((text, format!("{name} {verb} {}", here(&overlay.folder)), Vec::new())),
-            Err(Failed::Because(why)) => Err(why),
-            Err(Failed::Said(_)) => Err(format!("{name} reports an error")),
+            Err(Failed::Said(_)) => Err(format!("{name} reports an error").into()),
+            Err(other) => Err(other),
         }
     }
 
     /// Renders a copy of the chart, in which a missing dependency or a failing template can be left out.
     fn chart(&self, chart: &Chart, texts: &Texts, limit: Duration) -> Outcome {
-        let program = installed("helm").ok_or("helm is not installed")?;
+        let program = installed("helm").ok_or("helm is not installed".to_owned())?;
         let not_copied = |e: io::Error| format!("the chart cannot be copied to a temporary folder: {e}");
-        let temporary = tempfile::tempdir().map_err(not_copied)?;
+        let temporary = Workspace::new().map_err(not_copied)?;
         let (copy, nowhere) = (temporary.path().join("chart"), temporary.path().join("none"));
         let mut absent = Vec::new();
         self.copy_chart(chart, texts, &copy, &mut absent, 0).map_err(not_copied)?;
@@ -207,8 +216,8 @@ impl Renderer<'_> {
                     return Ok((text, shown, gaps));
                 }
                 Ok(_) => String::new(),
-                Err(Failed::Because(why)) => return Err(why),
                 Err(Failed::Said(said)) => said,
+                Err(other) => return Err(other),
             };
             if skip_schema && said.contains("unknown flag") {
                 skip_schema = false;
@@ -224,7 +233,7 @@ impl Renderer<'_> {
                 } else {
                     format!(", and {} must be downloaded", some_of(&absent, 2))
                 };
-                return Err(format!("helm reports an error{place}{cause}"));
+                return Err(format!("helm reports an error{place}{cause}").into());
             };
             // Other templates may include this one, so it stays as a file that prints nothing.
             fs::write(path, "{{- /* */ -}}").map_err(not_copied)?;

@@ -36,6 +36,9 @@ use super::error::Outcome;
 
 /// Runs the subcommand, or the interactive session if there is none.
 pub fn dispatch(cli: Cli, context: &mut Context) -> Outcome {
+    if cli.command.as_ref().is_some_and(Command::renders) {
+        crate::store::programs::stop_on_signals();
+    }
     match cli.command {
         None => session::run(cli.file.as_deref(), cli.plain, context),
         Some(Command::Demo(args)) => demo::run(&args, context),
@@ -65,5 +68,17 @@ pub fn dispatch(cli: Cli, context: &mut Context) -> Outcome {
         #[cfg(feature = "mcp")]
         Some(Command::Mcp(args)) => mcp::run(&args, context),
         Some(Command::Man(args)) => man::run(&args, context),
+    }
+}
+
+impl Command {
+    /// Whether it can run `helm` or `kustomize`.
+    fn renders(&self) -> bool {
+        match self {
+            Self::Scan(_) | Self::Import(_) => true,
+            #[cfg(feature = "mcp")]
+            Self::Mcp(_) => true,
+            _ => false,
+        }
     }
 }

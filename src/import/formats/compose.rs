@@ -10,7 +10,7 @@ use crate::import::resources::{
     Behind, Entry, Host, Mount, Name, Party, Port, Remark, RemarkKind, Resources, Text, Use, Workload,
 };
 use crate::import::source::Source;
-use crate::import::text::below;
+use crate::import::text::{below, has_ending};
 use crate::text::some_of;
 
 pub const FORMAT: Format = Format { name: "Docker compose", kinds: &[], fits, read, values: nothing_more };
@@ -98,7 +98,7 @@ fn one(folder: &str, id: &str, service: Node<'_>, out: &mut Resources) {
         // An argument may name the settings file that the image gets.
         let files = build.get("args").map(Node::entries).unwrap_or_default();
         let files = files.into_iter().filter_map(|(_, value)| value.text());
-        let files = files.filter(|file| [".yaml", ".yml", ".json", ".conf"].iter().any(|end| file.ends_with(end)));
+        let files = files.filter(|file| has_ending(file, &[".yaml", ".yml", ".json", ".conf"]));
         workload.files.extend(files.map(|file| below(&context, file)));
         if context != folder {
             workload.files.push(context);

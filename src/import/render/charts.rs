@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::Texts;
 use crate::import::doc::{Doc, Node};
 use crate::import::environment::Standing;
-use crate::import::text::below;
+use crate::import::text::{below, has_ending};
 
 /// A chart that can be installed by itself.
 #[derive(Debug, Clone, Default)]
@@ -86,7 +86,7 @@ pub(crate) fn find(texts: &Texts, wanted: Option<&str>) -> (Vec<String>, Vec<Cha
     let mut charts: Vec<Chart> =
         all.iter().filter(|(c, library)| !library && !included(c)).map(|(c, _)| c.clone()).collect();
     let special = |file: &&Arc<str>| {
-        let yaml = matches!(file.rsplit('.').next(), Some("yaml" | "yml"));
+        let yaml = has_ending(file, &[".yaml", ".yml"]);
         yaml && file.contains("values") && Standing::of(file, wanted) < Standing::Plain
     };
     let special: Vec<&Arc<str>> = texts.keys().filter(special).collect();

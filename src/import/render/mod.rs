@@ -5,6 +5,7 @@ pub(crate) mod charts;
 mod leaves;
 mod origin;
 pub(crate) mod overlays;
+pub(crate) mod sealed;
 
 use std::collections::HashMap;
 use std::sync::Arc;

@@ -9,10 +9,13 @@ use crate::import::environment::Standing;
 use crate::import::text::below;
 
 /// The names that Kustomize looks for in a folder.
-const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+pub(super) const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
 /// Keys whose entries are files, or folders with another kustomization.
 const NESTED: [&str; 6] = ["components", "resources", "bases", "generators", "transformers", "validators"];
+
+/// The keys among them whose entries configure built-in plugins.
+pub(super) const PLUGINS: [&str; 3] = ["generators", "transformers", "validators"];
 
 /// Keys that change no value that is imported.
 const HARMLESS: [&str; 7] =
@@ -89,13 +92,20 @@ impl Search<'_> {
         self.out.files.push((file.clone(), true));
         let text = self.texts.get(file).cloned().unwrap_or_default();
         let doc = Doc::parse(file, 1, &text).ok().filter(|_| depth < DEPTH);
-        let Some(root) = doc.as_ref().map(Doc::root) else {
+        let Some(root) = doc.as_ref().map(|doc| doc.root().any_case()) else {
             self.out.obstacle.get_or_insert_with(|| format!("{file} cannot be read"));
             return;
         };
         let folder = file.rsplit_once('/').map_or("", |(folder, _)| folder);
         self.out.component |= depth == 0 && root.text_at("kind") == Some("Component");
         self.out.transforms |= root.entries().iter().any(|(key, _)| !HARMLESS.contains(key));
+        // Kustomize matches keys in any letter case, also beyond ASCII, and merges those that it takes for the same.
+        let mut keys = HashSet::new();
+        for (key, value) in root.entries() {
+            if !key.is_ascii() || !keys.insert(key.to_ascii_lowercase()) {
+                self.refuse(value, "has a key that is repeated or not ASCII");
+            }
+        }
         if let Some(charts) = root.get("helmCharts").or_else(|| root.get("helmChartInflationGenerator")) {
             self.refuse(charts, "needs the Helm plugin, which can download charts");
         }
@@ -121,7 +131,7 @@ impl Search<'_> {
             self.out.parts.extend(part);
         }
         for key in NESTED {
-            let configures = !matches!(key, "components" | "resources" | "bases");
+            let configures = PLUGINS.contains(&key);
             for node in list(key).into_iter().rev() {
                 let (path, before) = (node.text().unwrap_or_default(), self.out.files.len());
                 let found = if path.contains('\n') { None } else { self.entry(folder, node, path) };
@@ -130,13 +140,24 @@ impl Search<'_> {
                     Some(file) => self.out.files.push((file, configures)),
                     None => {}
                 }
-                // The settings of a built-in transformer can name further files, which are not followed.
-                let added =
-                    self.out.files[before..].iter().filter_map(|(file, _)| self.texts.get(file).map(String::as_str));
-                if configures && added.chain([path]).any(|text| text.contains("://")) {
-                    self.refuse(node, "may name a remote file, and nothing is downloaded");
+                if configures {
+                    let added = self.out.files[before..].iter().filter_map(|(file, _)| self.texts.get(file).cloned());
+                    let settings: Vec<String> = added.chain([path.to_owned()]).collect();
+                    settings.iter().for_each(|text| self.plugin(folder, node, text));
                 }
             }
+        }
+    }
+
+    /// Follows the files that the settings of a built-in plugin name.
+    fn plugin(&mut self, folder: &str, entry: Node<'_>, settings: &str) {
+        if settings.contains("://") {
+            self.refuse(entry, "may name a remote file, and nothing is downloaded");
+        }
+        let words = settings.split(|c: char| c.is_whitespace() || "\"',=[]{}".contains(c));
+        for word in words.filter(|word| !word.is_empty() && !word.starts_with('/') && !word.contains("..")) {
+            let part = self.file(&below(folder, word));
+            self.out.parts.extend(part);
         }
     }
 }

@@ -120,6 +120,75 @@ fn a_remote_base_is_named_and_the_local_files_are_read() {
     assert_eq!(evidence(&document, "PRT-11"), ["app.yaml:6 replicas: 1"]);
 }
 
+#[test]
+fn no_spelling_of_a_kustomization_makes_a_request() {
+    let server = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    server.set_nonblocking(true).unwrap();
+    let address = server.local_addr().unwrap();
+    let plugin = format!(
+        "apiVersion: builtin\nkind: PatchTransformer\nmetadata: {{ name: p }}\npath: \"http:\\x2f/{address}/p\"\n"
+    );
+    for entry in [
+        format!("Resources: [app.yaml, 'http://{address}/r.yaml']"),
+        format!("resources: [app.yaml]\nBASES: ['http://{address}/r.yaml']"),
+        format!("resources: [app.yaml]\nre\u{17f}ources: ['http://{address}/r.yaml']"),
+        format!("resources: [app.yaml]\npatches: [{{ Path: 'http://{address}/p.yaml' }}]"),
+        "resources: [app.yaml]\ntransformers: [plugin.yaml]".to_owned(),
+    ] {
+        let kustomization = format!("namePrefix: p-\n{entry}\n");
+        let world = folder(&[("app.yaml", APP), ("plugin.yaml", &plugin), ("kustomization.yaml", &kustomization)]);
+        let text = run(world.path(), &["scan", "--render-timeout", "3s"]);
+        assert!(server.accept().is_err(), "{entry}");
+        assert!(!text.contains("Rendered with") && text.to_lowercase().contains("not read"), "{entry}: {text}");
+    }
+}
+
+#[test]
+fn keys_in_capitals_and_the_files_of_plugins_are_rendered() {
+    let plugin = "apiVersion: builtin\nkind: PatchTransformer\nmetadata: { name: p }\npath: three.yaml\n\
+                  target: { kind: Deployment }\n";
+    let world = folder(&[
+        ("app.yaml", APP),
+        ("plugin.yaml", plugin),
+        ("three.yaml", "- { op: replace, path: /spec/replicas, value: 3 }\n"),
+        ("kustomization.yaml", "Resources: [app.yaml]\ntransformers: [plugin.yaml]\n"),
+    ]);
+    let document = scan(world.path(), &[]);
+    assert_eq!(document["commands"][0], "kustomize build .", "{document:#}");
+    assert_eq!(evidence(&document, "PRT-11"), [""; 0]);
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn a_signal_ends_helm_and_removes_the_private_copy() {
+    use std::os::unix::fs::PermissionsExt;
+    use std::os::unix::process::ExitStatusExt;
+    let endless = "{{ range until 20000 }}{{ range until 20000 }}{{ end }}{{ end }}";
+    for (name, number) in [("INT", 2), ("TERM", 15)] {
+        let (world, temporary) = (chart(&[("chart/templates/slow.yaml", endless)]), folder(&[]));
+        let mut command = Command::new(env!("CARGO_BIN_EXE_dsbench"));
+        let mut scan = command.arg("scan").current_dir(world.path()).env("TMPDIR", temporary.path()).spawn().unwrap();
+        let is_running = || {
+            let lines = std::fs::read_dir("/proc")
+                .unwrap()
+                .flatten()
+                .filter_map(|p| std::fs::read(p.path().join("cmdline")).ok());
+            lines.into_iter().any(|line| String::from_utf8_lossy(&line).contains(temporary.path().to_str().unwrap()))
+        };
+        while !is_running() {
+            assert_eq!(scan.try_wait().unwrap(), None, "helm was not started");
+        }
+        let copies = || std::fs::read_dir(temporary.path()).unwrap().flatten().filter(|entry| entry.path().is_dir());
+        assert_eq!(
+            copies().map(|copy| copy.metadata().unwrap().permissions().mode() & 0o777).collect::<Vec<_>>(),
+            [0o700]
+        );
+        assert!(Command::new("sh").args(["-c", &format!("kill -{name} {}", scan.id())]).status().unwrap().success());
+        assert_eq!(scan.wait().unwrap().signal(), Some(number));
+        assert!(!is_running() && copies().count() == 0);
+    }
+}
+
 fn chart(more: &[(&str, &str)]) -> TempDir {
     let template = APP.replace("replicas: 1", "replicas: {{ .Values.web.count }}");
     let files = [

@@ -111,6 +111,48 @@ fn a_patch_that_would_show_a_password_is_left_out() {
 }
 
 #[test]
+fn no_spelling_of_a_secret_beside_a_change_reaches_the_patch() {
+    let text = sound("api", 2, &env(&[("DB_HOST", "pg-rw"), ("DB_POOL", "90"), ("NEXT", "1")])) + &postgres(100);
+    let pool = text.lines().position(|line| line.contains("DB_POOL")).unwrap();
+    let value = pool + usize::from(!text.lines().nth(pool).unwrap().contains("90"));
+    let indent = text.lines().nth(pool).unwrap().split('-').next().unwrap();
+    assert!(folder(&[("app.yaml", &text)]).run(&["scan", "--diff"]).out.contains("DB_POOL"));
+    for (at, secret) in [
+        (value + 1, "- { name: PGPASS, value: hunter }"),
+        (value + 1, "- { value: hunter, name: dbPass }"),
+        (value + 1, "- value: hunter"),
+        (value + 1, "# hunter"),
+        (pool, "- { name: LOGIN, value: hunter }"),
+    ] {
+        let mut lines: Vec<String> = text.lines().map(ToOwned::to_owned).collect();
+        lines.insert(at, format!("{indent}{secret}"));
+        let ran = folder(&[("app.yaml", &(lines.join("\n") + "\n"))]).run(&["scan", "--diff"]);
+        assert!(!ran.out.contains("hunter") && !ran.err.contains("hunter"), "{secret}: {}", ran.out);
+        assert!(ran.out.contains("DB_POOL") != ran.err.contains("could show a secret"), "{secret}: {}", ran.err);
+    }
+}
+
+#[test]
+fn a_change_whose_bytes_differ_from_the_text_is_left_out() {
+    let queue = "resource \"aws_sqs_queue\" \"jobs\" {\n  visibility_timeout_seconds = var.wait\n}\n\
+                 resource \"aws_lambda_function\" \"work\" {\n  timeout = 60\n}\n\
+                 resource \"aws_lambda_event_source_mapping\" \"m\" {\n  event_source_arn = aws_sqs_queue.jobs.arn\n  \
+                 function_name = aws_lambda_function.work.arn\n}\nvariable \"wait\" {}\n";
+    let patch = |values: &str| folder(&[("main.tf", queue), ("terraform.tfvars", values)]).run(&["scan", "--diff"]);
+    assert!(patch("wait = 30\n").out.contains("\n-wait = 30\n"));
+    let marked = patch("\u{feff}wait = 30\n");
+    assert!(marked.out.is_empty() && marked.err.contains("byte-order mark"), "{}{}", marked.out, marked.err);
+}
+
+#[test]
+fn an_ending_in_capitals_is_read_and_a_limit_is_named() {
+    let template = "Resources:\n  Jobs:\n    Type: AWS::SQS::Queue\n";
+    assert!(scan(&folder(&[("template.YAML", template)]), &[])["system"].as_str().unwrap().contains("1 queue"));
+    let deep = format!("locals {{\n  a = {}1{}\n}}\n", "(".repeat(70), ")".repeat(70));
+    assert!(folder(&[("main.tf", &deep)]).run(&["scan"]).wrong().contains("nested deeper than 64 levels"));
+}
+
+#[test]
 fn after_its_patch_a_second_scan_is_quiet() {
     let config = Config { cases: 16, failure_persistence: None, ..Config::default() };
     let mut runner = TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));

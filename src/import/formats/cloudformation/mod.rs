@@ -12,7 +12,7 @@ use crate::import::File;
 use crate::import::doc::{Doc, Node};
 use crate::import::resources::{Remark, RemarkKind};
 use crate::import::source::Place;
-use crate::import::text::folder_of;
+use crate::import::text::{folder_of, has_ending};
 
 pub const FORMAT: Format = super::in_projects("CloudFormation and SAM", super::nothing_more);
 
@@ -30,8 +30,7 @@ fn read(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
     let has_resources = |text: &str| {
         text.contains("AWS::") && (text.contains("\"Resources\"") || text.lines().any(|l| l.starts_with("Resources:")))
     };
-    let is_document =
-        |name: &str| [".yaml", ".yml", ".json", ".template", "stdin"].iter().any(|end| name.ends_with(end));
+    let is_document = |name: &str| has_ending(name, &[".yaml", ".yml", ".json", ".template", "stdin"]);
     for file in files.iter().filter(|file| is_document(&file.name) && has_resources(file.text)) {
         match Doc::parse(&file.name, 1, file.text) {
             Ok(doc) => docs.push(doc),

@@ -6,7 +6,7 @@ use super::sam;
 use crate::import::doc::{Node, UNKNOWN};
 use crate::import::formats::cloud::{Data, Kind, Resource, Val, environment_value};
 use crate::import::source::Place;
-use crate::import::text::{below, folder_of};
+use crate::import::text::{below, folder_of, has_ending};
 
 /// Limits for stacks that contain themselves, and for conditions and outputs that refer to each other.
 const MOST_STACKS: usize = 200;
@@ -38,8 +38,7 @@ pub(super) struct Expansion<'d> {
 pub(super) fn nested<'d>(templates: &[Node<'d>], stack: Node<'_>) -> Option<Node<'d>> {
     let location = stack.at("Properties.TemplateURL").or_else(|| stack.at("Properties.Location"))?;
     let text = Val::from_node(location).written();
-    let url =
-        text.split('"').rfind(|part| [".yaml", ".yml", ".json", ".template"].iter().any(|end| part.ends_with(end)))?;
+    let url = text.split('"').rfind(|part| has_ending(part, &[".yaml", ".yml", ".json", ".template"]))?;
     let local = below(folder_of(stack.file()), url);
     let shared =
         |node: &Node<'_>| node.file().rsplit('/').zip(url.rsplit(['/', '}'])).take_while(|(a, b)| a == b).count();

@@ -8,7 +8,7 @@ use hcl_edit::Span;
 use hcl_edit::expr::Expression;
 use hcl_edit::structure::{Block, Body};
 
-use crate::import::doc::Unreadable;
+use crate::import::doc::{TOO_DEEP, Unreadable};
 use crate::import::source::Place;
 
 /// Turns positions in a text into lines.
@@ -34,7 +34,8 @@ pub(super) fn parse(text: &str) -> Result<Body, Unreadable> {
         line: u32::try_from(error.location().line()).unwrap_or(1),
         column: u32::try_from(error.location().column()).unwrap_or(1),
         // The message of the parser may quote the text.
-        reason: "this is not the syntax of Terraform".to_owned(),
+        reason: if error.message().contains(" depth") { TOO_DEEP } else { "this is not the syntax of Terraform" }
+            .to_owned(),
     })
 }
 
