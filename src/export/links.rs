@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use crate::brief::escape::{markdown, url};
 
-const START: &str = "Generated ";
 /// The most files that one paragraph links to.
 const MOST: usize = 8;
 
@@ -26,12 +25,31 @@ pub(super) fn add(topics: &mut BTreeMap<&'static str, String>, links: &[Link]) {
         let files = link.paths.iter().take(MOST).map(|path| format!("[{}]({})", name(path), url(path)));
         let more = link.paths.len().saturating_sub(MOST);
         let more = if more == 0 { String::new() } else { format!(" and {more} more") };
-        let paragraph = format!("\n{START}{}: {}{more}.\n", link.title, files.collect::<Vec<_>>().join(", "));
+        let paragraph = format!("\nGenerated {}: {}{more}.\n", link.title, files.collect::<Vec<_>>().join(", "));
         topics.entry(link.topic).or_default().push_str(&paragraph);
     }
 }
 
-/// The paragraphs of a document that link to generated files.
-pub(crate) fn links_in(document: &str) -> Vec<&str> {
-    document.lines().filter(|line| line.starts_with(START)).collect()
+/// The targets of the links and pictures of a document.
+fn targets(document: &str) -> impl Iterator<Item = &str> {
+    document.split("](").skip(1).filter_map(|rest| Some(rest.split_once(')')?.0))
+}
+
+fn is_picture(target: &str) -> bool {
+    target.rsplit('.').next() == Some("svg")
+}
+
+/// Whether a record shows pictures.
+pub(crate) fn has_pictures(record: &str) -> bool {
+    targets(record).any(is_picture)
+}
+
+/// The generated files that a document links to, and whether a record shows pictures. Other links, and the names of the
+/// pictures, differ between versions.
+pub(crate) fn links_in(document: &str) -> (Vec<&str>, bool) {
+    let is_own =
+        |target: &&str| target.contains([':', '#']) || target.starts_with("../") || target.ends_with(super::RECORD);
+    let generated = targets(document).filter(|target| !is_own(target) && !is_picture(target));
+    // A text of format 1 holds everything, and is compared with the document alone.
+    (generated.collect(), super::format_of(document) != Some(1) && has_pictures(document))
 }

@@ -40,7 +40,7 @@ pub use crate::assessment::claims::searched;
 pub use cell::question_for;
 pub use escape::{code as escape_code, markdown as escape_markdown};
 pub use front::{FORMAT, Standing, brief_hash, format_of, hash, origin, standing, unwrapped, wrap};
-pub(crate) use links::{Link, links_in};
+pub(crate) use links::{Link, has_pictures, links_in};
 pub use name::document_name;
 pub use record::options::OPTIONS;
 

@@ -2,6 +2,8 @@
 
 use serde::Serialize;
 
+use super::files::FileState;
+
 #[derive(Serialize)]
 pub(crate) struct ExportReport<'a> {
     schema: &'static str,
@@ -13,23 +15,6 @@ pub(crate) struct ExportedFile {
     pub brief: String,
     pub file: String,
     pub state: FileState,
-}
-
-/// The first three states follow writing, and the others follow `--check`.
-#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum FileState {
-    Created,
-    Replaced,
-    Unchanged,
-    UpToDate,
-    OutOfDate,
-    Missing,
-    /// Edited by hand.
-    Edited,
-    /// Not created by dsbench.
-    Foreign,
-    OtherBrief,
 }
 
 pub(crate) fn report<'a>(files: impl Iterator<Item = &'a ExportedFile>) -> ExportReport<'a> {

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use super::files::FileState;
 use crate::generate::Missing;
 
 #[derive(Serialize)]
@@ -19,42 +20,9 @@ pub(crate) struct GenerateReport {
 #[derive(Serialize)]
 pub(crate) struct GeneratedFile {
     pub file: String,
-    pub state: State,
+    pub state: FileState,
     /// Its content in one line; empty for an obsolete file.
     pub about: String,
-}
-
-/// The first three states follow writing, and the next six follow `--check`.
-#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum State {
-    Created,
-    Replaced,
-    Unchanged,
-    UpToDate,
-    OutOfDate,
-    Missing,
-    Edited,
-    Foreign,
-    OtherBrief,
-    /// Generated from this brief earlier, but no longer.
-    Obsolete,
-}
-
-impl State {
-    pub(crate) fn words(self) -> &'static str {
-        match self {
-            Self::Created | Self::Replaced => "wrote",
-            Self::Unchanged => "unchanged",
-            Self::UpToDate => "up to date",
-            Self::OutOfDate => "out of date",
-            Self::Missing => "not written yet",
-            Self::Edited => "edited by hand",
-            Self::Foreign => "not created by dsbench",
-            Self::OtherBrief => "generated from another brief",
-            Self::Obsolete => "no longer generated; delete it",
-        }
-    }
 }
 
 impl GenerateReport {

@@ -29,6 +29,7 @@ pub(crate) mod verify;
 pub(crate) mod difference;
 pub(crate) mod failure;
 pub(crate) mod figure;
+pub(crate) mod files;
 pub(crate) mod finding;
 pub(crate) mod input;
 mod list;

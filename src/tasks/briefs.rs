@@ -5,11 +5,12 @@ use std::path::{Path, PathBuf};
 
 use super::escape::clipped;
 use super::failure::Failure;
+pub use super::files::judge;
 use crate::brief::read::Lines;
 use crate::brief::{self, Brief, Edit, Migrated, Problem};
-use crate::export::{self, Standing, brief_hash, origin};
+use crate::export::{self, brief_hash, origin};
 use crate::report::check::{MissingTarget, ReadProblem, UnreadableFile};
-use crate::store::{self, Text, error::shown, export_target::Existing};
+use crate::store::{self, Text, error::shown};
 
 /// Receives the files that a task writes, so that a later failure can name them.
 pub trait WriteLog {
@@ -295,15 +296,6 @@ pub fn change<T>(
 /// The name of the document that is exported from a brief.
 pub fn document_name(brief: &Path) -> String {
     export::document_name(&brief.file_name().unwrap_or_default().to_string_lossy())
-}
-
-/// Classifies an existing document or diagram as exported, edited by hand or foreign.
-pub fn judge(name: &str, text: &str) -> Existing {
-    match export::standing_of(name, text) {
-        Standing::Ours { source, .. } => Existing::Ours(source),
-        Standing::Edited => Existing::EditedByHand,
-        Standing::Foreign => Existing::Foreign,
-    }
 }
 
 /// The brief that a path refers to: the file itself, or the source of an exported document.

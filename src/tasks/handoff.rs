@@ -23,6 +23,8 @@ pub(crate) struct Request<'a> {
     pub cli: &'a str,
     pub folder: PathBuf,
     pub today: Date,
+    /// The next step if the folder holds another brief, in the terms of the shell.
+    pub if_taken: &'static str,
 }
 
 /// A package and its output folder.
@@ -43,9 +45,10 @@ pub(crate) fn write_package(
     request: Request<'_>,
     log: &mut dyn WriteLog,
 ) -> Result<PreparedPackage, Failure> {
+    let if_taken = request.if_taken;
     let prepared = prepare(loaded, path, request)?;
     let dir = OutDir::make(&prepared.folder)?;
-    package_owner::claim(&dir, path, loaded)?;
+    package_owner::claim(&dir, path, loaded, if_taken)?;
     log.wrote(&prepared.folder);
     for (name, content) in &prepared.package.files {
         let json = Path::new(name).extension().is_some_and(|end| end == "json");
@@ -56,7 +59,7 @@ pub(crate) fn write_package(
 }
 
 fn prepare(loaded: &Loaded, path: &Path, request: Request<'_>) -> Result<PreparedPackage, Failure> {
-    let Request { about, role, cli, folder, today } = request;
+    let Request { about, role, cli, folder, today, .. } = request;
     let system = System::new(&loaded.brief);
     let figures = derive_in(&system);
     let report = rules::check(&system, &figures, Some(today));

@@ -8,6 +8,7 @@ pub(crate) mod diagnosis;
 pub(crate) mod escape;
 pub(crate) mod export;
 pub(crate) mod failure;
+pub(crate) mod files;
 pub(crate) mod handoff;
 pub(crate) mod new;
 mod package_owner;

@@ -13,11 +13,11 @@ use crate::store::sources::relative;
 const SOURCE: &str = ".source";
 
 /// Marks the folder as the package of a brief, unless that would overwrite another brief or its package.
-pub(super) fn claim(dir: &OutDir, path: &Path, loaded: &Loaded) -> Result<(), Failure> {
+pub(super) fn claim(dir: &OutDir, path: &Path, loaded: &Loaded, if_taken: &str) -> Result<(), Failure> {
     let mine = relative(&dir.path, path);
     if let Some(other) = other(dir, path, &mine, loaded)? {
         let failure = Failure::new(format_args!("{} holds {other}", shown(&dir.path)));
-        return Err(failure.hint("choose another folder with --out, or move this one away"));
+        return Err(failure.hint(if_taken));
     }
     dir.write(path, SOURCE, &format!("{mine}\n"), true, |_| Existing::Foreign)?;
     Ok(())

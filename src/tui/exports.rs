@@ -2,12 +2,13 @@
 
 use std::path::Path;
 
-use crate::export::Standing;
 use crate::generate::{self, KINDS, Kind, Output, stamp};
-use crate::session::exporting::{self, Written};
+use crate::report::files::FileState;
+use crate::session::exporting::{self, Target, There, Written};
 use crate::session::{Msg, export_plan};
-use crate::store::export_target::{Existing, OutDir};
 use crate::store::{Error, listing, source_of};
+use crate::tasks::files::{self, Compared, NotWritten, Planned};
+use crate::text::diff::difference;
 
 /// The export folder, relative to the working directory.
 pub const OUT: &str = "docs";
@@ -43,7 +44,11 @@ pub fn run(sheet: &export_plan::Sheet, brief: &Path, task: Task) -> Msg {
         Task::Write { force } => {
             let diagrams = files.len().saturating_sub(2);
             files.extend(generated.iter().flat_map(Generated::files));
-            write(&files, diagrams, brief, force)
+            match write(files, diagrams, brief, force) {
+                Ok(written) => Msg::Exported(written),
+                Err(NotWritten::Protected(all)) => Msg::ExportBlocked(all[0].to_string()),
+                Err(NotWritten::Failed(error)) => failed(&error),
+            }
         }
     }
 }
@@ -67,55 +72,41 @@ impl Generated {
 
 /// Writes one file to the export folder, unless the existing file was edited by hand.
 pub fn one(brief: &Path, name: &str, text: &str) -> Msg {
-    let done =
-        OutDir::make(Path::new(OUT)).and_then(|dir| dir.write(brief, name, text, false, |old| classify(name, old)));
-    match done {
-        Ok((path, _)) => Msg::Exported(Written { path, beside: 0 }),
-        Err(error) => failed(&error),
-    }
-}
-
-fn classify(name: &str, old: &str) -> Existing {
-    match export_plan::standing(name, old) {
-        Standing::Ours { source, .. } => Existing::Ours(source),
-        Standing::Edited => Existing::EditedByHand,
-        Standing::Foreign => Existing::Foreign,
-    }
-}
-
-fn look(files: Vec<(String, String)>, brief: &Path) -> Vec<exporting::Target> {
-    let dir = OutDir::find(Path::new(OUT));
-    let targets = files.into_iter().map(|(name, new)| {
-        let old = match &dir {
-            Ok(Some(dir)) => dir.read(&name).map_err(|error| error.to_string()),
-            Ok(None) => Ok(None),
-            Err(error) => Err(error.to_string()),
-        };
-        let mut target = exporting::target(Path::new(OUT).join(&name).display().to_string(), old, &new);
-        if let Ok(Some(dir)) = &dir
-            && let Err(Error::OfAnother { brief, .. }) = dir.look(brief, &name, &new, |old| classify(&name, old))
-        {
-            target.there = exporting::There::OfAnother(brief.display().to_string());
-        }
-        target
-    });
-    targets.collect()
-}
-
-fn write(files: &[(String, String)], diagrams: usize, brief: &Path, force: bool) -> Msg {
-    let all: Vec<(&Path, &str, &str)> = files.iter().map(|(name, text)| (brief, &**name, &**text)).collect();
-    let done = OutDir::make(Path::new(OUT)).and_then(|dir| dir.write_all(&all, force, classify));
-    let done = done.map(|written| Written {
-        path: written.into_iter().next().map(|(path, _)| path).unwrap_or_default(),
-        beside: diagrams,
-    });
-    match done {
+    match write(vec![(name.to_owned(), text.to_owned())], 0, brief, false) {
         Ok(written) => Msg::Exported(written),
-        Err(error @ (Error::EditedByHand { .. } | Error::Foreign { .. } | Error::OfAnother { .. })) => {
-            Msg::ExportBlocked(error.to_string())
-        }
-        Err(error) => failed(&error),
+        Err(NotWritten::Protected(all)) => failed(&all[0]),
+        Err(NotWritten::Failed(error)) => failed(&error),
     }
+}
+
+fn look(files: Vec<(String, String)>, brief: &Path) -> Vec<Target> {
+    let target = |file: Planned<'_>| {
+        let (there, old) = match file.compare(Path::new(OUT)) {
+            Ok(Compared { state, old, other_brief, .. }) => {
+                let there = match (state, other_brief) {
+                    (_, Some(brief)) => There::OfAnother(brief.display().to_string()),
+                    (FileState::Missing, _) => There::Nothing,
+                    (FileState::Edited, _) => There::Edited,
+                    (FileState::Foreign, _) => There::Foreign,
+                    _ if old.as_ref() == Some(&file.text) => There::Same,
+                    _ => There::Ours,
+                };
+                (there, old.unwrap_or_default())
+            }
+            Err(error) => (There::Unreadable(error.to_string()), file.text.clone()),
+        };
+        Target {
+            path: Path::new(OUT).join(&file.name).display().to_string(),
+            there,
+            difference: difference(&old, &file.text),
+        }
+    };
+    files::plan(brief, files).into_iter().map(target).collect()
+}
+
+fn write(files: Vec<(String, String)>, diagrams: usize, brief: &Path, force: bool) -> Result<Written, NotWritten> {
+    let written = files::write(&files::plan(brief, files), Path::new(OUT), force, &mut Vec::<String>::new())?;
+    Ok(Written { path: written.into_iter().next().map(|(path, _)| path).unwrap_or_default(), beside: diagrams })
 }
 
 fn failed(error: &Error) -> Msg {

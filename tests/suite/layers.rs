@@ -43,6 +43,11 @@ const LAYERS: &[(&str, &str)] = &[
          whatif model_check/claims assessment decision export review/handoff review scan simulation generate",
     ),
     (
+        "tasks",
+        "brief formulas system numbers reference rules questions diagnose export generate review/handoff review store \
+         assessment report",
+    ),
+    (
         "session",
         "templates brief model_check/models system numbers reference rules questions diagnose import coverage whatif \
          model_check/claims assessment decision export review map simulation generate",
@@ -50,12 +55,7 @@ const LAYERS: &[(&str, &str)] = &[
     (
         "tui",
         "templates brief model_check/models system numbers reference rules questions whatif model_check/claims export \
-         assessment store session report map simulation generate",
-    ),
-    (
-        "tasks",
-        "brief formulas system numbers reference rules questions diagnose export generate review/handoff review store \
-         assessment report",
+         assessment store session report tasks map simulation generate",
     ),
     (
         "mcp",

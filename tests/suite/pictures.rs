@@ -120,3 +120,20 @@ fn nothing_in_a_brief_breaks_out_of_a_picture() {
         read(&format!("<svg><text>{shown}</text></svg>"));
     }
 }
+
+#[test]
+fn a_check_knows_whether_the_export_has_pictures() {
+    let world = Sandbox::new();
+    world.write("a.brief.toml", "schema = 1\nservice = { a = {}, b = {} }\ncall.c = { from = \"a\", to = \"b\" }\n");
+    world.run(&["export", "a.brief.toml", "--with", "svg"]).ok();
+    let ran = world.run(&["export", "a.brief.toml", "--check"]);
+    assert_eq!((ran.code, ran.out.as_str(), ran.err.as_str()), (0, "docs/a.md: up to date\n", ""));
+    world.run(&["export", "a.brief.toml"]).ok();
+    let ran = world.run(&["export", "a.brief.toml", "--check", "--with", "svg"]);
+    assert!(
+        ran.code == 1 && ran.out.contains("record.md: out of date") && ran.err.is_empty(),
+        "{}{}",
+        ran.out,
+        ran.err
+    );
+}

@@ -4,12 +4,12 @@
 use crate::assessment::{self, Assessment};
 use crate::brief::Date;
 use crate::cli::asking::known;
-use crate::cli::briefs::judge;
 use crate::cli::commands::export::files;
 use crate::cli::prelude::*;
 use crate::questions::{Route, State, Walk};
 use crate::store::create_new;
 use crate::store::export_target::OutDir;
+use crate::tasks::files;
 use crate::templates::{DEMO, EXAMPLE_FILE};
 
 /// The numbers that the demo shows, in this order.
@@ -40,9 +40,8 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     numbers(&before, out)?;
     findings(&before, out)?;
     the_fix(&loaded, &before, today, out)?;
-    let files = files(&loaded, &path, &dir.path, false)?;
-    let files: Vec<(&Path, &str, &str)> = files.iter().map(|(name, text)| (&*path, &**name, &**text)).collect();
-    let written = dir.write_all(&files, true, judge)?;
+    let planned = files::plan(&path, files(&loaded, &path, &dir.path, false)?);
+    let written = files::write(&planned, &dir.path, true, &mut Vec::<String>::new())?;
     heading("5. The exported document", out)?;
     for (file, _) in &written {
         writeln!(out, "{}", shown(file))?;

@@ -2,11 +2,11 @@
 
 use crate::cli::briefs::{all_read, document_name};
 use crate::cli::prelude::*;
-use crate::export::{RECORD, format_of, links_in, origin};
-use crate::report::export::{ExportedFile, FileState};
-use crate::store::Error;
-use crate::store::export_target::OutDir;
-use crate::tasks::export::{Rendered, render, write_files};
+use crate::export::RECORD;
+use crate::report::export::ExportedFile;
+use crate::report::files::FileState;
+use crate::tasks::export::{has_pictures, render};
+use crate::tasks::files::{self, Planned};
 
 /// Export briefs as Markdown documents
 ///
@@ -50,12 +50,15 @@ pub enum With {
 pub fn run(args: &Args, context: &mut Context) -> Outcome {
     reject_name_clashes(&args.files)?;
     let (loaded, unread) = load_each(&args.files);
-    let mut rendered = Vec::new();
+    let (mut rendered, pictures) = (Vec::new(), args.with.contains(&With::Svg));
+    let only_compares = args.check || !unread.is_empty();
     for (path, brief) in &loaded {
-        let files = files(brief, path, &args.out, args.with.contains(&With::Svg))?;
-        rendered.extend(files.into_iter().map(|(name, text)| Rendered { from: path, name, text }));
+        // A record with pictures is compared with one that has them too, even if the pictures are not asked about.
+        let mut all = files(brief, path, &args.out, pictures || only_compares && has_pictures(path, &args.out))?;
+        all.truncate(if pictures { usize::MAX } else { 2 });
+        rendered.extend(files::plan(path, all));
     }
-    if args.check || !unread.is_empty() {
+    if only_compares {
         // Writing is all or nothing, so with an unreadable brief only the states of the others are printed.
         let statuses = check(&rendered, &args.out, context)?;
         if !args.json || unread.is_empty() {
@@ -102,71 +105,48 @@ fn reject_name_clashes(files: &[PathBuf]) -> Result<(), Failure> {
     Ok(())
 }
 
-fn check(rendered: &[Rendered<'_>], out: &Path, context: &mut Context) -> Result<Vec<StatusLine>, Failure> {
-    let dir = OutDir::find(out)?;
+fn check(rendered: &[Planned<'_>], out: &Path, context: &mut Context) -> Result<Vec<StatusLine>, Failure> {
     let mut statuses: Vec<StatusLine> = Vec::new();
     let mut single = None;
-    for r in rendered {
-        let there = match &dir {
-            Some(dir) => dir.read(&r.name)?,
-            None => None,
-        };
+    for planned in rendered {
+        let (found, file) = (planned.compare(out)?, shown(&out.join(&planned.name)));
+        let state = found.state;
         // A document of format 1 holds everything, so it has no record.
-        if there.is_none() && is_record(&r.name) && single == Some(r.from) {
+        if state == FileState::Missing && is_record(&planned.name) && single == Some(planned.brief) {
             continue;
         }
-        let (state, label) = match (there, &dir) {
-            (Some(text), _) if text == r.text => (FileState::UpToDate, "up to date".to_owned()),
-            (Some(text), Some(dir)) => match r.check_replaceable(dir) {
-                Ok(()) if links_in(&text) != links_in(&r.text) => (FileState::OutOfDate, "out of date".to_owned()),
-                // A document that differs only by the wording of another version is up to date.
-                Ok(()) if origin(&text).is_some_and(|of| Some(of) == origin(&r.text)) => {
-                    let name = shown(&out.join(&r.name));
-                    if format_of(&text) == Some(1) {
-                        single = Some(r.from);
-                        context.say(&format!(
-                            "note: {name} was written by another version as a single text; `dsbench export` splits it \
-                             into a document and a record"
-                        ));
-                    } else {
-                        context.say(&format!(
-                            "note: {name} was written by another version; `dsbench export` updates its wording"
-                        ));
-                    }
-                    (FileState::UpToDate, "up to date".to_owned())
-                }
-                Ok(()) => (FileState::OutOfDate, "out of date".to_owned()),
-                Err(Error::EditedByHand { .. }) => (FileState::Edited, "edited by hand".to_owned()),
-                Err(Error::Foreign { .. }) => (FileState::Foreign, "not created by dsbench".to_owned()),
-                Err(Error::OfAnother { brief, .. }) => {
-                    (FileState::OtherBrief, format!("exported from {}", shown(&brief)))
-                }
-                Err(error) => return Err(error.into()),
-            },
-            _ => (FileState::Missing, "not written yet".to_owned()),
-        };
-        let file = shown(&out.join(&r.name));
-        let hidden = is_record(&r.name) && statuses.last().is_some_and(|document| document.file.state == state);
-        statuses.push(StatusLine {
-            line: format!("{file}: {label}"),
-            file: ExportedFile { brief: shown(r.from), file, state },
-            hidden,
-        });
+        match found.other_version {
+            Some(1) => {
+                single = Some(planned.brief);
+                context.say(&format!(
+                    "note: {file} was written by another version as a single text; `dsbench export` splits it into a \
+                     document and a record"
+                ));
+            }
+            Some(_) => {
+                context
+                    .say(&format!("note: {file} was written by another version; `dsbench export` updates its wording"));
+            }
+            None => {}
+        }
+        let label = found
+            .other_brief
+            .map_or_else(|| state.words().to_owned(), |brief| format!("exported from {}", shown(&brief)));
+        let hidden = is_record(&planned.name) && statuses.last().is_some_and(|document| document.file.state == state);
+        let line = format!("{file}: {label}");
+        statuses.push(StatusLine { line, file: ExportedFile { brief: shown(planned.brief), file, state }, hidden });
     }
     Ok(statuses)
 }
 
-fn write(
-    rendered: &[Rendered<'_>],
-    out: &Path,
-    force: bool,
-    context: &mut Context,
-) -> Result<Vec<StatusLine>, Failure> {
+fn write(rendered: &[Planned<'_>], out: &Path, force: bool, context: &mut Context) -> Result<Vec<StatusLine>, Failure> {
     let mut all: Vec<StatusLine> = Vec::new();
-    for (r, file) in rendered.iter().zip(write_files(rendered, out, force, context)?) {
-        let word = if file.state == FileState::Unchanged { "unchanged" } else { "wrote" };
-        let hidden = is_record(&r.name) && all.last().is_some_and(|document| document.line.starts_with(word));
-        all.push(StatusLine { line: format!("{word} {}", file.file), file, hidden });
+    for (planned, (path, state)) in rendered.iter().zip(files::write(rendered, out, force, context)?) {
+        let is_alike =
+            |document: &StatusLine| (document.file.state == FileState::Unchanged) == (state == FileState::Unchanged);
+        let hidden = is_record(&planned.name) && all.last().is_some_and(is_alike);
+        let file = ExportedFile { brief: shown(planned.brief), file: shown(&path), state };
+        all.push(StatusLine { line: format!("{} {}", state.words(), file.file), file, hidden });
     }
     Ok(all)
 }

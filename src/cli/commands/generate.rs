@@ -5,11 +5,12 @@ use clap::builder::{PossibleValue, PossibleValuesParser};
 use crate::cli::briefs::document_name;
 use crate::cli::output::wrapped;
 use crate::cli::prelude::*;
-use crate::generate::{self, File, Input, KINDS, stamp};
-use crate::report::generate::{GenerateReport, GeneratedFile, State};
-use crate::store::export_target::{Existing, OutDir, Written};
-use crate::store::{Error, listing, source_of};
+use crate::generate::{self, Input, KINDS, stamp};
+use crate::report::files::FileState;
+use crate::report::generate::{GenerateReport, GeneratedFile};
+use crate::store::{listing, source_of};
 use crate::system::System;
+use crate::tasks::files;
 use crate::text::{agree, count};
 
 /// Write alert rules, a load test, chaos experiments or decision records
@@ -69,10 +70,11 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         kind.generate(&Input { system: &system, name, source: &source_of(&folder, &args.file), existing: &existing });
     drop(progress);
 
-    let states = if args.check {
-        check(&output.files, &folder, &args.file)?
+    let planned = files::plan(&args.file, output.files.iter().map(|file| (file.name.clone(), file.text.clone())));
+    let states: Vec<FileState> = if args.check {
+        planned.iter().map(|file| file.compare(&folder).map(|found| found.state)).collect::<Result<_, _>>()?
     } else {
-        write(&output.files, &folder, args, context)?
+        files::write(&planned, &folder, args.force, context)?.into_iter().map(|(_, state)| state).collect()
     };
     let mut report = GenerateReport::new(kind.name, shown(&args.file), output.missing, output.notes);
     let row = |name: &str, state, about: &str| GeneratedFile {
@@ -86,7 +88,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         let earlier = listing::generated(&folder, 0, &args.file, stamp::origin);
         let obsolete =
             earlier.iter().filter(|(of, name)| of == kind.name && output.files.iter().all(|f| f.name != *name));
-        report.files.extend(obsolete.map(|(_, name)| row(name, State::Obsolete, "")));
+        report.files.extend(obsolete.map(|(_, name)| row(name, FileState::Obsolete, "")));
     }
     report.next = output.files.first().filter(|_| !args.check && !kind.command.is_empty()).map(|first| {
         kind.command.replace("{dir}", &quoted(&folder)).replace("{file}", &quoted(&folder.join(&first.name)))
@@ -97,56 +99,8 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     } else {
         print(&report, args, &mut context.out)?;
     }
-    let stale = args.check && report.files.iter().any(|file| file.state != State::UpToDate);
+    let stale = args.check && report.files.iter().any(|file| file.state != FileState::UpToDate);
     Ok(if stale || !report.missing.is_empty() { Verdict::No } else { Verdict::Yes })
-}
-
-/// Classifies an existing file by its stamp.
-fn judge(text: &str) -> Existing {
-    match stamp::read(text) {
-        Some(stamp) if stamp.edited => Existing::EditedByHand,
-        Some(stamp) => Existing::Ours(stamp.source),
-        None => Existing::Foreign,
-    }
-}
-
-fn check(files: &[File], folder: &Path, brief: &Path) -> Result<Vec<State>, Failure> {
-    let Some(dir) = OutDir::find(folder)? else { return Ok(vec![State::Missing; files.len()]) };
-    let state = |file: &File| {
-        let Some(old) = dir.read(&file.name)? else { return Ok(State::Missing) };
-        // The path of the brief in the stamp depends on the working directory, so only the content is compared.
-        let content = |text: &str| stamp::read(text).map(|stamp| stamp.content);
-        match dir.look(brief, &file.name, &file.text, judge) {
-            Ok(()) if content(&old) == content(&file.text) => Ok(State::UpToDate),
-            Ok(()) => Ok(State::OutOfDate),
-            Err(Error::EditedByHand { .. }) => Ok(State::Edited),
-            Err(Error::Foreign { .. }) => Ok(State::Foreign),
-            Err(Error::OfAnother { .. }) => Ok(State::OtherBrief),
-            Err(error) => Err(Failure::from(error)),
-        }
-    };
-    files.iter().map(state).collect()
-}
-
-/// Writes all files or none.
-fn write(files: &[File], folder: &Path, args: &Args, context: &mut Context) -> Result<Vec<State>, Failure> {
-    if files.is_empty() {
-        return Ok(Vec::new());
-    }
-    if let Some(dir) = OutDir::find(folder)?.filter(|_| !args.force) {
-        let refused = files.iter().filter_map(|file| dir.look(&args.file, &file.name, &file.text, judge).err());
-        refused.map(Failure::from).reduce(Failure::and).map_or(Ok(()), Err)?;
-    }
-    let all: Vec<(&Path, &str, &str)> = files.iter().map(|file| (&*args.file, &*file.name, &*file.text)).collect();
-    let written = OutDir::make(folder)?.write_all(&all, args.force, |_, old| judge(old))?;
-    let state = |(path, written): (PathBuf, Written)| {
-        if written == Written::Unchanged {
-            return State::Unchanged;
-        }
-        context.wrote(&path);
-        if written == Written::Created { State::Created } else { State::Replaced }
-    };
-    Ok(written.into_iter().map(state).collect())
 }
 
 /// A path as one word of a shell.
@@ -165,7 +119,7 @@ fn print(report: &GenerateReport, args: &Args, out: &mut Out) -> io::Result<()> 
     let mut blocks: Vec<String> = Vec::new();
     let files = report.files.iter().map(|file| {
         let (path, words) = (clean(&file.file), file.state.words());
-        if args.check || file.state == State::Obsolete {
+        if args.check || file.state == FileState::Obsolete {
             format!("{path}: {words}")
         } else {
             format!("{words} {path}\n{}", out.paint(Style::Dim, &prose(2, &file.about)))

@@ -5,8 +5,11 @@ use crate::export::Overrides;
 use crate::mcp::result::verdict;
 use crate::review::handoff::{About, CLIENTS};
 use crate::store::error::shown;
-use crate::tasks::export::{Rendered, render, write_files};
+use crate::tasks::export::render;
+use crate::tasks::files::{self, NotWritten};
 use crate::tasks::handoff::{Request, default_folder, write_package};
+
+const OTHER_FOLDER: &str = "give another folder as out, or ask the user to move the file";
 
 pub(super) static EXPORT: Tool = Tool {
     name: "export",
@@ -50,11 +53,16 @@ fn export(call: &Call) -> Outcome {
     let (loaded, path) = (call.load()?, call.brief_path()?);
     let out = call.root.admit(call.arguments.text("out").unwrap_or("docs"))?;
     let files = render(&loaded, &path, &out, &Overrides::default(), call.arguments.flag("diagrams") == Some(true))?;
-    let rendered: Vec<Rendered<'_>> =
-        files.into_iter().map(|(name, text)| Rendered { from: &path, name, text }).collect();
     call.unless_cancelled()?;
-    let written = write_files(&rendered, &out, false, &mut Vec::<String>::new()).map_err(in_terms_of_tools)?;
-    let files = written.iter().take(LISTED).map(|file| pick(file, &["file", "state"]));
+    let written =
+        files::write(&files::plan(&path, files), &out, false, &mut Vec::<String>::new()).map_err(|why| match why {
+            // No tool can overwrite the work of a person.
+            NotWritten::Protected(all) => {
+                all.iter().map(Failure::new).fold(Failure::at(Vec::new()), Failure::and).hint(OTHER_FOLDER)
+            }
+            NotWritten::Failed(error) => error.into(),
+        })?;
+    let files = written.iter().take(LISTED).map(|(path, state)| json!({ "file": shown(path), "state": state }));
     let facts = assessment::of_own(loaded.brief, Some(call.today));
     done(json!({ "files": files.collect::<Vec<_>>(), "verdict": verdict(&facts) }))
 }
@@ -70,10 +78,9 @@ fn handoff(call: &Call) -> Outcome {
     let about = about.map_or(About::Design, |(about, _)| *about);
     let cli = call.arguments.text("cli").unwrap_or(CLIENTS[0].name);
     call.unless_cancelled()?;
-    let request = Request { about, role: about.role(), cli, folder, today: call.today };
+    let request = Request { about, role: about.role(), cli, folder, today: call.today, if_taken: OTHER_FOLDER };
     let mut wrote = Vec::new();
-    let prepared =
-        write_package(&loaded, &path, request, &mut wrote).map_err(|e| in_terms_of_tools(e).after(&wrote))?;
+    let prepared = write_package(&loaded, &path, request, &mut wrote).map_err(|e| e.after(&wrote))?;
     let file = |name: &str| shown(&prepared.folder.join(name));
     done(json!({
         "folder": shown(&prepared.folder),
@@ -84,15 +91,4 @@ fn handoff(call: &Call) -> Outcome {
             format!("The user imports the comments with: dsbench review {} --reply {}", loaded.name, file("reply.json")),
         ],
     }))
-}
-
-/// Replaces the hints that name flags of the command line. No tool can overwrite the work of a person.
-fn in_terms_of_tools(mut failure: Failure) -> Failure {
-    let before = failure.hints.len();
-    failure.hints.retain(|hint| !hint.contains("--"));
-    if failure.hints.len() < before {
-        failure.hint("give another folder as out, or ask the user to move the file")
-    } else {
-        failure
-    }
 }

@@ -42,10 +42,18 @@ impl There {
             There::Nothing => "new".into(),
             There::Same => "unchanged".into(),
             There::Ours => "replaces an earlier export".into(),
-            There::Edited => "not written: edited by hand".into(),
-            There::Foreign => "not written: not created by dsbench".into(),
-            There::OfAnother(brief) => format!("not written: exported from {brief}").into(),
+            There::Edited | There::Foreign | There::OfAnother(_) => format!("not written: {}", self.obstacle()).into(),
             There::Unreadable(label) | There::Folder { label, .. } => label.into(),
+        }
+    }
+
+    /// Why it is refused.
+    fn obstacle(&self) -> Cow<'_, str> {
+        match self {
+            There::Edited => "edited by hand".into(),
+            There::Foreign => "not created by dsbench".into(),
+            There::OfAnother(brief) => format!("exported from {brief}").into(),
+            _ => self.words(),
         }
     }
 
@@ -124,11 +132,7 @@ impl Session {
     pub(in crate::session) fn export_write(&mut self, force: bool) -> Vec<Effect> {
         let Some(Dialog::Export(panel)) = self.dialogs.last() else { return Vec::new() };
         if let (false, Some(t)) = (force, panel.targets.iter().find(|t| t.there.refused())) {
-            let why = format!(
-                "{} is {}. Press O to overwrite it.",
-                t.path,
-                t.there.words().trim_start_matches("not written: ")
-            );
+            let why = format!("{} is {}. Press O to overwrite it.", t.path, t.there.obstacle());
             self.status = Status::problem(why);
             return Vec::new();
         }
@@ -181,7 +185,8 @@ fn fenced(text: &str) -> String {
     format!("{fence}diff\n{text}{fence}\n")
 }
 
-/// Compares a target with `old`: the existing text, `None` for a new file, or a read error.
+/// Compares a target with `old`: the existing text, `None` for a new file, or a read error. For shells without files;
+/// the others use `tasks::files`.
 pub fn target(path: String, old: Result<Option<String>, String>, new: &str) -> Target {
     let (there, difference) = match old {
         Err(why) => (There::Unreadable(why), String::new()),

@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use crate::assessment::{self, Assessment};
-use crate::export::{self, Extras, Link, Overrides, Standing};
-use crate::generate::{Input, Kind, Output, stamp};
+use crate::export::{self, Extras, Link, Overrides};
+pub use crate::generate::stamp::standing;
+use crate::generate::{Input, Kind, Output};
 use crate::session::Session;
 
 /// The inputs of the document, detached from the session for a worker.
@@ -76,14 +77,5 @@ impl Sheet {
         system.alone = true;
         export::document_of(facts, &system, &self.source, &self.templates, &self.file)
             .unwrap_or_else(|error| format!("The document cannot be created: {error}\n"))
-    }
-}
-
-/// Whether an existing file is an unchanged export, an edited export or a foreign file.
-pub fn standing(name: &str, text: &str) -> Standing {
-    match stamp::read(text) {
-        Some(stamp) if stamp.edited => Standing::Edited,
-        Some(stamp) => Standing::Ours { brief: stamp.content, source: stamp.source },
-        None => export::standing_of(name, text),
     }
 }

@@ -73,7 +73,14 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     not_stdin(&path)?;
     let loaded = load(&path)?;
     let folder = args.out.clone().unwrap_or_else(|| default_folder(&path));
-    let request = Request { about, role, cli: &args.cli, folder, today: context.today()? };
+    let request = Request {
+        about,
+        role,
+        cli: &args.cli,
+        folder,
+        today: context.today()?,
+        if_taken: "choose another folder with --out, or move this one away",
+    };
     let prepared = write_package(&loaded, &path, request, context)?;
     writeln!(context.out, "wrote {}", clean(&shown(&prepared.folder)))?;
     for (name, _) in &prepared.package.files {

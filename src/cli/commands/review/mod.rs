@@ -5,13 +5,13 @@ mod decisions;
 use crate::assessment;
 use crate::assessment::difference::Difference;
 use crate::brief::Date;
-use crate::cli::briefs::{Behind, document_name, judge, missing_targets};
+use crate::cli::briefs::{Behind, document_name, missing_targets};
 use crate::cli::prelude::*;
 use crate::export::wrap;
 use crate::report::review::ReviewedFile;
 use crate::review::{self, Readiness};
-use crate::store::export_target::OutDir;
 use crate::store::source_of;
+use crate::tasks::files;
 
 /// Review a brief: show decisions, open findings and readiness
 ///
@@ -165,8 +165,8 @@ fn write_markdown(args: &Args, now: &Loaded, path: &Path, body: &str, context: &
     let Some(folder) = &args.out else { return Ok(context.out.markdown(body)?) };
     let text = wrap(&now.brief, &source_of(folder, path), body);
     let name = review::file_name(&document_name(path));
-    let (written, _) = OutDir::make(folder)?.write(path, &name, &text, args.force, |old| judge(&name, old))?;
-    context.wrote(&written);
-    writeln!(context.out, "wrote {}", clean(&shown(&written)))?;
+    for (written, _) in files::write(&files::plan(path, [(name, text)]), folder, args.force, context)? {
+        writeln!(context.out, "wrote {}", clean(&shown(&written)))?;
+    }
     Ok(())
 }
