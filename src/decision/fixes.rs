@@ -255,8 +255,10 @@ fn retry_last_call_only(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>)
 
 /// The text of a fix in prose; a text that names fields is replaced by a description of its edits.
 pub fn in_words(system: &System<'_>, text: &str, edits: &[Edit]) -> String {
-    let names_a_field = text.contains(" = ") || text.contains('_');
-    if !names_a_field {
+    // The name of a part may look like the key of a field.
+    let is_key =
+        |word: &str| word == "=" || word.contains('_') && !is_part(system, word.trim_end_matches([',', ':', ';']));
+    if !text.split(' ').any(is_key) {
         let words = text.split(' ').map(|word| match word.parse::<Span>() {
             Ok(span) => prose::stated_time(span).to_string(),
             // The first word is the verb, and a word after "the" is a noun of the sentence.

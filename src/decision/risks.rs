@@ -235,16 +235,18 @@ fn merge_into_lost_writes(groups: &mut Vec<Group<'_>>) {
     let name = |property| of_claim(property).map(|h| h.rules[0]);
     let Some(lost) = name(Property::NoLoss) else { return };
     let missed = [name(Property::Linearizable), name(Property::ReadYourWrites)];
-    let by_loss = |g: &Group<'_>| {
-        let promoted =
-            |c: &&Checked| c.steps().is_some_and(|all| all.iter().any(|step| step.contains(" without value ")));
-        g.findings.iter().all(|f| f.rule.id == "CON-02") && g.claims.iter().all(promoted)
+    // The last step of a lost write is the promotion of a replica that lacks it.
+    let by_loss = |reads: &Group<'_>, loss: &Group<'_>| {
+        let promotions = || loss.claims.iter().filter_map(|c| c.steps()?.last());
+        let promoted = |c: &&Checked| c.steps().is_some_and(|all| promotions().any(|step| all.contains(step)));
+        reads.findings.iter().all(|f| f.rule.id == "CON-02") && reads.claims.iter().all(promoted)
     };
     let mut at = 0;
     while at < groups.len() {
         let reads = &groups[at];
-        let merges = missed.contains(&Some(reads.name.0)) && by_loss(reads);
-        let whole = groups.iter().position(|g| merges && g.name.0 == lost && g.name.1 == reads.name.1);
+        let merges = missed.contains(&Some(reads.name.0));
+        let whole =
+            groups.iter().position(|g| merges && g.name.0 == lost && g.name.1 == reads.name.1 && by_loss(reads, g));
         let Some(whole) = whole else {
             at += 1;
             continue;
@@ -320,10 +322,9 @@ fn message(system: &System<'_>, f: &Finding) -> String {
         };
         shown + end
     };
-    let text = match f.text.split_once(": ") {
-        Some((path, rest)) if path.contains(" > ") => format!("{}: {rest}", path.replace(" > ", ", ")),
-        _ => f.text.clone(),
-    };
+    // A sentence names the parts of a path as a list.
+    let is_path = f.at.len() > 1 && f.at.iter().all(|at| at.kind == f.at[0].kind);
+    let text = if is_path { f.text.replace(" > ", ", ") } else { f.text.clone() };
     capital(&text.split(' ').map(word).collect::<Vec<_>>().join(" "))
 }
 

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::arguments::Object;
+use crate::questions::askuser::Asked;
 
 const UNSURE: &str = "Unsure";
 
@@ -27,6 +28,14 @@ pub(super) struct Question {
 struct Choice {
     label: String,
     description: String,
+}
+
+impl Question {
+    pub(super) fn new(asked: &Asked, example: &str) -> Self {
+        let Asked { question, header, options, several } = asked.clone();
+        let options = options.into_iter().map(|one| Choice { label: one.label, description: one.description });
+        Self { text: question, header, options: options.collect(), several, example: example.to_owned() }
+    }
 }
 
 /// A request for the person, and the state that the tool gets back with the reply.

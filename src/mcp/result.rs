@@ -1,11 +1,9 @@
 //! The parts that results share. A model reads every byte, so empty keys are dropped and long lists are paged.
 
-use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::arguments::Object;
 use crate::assessment::{self, Assessment};
-use crate::report;
 use crate::rules::{self, Counts, FindingSummary, Grade, Listed};
 use crate::tasks::failure::Failure;
 use crate::text::clip::clip;
@@ -17,14 +15,6 @@ pub(super) const PAGE_BYTES: usize = 6_000;
 pub(super) const LISTED: usize = 12;
 /// New findings and changed numbers that the effect of a change names.
 const EFFECTS: usize = 5;
-
-/// The given keys of a report, without the empty ones.
-pub(super) fn pick(report: &impl Serialize, keys: &[&str]) -> Value {
-    let mut all = report::to_value(report);
-    compact(
-        keys.iter().filter_map(|key| Some(((*key).to_owned(), all.get_mut(*key)?.take()))).collect::<Object>().into(),
-    )
-}
 
 /// An object without its keys whose value is null or empty.
 pub(super) fn compact(mut object: Value) -> Value {
@@ -109,16 +99,23 @@ pub(super) fn verdict(facts: &Assessment) -> String {
     format!("Design: {design}. Review: {review}.")
 }
 
+fn is_of_design(finding: &&FindingSummary) -> bool {
+    finding.grade() != Grade::Missing
+}
+
+/// The worst findings of the design that a change causes.
+pub(super) fn new_findings(before: &Assessment, after: &Assessment) -> Vec<String> {
+    let (mut appear, _) = rules::moved(&before.keys, &after.keys);
+    appear.retain(is_of_design);
+    let worst = after.in_full(&appear[..appear.len().min(EFFECTS)]);
+    let worst = worst.iter().map(|f| format!("{} {}: {}", f.grade().word(), f.rule.id, f.text));
+    worst.chain((appear.len() > EFFECTS).then(|| format!("and {} more", appear.len() - EFFECTS))).collect()
+}
+
 /// The keys `new_findings`, `resolved` and `changed_numbers`: the effect of a change on the design.
 pub(super) fn effect(before: &Assessment, after: &Assessment) -> Value {
-    let (mut appear, mut go) = rules::moved(&before.keys, &after.keys);
-    let of_design = |finding: &&FindingSummary| finding.grade() != Grade::Missing;
-    appear.retain(of_design);
-    go.retain(of_design);
-    let worst = after.in_full(&appear[..appear.len().min(EFFECTS)]);
-    let mut new: Vec<String> =
-        worst.iter().map(|f| format!("{} {}: {}", f.grade().word(), f.rule.id, f.text)).collect();
-    new.extend((appear.len() > EFFECTS).then(|| format!("and {} more", appear.len() - EFFECTS)));
+    let (_, mut go) = rules::moved(&before.keys, &after.keys);
+    go.retain(is_of_design);
     let mut numbers = assessment::difference(before, after).numbers;
     numbers.retain(|n| !n.before.is_empty() && !n.after.is_empty());
     numbers.sort_by_key(|n| (!n.missed, n.target.is_empty()));
@@ -127,7 +124,7 @@ pub(super) fn effect(before: &Assessment, after: &Assessment) -> Value {
         format!("{} {} {}: {} -> {}{target}", n.id, n.place, n.name, n.before, n.after)
     });
     compact(json!({
-        "new_findings": new,
+        "new_findings": new_findings(before, after),
         "resolved": first(go.iter().map(|finding| finding.text()), LISTED),
         "changed_numbers": first(numbers, EFFECTS),
     }))

@@ -9,8 +9,11 @@ use super::figure::{Amount, Figure, show_availability, show_ms, show_short};
 use super::needs::dependencies;
 use super::provenance::Provenance;
 use super::resolved::System;
+use crate::brief::Span;
 use crate::brief::{Sli, units::Quantity};
 use crate::formulas::failover::YEAR_MS;
+use crate::system::Known;
+use crate::system::facts::ServiceView;
 
 /// The verdict on an objective.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -84,13 +87,13 @@ pub fn achievable(w: &System<'_>, figures: &[Figure]) -> Vec<Achievable> {
 /// The numbers that are relevant to an objective.
 const BEARING: [&str; 6] = ["D03", "D04", "D12", "D17", "D30", "D55"];
 
-type Assessment = (Verdict, Option<Given>, String);
+type Judgement = (Verdict, Option<Given>, String);
 
-fn unknown(why: impl Into<String>) -> Assessment {
+fn unknown(why: impl Into<String>) -> Judgement {
     (Verdict::Unknown, None, why.into())
 }
 
-fn judge(w: &System<'_>, s: &SloView<'_>, figures: &[&Figure], t: &mut Provenance) -> Assessment {
+fn judge(w: &System<'_>, s: &SloView<'_>, figures: &[&Figure], t: &mut Provenance) -> Judgement {
     let Some(x) = s.stated().workload().as_ref().and_then(|id| w.workload(id)) else {
         return unknown("its workload is not stated");
     };
@@ -115,7 +118,7 @@ fn availability(
     objective: f64,
     figures: &[&Figure],
     t: &mut Provenance,
-) -> Assessment {
+) -> Judgement {
     let Some(f) = find(figures, "D04", "", &x.at) else {
         return unknown(format!(
             "the dependencies of {} are not known: state its entry service and the services it calls",
@@ -166,6 +169,11 @@ fn availability(
     }
 }
 
+/// The latency of an entry service that decides an objective: its level, its name and its value.
+pub(crate) fn percentile_for(entry: &ServiceView<'_>, objective: f64) -> (f64, &'static str, Known<Span>) {
+    if objective <= 0.99 { (0.99, "p99", entry.latency_p99()) } else { (0.999, "p99.9", entry.latency_p999()) }
+}
+
 /// Compares a latency objective with the minimum latency of a request and the sum of its tail latencies.
 fn latency(
     w: &System<'_>,
@@ -174,7 +182,7 @@ fn latency(
     objective: f64,
     figures: &[&Figure],
     t: &mut Provenance,
-) -> Assessment {
+) -> Judgement {
     let Some(threshold) = t.num(s.threshold()) else { return unknown("the threshold is not stated") };
     let Some(needs) = dependencies(w, x) else { return unknown(format!("the entry of {} is not stated", x.id)) };
     // The stated latency of the entry service does not depend on the inputs of the lower bound.
@@ -223,8 +231,7 @@ fn latency(
         }
     }
     let entry = &needs.services[0].service;
-    let (level, name, latency) =
-        if objective <= 0.99 { (0.99, "p99", entry.latency_p99()) } else { (0.999, "p99.9", entry.latency_p999()) };
+    let (level, name, latency) = percentile_for(entry, objective);
     let Some(ms) = t.num(latency) else {
         t.extend(&rests);
         return (Verdict::Unknown, least, format!("no {name} is stated for {}", entry.id));
@@ -237,7 +244,7 @@ fn latency(
     (verdict, Some(Given::exactly(show_ms(ms))), format!("the {name} of {}", entry.id))
 }
 
-fn freshness(s: &SloView<'_>, x: &WorkloadView<'_>, figures: &[&Figure], t: &mut Provenance) -> Assessment {
+fn freshness(s: &SloView<'_>, x: &WorkloadView<'_>, figures: &[&Figure], t: &mut Provenance) -> Judgement {
     let Some(threshold) = t.num(s.threshold()) else { return unknown("the threshold is not stated") };
     let mut oldest: Option<(f64, String)> = None;
     for d in x.datasets().value.unwrap_or_default() {
@@ -261,7 +268,7 @@ fn freshness(s: &SloView<'_>, x: &WorkloadView<'_>, figures: &[&Figure], t: &mut
     }
 }
 
-fn durability(x: &WorkloadView<'_>, objective: f64, figures: &[&Figure], t: &mut Provenance) -> Assessment {
+fn durability(x: &WorkloadView<'_>, objective: f64, figures: &[&Figure], t: &mut Provenance) -> Judgement {
     let mut worst: Option<(f64, String)> = None;
     for d in x.datasets().value.unwrap_or_default() {
         if let Some(f) = find(figures, "D17", "object", &FieldRef::entity("dataset", &d.id))
@@ -289,7 +296,7 @@ fn queue_age(
     x: &WorkloadView<'_>,
     figures: &[&Figure],
     t: &mut Provenance,
-) -> Assessment {
+) -> Judgement {
     let Some(threshold) = t.num(s.threshold()) else { return unknown("the threshold is not stated") };
     let place = w.stated().workload().get_index_of(x.id).unwrap_or(usize::MAX);
     let mut found = None;

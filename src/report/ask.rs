@@ -6,18 +6,17 @@ use crate::assessment::difference::{Delta, Difference};
 use crate::assessment::rows::Found;
 use crate::assessment::{self, Assessment};
 use crate::brief::Date;
-use crate::questions::askuser::questions_json;
+use crate::questions::askuser::Asked;
 use crate::questions::{Choice, Given, Known, Step, Walk, answer};
 
-pub(crate) fn report(
-    known: &Known<'_>,
-    walk: &Walk,
-    facts: &Assessment,
-    steps: &[&Step],
-    today: Date,
-) -> impl Serialize {
+#[derive(Serialize)]
+pub(crate) struct AskReport {
+    pub questions: Vec<Asked>,
+}
+
+pub(crate) fn report(known: &Known<'_>, walk: &Walk, facts: &Assessment, steps: &[&Step], today: Date) -> AskReport {
     let preview = |step: &Step, choice: &'static Choice| preview(known, walk, facts, step, choice, today);
-    questions_json(known, steps, Some(&preview))
+    AskReport { questions: steps.iter().map(|step| Asked::new(known, step, Some(&preview))).collect() }
 }
 
 /// The effect of choosing an option, in a few lines.

@@ -42,6 +42,11 @@ pub(crate) fn report<'a>(name: &'a str, numbers: &[&str], inputs: Values<'a>, re
     CalcReport { schema: "dsbench/calc/1", name, inputs, results, provenance }
 }
 
+/// The assumptions of the first of these numbers that has a page.
+pub(crate) fn assumptions(numbers: &[&str]) -> Option<String> {
+    numbers.iter().find_map(|id| page(id)).map(|page| formula(page).assumptions)
+}
+
 /// A whole number is written without a fraction, as long as `f64` holds it exactly.
 pub(crate) fn number<'a>(x: f64) -> Scalar<'a> {
     if x.fract() == 0.0 && x.abs() < 9e15 { Scalar::Integer(x as i64) } else { Scalar::Number(x) }

@@ -20,32 +20,32 @@ pub(crate) struct VerifyReport<'a> {
 }
 
 #[derive(Serialize)]
-struct Claim<'a> {
-    id: &'a str,
+pub(crate) struct Claim<'a> {
+    pub id: &'a str,
     entity: String,
     property: &'static str,
-    text: &'a str,
-    verdict: ClaimVerdict,
+    pub text: &'a str,
+    pub verdict: ClaimVerdict,
     model: Option<&'static str>,
-    bounds: Option<&'a str>,
+    pub bounds: Option<&'a str>,
     states: Option<usize>,
-    counterexample: Option<&'a [String]>,
-    holds_with: Vec<VerifiedFix<'a>>,
-    why_not: Option<String>,
+    pub counterexample: Option<&'a [String]>,
+    pub holds_with: Vec<VerifiedFix<'a>>,
+    pub why_not: Option<String>,
     paths: Vec<String>,
     #[serde(flatten)]
     inputs: InputList,
 }
 
 #[derive(Serialize)]
-struct VerifiedFix<'a> {
+pub(crate) struct VerifiedFix<'a> {
     edits: &'a [Edit],
     states: usize,
 }
 
 #[derive(PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-enum ClaimVerdict {
+pub(crate) enum ClaimVerdict {
     Held,
     #[serde(rename = "false")]
     Violated,
@@ -90,7 +90,7 @@ pub(crate) fn report<'a>(
     }
 }
 
-fn claim(checked: &Checked) -> Claim<'_> {
+pub(crate) fn claim(checked: &Checked) -> Claim<'_> {
     let (claim, case) = (&checked.claim, checked.claim.case.as_ref());
     Claim {
         id: &claim.id,
@@ -109,7 +109,7 @@ fn claim(checked: &Checked) -> Claim<'_> {
     }
 }
 
-fn verdict(checked: &Checked) -> ClaimVerdict {
+pub(crate) fn verdict(checked: &Checked) -> ClaimVerdict {
     match &checked.found {
         None => ClaimVerdict::NoModel,
         Some((Verdict::Held, _)) => ClaimVerdict::Held,

@@ -17,7 +17,7 @@ use crate::export::escape::{code, markdown};
 use crate::model_check::claims::Checked;
 use crate::model_check::models::Verdict as SearchVerdict;
 use crate::numbers::Amount;
-use crate::numbers::achievable::{Achievable, Verdict, achievable};
+use crate::numbers::achievable::{Achievable, Verdict, achievable, percentile_for};
 use crate::rules::{Finding, Severity};
 use crate::system::facts::{DatasetView, FailureView, OperationView, SloView};
 use crate::system::{FieldRef, Shown};
@@ -98,20 +98,21 @@ fn objective(p: &Page<'_>, slo: &SloView<'_>, judged: &Achievable, out: &mut Par
             out.say(format!("The {kind} objective{of} is {asks}{}.", within.unwrap_or_default()));
         }
     }
-    out.say(match judged.verdict {
-        Verdict::Achievable if sli == Sli::Latency => {
+    let entry = slo.stated().workload().as_ref().and_then(|x| p.system().workload(x)?.stated().entry_service().clone());
+    let entry = entry.and_then(|id| p.system().service(&id)).filter(|_| sli == Sli::Latency && judged.gives.is_some());
+    let latency = entry.zip(slo.objective().value).map(|(entry, objective)| {
+        let (_, name, latency) = percentile_for(&entry, objective.get());
+        (format!("the {name} latency of {}", code(entry.id)), latency.value.is_some())
+    });
+    out.say(match (judged.verdict, latency) {
+        (Verdict::Achievable, Some((latency, _))) => {
             let value = judged.gives.as_ref().map_or_else(String::new, |given| spaced(&given.words(false)));
-            let (what, of) = judged.cause.split_once(" of ").unwrap_or((&judged.cause, ""));
-            format!("The design meets it: {what} latency of {} is {value}.", code(of))
+            format!("The design meets it: {latency} is {value}.")
         }
-        Verdict::Achievable => "The design meets it.".to_owned(),
-        Verdict::NotAchievable => "The design misses it.".to_owned(),
-        Verdict::Unknown => match judged.cause.strip_prefix("no ").and_then(|c| c.split_once(" is stated for ")) {
-            Some((what, of)) => {
-                format!("It cannot be checked, because the {what} latency of {} is not stated.", code(of))
-            }
-            None => String::new(),
-        },
+        (Verdict::Achievable, None) => "The design meets it.".to_owned(),
+        (Verdict::NotAchievable, _) => "The design misses it.".to_owned(),
+        (Verdict::Unknown, Some((latency, false))) => format!("It cannot be checked, because {latency} is not stated."),
+        (Verdict::Unknown, _) => String::new(),
     });
 }
 

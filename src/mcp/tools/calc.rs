@@ -38,11 +38,9 @@ fn run(call: &Call) -> Outcome {
     let inputs = read(calculator, given).map_err(with_help)?;
     let results = calculator.results(&inputs).map_err(with_help)?;
     let rows: Vec<String> = results.rows().map(|(label, value)| format!("{label}: {}", clip(&value, 400))).collect();
-    let report =
-        report::to_value(&report::calc::report(calculator.name, calculator.numbers, inputs.for_report(), [].into()));
     let unused: Vec<&str> = inputs.unused().collect();
     done(
-        json!({ "results": rows, "unused_inputs": unused, "assumptions": report["provenance"][0]["assumptions"], "pages": calculator.numbers }),
+        json!({ "results": rows, "unused_inputs": unused, "assumptions": report::calc::assumptions(calculator.numbers), "pages": calculator.numbers }),
     )
 }
 

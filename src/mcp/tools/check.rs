@@ -39,7 +39,7 @@ fn run(call: &Call) -> Outcome {
     let in_scope = report.open.iter().filter(|f| scope_of(f) == scope);
     let (unstated, listed): (Vec<&Finding>, Vec<&Finding>) = in_scope.partition(|f| f.rule.id == UNSTATED);
     let lines = Lines::of(&loaded.text.body);
-    let (findings, mut following) = call.page(&listed, |f| finding(f, &facts, &loaded.name, &lines))?;
+    let (findings, mut following) = call.page(&listed, |f| finding(f, &facts, &lines))?;
     if call.arguments.count("offset").is_some_and(|offset| offset > 0) {
         return done(json!({ "findings": findings, "next": following }));
     }
@@ -72,12 +72,19 @@ fn scope_of(finding: &Finding) -> &'static str {
     }
 }
 
-fn finding(f: &Finding, facts: &Assessment, file: &str, lines: &Lines<'_>) -> Value {
-    let report = report::finding::Finding::new(f, file, lines);
+fn finding(f: &Finding, facts: &Assessment, lines: &Lines<'_>) -> Value {
     let fixes = facts.fixes(&f.key());
     let fixes = fixes.iter().take(FIXES).map(|fix| compact(json!({ "text": fix.says(), "edits": fix.edits })));
-    let keys = ["key", "grade", "title", "text", "line", "condition", "waits_for"];
-    merged(pick(&report, &keys), json!({ "fixes": fixes.collect::<Vec<_>>() }))
+    compact(json!({
+        "key": f.key(),
+        "grade": f.grade().word(),
+        "title": f.rule.title,
+        "text": f.text,
+        "line": report::finding::position(f, lines).map(|(line, _)| line),
+        "condition": f.holds_if(),
+        "waits_for": first(f.waits_for().iter().map(ToString::to_string), 4 * LISTED),
+        "fixes": fixes.collect::<Vec<_>>(),
+    }))
 }
 
 fn after_check(brief: &str, facts: &Assessment, of_design: bool) -> Vec<Value> {

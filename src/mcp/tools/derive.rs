@@ -84,6 +84,11 @@ fn in_full(figure: &Figure) -> Value {
         let origin = if input.origin.assumed() { " (default)" } else { "" };
         format!("{} = {}{origin}", input.at, input.shown)
     });
-    let report = pick(&report::figure::Figure::new(figure), &["formula", "assumptions"]);
-    merged(merged(json!({ "number": line(figure) }), report), json!({ "inputs": first(inputs, LISTED) }))
+    let number = numbers::number(figure.id);
+    compact(json!({
+        "number": line(figure),
+        "formula": number.map(|number| number.formula),
+        "assumptions": number.map(|number| number.assumes),
+        "inputs": first(inputs, LISTED),
+    }))
 }

@@ -8,8 +8,8 @@ use crate::assessment::Assessment;
 use crate::mcp::arguments::{Object, Parameter};
 use crate::mcp::edits;
 use crate::mcp::form::{self, Filled, Form, Question};
-use crate::mcp::result::{PAGE_BYTES, effect, verdict};
-use crate::questions::askuser::{Applied, batch};
+use crate::mcp::result::{PAGE_BYTES, effect, new_findings, verdict};
+use crate::questions::askuser::{Applied, Asked, batch};
 use crate::questions::{Route, Walk};
 use crate::tasks::asking::{self, PathName};
 use crate::text::clip::clip;
@@ -87,10 +87,8 @@ fn ask(call: &Call) -> Outcome {
             let saved = save(call, &answers, false)?;
             let refused = saved.applied.refused.iter().map(|why| format!("Not saved: {why}"));
             remarks = refused.chain(saved.applied.says.iter().cloned()).collect();
-            let new = effect(&saved.before, &saved.after)["new_findings"][0]
-                .as_str()
-                .map(|text| format!("New finding: {text}"));
-            remarks.extend(new);
+            remarks
+                .extend(new_findings(&saved.before, &saved.after).first().map(|text| format!("New finding: {text}")));
             let taken = |text: &String| {
                 let header = interview.shown.iter().find(|question| question.text == *text).map(|q| q.header.as_str());
                 saved.applied.answered.iter().any(|(_, answered, _)| Some(*answered) == header)
@@ -102,7 +100,7 @@ fn ask(call: &Call) -> Outcome {
     let facts = assessment::of_own(loaded.brief, Some(call.today));
     let open = Open::of(call, &facts)?;
     if use_forms && !open.is_empty() && interview.forms < FORMS_PER_CALL {
-        interview.shown = open.for_form()?;
+        interview.shown = open.for_form();
         interview.forms += 1;
         remarks.push(format!("{} left for {}.", count(open.left, "question"), loaded.name));
         let schema = form::schema(&interview.shown);
@@ -179,7 +177,7 @@ fn arguments(call: &Call, brief: &str) -> Value {
 /// The next questions of the requested path.
 struct Open {
     /// The input of AskUserQuestion.
-    questions: Vec<Value>,
+    questions: Vec<Asked>,
     /// For each question, a hint on typed answers.
     examples: Vec<&'static str>,
     /// Open questions on the path, these included; answers can add and remove some.
@@ -196,8 +194,7 @@ impl Open {
             _ => asking::route(&known, &walk, Some(PathName::Trigger))?,
         };
         let steps = batch(&known, &route, QUESTIONS_AT_ONCE);
-        let report = report::to_value(&report::ask::report(&known, &walk, facts, &steps, call.today));
-        let mut questions = report["questions"].as_array().cloned().unwrap_or_default();
+        let mut questions = report::ask::report(&known, &walk, facts, &steps, call.today).questions;
         for question in &mut questions {
             drop_previews(question, PAGE_BYTES / QUESTIONS_AT_ONCE);
         }
@@ -209,13 +206,8 @@ impl Open {
         self.questions.is_empty()
     }
 
-    fn for_form(&self) -> Result<Vec<Question>, Failure> {
-        let question = |(question, example): (&Value, &&str)| {
-            let mut question = Question::deserialize(question)?;
-            (*example).clone_into(&mut question.example);
-            Ok(question)
-        };
-        self.questions.iter().zip(&self.examples).map(question).collect()
+    fn for_form(&self) -> Vec<Question> {
+        self.questions.iter().zip(&self.examples).map(|(asked, example)| Question::new(asked, example)).collect()
     }
 
     fn as_data(&self, call: &Call, brief: &str) -> Value {
@@ -223,7 +215,7 @@ impl Open {
             let check = next("check", json!({ "brief": brief }), "this path has no open question; see the findings");
             return json!({ "questions_left": 0, "next": [check] });
         }
-        let headers = self.questions.iter().map(|question| question["header"].as_str().unwrap_or_default().to_owned());
+        let headers = self.questions.iter().map(|question| question.header.clone());
         let examples: Object = headers.zip(self.examples.iter().map(|example| Value::from(*example))).collect();
         let mut following =
             vec![next("answer", arguments(call, brief), "add the answers by question text, and their source")];
@@ -240,12 +232,9 @@ impl Open {
 }
 
 /// Removes the previews of a question if they do not help to choose, or if they would take more than its share of a page.
-fn drop_previews(question: &mut Value, room: usize) {
-    let too_long = question.to_string().len() > room;
-    let Some(options) = question["options"].as_array_mut() else { return };
-    if too_long || options.windows(2).all(|pair| pair[0]["preview"] == pair[1]["preview"]) {
-        for option in options.iter_mut().filter_map(Value::as_object_mut) {
-            option.shift_remove("preview");
-        }
+fn drop_previews(question: &mut Asked, room: usize) {
+    let too_long = json!(question).to_string().len() > room;
+    if too_long || question.options.windows(2).all(|pair| pair[0].preview == pair[1].preview) {
+        question.options.iter_mut().for_each(|option| option.preview = None);
     }
 }

@@ -36,7 +36,7 @@ mod prelude {
     pub(super) use super::{Access, BRIEF, Call, OFFSET, Outcome, Tool, WHAT_IF, done};
     pub(super) use crate::assessment;
     pub(super) use crate::mcp::arguments::{Kind, optional, required};
-    pub(super) use crate::mcp::result::{LISTED, compact, first, merged, next, pick};
+    pub(super) use crate::mcp::result::{LISTED, compact, first, merged, next};
     pub(super) use crate::report;
     pub(super) use crate::tasks::failure::Failure;
     pub(super) use crate::text::count;

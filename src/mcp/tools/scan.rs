@@ -4,7 +4,8 @@ use std::path::{Path, PathBuf};
 
 use super::prelude::*;
 use crate::mcp::arguments::Parameter;
-use crate::scan::Scan;
+use crate::rules::Grade;
+use crate::scan::{Finding, Scan};
 use crate::store::imports::{self, Read, Request};
 use crate::text::clip::clip;
 
@@ -36,9 +37,8 @@ fn run(call: &Call) -> Outcome {
         given.push(".".to_owned());
     }
     let (Read { found, texts }, paths) = read(call, &given, Path::new("."))?;
-    let report = report::to_value(&report::scan::document(&Scan::new(&found, &texts)));
-    let list = |key: &str| report[key].as_array().map_or(&[][..], Vec::as_slice);
-    let (findings, mut following) = call.page(list("findings"), finding)?;
+    let scan = Scan::new(&found, &texts);
+    let (findings, mut following) = call.page(&scan.findings, finding)?;
     if call.arguments.count("offset").is_some_and(|offset| offset > 0) {
         return done(json!({ "findings": findings, "next": following }));
     }
@@ -49,25 +49,31 @@ fn run(call: &Call) -> Outcome {
         let arguments = compact(json!({ "brief": brief, "from": given, "env": call.arguments.text("env") }));
         next("new", arguments, "only to add load, objectives or values from the code, and to simulate")
     });
-    let notes =
-        |key: &str| first(list(key).iter().filter_map(Value::as_str).map(|text| clip(text, NOTE_LENGTH)), NOTES);
-    let rest = json!({
+    let notes = |texts: &[String]| first(texts.iter().map(|text| clip(text, NOTE_LENGTH)), NOTES);
+    done(json!({
+        "system": scan.system,
+        "errors": scan.count(Grade::Error),
+        "warnings": scan.count(Grade::Warning),
         "findings": findings,
-        "not_read": notes("not_read"),
-        "notes": notes("notes"),
-        "other_systems": notes("others"),
-        "commands": notes("commands"),
+        "not_read": notes(&scan.not_read),
+        "notes": notes(&scan.notes),
+        "other_systems": notes(&scan.others),
+        "commands": notes(&scan.commands),
         "next": following,
-    });
-    done(merged(pick(&report, &["system", "errors", "warnings"]), rest))
+    }))
 }
 
-fn finding(finding: &Value) -> Value {
-    let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-    let evidence = finding["evidence"].as_array().into_iter().flatten();
-    let evidence = evidence.map(|at| format!("{}:{} {}", text(&at["file"]), at["line"], text(&at["setting"])));
-    let head = pick(finding, &["rule", "grade", "title", "detail", "path", "fix"]);
-    merged(head, json!({ "evidence": first(evidence, LISTED) }))
+fn finding(f: &Finding) -> Value {
+    let evidence = f.evidence.iter().map(|e| format!("{}:{} {}", e.place.file, e.place.line, e.quote));
+    compact(json!({
+        "rule": f.rule.id,
+        "grade": f.grade.word(),
+        "title": f.title,
+        "detail": f.detail,
+        "path": f.path,
+        "fix": f.fix,
+        "evidence": first(evidence, LISTED),
+    }))
 }
 
 /// Imports the files at some paths, and names them as seen from `base`. Fails if they describe no system.

@@ -39,23 +39,25 @@ fn run(call: &Call) -> Outcome {
     let request = Request { faults, options: Options { load, ..Options::default() }, map: false };
     let study = simulation::study(&system, &request, &Control { cancelled: &*call.cancelled, ..Control::NONE })
         .map_err(failure)?;
-    let report = report::to_value(&report::simulate::report(&loaded.name, &study));
-    let worst = pick(&report["scenarios"][0], &["fault", "text", "cause"]);
-    let fixes: Vec<Value> = study
-        .fixes
-        .iter()
-        .zip(report["scenarios"][0]["fixes"].as_array().into_iter().flatten())
-        .map(|(fix, reported)| merged(json!({ "outcome": fix.outcome }), pick(reported, &["edits", "still_fails"])))
-        .collect();
-    let step = match report["recovers"].as_bool() {
+    let recovers = report::simulate::report(&loaded.name, &study).recovers;
+    let worst = study.scenarios.first().map(|worst| {
+        let highest_load = study.load_limit.map(|limit| limit.sentence());
+        compact(json!({ "fault": worst.fault.to_string(), "text": worst.headline, "cause": worst.cause, "highest_load": highest_load }))
+    });
+    let fixes = study.fixes.iter().map(|fix| {
+        let still_fails: Vec<String> = fix.still_fails.iter().map(ToString::to_string).collect();
+        compact(json!({ "outcome": fix.outcome, "edits": fix.edits, "still_fails": still_fails }))
+    });
+    let fixes: Vec<Value> = fixes.collect();
+    let step = match recovers {
         None => Some("state the fields that `notes` lists as not stated; try estimates with what_if instead"),
         Some(_) => (!fixes.is_empty()).then_some("apply the `edits` of one fix"),
     };
     let following = step.map(|why| [next("set", json!({ "brief": loaded.name }), why)]);
     let others = study.scenarios.iter().skip(1).map(|other| format!("{}: {}", other.fault.title(), other.outcome));
     done(json!({
-        "recovers": report["recovers"],
-        "worst": merged(worst, json!({ "highest_load": study.load_limit.map(|limit| limit.sentence()) })),
+        "recovers": recovers,
+        "worst": worst,
         "fixes": fixes,
         "other_faults": first(others, 2 * LISTED),
         "notes": first(study.notes.iter().cloned(), LISTED),

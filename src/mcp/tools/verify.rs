@@ -3,7 +3,7 @@
 use super::prelude::*;
 use crate::assessment::claims;
 use crate::model_check::models::CAP;
-use crate::report::verify::VerdictCounts;
+use crate::report::verify::{Claim, ClaimVerdict, VerdictCounts, claim, verdict};
 
 pub(super) static VERIFY: Tool = Tool {
     name: "verify",
@@ -18,18 +18,22 @@ pub(super) static VERIFY: Tool = Tool {
 
 fn run(call: &Call) -> Outcome {
     let loaded = call.load_tried()?;
-    let checked =
+    let mut checked =
         claims::verified(&loaded.brief, claims::all(&loaded.brief), CAP, &|| (call.cancelled)(), &mut |_, _| {});
     call.unless_cancelled()?;
-    let report = report::to_value(&report::verify::report(&loaded.name, &loaded.text.body, &checked, &[]));
-    let mut all = report["claims"].as_array().cloned().unwrap_or_default();
-    all.sort_by_key(|claim| (claim["verdict"] != "false", claim["verdict"] == "held"));
-    let keys = ["id", "verdict", "text", "bounds", "counterexample", "holds_with", "why_not"];
-    let (claims, mut following) = call.page(&all, |claim| {
-        let inputs = claim["inputs"].as_array().into_iter().flatten();
-        let defaults = inputs.filter(|input| matches!(input["origin"].as_str(), Some("assumed" | "unsure")));
-        let defaults = defaults.filter_map(|input| Some(input["path"].as_str()?.to_owned()));
-        merged(pick(claim, &keys), json!({ "defaults_used": first(defaults, LISTED) }))
+    checked.sort_by_key(|one| (verdict(one) != ClaimVerdict::Violated, verdict(one) == ClaimVerdict::Held));
+    let (claims, mut following) = call.page(&checked, |one| {
+        let Claim { id, verdict, text, bounds, counterexample, holds_with, why_not, .. } = claim(one);
+        compact(json!({
+            "id": id,
+            "verdict": verdict,
+            "text": text,
+            "bounds": bounds,
+            "counterexample": counterexample,
+            "holds_with": holds_with,
+            "why_not": why_not,
+            "defaults_used": first(one.claim.trace.assumed().map(|input| input.at.to_string()), LISTED),
+        }))
     })?;
     let VerdictCounts { held, violated, inconclusive, no_model } = VerdictCounts::new(&checked);
     if violated > 0 {

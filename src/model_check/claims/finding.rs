@@ -30,7 +30,7 @@ pub fn findings(checked: &[Checked]) -> Vec<Finding> {
             let says = format!("{}: no violation in all {} states", remedy.text(), remedy.states);
             finding = finding.fix(1, says, remedy.edits.clone());
         }
-        if claim.at.to_string().contains(".operation.") {
+        if claim.at.sub.is_some() {
             let weaker = vec![Edit::set(claim.at.field("consistency").to_string(), "eventual")];
             finding = finding.fix(2, "claim what the scheme provides: eventual consistency", weaker);
             finding.fixes.iter_mut().rev().take(1).for_each(|f| f.touches = Touches::Promise);

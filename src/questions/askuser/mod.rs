@@ -8,6 +8,7 @@ mod outward;
 pub use super::answer_text::RECOMMENDED;
 pub use batch::batch;
 pub use inward::{Applied, apply_answers};
+pub(crate) use outward::Asked;
 pub use outward::{PreviewOf, questions_json};
 
 #[cfg(test)]

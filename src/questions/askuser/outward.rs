@@ -1,5 +1,6 @@
 //! Open steps as the input of AskUserQuestion.
 
+use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::questions::{answer_text::RECOMMENDED, facts::Known, record::Choice, step::Step, writes::What};
@@ -10,32 +11,46 @@ pub type PreviewOf<'a> = &'a dyn Fn(&Step, &'static Choice) -> Option<String>;
 /// `{"questions": [..]}` for 1 to 4 steps: question, header, options with label and description, multiSelect. The
 /// recommended option comes first; Other is the client's to add. Previews only where one option is chosen.
 pub fn questions_json(known: &Known, steps: &[&Step], preview: Option<PreviewOf>) -> Value {
-    json!({ "questions": steps.iter().map(|s| question_json(known, s, preview)).collect::<Vec<_>>() })
+    json!({ "questions": steps.iter().map(|step| Asked::new(known, step, preview)).collect::<Vec<_>>() })
 }
 
-fn question_json(known: &Known, step: &Step, preview: Option<PreviewOf>) -> Value {
-    let recommended = step.recommended(known);
-    let (mut first, rest): (Vec<_>, Vec<_>) = step.options().partition(|o| recommended.contains(&o.label));
-    first.extend(rest);
-    let options: Vec<Value> = first
-        .into_iter()
-        .map(|option| {
+/// A question in the shape of AskUserQuestion.
+#[derive(Debug, Clone, Serialize)]
+pub(crate) struct Asked {
+    pub question: String,
+    pub header: String,
+    pub options: Vec<Offered>,
+    #[serde(rename = "multiSelect")]
+    pub several: bool,
+}
+
+#[derive(Debug, Clone, Serialize)]
+pub(crate) struct Offered {
+    pub label: String,
+    pub description: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub preview: Option<String>,
+}
+
+impl Asked {
+    pub(crate) fn new(known: &Known, step: &Step, preview: Option<PreviewOf>) -> Self {
+        let recommended = step.recommended(known);
+        let (mut first, rest): (Vec<_>, Vec<_>) = step.options().partition(|o| recommended.contains(&o.label));
+        first.extend(rest);
+        let offered = |option: &'static Choice| {
             let mark = if recommended.contains(&option.label) { RECOMMENDED } else { "" };
-            let label = format!("{}{mark}", option.label);
-            let mut out = json!({ "label": label, "description": described(known, step, option) });
             // Clients may rely on a preview of each single choice.
-            if let Some(preview) = preview.filter(|_| !step.multi()) {
-                out["preview"] = preview(step, option).unwrap_or_else(|| "No numbers change.".to_owned()).into();
+            let preview = preview.filter(|_| !step.multi());
+            Offered {
+                label: format!("{}{mark}", option.label),
+                description: described(known, step, option),
+                preview: preview
+                    .map(|preview| preview(step, option).unwrap_or_else(|| "No numbers change.".to_owned())),
             }
-            out
-        })
-        .collect();
-    json!({
-        "question": step.text(known.brief),
-        "header": step.header(),
-        "options": options,
-        "multiSelect": step.multi(),
-    })
+        };
+        let options = first.into_iter().map(offered).collect();
+        Self { question: step.text(known.brief), header: step.header().to_string(), options, several: step.multi() }
+    }
 }
 
 /// The description of an option, with how to type its values, because the client has no entry for them.

@@ -14,7 +14,7 @@ use crate::simulation::{Measured, PartSeries, Scenario, StabilityMap, Study};
 pub(crate) struct SimulateReport<'a> {
     schema: &'static str,
     file: &'a str,
-    recovers: Option<bool>,
+    pub recovers: Option<bool>,
     scenarios: Vec<ScenarioReport<'a>>,
     missing: &'a [String],
     defaults: &'a [String],

@@ -128,8 +128,6 @@ fn after_loss(facts: &Assessment, lost: &[Loss]) -> Look {
     look
 }
 
-const FAILS: &str = "fails";
-
 /// Marks the parts that are down, and all that wait for them.
 fn spread(w: &System<'_>, graph: &Graph, down: &[bool], look: &mut Look) {
     // Whether a part fails, and whether it does so for all its requests.
@@ -150,18 +148,19 @@ fn spread(w: &System<'_>, graph: &Graph, down: &[bool], look: &mut Look) {
     next.retain(|i| graph.parts[*i].table() != "cache");
     while let Some(part) = next.pop() {
         for (i, link) in graph.links.iter().enumerate().filter(|(_, link)| link.to == part) {
+            let fails = matches!(link.kind, LinkKind::Call | LinkKind::Data) && wholly[part] && is_always_made(link);
             let (word, tone) = match link.kind {
                 LinkKind::Message if graph.parts[link.from].kind == Kind::Queue => ("fills", Tone::Warn),
                 LinkKind::Optional | LinkKind::Message => ("degraded", Tone::Warn),
-                LinkKind::Call | LinkKind::Data if wholly[part] && is_always_made(link) => (FAILS, Tone::Error),
+                LinkKind::Call | LinkKind::Data if fails => ("fails", Tone::Error),
                 LinkKind::Call | LinkKind::Data => ("some fail", Tone::Error),
             };
             look.labels[i].tone = Some(tone);
-            if !failing[link.from] || word == FAILS && !wholly[link.from] {
+            if !failing[link.from] || fails && !wholly[link.from] {
                 let card = &mut look.cards[link.from];
                 (card.rows, card.tone) = (vec![Row::new("", word, tone)], Some(tone));
                 card.mark = Some(Mark::Warning);
-                (failing[link.from], wholly[link.from]) = (tone == Tone::Error, word == FAILS);
+                (failing[link.from], wholly[link.from]) = (tone == Tone::Error, fails);
                 next.extend(failing[link.from].then_some(link.from));
             }
         }
