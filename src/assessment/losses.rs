@@ -2,11 +2,10 @@
 
 use super::Assessment;
 use crate::brief::{Id, Scheme};
-use crate::numbers::capacity::utilisation;
 use crate::numbers::{Amount, Figure, dependencies};
+use crate::system::System;
 use crate::system::facts::DatasetView;
 use crate::system::loss::{RemainingReplicas, parts};
-use crate::system::{Provenance, System};
 use crate::text::number::{show_short, whole_percent};
 use crate::text::{agree, count, some_of};
 
@@ -91,11 +90,7 @@ fn without_cache(w: &System<'_>, id: &str, load: &mut Vec<(Id, f64, f64)>) -> (S
     let Ok(capacity) = backing.capacity() else {
         return (format!("the store of {id} gets {gets}; its capacity is not stated"), false);
     };
-    let warm = backing
-        .service
-        .as_ref()
-        .filter(|s| *s.id == capacity.of)
-        .and_then(crate::system::facts::ServiceView::load_peak);
+    let warm = backing.service.as_ref().filter(|s| *s.id == capacity.of).and_then(|s| s.load().admitted);
     load.extend(warm.map(|warm| (capacity.of, warm / capacity.per_s, cold.peak / capacity.per_s)));
     let text = format!("{} gets {gets}; its capacity is {}", capacity.of, Amount::PerSecond(capacity.per_s));
     (text, cold.peak > capacity.per_s)
@@ -154,10 +149,7 @@ pub fn outcome(w: &System<'_>, figures: &[Figure], lost: &[Part]) -> Outcome {
         if factor.is_infinite() {
             down.push(*s.id);
         } else {
-            let known = s.stated().util_peak().is_some() || s.stated().capacity().is_some();
-            load.extend(
-                utilisation(&s, &mut Provenance::new()).filter(|_| known).map(|(now, _)| (*s.id, now, now * factor)),
-            );
+            load.extend(s.load().known_utilisation().map(|now| (*s.id, now, now * factor)));
             growth = growth.max(factor);
         }
     }

@@ -196,7 +196,7 @@ pub fn inputs(design: &Design<'_>, fix: &[Edit]) -> Vec<Input> {
 fn zone_down(design: &Design<'_>, fact: &UncertainValue) -> Option<Number> {
     let [name] = fact.names.as_slice() else { return None };
     let service = design.system().service(name).filter(|_| fact.what == "capacity")?;
-    let needed = service.load_peak()? * design.number("D19", "factor", &service.at)?;
+    let needed = service.load().admitted? * design.number("D19", "factor", &service.at)?;
     design.system().tolerates(FailureMode::ZoneLoss, &service.at).then(|| fact.unit.number(needed, 0.0))
 }
 

@@ -35,7 +35,7 @@ impl Shedding {
         let system = System::new(brief);
         let stated = |s: crate::system::facts::ServiceView<'_>| {
             let (capacity, attempts) = (s.stated().capacity().as_ref()?.get(), system.graph.budgeted_at(s.id)?);
-            let overload = s.load_peak()? * attempts / capacity;
+            let overload = s.load().admitted? * attempts / capacity;
             (attempts > 1.0 && overload >= 1.0)
                 .then(|| (overload, Self { service: Some(s.id.to_string()), capacity, attempts }))
         };

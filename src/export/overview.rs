@@ -127,7 +127,7 @@ fn service_text(s: &ServiceView<'_>) -> Option<String> {
         return Some(format!("external{up}"));
     }
     let rated = s.system().workloads().all(|x| x.stated().rate_peak().is_some());
-    let load = plain_rate(s.load_peak().filter(|load| *load > 0.0 && rated)?);
+    let load = plain_rate(s.load().admitted.filter(|load| *load > 0.0 && rated)?);
     let bound = if s.load_is_upper_bound() { "up to " } else { "" };
     let of = s.stated().capacity().map_or_else(String::new, |most| format!(" of {}", stated_plain_rate(most)));
     Some(format!("{bound}{}{of}/s", load.beside(&OtherRows)))

@@ -3,7 +3,6 @@
 use super::graph::{Graph, Kind, Link, LinkKind};
 use super::look::{Card, Label, Look, Row, Tone};
 use crate::brief::{Or, Scheme};
-use crate::numbers::capacity::{arrivals, utilisation};
 use crate::numbers::{Amount, Figure};
 use crate::system::facts::{CacheView, CallView, DatasetView, QueueView, ServiceView};
 use crate::system::replicas::{Need, Purpose};
@@ -75,10 +74,10 @@ pub(crate) fn data_load<'a>(w: &'a System<'a>, graph: &Graph, part: usize, cold:
     let arriving = |link: &Link| {
         let from = &graph.parts[link.from];
         if from.table() != "cache" {
-            return w.service_at(link.from)?.load_peak();
+            return w.service_at(link.from)?.load().admitted;
         }
         let cache = w.cache(from.name())?;
-        Some(cache.asked()? * if cold.contains(&link.from) { 1.0 } else { cache.passing_share() })
+        Some(cache.admitted_peak()? * if cold.contains(&link.from) { 1.0 } else { cache.passing_share() })
     };
     let links = graph.links.iter().filter(|link| link.to == part && link.kind == LinkKind::Data);
     links.filter_map(arriving).reduce(|a, b| a + b).filter(|load| *load > 0.0)
@@ -139,17 +138,14 @@ impl Look {
 }
 
 fn service(s: &ServiceView<'_>, figures: &Figures<'_>, is_rate_stated: bool) -> Vec<Row> {
-    let (mut rows, mut inputs) = (Vec::new(), Provenance::new());
-    let load = arrivals(s, &mut inputs).filter(|load| is_rate_stated && *load > 0.0);
-    rows.extend(load.map(|load| Row::text(marked(&compact_rate(load), inputs.any_assumed()), Tone::Plain)));
-    // Without a stated utilisation or capacity, the utilisation would be a guess.
-    let is_measured = s.stated().util_peak().is_some() || (s.stated().capacity().is_some() && load.is_some());
-    let mut inputs = Provenance::new();
-    let used = utilisation(s, &mut inputs).filter(|_| is_measured);
-    rows.extend(used.map(|(used, _)| Row::usage(used, inputs.any_assumed())));
+    let (mut rows, known) = (Vec::new(), s.load());
+    let load = known.admitted.filter(|load| is_rate_stated && *load > 0.0);
+    rows.extend(load.map(|load| Row::text(marked(&compact_rate(load), known.sources.any_assumed()), Tone::Plain)));
+    let used = known.known_utilisation().filter(|_| load.is_some() || s.stated().util_peak().is_some());
+    rows.extend(used.map(|used| Row::usage(used, known.inputs.any_assumed())));
     let is_missed = |f: &Figure| f.distance().is_some_and(|d| d > 0.0);
     let row = |(id, part, name): (&str, &str, &str)| {
-        let figure = figures.get(&(id, part, s.at)).filter(|_| is_measured)?;
+        let figure = figures.get(&(id, part, s.at)).filter(|_| used.is_some())?;
         let value = match figure.amount {
             Amount::Share(x) => compact_percent(x),
             Amount::PerSecond(x) if load.is_some_and(|load| x > load * 1.001) => compact_rate(x),
@@ -194,7 +190,9 @@ fn cache(c: &CacheView<'_>, is_rate_stated: bool) -> Vec<Row> {
         c.stated().hit_ratio().map(|hits| Row::text(format!("{} hits", compact_percent(hits.get())), Tone::Plain));
     let mut rows = vec![hits.unwrap_or_else(|| Row::text("? hits", Tone::Muted))];
     rows.extend(
-        c.asked().filter(|load| is_rate_stated && *load > 0.0).map(|load| Row::text(compact_rate(load), Tone::Plain)),
+        c.admitted_peak()
+            .filter(|load| is_rate_stated && *load > 0.0)
+            .map(|load| Row::text(compact_rate(load), Tone::Plain)),
     );
     let misses = c.stated().hit_ratio().map_or(1.0, |hits| 1.0 - hits.get());
     let writes = Some((c.passing_share() - misses) / (1.0 - misses)).filter(|writes| *writes >= 0.005);

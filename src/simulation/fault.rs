@@ -129,7 +129,7 @@ impl Target {
         match self {
             Self::Service => {
                 let mut all: Vec<_> = w.services().collect();
-                let busy = |s: &crate::system::facts::ServiceView<'_>| match (s.load_peak(), s.capacity().value) {
+                let busy = |s: &crate::system::facts::ServiceView<'_>| match (s.load().admitted, s.capacity().value) {
                     _ if s.role().value == Some(ServiceRole::Client) => -2.0,
                     (Some(load), Some(capacity)) => load / capacity.get(),
                     _ => -1.0,

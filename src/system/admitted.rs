@@ -12,7 +12,7 @@ pub(crate) fn exceeds(value: f64, limit: f64) -> bool {
     value > limit * (1.0 + 1e-9)
 }
 
-/// Requests per second, first attempts only.
+/// Requests per second; first attempts only, except in `worst`.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Load {
     /// The peak, including defaults.
@@ -21,6 +21,8 @@ pub(crate) struct Load {
     pub proven: f64,
     /// The stated average, else the peak.
     pub average: f64,
+    /// The peak with all retries, when every attempt fails.
+    pub worst: f64,
     /// Whether a limiter, a pool or a queue has lowered it.
     pub limited: bool,
     /// Whether a caller waits for part of it.
@@ -36,13 +38,14 @@ impl Load {
             trace.take(x.rate_avg());
         }
         let proven = x.raw.rate_peak.map(Rate::get).or(average).unwrap_or(0.0);
-        Self { peak, proven, average: average.unwrap_or(peak), limited: false, awaited: true, trace }
+        Self { peak, proven, average: average.unwrap_or(peak), worst: peak, limited: false, awaited: true, trace }
     }
 
     fn add(&mut self, other: &Self) {
         self.peak += other.peak;
         self.proven += other.proven;
         self.average += other.average;
+        self.worst += other.worst;
         self.limited |= other.limited;
         self.awaited |= other.awaited && other.peak > 0.0;
         self.trace.extend(&other.trace);
@@ -50,13 +53,15 @@ impl Load {
 
     /// The same load in another unit, or a share of it.
     pub fn times(&self, factor: f64) -> Self {
-        Self { peak: self.peak * factor, proven: self.proven * factor, average: self.average * factor, ..self.clone() }
+        let (peak, proven) = (self.peak * factor, self.proven * factor);
+        Self { peak, proven, average: self.average * factor, worst: self.worst * factor, ..self.clone() }
     }
 
     fn cap(&mut self, least: f64, most: f64, inputs: &Provenance) {
         if least < self.peak {
             self.trace.extend(inputs);
             self.limited = true;
+            self.worst = self.worst.min(most);
             (self.peak, self.proven, self.average) =
                 (self.peak.min(most), self.proven.min(least), self.average.min(most));
         }
@@ -103,7 +108,7 @@ fn stated_arrivals(q: &QueueView<'_>) -> Option<Load> {
     let rate = q.raw.rate_in?.get();
     let mut trace = Provenance::new();
     trace.take(q.rate_in());
-    Some(Load { peak: rate, proven: rate, average: rate, trace, ..Load::default() })
+    Some(Load { peak: rate, proven: rate, average: rate, worst: rate, trace, ..Load::default() })
 }
 
 /// The load before and behind the limits of a service, once all its callers are added.
@@ -157,6 +162,7 @@ fn admit<'a>(w: &'a System<'a>) -> Admitted {
             let mut passed = offered.clone();
             c.gates().for_each(|gate| passed.pass(&gate));
             let mut delivered = passed.clone();
+            delivered.worst *= f64::from(link.retry.requests);
             delivered.consume(c.buffer().and_then(|q| q.throughput()));
             arriving[link.to].add(&delivered);
             calls[link.call] = (offered, passed);

@@ -42,9 +42,9 @@ fn service_capacities(s: &ServiceView<'_>) -> Vec<Capacity> {
     let mut t = Provenance::new();
     let own = match (s.raw.capacity, s.raw.util_peak) {
         (Some(_), _) => t.num(s.capacity()).map(|per_s| found(per_s, s.at.field("capacity"), t)),
-        (None, Some(used)) if used.get() > 0.0 => s.load_peak().map(|warm| {
+        (None, Some(_)) => s.load().capacity.map(|per_s| {
             t.take(s.util_peak());
-            found(warm / used.get(), s.at.field("util_peak"), t)
+            found(per_s, s.at.field("util_peak"), t)
         }),
         _ => None,
     };

@@ -12,18 +12,6 @@ use super::wait::{Wait, Waiting};
 use crate::brief::refs::{Ref, ToZone};
 use crate::brief::{Fraction, Id};
 
-/// The peak utilisation and arrival rate of a service.
-#[derive(Debug, Clone, Default)]
-pub(crate) struct Utilisation {
-    pub peak: Option<(f64, super::fact::Origin)>,
-    /// The inputs of `peak`.
-    pub inputs: Provenance,
-    /// Peak arrivals per second.
-    pub arrivals: Option<f64>,
-    /// The inputs of `arrivals`.
-    pub sources: Provenance,
-}
-
 /// A cell for a result of a higher layer, whose type this layer cannot name.
 #[derive(Debug, Default)]
 pub(crate) struct AnyCell(OnceLock<Box<dyn Any + Send + Sync>>);
@@ -57,8 +45,8 @@ pub(crate) struct Memo {
     pub held: OnceLock<Vec<Option<super::held::Held>>>,
     /// The loads behind limiters, pools and queues.
     pub admitted: OnceLock<super::admitted::Admitted>,
-    /// The utilisation of each service.
-    pub utilisation: OnceLock<Vec<Utilisation>>,
+    /// The load of each service against its capacity.
+    pub loads: OnceLock<Vec<super::load::ServiceLoad>>,
     /// For each workload, the requests that each service gets per user request; None where the calls form a cycle.
     pub calls_of_one: OnceLock<Option<Vec<Vec<f64>>>>,
     /// The availability of each zone, by its name.

@@ -16,6 +16,7 @@ pub mod graph;
 pub(crate) mod hazards;
 pub(crate) mod held;
 mod instances;
+pub(crate) mod load;
 pub(crate) mod loss;
 mod managed;
 pub(crate) mod memo;

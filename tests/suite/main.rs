@@ -61,6 +61,7 @@ mod lab;
 mod layers;
 mod lifecycle;
 mod limits;
+mod load;
 mod map;
 mod mistakes;
 #[cfg(feature = "tui")]

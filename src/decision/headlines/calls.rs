@@ -105,7 +105,7 @@ pub(super) fn multiplied(c: &Case<'_>) -> Option<RiskText> {
         .and_then(|o| o[0].split_once('.'))
         .map_or("request".to_owned(), |(_, op)| format!("{} request", code(op)));
     let mut text = format!("{} {made}, so one {request} can cause {} calls.", prose::names(&callers, 3), count(factor));
-    let (load, worst) = (last.load_peak(), c.number("D20", "load", &last.at));
+    let (load, worst) = (last.load().admitted, c.number("D20", "load", &last.at));
     let capacity = last.stated().capacity().map(Quantity::get);
     let over = worst.zip(capacity).is_some_and(|(worst, capacity)| worst > capacity);
     if let (Some(load), Some(worst)) = (load, worst) {
@@ -268,7 +268,7 @@ pub(super) fn torn(c: &Case<'_>) -> Option<RiskText> {
 }
 
 pub(super) fn overloaded(c: &Case<'_>) -> Option<RiskText> {
-    let load = |s: &ServiceView<'_>| Some((s.load_peak()?, (*s.stated().capacity())?));
+    let load = |s: &ServiceView<'_>| Some((s.load().admitted?, (*s.stated().capacity())?));
     let use_of = |s: &ServiceView<'_>| load(s).map_or(0.0, |(load, capacity)| load / capacity.get());
     let all = c.ids("service").into_iter().filter_map(|id| c.system.service(id));
     let s = all.reduce(|a, b| if use_of(&b) > use_of(&a) { b } else { a }).or_else(|| c.service())?;

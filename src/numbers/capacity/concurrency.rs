@@ -1,6 +1,5 @@
 //! D31: how many requests a service processes at the same time.
 
-use super::utilisation::arrivals;
 use crate::formulas::concurrency::{Usl, UslPeak, little_in_system};
 use crate::numbers::prelude::*;
 use crate::numbers::queues::pool;
@@ -20,7 +19,7 @@ fn compute(s: &ServiceView<'_>, out: &mut Figures) {
     let inside = if let Some(p) = pool(s, &mut t) {
         p.queue.ok().map(|q| (p.arrivals, q.mean_response_ms, "including queueing"))
     } else {
-        let load = arrivals(s, &mut t);
+        let load = s.take_admitted(&mut t);
         let time = if s.stated().latency().is_some() {
             t.num(s.latency_p50()).map(|x| (x, "at the median latency"))
         } else {

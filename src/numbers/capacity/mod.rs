@@ -5,8 +5,7 @@ mod utilisation;
 mod zone_failure;
 
 use super::Number;
-pub(super) use utilisation::busy_of;
-pub(crate) use utilisation::{UtilisationCheck, arrivals, beside, busiest_first, utilisation};
+pub(crate) use utilisation::{UtilisationCheck, beside, busiest_first};
 
 /// Highest utilisation after a tolerated failure.
 pub(crate) const MAX_AFTER_FAILURE: f64 = 0.9;

@@ -1,6 +1,5 @@
 //! D19: the capacity that a service needs to survive the loss of a zone.
 
-use super::utilisation::utilisation;
 use crate::numbers::prelude::*;
 
 number! {
@@ -23,7 +22,7 @@ fn compute(s: &ServiceView<'_>, out: &mut Figures) {
     }
     out.push(&FACTOR, &s.at, Amount::Factor(factor), &t);
     out.push(&MOST, &s.at, Amount::Share(1.0 / factor), &t);
-    if let Some((rho, origin)) = utilisation(s, &mut t) {
+    if let Some((rho, origin)) = s.take_utilisation(&mut t) {
         let after = rho * factor;
         let f = out.push(&LOST, &s.at, Amount::Share(after), &t);
         f.aim(

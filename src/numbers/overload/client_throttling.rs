@@ -1,7 +1,6 @@
 //! D32: the share of requests that adaptive throttling rejects in the client.
 
 use crate::formulas::retry::budget;
-use crate::numbers::capacity::arrivals;
 use crate::numbers::prelude::*;
 
 number! {
@@ -24,7 +23,7 @@ fn compute(w: &System<'_>, out: &mut Figures) {
         let Some(storm) = place.and_then(|v| w.graph.loads.as_ref().map(|l| l.worst[v])).filter(|x| *x > 0.0) else {
             continue;
         };
-        arrivals(&service, &mut t);
+        service.take_admitted(&mut t);
         // Two minutes of a storm in which every attempt is made and the service answers what it can.
         let (asked, answered) = (storm * 120.0, storm.min(capacity.get()) * 120.0);
         let p = or_undefined(budget::reject_probability(asked, answered, k).map(Amount::Share));

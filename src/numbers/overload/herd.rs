@@ -1,7 +1,6 @@
 //! D27: the load when all clients of a service reconnect.
 
 use crate::formulas::herd;
-use crate::numbers::capacity::busy_of;
 use crate::numbers::prelude::*;
 
 number! {
@@ -20,9 +19,9 @@ fn compute(c: &CallView<'_>, out: &mut Figures) {
     if c.clients().value.is_none() {
         return;
     }
-    let busy = busy_of(&callee).filter(|_| callee.stated().capacity().is_some());
+    let busy = Some(callee.load()).filter(|_| callee.stated().capacity().is_some());
     // Instances that reconnect at once are a thundering herd when the spare capacity cannot take them within a second.
-    let spare = busy.and_then(|b| Some((*callee.stated().capacity())?.get() * (1.0 - b.peak?.0)));
+    let spare = busy.and_then(|b| Some((*callee.stated().capacity())?.get() * (1.0 - b.utilisation?.0)));
     let told =
         c.stated().clients().is_some() || c.stated().reconnect_spread().is_some() || c.stated().herd_causes().is_some();
     if !told && c.clients().value.is_none_or(|n| n as f64 <= spare.unwrap_or(100.0)) {
@@ -41,7 +40,7 @@ fn compute(c: &CallView<'_>, out: &mut Figures) {
     let (Some(capacity), Some(busy)) = (*callee.stated().capacity(), busy) else { return };
     t.take(callee.capacity());
     t.extend(&busy.inputs);
-    let Some((rho, _)) = busy.peak else { return };
+    let Some((rho, _)) = busy.utilisation else { return };
     let window = herd::least_window_ms(clients, capacity.get(), rho * capacity.get()).map(Amount::Ms);
     let f = out.push(&WINDOW, &c.at, or_undefined(window), &t);
     f.aim((spread > 0.0).then_some(Amount::Ms(spread)));

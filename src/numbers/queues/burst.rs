@@ -1,7 +1,6 @@
 //! D59: the backlog after a burst, and what a limit rejects meanwhile.
 
 use crate::formulas::queueing::{Limited, burst, drain_ms, held, limited};
-use crate::numbers::capacity::{arrivals, utilisation};
 use crate::numbers::keyed::calls_of_one;
 use crate::numbers::prelude::*;
 
@@ -62,10 +61,10 @@ fn worst(s: &ServiceView<'_>, stated: &[(WorkloadView<'_>, Vec<f64>)], t: &mut P
     let reaching = stated.iter().filter(|(_, base)| base[place] > 0.0);
     let (x, base) = reaching.max_by(|a, b| above(&a.0, &a.1).total_cmp(&above(&b.0, &b.1)))?;
     let (ratio, length_ms) = (t.take(x.burst_ratio())?, t.num(x.burst_length())?);
-    arrivals(s, t);
+    s.take_admitted(t);
     let peak = match (*s.stated().util_peak(), *s.stated().capacity()) {
         // A stated peak overrides one derived from rates.
-        (Some(_), Some(capacity)) => utilisation(s, t)?.0 * capacity.get(),
+        (Some(_), Some(capacity)) => s.take_utilisation(t)?.0 * capacity.get(),
         _ => all,
     };
     Some(ArrivingBurst {

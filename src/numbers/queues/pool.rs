@@ -2,7 +2,6 @@
 
 use crate::formulas::queueing::{MAX_SERVERS, Mmc, mmc};
 use crate::formulas::{OutOfDomain, Result};
-use crate::numbers::capacity::arrivals;
 use crate::numbers::prelude::*;
 
 /// The servers of a service as one pool.
@@ -20,7 +19,7 @@ pub(in crate::numbers) struct Pool {
 /// The pool of a service: None without capacity, service time or load.
 pub(in crate::numbers) fn pool(s: &ServiceView<'_>, t: &mut Provenance) -> Option<Pool> {
     let (capacity, service) = ((*s.stated().capacity())?, s.service_time_mean().value?.get());
-    let mut arrivals = arrivals(s, t)?;
+    let mut arrivals = s.take_admitted(t)?;
     t.take(s.capacity());
     t.take(s.service_time_mean());
     let servers = (capacity.get() * service / 1000.0).round().max(1.0);

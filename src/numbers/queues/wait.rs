@@ -2,7 +2,7 @@
 
 use super::pool::{Pool, pool};
 use crate::formulas::queueing::{mg1, mm1, mmc};
-use crate::numbers::capacity::{UtilisationCheck, beside, utilisation};
+use crate::numbers::capacity::{UtilisationCheck, beside};
 use crate::numbers::prelude::*;
 
 number! {
@@ -19,7 +19,7 @@ number! {
 fn compute(s: &ServiceView<'_>, out: &mut Figures) {
     let w = s.system();
     let mut t = w.trace();
-    if let Some((rho, _)) = utilisation(s, &mut t) {
+    if let Some((rho, _)) = s.take_utilisation(&mut t) {
         let other = beside(s, &mut t).filter(UtilisationCheck::contradicts);
         let f = out.push(&UTILISATION, &s.at, Amount::Share(rho), &t);
         let shed = w.sheds().find(|x| x.stated().on().as_ref().is_some_and(|on| on.id == *s.id));

@@ -4,7 +4,6 @@ use std::fmt::Write as _;
 
 use super::path::{PathInputs, Paths};
 use super::timeline;
-use crate::numbers::capacity::busy_of;
 use crate::numbers::prelude::*;
 use crate::system::resolved::entity;
 
@@ -67,10 +66,9 @@ fn compute(w: &System<'_>, out: &mut Figures) {
         out.push(&BUDGETED, &at, within, &b);
         if entered {
             let mut t = t;
-            if let Some(busy) = w.service_at(v).and_then(|s| busy_of(&s)) {
-                t.extend(&busy.sources);
-            }
-            let load = Amount::PerSecond(loads.worst[v]);
+            let Some(s) = w.service_at(v) else { continue };
+            s.take_admitted(&mut t);
+            let load = Amount::PerSecond(s.worst_load(loads.worst[v]));
             let f = out.push(&LOAD, &at, load, &t);
             let retried = w.graph.budgeted_at(id).is_some() && loads.worst[v] > base;
             f.aim(

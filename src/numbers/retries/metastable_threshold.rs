@@ -2,7 +2,6 @@
 
 use super::path::{PathInputs, Paths};
 use crate::formulas::retry::stable_below;
-use crate::numbers::capacity::busy_of;
 use crate::numbers::prelude::*;
 use crate::system::resolved::entity;
 
@@ -27,8 +26,8 @@ fn compute(w: &System<'_>, out: &mut Figures) {
         let at = entity("service", id);
         let f = out.push(&THRESHOLD, &at, threshold, &t);
         f.say("above this utilisation, retries alone can sustain an overload");
-        let Some(busy) = w.service_at(v).and_then(|s| busy_of(&s)) else { continue };
-        if let Some((rho, _)) = busy.peak {
+        let Some(busy) = w.service_at(v).map(|s| s.load()) else { continue };
+        if let Some((rho, _)) = busy.utilisation {
             t.extend(&busy.inputs);
             let f = out.push(&STORM, &at, Amount::Factor(rho * factor), &t);
             f.say("relative to capacity");

@@ -48,7 +48,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         out.report(rule, &[&c.at], t, |finding| {
             // Calls that a callee without responses keeps open, by Little's law.
             let rated = w.stated().workload().values().any(|x| x.rate_peak.is_some());
-            let effect = match (c.load().filter(|rate| *rate > 0.0 && rated), c.stated().to()) {
+            let effect = match (c.admitted_peak().filter(|rate| *rate > 0.0 && rated), c.stated().to()) {
                 (Some(rate), Some(to)) => {
                     let held = show_short((rate * 60.0).ceil());
                     format!("; if {} hangs for a minute, {held} calls are blocked", to.id)

@@ -3,7 +3,6 @@
 use std::cell::OnceCell;
 
 use super::{PLANNED, counted, error_if};
-use crate::numbers::capacity::utilisation;
 use crate::rules::prelude::*;
 use crate::system::admitted::{Load, exceeds};
 use crate::system::facts::{LimiterView, answers_without};
@@ -108,7 +107,7 @@ fn shedding(rule: &'static Rule, shed: &ShedView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
     t.take(shed.threshold());
     // From 100% on, OVL-02 reports the same values.
-    let Some((peak, _)) = utilisation(&s, &mut t).filter(|(u, _)| exceeds(*u, starts.get()) && *u < 1.0) else {
+    let Some((peak, _)) = s.take_utilisation(&mut t).filter(|(u, _)| exceeds(*u, starts.get()) && *u < 1.0) else {
         return;
     };
     out.report_at(Severity::Warn, rule, &[&shed.at], t, |finding| {

@@ -3,7 +3,6 @@
 use foldhash::HashSet;
 
 use super::node_use;
-use crate::numbers::capacity::utilisation;
 use crate::numbers::capacity::{MAX_AFTER_FAILURE, busiest_first};
 use crate::rules::prelude::*;
 use crate::system::loss::{Unit, tolerated_losses, utilisation_after};
@@ -106,7 +105,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
 fn check_unstated_loss(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     let Some(of @ 2..) = *s.stated().replicas() else { return };
     let mut t = out.trace();
-    let Some((now, _)) = utilisation(s, &mut t).filter(|_| t.is_proven()) else { return };
+    let Some((now, _)) = s.take_utilisation(&mut t).filter(|_| t.is_proven()) else { return };
     let after = utilisation_after(now, 1, of);
     if after <= 1.0 + 1e-9 || s.is_external() || s.system().failure_of(&[FailureMode::NodeLoss], &s.at).is_some() {
         return;

@@ -1,6 +1,5 @@
 //! RTY-05: retries overload a service even within their budget.
 
-use crate::numbers::capacity::utilisation;
 use crate::rules::prelude::*;
 
 rule!("RTY-05" "budgeted-retries-saturate" Warn Justified Overload, "retries overload a service even within their budget");
@@ -14,7 +13,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let mut t = out.trace();
         c.take_retry(&mut t);
         c.take_budget(&mut t);
-        let (Some(factor), Some((peak, _))) = (w.graph.budgeted_at(callee.id), utilisation(&callee, &mut t)) else {
+        let (Some(factor), Some((peak, _))) = (w.graph.budgeted_at(callee.id), callee.take_utilisation(&mut t)) else {
             continue;
         };
         let reached = peak * factor;

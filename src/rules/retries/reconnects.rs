@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use crate::numbers::capacity::utilisation;
 use crate::rules::prelude::*;
 
 rule!("RTY-11" "fleet-returns-at-once" Error Justified Overload, "many clients reconnect at the same time");
@@ -36,7 +35,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let (clients, capacity) = (t.take(c.clients()), t.num(callee.capacity()));
         let Some((clients, capacity)) = out.needed(clients.zip(capacity), rule, &c.at, &t) else { continue };
         let mut load = out.trace();
-        let Some((peak, _)) = utilisation(&callee, &mut load) else { continue };
+        let Some((peak, _)) = callee.take_utilisation(&mut load) else { continue };
         let (Some(spread), clients) = (t.num(c.reconnect_spread()), clients as f64) else { continue };
         let spare = capacity * (1.0 - peak);
         if clients <= spare.max(0.0) || (spare > 0.0 && spread >= clients / spare * 1000.0) {

@@ -1,6 +1,5 @@
 //! Whether multiplied load keeps a service overloaded. RTY-02 and RTY-04 are graded by it.
 
-use crate::numbers::capacity::utilisation;
 use crate::rules::prelude::*;
 
 /// From this factor on a service recovers only below 12.5% utilisation, which is less than any planned peak.
@@ -9,7 +8,7 @@ const HOPELESS: f64 = 8.0;
 /// The peak utilisation of a service, if it follows from stated values.
 pub(super) fn stated_peak(s: Option<&ServiceView<'_>>, t: &mut Provenance) -> Option<f64> {
     let mut inputs = Provenance::new();
-    let (peak, _) = utilisation(s?, &mut inputs).filter(|_| inputs.is_proven())?;
+    let (peak, _) = s?.take_utilisation(&mut inputs).filter(|_| inputs.is_proven())?;
     t.extend(&inputs);
     Some(peak)
 }

@@ -37,7 +37,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             _ => Severity::Info,
         };
         out.report_at(severity, rule, &[&c.at], t, |finding| {
-            let (name, load) = callee.map_or(("the callee", None), |callee| (callee.id.as_ref(), callee.load_peak()));
+            let (name, load) =
+                callee.map_or(("the callee", None), |callee| (callee.id.as_ref(), callee.load().admitted));
             let text = format!(
                 "{}: retries multiply the load by {} in an outage, and {}",
                 c.id,

@@ -62,7 +62,9 @@ fn light(w: &System<'_>, graph: &Graph, request: &str, look: &mut Look) {
     let loads = w.graph.flow_of(at).zip(reach.entry).map_or_else(Vec::new, |(flow, entry)| flow.for_one(entry));
     let tilde = if workload.rate_peak().stated() { "" } else { "~" };
     for (i, card) in look.cards.iter_mut().enumerate() {
-        let load = loads.get(i).filter(|_| lit[i]).map(|each| format!("{tilde}{}", compact_rate(each * reach.rate)));
+        let passes = w.service_at(i).and_then(|s| Some(s.load().admitted? / s.load_peak()?)).unwrap_or(1.0);
+        let load =
+            loads.get(i).filter(|_| lit[i]).map(|each| format!("{tilde}{}", compact_rate(each * reach.rate * passes)));
         card.rows = load.into_iter().map(|load| Row::text(load, Tone::Plain)).collect();
         card.tone = Some(if lit[i] { Tone::Accent } else { Tone::Muted });
     }

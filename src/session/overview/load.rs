@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::numbers::capacity::{MAX_AFTER_FAILURE, arrivals, utilisation};
+use crate::numbers::capacity::MAX_AFTER_FAILURE;
 use crate::numbers::{Amount, Figure};
 use crate::system::facts::{CallView, ServiceView};
 use crate::system::{Provenance, System};
@@ -66,12 +66,8 @@ pub(super) fn services(w: &System<'_>, figures: &[Figure]) -> Vec<Service> {
     let all: Vec<Service> = w
         .services()
         .map(|s| {
-            let mut inputs = Provenance::new();
-            // Without a stated utilisation or capacity, the utilisation would be a guess.
-            let measured_here = s.stated().util_peak().is_some() || s.stated().capacity().is_some();
-            let used = utilisation(&s, &mut inputs).filter(|_| measured_here);
-            let used = used.map(|(used, _)| (used, inputs.any_assumed()));
-            let load = arrivals(&s, &mut Provenance::new());
+            let (load, measured_here) = (s.load().admitted, s.load().is_known || s.load().capacity.is_some());
+            let used = s.load().known_utilisation().map(|used| (used, s.load().inputs.any_assumed()));
             let spare = known.get(&("D19", "factor", s.at)).and_then(|f| f.amount.number()).filter(|_| !measured_here);
             let worst = measured("D20", "load", s.at);
             let data = s.stated().datasets().iter().flatten().filter_map(|d| w.dataset(d));

@@ -16,12 +16,6 @@ pub(super) fn small(n: u64) -> u32 {
     u32::try_from(n).unwrap_or(UNLIMITED)
 }
 
-/// The stated capacity, else the one that follows from the stated utilisation.
-fn capacity_of(s: &ServiceView<'_>) -> Option<f64> {
-    let by_utilisation = || Some(s.load_peak()? / s.stated().util_peak().filter(|used| used.get() > 0.0)?.get());
-    s.capacity().value.map(Rate::get).or_else(by_utilisation).filter(|per_s| *per_s > 0.0)
-}
-
 /// The broker's queue through which a call goes without a wait for its result.
 pub(super) fn broker_of<'a>(c: &CallView<'a>) -> Option<QueueView<'a>> {
     c.buffer().filter(|q| !c.is_awaited() || !q.is_awaited())
@@ -86,7 +80,7 @@ fn of_service(s: &ServiceView<'_>) -> (Station, StationPart) {
     let own = w.queues_on(s.id).find(|q| q.is_awaited() && q.senders().iter().all(|c| broker_of(c).is_none()));
     let queue = own.or_else(|| direct().find_map(|c| c.buffer()));
     let throughput = queue.as_ref().and_then(QueueView::throughput).map(|found| found.per_s).filter(|x| *x > 0.0);
-    let capacity = capacity_of(s).into_iter().chain(throughput).min_by(f64::total_cmp);
+    let capacity = s.load().capacity.into_iter().chain(throughput).min_by(f64::total_cmp);
     let mean_ms = s.service_time_mean().value.map(Span::get);
     let replicas = small(s.replicas().value.unwrap_or(1));
     let balancing = match s.balancing().value {

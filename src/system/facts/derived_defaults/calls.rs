@@ -12,7 +12,7 @@ impl ServiceView<'_> {
         }
     }
 
-    /// Requests per second that reach it at peak, first attempts only.
+    /// Requests per second that the workloads demand of it at the peak, without retries and without limits on the way.
     pub fn load_peak(&self) -> Option<f64> {
         let place = *self.system().graph.index.get(self.id)?;
         let load = self.system().graph.loads.as_ref()?.base.get(place).copied()?;
@@ -25,7 +25,7 @@ impl ServiceView<'_> {
             return known;
         }
         resolve(self.system(), self.at.field("util_peak"), self.raw.util_peak.map(Fraction::get), || {
-            match (self.raw.capacity, self.load_peak()) {
+            match (self.raw.capacity, self.admitted_peak()) {
                 (Some(capacity), Some(load)) if capacity.get() > 0.0 => Some(load / capacity.get()),
                 _ => (!self.is_external()).then_some(0.6),
             }
@@ -38,7 +38,7 @@ impl ServiceView<'_> {
         let rates = self.system().brief.workload.values().all(|w| w.rate_peak.is_some());
         let open = self.raw.util_peak.is_none() && self.system().set_aside(&at).is_none();
         let capacity = self.raw.capacity.filter(|c| open && rates && c.get() > 0.0)?;
-        Some(Known::derived(self.load_peak()? / capacity.get(), self.at.field("capacity")))
+        Some(Known::derived(self.admitted_peak()? / capacity.get(), self.at.field("capacity")))
     }
 
     /// Whether another company runs it, in which case only its availability is required.

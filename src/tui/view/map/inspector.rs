@@ -125,13 +125,16 @@ fn numbers(app: &App, item: Item, cells: u16, t: &Theme) -> Vec<Vec<Line<'static
     let (table, name) = graph.path_of(item).split_once('.').unwrap_or_default();
     let mut out = Vec::new();
     let load = match (table, item) {
-        ("service", _) => w.service(name).and_then(|s| s.load_peak()),
-        ("call", _) => w.call(name).and_then(|c| c.load()),
-        ("cache", _) => w.cache(name).and_then(|c| c.asked()),
+        ("service", _) => w.service(name).and_then(|s| s.load().admitted),
+        ("call", _) => w.call(name).and_then(|c| c.admitted_peak()),
+        ("cache", _) => w.cache(name).and_then(|c| c.admitted_peak()),
         _ => None,
     };
     if let Some(load) = load.filter(|load| *load > 0.0 && map::is_rate_stated(&w)) {
         out.push(pair("load at the peak", &compact_rate(load), Role::Number, cells, t));
+        let offered = w.service(name).filter(|_| table == "service").and_then(|s| s.load().offered);
+        let offered = offered.filter(|offered| *offered > load).map(compact_rate);
+        out.extend(offered.iter().map(|offered| pair("load before its limiter", offered, Role::Number, cells, t)));
     }
     if let Some(load) =
         graph.part_at(&format!("dataset.{name}")).filter(|_| table == "dataset" && map::is_rate_stated(&w))
