@@ -7,7 +7,7 @@ use super::prose;
 use crate::brief::escape::code;
 use crate::brief::{FailureMode, Stance};
 use crate::numbers::Figure;
-use crate::rules::Rule;
+use crate::rules::{Rule, Topic};
 use crate::system::facts::{CallView, DatasetView, OperationView, ServiceView};
 use crate::system::{FieldRef, System};
 
@@ -20,9 +20,14 @@ pub struct Case<'a> {
 }
 
 impl<'a> Case<'a> {
-    /// Whether a finding comes from one of these rules.
-    pub fn has(&self, rules: &[&str]) -> bool {
-        self.found.iter().any(|(rule, _)| rules.contains(&rule.id))
+    /// Whether a finding has this topic.
+    pub fn is_about(&self, topic: Topic) -> bool {
+        self.found.iter().any(|(rule, _)| rule.topic == topic)
+    }
+
+    /// Whether a finding comes from this rule, for a sentence that fits no other rule of its topic.
+    pub fn has(&self, id: &str) -> bool {
+        self.found.iter().any(|(rule, _)| rule.id == id)
     }
 
     /// The entities, each once.

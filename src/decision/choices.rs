@@ -4,7 +4,7 @@
 use super::case::{Case, tolerance};
 use super::design::{Design, Tried};
 use super::fixes::Fix;
-use super::headlines::{of_rule, rank};
+use super::headlines::{Headline, of_rule, rank};
 use super::prose::{self, capital, count};
 use super::risks::Risk;
 use super::sides::{allowed, needs_quorum, session_limit};
@@ -14,7 +14,7 @@ use crate::brief::{
     AckLevel, CapStance, Edit, FailureMode, IdempotencyMode, NoteSource, RetryOn, Scheme, Stance, TxnProtocol,
     UnderPartition, Value,
 };
-use crate::rules::{Finding, FindingSummaries, FindingSummary, Rule, Touches};
+use crate::rules::{Finding, FindingSummaries, FindingSummary, Rule, Topic, Touches};
 use crate::system::facts::{CallView, DatasetView, OperationView, region_of};
 use crate::system::{FieldRef, Provenance, System};
 
@@ -262,7 +262,7 @@ fn quorum_reason(d: &DatasetView<'_>) -> String {
 /// The retry policy. `None` if a retry can have a second effect, which is listed as a risk instead.
 fn retries(design: &Design<'_>) -> Option<Choice> {
     let system = design.system();
-    let unsafe_rule = |f: &&Finding| f.rule.id == "RTY-01" || f.rule.id.starts_with("IDM-");
+    let unsafe_rule = |f: &&Finding| f.rule.topic == Topic::RetriedWrite || f.rule.id.starts_with("IDM-");
     let at_risk = |c: &CallView<'_>| design.report.open.iter().filter(unsafe_rule).any(|f| f.at.contains(&c.at));
     // A repeated read does no harm.
     let writes = |c: &CallView<'_>| c.stated().operations().is_none() || c.carried().iter().any(OperationView::writes);
@@ -381,24 +381,24 @@ type RuleAt = (&'static Rule, Vec<FieldRef>);
 
 /// The requirements violated by the new findings of a changed brief.
 pub fn violated(system: &System<'_>, tried: &Tried, before: &FindingSummaries, edits: &[Edit]) -> Vec<String> {
-    let mut groups: Vec<(&'static str, Vec<RuleAt>)> = Vec::new();
+    let mut groups: Vec<(&Headline, Vec<RuleAt>)> = Vec::new();
     // Values that the change itself sets are not requirements of the brief.
     let asked = |at: &FieldRef| edits.iter().any(|e| e.path() == at.field("under_partition").to_string());
-    let own = |k: &FindingSummary| k.rule.id == "CON-18" && k.at.iter().any(asked);
+    let own = |k: &FindingSummary| k.rule.topic == Topic::NeedsQuorum && k.at.iter().any(asked);
     let mut new: Vec<&FindingSummary> = tried.new_findings(before).filter(|k| !k.guessed && !own(k)).collect();
-    new.sort_by_key(|k| (crate::rules::rank(*k), rank(k.rule.id)));
+    new.sort_by_key(|k| (crate::rules::rank(*k), rank(k.rule)));
     for key in new {
-        let Some(headline) = of_rule(key.rule.id) else { continue };
+        let Some(headline) = of_rule(key.rule) else { continue };
         let found = (key.rule, key.at.to_vec());
-        match groups.iter_mut().find(|(name, _)| *name == headline.rules[0]) {
+        match groups.iter_mut().find(|(name, _)| name.topics == headline.topics) {
             Some((_, all)) => all.push(found),
-            None => groups.push((headline.rules[0], vec![found])),
+            None => groups.push((headline, vec![found])),
         }
     }
     let mut all = Vec::new();
     for (name, found) in groups {
         let case = Case { system, figures: &tried.figures, found };
-        let words = of_rule(name).and_then(|h| (h.text)(&case));
+        let words = (name.text)(&case);
         if let Some(words) = words.filter(|w| !w.requirement.is_empty() && !all.contains(&w.requirement)) {
             all.push(words.requirement);
         }

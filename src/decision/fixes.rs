@@ -11,7 +11,7 @@ use crate::brief::{Changes, Edit, OptionVerdict, Span, Value};
 use crate::model_check::claims::all_hold;
 use crate::model_check::models::Property;
 use crate::numbers::Figure;
-use crate::rules::{Finding, FindingSummaries, Touches, Trial};
+use crate::rules::{Finding, FindingSummaries, Topic, Touches, Trial};
 use crate::system::facts::ServiceView;
 use crate::system::{FieldRef, System};
 
@@ -52,7 +52,8 @@ impl Fix {
 
     /// The change as a task: "remove the retries from `gateway`".
     pub fn task(&self, design: &Design<'_>, risk: &Risk<'_>) -> String {
-        let retries = self.edits.len() == 1 && risk.findings.first().is_some_and(|f| f.rule.id == "RTY-02");
+        let retries =
+            self.edits.len() == 1 && risk.findings.first().is_some_and(|f| f.rule.topic == Topic::MultipliedRetries);
         match self.changed_service(design).filter(|_| retries) {
             Some(s) => format!("remove the retries from {}", code(s.id)),
             None => self.says(),
@@ -79,15 +80,17 @@ pub fn fixes(design: &Design<'_>, before: &FindingSummaries, risk: &Risk<'_>) ->
             // A second provider is a real alternative, though no field states it.
             let provider =
                 |at: &FieldRef| at.id.and_then(|id| design.system().service(&id)).is_some_and(|s| s.is_external());
-            let partial =
-                fix.edits.is_empty() && i > 0 && !(finding.rule.id == "SLO-02" && finding.paths.iter().any(provider));
+            let partial = fix.edits.is_empty()
+                && i > 0
+                && !(finding.rule.topic == Topic::MissedObjective && finding.paths.iter().any(provider));
             if !text.is_empty() && !partial {
                 all.push(Fix { text, edits: fix.edits, touches: fix.touches, effect: String::new() });
             }
         }
     }
-    if risk.findings.first().is_some_and(|f| matches!(f.rule.id, "OBS-03" | "CHA-01")) {
-        let what = if risk.findings[0].rule.id == "OBS-03" { "a metric and an alert" } else { "an experiment" };
+    if risk.findings.first().is_some_and(|f| matches!(f.rule.topic, Topic::Undetected | Topic::Untested)) {
+        let what =
+            if risk.findings[0].rule.topic == Topic::Undetected { "a metric and an alert" } else { "an experiment" };
         let text = format!("add {what} for each of these failures");
         all = vec![Fix { text, edits: Vec::new(), touches: Touches::Design, effect: String::new() }];
     }
@@ -182,7 +185,7 @@ fn redesigns_for_claims(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>)
 
 /// A variant that keeps the product and stops the loss of writes, though not every stale read.
 fn same_product(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>) -> Option<Fix> {
-    let finding = risk.findings.iter().find(|f| f.rule.id == "FLV-02")?;
+    let finding = risk.findings.iter().find(|f| f.rule.topic == Topic::LostInFailover)?;
     let data = design.system().dataset(&finding.at.first()?.id?)?;
     let works = |edits: &[Edit]| {
         let keeps = replaced(design.system(), edits).is_none() && !is_rejected(design, edits);
@@ -198,7 +201,7 @@ fn same_product(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>) -> Opti
 
 /// The fix that spreads replicas over three regions or zones, with the name of the dataset.
 fn spread_replicas(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>) -> Option<(Fix, String)> {
-    let finding = risk.findings.first().filter(|f| matches!(f.rule.id, "QUO-03" | "QUO-04"))?;
+    let finding = risk.findings.first().filter(|f| f.rule.topic == Topic::LostPlace)?;
     let data = design.system().dataset(&finding.at.iter().find(|at| at.kind == "dataset")?.id?)?;
     let kind = if finding.rule.id == "QUO-03" { "region" } else { "zone" };
     let text = format!("place the replicas in three {kind}s, so that none holds a majority");
@@ -211,7 +214,7 @@ fn spread_replicas(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>) -> O
 
 /// The fixes of retries on several layers, with the names of services.
 fn single_retry_layer(design: &Design<'_>, finding: &Finding) -> Vec<Fix> {
-    if finding.rule.id != "RTY-02" || finding.at.iter().any(|at| at.kind != "call") {
+    if finding.rule.topic != Topic::MultipliedRetries || finding.at.iter().any(|at| at.kind != "call") {
         return Vec::new();
     }
     let found = vec![(finding.rule, finding.at.clone())];
@@ -232,7 +235,7 @@ fn single_retry_layer(design: &Design<'_>, finding: &Finding) -> Vec<Fix> {
 /// The fix for retries that multiply on several paths: retry only the last call of each path, or else only calls to
 /// leaf services.
 fn retry_last_call_only(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>) -> Option<Fix> {
-    let rule = risk.findings.iter().find(|f| f.rule.id == "RTY-02")?.rule;
+    let rule = risk.findings.iter().find(|f| f.rule.topic == Topic::MultipliedRetries)?.rule;
     let paths: Vec<&[FieldRef]> = risk.findings.iter().filter(|f| f.rule == rule).map(|f| f.at.as_slice()).collect();
     let inner = paths.iter().flat_map(|path| path.split_last().map_or(&[][..], |(_, inner)| inner));
     let inner: Vec<FieldRef> = inner.filter(|at| at.kind == "call").copied().collect();

@@ -7,7 +7,7 @@ use super::headlines::of_rule;
 use super::prose::{self, Number, Stated};
 use crate::brief::escape::{code, markdown};
 use crate::brief::{Confidence, Edit, FailureMode, NoteSource, Value};
-use crate::rules::{FindingSummary, Severity};
+use crate::rules::{FindingSummary, Severity, Topic};
 use crate::system::{FieldRef, System};
 
 /// The most inputs that the opening page names.
@@ -206,9 +206,9 @@ type Verdict = Vec<FindingSummary>;
 fn decides(k: &FindingSummary) -> bool {
     let harm = k.rule.harm();
     let serious = k.severity == Severity::Error && harm <= 2 || k.severity == Severity::Warn && harm == 1;
-    // MET-04 marks values that cannot be true together, which a changed input always can cause.
+    // A contradiction marks values that cannot be true together, which a changed input always can cause.
     // The load after a lost zone has its own clause.
-    serious && !k.rule.reports_missing() && !["MET-04", "PRT-09"].contains(&k.rule.id)
+    serious && !k.rule.reports_missing() && !matches!(k.rule.topic, Topic::Contradiction | Topic::Survivors)
 }
 
 fn verdict(design: &Design<'_>, edits: &[Edit]) -> Option<Verdict> {
@@ -245,7 +245,7 @@ fn verdict_change(
     let (key, appears) = new.map(|k| (k, true)).or_else(|| gone.map(|k| (k, false)))?;
     let words = |system: &System<'_>, figures: &[crate::numbers::Figure]| {
         let case = Case { system, figures, found: vec![(key.rule, key.at.to_vec())] };
-        of_rule(key.rule.id).and_then(|h| (h.text)(&case)).map(|w| w.headline)
+        of_rule(key.rule).and_then(|h| (h.text)(&case)).map(|w| w.headline)
     };
     let headline = if appears { words(&system, &tried.figures) } else { words(design.system(), design.figures) };
     Some(VerdictChange { headline: headline.unwrap_or_else(|| key.rule.title.to_owned()), appears })

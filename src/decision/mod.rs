@@ -26,7 +26,6 @@ pub(crate) use case::is_external;
 pub(crate) use choices::{Choice, every_choice, violated};
 pub use design::Design;
 pub(crate) use design::{Tried, class_rank};
-pub(crate) use flow_risks::uncoordinated_provider;
 pub use missing::{Wanted, most_important};
 pub(crate) use options::options;
 pub use page::opening;

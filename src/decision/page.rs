@@ -10,7 +10,7 @@ use super::status::{preconditions, status};
 use super::{inputs, missing, system_summary};
 use crate::brief::escape::{code, markdown};
 use crate::brief::{CapStance, Scheme};
-use crate::rules::Touches;
+use crate::rules::{Topic, Touches};
 use crate::system::System;
 
 /// The most risks that the opening page names.
@@ -216,7 +216,7 @@ fn actions(argument: &Argument<'_>, next: Option<&Risk<'_>>, confirm: Vec<(Optio
         None if argument.is_complete => "approve the design, or name what is missing.".to_owned(),
         _ => String::new(),
     };
-    let too_slow = lead.is_some_and(|lead| lead.findings.iter().any(|f| f.rule.id == "FLV-06"));
+    let too_slow = lead.is_some_and(|lead| lead.findings.iter().any(|f| f.rule.topic == Topic::SlowFailover));
     if let Some(effect) = interruption_to_confirm(design).filter(|_| !too_slow) {
         decide = format!("{} {effect}", decide.trim()).trim_end().into();
     }

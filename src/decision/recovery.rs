@@ -4,20 +4,20 @@ use super::argument::Argument;
 use super::prose::capital;
 use super::risks::Risk;
 use crate::brief::escape::code;
-use crate::rules::{Finding, Touches};
+use crate::rules::{Finding, Topic, Touches};
 use crate::simulation::bars::{bars, bracket, means, peak};
 use crate::simulation::{Collapse, Kind, Timeline};
 use crate::system::System;
 
-/// The rules that report an overload which sustains itself.
-const RULES: [&str; 4] = ["RTY-02", "RTY-04", "RTY-05", "OVL-05"];
+/// The topics that report an overload which sustains itself.
+const TOPICS: [Topic; 3] = [Topic::MultipliedRetries, Topic::RetryLoad, Topic::ColdCache];
 /// Seconds for each bar.
 const STEP: usize = 2;
 
 /// Whether a finding already names the overload of that service as a risk.
 fn reports(w: &System<'_>, finding: &Finding, collapse: &Collapse) -> bool {
     let mut named = finding.at.iter().filter_map(|at| at.id);
-    RULES.contains(&finding.rule.id)
+    TOPICS.contains(&finding.rule.topic)
         && named.any(|id| {
             collapse.fault.on.as_deref() == Some(id.text())
                 || w.service_behind(&id).is_some_and(|s| *s.id == collapse.service)

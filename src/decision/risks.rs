@@ -3,15 +3,15 @@
 
 use super::case::{Case, is_part};
 use super::design::{Design, Place, decisive_places};
-use super::flow_risks::{effect_without_record, flow_risks};
-use super::headlines::{RiskText, of_claim, of_rule};
+use super::flow_risks::flow_risks;
+use super::headlines::{Headline, RiskText, of_claim, of_rule};
 use super::prose::{self, capital, count};
 use super::rollout_budget::of_phase;
 use crate::brief::escape::{code, markdown};
 use crate::brief::{FailureMode, Rate, RiskKind, Span};
 use crate::model_check::claims::Checked;
 use crate::model_check::models::Property;
-use crate::rules::{CONTRADICTED, Finding, Grade, Listed, Rule, Severity, UNSTATED, rank};
+use crate::rules::{CONTRADICTED, Finding, Grade, Listed, Rule, Severity, Topic, UNSTATED, rank};
 use crate::system::{FieldRef, System};
 
 /// Why something is a risk.
@@ -103,7 +103,6 @@ const NOT_JUDGED: &str = "Whether this risk is acceptable is not stated.";
 /// Every risk, the most harmful first.
 pub fn risks<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
     let mut all = from_findings(design);
-    all.extend(effect_without_record(design).map(|words| Risk { words, class: 1, ..blank_risk(Kind::Default) }));
     all.extend(registered(design));
     all.extend(shared_places(design));
     // Zones of one region that fail together already describe the outage of that region.
@@ -150,7 +149,8 @@ fn waived<'a>(design: &'a Design<'a>, first: Option<&Risk<'_>>) -> Option<Risk<'
     if first.is_some_and(|r| r.blocks() && r.class <= harm) {
         return None;
     }
-    let mut risk = risk(design, Group { name: ("", None), findings: vec![finding], claims: Vec::new() });
+    let mut risk =
+        risk(design, Group { name: (Subject::Named(""), None), findings: vec![finding], claims: Vec::new() });
     risk.kind = Kind::Waived;
     let waiver = waiver?;
     let until = waiver.expires.map_or_else(String::new, |date| format!(" until {date}"));
@@ -160,9 +160,26 @@ fn waived<'a>(design: &'a Design<'a>, first: Option<&Risk<'_>>) -> Option<Risk<'
     Some(risk)
 }
 
+/// What the members of a group share: a headline by its first topic, else a rule or a property.
+#[derive(Clone, Copy, PartialEq)]
+enum Subject {
+    Headline(Topic),
+    Named(&'static str),
+}
+
+impl Subject {
+    fn new(headline: Option<&Headline>, name: &'static str) -> Self {
+        headline.map_or(Self::Named(name), |h| Self::Headline(h.topics[0]))
+    }
+
+    fn of_claim(property: Property) -> Self {
+        Self::new(of_claim(property), property.name())
+    }
+}
+
 /// Findings and violated claims that share a headline and an entity.
 struct Group<'a> {
-    name: (&'static str, Option<FieldRef>),
+    name: (Subject, Option<FieldRef>),
     findings: Vec<&'a Finding>,
     claims: Vec<&'a Checked>,
 }
@@ -179,7 +196,7 @@ fn is_serious(f: &Finding) -> bool {
 
 /// Whether an open point asks a question about harm to users that the design itself raises.
 fn is_hazard(f: &Finding) -> bool {
-    f.rule.harm() < 3 && of_rule(f.rule.id).is_some()
+    f.rule.harm() < 3 && of_rule(f.rule).is_some()
 }
 
 /// Warnings about stated values that harm users.
@@ -189,7 +206,7 @@ pub fn warns(f: &Finding) -> bool {
 
 fn from_findings<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
     let mut groups: Vec<Group<'a>> = Vec::new();
-    let mut group = |name: (&'static str, Option<FieldRef>)| -> usize {
+    let mut group = |name: (Subject, Option<FieldRef>)| -> usize {
         groups.iter().position(|g| g.name == name).unwrap_or_else(|| {
             groups.push(Group { name, findings: Vec::new(), claims: Vec::new() });
             groups.len() - 1
@@ -198,13 +215,13 @@ fn from_findings<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
     let mut places: Vec<(usize, Result<&'a Checked, &'a Finding>)> = Vec::new();
     for checked in design.violated() {
         let headline = of_claim(checked.claim.property);
-        let name = headline.map_or(checked.claim.property.name(), |h| h.rules[0]);
+        let name = Subject::of_claim(checked.claim.property);
         let at = Some(entity(&checked.claim.at)).filter(|_| headline.is_none_or(|h| !h.together));
         places.push((group((name, at)), Ok(checked)));
     }
     for finding in design.report.open.iter().filter(|f| is_serious(f) || warns(f)) {
-        let headline = of_rule(finding.rule.id);
-        let name = headline.map_or(finding.rule.id, |h| h.rules[0]);
+        let headline = of_rule(finding.rule);
+        let name = Subject::new(headline, finding.rule.id);
         let at = finding.at.first().filter(|_| headline.is_some_and(|h| !h.together)).map(entity);
         // A clock finding explains a violated claim about the same dataset, so they form one risk.
         let broken = design.checked.iter().find(|c| {
@@ -213,9 +230,7 @@ fn from_findings<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
                 && Some(entity(&c.claim.at)) == finding.at.first().map(entity)
         });
         let (name, at) = match broken {
-            Some(c) => {
-                (of_claim(c.claim.property).map_or(c.claim.property.name(), |h| h.rules[0]), Some(entity(&c.claim.at)))
-            }
+            Some(c) => (Subject::of_claim(c.claim.property), Some(entity(&c.claim.at))),
             None => (name, at),
         };
         places.push((group((name, at)), Err(finding)));
@@ -232,9 +247,8 @@ fn from_findings<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
 
 /// Reads that miss writes because a failover lost them are the same risk as the loss.
 fn merge_into_lost_writes(groups: &mut Vec<Group<'_>>) {
-    let name = |property| of_claim(property).map(|h| h.rules[0]);
-    let Some(lost) = name(Property::NoLoss) else { return };
-    let missed = [name(Property::Linearizable), name(Property::ReadYourWrites)];
+    let lost = Subject::of_claim(Property::NoLoss);
+    let missed = [Property::Linearizable, Property::ReadYourWrites].map(Subject::of_claim);
     // The last step of a lost write is the promotion of a replica that lacks it.
     let by_loss = |reads: &Group<'_>, loss: &Group<'_>| {
         let promotions = || loss.claims.iter().filter_map(|c| c.steps()?.last());
@@ -244,7 +258,7 @@ fn merge_into_lost_writes(groups: &mut Vec<Group<'_>>) {
     let mut at = 0;
     while at < groups.len() {
         let reads = &groups[at];
-        let merges = missed.contains(&Some(reads.name.0));
+        let merges = missed.contains(&reads.name.0);
         let whole =
             groups.iter().position(|g| merges && g.name.0 == lost && g.name.1 == reads.name.1 && by_loss(reads, g));
         let Some(whole) = whole else {
@@ -265,9 +279,9 @@ fn entity(at: &FieldRef) -> FieldRef {
 
 fn risk<'a>(design: &'a Design<'a>, group: Group<'a>) -> Risk<'a> {
     let Group { mut findings, claims, .. } = group;
-    // The first rule of a headline has the fix that fits it best.
-    let place = |f: &&Finding| of_rule(f.rule.id).and_then(|h| h.rules.iter().position(|id| *id == f.rule.id));
-    findings.sort_by_key(|f| (f.grade(), place(f)));
+    // The first topic of a headline has the fix that fits it best.
+    let place = |f: &&Finding| of_rule(f.rule).and_then(|h| h.topics.iter().position(|topic| *topic == f.rule.topic));
+    findings.sort_by_key(|f| (f.grade(), place(f), f.rule.id));
     // The safety of a lease depends on the longest pause, so the claim is not violated until that is stated.
     let assumed = !claims.is_empty() && claims.iter().all(|c| by_pause(c));
     let kind = match () {
@@ -282,7 +296,7 @@ fn risk<'a>(design: &'a Design<'a>, group: Group<'a>) -> Risk<'a> {
     let case = Case { system: design.system(), figures: design.figures, found };
     let headline = match (findings.first(), claims.first()) {
         (_, Some(claim)) => of_claim(claim.claim.property),
-        (Some(finding), None) => of_rule(finding.rule.id),
+        (Some(finding), None) => of_rule(finding.rule),
         (None, None) => None,
     };
     let mut words =

@@ -1,7 +1,9 @@
 //! The definition of a rule: one record with its condition and message together. The long page of each is
 //! `reference/rules/ID.md`.
 
+use super::in_files::InFiles;
 use super::out::Out;
+use super::topic::Topic;
 use super::verdict::Concern;
 use crate::system::System;
 
@@ -78,6 +80,11 @@ pub struct Rule {
     pub severity: Severity,
     /// The harm that it reports.
     pub concern: Concern,
+    /// Its subject, which decides its headline and its section in the document.
+    pub topic: Topic,
+    /// How a scan of configuration files treats it.
+    #[doc(hidden)]
+    pub in_files: Option<&'static InFiles>,
     /// Whether it can be waived.
     pub waivable: Waivable,
     /// Rules that report the same cause: a finding is merged into theirs on the same entity, if that is at least as
@@ -103,7 +110,12 @@ impl Rule {
 
     /// The order among findings of one grade: by harm, and overload at every peak before overload after a failure.
     pub fn order(&self) -> (u8, bool) {
-        (self.concern as u8 + 1, self.id != "OVL-02")
+        (self.concern as u8 + 1, self.topic != Topic::OverCapacity)
+    }
+
+    /// How a scan treats it.
+    pub(crate) fn in_files(&self) -> &'static InFiles {
+        self.in_files.unwrap_or(&InFiles::DEFAULT)
     }
 
     /// Harm to users, from 1: data is lost or wrong; they wait or get errors; a failure goes unnoticed.
@@ -129,12 +141,13 @@ impl PartialEq for Rule {
 }
 
 /// Declares the rule of a file as `RULE`, with its function `check`: `rule!("RTY-02" "retries-multiply" Error Justified
-/// Overload, "title")`, with `suppressed_by ["ID"]`, `reads ["D04"]` and `; looks_back` behind it where they apply.
+/// Overload, "title")`, with `suppressed_by ["ID"]`, `reads ["D04"]`, `topic Retries`, `scan IN_FILES` and
+/// `; looks_back` behind it where they apply.
 /// `check` takes the whole brief, or one entity: then it is called for each of that kind.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! rule {
-    ($id:literal $slug:literal $severity:ident $waivable:ident $concern:ident, $title:literal $(, suppressed_by [$($by:literal),*])? $(, reads [$($number:literal),*])? $(; $flag:ident)?) => {
+    ($id:literal $slug:literal $severity:ident $waivable:ident $concern:ident, $title:literal $(, suppressed_by [$($by:literal),*])? $(, reads [$($number:literal),*])? $(, topic $topic:ident)? $(, scan $scan:ident)? $(; $flag:ident)?) => {
         /// The rule of this file.
         pub static RULE: $crate::rules::Rule = $crate::rules::Rule {
             id: $id,
@@ -142,6 +155,8 @@ macro_rules! rule {
             title: $title,
             severity: $crate::rules::Severity::$severity,
             concern: $crate::rules::Concern::$concern,
+            topic: $crate::record!(@or $crate::rules::Topic::Changes $(, $crate::rules::Topic::$topic)?),
+            in_files: $crate::record!(@or None $(, Some(&$scan))?),
             waivable: $crate::rules::Waivable::$waivable,
             suppressed_by: &[$($($by),*)?],
             reads: &[$($($number),*)?],

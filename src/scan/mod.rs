@@ -1,9 +1,8 @@
 //! The findings of an import at the lines of its files, and patches for them.
 //!
-//! The rules are those of `check`, run on the brief that `import` would write. `checks` lists the ones that files alone
-//! can decide.
+//! The rules are those of `check`, run on the brief that `import` would write. Each rule declares what the files must
+//! prove (`rules::in_files`).
 
-mod checks;
 mod harmless;
 pub(crate) mod patch;
 mod quote;
@@ -12,13 +11,13 @@ pub(crate) mod text;
 
 use std::collections::{HashMap, HashSet};
 
+use crate::assessment;
 use crate::brief::{Brief, Confidence, Edit, Value, apply};
 use crate::import::render::Texts;
 use crate::import::{Choices, Found, Imported, Place, RemarkKind, Source, merge};
-use crate::rules::{self, Grade, Listed, Rule, Severity};
-use crate::system::System;
+use crate::rules::in_files::{InFiles, Proof};
+use crate::rules::{self, Grade, Listed, RULES, Rule, Severity};
 use crate::text::{agree, count, some_of};
-use checks::{CHECKS, Check, Proof};
 use reach::Reach;
 
 /// The result of a scan.
@@ -56,6 +55,8 @@ pub(crate) struct Finding {
     /// The services from an entry to the one that it is about.
     pub path: Vec<String>,
     pub fix: String,
+    /// Whether its part runs in Kubernetes, which has its own words.
+    pub in_pods: bool,
 }
 
 /// A setting at its line.
@@ -108,21 +109,25 @@ impl<'f> Files<'f> {
     }
 
     /// The findings of a brief that the files decide, each with its check and its grade.
-    fn judge(&self, brief: &Brief, reach: &Reach) -> Vec<(&'static Check, Grade, rules::Finding)> {
-        let findings =
-            rules::check_only(&System::new(brief), CHECKS.iter().filter_map(|check| rules::rule(check.rule)));
+    fn judge(&self, brief: &Brief, reach: &Reach) -> Vec<(&'static InFiles, Grade, rules::Finding)> {
+        let assessment = assessment::of(brief, None);
+        let system = assessment.system();
+        // Other rules must not absorb the findings of those that are worded for files.
+        let mut findings = rules::check_only(&system, RULES.iter().copied().filter(|rule| rule.in_files.is_some()));
+        let errors = assessment.keys.open.iter().filter(|k| k.rule.in_files.is_none() && k.grade() == Grade::Error);
+        findings.extend(assessment.in_full_of(&system, &errors.collect::<Vec<_>>()));
         let one_host: HashSet<&str> = self.found.scope.on_one_host.iter().map(|(id, _)| id.as_str()).collect();
         let graded = |finding: rules::Finding| {
-            let check = CHECKS.iter().find(|check| check.rule == finding.rule.id)?;
+            let check = finding.rule.in_files();
             let (id, inputs) = (finding.at.first()?.id?, self.inputs(&finding));
-            let relevant = (check.applies)(reach, &id) && !(check.of_machines && one_host.contains(&*id));
+            let relevant = reach.includes(check.applies, &id) && !(check.of_machines && one_host.contains(&*id));
             let sure = |value: &&Imported| {
                 let by_default = matches!(value.source, Source::Default { .. });
                 value.confidence == Confidence::High && (check.proof == Proof::Files || !by_default)
             };
             let grade = match finding.grade() {
                 _ if inputs.is_empty() || !relevant => return None,
-                Grade::Error if check.proof <= Proof::Stated && inputs.iter().all(sure) => Grade::Error,
+                Grade::Error if check.proof <= Proof::Errors && inputs.iter().all(sure) => Grade::Error,
                 Grade::Error | Grade::Warning => Grade::Warning,
                 Grade::Open if check.proof == Proof::Likely => Grade::Warning,
                 Grade::Advice if check.proof == Proof::Advice => Grade::Advice,
@@ -133,11 +138,12 @@ impl<'f> Files<'f> {
         findings.into_iter().filter_map(graded).collect()
     }
 
-    fn finding(&self, check: &Check, grade: Grade, finding: &rules::Finding, reach: &Reach) -> Finding {
+    fn finding(&self, check: &InFiles, grade: Grade, finding: &rules::Finding, reach: &Reach) -> Finding {
         let at = finding.at[0];
         let id = at.id.as_deref().unwrap_or(at.kind);
         let pods = self.found.scope.pods.contains(id);
-        let words = |text: &str| if pods { checks::in_cluster(text) } else { text.to_owned() };
+        let is_name = |word: &str| self.found.scope.pods.contains(word);
+        let words = |text: &str| if pods { text::in_cluster(text, &is_name) } else { text.to_owned() };
         let inputs = self.inputs(finding);
         let mut evidence: Vec<Evidence> = inputs.iter().flat_map(|value| quote::evidence(value, self.texts)).collect();
         let mut seen = HashSet::new();
@@ -148,7 +154,7 @@ impl<'f> Files<'f> {
             (None, Some(fix)) if fix.edits.is_empty() => words(&fix.text),
             _ if pods && !check.in_pods.is_empty() => check.in_pods.to_owned(),
             _ if !check.elsewhere.is_empty() => check.elsewhere.to_owned(),
-            (None, fix) => fix.map_or_else(|| format!("dsbench reference {}", check.rule), |fix| words(&fix.text)),
+            (None, fix) => fix.map_or_else(|| format!("dsbench reference {}", finding.rule.id), |fix| words(&fix.text)),
         };
         let detail =
             if check.detail { finding.text.strip_prefix(&format!("{id}: ")).unwrap_or(&finding.text) } else { "" };
@@ -167,6 +173,7 @@ impl<'f> Files<'f> {
             detail: words(detail),
             path: if check.of_machines { reach.path_to(id) } else { Vec::new() },
             fix,
+            in_pods: pods,
         }
     }
 
@@ -188,6 +195,7 @@ impl<'f> Files<'f> {
             detail: format!("it runs {}{data}", count(services.len(), "service")),
             path: Vec::new(),
             fix: "keep backups on another machine, and rehearse a restore there".to_owned(),
+            in_pods: false,
         })
     }
 }
@@ -211,7 +219,7 @@ impl Scan {
     pub(crate) fn new(found: &Found, texts: &Texts) -> Self {
         let (files, brief, reach) = (Files::new(found, texts), brief_of(found), Reach::new(found));
         let mut judged = files.judge(&brief, &reach);
-        judged.sort_by_key(|(check, grade, _)| (*grade, CHECKS.iter().position(|other| other.rule == check.rule)));
+        judged.sort_by_key(|(check, grade, _)| (*grade, check.rank));
         let mut findings: Vec<Finding> =
             judged.iter().map(|(check, grade, finding)| files.finding(check, *grade, finding, &reach)).collect();
         findings.extend(files.one_host(&reach));

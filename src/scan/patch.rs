@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, HashSet};
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::checks::Check;
 use super::harmless::is_harmless;
 use super::quote::{Token, token};
 use super::reach::Reach;
@@ -12,6 +11,7 @@ use super::{Files, Scan};
 use crate::brief::{Edit, Span, Value, apply};
 use crate::import::render::Texts;
 use crate::import::{Found, Imported, Place, Source};
+use crate::rules::in_files::InFiles;
 use crate::rules::{self, Touches};
 
 /// One value of a file with its replacement.
@@ -48,7 +48,7 @@ fn replacement(token: &Token, old: &Value, new: &Value) -> Option<String> {
 }
 
 /// The changes that resolve a finding; None unless the files state every value that its fix changes.
-pub(super) fn changes(check: &Check, finding: &rules::Finding, files: &Files<'_>) -> Option<Vec<Change>> {
+pub(super) fn changes(check: &InFiles, finding: &rules::Finding, files: &Files<'_>) -> Option<Vec<Change>> {
     let tokens = |value: &Imported| {
         stated_in(value).iter().filter_map(|place| token(&value.value, place, files.texts)).collect::<Vec<_>>()
     };

@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet, VecDeque};
 
 use crate::import::Found;
+use crate::rules::in_files::Parts;
 
 pub(super) struct Reach {
     /// The caller on the shortest way from an entry; None for an entry.
@@ -40,6 +41,16 @@ impl Reach {
         Self { knows_clients: !stores.is_disjoint(&called), before, stores, called }
     }
 
+    pub(super) fn includes(&self, parts: Parts, id: &str) -> bool {
+        match parts {
+            Parts::All => true,
+            Parts::Programs => !self.is_store(id),
+            Parts::UsedStores => self.is_used(id),
+            Parts::OnPath => self.is_on_path(id),
+            Parts::ProgramsOnPath => self.is_on_path(id) && !self.is_store(id),
+        }
+    }
+
     pub(super) fn is_on_path(&self, id: &str) -> bool {
         self.before.contains_key(id)
     }
@@ -53,7 +64,7 @@ impl Reach {
     }
 
     /// Whether a store has a client. Where the files show none for any store, the addresses are elsewhere.
-    pub(super) fn is_used(&self, id: &str) -> bool {
+    fn is_used(&self, id: &str) -> bool {
         self.called.contains(id) || !self.knows_clients
     }
 

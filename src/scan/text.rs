@@ -1,6 +1,5 @@
 //! A scan as lines for people. Findings of one rule share a block, so that the result fits a screen.
 
-use super::checks::{CHECKS, in_cluster};
 use super::{Finding, Scan};
 use crate::rules::Grade;
 use crate::text::{count, some_of};
@@ -29,19 +28,34 @@ const ROOM: usize = 24;
 const PLACES: usize = 4;
 const ERRORS: usize = 2;
 
+/// A text in the words of Kubernetes. The names of parts stay as they are.
+pub(super) fn in_cluster(text: &str, is_name: &dyn Fn(&str) -> bool) -> String {
+    let word = |word: &str| {
+        let bare = word.trim_end_matches([',', ';']);
+        let other = match bare {
+            _ if is_name(bare) => bare,
+            "instance" => "pod",
+            "instances" => "pods",
+            "machine" => "node",
+            "machines" => "nodes",
+            _ => bare,
+        };
+        format!("{other}{}", &word[bare.len()..])
+    };
+    text.split(' ').map(word).collect::<Vec<_>>().join(" ").replace("an pod", "a pod")
+}
+
 fn line(kind: Kind, text: impl Into<String>) -> Line {
     Line { kind, text: text.into() }
 }
 
 fn title(group: &[Finding]) -> Line {
     let first = &group[0];
-    let many = CHECKS.iter().find(|check| check.rule == first.rule.id).map_or("", |check| check.many);
+    let many = first.rule.in_files().many;
     let text = match group.len() {
         1 => first.title.clone(),
         n if many.is_empty() => format!("{}, in {n} places", first.rule.title),
-        n if first.title.contains(" pod") || first.title.contains(" node") => {
-            in_cluster(many).replace("{}", &n.to_string())
-        }
+        n if first.in_pods => in_cluster(many, &|_| false).replace("{}", &n.to_string()),
         n => many.replace("{}", &n.to_string()),
     };
     line(Kind::Title(first.grade), format!("{} {}: {text}", first.grade.word(), first.rule.id))

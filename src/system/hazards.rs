@@ -4,6 +4,7 @@ use std::collections::hash_map::Entry;
 
 use foldhash::{HashMap, HashSet};
 
+use super::facts::{CallView, ServiceView, TransactionView};
 use crate::brief::{
     Brief, Call, DataClass, Dataset, Delivery, Id, InvariantGuard, OperationKind, QueueKind, RetryOn, Semantics,
     StoreProduct, TxnProtocol,
@@ -241,4 +242,20 @@ pub(crate) fn forks(brief: &Brief) -> Vec<(Id, Vec<Id>)> {
         (calls.len() > 1).then_some((*service, calls))
     };
     brief.service.keys().filter_map(fork).collect()
+}
+
+/// The provider that a service waits for beside a write of money or stock, if the brief has no transaction for both.
+pub(crate) fn uncoordinated_provider<'a>(service: &ServiceView<'a>) -> Option<(CallView<'a>, Id)> {
+    let system = service.system();
+    let mut stores = service.stated().datasets().iter().flatten().filter_map(|d| system.dataset(d));
+    let store = stores.find(|d| matches!(d.stated().class(), Some(DataClass::Money | DataClass::Inventory)))?;
+    let uncoordinated = |provider: &ServiceView<'_>| {
+        let covers = |t: TransactionView<'_>| {
+            t.stated().participants().as_ref().is_none_or(|parts| parts.iter().any(|part| part.id == *provider.id))
+        };
+        provider.is_external() && !system.transactions().any(covers)
+    };
+    let call =
+        system.calls_from(service.id).find(|c| c.is_awaited() && c.callee().is_some_and(|to| uncoordinated(&to)))?;
+    Some((call, *store.id))
 }

@@ -22,11 +22,11 @@ const LAYERS: &[(&str, &str)] = &[
     ("questions", "brief system numbers"),
     ("diagnose", "brief system numbers"),
     ("import", "brief formulas"),
-    ("scan", "brief system numbers rules import"),
     ("coverage", "brief system rules"),
     ("whatif", "templates brief system numbers rules"),
     ("model_check/claims", "brief model_check/models system numbers rules"),
     ("assessment", "templates brief system numbers simulation rules questions model_check/claims"),
+    ("scan", "brief system rules import assessment"),
     ("decision", "brief formulas model_check/models system numbers simulation rules model_check/claims assessment"),
     (
         "export",

@@ -166,6 +166,11 @@ fn findings_name_existing_fields_and_carry_an_answer() {
 
 #[test]
 fn the_table_of_rules_is_a_set() {
+    for rule in RULES {
+        let sections = dsbench::export::page::TOPICS.iter().filter(|(.., topics)| topics.contains(&rule.topic));
+        assert_eq!(sections.count(), 1, "the document has no single place for the topic of {}", rule.id);
+        assert!(rule.id.starts_with("CHG") || rule.topic != dsbench::rules::Topic::Changes, "{} has no topic", rule.id);
+    }
     let mut ids = BTreeSet::new();
     let mut slugs = BTreeSet::new();
     for rule in RULES {

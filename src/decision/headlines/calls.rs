@@ -8,6 +8,7 @@ use super::RiskText;
 use crate::brief::escape::code;
 use crate::brief::units::Quantity;
 use crate::brief::{FailureMode, Or, Stance};
+use crate::rules::Topic;
 use crate::system::facts::{CallView, OperationView, QueueView, ServiceView};
 use crate::text::{agree, join};
 
@@ -44,15 +45,15 @@ pub(super) fn applied_twice(c: &Case<'_>) -> Option<RiskText> {
     let (retry, send) = (agree(callers.len(), "retries", "retry"), agree(callers.len(), "sends", "send"));
     let window = call.stated().idempotency().as_ref().and_then(|i| i.window);
     let cause = match window.zip(c.number("D46", "window", &call.at)) {
-        _ if c.has(&["RTY-01"]) => {
+        _ if c.is_about(Topic::RetriedWrite) => {
             format!("{from} {retry} after a timeout, when {ops} may already be done, and {send} no idempotency key.")
         }
-        Some((kept, needed)) if c.has(&["IDM-01"]) => {
+        Some((kept, needed)) if c.has("IDM-01") => {
             let kept = prose::stated_time(kept);
             format!("The idempotency key is kept for {kept}, but a retry can arrive {} later.", prose::time(needed).beside(&kept))
         }
-        _ if c.has(&["IDM-01"]) => "The idempotency key expires before the last possible retry.".to_owned(),
-        _ if c.has(&["IDM-02"]) => {
+        _ if c.has("IDM-01") => "The idempotency key expires before the last possible retry.".to_owned(),
+        _ if c.has("IDM-02") => {
             "The idempotency key is not stored together with the effect, so two attempts at the same time can both succeed."
                 .to_owned()
         }
@@ -221,7 +222,7 @@ pub(super) fn outlived(c: &Case<'_>) -> Option<RiskText> {
     let (worst, deadline) = (c.number("D24", "worst", &call.at), c.number("D25", "", &call.at));
     let numbers = worst.zip(deadline).map(|(worst, deadline)| prose::times(worst, deadline));
     let text = match &numbers {
-        _ if c.has(&["DDL-03"]) => format!("If {to} does not respond, {from} waits without limit.{more}"),
+        _ if c.has("DDL-03") => format!("If {to} does not respond, {from} waits without limit.{more}"),
         Some((worst, deadline)) => format!(
             "All attempts of {from} take up to {}, but its own caller waits only {}.{more}",
             worst.beside(deadline),
@@ -234,7 +235,7 @@ pub(super) fn outlived(c: &Case<'_>) -> Option<RiskText> {
         |(worst, deadline)| format!("users wait at most {}", deadline.beside(&worst)),
     );
     Some(RiskText {
-        headline: if c.has(&["DDL-03"]) {
+        headline: if c.has("DDL-03") {
             format!("a slow {to} can block its callers")
         } else {
             format!("calls to {to} can outlast their caller")

@@ -6,6 +6,7 @@ use super::super::prose::{self, capital, count};
 use super::{NO_LOSS, RiskText};
 use crate::brief::escape::{code, markdown};
 use crate::brief::{ConflictPolicy, FailureMode, ReadPath, Scheme, VersionSource};
+use crate::rules::Topic;
 use crate::system::FieldRef;
 use crate::system::facts::OperationView;
 use crate::text::agree;
@@ -100,7 +101,7 @@ pub(super) fn missed_writes(c: &Case<'_>) -> Option<RiskText> {
     let (ops, d) = (c.reading()?, c.data()?);
     let scheme = d.replication().scheme().value;
     let single = scheme.is_some_and(crate::brief::Scheme::is_single_leader);
-    let when = if single && !c.has(&["CON-03"]) { "After a failover" } else { "From another replica" };
+    let when = if single && !c.has("CON-03") { "After a failover" } else { "From another replica" };
     let they = if ops.contains(" and ") { "they" } else { "it" };
     Some(RiskText {
         headline: format!("{ops} may miss acknowledged writes"),
@@ -138,9 +139,9 @@ pub(super) fn conflicts(c: &Case<'_>) -> Option<RiskText> {
 pub(super) fn lost_writes(c: &Case<'_>) -> Option<RiskText> {
     let d = c.data()?;
     let failure = match () {
-        () if c.has(&["DUR-01", "DUR-06"]) => "A power failure",
-        () if c.has(&["DUR-04"]) => "The loss of the last in-sync replica",
-        () if c.has(&["QUO-01", "QUO-09", "QUO-13", "FLV-10"]) => "An election",
+        () if c.is_about(Topic::PowerFailure) => "A power failure",
+        () if c.is_about(Topic::InSyncSet) => "The loss of the last in-sync replica",
+        () if c.is_about(Topic::Elections) => "An election",
         () => "The loss of the leader",
     };
     Some(RiskText {
@@ -155,8 +156,8 @@ pub(super) fn lost_writes(c: &Case<'_>) -> Option<RiskText> {
 pub(super) fn lost_place(c: &Case<'_>) -> Option<RiskText> {
     let d = c.data()?;
     let name = code(d.id);
-    let (what, left, of, need, how) = if c.has(&["QUO-03", "QUO-04"]) {
-        let kind = if c.has(&["QUO-03"]) { "region" } else { "zone" };
+    let (what, left, of, need, how) = if c.is_about(Topic::LostPlace) {
+        let kind = if c.has("QUO-03") { "region" } else { "zone" };
         let mode = if kind == "region" { FailureMode::RegionLoss } else { FailureMode::ZoneLoss };
         let place = decisive_places(&d).into_iter().filter(|p| p.kind == kind).max_by_key(|p| p.here)?;
         let how = tolerance(c.system.stance_on(mode, &d.at).value);
@@ -190,7 +191,7 @@ pub(super) fn two_leaders(c: &Case<'_>) -> Option<RiskText> {
     };
     Some(RiskText {
         headline: format!("{name} can have two active {who}s"),
-        consequence: if lock.is_some() && c.has(&["LCK-01", "LCK-08"]) {
+        consequence: if lock.is_some() && c.is_about(Topic::TwoHolders) {
             String::new()
         } else {
             format!("After a pause, the old {who} continues to write.")

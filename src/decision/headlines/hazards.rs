@@ -4,6 +4,7 @@ use super::super::case::Case;
 use super::super::prose;
 use super::RiskText;
 use crate::brief::escape::code;
+use crate::system::hazards::uncoordinated_provider;
 
 fn asks(headline: String, requirement: String, question: &str, task: &str) -> RiskText {
     RiskText { headline, requirement, question: question.to_owned(), task: task.to_owned(), ..RiskText::default() }
@@ -70,4 +71,25 @@ pub(super) fn two_phase_commit(c: &Case<'_>) -> Option<RiskText> {
         &format!("Must {all} commit at the same moment?"),
         &format!("whether {all} must commit at the same moment"),
     ))
+}
+
+/// The open question of a request that has its effect at a provider and then fails to store it.
+pub(super) fn unrecorded_effect(c: &Case<'_>) -> Option<RiskText> {
+    let (call, store) = uncoordinated_provider(&c.call()?.caller()?)?;
+    let (from, to, store) = (code(call.caller()?.id), code(call.callee()?.id), code(&store));
+    let keyed = call.stated().idempotency().as_ref().is_some_and(|i| i.mode.is_some());
+    let again = if keyed {
+        ""
+    } else {
+        " A client that then tries again repeats the effect, unless the call has an idempotency key."
+    };
+    Some(RiskText {
+        headline: format!("a request can succeed at {to} and be missing in {store}"),
+        consequence: format!(
+            "{from} can fail between the call and the write, and no saga or reconciliation is stated.{again}"
+        ),
+        requirement: format!("{to} and {store} must stay consistent"),
+        question: format!("How should {from} find and repair a request that only {to} knows of?"),
+        task: format!("how {to} and {store} are reconciled"),
+    })
 }

@@ -15,6 +15,7 @@ use data::{
 use super::case::{Case, failures};
 use super::prose::{self, capital};
 use crate::model_check::models::Property;
+use crate::rules::{Rule, Topic};
 use crate::text::agree;
 
 /// The texts of one risk. Where the consequence is empty, the message of the finding takes its place.
@@ -32,9 +33,10 @@ pub struct RiskText {
     pub task: String,
 }
 
-/// The rules and claims that share a headline.
+/// The topics and claims that share a headline.
 pub struct Headline {
-    pub rules: &'static [&'static str],
+    /// The rules of the first one have the fix that fits best.
+    pub topics: &'static [Topic],
     /// Claims that a model check can violate.
     pub claims: &'static [Property],
     /// Whether findings about several entities merge into one risk.
@@ -45,72 +47,78 @@ pub struct Headline {
 /// Every headline, the most specific first.
 pub static HEADLINES: &[Headline] = &[
     Headline {
-        rules: &["CON-05", "CON-06", "QUO-06", "QUO-10"],
+        topics: &[Topic::OwnWrites, Topic::QuorumOverlap],
         claims: &[Property::ReadYourWrites, Property::MonotonicReads],
         together: false,
         text: own_writes,
     },
-    Headline { rules: &["CON-01"], claims: &[], together: false, text: both_claimed },
-    Headline { rules: &["CON-18"], claims: &[], together: false, text: unavailable },
+    Headline { topics: &[Topic::BothClaimed], claims: &[], together: false, text: both_claimed },
+    Headline { topics: &[Topic::NeedsQuorum], claims: &[], together: false, text: unavailable },
     Headline {
-        rules: &["CON-02", "CON-03", "CON-04"],
+        topics: &[Topic::MissedWrites],
         claims: &[Property::Linearizable],
         together: false,
         text: missed_writes,
     },
-    Headline { rules: &["CON-08", "CON-10"], claims: &[], together: false, text: invariant },
+    Headline { topics: &[Topic::Invariants], claims: &[], together: false, text: invariant },
     Headline {
-        rules: &["CON-11", "CON-12", "CON-15"],
+        topics: &[Topic::Conflicts],
         claims: &[Property::NoLostUpdate, Property::LostUpdateFree],
         together: false,
         text: conflicts,
     },
     Headline {
-        rules: &["QUO-01", "QUO-09", "QUO-13", "FLV-02", "FLV-10", "DUR-01", "DUR-04", "DUR-06"],
+        topics: &[Topic::Elections, Topic::LostInFailover, Topic::PowerFailure, Topic::InSyncSet],
         claims: &[Property::NoLoss],
         together: false,
         text: lost_writes,
     },
-    Headline { rules: &["QUO-03", "QUO-04", "QUO-07", "FLV-09"], claims: &[], together: false, text: lost_place },
+    Headline { topics: &[Topic::LostPlace, Topic::LostMachine], claims: &[], together: false, text: lost_place },
     Headline {
-        rules: &["FLV-01", "LCK-01", "LCK-08"],
+        topics: &[Topic::Fencing, Topic::TwoHolders],
         claims: &[Property::OneLeader, Property::OneHolder, Property::Exclusion, Property::Order],
         together: false,
         text: two_leaders,
     },
-    Headline { rules: &["FLV-06"], claims: &[], together: false, text: slow_failover },
+    Headline { topics: &[Topic::SlowFailover], claims: &[], together: false, text: slow_failover },
     Headline {
-        rules: &["RTY-01", "IDM-01", "IDM-02", "IDM-05"],
+        topics: &[Topic::RetriedWrite, Topic::AppliedTwice],
         claims: &[Property::Once],
         together: true,
         text: applied_twice,
     },
-    Headline { rules: &["RTY-02"], claims: &[], together: true, text: multiplied },
-    Headline { rules: &["RTY-04", "RTY-05"], claims: &[], together: true, text: unlimited_retries },
-    Headline { rules: &["DDL-01", "DDL-02", "DDL-03"], claims: &[], together: true, text: outlived },
-    Headline { rules: &["IDM-08"], claims: &[], together: false, text: hazards::called_twice },
-    Headline { rules: &["TXN-02", "TXN-03"], claims: &[], together: false, text: torn },
-    Headline { rules: &["TXN-01"], claims: &[], together: false, text: hazards::two_phase_commit },
-    Headline { rules: &["TXN-10"], claims: &[], together: false, text: hazards::lost_message },
-    Headline { rules: &["TXN-11"], claims: &[], together: false, text: hazards::several_writers },
-    Headline { rules: &["OVL-05"], claims: &[], together: false, text: hazards::cold_cache },
-    Headline { rules: &["SLO-16"], claims: &[], together: false, text: hazards::unknown_provider },
-    Headline { rules: &["OVL-02"], claims: &[], together: true, text: overloaded },
-    Headline { rules: &["IDM-07"], claims: &[], together: false, text: repeated },
-    Headline { rules: &["PRT-09"], claims: &[], together: true, text: survivors },
-    Headline { rules: &["DUR-03"], claims: &[], together: true, text: no_backup },
-    Headline { rules: &["SLO-02"], claims: &[], together: true, text: missed_objective },
-    Headline { rules: &["OBS-03", "CHA-01", "OBS-01"], claims: &[], together: true, text: undetected },
-    Headline { rules: &["ROL-01", "ROL-02", "CHG-02"], claims: &[], together: true, text: no_rollback },
+    Headline { topics: &[Topic::MultipliedRetries], claims: &[], together: true, text: multiplied },
+    Headline { topics: &[Topic::RetryLoad], claims: &[], together: true, text: unlimited_retries },
+    Headline { topics: &[Topic::LongWait], claims: &[], together: true, text: outlived },
+    Headline { topics: &[Topic::CalledTwice], claims: &[], together: false, text: hazards::called_twice },
+    Headline { topics: &[Topic::TornChange], claims: &[], together: false, text: torn },
+    Headline { topics: &[Topic::TwoPhaseCommit], claims: &[], together: false, text: hazards::two_phase_commit },
+    Headline { topics: &[Topic::LostMessage], claims: &[], together: false, text: hazards::lost_message },
+    Headline { topics: &[Topic::UnrecordedEffect], claims: &[], together: true, text: hazards::unrecorded_effect },
+    Headline { topics: &[Topic::SeveralWriters], claims: &[], together: false, text: hazards::several_writers },
+    Headline { topics: &[Topic::ColdCache], claims: &[], together: false, text: hazards::cold_cache },
+    Headline { topics: &[Topic::UnknownProvider], claims: &[], together: false, text: hazards::unknown_provider },
+    Headline { topics: &[Topic::OverCapacity], claims: &[], together: true, text: overloaded },
+    Headline { topics: &[Topic::RepeatedRequest], claims: &[], together: false, text: repeated },
+    Headline { topics: &[Topic::Survivors], claims: &[], together: true, text: survivors },
+    Headline { topics: &[Topic::Backup], claims: &[], together: true, text: no_backup },
+    Headline { topics: &[Topic::MissedObjective], claims: &[], together: true, text: missed_objective },
+    Headline {
+        topics: &[Topic::Undetected, Topic::Untested, Topic::Tracing],
+        claims: &[],
+        together: true,
+        text: undetected,
+    },
+    Headline { topics: &[Topic::PhaseRollback, Topic::ChangeRollback], claims: &[], together: true, text: no_rollback },
 ];
 
-pub fn of_rule(id: &str) -> Option<&'static Headline> {
-    HEADLINES.iter().find(|h| h.rules.contains(&id))
+pub fn of_rule(rule: &Rule) -> Option<&'static Headline> {
+    HEADLINES.iter().find(|h| h.topics.contains(&rule.topic))
 }
 
 /// The position of the rule's headline in the table; last if it has none.
-pub fn rank(id: &str) -> usize {
-    HEADLINES.iter().position(|h| h.rules.contains(&id)).unwrap_or(HEADLINES.len())
+pub fn rank(rule: &Rule) -> usize {
+    HEADLINES.iter().position(|h| h.topics.contains(&rule.topic)).unwrap_or(HEADLINES.len())
 }
 
 pub fn of_claim(property: Property) -> Option<&'static Headline> {
@@ -166,11 +174,11 @@ fn missed_objective(c: &Case<'_>) -> Option<RiskText> {
 
 #[allow(clippy::unnecessary_wraps)] // One signature for all headlines.
 fn undetected(c: &Case<'_>) -> Option<RiskText> {
-    let of = |rule: &str| -> Vec<String> {
-        let found = c.found.iter().filter(|(r, _)| r.id == rule).flat_map(|(_, at)| at);
+    let of = |topic: Topic| -> Vec<String> {
+        let found = c.found.iter().filter(|(r, _)| r.topic == topic).flat_map(|(_, at)| at);
         found.filter_map(|at| Some(failures((*c.system.failure(at.id.as_deref()?)?.stated().mode())?))).collect()
     };
-    let (unseen, untried) = (of("OBS-03"), of("CHA-01"));
+    let (unseen, untried) = (of(Topic::Undetected), of(Topic::Untested));
     let say = |which: &[String], what: &str| format!("{} have {what}.", capital(&prose::list(which)));
     let mut text = prose::Paragraph::default();
     match (unseen.is_empty(), untried.is_empty()) {
@@ -183,7 +191,7 @@ fn undetected(c: &Case<'_>) -> Option<RiskText> {
             text.say(say(&untried, "no experiment"));
         }
     }
-    let traced = !c.has(&["OBS-01"]);
+    let traced = !c.is_about(Topic::Tracing);
     if !traced {
         text.say("Requests cannot be followed from one service to the next.");
     }
@@ -205,7 +213,7 @@ fn undetected(c: &Case<'_>) -> Option<RiskText> {
 fn no_rollback(c: &Case<'_>) -> Option<RiskText> {
     let ids: Vec<&str> = c.places().iter().filter_map(|at| Some(at.id?.text())).collect();
     let names = prose::names(&ids, 3);
-    let missing = if c.has(&["ROL-01"]) { "An exit gate or a rollback is" } else { "A guardrail or a rollback is" };
+    let missing = if c.has("ROL-01") { "An exit gate or a rollback is" } else { "A guardrail or a rollback is" };
     Some(RiskText {
         headline: format!("{names} cannot be rolled back safely"),
         consequence: format!("{missing} not stated."),

@@ -25,7 +25,7 @@ use crate::decision::prose::others;
 use crate::export::escape::{code, markdown};
 use crate::model_check::claims::Checked;
 use crate::numbers::Figure;
-use crate::rules::Report;
+use crate::rules::{Report, Topic};
 use crate::system::{FieldRef, System};
 
 /// The inputs of the document.
@@ -93,43 +93,113 @@ impl<'a> Page<'a> {
     }
 }
 
-type Topic = fn(&Page<'_>) -> String;
+type Writer = fn(&Page<'_>) -> String;
 
-/// The topics by the names under which the templates place them, with the rules whose waivers belong there.
-pub static TOPICS: &[(&str, Topic, &[&str])] = &[
+/// The topics by the names under which the templates place them, with the topics of the rules whose waivers belong there.
+pub static TOPICS: &[(&str, Writer, &[Topic])] = &[
     ("opening", opening::opening, &[]),
-    ("goals", architecture::goals, &["SLO", "MET"]),
+    (
+        "goals",
+        architecture::goals,
+        &[
+            Topic::Objectives,
+            Topic::MissedObjective,
+            Topic::WeakDependency,
+            Topic::UnknownProvider,
+            Topic::Brief,
+            Topic::Contradiction,
+        ],
+    ),
     ("diagram", |p| super::overview::overview(p.system()), &[]),
     ("request", request::request, &[]),
-    ("cap_stance", architecture::cap_stance, &["CON-01", "CON-13", "CON-18"]),
-    ("consistency_model", architecture::consistency_model, &["CON", "CLK"]),
-    ("failure_assumptions", architecture::failure_assumptions, &["QUO-03", "QUO-04", "QUO-07"]),
-    ("replication", design::replication, &["QUO", "DUR"]),
-    ("timeouts_retries", calls::timeouts_retries, &["RTY", "DDL", "LIF"]),
-    ("idempotency_transactions", calls::idempotency_transactions, &["IDM", "TXN"]),
-    ("partitioning", design::partitioning, &["PRT"]),
-    ("locks", design::locks, &["LCK"]),
-    ("queues_caches", design::queues_caches, &["OVL-01", "OVL-05", "OVL-08", "OVL-10"]),
-    ("overload", design::overload, &["OVL"]),
+    ("cap_stance", architecture::cap_stance, &[Topic::BothClaimed, Topic::TradeOff, Topic::NeedsQuorum]),
+    (
+        "consistency_model",
+        architecture::consistency_model,
+        &[
+            Topic::Consistency,
+            Topic::Clocks,
+            Topic::MissedWrites,
+            Topic::OwnWrites,
+            Topic::Invariants,
+            Topic::Conflicts,
+        ],
+    ),
+    ("failure_assumptions", architecture::failure_assumptions, &[Topic::LostPlace, Topic::LostMachine]),
+    (
+        "replication",
+        design::replication,
+        &[
+            Topic::Replication,
+            Topic::QuorumOverlap,
+            Topic::Elections,
+            Topic::PowerFailure,
+            Topic::InSyncSet,
+            Topic::Backup,
+        ],
+    ),
+    (
+        "timeouts_retries",
+        calls::timeouts_retries,
+        &[
+            Topic::Retries,
+            Topic::RetriedWrite,
+            Topic::MultipliedRetries,
+            Topic::RetryLoad,
+            Topic::Deadlines,
+            Topic::LongWait,
+            Topic::Lifecycle,
+        ],
+    ),
+    (
+        "idempotency_transactions",
+        calls::idempotency_transactions,
+        &[
+            Topic::Idempotency,
+            Topic::AppliedTwice,
+            Topic::RepeatedRequest,
+            Topic::CalledTwice,
+            Topic::Transactions,
+            Topic::TwoPhaseCommit,
+            Topic::TornChange,
+            Topic::LostMessage,
+            Topic::SeveralWriters,
+            Topic::UnrecordedEffect,
+        ],
+    ),
+    ("partitioning", design::partitioning, &[Topic::Partitioning, Topic::Survivors]),
+    ("locks", design::locks, &[Topic::Locks, Topic::TwoHolders, Topic::LeaseMargin]),
+    ("queues_caches", design::queues_caches, &[Topic::Queues, Topic::Backlog, Topic::ColdCache]),
+    ("overload", design::overload, &[Topic::Protection, Topic::OverCapacity]),
     ("partition_handling", risks::partition_handling, &[]),
-    ("split_brain", risks::split_brain, &["FLV"]),
+    (
+        "split_brain",
+        risks::split_brain,
+        &[
+            Topic::Failover,
+            Topic::Fencing,
+            Topic::LostInFailover,
+            Topic::StaleLeader,
+            Topic::SlowFailover,
+            Topic::NoticedFailover,
+        ],
+    ),
     ("degraded_modes", risks::degraded_modes, &[]),
-    ("phases", rollout::phases, &["ROL"]),
-    ("test_plan", rollout::test_plan, &["CHA"]),
-    ("metrics_alerts", rollout::metrics_alerts, &["OBS"]),
+    ("phases", rollout::phases, &[Topic::Rollout, Topic::PhaseRollback]),
+    ("test_plan", rollout::test_plan, &[Topic::Experiments, Topic::Untested]),
+    ("metrics_alerts", rollout::metrics_alerts, &[Topic::Monitoring, Topic::Undetected, Topic::Tracing]),
     ("slo_impact", rollout::slo_impact, &[]),
-    ("change_list", changes::change_list, &["CHG"]),
+    ("change_list", changes::change_list, &[Topic::Changes, Topic::ChangeRollback]),
 ];
 
 /// All topics as Markdown, each with its waivers and a final newline.
 pub fn topics(page: &Page<'_>) -> BTreeMap<&'static str, String> {
     let mut waived = waivers(page);
-    // The longest matching rule prefix decides the topic of a waiver.
-    let mut places: Vec<(&str, &str)> =
-        TOPICS.iter().flat_map(|(name, _, of)| of.iter().map(|rule| (*rule, *name))).collect();
-    places.sort_by_key(|(rule, _)| std::cmp::Reverse(rule.len()));
-    let place = |rule: &str| places.iter().find(|(of, _)| rule.starts_with(of)).map_or("change_list", |(_, name)| name);
-    let mut ended = |(name, topic, _): &(&'static str, Topic, &[&str])| {
+    let place = |rule: &str| {
+        let topic = crate::rules::rule(rule).map_or(Topic::Changes, |rule| rule.topic);
+        TOPICS.iter().find(|(.., topics)| topics.contains(&topic)).map_or("change_list", |(name, ..)| *name)
+    };
+    let mut ended = |(name, topic, _): &(&'static str, Writer, &[Topic])| {
         let mut text = topic(page);
         let (here, later) = std::mem::take(&mut waived).into_iter().partition(|(rule, _)| place(rule) == *name);
         waived = later;

@@ -7,7 +7,7 @@ use crate::export::block::{Block, Table};
 use crate::export::cell::{entity, field, known, stated};
 use crate::export::escape::{code, markdown};
 use crate::export::rest::Place;
-use crate::rules::Finding;
+use crate::rules::{Finding, Topic};
 use crate::system::facts::ReplicationView;
 
 /// The behaviour of each dataset's operations during a network partition.
@@ -64,7 +64,11 @@ pub fn partition_handling(s: &Source<'_>) -> Block {
     block.list(&merging);
     let figures: Vec<_> = s.figures.iter().filter(|f| f.id == "D54" && f.any_stated()).collect();
     crate::export::figures::table(&mut block, "Cost of a partition:", &figures);
-    open(s, &mut block, &["CON-01", "CON-11", "CON-13", "QUO-03", "QUO-04", "QUO-06"]);
+    open(
+        s,
+        &mut block,
+        &[Topic::BothClaimed, Topic::Conflicts, Topic::TradeOff, Topic::LostPlace, Topic::QuorumOverlap],
+    );
     block
 }
 
@@ -119,7 +123,14 @@ pub fn split_brain(s: &Source<'_>) -> Block {
     open(
         s,
         &mut block,
-        &["QUO-01", "QUO-09", "QUO-13", "FLV-01", "FLV-02", "FLV-07", "FLV-10", "LCK-01", "LCK-02", "LCK-08"],
+        &[
+            Topic::Elections,
+            Topic::Fencing,
+            Topic::LostInFailover,
+            Topic::StaleLeader,
+            Topic::TwoHolders,
+            Topic::LeaseMargin,
+        ],
     );
     block
 }
@@ -200,8 +211,8 @@ pub fn register(s: &Source<'_>) -> Block {
 }
 
 /// Adds the open findings of these rules.
-fn open(s: &Source<'_>, block: &mut Block, rules: &[&str]) {
-    let of: Vec<&Finding> = s.report.open.iter().filter(|f| rules.contains(&f.rule.id)).collect();
+fn open(s: &Source<'_>, block: &mut Block, topics: &[Topic]) {
+    let of: Vec<&Finding> = s.report.open.iter().filter(|f| topics.contains(&f.rule.topic)).collect();
     let mut list: Vec<String> = of.iter().take(MOST).map(|f| line(f)).collect();
     if of.len() > MOST {
         list.push(format!("{} more: run {}", of.len() - MOST, code("check")));

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CHG-04" "custom-protocol" Warn Justified Review, "a custom protocol is used instead of a proven one");
+rule!("CHG-04" "custom-protocol" Warn Justified Review, "a custom protocol is used instead of a proven one", topic Changes);
 
 /// Characters that a reason needs at least.
 const REASON: usize = 40;

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CHG-03" "phase-mixes-changes" Warn Justified Operations, "a phase mixes schema, quorum and client changes");
+rule!("CHG-03" "phase-mixes-changes" Warn Justified Operations, "a phase mixes schema, quorum and client changes", topic Changes);
 
 /// A phase with what its changes touch.
 struct Phase {

@@ -8,7 +8,7 @@ use crate::rules::prelude::*;
 use crate::text::some_of;
 
 rule!(
-    "CHG-05" "finding-without-change" Info Acknowledged Review, "an open finding is not addressed by any change"; looks_back
+    "CHG-05" "finding-without-change" Info Acknowledged Review, "an open finding is not addressed by any change", topic Changes; looks_back
 );
 
 /// Findings that the message names.

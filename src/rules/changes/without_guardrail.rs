@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CHG-02" "change-without-guardrail" Error Justified Review, "a change has no guardrail or no rollback");
+rule!("CHG-02" "change-without-guardrail" Error Justified Review, "a change has no guardrail or no rollback", topic ChangeRollback);
 
 fn check(rule: &'static Rule, c: &ChangeView<'_>, out: &mut Out<'_>) {
     let fields = [("guardrail", c.guardrail().absent()), ("rollback", c.rollback().absent())];

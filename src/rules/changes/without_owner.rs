@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CHG-01" "change-without-owner" Error Never Review, "a change has no owner");
+rule!("CHG-01" "change-without-owner" Error Never Review, "a change has no owner", topic Changes);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for c in w.changes().filter(|c| c.owner().absent()) {

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CLK-03" "unproven-clock-bound" Warn Justified Data, "the stated clock bound is not enforced");
+rule!("CLK-03" "unproven-clock-bound" Warn Justified Data, "the stated clock bound is not enforced", topic Clocks);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let clock = w.clock();

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CON-12" "last-writer-wins-on-value" Error Justified Data, "last write wins can lose updates", suppressed_by ["CON-15"], reads ["D42"]);
+rule!("CON-12" "last-writer-wins-on-value" Error Justified Data, "last write wins can lose updates", suppressed_by ["CON-15"], reads ["D42"], topic Conflicts);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CON-02" "linearizable-on-losing-scheme" Error Never Data, "a linearizable operation can lose or fork writes");
+rule!("CON-02" "linearizable-on-losing-scheme" Error Never Data, "a linearizable operation can lose or fork writes", topic MissedWrites);
 
 fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

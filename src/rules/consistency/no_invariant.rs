@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CON-09" "no-invariant-stated" Warn Acknowledged Review, "a system of record has no stated invariant");
+rule!("CON-09" "no-invariant-stated" Warn Acknowledged Review, "a system of record has no stated invariant", topic Consistency);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let at = d.at.field("invariants");

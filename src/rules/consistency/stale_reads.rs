@@ -3,7 +3,7 @@
 use super::{latest, read_path_of};
 use crate::rules::prelude::*;
 
-rule!("CON-03" "linearizable-but-stale-reads" Error Never Data, "linearizable reads can return stale data");
+rule!("CON-03" "linearizable-but-stale-reads" Error Never Data, "linearizable reads can return stale data", topic MissedWrites);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for o in w.datasets().flat_map(|d| d.operations()).filter(looks) {

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CON-13" "no-partition-answer" Error Never Review, "a consistency trade-off is not stated");
+rule!("CON-13" "no-partition-answer" Error Never Review, "a consistency trade-off is not stated", topic TradeOff);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let (cap, pacelc) = (d.cap_on_partition().absent(), d.pacelc_else().absent());

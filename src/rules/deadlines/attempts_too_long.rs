@@ -5,7 +5,9 @@ use super::{checks_remaining, waits};
 use crate::rules::prelude::*;
 use crate::system::wait::{Wait, left_for, waits as waits_of};
 
-rule!("DDL-02" "attempts-exceed-deadline" Error Justified Latency, "the attempts take longer than the deadline", suppressed_by ["DDL-01"]);
+rule!("DDL-02" "attempts-exceed-deadline" Error Justified Latency, "the attempts take longer than the deadline", suppressed_by ["DDL-01"], topic LongWait, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles::new(170, Proof::Stated);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for (c, known) in w.calls().zip(waits_of(w)).filter(|(c, _)| waits(c) && !checks_remaining(c)) {

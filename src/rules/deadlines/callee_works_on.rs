@@ -2,7 +2,13 @@
 
 use crate::rules::prelude::*;
 
-rule!("DDL-08" "time-limit-above-timeout" Warn Justified Latency, "a service may work longer than its callers wait");
+rule!("DDL-08" "time-limit-above-timeout" Warn Justified Latency, "a service may work longer than its callers wait", topic Deadlines, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "{} works longer than its caller waits",
+    many: "{} services work longer than their callers wait",
+    ..InFiles::new(180, Proof::Never)
+};
 
 /// The time for which a caller waits, if it is stated and finite.
 fn wait(c: &CallView<'_>) -> Option<f64> {

@@ -6,7 +6,7 @@ use super::{down, timeout_ms, waits};
 use crate::rules::prelude::*;
 use crate::system::wait::left_for;
 
-rule!("DDL-06" "queue-outlives-caller" Warn Justified Latency, "messages are processed after their sender has given up");
+rule!("DDL-06" "queue-outlives-caller" Warn Justified Latency, "messages are processed after their sender has given up", topic Deadlines);
 
 /// The calls that wait for the processing of a queue's messages.
 fn waiting<'a>(w: &'a System<'a>, q: &QueueView<'a>, by_queue: &HashMap<&str, Vec<usize>>) -> Vec<CallView<'a>> {

@@ -3,7 +3,7 @@
 use super::{source, waits};
 use crate::rules::prelude::*;
 
-rule!("DDL-05" "deadline-not-passed-on" Info Justified Latency, "a call does not propagate the deadline");
+rule!("DDL-05" "deadline-not-passed-on" Info Justified Latency, "a call does not propagate the deadline", topic Deadlines);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for c in w.calls().filter(waits) {

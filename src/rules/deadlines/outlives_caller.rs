@@ -4,7 +4,9 @@ use super::fit::with_fixes;
 use super::{callee_p99, meet, source, timeout_ms, waits};
 use crate::rules::prelude::*;
 
-rule!("DDL-01" "call-outlives-caller" Error Justified Latency, "a call can take longer than its caller waits");
+rule!("DDL-01" "call-outlives-caller" Error Justified Latency, "a call can take longer than its caller waits", topic LongWait, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles::new(160, Proof::Stated);
 
 /// A caller that waits for a service: a call to it, or a workload that enters there, as an index into the brief.
 #[derive(Clone, Copy)]

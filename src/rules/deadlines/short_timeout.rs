@@ -4,7 +4,7 @@ use super::healthy::{generous, round_trip};
 use super::{timeout_ms, waits};
 use crate::rules::prelude::*;
 
-rule!("DDL-04" "timeout-below-normal-latency" Error Justified Outage, "the timeout cuts off healthy calls");
+rule!("DDL-04" "timeout-below-normal-latency" Error Justified Outage, "the timeout cuts off healthy calls", topic Deadlines);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for c in w.calls().filter(waits) {

@@ -3,7 +3,7 @@
 use crate::formulas::deadline::wall_time_is_safe;
 use crate::rules::prelude::*;
 
-rule!("DDL-07" "deadline-as-wall-time" Info Acknowledged Latency, "clock skew shifts a deadline sent as a timestamp");
+rule!("DDL-07" "deadline-as-wall-time" Info Acknowledged Latency, "clock skew shifts a deadline sent as a timestamp", topic Deadlines);
 
 fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     if c.stated().deadline().as_ref().and_then(|d| d.form) != Some(DeadlineForm::Wall) {

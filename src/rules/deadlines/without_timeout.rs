@@ -7,7 +7,7 @@ use crate::formulas::deadline::timeout_that_fits;
 use crate::rules::prelude::*;
 use crate::system::wait::{left_for, wait_of};
 
-rule!("DDL-03" "call-without-timeout" Error Never Outage, "a call has no timeout");
+rule!("DDL-03" "call-without-timeout" Error Never Outage, "a call has no timeout", topic LongWait);
 
 /// A timeout that healthy calls meet, shorter if the attempts must end before a caller gives up; with the reason.
 fn suggested(w: &System<'_>, c: &CallView<'_>) -> (Span, String) {

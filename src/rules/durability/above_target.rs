@@ -5,7 +5,7 @@ use crate::numbers::durability::copy_loss;
 use crate::rules::prelude::*;
 use crate::text::number::probability;
 
-rule!("DUR-02" "loss-above-target" Error Justified Data, "the expected annual loss exceeds the target", reads ["D17"]);
+rule!("DUR-02" "loss-above-target" Error Justified Data, "the expected annual loss exceeds the target", reads ["D17"], topic Replication);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let Some(figure) = out.figure(rule, "D17", "object", &d.at) else { return };

@@ -2,7 +2,16 @@
 
 use crate::rules::prelude::*;
 
-rule!("DUR-03" "no-backup" Error Justified Data, "the system of record has no backup");
+rule!("DUR-03" "no-backup" Error Justified Data, "the system of record has no backup", topic Backup, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "the backups of {} are turned off",
+    many: "the backups of {} stores are turned off",
+    detail: false,
+    swaps: &[("retention", "0", "7"), ("enabled", "false", "true"), ("recovery", "false", "true")],
+    elsewhere: "turn on backups, unless another store can rebuild the data",
+    ..InFiles::new(40, Proof::Likely)
+};
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("DUR-05" "deletes-resurrect" Error Never Data, "deleted items can reappear");
+rule!("DUR-05" "deletes-resurrect" Error Never Data, "deleted items can reappear", topic Replication);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();

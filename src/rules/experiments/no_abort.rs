@@ -3,7 +3,7 @@
 use super::{ABORT, steady_state};
 use crate::rules::prelude::*;
 
-rule!("CHA-02" "experiment-without-abort" Error Never Review, "an experiment has no abort condition or steady state");
+rule!("CHA-02" "experiment-without-abort" Error Never Review, "an experiment has no abort condition or steady state", topic Experiments);
 
 fn check(rule: &'static Rule, e: &ExperimentView<'_>, out: &mut Out<'_>) {
     let (abort, steady) = (e.abort_when().absent(), e.steady_state().absent());

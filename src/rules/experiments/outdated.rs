@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CHA-05" "stale-proof" Warn Acknowledged Review, "the last run of an experiment is out of date");
+rule!("CHA-05" "stale-proof" Warn Acknowledged Review, "the last run of an experiment is out of date", topic Experiments);
 
 /// Days after which a run is out of date.
 const FRESH_DAYS: i64 = 180;

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CHA-04" "recovery-never-tried" Warn Justified Review, "recovery from overload is not tested");
+rule!("CHA-04" "recovery-never-tried" Warn Justified Review, "recovery from overload is not tested", topic Experiments);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     if w.load_tests().any(|l| *l.stated().metastability_probe() == Some(true)) {

@@ -4,7 +4,7 @@ use super::{ABORT, injection, steady_state};
 use crate::rules::prelude::*;
 use crate::rules::required::tests_of;
 
-rule!("CHA-01" "assumed-never-tested" Error Justified Review, "a tolerated failure is never tested");
+rule!("CHA-01" "assumed-never-tested" Error Justified Review, "a tolerated failure is never tested", topic Untested);
 
 /// Whether a failure affects only services of other companies, so that it cannot be injected.
 fn external(w: &System<'_>, f: &FailureView<'_>) -> bool {

@@ -5,7 +5,7 @@ use crate::rules::prelude::*;
 use crate::rules::required::tests_of;
 use crate::text::some_of;
 
-rule!("CHA-03" "leases-never-tried" Warn Justified Review, "leases or elections are not tested with injected faults");
+rule!("CHA-03" "leases-never-tried" Warn Justified Review, "leases or elections are not tested with injected faults", topic Experiments);
 
 /// Entities with leases, and datasets that elect a leader without one.
 fn timed(w: &System<'_>, t: &mut Provenance) -> (Vec<FieldRef>, Vec<FieldRef>) {

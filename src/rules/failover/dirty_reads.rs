@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("FLV-05" "dirty-reads-before-failover" Warn Justified Data, "reads return writes that a failover can still discard");
+rule!("FLV-05" "dirty-reads-before-failover" Warn Justified Data, "reads return writes that a failover can still discard", topic Failover);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();

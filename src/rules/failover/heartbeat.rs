@@ -3,7 +3,7 @@
 use super::election::{elects, widest};
 use crate::rules::prelude::*;
 
-rule!("FLV-04" "heartbeat-does-not-fit" Warn Acknowledged Outage, "the heartbeat interval does not fit the election timeout");
+rule!("FLV-04" "heartbeat-does-not-fit" Warn Acknowledged Outage, "the heartbeat interval does not fit the election timeout", topic Failover);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

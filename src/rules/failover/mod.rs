@@ -1,5 +1,6 @@
 //! Failover and leader election (FLV).
 
+mod budget_use;
 mod dirty_reads;
 mod election;
 mod heartbeat;
@@ -34,6 +35,7 @@ pub(super) const RULES: &[&Rule] = &[
     &no_failover::RULE,
     &managed::RULE,
     &visible::RULE,
+    &budget_use::RULE,
 ];
 
 /// Edits that fence the old leader and then promote the most up-to-date replica.

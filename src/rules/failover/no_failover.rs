@@ -3,7 +3,18 @@
 use crate::rules::losses::Loss;
 use crate::rules::prelude::*;
 
-rule!("FLV-11" "leader-without-failover" Error Justified Outage, "no replica takes over from a lost leader");
+rule!("FLV-11" "leader-without-failover" Error Justified Outage, "no replica takes over from a lost leader", topic Failover, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "{} has replicas, but none takes over from a lost primary",
+    many: "{} stores have replicas, but no failover",
+    detail: false,
+    of_machines: true,
+    applies: Parts::UsedStores,
+    swaps: &[("failover", "false", "true")],
+    elsewhere: "turn on automatic failover, such as Sentinel for Redis",
+    ..InFiles::new(70, Proof::Never)
+};
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let (r, mut t) = (d.replication(), out.trace());

@@ -3,7 +3,7 @@
 use super::election::elects;
 use crate::rules::prelude::*;
 
-rule!("FLV-08" "half-connected-member" Warn Justified Outage, "a partially connected member can disrupt or block the group");
+rule!("FLV-08" "half-connected-member" Warn Justified Outage, "a partially connected member can disrupt or block the group", topic Failover);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();

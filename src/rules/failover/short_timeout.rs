@@ -3,7 +3,7 @@
 use super::election::{elects, widest};
 use crate::rules::prelude::*;
 
-rule!("FLV-03" "election-timeout-too-short" Warn Justified Outage, "the election timeout is too short for the network");
+rule!("FLV-03" "election-timeout-too-short" Warn Justified Outage, "the election timeout is too short for the network", topic Failover);
 
 /// The longest election timeout that is suggested, ms: the maximum of etcd.
 const LONGEST_TIMEOUT: f64 = 50_000.0;

@@ -5,8 +5,20 @@ use crate::rules::losses::Loss;
 use crate::rules::prelude::*;
 
 rule!(
-    "FLV-09" "single-copy-expected-to-survive" Error Justified Outage, "a single replica cannot tolerate the loss of its node"
+    "FLV-09" "single-copy-expected-to-survive" Error Justified Outage, "a single replica cannot tolerate the loss of its node", topic LostMachine, scan IN_FILES
 );
+
+const IN_FILES: InFiles = InFiles {
+    one: "{} has one copy, so one lost machine stops it",
+    many: "{} stores have one copy, so one lost machine stops them",
+    detail: false,
+    of_machines: true,
+    applies: Parts::UsedStores,
+    swaps: &[("multi", "false", "true")],
+    in_pods: "add a standby with automatic failover, or use a managed store",
+    elsewhere: "add a standby in another zone, with automatic failover",
+    ..InFiles::new(60, Proof::Never)
+};
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -2,7 +2,14 @@
 
 use crate::rules::prelude::*;
 
-rule!("FLV-01" "failover-without-fence" Error Never Data, "failover does not fence the old leader");
+rule!("FLV-01" "failover-without-fence" Error Never Data, "failover does not fence the old leader", topic Fencing, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "after a failover of {}, the old primary still takes writes",
+    many: "{} stores have a failover after which the old primary still takes writes",
+    elsewhere: "let the primary refuse writes without a replica, such as min-replicas-to-write 1 for Redis",
+    ..InFiles::new(80, Proof::Files)
+};
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("IDM-04" "key-without-payload-hash" Warn Justified Data, "a reused key returns the response of another request");
+rule!("IDM-04" "key-without-payload-hash" Warn Justified Data, "a reused key returns the response of another request", topic Idempotency);
 
 fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     if c.stated().idempotency().as_ref().and_then(|i| i.payload_hash) != Some(false) {

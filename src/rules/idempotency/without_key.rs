@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("IDM-07" "critical-write-without-key" Warn Justified Data, "a repeated request changes money or stock twice"; looks_back);
+rule!("IDM-07" "critical-write-without-key" Warn Justified Data, "a repeated request changes money or stock twice", topic RepeatedRequest; looks_back);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let class = *d.stated().class();

@@ -3,7 +3,9 @@
 use super::{beyond, seconds};
 use crate::rules::prelude::*;
 
-rule!("LIF-01" "idle-connection-closed" Error Justified Outage, "the callee closes idle connections that the caller still reuses");
+rule!("LIF-01" "idle-connection-closed" Error Justified Outage, "the callee closes idle connections that the caller still reuses", topic Lifecycle, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles::new(150, Proof::Stated);
 
 /// A limit in ms; infinite if there is none.
 fn limit(stated: Or<Span, NoneWord>) -> f64 {

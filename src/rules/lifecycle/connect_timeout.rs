@@ -3,7 +3,7 @@
 use crate::numbers::distance::between;
 use crate::rules::prelude::*;
 
-rule!("LIF-07" "connect-timeout-below-round-trip" Error Justified Outage, "the connect timeout is shorter than a round trip");
+rule!("LIF-07" "connect-timeout-below-round-trip" Error Justified Outage, "the connect timeout is shorter than a round trip", topic Lifecycle);
 
 fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     let (Some(_), Some(caller), Some(callee)) = (c.stated().connect_timeout(), c.caller(), c.callee()) else { return };

@@ -4,7 +4,14 @@ use crate::rules::paths::quorum_of;
 use crate::rules::prelude::*;
 use crate::text::count;
 
-rule!("LIF-08" "disruption-budget-does-not-fit" Error Justified Outage, "a disruption budget allows no eviction, or too many");
+rule!("LIF-08" "disruption-budget-does-not-fit" Error Justified Outage, "a disruption budget allows no eviction, or too many", topic Lifecycle, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "the disruption budget of {} does not fit its instances",
+    many: "the disruption budgets of {} services do not fit their instances",
+    in_pods: "maxUnavailable: 1, with at least 2 replicas",
+    ..InFiles::new(90, Proof::Files)
+};
 
 fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     let Some(budget) = s.stated().disruption() else { return };

@@ -3,7 +3,7 @@
 use super::seconds;
 use crate::rules::prelude::*;
 
-rule!("LIF-06" "restarted-during-startup" Error Justified Outage, "an instance is restarted before it has started");
+rule!("LIF-06" "restarted-during-startup" Error Justified Outage, "an instance is restarted before it has started", topic Lifecycle);
 
 fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     if s.stated().liveness().as_ref().is_none_or(|probe| probe.after.is_none()) {

@@ -3,7 +3,15 @@
 use super::{beyond, seconds};
 use crate::rules::prelude::*;
 
-rule!("LIF-03" "grace-period-too-short" Error Justified Outage, "an instance is killed before its requests end");
+rule!("LIF-03" "grace-period-too-short" Error Justified Outage, "an instance is killed before its requests end", topic Lifecycle, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "{} is killed before it stops serving",
+    many: "{} services are killed before they stop serving",
+    applies: Parts::OnPath,
+    in_pods: "a terminationGracePeriodSeconds above the sleep and the longest request",
+    ..InFiles::new(120, Proof::Files)
+};
 
 /// The longest time that a request is stated to take at a service, ms.
 pub(super) fn longest_request(s: &ServiceView<'_>, t: &mut Provenance) -> Option<f64> {

@@ -4,7 +4,7 @@ use super::outage::longer_than;
 use super::seconds;
 use crate::rules::prelude::*;
 
-rule!("LIF-04" "liveness-needs-dependency" Error Justified Outage, "the outage of a dependency restarts all instances");
+rule!("LIF-04" "liveness-needs-dependency" Error Justified Outage, "the outage of a dependency restarts all instances", topic Lifecycle);
 
 fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     let Some(probe) = s.stated().liveness() else { return };

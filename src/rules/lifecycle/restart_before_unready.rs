@@ -3,7 +3,15 @@
 use super::{expected, seconds};
 use crate::rules::prelude::*;
 
-rule!("LIF-05" "restart-before-unready" Error Justified Outage, "a slow instance is restarted while it still receives requests");
+rule!("LIF-05" "restart-before-unready" Error Justified Outage, "a slow instance is restarted while it still receives requests", topic Lifecycle, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "liveness restarts {} before readiness can relieve it",
+    many: "liveness restarts {} services before readiness can relieve them",
+    applies: Parts::ProgramsOnPath,
+    in_pods: "a higher failureThreshold in the livenessProbe",
+    ..InFiles::new(140, Proof::Never)
+};
 
 /// Failures during which a healthy instance misses its probes.
 const STALLS: [FailureMode; 2] = [FailureMode::Overload, FailureMode::ProcessPause];

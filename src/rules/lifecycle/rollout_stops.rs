@@ -3,7 +3,16 @@
 use crate::rules::paths::on_request_paths;
 use crate::rules::prelude::*;
 
-rule!("LIF-09" "rollout-stops-service" Warn Justified Outage, "a rollout stops all instances before a new one is ready");
+rule!("LIF-09" "rollout-stops-service" Warn Justified Outage, "a rollout stops all instances before a new one is ready", topic Lifecycle, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "every rollout stops {}",
+    many: "every rollout stops {} services",
+    swaps: &[("type", "Recreate", "RollingUpdate")],
+    or: ", if two versions can run together",
+    in_pods: "maxUnavailable: 0 and maxSurge: 1",
+    ..InFiles::new(100, Proof::Never)
+};
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     if w.services().all(|s| s.stated().update().is_none()) {

@@ -2,7 +2,14 @@
 
 use crate::rules::prelude::*;
 
-rule!("LIF-10" "two-instances-one-volume" Warn Justified Outage, "two instances need a volume that only one machine can mount");
+rule!("LIF-10" "two-instances-one-volume" Warn Justified Outage, "two instances need a volume that only one machine can mount", topic Lifecycle, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "{} can start two instances on one volume",
+    many: "{} services can start two instances on one volume",
+    in_pods: "strategy: { type: Recreate }",
+    ..InFiles::new(110, Proof::Never)
+};
 
 fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     if *s.stated().exclusive_volume() != Some(true) {

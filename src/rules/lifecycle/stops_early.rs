@@ -3,7 +3,7 @@
 use super::{beyond, killed_requests::longest_request, seconds};
 use crate::rules::prelude::*;
 
-rule!("LIF-02" "stops-before-deregistration" Error Justified Outage, "an instance stops while it still receives requests");
+rule!("LIF-02" "stops-before-deregistration" Error Justified Outage, "an instance stops while it still receives requests", topic Lifecycle);
 
 fn receives_requests(s: &ServiceView<'_>) -> bool {
     let enters = |x: WorkloadView<'_>| x.stated().entry_service().as_ref().is_some_and(|entry| entry.id == *s.id);

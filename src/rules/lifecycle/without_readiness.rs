@@ -3,7 +3,15 @@
 use crate::rules::paths::on_request_paths;
 use crate::rules::prelude::*;
 
-rule!("LIF-11" "no-readiness-probe" Warn Justified Outage, "an instance gets requests before it can answer them");
+rule!("LIF-11" "no-readiness-probe" Warn Justified Outage, "an instance gets requests before it can answer them", topic Lifecycle, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "{} gets requests before it is ready",
+    many: "{} services get requests before they are ready",
+    detail: false,
+    in_pods: "add a readinessProbe; without it, requests fail in every rollout",
+    ..InFiles::new(130, Proof::Never)
+};
 
 fn lacks_probe(s: &ServiceView<'_>) -> bool {
     s.stated().readiness().as_ref().is_some_and(|probe| probe.enabled == Some(false))

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("LCK-06" "lock-where-cas-suffices" Info Acknowledged Outage, "a conditional write can replace the lock");
+rule!("LCK-06" "lock-where-cas-suffices" Info Acknowledged Outage, "a conditional write can replace the lock", topic Locks);
 
 fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("LCK-05" "lease-renewed-too-late" Warn Acknowledged Data, "a lock is renewed too late or too rarely");
+rule!("LCK-05" "lease-renewed-too-late" Warn Acknowledged Data, "a lock is renewed too late or too rarely", topic Locks);
 
 /// Renewals that leave several attempts and end before the lock expires.
 pub(super) fn renewed(l: &LockView<'_>, ttl: f64) -> Vec<Edit> {

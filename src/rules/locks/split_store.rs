@@ -3,7 +3,7 @@
 use super::{for_correctness, for_efficiency};
 use crate::rules::prelude::*;
 
-rule!("LCK-08" "lock-store-splits" Error Never Data, "both sides of a partition can grant the lock");
+rule!("LCK-08" "lock-store-splits" Error Never Data, "both sides of a partition can grant the lock", topic TwoHolders);
 
 /// Why a dataset can grant a lock to two holders; None if it cannot or if its scheme is not stated.
 fn granted_twice(d: &DatasetView<'_>, t: &mut Provenance) -> Option<&'static str> {

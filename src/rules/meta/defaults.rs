@@ -5,7 +5,7 @@ use foldhash::HashMap;
 use crate::rules::prelude::*;
 use crate::system::provenance::Walked;
 
-rule!("MET-03" "mostly-assumed" Info Acknowledged Review, "many numbers are based on defaults");
+rule!("MET-03" "mostly-assumed" Info Acknowledged Review, "many numbers are based on defaults", topic Brief);
 
 fn check(rule: &'static Rule, _: &System<'_>, out: &mut Out<'_>) {
     let (all, assumed) = counted(out.figures);

@@ -5,7 +5,7 @@ use crate::rules::merge::{is_waived, merged_into};
 use crate::rules::prelude::*;
 use crate::rules::required::{Awaited, each};
 
-rule!("MET-02" "required-answer-missing" Error Justified Review, "a required answer is missing"; looks_back);
+rule!("MET-02" "required-answer-missing" Error Justified Review, "a required answer is missing", topic Brief; looks_back);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let before: Vec<_> = out.so_far(rule).collect();

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("MET-01" "waiver-without-ground" Error Never Review, "a waiver is expired, unsigned or incomplete");
+rule!("MET-01" "waiver-without-ground" Error Never Review, "a waiver is expired, unsigned or incomplete", topic Brief);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for (i, waiver) in w.stated().waiver().iter().enumerate() {

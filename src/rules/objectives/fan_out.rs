@@ -4,7 +4,7 @@ use super::latency;
 use crate::formulas::tail::{fan_out_slow, leaf_quantile};
 use crate::rules::prelude::*;
 
-rule!("SLO-05" "fan-out-breaks-latency" Warn Justified Latency, "fan-out makes slow requests common");
+rule!("SLO-05" "fan-out-breaks-latency" Warn Justified Latency, "fan-out makes slow requests common", topic Objectives);
 
 /// The stated latency percentiles of a service: share of requests, and ms.
 fn percentiles(s: &ServiceView<'_>) -> Vec<(f64, f64)> {

@@ -4,7 +4,7 @@ use super::{availability, soften, spares};
 use crate::formulas::availability::{Availability, extra_nine, meets_extra_nine};
 use crate::rules::prelude::*;
 
-rule!("SLO-03" "dependency-without-extra-nine" Info Justified Outage, "a dependency uses too much of the error budget");
+rule!("SLO-03" "dependency-without-extra-nine" Info Justified Outage, "a dependency uses too much of the error budget", topic WeakDependency);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for (s, x) in availability(w) {

@@ -4,7 +4,7 @@ use super::alert_pairs::{fitting, value};
 use crate::formulas::alert_windows::Severity;
 use crate::rules::prelude::*;
 
-rule!("SLO-07" "alert-cannot-fire" Warn Acknowledged Review, "an objective has no working burn-rate alert");
+rule!("SLO-07" "alert-cannot-fire" Warn Acknowledged Review, "an objective has no working burn-rate alert", topic Objectives);
 
 fn check(rule: &'static Rule, s: &SloView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("SLO-09" "sla-not-looser-than-slo" Warn Justified Operations, "an objective leaves no margin to the external SLA");
+rule!("SLO-09" "sla-not-looser-than-slo" Warn Justified Operations, "an objective leaves no margin to the external SLA", topic Objectives);
 
 fn check(rule: &'static Rule, s: &SloView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

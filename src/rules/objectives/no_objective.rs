@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("SLO-01" "critical-workload-without-slo" Error Justified Review, "a critical workload has no objective");
+rule!("SLO-01" "critical-workload-without-slo" Error Justified Review, "a critical workload has no objective", topic Objectives);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for x in w.workloads().filter(|x| x.slos().next().is_none()) {

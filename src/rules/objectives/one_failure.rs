@@ -4,7 +4,7 @@ use super::alert_pairs::{fitting, value};
 use crate::formulas::slo::{DAY_MS, low_traffic, max_burn};
 use crate::rules::prelude::*;
 
-rule!("SLO-13" "one-failure-pages" Warn Acknowledged Operations, "a single failed request triggers a page");
+rule!("SLO-13" "one-failure-pages" Warn Acknowledged Operations, "a single failed request triggers a page", topic Objectives);
 
 /// The burn rate of one failed request within an alert window; with less than one request, that of an outage.
 fn burn_of_one(objective: f64, window: f64, long: f64, rate: f64) -> Option<f64> {

@@ -4,7 +4,7 @@ use super::alert_pairs::{fitting, rounded, value};
 use crate::formulas::slo::threshold;
 use crate::rules::prelude::*;
 
-rule!("SLO-12" "burn-rate-of-another-window" Warn Acknowledged Operations, "the burn rates do not match the SLO window");
+rule!("SLO-12" "burn-rate-of-another-window" Warn Acknowledged Operations, "the burn rates do not match the SLO window", topic Objectives);
 
 /// Relative difference up to which two shares are equal: burn rates are rounded, and some tools use 14 instead of 14.4.
 const ROUNDED: f64 = 0.2;

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("SLO-08" "measured-at-the-server-only" Info Acknowledged Operations, "an objective is measured only at the server");
+rule!("SLO-08" "measured-at-the-server-only" Info Acknowledged Operations, "an objective is measured only at the server", topic Objectives);
 
 fn check(rule: &'static Rule, s: &SloView<'_>, out: &mut Out<'_>) {
     let server = match s.stated().measured_at() {

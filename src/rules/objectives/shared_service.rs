@@ -4,7 +4,7 @@ use foldhash::HashSet;
 
 use crate::rules::prelude::*;
 
-rule!("SLO-10" "everything-leans-on-one-service" Warn Justified Outage, "a shared service is a single point of failure");
+rule!("SLO-10" "everything-leans-on-one-service" Warn Justified Outage, "a shared service is a single point of failure", topic Objectives);
 
 /// A path from the tools that repair a service back to that service.
 fn cycle(w: &System<'_>, service: &ServiceView<'_>) -> Option<Vec<String>> {

@@ -3,7 +3,7 @@
 use crate::rules::prelude::*;
 use crate::system::facts::AlertView;
 
-rule!("OBS-05" "alert-after-budget" Warn Justified Operations, "an outage uses up the error budget before an alert fires");
+rule!("OBS-05" "alert-after-budget" Warn Justified Operations, "an outage uses up the error budget before an alert fires", topic Monitoring);
 
 fn check(rule: &'static Rule, s: &SloView<'_>, out: &mut Out<'_>) {
     if !matches!(*s.stated().sli(), None | Some(Sli::Availability)) || s.stated().alert_pairs().is_some() {

@@ -3,7 +3,7 @@
 use crate::rules::prelude::*;
 
 rule!(
-    "OBS-02" "retries-leave-no-trace" Warn Acknowledged Review, "retries and hedged requests are missing from traces");
+    "OBS-02" "retries-leave-no-trace" Warn Acknowledged Review, "retries and hedged requests are missing from traces", topic Monitoring);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let v = w.validation();

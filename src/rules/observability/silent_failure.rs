@@ -4,7 +4,7 @@ use foldhash::HashSet;
 
 use crate::rules::prelude::*;
 
-rule!("OBS-03" "silent-failure" Error Justified Review, "a tolerated failure would not be detected");
+rule!("OBS-03" "silent-failure" Error Justified Review, "a tolerated failure would not be detected", topic Undetected);
 
 /// Returns the metric that detects a failure mode: expression, entry of the metrics catalogue, alert threshold. Not
 /// every design has voters or leaders.

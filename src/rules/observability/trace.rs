@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("OBS-01" "trace-breaks" Warn Justified Review, "tracing is interrupted between services");
+rule!("OBS-01" "trace-breaks" Warn Justified Review, "tracing is interrupted between services", topic Tracing);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     if w.stated().call().is_empty() && w.stated().queue().is_empty() {

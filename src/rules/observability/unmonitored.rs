@@ -5,7 +5,7 @@ use foldhash::HashSet;
 use crate::rules::prelude::*;
 use crate::text::join;
 
-rule!("OBS-04" "replication-unwatched" Warn Justified Review, "replication is not fully monitored");
+rule!("OBS-04" "replication-unwatched" Warn Justified Review, "replication is not fully monitored", topic Monitoring);
 
 /// A metric to add: its name, the entries of the metrics catalogue that cover it, an expression for the first of them.
 const NEEDED: [(&str, &[&str], &str); 3] = [

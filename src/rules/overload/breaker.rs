@@ -3,7 +3,7 @@
 use super::has_breaker;
 use crate::rules::prelude::*;
 
-rule!("OVL-06" "breaker-missing-or-hasty" Warn Justified Outage, "a circuit breaker is missing or probes too often");
+rule!("OVL-06" "breaker-missing-or-hasty" Warn Justified Outage, "a circuit breaker is missing or probes too often", topic Protection);
 
 /// The shortest useful time between probes, as a part of the recovery time.
 const PROBE: f64 = 0.1;

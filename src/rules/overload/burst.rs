@@ -5,7 +5,7 @@ use crate::rules::prelude::*;
 
 rule!(
     "OVL-16" "burst-not-absorbed" Error Justified Overload,
-    "a burst exceeds what a service or queue absorbs", suppressed_by ["OVL-02"], reads ["D59"]
+    "a burst exceeds what a service or queue absorbs", suppressed_by ["OVL-02"], reads ["D59"], topic Protection
 );
 
 /// The value and the target of a number that misses it.

@@ -3,7 +3,7 @@
 use super::error_if;
 use crate::rules::prelude::*;
 
-rule!("OVL-05" "load-bearing-cache" Error Justified Overload, "the backing store cannot handle a cold cache");
+rule!("OVL-05" "load-bearing-cache" Error Justified Overload, "the backing store cannot handle a cold cache", topic ColdCache);
 
 /// Whether stated keys show that coalescing cannot help: misses for different keys all reach the store.
 fn many_keys(w: &System<'_>, capacity: f64) -> bool {

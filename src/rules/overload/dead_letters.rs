@@ -5,7 +5,9 @@ use crate::rules::prelude::*;
 use crate::system::admitted::exceeds;
 use crate::system::outages::Outage;
 
-rule!("OVL-15" "dead-letters-expire" Error Justified Data, "failed messages are deleted before an outage ends", suppressed_by ["OVL-08"]);
+rule!("OVL-15" "dead-letters-expire" Error Justified Data, "failed messages are deleted before an outage ends", suppressed_by ["OVL-08"], topic Protection, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles::new(210, Proof::Stated);
 
 fn longest(q: &QueueView<'_>, wanted: impl Fn(&Outage) -> bool) -> Option<Outage> {
     q.outages().into_iter().filter(|o| o.expected && wanted(o)).max_by(|a, b| a.ms.total_cmp(&b.ms))

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("OVL-18" "entries-expire-together" Info Justified Overload, "cache entries expire at the same time", suppressed_by ["OVL-05"]);
+rule!("OVL-18" "entries-expire-together" Info Justified Overload, "cache entries expire at the same time", suppressed_by ["OVL-05"], topic Protection);
 
 fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
     let (Some(Or::A(ttl)), Some(jitter)) = (*c.stated().ttl(), *c.stated().ttl_jitter()) else { return };

@@ -3,7 +3,7 @@
 use crate::rules::prelude::*;
 use crate::system::facts::LimiterView;
 
-rule!("OVL-19" "protection-cannot-act" Warn Justified Overload, "a limiter or load shedding cannot work as stated");
+rule!("OVL-19" "protection-cannot-act" Warn Justified Overload, "a limiter or load shedding cannot work as stated", topic Protection);
 
 fn limiter(rule: &'static Rule, l: &LimiterView<'_>, out: &mut Out<'_>) {
     if *l.stated().kind() != Some(LimiterKind::AdaptiveGradient) || *l.stated().signal() != Some(LimiterSignal::None) {

@@ -21,6 +21,7 @@ mod stated_too_low;
 mod throttled_consumer;
 mod unbounded_queue;
 mod unknown_capacity;
+mod unnoticed_backlog;
 mod without_shedding;
 
 use super::Rule;
@@ -48,6 +49,7 @@ pub(super) const RULES: &[&Rule] = &[
     &expiring_together::RULE,
     &idle_protection::RULE,
     &throttled_consumer::RULE,
+    &unnoticed_backlog::RULE,
 ];
 
 /// Highest utilisation at the peak that a fix plans for.

@@ -5,7 +5,14 @@ use crate::rules::prelude::*;
 use crate::system::admitted::exceeds;
 use crate::system::gates::{Copies, Gate};
 
-rule!("OVL-09" "resource-near-its-limit" Error Justified Overload, "a resource exceeds its limit or is about to");
+rule!("OVL-09" "resource-near-its-limit" Error Justified Overload, "a resource exceeds its limit or is about to", topic Protection, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "clients can open more connections than {} accepts",
+    many: "clients can open more connections than {} databases accept",
+    or: ", or a connection pooler",
+    ..InFiles::new(10, Proof::Files)
+};
 
 /// The smallest ratio of limit to use that leaves enough room.
 const HEADROOM: f64 = 1.5;

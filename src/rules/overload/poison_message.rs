@@ -3,7 +3,13 @@
 use super::error_if;
 use crate::rules::prelude::*;
 
-rule!("OVL-10" "poison-message" Error Justified Outage, "one poison message can block the queue");
+rule!("OVL-10" "poison-message" Error Justified Outage, "one poison message can block the queue", topic Queues, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "{} cannot set a failing message aside",
+    many: "{} queues cannot set a failing message aside",
+    ..InFiles::new(200, Proof::Never)
+};
 
 fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -4,7 +4,13 @@ use super::error_if;
 use crate::rules::prelude::*;
 use crate::system::wait::wait_of;
 
-rule!("OVL-11" "redelivered-during-its-work" Error Justified Data, "messages are redelivered while they are still processed");
+rule!("OVL-11" "redelivered-during-its-work" Error Justified Data, "messages are redelivered while they are still processed", topic Protection, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "{} redelivers messages that are still processed",
+    many: "{} queues redeliver messages that are still processed",
+    ..InFiles::new(20, Proof::Files)
+};
 
 /// The call for which a service may wait longest, and for how long, ms. Only stated times count.
 fn slowest_call<'a>(w: &'a System<'a>, s: &ServiceView<'a>, t: &mut Provenance) -> Option<(CallView<'a>, f64)> {

@@ -3,7 +3,7 @@
 use super::has_breaker;
 use crate::rules::prelude::*;
 
-rule!("OVL-07" "breaker-shared-by-shards" Warn Justified Outage, "one failing shard opens the breaker for all shards");
+rule!("OVL-07" "breaker-shared-by-shards" Warn Justified Outage, "one failing shard opens the breaker for all shards", topic Protection);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for c in w.calls().filter(has_breaker) {

@@ -3,7 +3,7 @@
 use crate::numbers::capacity::beside;
 use crate::rules::prelude::*;
 
-rule!("OVL-12" "utilisation-too-low" Warn Justified Overload, "the stated utilisation is lower than load and capacity give");
+rule!("OVL-12" "utilisation-too-low" Warn Justified Overload, "the stated utilisation is lower than load and capacity give", topic Protection);
 
 /// From 100% on, OVL-02 reports the same values.
 fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {

@@ -2,7 +2,13 @@
 
 use crate::rules::prelude::*;
 
-rule!("OVL-20" "consumer-throttled" Error Justified Outage, "a queue starts more consumers than their limit admits");
+rule!("OVL-20" "consumer-throttled" Error Justified Outage, "a queue starts more consumers than their limit admits", topic Protection, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "the consumer of {} is throttled",
+    many: "the consumers of {} queues are throttled",
+    ..InFiles::new(30, Proof::Files)
+};
 
 fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
     let Some(s) = q.consumer() else { return };

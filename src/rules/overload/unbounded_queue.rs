@@ -3,7 +3,7 @@
 use super::error_if;
 use crate::rules::prelude::*;
 
-rule!("OVL-01" "unbounded-queue" Error Never Overload, "a queue on the request path is unbounded");
+rule!("OVL-01" "unbounded-queue" Error Never Overload, "a queue on the request path is unbounded", topic Queues);
 
 /// Whether the brief states a load or a failure that fills a queue.
 fn fills(q: &QueueView<'_>) -> bool {

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("OVL-13" "capacity-not-stated" Warn Justified Overload, "the capacity of a service under load is not stated");
+rule!("OVL-13" "capacity-not-stated" Warn Justified Overload, "the capacity of a service under load is not stated", topic Protection);
 
 /// The condition names this many services; the inputs of the finding list all.
 const NAMED: usize = 12;

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("OVL-04" "overload-undefined" Info Justified Overload, "a critical service has no load shedding");
+rule!("OVL-04" "overload-undefined" Info Justified Overload, "a critical service has no load shedding", topic Protection);
 
 /// Whether each service has a load shedding policy or a limiter, on itself or on a call to it.
 fn guarded(w: &System<'_>) -> Vec<bool> {

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("PRT-12" "nodes-too-small" Error Justified Overload, "the data does not fit on the nodes");
+rule!("PRT-12" "nodes-too-small" Error Justified Overload, "the data does not fit on the nodes", topic Partitioning);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let (p, room) = (d.partitioning(), d.system().topology().node_capacity_bytes());

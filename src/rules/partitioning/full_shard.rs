@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("PRT-10" "shard-too-large" Error Justified Overload, "the data of a shard exceeds its size limit");
+rule!("PRT-10" "shard-too-large" Error Justified Overload, "the data of a shard exceeds its size limit", topic Partitioning);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let p = d.partitioning();

@@ -3,7 +3,7 @@
 use super::{WRITE_HEAVY, load};
 use crate::rules::prelude::*;
 
-rule!("PRT-08" "writes-wait-for-global-index" Info Justified Latency, "every write waits for a global index");
+rule!("PRT-08" "writes-wait-for-global-index" Info Justified Latency, "every write waits for a global index", topic Partitioning);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let p = d.partitioning();

@@ -3,7 +3,7 @@
 use crate::formulas::rebalance;
 use crate::rules::prelude::*;
 
-rule!("PRT-04" "growth-moves-all-keys" Warn Justified Overload, "adding a node moves almost all data");
+rule!("PRT-04" "growth-moves-all-keys" Warn Justified Overload, "adding a node moves almost all data", topic Partitioning);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let p = d.partitioning();

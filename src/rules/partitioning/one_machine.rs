@@ -4,7 +4,15 @@ use crate::rules::losses::Loss;
 use crate::rules::paths::{on_request_paths, quorum_of};
 use crate::rules::prelude::*;
 
-rule!("PRT-13" "instances-not-spread" Warn Justified Outage, "all instances of a service may run on one machine");
+rule!("PRT-13" "instances-not-spread" Warn Justified Outage, "all instances of a service may run on one machine", topic Partitioning, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "all instances of {} may share a machine",
+    many: "{} services may have all their instances on one machine",
+    detail: false,
+    in_pods: "topologySpreadConstraints on topology.kubernetes.io/zone",
+    ..InFiles::new(240, Proof::Advice)
+};
 
 fn unspread(s: &ServiceView<'_>) -> bool {
     *s.stated().spread() == Some(Spread::None) && s.stated().replicas().is_some_and(|n| n > 1)

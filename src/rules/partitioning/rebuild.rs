@@ -3,7 +3,7 @@
 use crate::formulas::rebalance;
 use crate::rules::prelude::*;
 
-rule!("PRT-07" "slow-or-unthrottled-rebuild" Warn Justified Data, "rebuilding a node takes too long or is not throttled");
+rule!("PRT-07" "slow-or-unthrottled-rebuild" Warn Justified Data, "rebuilding a node takes too long or is not throttled", topic Partitioning);
 
 /// Highest probability of a second loss during a rebuild.
 const SECOND: f64 = 0.01;

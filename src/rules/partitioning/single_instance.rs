@@ -6,8 +6,18 @@ use crate::rules::prelude::*;
 
 rule!(
     "PRT-11" "single-instance" Error Justified Outage,
-    "a service on the request path has one instance", suppressed_by ["PRT-09"]
+    "a service on the request path has one instance", suppressed_by ["PRT-09"], topic Partitioning, scan IN_FILES
 );
+
+const IN_FILES: InFiles = InFiles {
+    one: "requests need the only instance of {}",
+    many: "{} services on a request path have one instance",
+    detail: false,
+    of_machines: true,
+    applies: Parts::Programs,
+    in_pods: "replicas: 2, if the program can run twice",
+    ..InFiles::new(50, Proof::Never)
+};
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     if !w.services().any(|s| *s.stated().replicas() == Some(1)) {

@@ -5,7 +5,7 @@ use crate::formulas::ring;
 use crate::rules::prelude::*;
 use crate::text::noun;
 
-rule!("PRT-05" "uneven-ring" Warn Justified Overload, "one node carries far more load than the others", reads ["D38"]);
+rule!("PRT-05" "uneven-ring" Warn Justified Overload, "one node carries far more load than the others", reads ["D38"], topic Partitioning);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let p = d.partitioning();

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("QUO-15" "arbiter-loses-majority" Error Justified Outage, "one failure removes the majority of the arbiter");
+rule!("QUO-15" "arbiter-loses-majority" Error Justified Outage, "one failure removes the majority of the arbiter", topic Replication);
 
 /// The zone whose loss leaves no majority of the members, and the members there.
 fn deciding_zone(d: &DatasetView<'_>, members: &[Id]) -> Option<(Id, usize)> {

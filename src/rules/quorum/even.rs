@@ -4,7 +4,7 @@ use crate::formulas::availability::k_of_n;
 use crate::rules::prelude::*;
 
 rule!(
-    "QUO-02" "even-voters" Warn Justified Outage, "an even number of voters adds no fault tolerance", suppressed_by ["QUO-01", "QUO-07"]
+    "QUO-02" "even-voters" Warn Justified Outage, "an even number of voters adds no fault tolerance", suppressed_by ["QUO-01", "QUO-07"], topic Replication
 );
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("QUO-10" "local-quorums-across-regions" Error Justified Data, "local quorums do not overlap across regions");
+rule!("QUO-10" "local-quorums-across-regions" Error Justified Data, "local quorums do not overlap across regions", topic QuorumOverlap);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for d in w.datasets().filter(|d| *d.replication().stated().quorum_scope() == Some(QuorumScope::Local)) {

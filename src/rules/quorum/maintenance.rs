@@ -3,7 +3,7 @@
 use super::tolerated;
 use crate::rules::prelude::*;
 
-rule!("QUO-12" "no-spare-in-maintenance" Warn Justified Outage, "maintenance leaves no fault tolerance");
+rule!("QUO-12" "no-spare-in-maintenance" Warn Justified Outage, "maintenance leaves no fault tolerance", topic Replication);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     // After an incident, members are replaced because they failed; removing those first is right.

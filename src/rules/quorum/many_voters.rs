@@ -3,7 +3,7 @@
 use super::majorities;
 use crate::rules::prelude::*;
 
-rule!("QUO-08" "too-many-voters" Info Justified Latency, "more than seven voters");
+rule!("QUO-08" "too-many-voters" Info Justified Latency, "more than seven voters", topic Replication);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

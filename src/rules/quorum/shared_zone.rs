@@ -5,7 +5,7 @@ use crate::formulas::availability::{Zone, k_of_n, zoned};
 use crate::rules::losses::Loss;
 use crate::rules::prelude::*;
 
-rule!("QUO-05" "zones-counted-as-independent" Warn Acknowledged Outage, "one zone decides whether a quorum remains", suppressed_by ["QUO-03", "QUO-04", "QUO-07"]);
+rule!("QUO-05" "zones-counted-as-independent" Warn Acknowledged Outage, "one zone decides whether a quorum remains", suppressed_by ["QUO-03", "QUO-04", "QUO-07"], topic Replication);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for d in w.datasets().filter(|d| d.replication().stated().placement().is_some()) {

@@ -5,7 +5,9 @@ use crate::rules::losses::Loss;
 use crate::rules::prelude::*;
 use crate::system::replicas::{Need, Purpose, Quorum};
 
-rule!("QUO-07" "tolerated-loss-stops-writes" Error Justified Outage, "a lost machine stops all writes");
+rule!("QUO-07" "tolerated-loss-stops-writes" Error Justified Outage, "a lost machine stops all writes", topic LostMachine, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles::new(230, Proof::Never);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -5,7 +5,9 @@ use crate::system::replicas::Purpose;
 use crate::system::unreachable::Unreachable;
 use crate::text::agree;
 
-rule!("QUO-14" "quorum-above-replicas" Error Justified Outage, "a quorum needs more replicas than there are");
+rule!("QUO-14" "quorum-above-replicas" Error Justified Outage, "a quorum needs more replicas than there are", topic Replication, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles::new(220, Proof::Stated);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let all = d.unreachable();

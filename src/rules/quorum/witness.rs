@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("QUO-11" "witness-counted-as-copy" Warn Justified Data, "a witness is counted as a replica");
+rule!("QUO-11" "witness-counted-as-copy" Warn Justified Data, "a witness is counted as a replica", topic Replication);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for d in w.datasets().filter(|d| d.replication().stated().witnesses().is_some_and(|x| x > 0)) {

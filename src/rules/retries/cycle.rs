@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("RTY-12" "calls-form-a-cycle" Error Justified Outage, "calls form a cycle");
+rule!("RTY-12" "calls-form-a-cycle" Error Justified Outage, "calls form a cycle", topic Retries);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     if w.graph.cycle.is_empty() {

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("RTY-06" "retries-without-growing-waits" Info Justified Overload, "retry delays do not grow", suppressed_by ["RTY-03"]);
+rule!("RTY-06" "retries-without-growing-waits" Info Justified Overload, "retry delays do not grow", suppressed_by ["RTY-03"], topic Retries);
 
 fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     let (kind, attempts) = (c.backoff_kind(), c.retry().attempts);

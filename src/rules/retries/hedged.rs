@@ -3,7 +3,7 @@
 use super::repeated;
 use crate::rules::prelude::*;
 
-rule!("RTY-10" "hedge-without-budget" Error Justified Data, "hedged requests are unbudgeted or unsafe to repeat");
+rule!("RTY-10" "hedge-without-budget" Error Justified Data, "hedged requests are unbudgeted or unsafe to repeat", topic Retries);
 
 fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     let Some(hedge) = c.stated().hedge() else { return };

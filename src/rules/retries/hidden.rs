@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("RTY-09" "hidden-retries-unknown" Info Acknowledged Overload, "an SDK, mesh or proxy may add hidden retries");
+rule!("RTY-09" "hidden-retries-unknown" Info Acknowledged Overload, "an SDK, mesh or proxy may add hidden retries", topic Retries);
 
 fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     // The retries of a product that is named in `via` are known.

@@ -5,7 +5,9 @@ use indexmap::IndexSet;
 use super::storm;
 use crate::rules::prelude::*;
 
-rule!("RTY-02" "retries-multiply" Error Justified Overload, "retries multiply across layers");
+rule!("RTY-02" "retries-multiply" Error Justified Overload, "retries multiply across layers", topic MultipliedRetries, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles::new(190, Proof::Stated);
 
 /// The most amplified paths that are looked at; of a large system, one for each eight calls.
 const PATHS: usize = 16;

@@ -3,7 +3,7 @@
 use super::without;
 use crate::rules::prelude::*;
 
-rule!("RTY-08" "retries-of-permanent-errors" Warn Never Overload, "permanent errors are retried");
+rule!("RTY-08" "retries-of-permanent-errors" Warn Never Overload, "permanent errors are retried", topic Retries);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for c in w.calls().filter(|c| c.retry().attempts > 1) {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::rules::prelude::*;
 
-rule!("RTY-11" "fleet-returns-at-once" Error Justified Overload, "many clients reconnect at the same time");
+rule!("RTY-11" "fleet-returns-at-once" Error Justified Overload, "many clients reconnect at the same time", topic Retries);
 
 /// The stampede guards of caches, by the service or call of the cache.
 fn guards(w: &System<'_>) -> BTreeMap<String, StampedeGuard> {

@@ -3,7 +3,7 @@
 use super::without;
 use crate::rules::prelude::*;
 
-rule!("RTY-07" "retries-fight-the-limiter" Warn Justified Overload, "retries ignore Retry-After");
+rule!("RTY-07" "retries-fight-the-limiter" Warn Justified Overload, "retries ignore Retry-After", topic Retries);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for c in w.calls().filter(|c| c.retry().attempts > 1) {

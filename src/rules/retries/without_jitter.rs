@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("RTY-03" "retries-without-jitter" Warn Justified Overload, "retries without jitter arrive at the same time");
+rule!("RTY-03" "retries-without-jitter" Warn Justified Overload, "retries without jitter arrive at the same time", topic Retries);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for c in w.calls().filter(|c| c.retry().attempts > 1) {

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("ROL-06" "change-reaches-everything" Error Justified Outage, "a change reaches several failure domains at once");
+rule!("ROL-06" "change-reaches-everything" Error Justified Outage, "a change reaches several failure domains at once", topic Rollout);
 
 fn check(rule: &'static Rule, c: &ChangePathView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("ROL-05" "rollback-eats-budget" Warn Justified Operations, "rolling back a phase costs too much error budget");
+rule!("ROL-05" "rollback-eats-budget" Warn Justified Operations, "rolling back a phase costs too much error budget", topic Rollout);
 
 /// The share of the error budget that a failed phase may cost.
 const AFFORDABLE: f64 = 0.1;

@@ -4,7 +4,7 @@ use crate::formulas::canary;
 use crate::rules::prelude::*;
 use crate::text::number::show_number;
 
-rule!("ROL-03" "first-step-shows-nothing" Info Justified Operations, "the first phase is too large or too short");
+rule!("ROL-03" "first-step-shows-nothing" Info Justified Operations, "the first phase is too large or too short", topic Rollout);
 
 /// The largest share of a first phase in critical systems, and the share that the fix suggests.
 const LARGEST: f64 = 0.05;

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("ROL-02" "one-way-without-rehearsal" Error Justified Data, "an irreversible step has no backup or rehearsal");
+rule!("ROL-02" "one-way-without-rehearsal" Error Justified Data, "an irreversible step has no backup or rehearsal", topic PhaseRollback);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let phases = super::in_order(w);

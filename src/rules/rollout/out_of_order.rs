@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("ROL-07" "change-before-dependency" Warn Justified Operations, "a change is rolled out before one that it depends on");
+rule!("ROL-07" "change-before-dependency" Warn Justified Operations, "a change is rolled out before one that it depends on", topic Rollout);
 
 fn phase_of<'a>(c: &ChangeView<'a>) -> Option<(PhaseView<'a>, u64)> {
     let phase = c.system().phase(c.stated().phase().as_ref()?)?;

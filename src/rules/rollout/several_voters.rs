@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("ROL-04" "several-voters-at-once" Warn Never Data, "several voters change in one step");
+rule!("ROL-04" "several-voters-at-once" Warn Never Data, "several voters change in one step", topic Rollout);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let mut consensus = w.datasets().filter(|d| d.replication().scheme().value.is_some_and(Scheme::is_consensus));

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("ROL-01" "phase-without-rollback" Error Never Review, "a phase has no rollback or no exit gate");
+rule!("ROL-01" "phase-without-rollback" Error Never Review, "a phase has no rollback or no exit gate", topic PhaseRollback);
 
 fn check(rule: &'static Rule, p: &PhaseView<'_>, out: &mut Out<'_>) {
     let no_rollback = p.stated().rollback().as_ref().is_none_or(|r| r.how.is_none()) && p.rollback_how().absent();

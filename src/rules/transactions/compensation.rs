@@ -3,7 +3,7 @@
 use super::saga::{is_saga, name, undoable, write};
 use crate::rules::prelude::*;
 
-rule!("TXN-03" "saga-step-without-compensation" Error Never Data, "a saga step cannot be compensated safely");
+rule!("TXN-03" "saga-step-without-compensation" Error Never Data, "a saga step cannot be compensated safely", topic TornChange);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for x in w.transactions().filter(is_saga) {

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("TXN-06" "cross-shard-operations" Info Justified Latency, "too many operations span shards");
+rule!("TXN-06" "cross-shard-operations" Info Justified Latency, "too many operations span shards", topic Transactions);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let p = d.partitioning();

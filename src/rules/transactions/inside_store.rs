@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("TXN-07" "two-phase-commit-inside-store" Info Acknowledged Outage, "two-phase commit inside one replicated store");
+rule!("TXN-07" "two-phase-commit-inside-store" Info Acknowledged Outage, "two-phase commit inside one replicated store", topic Transactions);
 
 fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     let two = matches!(*x.stated().protocol(), Some(TxnProtocol::TwoPcDbInternal | TxnProtocol::Percolator));

@@ -11,6 +11,7 @@ mod participants;
 mod saga;
 mod shared_database;
 mod two_phase_commit;
+mod unrecorded_effect;
 mod visible_state;
 mod write_and_publish;
 
@@ -31,6 +32,7 @@ pub(super) const RULES: &[&Rule] = &[
     &late_marker::RULE,
     &write_and_publish::RULE,
     &shared_database::RULE,
+    &unrecorded_effect::RULE,
 ];
 
 /// Edits that write the event in the same transaction as the change.

@@ -4,7 +4,7 @@ use crate::rules::prelude::*;
 use crate::system::hazards::shared_datasets;
 use crate::text::listed;
 
-rule!("TXN-11" "several-writers" Warn Justified Data, "several services write one database");
+rule!("TXN-11" "several-writers" Warn Justified Data, "several services write one database", topic SeveralWriters);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for (dataset, writers) in shared_datasets(w.written()) {

@@ -5,7 +5,7 @@ use super::participants::hold;
 use crate::formulas::availability::{all, serial};
 use crate::rules::prelude::*;
 
-rule!("TXN-01" "two-phase-commit-on-hot-path" Error Justified Outage, "two-phase commit across services on the hot path");
+rule!("TXN-01" "two-phase-commit-on-hot-path" Error Justified Outage, "two-phase commit across services on the hot path", topic TwoPhaseCommit);
 
 /// The availability of a participant that states none: the default of a service.
 const USUAL: f64 = 0.999;

@@ -4,7 +4,7 @@ use super::saga::{is_saga, undoable, write};
 use crate::brief::refs::{Ref, ToOwnOperation};
 use crate::rules::prelude::*;
 
-rule!("TXN-04" "saga-without-isolation" Warn Justified Data, "intermediate states of a saga are visible");
+rule!("TXN-04" "saga-without-isolation" Warn Justified Data, "intermediate states of a saga are visible", topic Transactions);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for x in w.transactions().filter(is_saga) {

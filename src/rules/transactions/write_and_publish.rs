@@ -4,7 +4,7 @@ use crate::rules::prelude::*;
 use crate::system::hazards::publishers;
 use crate::text::join;
 
-rule!("TXN-10" "write-and-publish" Warn Justified Data, "a write and its message may not commit together");
+rule!("TXN-10" "write-and-publish" Warn Justified Data, "a write and its message may not commit together", topic LostMessage);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for publisher in publishers(w.written()) {

@@ -127,3 +127,48 @@ fn compose_gets_one_finding_for_its_host() {
                    db:\n    image: postgres:16\n";
     assert_eq!(listed(&scan(&folder(&[("compose.yaml", compose)]), &[])), ["warn PRT-11 service.web"]);
 }
+
+#[test]
+fn a_rule_that_is_worded_for_files_runs_alone_and_is_in_the_manual() {
+    for rule in dsbench::rules::RULES.iter().filter(|rule| rule.in_files.is_some()) {
+        assert!(rule.reads.is_empty() && !rule.looks_back, "{}", rule.id);
+        assert!(include_str!("../../../reference/scan.md").contains(rule.id), "{}", rule.id);
+    }
+}
+
+#[test]
+fn a_scan_reports_every_error_that_check_finds_in_the_import() {
+    let mut errors = 0;
+    for (name, texts) in crate::import::systems() {
+        let world = folder(&texts.iter().map(|(file, text)| (&**file, &**text)).collect::<Vec<_>>());
+        if world.run(&["import", ".", "--brief", "a.brief.toml"]).code != 0 {
+            continue;
+        }
+        let checked: serde_json::Value =
+            serde_json::from_str(&world.run(&["check", "a.brief.toml", "--json"]).out).unwrap();
+        let scanned = scan(&world, &[]);
+        for error in checked["findings"].as_array().unwrap().iter().filter(|finding| finding["grade"] == "error") {
+            errors += 1;
+            let is_listed =
+                scanned["findings"].as_array().unwrap().iter().any(|finding| finding["key"] == error["key"]);
+            assert!(is_listed, "{name:?}: {}", error["key"]);
+        }
+    }
+    assert!(errors >= 4, "{errors}");
+}
+
+#[test]
+fn the_words_of_kubernetes_follow_the_platform_and_not_a_name() {
+    let service = |name: &str| {
+        format!(
+            "resource \"aws_lb_target_group\" \"{name}\" {{}}\n\
+             resource \"aws_lb_listener\" \"{name}\" {{\n  load_balancer_arn = aws_lb.front.arn\n  \
+             default_action {{\n    target_group_arn = aws_lb_target_group.{name}.arn\n  }}\n}}\n\
+             resource \"aws_ecs_service\" \"{name}\" {{\n  name = \"{name}\"\n  desired_count = 1\n  \
+             load_balancer {{\n    target_group_arn = aws_lb_target_group.{name}.arn\n  }}\n}}\n"
+        )
+    };
+    let text = format!("resource \"aws_lb\" \"front\" {{}}\n{}{}", service("node-api"), service("node-web"));
+    let out = folder(&[("main.tf", &text)]).run(&["scan"]).out;
+    assert!(out.contains("2 services on a request path have one instance"), "{out}");
+}

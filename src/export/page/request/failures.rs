@@ -4,9 +4,9 @@ use super::super::Page;
 use super::steps::Step;
 use crate::brief::{Delivery, Fallback, Id, IdempotencyMode, Idempotent, Or, QueueKind, RetryOn, Scheme, TxnProtocol};
 use crate::decision::prose::{OtherRows, capital, stated_time, time};
-use crate::decision::uncoordinated_provider;
 use crate::export::escape::code;
 use crate::system::facts::{CallView, DatasetView, OperationView, QueueView, ServiceView};
+use crate::system::hazards::uncoordinated_provider;
 
 /// The two cells of a step.
 pub(super) fn of(p: &Page<'_>, step: &Step<'_>) -> [String; 2] {

@@ -9,7 +9,7 @@ mod workload;
 
 use crate::rules::prelude::*;
 
-rule!("MET-04" "stated-values-at-odds" Error Justified Operations, "two stated values contradict each other");
+rule!("MET-04" "stated-values-at-odds" Error Justified Operations, "two stated values contradict each other", topic Contradiction);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for x in w.workloads() {
