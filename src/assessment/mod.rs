@@ -5,6 +5,8 @@
 pub(crate) mod claims;
 pub mod difference;
 pub(crate) mod faults;
+#[cfg(test)]
+mod field_effects;
 pub mod fixing;
 pub(crate) mod lead;
 pub mod losses;

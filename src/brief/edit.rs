@@ -5,6 +5,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::effect::{Effect, Omitted};
 use super::format::{needed, reread};
 use super::path::{Named, Path, Step, named};
 use super::read::SCHEMA;
@@ -188,6 +189,8 @@ static ANY: Field = Field {
     default: "",
     suggested: "",
     repeated: false,
+    effect: Effect::Recorded,
+    omitted: Omitted::Only(&[]),
     ty: || Ty::Text,
 };
 

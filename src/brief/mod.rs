@@ -3,6 +3,7 @@
 pub mod constraints;
 mod differences;
 pub mod edit;
+pub mod effect;
 pub mod entry;
 mod error;
 pub mod escape;
@@ -23,6 +24,7 @@ pub mod refs;
 pub mod rewrite;
 pub mod scalars;
 pub mod schema;
+pub(crate) mod stated;
 pub mod typed;
 pub mod units;
 pub mod validate_edits;

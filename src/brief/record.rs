@@ -3,6 +3,7 @@
 
 use toml::de::DeValue;
 
+use super::effect::{Effect, Omitted};
 use super::reader::{Node, Reader, describe};
 use super::{Value, mistakes};
 
@@ -47,12 +48,30 @@ pub struct Field {
     /// Whether it holds entities or rows, each a separate table in the file.
     pub repeated: bool,
     pub ty: fn() -> Ty,
+    /// For a table, that of its fields counts.
+    pub effect: Effect,
+    pub omitted: Omitted,
 }
 
 impl Field {
     /// The default, as a value or a description; empty if there is none.
     pub fn used(&self) -> &'static str {
         if self.unstated == "-" { "" } else { self.unstated }
+    }
+
+    /// What its value does, for help; `None` for a table.
+    pub(crate) fn effect_in_words(&self) -> Option<String> {
+        let effect = match self.effect {
+            _ if (self.ty)().inner_fields().is_some() => return None,
+            Effect::Recorded => "only recorded; no number, finding or simulation depends on it",
+            Effect::Calculated => "used by numbers or rules",
+            Effect::Simulated => "used by the simulation",
+        };
+        Some(match self.omitted {
+            Omitted::Only([]) => effect.to_owned(),
+            Omitted::Only(values) => format!("{effect}, except for {}", crate::text::join(values, "and")),
+            Omitted::Except(_) => format!("{effect}; a simulation names it as not modelled"),
+        })
     }
 
     /// The default with its remark, for help; `None` if there is neither.
@@ -129,6 +148,15 @@ impl Ty {
             }
             Ty::Map(_) => "a table of entities".to_owned(),
             Ty::Shares(of) => format!("a table that maps names to {}", of.words()),
+        }
+    }
+
+    /// The fields of a record, or of each entity or row of a table.
+    pub(crate) fn inner_fields(&self) -> Option<&'static [Field]> {
+        match self {
+            Ty::Map(fields) => Some(fields),
+            Ty::List(of) => of.fields(),
+            other => other.fields(),
         }
     }
 
@@ -404,14 +432,16 @@ pub fn read_default(slot: &mut dyn Slot, field: &Field) {
 
 /// Declares a record. Each field: docs, `name: Type = NEED`, then optionally `since 2` (the first format that has it),
 /// `when "..."`, `range (lo, hi)` with `was (lo, hi)` for the narrower range of format 1, `unstated "..."`, `remark
-/// "..."`, `default "toml"`, `suggest "..."`.
+/// "..."`, `default "toml"`, `suggest "..."`, `effect Recorded` or `effect Simulated`, and `omitted Only ["..."]` or
+/// `omitted Except ["..."]`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! record {
     ($(#[doc = $rdoc:literal])+ $Name:ident {
         $( $(#[doc = $doc:literal])* $field:ident : $ty:ty = $need:ident
            $(since $since:literal)? $(when $when:literal)? $(range ($lo:expr, $hi:expr) $(was ($lo1:expr, $hi1:expr))?)?
-           $(unstated $un:literal)? $(remark $rm:literal)? $(default $def:literal)? $(suggest $sg:literal)? $(@ $resolved:ident)? ; )*
+           $(unstated $un:literal)? $(remark $rm:literal)? $(default $def:literal)? $(suggest $sg:literal)?
+           $(effect $effect:ident)? $(omitted $omitted:ident [$($value:literal),*])? $(@ $resolved:ident)? ; )*
     } $( tables { $( $(#[doc = $mdoc:literal])* $map:ident : $mty:ty $(= since $msince:literal)? ; )* } )? ) => {
         $(#[doc = $rdoc])+
         #[derive(Debug, Clone, Default, PartialEq)]
@@ -460,6 +490,8 @@ macro_rules! record {
                         default: concat!("" $(, $def)?),
                         suggested: concat!("" $(, $sg)?),
                         repeated: false,
+                        effect: $crate::record!(@or $crate::brief::effect::Effect::Calculated $(, $crate::brief::effect::Effect::$effect)?),
+                        omitted: $crate::record!(@or $crate::brief::effect::Omitted::Only(&[]) $(, $crate::brief::effect::Omitted::$omitted(&[$($value),*]))?),
                         ty: <$ty as $crate::brief::record::FieldValue>::ty,
                     }, )*
                     $( $( $crate::brief::record::Field {
@@ -476,6 +508,8 @@ macro_rules! record {
                         default: "",
                         suggested: "",
                         repeated: true,
+                        effect: $crate::brief::effect::Effect::Calculated,
+                        omitted: $crate::brief::effect::Omitted::Only(&[]),
                         ty: <$mty>::ty,
                     }, )* )?
                 ];

@@ -37,6 +37,8 @@ pub(crate) struct FieldEntry {
     pub ty: String,
     pub default: Option<String>,
     pub often_chosen: Option<&'static str>,
+    /// Whether it is calculated, simulated or only recorded.
+    pub effect: Option<String>,
     /// Settings of products that mean the same.
     pub settings: Vec<String>,
 }
@@ -184,6 +186,7 @@ fn field_entry(path: String, field: &'static Field) -> FieldEntry {
         ty: (field.ty)().words(),
         default: field.when_unstated(),
         often_chosen: (!field.suggested.is_empty()).then_some(field.suggested),
+        effect: field.effect_in_words(),
         settings: settings.collect(),
         path,
     }

@@ -31,3 +31,9 @@ pub use scenario::{Scenario, Verdict, simulate};
 pub use stability::StabilityMap;
 pub use study::{Request, Study, study};
 pub use timeline::{PartSeries, Timeline};
+
+/// The model of a system as text, to see whether a change of the brief reaches it.
+#[cfg(test)]
+pub(crate) fn model_text(system: &crate::system::System<'_>) -> String {
+    build::Design::new(system).map_or_else(|_| String::new(), |design| format!("{:?}", design.model))
+}

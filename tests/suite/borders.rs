@@ -42,7 +42,9 @@ fn only_shells_and_the_store_touch_the_world() {
     let mut wrong = Vec::new();
     let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     for (path, text) in sources("src") {
-        if ["main.rs", "cli", "mcp", "tasks", "tui", "store"].iter().any(|allowed| path.starts_with(src.join(allowed)))
+        if ["main.rs", "cli", "mcp", "tasks", "tui", "store", "assessment/field_effects.rs"]
+            .iter()
+            .any(|allowed| path.starts_with(src.join(allowed)))
         {
             continue;
         }

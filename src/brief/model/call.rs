@@ -58,7 +58,7 @@ record! {
         /// Failure rate at which the breaker opens.
         fail_rate: Fraction = D range (0.0, 1.0) default "0.5";
         /// Share of slow calls at which the breaker opens.
-        slow_rate: Fraction = D range (0.0, 1.0) default "1.0";
+        slow_rate: Fraction = D range (0.0, 1.0) default "1.0" omitted Except [];
         /// Number of recent calls that the breaker evaluates.
         window: u64 = D range (1.0, f64::INFINITY) default "100";
         /// Minimum number of calls before the breaker can open.
@@ -76,7 +76,7 @@ record! {
         /// Consecutive errors after which a host is ejected.
         consecutive: u64 = D range (1.0, f64::INFINITY) default "5";
         /// Interval at which hosts are compared.
-        interval: Span = D range (0.0, f64::INFINITY) default r#""10s""#;
+        interval: Span = D range (0.0, f64::INFINITY) default r#""10s""# omitted Except [];
         /// Duration of the first ejection of a host.
         base: Span = D range (0.0, f64::INFINITY) default r#""30s""#;
         /// The share of the hosts that may be out at once, rounded down: 10 % of nine hosts is none.
@@ -148,7 +148,7 @@ record! {
         /// Timeout of one attempt.
         timeout: Or<Span, NoneWord> = H range (0.001, f64::INFINITY) was (1.0, 600000.0) unstated "1s" remark "DDL-03 fires without it" default r#""1s""# suggest "callee p99.9 + RTT (0.1 % false timeouts) (Amazon Builders' Library)";
         /// Timeout for establishing a connection.
-        connect_timeout: Span = O range (0.001, f64::INFINITY) was (1.0, f64::INFINITY) unstated "1s" default r#""1s""# suggest "1s";
+        connect_timeout: Span = O range (0.001, f64::INFINITY) was (1.0, f64::INFINITY) unstated "1s" default r#""1s""# suggest "1s" omitted Except [];
         /// Time for which the caller keeps an idle connection for reuse; none: without a limit, 0s: no reuse.
         idle_timeout: Or<Span, NoneWord> = O since 3 range (0.0, f64::INFINITY) suggest "less than keep_alive of the callee";
         /// Maximum number of attempts, including the first.
@@ -164,7 +164,7 @@ record! {
         /// Limit on retries during an outage.
         retry_budget: RetryBudget = H when "if attempts > 1" unstated "kind none" remark "of a stated kind the suggested numbers" default r#"{ kind = "none" }"# suggest "ratio 0.1 per client (Google SRE book); 0.2 with at least 3 concurrent (Envoy); 0.2 + 10/s over 10s (Finagle); 500 tokens, retry cost 14, throttling 5 (AWS SDK defaults since 2026-11-10; before: 5, timeout 10)";
         /// Whether the caller follows Retry-After.
-        honour_retry_after: bool = D unstated "true" default "true" suggest "true";
+        honour_retry_after: bool = D unstated "true" default "true" suggest "true" omitted Only ["true"];
         /// Hedging: a second attempt in parallel to a slow first one.
         hedge: Hedge = O unstated "none" suggest "p95, 1 extra, 5% (The Tail at Scale)";
         /// Circuit breaker that stops calls to a failing callee.
@@ -194,7 +194,7 @@ record! {
         /// Events that make clients reconnect at the same time.
         herd_causes: Vec<HerdCause> = D unstated "reconnect, restart" default r#"["reconnect", "restart"]"#;
         /// Time window over which clients spread their reconnects.
-        reconnect_spread: Span = D range (0.0, f64::INFINITY) unstated "0s" default r#""0s""# suggest "D27";
+        reconnect_spread: Span = D range (0.0, f64::INFINITY) unstated "0s" default r#""0s""# suggest "D27" omitted Except [];
         /// Whether trace context and correlation id are propagated.
         trace_context: bool = D unstated "as validation.propagation says" remark "true where that is not none" suggest "true";
     }

@@ -20,7 +20,7 @@ record! {
         /// Maximum queue length: a time, a number of items or a size.
         bound: Or<Span, Or<u64, Or<Size, UnboundedWord>>> = H unstated "unbounded" default r#""unbounded""# suggest "wait budget x service rate (D30)";
         /// Order in which items are processed.
-        discipline: QueueDiscipline = D unstated "fifo" default r#""fifo""# suggest "fifo; adaptive_lifo + codel under overload (Fail at Scale)";
+        discipline: QueueDiscipline = D unstated "fifo" default r#""fifo""# suggest "fifo; adaptive_lifo + codel under overload (Fail at Scale)" omitted Only ["priority"];
         /// Maximum age; older items are dropped.
         max_age: Or<Span, UnboundedWord> = H range (0.0, f64::INFINITY) unstated "unbounded" default r#""unbounded""# suggest "at most the caller's deadline";
         /// Number of consumers.
@@ -34,7 +34,7 @@ record! {
         /// Processing rate of all consumers together.
         rate_out: Rate = H range (0.0, f64::INFINITY) remark "at most the active consumers / service time";
         /// Largest backlog, measured or expected.
-        backlog: u64 = O range (0.0, f64::INFINITY);
+        backlog: u64 = O range (0.0, f64::INFINITY) omitted Except [];
         /// How often a message can be delivered.
         delivery: Delivery = H unstated "at_least_once" default r#""at_least_once""# suggest "at_least_once";
         /// Time for which a received message is hidden from other consumers.
@@ -46,7 +46,7 @@ record! {
         /// Maximum age at which a dead-letter message may be replayed.
         dlq_replay: Span = D range (0.0, f64::INFINITY) unstated "0s without dlq, else 14d";
         /// Which messages arrive in order.
-        ordering: QueueOrdering = D unstated "per_key" default r#""per_key""# suggest "per_key";
+        ordering: QueueOrdering = D unstated "per_key" default r#""per_key""# suggest "per_key" omitted Except ["none"];
         /// Operations that the consumers perform.
         operations: Vec<Ref<ToOperation>> = H when "if at_least_once" unstated "none";
         /// How consumers handle duplicate messages.
@@ -74,9 +74,9 @@ record! {
         /// Jitter of the ttl, so that entries do not expire together.
         ttl_jitter: Fraction = D range (0.0, 1.0) unstated "0.1" default "0.1" suggest "0.1";
         /// Protection against concurrent fetches of the same entry.
-        stampede_guard: StampedeGuard = D unstated "none" default r#""none""# suggest "single_flight (Scaling Memcache at Facebook)";
+        stampede_guard: StampedeGuard = D unstated "none" default r#""none""# suggest "single_flight (Scaling Memcache at Facebook)" omitted Only ["xfetch"];
         /// Time to recompute an entry.
-        recompute: Span = D range (0.0, f64::INFINITY) unstated "latency of the store, p99";
+        recompute: Span = D range (0.0, f64::INFINITY) unstated "latency of the store, p99" omitted Except [];
         /// Whether a start with an empty cache was tested.
         cold_tested: bool = H when "if on the path" unstated "false" default "false" suggest "true";
     }
@@ -104,9 +104,9 @@ record! {
         /// The service that sheds.
         on: Ref<ToPlace> = H;
         /// Criterion for rejecting requests.
-        kind: ShedKind = H when "for tier0, tier1" unstated "none" default r#""none""# suggest "priority";
+        kind: ShedKind = H when "for tier0, tier1" unstated "none" default r#""none""# suggest "priority" omitted Only ["client_quota"];
         /// Priority classes in the order in which they are rejected.
-        order: Vec<String> = D unstated "none" suggest "sheddable first (Google SRE book)";
+        order: Vec<String> = D unstated "none" suggest "sheddable first (Google SRE book)" omitted Except [];
         /// Priority classes of requests.
         classes: Vec<String> = D unstated "critical_plus, critical, sheddable_plus, sheddable" default r#"["critical_plus", "critical", "sheddable_plus", "sheddable"]"# suggest "critical_plus, critical, sheddable_plus, sheddable (Google SRE book)";
         /// Utilisation at which shedding starts.

@@ -32,9 +32,9 @@ record! {
     /// Part of a service: usl.
     Usl {
         /// Share of work that cannot run in parallel (contention).
-        contention: f64 = D range (0.0, 1.0);
+        contention: f64 = D range (0.0, 1.0) omitted Except [];
         /// Cost of coordination between each pair of servers (coherency).
-        coherency: f64 = D range (0.0, 1.0);
+        coherency: f64 = D range (0.0, 1.0) omitted Except [];
     }
 }
 
@@ -42,11 +42,11 @@ record! {
     /// Part of a service: liveness.
     Liveness {
         /// Time of failed probes after which an instance is restarted: period times failure threshold.
-        after: Span = O range (0.0, f64::INFINITY);
+        after: Span = O range (0.0, f64::INFINITY) omitted Except [];
         /// Time after a start in which failed probes do not count: the initial delay, or the limit of a startup probe.
         delay: Span = O range (0.0, f64::INFINITY) default r#""0s""#;
         /// Services, datasets or queues without which the probe fails.
-        depends_on: Vec<Ref<ToParticipant>> = O;
+        depends_on: Vec<Ref<ToParticipant>> = O omitted Except [];
         /// Whether the probe makes a different check than the readiness probe.
         separate: bool = O;
     }
@@ -56,7 +56,7 @@ record! {
     /// Part of a service: readiness.
     Readiness {
         /// Time of failed probes after which an instance gets no more requests: period times failure threshold.
-        after: Span = O range (0.0, f64::INFINITY);
+        after: Span = O range (0.0, f64::INFINITY) omitted Except [];
         /// Whether there is a probe; without one, an instance gets requests as soon as its process starts.
         enabled: bool = O;
     }
@@ -108,7 +108,7 @@ record! {
         /// Number of instances.
         replicas: u64 = H when "for capacity rules" range (1.0, 10000000000.0) was (1.0, 1000000.0) suggest "3";
         /// Maximum number of instances that autoscaling can start.
-        max_replicas: u64 = O since 3 range (1.0, 10000000000.0) unstated "service.replicas";
+        max_replicas: u64 = O since 3 range (1.0, 10000000000.0) unstated "service.replicas" omitted Except [];
         /// Availability, measured or promised.
         availability: Fraction = H when "on the critical path" range (0.0, 1.0) unstated "99.9%" default r#""99.9%""# suggest "99.9% for internal ones";
         /// Maximum request rate of all instances together.
@@ -126,9 +126,9 @@ record! {
         /// Whether the service keeps state between requests.
         state: ServiceState = D unstated "stateless" default r#""stateless""# suggest "stateless";
         /// Time until a new instance can serve requests.
-        startup: Span = D range (0.0, f64::INFINITY) unstated "5s" default r#""5s""# suggest "5s";
+        startup: Span = D range (0.0, f64::INFINITY) unstated "5s" default r#""5s""# suggest "5s" omitted Except [];
         /// Time for which a new instance is slower than others.
-        warmup: Span = D range (0.0, f64::INFINITY) unstated "60s" default r#""60s""# suggest "60s";
+        warmup: Span = D range (0.0, f64::INFINITY) unstated "60s" default r#""60s""# suggest "60s" omitted Except [];
         /// Time after which the service closes an idle connection; none: never, 0s: after each response.
         keep_alive: Or<Span, NoneWord> = O since 3 range (0.0, f64::INFINITY) suggest "more than idle_timeout of every caller";
         /// Probe that restarts an instance.
@@ -146,7 +146,7 @@ record! {
         /// Whether all instances use one volume that only one machine can mount, such as a ReadWriteOnce claim.
         exclusive_volume: bool = O since 3;
         /// Time after which the platform aborts the work on a request or message, such as the timeout of a function.
-        time_limit: Span = O since 3 range (0.001, f64::INFINITY);
+        time_limit: Span = O since 3 range (0.001, f64::INFINITY) omitted Except [];
         /// Datasets that the service reads or writes.
         datasets: Vec<Ref<ToDataset>> = H unstated "none";
         /// Role of the service for others: requests, names, configuration or locks.

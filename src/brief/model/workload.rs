@@ -72,7 +72,7 @@ record! {
     /// Part of a workload: burst.
     Burst {
         /// Burst rate relative to the peak rate.
-        ratio: f64 = D range (1.0, 1000000.0) was (1.0, 1000.0) default "2";
+        ratio: f64 = D range (1.0, 1000000.0) was (1.0, 1000.0) default "2" omitted Except [];
         /// Duration of the burst.
         length: Span = D range (0.0, f64::INFINITY) default r#""10s""#;
     }
@@ -82,7 +82,7 @@ record! {
     /// Part of a workload: arrival.
     Arrival {
         /// Whether requests arrive independently (open) or each client waits for its response (closed).
-        kind: ArrivalKind = D default r#""open""#;
+        kind: ArrivalKind = D default r#""open""# omitted Only ["closed"];
         /// Number of clients in a closed workload.
         clients: u64 = D range (1.0, 1000000000000.0) was (1.0, 1000000000.0);
         /// Pause of a client between two requests in a closed workload.
@@ -126,7 +126,7 @@ record! {
         /// Popularity distribution of keys.
         skew: Skew = D unstated "zipf, theta 0.99" default r#"{ kind = "zipf", theta = 0.99 }"# suggest "zipf 0.99 (YCSB); hotset 0.2 / 0.8";
         /// Number of parallel calls per request.
-        fan_out: u64 = H when "if > 1" range (1.0, 1000000000.0) was (1.0, 100000.0) unstated "10" default "10" suggest "1";
+        fan_out: u64 = H when "if > 1" range (1.0, 1000000000.0) was (1.0, 100000.0) unstated "10" default "10" suggest "1" omitted Except ["1"];
         /// Short bursts above the peak rate.
         burst: Burst = D unstated "ratio 2, length 10s" default r#"{ ratio = 2, length = "10s" }"# suggest "2, 10s";
         /// Whether requests arrive independently (open) or each client waits for its response (closed).

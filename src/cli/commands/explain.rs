@@ -63,6 +63,9 @@ fn show(field: &FieldEntry, out: &mut Out) -> io::Result<()> {
     if let Some(suggested) = field.often_chosen {
         writeln!(out, "often chosen: {suggested}")?;
     }
+    if let Some(effect) = &field.effect {
+        writeln!(out, "effect: {effect}")?;
+    }
     if !field.settings.is_empty() {
         writeln!(out, "related settings: {}", field.settings.join(", "))?;
     }

@@ -2,45 +2,18 @@
 
 use super::Design;
 use super::stations::{gate_of, resource_gate};
+use crate::brief::stated::stated_values;
 use crate::brief::{LimiterKind, Or, ResourceLimitKind, SkewKind, entry};
 use crate::simulation::engine::model::Dependency;
 use crate::system::fact::Show;
 use crate::system::facts::CallView;
 use crate::system::{Known, System};
 
-/// A setting that can affect recovery but is not modelled: its table, its field, and which values count.
-type Setting = (&'static str, &'static str, fn(&str) -> bool);
-
-const SETTINGS: [Setting; 19] = [
-    ("workload", "arrival.kind", |kind| kind == "closed"),
-    ("workload", "fan_out", |calls| calls != "1"),
-    ("service", "max_replicas", |_| true),
-    ("service", "usl", |_| true),
-    ("service", "liveness", |_| true),
-    ("service", "readiness", |_| true),
-    ("service", "startup", |_| true),
-    ("service", "warmup", |_| true),
-    ("call", "connect_timeout", |_| true),
-    ("call", "honour_retry_after", |follows| follows == "true"),
-    ("call", "breaker.slow_rate", |_| true),
-    ("call", "outlier_ejection.interval", |_| true),
-    ("call", "reconnect_spread", |_| true),
-    ("queue", "discipline", |order| order == "priority"),
-    ("queue", "backlog", |_| true),
-    ("cache", "stampede_guard", |guard| guard == "xfetch"),
-    ("cache", "recompute", |_| true),
-    ("shed", "order", |_| true),
-    ("shed", "kind", |kind| kind == "client_quota"),
-];
-
 /// The paths of the stated settings that the model leaves out.
 pub(in crate::simulation) fn not_modelled(w: &System<'_>, design: &Design) -> Vec<String> {
-    let brief = w.written();
-    let mut all = Vec::new();
-    for (table, field, counts) in SETTINGS {
-        let paths = brief.ids(table).map(|id| format!("{table}.{id}.{field}"));
-        all.extend(paths.filter(|path| brief.get(path).is_some_and(|value| counts(&entry::shown(&value)))));
-    }
+    let omitted =
+        stated_values(w.written()).into_iter().filter(|one| one.field.omitted.covers(&entry::shown(&one.value)));
+    let mut all: Vec<String> = omitted.map(|one| one.path).collect();
     let is_skewed = |kind| !matches!(kind, SkewKind::Uniform | SkewKind::SingleKey) && !design.caches.is_empty();
     let skews = w.workloads().map(|x| x.skew_kind()).filter(|skew| skew.stated() && skew.value.is_some_and(is_skewed));
     let sized = w.queues().map(|q| q.bound()).filter(|bound| matches!(bound.value, Some(Or::B(Or::B(Or::A(_))))));
