@@ -66,6 +66,7 @@ pub(crate) mod mcp;
 pub mod model_check;
 #[doc(hidden)]
 pub mod numbers;
+mod order;
 mod parallel;
 #[doc(hidden)]
 pub mod questions;

@@ -4,6 +4,7 @@ use super::Assessment;
 use super::rows::{Found, found, named, rounded};
 use crate::brief::Brief;
 use crate::numbers::{self, Figure};
+use crate::order::Order;
 use crate::questions::facts::entity_of;
 use crate::questions::free_text::services;
 use crate::questions::skeleton;
@@ -80,10 +81,10 @@ impl Difference {
     pub fn ranked(&self) -> Vec<&Delta> {
         let mut moved: Vec<_> = self.numbers.iter().filter(|n| !n.before.is_empty() && !n.after.is_empty()).collect();
         let class = |n: &Delta| (!n.missed, n.improved != Some(false), n.target.is_empty());
-        moved.sort_by(|a, b| class(a).cmp(&class(b)).then(b.beyond.total_cmp(&a.beyond)));
+        moved.order_by(|a, b| class(a).cmp(&class(b)).then(b.beyond.total_cmp(&a.beyond)));
         let mut met = foldhash::HashSet::default();
         let mut moved: Vec<_> = moved.into_iter().map(|n| (!met.insert(&n.place), n)).collect();
-        moved.sort_by_key(|(again, _)| *again);
+        moved.order_by_key(|(again, _)| *again);
         moved.into_iter().map(|(_, n)| n).collect()
     }
 

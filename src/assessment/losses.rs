@@ -3,6 +3,7 @@
 use super::Assessment;
 use crate::brief::{Id, Scheme};
 use crate::numbers::{Amount, Figure, dependencies};
+use crate::order::Order;
 use crate::system::System;
 use crate::system::facts::DatasetView;
 use crate::system::loss::{RemainingReplicas, parts};
@@ -75,7 +76,7 @@ pub(crate) fn outcome_of(w: &System<'_>, figures: &[Figure], lost: &[Loss]) -> O
         };
         outcome.consequences.push(Consequence { text, harmful });
     }
-    outcome.consequences.sort_by_key(|c| !c.harmful);
+    outcome.consequences.order_by_key(|c| !c.harmful);
     outcome
 }
 
@@ -123,7 +124,7 @@ pub fn summary(facts: &Assessment) -> Vec<(Vec<String>, Consequence)> {
     let zones: Vec<String> = parts.iter().filter(|part| matches!(part, Part::Zone(_))).map(Part::name).collect();
     let mut outcomes: Vec<_> =
         parts.into_iter().map(|part| (part.name(), outcome(&w, &facts.figures, &[part]))).collect();
-    outcomes.sort_by(|(_, a), (_, b)| a.succeeding.unwrap_or(0.0).total_cmp(&b.succeeding.unwrap_or(0.0)));
+    outcomes.order_by(|(_, a), (_, b)| a.succeeding.unwrap_or(0.0).total_cmp(&b.succeeding.unwrap_or(0.0)));
     for (name, outcome) in outcomes {
         let Some(worst) = outcome.consequences.into_iter().next() else { continue };
         match rows.iter_mut().find(|(_, known)| *known == worst) {
@@ -134,7 +135,7 @@ pub fn summary(facts: &Assessment) -> Vec<(Vec<String>, Consequence)> {
     for (names, _) in rows.iter_mut().filter(|(names, _)| zones.len() > 1 && names.starts_with(&zones)) {
         names.splice(..zones.len(), ["any zone".to_owned()]);
     }
-    rows.sort_by_key(|(_, worst)| !worst.harmful);
+    rows.order_by_key(|(_, worst)| !worst.harmful);
     rows
 }
 
@@ -174,7 +175,7 @@ pub fn outcome(w: &System<'_>, figures: &[Figure], lost: &[Part]) -> Outcome {
     for id in down.iter().filter(|id| !lost.contains(&Part::Service(**id))) {
         note(true, format!("{id} has no instance left"));
     }
-    load.sort_by(|a, b| b.2.total_cmp(&a.2));
+    load.order_by(|a, b| b.2.total_cmp(&a.2));
     for d in w.datasets().filter(|d| places || lost.contains(&Part::Leader(*d.id))) {
         describe_replicas(&d, figures, lost, &mut note);
     }
@@ -194,7 +195,7 @@ pub fn outcome(w: &System<'_>, figures: &[Figure], lost: &[Part]) -> Outcome {
         let text = if optional { "no request fails; callers answer without it" } else { "no stated request needs it" };
         all.push(Consequence { text: text.into(), harmful: false });
     }
-    all.sort_by_key(|c| !c.harmful);
+    all.order_by_key(|c| !c.harmful);
     Outcome { consequences: all, load, succeeding }
 }
 

@@ -8,6 +8,7 @@ use super::path::tables_with;
 use super::read::SCHEMA_FIRST;
 use super::reader::{Problem, RawProblem, Reader, did_you_mean};
 use super::record::Field;
+use crate::order::Order;
 
 /// A text with the syntax problems found in it.
 struct Page<'t> {
@@ -31,7 +32,7 @@ pub(super) fn syntax_problems(text: &str, errors: &[Error]) -> Vec<RawProblem> {
     let left = if page.found.is_empty() { None } else { Some(DeTable::parse_recoverable(&mended).1) };
     let place = |error: &Error| error.span().map_or(0, |span| span.start.min(text.len()));
     let mut left: Vec<&Error> = left.as_deref().unwrap_or(errors).iter().collect();
-    left.sort_by_key(|error| place(error));
+    left.order_by_key(|error| place(error));
     for error in left {
         let at = place(error);
         let line = line_of(&mended, at);

@@ -10,6 +10,7 @@ use super::path::{Path, Step};
 use super::reader::{Node, Problem, RawProblem, Reader};
 use super::record::read_record;
 use super::{Brief, constraints, links, mistakes};
+use crate::order::Order;
 use crate::text::{join, noun, some_of};
 
 /// The newest version of the file format; a brief has the oldest one that its values fit.
@@ -138,7 +139,7 @@ fn raw(
 
 /// Adds lines and columns in one pass over the text. Problems with a common cause are merged into the first.
 fn located(text: &str, mut problems: Vec<RawProblem>) -> Vec<Problem> {
-    problems.sort_by_key(|p| p.span.start);
+    problems.order_by_key(|p| p.span.start);
     let (mut line, mut line_start, mut at) = (1, 0, 0);
     let mut out: Vec<Problem> = Vec::new();
     let mut causes: HashMap<(String, String), (usize, Vec<usize>)> = HashMap::new();

@@ -14,6 +14,7 @@ use crate::brief::{
     AckLevel, CapStance, Edit, FailureMode, IdempotencyMode, NoteSource, RetryOn, Scheme, Stance, TxnProtocol,
     UnderPartition, Value,
 };
+use crate::order::Order;
 use crate::rules::{Finding, FindingSummaries, FindingSummary, Rule, Topic, Touches};
 use crate::system::facts::{CallView, DatasetView, OperationView, region_of};
 use crate::system::{FieldRef, Provenance, System};
@@ -356,7 +357,7 @@ fn explain(design: &Design<'_>, before: &FindingSummaries, all: &mut [Choice]) {
         })
         .collect();
     let mut order: Vec<usize> = (0..all.len()).collect();
-    order.sort_by_key(|i| (all[*i].weaker.len() > 1, possible[*i].iter().map(Vec::len).sum::<usize>()));
+    order.order_by_key(|i| (all[*i].weaker.len() > 1, possible[*i].iter().map(Vec::len).sum::<usize>()));
     let mut used: Vec<String> = Vec::new();
     for i in order {
         for of in &possible[i] {
@@ -386,7 +387,7 @@ pub fn violated(system: &System<'_>, tried: &Tried, before: &FindingSummaries, e
     let asked = |at: &FieldRef| edits.iter().any(|e| e.path() == at.field("under_partition").to_string());
     let own = |k: &FindingSummary| k.rule.topic == Topic::NeedsQuorum && k.at.iter().any(asked);
     let mut new: Vec<&FindingSummary> = tried.new_findings(before).filter(|k| !k.guessed && !own(k)).collect();
-    new.sort_by_key(|k| (crate::rules::rank(*k), rank(k.rule)));
+    new.order_by_key(|k| (crate::rules::rank(*k), rank(k.rule)));
     for key in new {
         let Some(headline) = of_rule(key.rule) else { continue };
         let found = (key.rule, key.at.to_vec());

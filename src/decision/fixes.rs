@@ -11,6 +11,7 @@ use crate::brief::{Changes, Edit, OptionVerdict, Span, Value};
 use crate::model_check::claims::all_hold;
 use crate::model_check::models::Property;
 use crate::numbers::Figure;
+use crate::order::Order;
 use crate::rules::{Finding, FindingSummaries, Topic, Touches, Trial};
 use crate::system::facts::ServiceView;
 use crate::system::{FieldRef, System};
@@ -178,7 +179,7 @@ fn redesigns_for_claims(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>)
     let fitting = variants(&data).into_iter().filter(|v| !is_rejected(design, &v.edits) && works(&v.edits));
     let fix = |v: super::variants::Variant| Fix { text: v.task, edits: v.edits, touches: v.touches, effect: v.price };
     let mut all: Vec<Fix> = fitting.map(fix).collect();
-    all.sort_by_key(|fix| fix.touches == Touches::Promise);
+    all.order_by_key(|fix| fix.touches == Touches::Promise);
     all.truncate(2);
     all
 }

@@ -7,6 +7,7 @@ use super::headlines::of_rule;
 use super::prose::{self, Number, Stated};
 use crate::brief::escape::{code, markdown};
 use crate::brief::{Confidence, Edit, FailureMode, NoteSource, Value};
+use crate::order::Order;
 use crate::rules::{FindingSummary, Severity, Topic};
 use crate::system::{FieldRef, System};
 
@@ -189,7 +190,7 @@ pub fn inputs(design: &Design<'_>, fix: &[Edit]) -> Vec<Input> {
         });
     }
     let margin = |i: &Input| i.turn.as_ref().map_or(f64::INFINITY, |t| t.margin);
-    found.sort_by(|a, b| margin(a).total_cmp(&margin(b)));
+    found.order_by(|a, b| margin(a).total_cmp(&margin(b)));
     found
 }
 

@@ -7,6 +7,7 @@ use super::design::Design;
 use super::prose;
 use crate::brief::escape::code;
 use crate::numbers::dependencies;
+use crate::order::Order;
 use crate::system::Provenance;
 use crate::system::facts::ServiceView;
 
@@ -139,7 +140,7 @@ pub fn most_important(design: &Design<'_>, most: usize) -> Vec<Wanted> {
         design.report.open.iter().filter(|f| rests(&f.trace)).count()
     };
     let mut groups: Vec<(usize, &Group)> = GROUPS.iter().filter(open).map(|g| (findings(g), g)).collect();
-    groups.sort_by_key(|(n, _)| std::cmp::Reverse(*n));
+    groups.order_by_key(|(n, _)| std::cmp::Reverse(*n));
     let item = |(_, g): &(usize, &Group)| Wanted {
         name: (g.name)(design),
         reason: (g.reason)(design),

@@ -11,6 +11,7 @@ use crate::brief::escape::{code, markdown};
 use crate::brief::{FailureMode, Rate, RiskKind, Span};
 use crate::model_check::claims::Checked;
 use crate::model_check::models::Property;
+use crate::order::Order;
 use crate::rules::{CONTRADICTED, Finding, Grade, Listed, Rule, Severity, Topic, UNSTATED, rank};
 use crate::system::{FieldRef, System};
 
@@ -123,7 +124,7 @@ pub fn risks<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
     };
     // Violated claims come first, then findings in the order of `check`; other ties keep the order of the file.
     let listed = |r: &Risk<'_>| r.findings.iter().map(|f| rank(*f)).min().filter(|_| r.claims.is_empty());
-    all.sort_by(|a, b| {
+    all.order_by(|a, b| {
         let order = (group(a), listed(a), a.class).cmp(&(group(b), listed(b), b.class));
         let found = listed(a).is_some() && listed(b).is_some();
         if found { order } else { order.then(b.budget.total_cmp(&a.budget)).then(b.weight.cmp(&a.weight)) }
@@ -281,7 +282,7 @@ fn risk<'a>(design: &'a Design<'a>, group: Group<'a>) -> Risk<'a> {
     let Group { mut findings, claims, .. } = group;
     // The first topic of a headline has the fix that fits it best.
     let place = |f: &&Finding| of_rule(f.rule).and_then(|h| h.topics.iter().position(|topic| *topic == f.rule.topic));
-    findings.sort_by_key(|f| (f.grade(), place(f), f.rule.id));
+    findings.order_by_key(|f| (f.grade(), place(f), f.rule.id));
     // The safety of a lease depends on the longest pause, so the claim is not violated until that is stated.
     let assumed = !claims.is_empty() && claims.iter().all(|c| by_pause(c));
     let kind = match () {

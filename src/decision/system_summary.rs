@@ -7,6 +7,7 @@ use super::design::Design;
 use super::prose;
 use crate::brief::escape::{code, markdown};
 use crate::brief::{DataClass, Fraction, GoalPriority};
+use crate::order::Order;
 use crate::system::FieldRef;
 use crate::system::facts::{CallView, DatasetView, ServiceView, WorkloadView, region_of};
 
@@ -138,7 +139,7 @@ fn traffic(design: &Design<'_>) -> Option<String> {
 fn kinds_of_request(design: &Design<'_>) -> Option<String> {
     let system = design.system();
     let mut all: Vec<_> = system.workloads().collect();
-    all.sort_by_key(|x| *x.id);
+    all.order_by_key(|x| *x.id);
     if all.len() > KINDS {
         return Some(format!("{} in the record.", prose::others(all.len() - 1, "workload is", "workloads are")));
     }
@@ -183,7 +184,7 @@ fn calls<'a>(design: &Design<'a>, caller: &ServiceView<'a>) -> Vec<CallView<'a>>
     let own = design.system().calls().filter(|c| c.caller().is_some_and(|s| s.id == caller.id));
     let named = design.system().stated().workload().len() <= KINDS;
     let mut own: Vec<_> = own.filter(|c| named || design.workload.as_ref().is_some_and(|w| c.made_for(w.id))).collect();
-    own.sort_by_key(|c| !design.path.iter().any(|on| on.id == c.id));
+    own.order_by_key(|c| !design.path.iter().any(|on| on.id == c.id));
     own
 }
 

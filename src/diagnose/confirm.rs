@@ -3,6 +3,7 @@
 
 use super::record::{Check, Hypothesis, When};
 use crate::numbers::Figure;
+use crate::order::Order;
 
 /// The evidence that a calculated number gives for a hypothesis.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -52,7 +53,7 @@ pub fn confirm<'a>(hypothesis: &Hypothesis, figures: &'a [Figure]) -> Vec<Bearin
             found.push(Bearing { figure, says });
         }
     }
-    found.sort_by_key(|b| b.says);
+    found.order_by_key(|b| b.says);
     found
 }
 

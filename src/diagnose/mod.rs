@@ -13,6 +13,8 @@ pub(crate) mod shedding;
 pub mod symptoms;
 pub mod table;
 
+use crate::order::Order;
+
 pub use answers::{Answer, Answers, Asked};
 pub use confirm::{Bearing, Says, confirm};
 pub use edits::edits;
@@ -88,7 +90,7 @@ pub fn diagnose(seen: &[(String, Vec<&'static Tree>)], answers: &Answers) -> Dia
             Opened { by, ranking, next }
         })
         .collect();
-    trees.sort_by_key(|t| !t.ranking.supported());
+    trees.order_by_key(|t| !t.ranking.supported());
     let entries = ENTRIES.iter().filter(|e| answers.get(&Asked::Entry(e)).is_none()).collect();
     Diagnosis { trees, entries }
 }

@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 
 use super::answers::{Answer, Answers, Asked};
 use super::record::{Hypothesis, Tree};
+use crate::order::Order;
 use crate::text::noun;
 
 /// The weight of *yes* for a strong sign; such an answer supports the hypothesis.
@@ -134,7 +135,7 @@ impl Ranking {
 pub fn rank(tree: &'static Tree, answers: &Answers) -> Ranking {
     let mut standings: Vec<Standing> =
         tree.hypotheses.iter().enumerate().map(|(i, h)| standing(tree, i, h, answers)).collect();
-    standings.sort_by_key(|s| {
+    standings.order_by_key(|s| {
         let found = match s.number {
             Some(true) => 0,
             None => 1,

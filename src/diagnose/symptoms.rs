@@ -3,6 +3,7 @@
 use super::record::Tree;
 use super::table::TREES;
 use crate::brief::Symptom;
+use crate::order::Order;
 
 /// A tree by id or name.
 pub fn tree(name: &str) -> Option<&'static Tree> {
@@ -31,7 +32,7 @@ pub fn find(text: &str) -> Vec<&'static Tree> {
     }
     let words: Vec<String> = keywords(&rewrite_phrases(text)).collect();
     let mut hits: Vec<(usize, &'static Tree)> = TREES.iter().map(|t| (score(t, &words), *t)).collect();
-    hits.sort_by_key(|(n, _)| std::cmp::Reverse(*n));
+    hits.order_by_key(|(n, _)| std::cmp::Reverse(*n));
     let best = hits[0].0;
     hits.into_iter().filter(|(n, _)| *n >= 2 && n * 3 >= best * 2).map(|(_, t)| t).collect()
 }

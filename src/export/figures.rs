@@ -7,6 +7,7 @@ use super::block::{Block, Table};
 use super::cell::{assumptions, entity};
 use super::escape::{code, markdown};
 use crate::numbers::{Figure, worst_first};
+use crate::order::Order;
 use crate::system::FieldRef;
 use crate::system::fact::Input;
 
@@ -115,7 +116,7 @@ pub fn appendix(figures: &[Figure]) -> Block {
 fn worst<'a>(all: &[&'a Figure], most: usize) -> Vec<&'a Figure> {
     let mut places: Vec<usize> = (0..all.len()).collect();
     if all.len() > most {
-        places.sort_by(|a, b| worst_first(all[*a], all[*b]));
+        places.order_by(|a, b| worst_first(all[*a], all[*b]));
         places.truncate(most);
         places.sort_unstable();
     }

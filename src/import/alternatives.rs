@@ -10,6 +10,7 @@ use super::environment::{Standing, aside};
 use super::formats::compose::is_default_file as usual;
 use super::resources::{Remark, RemarkKind, Workload};
 use super::{Part, Scope, products, render, roles};
+use crate::order::Order;
 use crate::text::count;
 
 /// Namespace and name of each workload.
@@ -93,7 +94,7 @@ pub(super) fn choose(
     let cluster_first = 2 * deployed.map(|d| d.programs).sum::<usize>() >= largest;
     let mut order: Vec<&Description> = all.iter().collect();
     let named = |d: &Description| d.files.iter().any(|file| given.contains(&**file));
-    order.sort_by_cached_key(|d| {
+    order.order_by_cached_key(|d| {
         (
             !named(d),
             d.project.is_some() == cluster_first,
@@ -238,7 +239,7 @@ fn descriptions(parts: &[Part], given: &HashSet<&str>) -> Vec<Description> {
         let mut files: Vec<_> = files.into_iter().collect();
         let apart = if compose {
             // The shortest name comes first: `compose.yaml` before `compose.override.yaml`.
-            files.sort_by_key(|(file, _)| (!usual(file), file.len(), *file));
+            files.order_by_key(|(file, _)| (!usual(file), file.len(), *file));
             let first = files[0].1.clone();
             let (base, usually) = (files[0].0, aside(files[0].0));
             // A file for development or tests is added only on request.

@@ -12,6 +12,7 @@ use super::units::{count, letters, whole};
 use super::variables::{Seen, Sets, numbers_after};
 use crate::brief::{Confidence, StoreProduct, Value};
 use crate::formulas::datastore::datastore;
+use crate::order::Order;
 
 /// The default of `max_connections`.
 const DEFAULTS: [(StoreProduct, u64); 5] = [
@@ -83,7 +84,7 @@ pub(super) fn in_files(files: &[File<'_>], found: &mut Resources) {
         let text = if file.text.contains("connections") { file.text.to_owned() } else { String::new() };
         found.server_files.push(Text { name: String::new(), text, place, trust: Confidence::High });
     }
-    found.server_files.sort_by(|a, b| a.place.cmp(&b.place));
+    found.server_files.order_by(|a, b| a.place.cmp(&b.place));
 }
 
 fn is_relational(service: &Service) -> bool {
@@ -124,7 +125,7 @@ fn limit<'r>(service: &Service, found: &'r Resources, sets: &Sets<'r>) -> Option
         mounted.map(|text| Seen { name: "", text, trust: Confidence::High, secret: false, set: Some("") }).collect();
     seen.extend(sets.seen_by(server));
     // An argument overrides a settings file.
-    seen.sort_by_key(|one| one.set.is_none());
+    seen.order_by_key(|one| one.set.is_none());
     let stated = |one: &Seen<'_>| match count(&one.text.text) {
         Some(n) => letters(one.name).ends_with(LIMIT).then(|| (n, one.text.place.clone())),
         None => numbers_after(&one.text.text, &[LIMIT]).pop().map(|(n, at)| (n, one.place_at(at))),

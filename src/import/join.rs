@@ -11,6 +11,7 @@ use super::roles::leave_out;
 use super::source::Place;
 use super::stores;
 use crate::brief::{Confidence, StoreProduct, to_id};
+use crate::order::Order;
 
 /// The system in the files, with the ids of the brief.
 #[derive(Debug, Default)]
@@ -318,7 +319,7 @@ fn group(behind: &[Vec<usize>], workloads: &[Workload]) -> Vec<Vec<usize>> {
     }
     let mut groups: Vec<Vec<usize>> = groups.into_values().collect();
     for group in &mut groups {
-        group.sort_by_key(|w| stores::follows(&workloads[*w]));
+        group.order_by_key(|w| stores::follows(&workloads[*w]));
     }
     groups
 }

@@ -10,6 +10,7 @@ use super::source::{Imported, Source};
 use super::{Found, Place, unread};
 use crate::brief::edit::{Edit, apply};
 use crate::brief::{Brief, Confidence, Error, Note, NoteSource, Span, Value, read, rewrite};
+use crate::order::Order;
 use crate::text::clip::marked;
 
 /// Choices where the brief and the files differ.
@@ -393,7 +394,7 @@ fn gone(brief: &Brief, found: &Found, now: &[&str], choices: &Choices, out: &mut
     }
     if choices.prune {
         // Calls before the services that they name.
-        removed.sort_by_key(|entity| !entity.starts_with("call."));
+        removed.order_by_key(|entity| !entity.starts_with("call."));
         out.edits.extend(removed.iter().map(Edit::unset));
         let below = |path: &str| removed.iter().any(|r| split(path).0 == r);
         out.edits

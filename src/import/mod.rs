@@ -64,6 +64,7 @@ pub use source::{Imported, Place, Source};
 
 use doc::{Doubt, Unreadable};
 
+use crate::order::Order;
 use crate::parallel::{self, PAIR};
 
 /// A file to import.
@@ -180,7 +181,7 @@ pub(crate) fn import_rendered(files: &[File<'_>], options: &Options, failures: &
         parts.push(Part { defines, place, hash: 0, order: 0, environment, owner: None, doubts, found });
     }
     // Sort, so that the result does not depend on the order of the arguments.
-    parts.sort_by(|a, b| (&a.place, a.order).cmp(&(&b.place, b.order)));
+    parts.order_by(|a, b| (&a.place, a.order).cmp(&(&b.place, b.order)));
     bad.extend(broken);
     out.broken(&bad, |name| documents.iter().filter(|(file, ..)| &*file.name == name).count());
     // The environment of a rendered text was chosen before it was rendered.

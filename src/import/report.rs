@@ -9,6 +9,7 @@ use super::resources::RemarkKind;
 use super::source::Source;
 use super::{Found, Imported};
 use crate::brief::Confidence;
+use crate::order::Order;
 
 /// A line of the report.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -100,7 +101,7 @@ pub fn lines(found: &Found, merge: &Merge) -> Vec<Line> {
         out.push(Line { word: "kept", what, text: "unchanged until all files are read".to_owned() });
     }
     let mut remarks: Vec<_> = found.remarks.iter().collect();
-    remarks.sort_by_key(|r| r.kind);
+    remarks.order_by_key(|r| r.kind);
     out.extend(remarks.into_iter().map(|r| Line { word: r.kind.word(), what: r.what.clone(), text: r.text.clone() }));
     out
 }

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use super::formats::traffic::{MeasuredCall, Step};
 use super::source::{Place, Source};
 use crate::brief::{Confidence, StoreProduct, Value};
+use crate::order::Order;
 
 /// The name of a resource; the namespace is empty where the file names none.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Default)]
@@ -444,7 +445,7 @@ impl Resources {
         }
         let (mut layers, rest): (Vec<_>, Vec<_>) =
             std::mem::take(&mut self.workloads).into_iter().partition(|w| w.layered);
-        layers.sort_by(|a, b| (a.place.file.len(), &a.place).cmp(&(b.place.file.len(), &b.place)));
+        layers.order_by(|a, b| (a.place.file.len(), &a.place).cmp(&(b.place.file.len(), &b.place)));
         self.workloads = rest;
         let mut places: HashMap<Name, usize> = HashMap::new();
         for layer in layers {

@@ -9,6 +9,7 @@ use super::report::listed;
 use super::resources::{Remark, RemarkKind, Resources, Workload};
 use super::source::Place;
 use crate::brief::Confidence;
+use crate::order::Order;
 
 /// Words of the names of services that people or browsers reach first.
 const FRONT: &[&str] =
@@ -69,7 +70,7 @@ fn entries(
         let guessed = if only { calling } else { first.into_iter().filter(answers).collect() };
         all.extend(guessed.into_iter().map(|i| (PUBLIC, i, system.services[i].place.clone())));
     }
-    all.sort_by_cached_key(|(rank, i, place)| {
+    all.order_by_cached_key(|(rank, i, place)| {
         (*rank, !callers[*i].is_empty(), !front(*i), Reverse(callees[*i].len()), place.clone())
     });
     let (mut reached, mut chosen) = (vec![false; system.services.len()], Vec::new());

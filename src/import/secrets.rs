@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use super::address::HOST_KEYS;
 use crate::brief::Value;
+use crate::order::Order;
 
 const MASK: &str = "***";
 
@@ -88,7 +89,7 @@ pub(super) fn without_users(text: &str) -> String {
 }
 
 fn replaced(text: &str, mut parts: Vec<Range<usize>>) -> String {
-    parts.sort_by_key(|part| part.start);
+    parts.order_by_key(|part| part.start);
     let (mut out, mut at) = (String::with_capacity(text.len()), 0);
     for part in parts.into_iter().filter(|part| !part.is_empty()) {
         if part.start >= at {

@@ -1,6 +1,7 @@
 //! Assigns the parts to columns, so that lines run from left to right.
 
 use super::graph::Graph;
+use crate::order::Order;
 
 /// A depth-first search from the entries. It does not follow folded links.
 pub(super) struct Walk {
@@ -27,7 +28,7 @@ impl Walk {
         let free = (0..graph.links.len()).map(|link| folded.contains(&link)).collect();
         let mut walk = Self { leaving, found: Vec::new(), finished: Vec::new(), seen, open, free };
         let mut roots: Vec<usize> = (0..count).collect();
-        roots.sort_by_key(|part| (!graph.parts[*part].entry, reached[*part]));
+        roots.order_by_key(|part| (!graph.parts[*part].entry, reached[*part]));
         for root in roots {
             walk.visit(graph, root);
         }

@@ -7,6 +7,7 @@ use super::layers::{Choices, Layers};
 use super::layout::{Detail, Layout, Point, Sketch, Subject};
 use super::names::{self, STEM, WHOLE};
 use super::place;
+use crate::order::Order;
 
 /// The styles to try, the best first: the detail, and the shortest limit for names that it is worth.
 const WITH_VALUES: &[(Detail, usize)] =
@@ -113,7 +114,7 @@ impl<'a> Search<'a> {
     fn least_width(&self, detail: Detail, names: &[String]) -> usize {
         let column = &self.columns;
         let mut links: Vec<_> = self.subject.drawn.links.iter().filter(|l| column[l.from] < column[l.to]).collect();
-        links.sort_by_key(|link| column[link.from]);
+        links.order_by_key(|link| column[link.from]);
         let own: Vec<usize> = names.iter().map(|name| detail.width(name)).collect();
         let mut right = own.clone();
         for link in links {

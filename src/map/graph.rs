@@ -6,6 +6,7 @@ use foldhash::{HashMap, HashSet};
 
 use super::{MOST_PARTS, NEIGHBOURS};
 use crate::brief::{CallClientAvailDependency, DataClass, QueueKind, ServiceRole, ServiceState, StoreProduct};
+use crate::order::Order;
 use crate::system::System;
 use crate::system::facts::{CallView, DatasetView, ServiceView};
 
@@ -325,7 +326,7 @@ impl Graph {
             let own = |(_, link): &(usize, &Link)| link.from == at || link.to == at;
             let mut own: Vec<(usize, &Link)> = self.links.iter().enumerate().filter(own).collect();
             // Callers come first, so that the way back stays open at a part with hundreds of callees.
-            own.sort_by_key(|(_, link)| link.from == at);
+            own.order_by_key(|(_, link)| link.from == at);
             let callers = own.iter().filter(|(_, link)| link.from != at).count();
             own.drain(callers.min(NEIGHBOURS / 2)..callers);
             let found: Vec<_> = own.iter().map(|(i, l)| (*i, if l.from == at { l.to } else { l.from })).collect();

@@ -1,6 +1,7 @@
 //! Orders the slots of each column so that few lines cross.
 
 use super::layers::Layers;
+use crate::order::Order;
 
 /// Further sweeps rarely remove a crossing.
 const SWEEPS: usize = 6;
@@ -59,7 +60,7 @@ impl Layers {
                 let mean = left.iter().map(|other| row[*other]).sum::<f64>() / left.len().max(1) as f64;
                 row[slot] = known(slot).map_or(mean, |own| own as f64);
             }
-            column.sort_by(|a, b| row[*a].total_cmp(&row[*b]));
+            column.order_by(|a, b| row[*a].total_cmp(&row[*b]));
             number(column, &mut rank);
         }
         while self.sift(&mut rank, |slot| known(slot).is_none()) {}
@@ -77,7 +78,7 @@ impl Layers {
                 [] => rank[slot] as f64,
                 others => others.iter().map(|other| rank[*other]).sum::<usize>() as f64 / others.len() as f64,
             };
-            self.columns[column].sort_by(|a, b| centre(*a).total_cmp(&centre(*b)));
+            self.columns[column].order_by(|a, b| centre(*a).total_cmp(&centre(*b)));
             number(&self.columns[column], rank);
         }
     }

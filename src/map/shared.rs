@@ -3,6 +3,7 @@
 
 use super::columns::Walk;
 use super::graph::Graph;
+use crate::order::Order;
 
 /// The sign of each shared part.
 const SIGNS: [char; 3] = ['*', '^', '&'];
@@ -21,7 +22,7 @@ pub(super) fn find(graph: &Graph) -> Vec<(usize, char)> {
         let depth = Walk::new(graph, &[]).columns(graph);
         let columns = |part: usize| callers(part).map(|from| depth[from]).collect::<foldhash::HashSet<_>>().len();
         found.retain(|part| columns(*part) >= COLUMNS);
-        found.sort_by_key(|part| std::cmp::Reverse(callers(*part).count()));
+        found.order_by_key(|part| std::cmp::Reverse(callers(*part).count()));
     }
     found.into_iter().zip(SIGNS).collect()
 }

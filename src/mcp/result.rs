@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use super::arguments::Object;
 use crate::assessment::{self, Assessment};
+use crate::order::Order;
 use crate::rules::{self, Counts, FindingSummary, Grade, Listed};
 use crate::tasks::failure::Failure;
 use crate::text::clip::clip;
@@ -118,7 +119,7 @@ pub(super) fn effect(before: &Assessment, after: &Assessment) -> Value {
     go.retain(is_of_design);
     let mut numbers = assessment::difference(before, after).numbers;
     numbers.retain(|n| !n.before.is_empty() && !n.after.is_empty());
-    numbers.sort_by_key(|n| (!n.missed, n.target.is_empty()));
+    numbers.order_by_key(|n| (!n.missed, n.target.is_empty()));
     let numbers = numbers.iter().map(|n| {
         let target = if n.target.is_empty() { String::new() } else { format!(" (target {})", n.target) };
         format!("{} {} {}: {} -> {}{target}", n.id, n.place, n.name, n.before, n.after)

@@ -7,6 +7,7 @@ use super::registry::{Figures, number};
 use super::resolved::System;
 use crate::brief::units::split_number;
 use crate::brief::{Brief, Edit, Value, apply};
+use crate::order::Order;
 
 /// How strongly one input moves a number.
 #[derive(Debug, Clone, PartialEq)]
@@ -39,7 +40,7 @@ pub fn sensitivity(brief: &Brief, figure: &Figure) -> Vec<Influence> {
             found.push(influence);
         }
     }
-    found.sort_by(|a, b| b.elasticity.abs().total_cmp(&a.elasticity.abs()));
+    found.order_by(|a, b| b.elasticity.abs().total_cmp(&a.elasticity.abs()));
     found
 }
 
@@ -75,9 +76,9 @@ pub fn deciding(brief: &Brief, figures: &[Figure]) -> Vec<Deciding> {
         }
     }
     for d in &mut found {
-        d.figures.sort_by(|a, b| b.1.abs().total_cmp(&a.1.abs()));
+        d.figures.order_by(|a, b| b.1.abs().total_cmp(&a.1.abs()));
     }
-    found.sort_by(|a, b| b.weight.total_cmp(&a.weight));
+    found.order_by(|a, b| b.weight.total_cmp(&a.weight));
     found
 }
 

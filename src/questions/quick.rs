@@ -9,6 +9,7 @@ use super::{
     table::{ABOUT_A_LOCK, ABOUT_A_TRANSACTION},
     writes::holds,
 };
+use crate::order::Order;
 use crate::system::hazards::is_record;
 
 /// The number of questions.
@@ -129,7 +130,7 @@ pub(super) fn steps(known: &Known, walk: &Walk) -> Vec<Step> {
     let is_open = |i: &usize| all[*i].1[0].state == State::Open;
     let mut open: Vec<usize> = (0..all.len()).filter(is_open).collect();
     let room = LENGTH.saturating_sub(all.len() - open.len());
-    open.sort_by_key(|i| std::cmp::Reverse(all[*i].0));
+    open.order_by_key(|i| std::cmp::Reverse(all[*i].0));
     let left_out = open.split_off(room.min(open.len()));
     all.into_iter().enumerate().filter(|(i, _)| !left_out.contains(i)).flat_map(|(_, (_, steps))| steps).collect()
 }

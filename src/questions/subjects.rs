@@ -10,6 +10,7 @@ use super::{
     record::{Question, Scope},
     step::{State, Step},
 };
+use crate::order::Order;
 
 /// The most entities that one question of the quick path looks at.
 const MOST: usize = 24;
@@ -41,7 +42,7 @@ pub(super) fn subjects(known: &Known, question: &Question, quick: bool) -> Vec<N
                 let cached = |id: &str| {
                     known.brief.cache.values().any(|c| c.store.as_ref().is_some_and(|store| *store.id == *id))
                 };
-                ids.sort_by_cached_key(|id| {
+                ids.order_by_cached_key(|id| {
                     (!known.brief.dataset.get(id.as_str()).is_some_and(hazards::is_record), cached(id))
                 });
             }

@@ -7,6 +7,7 @@ use crate::export::{escape_code as code, escape_markdown as text};
 use crate::rules::{Finding, Listed};
 
 use super::status::{Decision, Entry, Review, State};
+use crate::order::Order;
 
 /// The name of a report: `orders.brief.toml` and `orders.md` give `orders.review.md`.
 pub fn file_name(document: &str) -> String {
@@ -98,7 +99,7 @@ fn expiry_dates(review: &Review<'_>, out: &mut String) {
     if rows.is_empty() {
         return;
     }
-    rows.sort_by_key(|(until, e)| (*until, e.finding.key()));
+    rows.order_by_key(|(until, e)| (*until, e.finding.key()));
     out.push_str("\n## Expiry dates\n\n| Date | Item | Then |\n|---|---|---|\n");
     for (until, e) in rows {
         let (what, then) = match e.state {

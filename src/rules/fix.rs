@@ -2,6 +2,7 @@
 //! order, smallest first, so that keeping a promise comes before weakening it.
 
 use crate::brief::{Brief, Edit};
+use crate::order::Order;
 
 /// One way to resolve a finding, as edits of the brief.
 #[derive(Debug, Clone, PartialEq)]
@@ -127,7 +128,7 @@ pub(super) fn order(fixes: &mut [Fix], brief: &Brief) {
     for fix in fixes.iter_mut() {
         fix.touches = fix.most_serious(brief);
     }
-    fixes.sort_by_key(|f| (f.touches == Touches::Promise, f.edits.is_empty(), f.touches, f.weight));
+    fixes.order_by_key(|f| (f.touches == Touches::Promise, f.edits.is_empty(), f.touches, f.weight));
 }
 
 fn is_among(fields: &[(&str, &str)], path: &str) -> bool {

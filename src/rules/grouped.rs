@@ -7,6 +7,7 @@ use super::keys::FindingSummary;
 use super::out::Finding;
 use super::rule::{Rule, Severity};
 use super::verdict::{Grade, rank};
+use crate::order::Order;
 use crate::system::{Certainty, FieldRef};
 
 /// Where a finding is listed.
@@ -100,7 +101,7 @@ pub fn by_rule<T: Listed>(findings: impl IntoIterator<Item = T>) -> Vec<Vec<T>> 
             None => rules.push(vec![finding]),
         }
     }
-    rules.sort_by_key(|of| rank(&of[0]));
+    rules.order_by_key(|of| rank(&of[0]));
     rules
 }
 
@@ -165,7 +166,7 @@ pub fn answers<'f>(findings: &[&'f Finding], most: usize) -> Answers<'f> {
         })
         .collect();
     let mut fields: Vec<_> = count.into_iter().collect();
-    fields.sort_by_key(|(_, n)| Reverse(*n));
+    fields.order_by_key(|(_, n)| Reverse(*n));
     let fields: Vec<_> = fields.into_iter().take(MOST_FIELDS).map(|(field, _)| field).collect();
     // Each finding as the set of fields that it needs; equal sets are counted once.
     let mut sets: BTreeMap<u32, usize> = BTreeMap::new();

@@ -14,6 +14,7 @@ use super::run::Report;
 use super::verdict::{Grade, rank};
 use crate::brief::Date;
 use crate::numbers::Figure;
+use crate::order::Order;
 use crate::parallel::{self, PAIR};
 use crate::system::{Certainty, FieldRef, Provenance, System};
 
@@ -261,7 +262,7 @@ fn worded<'r>(
             let place: HashMap<&str, usize> = before.enumerate().map(|(m, r)| (r.id, m)).collect();
             let before = known.open.iter().filter_map(|k| Some((*place.get(k.rule.id)?, k)));
             let mut before: Vec<(usize, &FindingSummary)> = before.collect();
-            before.sort_by_key(|(m, _)| *m);
+            before.order_by_key(|(m, _)| *m);
             out.keys = before.into_iter().map(|(_, k)| k.clone()).collect();
         }
         (rule.check)(rule, system, &mut out);

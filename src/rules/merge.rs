@@ -14,6 +14,7 @@ use super::run::waives;
 use super::verdict::rank;
 use crate::brief::{Brief, Date};
 use crate::numbers::Figure;
+use crate::order::Order;
 use crate::system::{FieldRef, System};
 
 /// A finding with its entities, with or without its text.
@@ -84,8 +85,8 @@ pub(super) fn settle<T: Located>(found: Vec<T>, brief: &Brief, today: Option<Dat
             (None, Some(_)) => {}
         }
     }
-    open.sort_by_cached_key(|f| rank(f));
-    waived.sort_by_cached_key(|(f, _)| rank(f));
+    open.order_by_cached_key(|f| rank(f));
+    waived.order_by_cached_key(|(f, _)| rank(f));
     (open, waived)
 }
 

@@ -15,6 +15,7 @@ use crate::assessment;
 use crate::brief::{Brief, Confidence, Edit, Value, apply};
 use crate::import::render::Texts;
 use crate::import::{Choices, Found, Imported, Place, RemarkKind, Source, merge};
+use crate::order::Order;
 use crate::rules::in_files::{InFiles, Proof};
 use crate::rules::{self, Grade, Listed, RULES, Rule, Severity};
 use crate::text::{agree, count, some_of};
@@ -104,7 +105,7 @@ impl<'f> Files<'f> {
         let mut seen = HashSet::new();
         let mut all: Vec<_> =
             fields.filter_map(|at| self.value(&at.to_string())).filter(|v| seen.insert(&v.path)).collect();
-        all.sort_by_key(|value| matches!(value.source, Source::Default { .. }));
+        all.order_by_key(|value| matches!(value.source, Source::Default { .. }));
         all
     }
 
@@ -219,14 +220,14 @@ impl Scan {
     pub(crate) fn new(found: &Found, texts: &Texts) -> Self {
         let (files, brief, reach) = (Files::new(found, texts), brief_of(found), Reach::new(found));
         let mut judged = files.judge(&brief, &reach);
-        judged.sort_by_key(|(check, grade, _)| (*grade, check.rank));
+        judged.order_by_key(|(check, grade, _)| (*grade, check.rank));
         let mut findings: Vec<Finding> =
             judged.iter().map(|(check, grade, finding)| files.finding(check, *grade, finding, &reach)).collect();
         findings.extend(files.one_host(&reach));
         findings.retain(|finding| !finding.evidence.is_empty());
-        findings.sort_by_key(|finding| finding.grade);
+        findings.order_by_key(|finding| finding.grade);
         let mut others = found.scope.others.clone();
-        others.sort_by_key(|other| other.matches('/').count());
+        others.order_by_key(|other| other.matches('/').count());
         others.retain(|other| found.scope.parts.iter().all(|(path, _)| path != other));
         Self {
             system: headline(found, &reach),

@@ -8,6 +8,7 @@ use super::engine::{Counts, LAST_SECONDS, Log, Tally};
 use super::measured::{has_backlog, recovers, recovery_ms};
 use crate::brief::Id;
 use crate::brief::units::show_ms;
+use crate::order::Order;
 use crate::text::number::{about, amount, roughly, whole_percent};
 
 /// The part that keeps the system from working, which decides the changes that are worth a trial.
@@ -97,7 +98,7 @@ impl Window<'_> {
         stuck.retain(|i| pressure(*i) > 1.05 || has_backlog(design, *i, &self.log.stations[*i].seconds));
         // The overload that most requests meet comes first.
         let weight = |i: usize| (pressure(i) >= 0.99, self.at(i, |c| c.first) as u64);
-        stuck.sort_by_key(|i| std::cmp::Reverse(weight(*i)));
+        stuck.order_by_key(|i| std::cmp::Reverse(weight(*i)));
         let station = *stuck.first()?;
         let (name, capacity) = (design.stations[station].name(), design.capacity(station)?);
         let waiting = |second: usize| f64::from(self.log.stations[station].seconds[second].waiting) * design.scale;

@@ -8,6 +8,7 @@ use super::measured::recovers;
 use super::options::{Control, Options};
 use super::timeline::Timeline;
 use crate::brief::Id;
+use crate::order::Order;
 use crate::system::System;
 
 /// The services that are tried.
@@ -33,7 +34,7 @@ fn suspects(w: &System<'_>, design: &Design) -> Vec<Fault> {
     let mut stations: Vec<usize> =
         design.reached().filter(|i| excess(*i) > 1.0 && design.utilisation(*i) < 1.0).collect();
     stations.retain(|i| !design.stations[*i].is_broker);
-    stations.sort_by(|a, b| {
+    stations.order_by(|a, b| {
         excess(*b).total_cmp(&excess(*a)).then_with(|| design.stations[*a].name().cmp(&design.stations[*b].name()))
     });
     let fault = |station: usize| {

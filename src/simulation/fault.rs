@@ -6,6 +6,7 @@ use super::options::{Error, parse_span};
 use crate::brief::units::show_ms;
 use crate::brief::{Fraction, ServiceRole};
 use crate::numbers::failover::takeover;
+use crate::order::Order;
 use crate::system::System;
 use crate::system::loss::{Part, parts};
 use crate::text::number::{amount, show_number, whole_percent};
@@ -134,7 +135,7 @@ impl Target {
                     (Some(load), Some(capacity)) => load / capacity.get(),
                     _ => -1.0,
                 };
-                all.sort_by(|a, b| busy(b).total_cmp(&busy(a)));
+                all.order_by(|a, b| busy(b).total_cmp(&busy(a)));
                 let queues = w.queues().filter(|q| w.service(q.id).is_none()).map(|q| q.id.to_string());
                 all.iter().map(|s| s.id.to_string()).chain(queues).collect()
             }
@@ -147,7 +148,7 @@ impl Target {
             Self::Region => w.stated().region().keys().map(ToString::to_string).collect(),
             Self::Dataset => {
                 let mut all: Vec<_> = w.datasets().map(|d| d.id.to_string()).collect();
-                all.sort_by_cached_key(|id| failover_ms(w, id).is_none());
+                all.order_by_cached_key(|id| failover_ms(w, id).is_none());
                 all
             }
         }

@@ -9,6 +9,7 @@ use super::options::{Control, Error, Options};
 use super::scenario::{Scenario, median, recovery_words};
 use crate::brief::units::show_ms;
 use crate::brief::{self, Edit, Id, Value, entry};
+use crate::order::Order;
 use crate::system::System;
 use crate::text::number::{show_number, significant};
 
@@ -248,7 +249,7 @@ pub(super) fn try_against(
         }
         (control.progress)(i + 1, total);
     }
-    fixes.sort_by_key(|fix| fix.still_fails.len());
+    fixes.order_by_key(|fix| fix.still_fails.len());
     Ok(())
 }
 
@@ -288,6 +289,6 @@ pub fn fixes(w: &System<'_>, scenario: &Scenario, options: &Options, control: &C
         let steps = [everywhere.bounds(0.5), candidates.bounds(0.5).into_iter().chain(budgets).collect()];
         found.extend(first_that_works(w, &steps, &scenario.fault, options, control)?.map(|fix| (1, fix)));
     }
-    found.sort_by_key(|(weight, fix)| (*weight, fix.edits.len(), fix.recovery_ms as u64));
+    found.order_by_key(|(weight, fix)| (*weight, fix.edits.len(), fix.recovery_ms as u64));
     Ok(found.into_iter().map(|(_, fix)| fix).take(MOST_FIXES).collect())
 }

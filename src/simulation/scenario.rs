@@ -8,6 +8,7 @@ use super::fault::{Fault, Target};
 use super::measured::{Measured, recovers, recovery_ms};
 use super::options::{Control, Error, Options};
 use super::timeline::Timeline;
+use crate::order::Order;
 use crate::system::System;
 use crate::text::number::{amount, roughly};
 use crate::text::{agree, count, some_of};
@@ -93,7 +94,7 @@ pub(super) fn recovery_words(ms: f64) -> String {
 /// The run with the median recovery time.
 pub(super) fn median<'a>(experiment: &Experiment, logs: &'a [Log]) -> (&'a Log, f64) {
     let mut all: Vec<_> = logs.iter().map(|log| (log, recovery_ms(&experiment.plan, log))).collect();
-    all.sort_by(|a, b| a.1.total_cmp(&b.1));
+    all.order_by(|a, b| a.1.total_cmp(&b.1));
     all[all.len() / 2]
 }
 

@@ -7,6 +7,7 @@ use super::experiment::Experiment;
 use super::fault::Fault;
 use super::measured::recovers;
 use super::options::{Control, Error, Options};
+use crate::order::Order;
 use crate::parallel;
 use crate::system::System;
 use crate::text::number::significant;
@@ -73,7 +74,7 @@ impl StabilityMap {
                 cells.extend(Experiment::new(w, &design, &fault, &options).map(|cell| (row, column, cell, counters)));
             }
         }
-        cells.sort_by_key(|(row, column, ..)| row.abs_diff(self.present.0) + column.abs_diff(self.present.1));
+        cells.order_by_key(|(row, column, ..)| row.abs_diff(self.present.0) + column.abs_diff(self.present.1));
         let (runs, done) = (self.runs as usize, AtomicUsize::new(0));
         let result = parallel::try_map(cells.len() * runs, options.threads, |i| {
             let (row, column, cell, (recovered, finished)) = &cells[i / runs];

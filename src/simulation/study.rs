@@ -8,6 +8,7 @@ use super::load_limit::{LoadLimit, highest_load, lowest_limit};
 use super::options::{Control, Error, Options};
 use super::scenario::{Scenario, Verdict, simulate};
 use super::stability::StabilityMap;
+use crate::order::Order;
 use crate::system::System;
 
 /// More scenarios than this share their budget.
@@ -72,7 +73,7 @@ pub fn study(w: &System<'_>, request: &Request, control: &Control<'_>) -> Result
     let is_open = |s: &Scenario| s.verdict == Verdict::Undecided;
     let failed = |s: &Scenario| s.runs.iter().map(|run| run.failed).sum::<f64>() as u64;
     let badness = |s: &Scenario| (std::cmp::Reverse(s.recovery_ms.map(|ms| ms as u64)), std::cmp::Reverse(failed(s)));
-    scenarios.sort_by_cached_key(|s| (is_open(s), s.verdict, badness(s)));
+    scenarios.order_by_cached_key(|s| (is_open(s), s.verdict, badness(s)));
     let Some(worst) = scenarios.first() else {
         let hint = "state a service that a workload reaches, with its capacity and service_time";
         return Err(refusal.unwrap_or_else(|| Error::input("the brief has no part that a fault could strike", hint)));

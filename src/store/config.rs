@@ -12,6 +12,7 @@ use toml::de::{DeTable, DeValue};
 use super::dirs::Dirs;
 use super::error::shown;
 use super::load;
+use crate::order::Order;
 
 pub use super::config_sample::SAMPLE;
 
@@ -120,7 +121,7 @@ fn parse(text: &str) -> (Config, Vec<Note>) {
         };
         notes.extend(outcome.err());
     }
-    notes.sort_by_key(|n| n.span.start);
+    notes.order_by_key(|n| n.span.start);
     (config, notes)
 }
 

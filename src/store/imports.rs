@@ -11,6 +11,7 @@ use super::sources::{counts, is_within, relative, sources_within};
 use crate::brief::to_id;
 use crate::import::render::Texts;
 use crate::import::{File, Found, Map, Options, Remark, RemarkKind, import_rendered, report};
+use crate::order::Order;
 
 /// The input of an import.
 #[derive(Debug, Clone, Default)]
@@ -76,7 +77,7 @@ pub(crate) fn read(request: Request) -> Result<Read, Error> {
     let mut files: Vec<File<'_>> =
         plain.map(|(name, text)| File { name: name.clone(), text, given: given.contains(name) }).collect();
     files.extend(rendering.outputs.iter().map(|one| File::new(one.input.output_name(), &one.text)));
-    files.sort_by(|a, b| a.name.cmp(&b.name));
+    files.order_by(|a, b| a.name.cmp(&b.name));
     let mut found = import_rendered(&files, &Options { map, environment: request.environment }, &rendering.failures);
     rendering.relocate(&mut found, &texts);
     found.read = count;

@@ -13,6 +13,7 @@ use super::identity::{Identity, sha256};
 use super::journal::{FORMAT, LIMIT, remove};
 use super::load;
 use super::lock::Locked;
+use crate::order::Order;
 
 /// Whether the edits start from what the file holds now.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -80,7 +81,7 @@ pub fn find(dirs: &Dirs, home: &Identity, current: Option<&str>) -> Recovery {
 /// Unsaved work for all files, newest first.
 pub fn list(dirs: &Dirs) -> Recovery {
     let mut all = gather(dirs, "", |file| load::bytes(file, load::LIMIT).ok().map(|b| sha256(&b)));
-    all.found.sort_by_key(|f| std::cmp::Reverse(f.when));
+    all.found.order_by_key(|f| std::cmp::Reverse(f.when));
     all
 }
 

@@ -12,6 +12,7 @@ use crate::brief::record::Defaults;
 use crate::brief::units::Quantity;
 use crate::brief::{Brief, Call, Id, Service, Workload};
 use crate::formulas::retry::{Edge, Graph, GraphError, Loads};
+use crate::order::Order;
 
 /// The services, the calls between them and their load. Services and calls are numbered by their position in the file.
 #[derive(Debug, Clone)]
@@ -75,7 +76,7 @@ fn sort_links(services: usize, links: &mut [Link]) -> Vec<usize> {
     match Graph::new(services, edges) {
         Ok(graph) => {
             let ranks = graph.topological_ranks();
-            links.sort_by_key(|l| (ranks[l.from], l.call));
+            links.order_by_key(|l| (ranks[l.from], l.call));
             Vec::new()
         }
         Err(GraphError::Cycle(nodes)) => nodes,

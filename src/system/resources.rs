@@ -8,6 +8,7 @@ use super::gates::Copies;
 use super::held::Held;
 use super::provenance::Provenance;
 use crate::brief::{BreakerKind, FailureMode, LimitScope, Or, ResourceLimitKind as Kind, ServiceState, Stance};
+use crate::order::Order;
 
 /// Connections that the instances of one caller can open.
 pub(crate) struct Pool {
@@ -153,7 +154,7 @@ impl<'a> LimitView<'a> {
         let called = holder.filter(|s| shared && is_leaf(s));
         let mut callers: Vec<_> =
             called.iter().flat_map(|s| self.system().calls_to(s.id)).filter_map(|c| c.caller()).collect();
-        callers.sort_by_key(|s| s.id.text());
+        callers.order_by_key(|s| s.id.text());
         callers.dedup_by_key(|s| *s.id);
         let callers = count(&callers);
         let mut peers = if callers.most > own.most { callers } else { own };

@@ -9,6 +9,7 @@ use crate::brief::{self, BackoffKind, Call, DeadlineSource, Or};
 use crate::formulas::Result;
 use crate::formulas::backoff::{Backoff, CallTime, Growth, Jitter, call_time};
 use crate::formulas::deadline::child_ms;
+use crate::order::Order;
 
 /// The deadline or timeout that first ends the wait for a service.
 #[derive(Debug, Clone, Copy)]
@@ -98,7 +99,7 @@ fn limits(w: &System<'_>) -> Vec<(f64, usize, Waiter)> {
             limits.push((deadline, to, Waiter::Deadline(i)));
         }
     }
-    limits.sort_by(|a, b| a.0.total_cmp(&b.0));
+    limits.order_by(|a, b| a.0.total_cmp(&b.0));
     limits
 }
 

@@ -6,6 +6,7 @@ use foldhash::HashSet;
 
 use super::flow::Link;
 use super::graph::CallGraph;
+use crate::order::Order;
 
 /// A service that a search has reached.
 #[derive(Debug, Clone, Copy)]
@@ -76,7 +77,7 @@ impl CallGraph {
         let mut listed = HashSet::default();
         let paths = self.flows.iter().flat_map(|flow| flow.worst_paths(count));
         let mut paths: Vec<_> = paths.filter(|(calls, _)| listed.insert(calls.clone())).collect();
-        paths.sort_by(|a, b| b.1.total_cmp(&a.1));
+        paths.order_by(|a, b| b.1.total_cmp(&a.1));
         paths.truncate(count);
         paths
     }

@@ -15,6 +15,7 @@ use super::theme::{ASCII, Abilities, Palette, Theme, UNICODE};
 use super::view;
 use super::worker::{Prefetch, Previews, Sampler, Source, Thread};
 use crate::brief::Date;
+use crate::order::Order;
 use crate::session::Session;
 use crate::session::status::Status;
 use crate::store::marks::Marks;
@@ -119,7 +120,7 @@ fn prepare(
     session.templates = crate::store::templates::read(&options.dirs)?;
     if start {
         let mut found = unsaved(&options.dirs);
-        found.sort_by_key(|(file, ..)| file.file_name() != missing.and_then(Path::file_name));
+        found.order_by_key(|(file, ..)| file.file_name() != missing.and_then(Path::file_name));
         session.start.list(briefs(Path::new(".")));
         session.start.offer(&found);
     }

@@ -4,6 +4,7 @@
 use super::{Error, State};
 use crate::brief::{self, Fraction, Rate, Size, Span, split_number};
 use crate::numbers::{Amount, Figure, former, number};
+use crate::order::Order;
 use crate::rules::{RULES, Severity};
 use crate::text::number::show_availability;
 
@@ -259,7 +260,7 @@ impl Goal {
                     })
                     .collect();
                 // The number furthest from the goal is the one reported.
-                all.sort_by(|a, b| b.2.total_cmp(&a.2));
+                all.order_by(|a, b| b.2.total_cmp(&a.2));
                 let shown = all.first().map(|(f, ..)| f.shown()).unwrap_or_default();
                 let met = !all.is_empty() && all.iter().all(|(_, met, _)| *met);
                 let scale = match (&self.to, all.first().map(|(f, ..)| &f.amount)) {

@@ -10,6 +10,7 @@ use super::sweep::Sweep;
 use super::{Axis, Goal, Outcome, Plan};
 use crate::brief::record::record_value;
 use crate::brief::{Brief, Date, Ty, Value, entry, field_at};
+use crate::order::Order;
 
 /// Decisions, by the start of their path; `*` is any one step.
 const DECISIONS: &[&str] = &[
@@ -124,7 +125,7 @@ fn pairs(outcome: &Outcome) -> Vec<(Values, Values)> {
         .filter_map(|p| short(p).map(|(s, e, w)| (s, e, w, &p.values)))
         .filter(|(s, ..)| *s < now.0)
         .collect();
-    helpful.sort_by(|a, b| a.0.total_cmp(&b.0).then((a.1, a.2).cmp(&(b.1, b.2))));
+    helpful.order_by(|a, b| a.0.total_cmp(&b.0).then((a.1, a.2).cmp(&(b.1, b.2))));
     helpful.truncate(HELPFUL);
     let mut out = Vec::new();
     for (i, (.., a)) in helpful.iter().enumerate() {

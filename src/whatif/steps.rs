@@ -7,6 +7,7 @@ use super::nudge::nudge;
 use crate::brief::{Brief, Edit, Value, apply, field_at};
 use crate::numbers::sensitivity::again;
 use crate::numbers::{Amount, Better, Figure};
+use crate::order::Order;
 use crate::parallel::{self, PAIR};
 use crate::system::{Input, Origin, Shown};
 
@@ -51,7 +52,7 @@ pub fn steps(brief: &Brief, figure: &Figure) -> Vec<Step> {
         }
         out
     });
-    out.sort_by(|a, b| b.effect.total_cmp(&a.effect));
+    out.order_by(|a, b| b.effect.total_cmp(&a.effect));
     out
 }
 

@@ -7,6 +7,7 @@ use super::steps::size;
 use super::{Axis, Cost, Met, Plan, State, search};
 use crate::brief::{self, Brief, Date, Edit, Value, apply};
 use crate::numbers::Figure;
+use crate::order::Order;
 use crate::rules::Severity;
 
 /// The most numbers shown beside a sweep.
@@ -57,7 +58,7 @@ impl Outcome {
     /// The points of the front, cheapest first.
     pub fn front(&self) -> Vec<&Point> {
         let mut front: Vec<&Point> = self.points.iter().filter(|p| p.front).collect();
-        front.sort_by(|a, b| {
+        front.order_by(|a, b| {
             let key = |p: &Point| (p.cost.fields, p.cost.weight);
             key(a).cmp(&key(b)).then(a.cost.distance.total_cmp(&b.cost.distance))
         });
@@ -192,7 +193,7 @@ fn columns(brief: &Brief, plan: &Plan, now: &State, today: Option<Date>) -> Vec<
             moving.push((f.target.is_some(), spread, f));
         }
     }
-    moving.sort_by(|a, b| b.0.cmp(&a.0).then(b.1.total_cmp(&a.1)));
+    moving.order_by(|a, b| b.0.cmp(&a.0).then(b.1.total_cmp(&a.1)));
     moving.into_iter().take(MOST_SHOWN).map(|(_, _, f)| (f.key(), f.label.to_owned())).collect()
 }
 

@@ -5,9 +5,10 @@ use std::path::Path;
 
 use crate::borders::{code, sources};
 
-/// The layers from the bottom up, each with the layers that it may use. All of them may use `text` and `parallel`.
+/// The layers from the bottom up, each with the layers that it may use. All of them may use `text`, `order` and `parallel`.
 const LAYERS: &[(&str, &str)] = &[
     ("text", ""),
+    ("order", ""),
     ("parallel", ""),
     ("templates", ""),
     ("brief", ""),
@@ -154,6 +155,7 @@ fn each_layer_uses_only_the_layers_listed_for_it() {
         for used in used_layers(&module, &source) {
             if used != own
                 && used != "text"
+                && used != "order"
                 && used != "parallel"
                 && !allowed.split_whitespace().any(|name| name == used)
             {

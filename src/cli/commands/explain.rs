@@ -7,6 +7,7 @@ use strsim::jaro_winkler;
 
 use crate::cli::{Context, Failure, Out, Outcome, Style, Verdict, complete};
 use crate::numbers::NUMBERS;
+use crate::order::Order;
 use crate::questions::table::QUESTIONS;
 use crate::reference::terms::{self, Term};
 use crate::reference::{PAGES, Page};
@@ -84,7 +85,7 @@ fn unknown(name: &str) -> Failure {
 pub fn nearest(name: &str, names: impl Iterator<Item = &'static str>) -> Failure {
     let lower = name.to_lowercase();
     let mut near: Vec<(f64, &str)> = names.map(|n| (jaro_winkler(&lower, &n.to_lowercase()), n)).collect();
-    near.sort_by(|a, b| b.0.total_cmp(&a.0).then(a.1.cmp(b.1)));
+    near.order_by(|a, b| b.0.total_cmp(&a.0).then(a.1.cmp(b.1)));
     near.dedup_by_key(|n| n.1);
     let near: Vec<&str> = near.iter().filter(|n| n.0 >= 0.82).map(|n| n.1).take(4).collect();
     let failure = Failure::new(format_args!("there is nothing called \"{name}\" to explain"));

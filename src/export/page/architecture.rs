@@ -18,6 +18,7 @@ use crate::model_check::claims::Checked;
 use crate::model_check::models::Verdict as SearchVerdict;
 use crate::numbers::Amount;
 use crate::numbers::achievable::{Achievable, Verdict, achievable, percentile_for};
+use crate::order::Order;
 use crate::rules::{Finding, Severity};
 use crate::system::facts::{DatasetView, FailureView, OperationView, SloView};
 use crate::system::{FieldRef, Shown};
@@ -31,7 +32,7 @@ pub fn goals(p: &Page<'_>) -> String {
     let mut out = Paragraph::default();
     let mut missing = Vec::new();
     let mut goals: Vec<_> = w.stated().goal().values().filter(|g| g.text.is_some()).collect();
-    goals.sort_by_key(|g| g.priority.map_or(0, |p| p as u8));
+    goals.order_by_key(|g| g.priority.map_or(0, |p| p as u8));
     for g in goals.iter().take(MOST) {
         let text = sentence(g.text.as_deref().unwrap_or_default());
         let aim = match (&g.measure, &g.target) {
@@ -144,7 +145,7 @@ fn budget_use(p: &Page<'_>, slo: &SloView<'_>) -> String {
 fn objective_table(p: &Page<'_>, objectives: &[(SloView<'_>, &Achievable)]) -> String {
     const ROWS: usize = 8;
     let mut rows: Vec<_> = objectives.iter().collect();
-    rows.sort_by_key(|(_, judged)| match judged.verdict {
+    rows.order_by_key(|(_, judged)| match judged.verdict {
         Verdict::NotAchievable => 0,
         Verdict::Unknown => 1,
         Verdict::Achievable => 2,
@@ -288,7 +289,7 @@ pub fn consistency_model(p: &Page<'_>) -> String {
 fn searched(p: &Page<'_>, out: &mut Paragraph) -> String {
     let design = p.argument.design;
     let mut broken: Vec<&Checked> = design.violated().collect();
-    broken.sort_by_key(|c| by_pause(c));
+    broken.order_by_key(|c| by_pause(c));
     if let Some(first) = broken.first() {
         let (entity, claim) = first.claim.text.split_once(' ').unwrap_or((&first.claim.text, "holds"));
         let claim = format!("{} {}", code(entity), markdown(claim));

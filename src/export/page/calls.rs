@@ -12,6 +12,7 @@ use crate::decision::prose::{
 use crate::export::block::Table;
 
 use crate::export::escape::code;
+use crate::order::Order;
 use crate::system::facts::{CallView, OperationView, TransactionView};
 use crate::text::agree;
 
@@ -112,7 +113,7 @@ fn times(p: &Page<'_>, calls: &[&CallView<'_>], attempts: Option<u64>, out: &mut
     let mut rows: Vec<_> = calls.iter().map(|c| (*c, rated(c))).collect();
     if rows.len() > ROWS {
         let ratio = |(worst, limit): (Option<f64>, Option<f64>)| worst.zip(limit).map_or(0.0, |(a, b)| a / b);
-        rows.sort_by(|a, b| ratio(b.1).total_cmp(&ratio(a.1)).then_with(|| a.0.id.cmp(b.0.id)));
+        rows.order_by(|a, b| ratio(b.1).total_cmp(&ratio(a.1)).then_with(|| a.0.id.cmp(b.0.id)));
     }
     if let [(c, (worst, limit))] = rows.as_slice() {
         let Some(Or::A(timeout)) = *c.stated().timeout() else { return String::new() };

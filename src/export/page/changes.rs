@@ -6,6 +6,7 @@ use crate::brief::Id;
 use crate::decision::prose::{Paragraph, list, not_stated};
 use crate::export::block::Table;
 use crate::export::escape::{code, markdown};
+use crate::order::Order;
 use crate::system::facts::ChangeView;
 
 /// The most changes in the table.
@@ -15,7 +16,7 @@ const ROWS: usize = 8;
 pub fn change_list(p: &Page<'_>) -> String {
     let mut all: Vec<ChangeView<'_>> = p.system().changes().collect();
     let order = |id: &Id| p.system().phase(id).and_then(|x| x.order().value);
-    all.sort_by_key(|c| c.stated().phase().as_ref().and_then(|x| order(&x.id)).unwrap_or(u64::MAX));
+    all.order_by_key(|c| c.stated().phase().as_ref().and_then(|x| order(&x.id)).unwrap_or(u64::MAX));
     let targets = |c: &ChangeView<'_>| -> String {
         let all = c.stated().target().clone().unwrap_or_default();
         if all.is_empty() { code(c.id) } else { all.iter().map(|t| code(t)).collect::<Vec<_>>().join(", ") }

@@ -2,13 +2,14 @@
 
 use crate::brief::{Scheme, Size};
 use crate::decision::class_rank;
+use crate::order::Order;
 use crate::system::System;
 use crate::system::facts::DatasetView;
 
 /// The datasets, the most important one first: by class, system of record, size and name.
 pub fn datasets<'a>(w: &'a System<'a>) -> Vec<DatasetView<'a>> {
     let mut all: Vec<DatasetView<'a>> = w.datasets().collect();
-    all.sort_by(|a, b| {
+    all.order_by(|a, b| {
         let rank = |d: &DatasetView<'_>| (class_rank(d), *d.stated().system_of_record() != Some(true));
         let size = |d: &DatasetView<'_>| d.stated().size().map_or(0.0, Size::get);
         rank(a).cmp(&rank(b)).then(size(b).total_cmp(&size(a))).then_with(|| a.id.cmp(b.id))

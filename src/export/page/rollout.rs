@@ -11,6 +11,7 @@ use crate::decision::prose::{
 use crate::export::block::Table;
 use crate::export::escape::{code, markdown};
 use crate::numbers::Amount;
+use crate::order::Order;
 use crate::system::Shown;
 use crate::system::facts::{FailureView, PhaseView};
 use crate::text::agree;
@@ -22,7 +23,7 @@ const ROWS: usize = 8;
 /// The phases of the rollout with their exit gates and their worst-case use of the error budget.
 pub fn phases(p: &Page<'_>) -> String {
     let mut all: Vec<PhaseView<'_>> = p.system().phases().collect();
-    all.sort_by_key(|x| x.order().value);
+    all.order_by_key(|x| x.order().value);
     if all.is_empty() {
         let then = if p.draft() { "" } else { " Without phases, the change reaches all users at the same time." };
         return format!("Not stated: the phases.{then}");

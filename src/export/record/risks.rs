@@ -7,6 +7,7 @@ use crate::export::block::{Block, Table};
 use crate::export::cell::{entity, field, known, stated};
 use crate::export::escape::{code, markdown};
 use crate::export::rest::Place;
+use crate::order::Order;
 use crate::rules::{Finding, Topic};
 use crate::system::facts::ReplicationView;
 
@@ -173,7 +174,7 @@ pub fn register(s: &Source<'_>) -> Block {
     let mut block = Block::new();
     let w = s.system;
     let mut rows: Vec<_> = w.stated().risk().iter().collect();
-    rows.sort_by_key(|(_, r)| std::cmp::Reverse(r.likelihood.unwrap_or(3) * r.impact.unwrap_or(3)));
+    rows.order_by_key(|(_, r)| std::cmp::Reverse(r.likelihood.unwrap_or(3) * r.impact.unwrap_or(3)));
     let mut table = Table::new(&[
         "Risk",
         "Kind",

@@ -6,6 +6,7 @@ use crate::export::cell::{field, known, stated};
 use crate::export::escape::code;
 use crate::export::figures;
 use crate::export::rest::Place;
+use crate::order::Order;
 use crate::system::Shown;
 use crate::text::number::show_number;
 
@@ -17,7 +18,7 @@ pub fn phases(s: &Source<'_>) -> Block {
         block.text("**not stated** (Q44): no phases, so the change would reach all users at once.");
     }
     let mut phases: Vec<_> = w.phases().collect();
-    phases.sort_by_key(|p| p.order().value.unwrap_or(u64::MAX));
+    phases.order_by_key(|p| p.order().value.unwrap_or(u64::MAX));
     let mut table = Table::new(&[
         "Phase",
         "Order",

@@ -6,6 +6,7 @@ use crate::brief::Edit;
 use crate::brief::escape::{code, markdown};
 use crate::decision::{Argument, Tried, violated};
 use crate::numbers::{Amount, Figure, changes};
+use crate::order::Order;
 use crate::rules::{FindingSummaries, FindingSummary, Severity, moved};
 use crate::system::{FieldRef, System};
 
@@ -110,7 +111,7 @@ fn differences<'f>(first: &'f [Figure], second: &'f [Figure]) -> Vec<(&'f Figure
             a.any_stated() && shown(a) != shown(b) && (missed(a) != missed(b) || (large && COMPARED.contains(&a.id)))
         })
         .collect();
-    all.sort_by_key(|(a, b, _)| (missed(a) == missed(b), a.target.is_none()));
+    all.order_by_key(|(a, b, _)| (missed(a) == missed(b), a.target.is_none()));
     let mut kept: Vec<(&Figure, &Figure, bool)> = Vec::new();
     for (a, b, better) in all {
         let alike: Vec<FieldRef> =
@@ -126,7 +127,7 @@ fn differences<'f>(first: &'f [Figure], second: &'f [Figure]) -> Vec<(&'f Figure
 fn titles(findings: &[&FindingSummary]) -> Vec<String> {
     let mut serious: Vec<_> =
         findings.iter().filter(|f| f.severity >= Severity::Warn && !f.guessed && !f.rule.reports_missing()).collect();
-    serious.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
+    serious.order_by_key(|finding| std::cmp::Reverse(finding.severity));
     let titles: IndexMap<&str, &str> = serious.iter().map(|finding| (finding.rule.id, finding.rule.title)).collect();
     titles.iter().take(2).map(|(id, title)| format!("{id} ({})", markdown(title))).collect()
 }

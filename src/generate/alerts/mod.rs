@@ -11,6 +11,7 @@ use super::{Input, Kind, Output, Question};
 use crate::brief::{Fraction, Sli, SloAccounting, Span};
 use crate::formulas::alert_windows::fitting_pairs;
 use crate::formulas::slo::{DAY_MS, detection_ms};
+use crate::order::Order;
 use crate::system::facts::SloView;
 use crate::text::{agree, count, some_of};
 use events::Events;
@@ -69,7 +70,7 @@ impl Objective {
     /// The windows of all pairs, each once, the shortest first.
     fn windows(&self) -> Vec<f64> {
         let mut all: Vec<f64> = self.pairs.iter().flat_map(|pair| [pair.short_ms, pair.long_ms]).collect();
-        all.sort_by(f64::total_cmp);
+        all.order_by(f64::total_cmp);
         all.dedup();
         all
     }
@@ -183,7 +184,7 @@ fn pairs(slo: &SloView<'_>, target: f64, window_ms: f64, out: &mut Output) -> Op
             all.push(pair);
         }
     }
-    all.sort_by(|a, b| a.detection_ms.total_cmp(&b.detection_ms));
+    all.order_by(|a, b| a.detection_ms.total_cmp(&b.detection_ms));
     let Some(shortest) = all.iter().map(|pair| pair.short_ms).min_by(f64::total_cmp) else {
         out.ask(question(), Some("none of the alerts can fire".to_owned()));
         return None;

@@ -14,6 +14,7 @@ use crate::import::settings::{Settings, flattened, variables_of};
 use crate::import::source::Place;
 use crate::import::text::folder_of;
 use crate::import::units::{count, number, span};
+use crate::order::Order;
 
 pub const FORMAT: Format = super::in_projects(".NET settings", super::nothing_more);
 
@@ -83,7 +84,7 @@ pub(super) fn prepare(found: &mut Resources, wanted: Option<&str>) {
         programs.entry(kept.name.space.clone()).or_default().push(kept);
     }
     for mut files in programs.into_values() {
-        files.sort_by_key(|file| file.name.name.is_empty());
+        files.order_by_key(|file| file.name.name.is_empty());
         let Some(main) = files.last().map(|file| file.place.file.clone()) else { continue };
         let mut settings = Settings::from_variables(&variables_of(found, &main, None), "__");
         let stated = settings.text("ASPNETCORE_ENVIRONMENT").or_else(|| settings.text("DOTNET_ENVIRONMENT"));

@@ -39,6 +39,7 @@ use super::join::System;
 use super::resources::{Fact, Name, Resources};
 use super::source::Place;
 use super::{File, Options};
+use crate::order::Order;
 
 /// A format of configuration files.
 #[derive(Debug)]
@@ -123,7 +124,7 @@ pub(super) static PROJECTS: &[ProjectReader] =
 /// The projects among the files.
 pub(super) fn projects(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
     let mut files = files.to_vec();
-    files.sort_by(|a, b| a.name.cmp(&b.name));
+    files.order_by(|a, b| a.name.cmp(&b.name));
     PROJECTS.iter().flat_map(|reader| (reader.read)(&files, environment)).collect()
 }
 

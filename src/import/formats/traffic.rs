@@ -12,6 +12,7 @@ use crate::import::doc::Node;
 use crate::import::resources::{About, Behind, Entry, Fact, Host, Link, Name, Party, Rank, Resources, Workload};
 use crate::import::source::{Place, Source};
 use crate::import::units::span;
+use crate::order::Order;
 
 pub const FORMAT: Format = Format { name: "service graphs and traces", kinds: &[], fits, read, values: nothing_more };
 
@@ -232,7 +233,7 @@ fn latencies(seen: &[MeasuredCall], rank: Rank, quantile: Quantile, found: &mut 
         times.entry(&one.server).or_insert((Vec::new(), &one.place)).0.extend(one.time);
     }
     for (server, (mut all, place)) in times {
-        all.sort_by(|a, b| a.0.total_cmp(&b.0));
+        all.order_by(|a, b| a.0.total_cmp(&b.0));
         for (field, share) in [("latency.p50", 0.5), ("latency.p99", 0.99)] {
             let about = About::Service(party(server));
             match quantile(&all, share).filter(|ms| *ms > 0.0) {

@@ -7,6 +7,7 @@ use super::Texts;
 use crate::import::doc::{Doc, Node};
 use crate::import::environment::Standing;
 use crate::import::text::{below, has_ending};
+use crate::order::Order;
 
 /// A chart that can be installed by itself.
 #[derive(Debug, Clone, Default)]
@@ -103,7 +104,7 @@ pub(crate) fn find(texts: &Texts, wanted: Option<&str>) -> (Vec<String>, Vec<Cha
         let best = special.iter().filter(own).min_by_key(|file| (Standing::of(file, wanted), file.len(), **file));
         chart.values.extend(best.map(|file| (*file).clone()));
     }
-    charts.sort_by_cached_key(|chart| {
+    charts.order_by_cached_key(|chart| {
         let templates = below(&chart.folder, "templates");
         let size = texts.keys().filter(|file| within(file, &templates).is_some()).count();
         (Standing::of(&below(&chart.folder, "Chart.yaml"), wanted), Reverse(size), chart.folder.clone())

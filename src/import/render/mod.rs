@@ -11,6 +11,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use super::{Found, Place, Source};
+use crate::order::Order;
 
 /// The texts of files by their names.
 pub(crate) type Texts = HashMap<Arc<str>, String>;
@@ -99,7 +100,7 @@ impl Rendering {
             {
                 // The name for the current folder is the end of all others.
                 let mut names: Vec<Arc<str>> = origins.keys().filter(|name| text.contains(&***name)).cloned().collect();
-                names.sort_by_key(|name| std::cmp::Reverse(name.len()));
+                names.order_by_key(|name| std::cmp::Reverse(name.len()));
                 for name in names {
                     *text = replaced(text, &name, |line| origins.get_mut(&name).map(|origins| origins.of(line)));
                 }

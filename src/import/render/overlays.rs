@@ -7,6 +7,7 @@ use super::Texts;
 use crate::import::doc::{Doc, Node};
 use crate::import::environment::Standing;
 use crate::import::text::below;
+use crate::order::Order;
 
 /// The names that Kustomize looks for in a folder.
 pub(super) const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
@@ -173,7 +174,7 @@ fn variants(all: &[Overlay], wanted: Option<&str>) -> HashSet<String> {
     }
     let mut out = HashSet::new();
     for mut group in siblings.into_values() {
-        group.sort_by_key(|overlay| (overlay.folder.len(), overlay.folder.clone()));
+        group.order_by_key(|overlay| (overlay.folder.len(), overlay.folder.clone()));
         let shares = |other: &&&Overlay| other.files.iter().any(|file| group[0].files.contains(file));
         out.extend(group[1..].iter().filter(shares).map(|overlay| overlay.folder.clone()));
     }
@@ -201,7 +202,7 @@ pub(crate) fn choose(
     let nested: HashSet<Arc<str>> = all.iter().flat_map(|o| &o.files[1..]).map(|(file, _)| file.clone()).collect();
     let standing = |overlay: &Overlay| Standing::of(&overlay.files[0].0, wanted);
     // An overlay has more files than one that it includes.
-    all.sort_by_cached_key(|o| (standing(o), nested.contains(&o.files[0].0), std::cmp::Reverse(o.files.len())));
+    all.order_by_cached_key(|o| (standing(o), nested.contains(&o.files[0].0), std::cmp::Reverse(o.files.len())));
     let mut chosen: Vec<Overlay> = Vec::new();
     let mut taken: HashMap<Arc<str>, Standing> = HashMap::new();
     for overlay in all {

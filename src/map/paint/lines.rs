@@ -9,6 +9,7 @@ use crate::map::layout::Point;
 use crate::map::look::{Label, Mark, Tone};
 use crate::map::pen::nth;
 use crate::map::route::{DOWN, LEFT, RIGHT, UP};
+use crate::order::Order;
 
 /// More marks on lines hide the lines.
 const MOST_MARKS: usize = 6;
@@ -90,7 +91,7 @@ impl Painter<'_> {
     /// The arrowheads, and the signs of connectors.
     pub(super) fn ends(&mut self, strokes: &Strokes) {
         let mut links: Vec<usize> = (0..self.graph.links.len()).collect();
-        links.sort_by_key(|link| self.tone_of(*link));
+        links.order_by_key(|link| self.tone_of(*link));
         for link in links {
             let (line, tone) = (&self.layout.lines[link], self.tone_of(link));
             let Some((first, last)) = line.first().zip(line.last()) else { continue };

@@ -2,6 +2,7 @@
 
 use super::prelude::*;
 use crate::numbers::{self, Figure, NUMBERS, by_distance, derive_whole_telling};
+use crate::order::Order;
 use crate::system::System;
 
 pub(super) static DERIVE: Tool = Tool {
@@ -32,7 +33,7 @@ fn run(call: &Call) -> Outcome {
         return Err(nothing_named(name, &figures));
     }
     figures.retain(|figure| only.is_empty() || only.iter().any(|name| is_named(figure, name)));
-    figures.sort_by(by_distance);
+    figures.order_by(by_distance);
     let (numbers, mut following) =
         call.page(&figures, |f| if only.is_empty() { line(f).into() } else { in_full(f) })?;
     if figures.is_empty() {

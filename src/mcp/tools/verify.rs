@@ -3,6 +3,7 @@
 use super::prelude::*;
 use crate::assessment::claims;
 use crate::model_check::models::CAP;
+use crate::order::Order;
 use crate::report::verify::{Claim, ClaimVerdict, VerdictCounts, claim, verdict};
 
 pub(super) static VERIFY: Tool = Tool {
@@ -21,7 +22,7 @@ fn run(call: &Call) -> Outcome {
     let mut checked =
         claims::verified(&loaded.brief, claims::all(&loaded.brief), CAP, &|| (call.cancelled)(), &mut |_, _| {});
     call.unless_cancelled()?;
-    checked.sort_by_key(|one| (verdict(one) != ClaimVerdict::Violated, verdict(one) == ClaimVerdict::Held));
+    checked.order_by_key(|one| (verdict(one) != ClaimVerdict::Violated, verdict(one) == ClaimVerdict::Held));
     let (claims, mut following) = call.page(&checked, |one| {
         let Claim { id, verdict, text, bounds, counterexample, holds_with, why_not, .. } = claim(one);
         compact(json!({

@@ -1,6 +1,7 @@
 //! A stated utilisation against the stated rates.
 
 use crate::numbers::prelude::*;
+use crate::order::Order;
 
 /// A stated utilisation and the stated rates to compare it with.
 pub(crate) struct UtilisationCheck {
@@ -43,6 +44,6 @@ pub(crate) fn beside(s: &ServiceView<'_>, t: &mut Provenance) -> Option<Utilisat
 /// The services by their utilisation at the peak, the highest first.
 pub(crate) fn busiest_first<'w>(w: &'w System<'w>) -> impl Iterator<Item = ServiceView<'w>> {
     let mut all: Vec<_> = w.services().map(|s| (s.util_peak().value.unwrap_or(0.0), s)).collect();
-    all.sort_by(|a, b| b.0.total_cmp(&a.0));
+    all.order_by(|a, b| b.0.total_cmp(&a.0));
     all.into_iter().map(|(_, s)| s)
 }

@@ -11,6 +11,7 @@ mod staleness;
 use super::fact::FieldRef;
 use super::figure::{Amount, show_availability};
 use super::resolved::System;
+use crate::order::Order;
 
 /// A chart that can be drawn of some entities of a brief.
 #[derive(Debug)]
@@ -315,7 +316,7 @@ pub fn listed(w: &System<'_>) -> Listed {
             }
         }
     }
-    shown.sort_by(|a, b| b.0.total_cmp(&a.0));
+    shown.order_by(|a, b| b.0.total_cmp(&a.0));
     Listed { shown: shown.into_iter().map(|(_, one)| one).collect(), flat }
 }
 

@@ -6,6 +6,7 @@ use crate::numbers::availability::stated_factors;
 use crate::numbers::failover::YEARLY_COST;
 use crate::numbers::prelude::*;
 use crate::numbers::registry::Figures;
+use crate::order::Order;
 use crate::system::resolved::entity;
 
 /// The error budget by cause.
@@ -42,7 +43,7 @@ fn draw(w: &System<'_>, at: &FieldRef, _: u32) -> Option<Picture> {
             bars.push((format!("failover of {}", d.id), ms / YEAR_MS / allowed));
         }
     }
-    bars.sort_by(|a, b| b.1.total_cmp(&a.1));
+    bars.order_by(|a, b| b.1.total_cmp(&a.1));
     let sum: f64 = bars.iter().map(|b| b.1).sum();
     let (total, most) = (Unit::Share.show(sum), &bars.first()?.0);
     let unstated = found.unstated.iter().map(|(name, _)| *name);

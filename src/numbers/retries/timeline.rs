@@ -5,6 +5,7 @@
 use super::amplification::HANG;
 use crate::formulas::retry::timeline::{Tier, timeline};
 use crate::numbers::prelude::*;
+use crate::order::Order;
 use crate::system::resolved::entity;
 use crate::system::wait::wait_of;
 
@@ -44,7 +45,7 @@ fn tier(c: &CallView<'_>, t: &mut Provenance) -> Option<Tier> {
 pub(super) fn push(w: &System<'_>, mut paths: Vec<Path>, out: &mut Figures) {
     let stated = |n: &usize| w.stated().call().get_index(*n).is_some_and(|(_, c)| matches!(c.timeout, Some(Or::A(_))));
     paths.retain(|p| (2..=MOST_TIERS).contains(&p.calls.len()) && p.calls.iter().all(stated));
-    paths.sort_by(|a, b| b.factor.total_cmp(&a.factor).then(a.service.cmp(&b.service)));
+    paths.order_by(|a, b| b.factor.total_cmp(&a.factor).then(a.service.cmp(&b.service)));
     for path in paths.into_iter().take(MOST_PATHS) {
         let mut t = w.trace();
         let views: Vec<CallView<'_>> = path.calls.iter().filter_map(|n| w.call_at(*n)).collect();

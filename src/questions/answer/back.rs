@@ -13,6 +13,7 @@ use crate::questions::{
 };
 
 use super::{PendingAnswer, SkipReason, note_path, unsure};
+use crate::order::Order;
 
 /// Undoes the writes of the previous answer, except for values edited since.
 pub(super) fn take_back(known: &Known, walk: &Walk, step: &Step, work: &mut PendingAnswer) -> Result<(), Vec<Error>> {
@@ -70,7 +71,7 @@ fn inferred(known: &Known, step: &Step) -> Vec<Done> {
         }
     }
     // Entities first, so that the reverse order reaches them last.
-    out.sort_by_key(|d| entity_of(&d.path) != Some(d.path.as_str()));
+    out.order_by_key(|d| entity_of(&d.path) != Some(d.path.as_str()));
     out.dedup_by(|a, b| a.path == b.path);
     out
 }

@@ -3,6 +3,7 @@
 use serde_json::{Map, Value};
 
 use crate::brief::Edit;
+use crate::order::Order;
 use crate::questions::{
     Error,
     answer::{Answered, remarked},
@@ -138,7 +139,7 @@ fn every_step(known: &Known, walk: &Walk) -> Vec<(String, Step)> {
             .flat_map(|again| [fields::steps(known, again), fields::optional(known, again)].concat()),
     );
     // Where two share a text, the one that is open is meant.
-    steps.sort_by_key(|s| s.state != State::Open);
+    steps.order_by_key(|s| s.state != State::Open);
     let before = |s: &Step| {
         let texts = [former(s.template()).unwrap_or(s.template()), s.template()]
             .map(|text| text.replace("{chain}", "{former_chain}"));

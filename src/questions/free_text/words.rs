@@ -5,6 +5,7 @@ use crate::brief::{Fraction, Value};
 use crate::questions::{condition::Facts, facts::Known, record::EntryKind, step::Step, writes::same};
 
 use super::{Subject, entry, read};
+use crate::order::Order;
 use crate::text::number::show_number;
 
 /// Free text that parses to the stated answer of a question; `None` if this kind of text cannot express it.
@@ -185,7 +186,7 @@ pub(super) fn regions_with_zones(at: &Subject) -> Option<String> {
 
 pub(super) fn phases(at: &Subject) -> Option<String> {
     let mut phases: Vec<_> = at.known.brief.phase.iter().collect();
-    phases.sort_by_key(|(_, phase)| phase.order);
+    phases.order_by_key(|(_, phase)| phase.order);
     let words = |id: &str| {
         let field = |name: &str| at.stated_text(&format!("phase.{id}.{name}"));
         let kind = field("kind")?;

@@ -8,6 +8,7 @@ use crate::coverage::coverage;
 use crate::model_check::claims;
 use crate::model_check::models::Verdict;
 use crate::numbers::Figure;
+use crate::order::Order;
 use crate::rules::{Finding, Listed, Report};
 use crate::system::System;
 use crate::text::clip::clip;
@@ -187,7 +188,7 @@ fn searched(input: &Input<'_>) -> Vec<String> {
     let system = System::new(input.brief);
     let claims = claims::claims(&system, input.figures);
     let mut all = claims::check(claims, MOST_STATES, &|| false, &mut |_, _| ());
-    all.sort_by_key(|c| c.steps().is_none());
+    all.order_by_key(|c| c.steps().is_none());
     let one = |c: &claims::Checked| {
         let (found, case) = (c.found.as_ref()?, c.claim.case.as_ref().ok()?);
         let said = match (&found.0, c.steps()) {
@@ -208,7 +209,7 @@ fn numbers(input: &Input<'_>) -> Vec<String> {
         _ => usize::from(f.target.is_none()),
     };
     let mut figures: Vec<&Figure> = input.figures.iter().filter(|f| f.any_stated()).collect();
-    figures.sort_by_key(first);
+    figures.order_by_key(first);
     let one = |f: &Figure| {
         let formula = crate::numbers::number(f.id).map_or("", |n| n.formula);
         line(&format!("{} {} of {} = {} [{formula}]", f.id, f.label, f.at, f.shown()), 300)

@@ -1,5 +1,6 @@
 //! OVL-13: a request rate is stated, but the capacity of services on its path is not.
 
+use crate::order::Order;
 use crate::rules::prelude::*;
 
 rule!("OVL-13" "capacity-not-stated" Warn Justified Overload, "the capacity of a service under load is not stated", topic Protection);
@@ -22,7 +23,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let loaded =
         w.services().filter(lacks_capacity).filter_map(|s| Some((s.admitted().filter(|l| l.proven > 0.0)?, s)));
     let mut open: Vec<_> = loaded.collect();
-    open.sort_by(|a, b| b.0.stated().total_cmp(&a.0.stated()));
+    open.order_by(|a, b| b.0.stated().total_cmp(&a.0.stated()));
     let Some(((load, busiest), others)) = open.split_first() else { return };
     let mut t = out.trace();
     t.mention_all(&load.trace);

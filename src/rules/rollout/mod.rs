@@ -9,6 +9,7 @@ mod several_voters;
 mod without_rollback;
 
 use super::Rule;
+use crate::order::Order;
 use crate::rules::prelude::*;
 
 /// In the order in which findings are listed.
@@ -25,7 +26,7 @@ pub(super) const RULES: &[&Rule] = &[
 /// Returns the phases in the order in which they run.
 fn in_order<'a>(w: &'a System<'a>) -> Vec<PhaseView<'a>> {
     let mut phases: Vec<_> = w.phases().collect();
-    phases.sort_by_key(|p| p.order().value.unwrap_or(u64::MAX));
+    phases.order_by_key(|p| p.order().value.unwrap_or(u64::MAX));
     phases
 }
 

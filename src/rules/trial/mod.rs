@@ -9,6 +9,7 @@ use super::rule::Rule;
 use super::{Fix, Grade, Listed, Report, Touches};
 use crate::brief::{Brief, Date, Edit, Problem, apply};
 use crate::numbers::{Figure, derive_in, staleness};
+use crate::order::Order;
 use crate::system::System;
 
 /// Limits the findings whose fixes are tried for a report, because each trial checks the whole brief.
@@ -140,7 +141,7 @@ impl<'a> Trial<'a> {
             }
         }
         working.extend(advice);
-        working.sort_by_key(|fix| fix.touches == Touches::Promise);
+        working.order_by_key(|fix| fix.touches == Touches::Promise);
         working
     }
 }

@@ -9,6 +9,7 @@ use crate::diagnose::shedding::{self, Shedding};
 use crate::diagnose::{
     Answer, Answers, Asked, Entry, Evidence, Opened, Ranking, Standing, TREES, confirm, incident, symptoms,
 };
+use crate::order::Order;
 use crate::text::count;
 
 /// The state of the Diagnose screen.
@@ -141,7 +142,7 @@ impl Session {
         out.extend(entry_lines(&answers, if diagnosis.none_fits() { CHECK_NEXT } else { "Check in any case" }));
         if diagnosis.none_fits() {
             // The result comes first, then the questions that open other trees.
-            out.sort_by_key(|l| (!matches!(l.about, About::Nothing(_)), l.group != CHECK_NEXT));
+            out.order_by_key(|l| (!matches!(l.about, About::Nothing(_)), l.group != CHECK_NEXT));
         }
         out
     }
@@ -177,7 +178,7 @@ impl Session {
             out.push(line(About::Note, label, "Answer the question that separates them.".to_owned()));
         }
         let mut standings: Vec<&Standing> = ranking.standings.iter().collect();
-        standings.sort_by_key(|s| s.contradicted);
+        standings.order_by_key(|s| s.contradicted);
         for s in standings {
             let h = s.hypothesis;
             let question = Asked::Number(ranking.tree, h).text();

@@ -10,6 +10,7 @@ use crate::brief::{Brief, Value};
 use crate::import::merge::State;
 use crate::import::report::listed;
 use crate::import::{Choices, Found, Merge, Source, merge, new_brief};
+use crate::order::Order;
 use crate::session::msg::Effect;
 use crate::session::status::Status;
 use crate::session::{Error, Session};
@@ -83,7 +84,7 @@ impl Session {
         let merged = merge(brief, &importing.found, &Choices::default());
         let mut all = lines(brief, &merged, &importing.found);
         // Rows that need a decision come first.
-        all.sort_by_key(|line| line.ticked && !matches!(line.row, Row::Value(..)));
+        all.order_by_key(|line| line.ticked && !matches!(line.row, Row::Value(..)));
         let unread = importing.found.not_read().map(|remark| remark.what.as_str()).collect::<Vec<_>>();
         let unread =
             (!unread.is_empty()).then(|| format!("Not read: {}; dsbench import --dry-run says why.", listed(&unread)));

@@ -1,6 +1,7 @@
 //! The palette: a fuzzy search over all commands, questions, findings, numbers, fields and pages.
 
 use super::{Dialog, Pager};
+use crate::order::Order;
 use crate::reference::terms::{self, Term};
 use crate::session::action::Action;
 use crate::session::msg::Effect;
@@ -101,7 +102,7 @@ impl Session {
                 scored.push((score, scored.len(), line.clone()));
             }
         }
-        scored.sort_by_key(|(score, order, _)| if query.is_empty() { (0, *order) } else { (*score, *order) });
+        scored.order_by_key(|(score, order, _)| if query.is_empty() { (0, *order) } else { (*score, *order) });
         scored.into_iter().map(|(_, _, line)| line).take(SHOWN).collect()
     }
 

@@ -16,6 +16,7 @@ pub use crate::assessment::fixing;
 use crate::assessment::rows::Found;
 use crate::assessment::{self, Assessment};
 use crate::brief::Edit;
+use crate::order::Order;
 use crate::rules::{self, Finding, FindingSummary, Grade, Group, Listed, Rule, Touches, UNSTATED};
 use fixing::Which;
 
@@ -349,7 +350,7 @@ impl Findings {
                 None => fields.push((field, vec![i])),
             }
         }
-        fields.sort_by_key(|(_, places)| std::cmp::Reverse(places.len()));
+        fields.order_by_key(|(_, places)| std::cmp::Reverse(places.len()));
         rows.extend(fields.into_iter().map(|(_, places)| row(About::Field, places, None, 1)));
     }
 

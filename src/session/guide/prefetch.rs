@@ -7,6 +7,7 @@ use super::ask::Asking;
 use crate::assessment::difference::Difference;
 use crate::assessment::{self, Assessment};
 use crate::brief::{Brief, Date};
+use crate::order::Order;
 use crate::session::view_model::Reply;
 use crate::session::{Error, Screen, Session};
 
@@ -99,7 +100,7 @@ impl Session {
         let here = self.guide.cursor;
         let options = self.guide.step().map_or(0, |s| s.options.len());
         let mut cursors: Vec<usize> = (0..options).collect();
-        cursors.sort_by_key(|c| (c.abs_diff(here), *c < here));
+        cursors.order_by_key(|c| (c.abs_diff(here), *c < here));
         let awaited = self.guide.awaited.clone();
         // The current answer changes nothing and needs no preview.
         let new = |reply: &Reply| {

@@ -2,6 +2,7 @@
 
 use super::{Number, number_of};
 use crate::numbers::{Figure, by_distance};
+use crate::order::Order;
 use crate::session::dialog::{Dialog, Pick, Purpose};
 use crate::session::msg::Effect;
 use crate::session::status::Status;
@@ -28,7 +29,7 @@ impl Session {
     /// Lists the numbers to choose from; those that miss their target come first.
     fn ask_number(&mut self) {
         let mut all: Vec<&Figure> = self.facts.figures.iter().filter(|f| f.amount.number().is_some()).collect();
-        all.sort_by(|a, b| by_distance(a, b));
+        all.order_by(|a, b| by_distance(a, b));
         let of = |f: &Figure| f.at.id.map_or_else(String::new, |id| format!("{id}: "));
         let target = |f: &Figure| f.target.as_ref().map_or_else(String::new, |t| format!(", target {t}"));
         let item = |f: &&Figure| (format!("{}{}", of(f), f.label), format!("{}{}", f.shown(), target(f)));

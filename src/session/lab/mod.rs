@@ -12,6 +12,7 @@ use super::{Screen, Session, entry, lists};
 use crate::brief::{Brief, Edit, Value};
 use crate::numbers::sensitivity::again;
 use crate::numbers::{Amount, Figure, by_distance};
+use crate::order::Order;
 use crate::system::FieldRef;
 use crate::whatif::fields::stated;
 use crate::whatif::steps::{MOST_TRIED, Step, steps};
@@ -176,7 +177,7 @@ impl Session {
                 ..Knob::new(&step.path)
             });
         }
-        all.sort_by_key(|k| place.get(k.path.as_str()).copied().unwrap_or(usize::MAX));
+        all.order_by_key(|k| place.get(k.path.as_str()).copied().unwrap_or(usize::MAX));
         for knob in all {
             knob.step = place.get(knob.path.as_str()).map(|i| (found[*i].next.clone(), found[*i].result.clone()));
         }

@@ -1,6 +1,7 @@
 //! Sweeps in the Lab: the fields and the goal, the progress, and the results. A worker of the shell runs them.
 
 use crate::brief::Edit;
+use crate::order::Order;
 use crate::session::dialog::{Dialog, Purpose};
 use crate::session::msg::Effect;
 use crate::session::status::Status;
@@ -55,7 +56,7 @@ impl Job {
                 let short = p.result.as_ref().map_or(f64::INFINITY, |c| c.goals.iter().map(|g| g.short).sum::<f64>());
                 (short, p.result.as_ref().ok().map(|c| (c.errors, c.warnings, c.worse)), p.cost.fields)
             };
-            rows.sort_by(|a, b| {
+            rows.order_by(|a, b| {
                 let (a, b) = (far(a), far(b));
                 a.0.total_cmp(&b.0).then((a.1, a.2).cmp(&(b.1, b.2)))
             });

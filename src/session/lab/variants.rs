@@ -2,6 +2,7 @@
 
 use crate::assessment::difference::Difference;
 use crate::brief::{Edit, Value};
+use crate::order::Order;
 use crate::rules::{Severity, with_edits};
 use crate::session::dialog::{Confirm, Consequence, Dialog};
 use crate::session::msg::Effect;
@@ -68,7 +69,7 @@ impl Session {
         let variant = self.evaluate_variant(name, edits);
         self.status = Status::good(format!("Pinned as {}. Change more values, or press c to compare.", variant.name));
         self.lab.pins.push(variant);
-        self.lab.pins.sort_by(|a, b| a.name.cmp(&b.name));
+        self.lab.pins.order_by(|a, b| a.name.cmp(&b.name));
         self.lab_reset();
     }
 

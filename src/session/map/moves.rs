@@ -2,6 +2,7 @@
 
 use super::{Mode, Selection, View};
 use crate::map::Item;
+use crate::order::Order;
 use crate::session::overview::Pane;
 use crate::session::{Session, lists};
 
@@ -13,7 +14,7 @@ impl View {
             (own == part).then_some((i, other))
         };
         let mut links: Vec<(usize, usize)> = self.graph.links.iter().enumerate().filter_map(other).collect();
-        links.sort_by_key(|(_, other)| (self.layout.port(*other), self.layout.boxes[*other].x));
+        links.order_by_key(|(_, other)| (self.layout.port(*other), self.layout.boxes[*other].x));
         links
     }
 
@@ -45,7 +46,7 @@ impl View {
             Item::Part(part) => {
                 let boxes = &self.layout.boxes;
                 let mut column: Vec<usize> = (0..boxes.len()).filter(|i| boxes[*i].x == boxes[part].x).collect();
-                column.sort_by_key(|i| boxes[*i].y);
+                column.order_by_key(|i| boxes[*i].y);
                 column.into_iter().map(Item::Part).collect()
             }
         };

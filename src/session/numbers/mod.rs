@@ -7,6 +7,7 @@ use super::dialog::{Dialog, Pager};
 use super::lists::matches;
 use super::{Action, Effect, Session};
 use crate::numbers::{Figure, NUMBERS, by_distance};
+use crate::order::Order;
 
 impl Session {
     /// The numbers shown, in order.
@@ -20,7 +21,7 @@ impl Session {
         };
         let mut rows: Vec<&Figure> = self.facts.figures.iter().filter(fits).collect();
         if list.sorted {
-            rows.sort_by(|a, b| by_distance(a, b));
+            rows.order_by(|a, b| by_distance(a, b));
             return rows;
         }
         // Figures of one number are adjacent, so only these runs need sorting.
@@ -32,7 +33,7 @@ impl Session {
         }
         let place = |id: &str| crate::numbers::number(id).and_then(|n| groups.iter().position(|g| *g == n.group));
         let mut runs: Vec<&[&Figure]> = rows.chunk_by(|a, b| a.id == b.id).collect();
-        runs.sort_by_cached_key(|run| place(run[0].id));
+        runs.order_by_cached_key(|run| place(run[0].id));
         runs.concat()
     }
 
@@ -57,7 +58,7 @@ impl Session {
     /// The figures that matter most: targets missed first, then those nearest to their target.
     pub fn numbers_that_matter(&self, most: usize) -> Vec<&Figure> {
         let mut rows: Vec<&Figure> = self.facts.figures.iter().filter(|f| f.target.is_some()).collect();
-        rows.sort_by(|a, b| by_distance(a, b));
+        rows.order_by(|a, b| by_distance(a, b));
         rows.truncate(most);
         rows
     }

@@ -2,6 +2,7 @@
 
 use super::Typed;
 use crate::brief::{self, Edit, Field, Ty, Value};
+use crate::order::Order;
 use crate::questions::facts::{entity_of, ids};
 use crate::session::dialog::{Confirm, Consequence, Dialog, Pick, Purpose};
 use crate::session::msg::Effect;
@@ -482,7 +483,7 @@ pub(in crate::session) fn references(brief: &brief::Brief, path: &str) -> Vec<Ed
             _ => {}
         }
     }
-    rows.sort_by_key(|r| std::cmp::Reverse((r.split('[').next().map(str::to_owned), r.len(), r.clone())));
+    rows.order_by_key(|r| std::cmp::Reverse((r.split('[').next().map(str::to_owned), r.len(), r.clone())));
     rows.dedup();
     out.extend(rows.into_iter().map(Edit::unset));
     out

@@ -1,6 +1,7 @@
 //! The cursor and the keys of the panes below the map, and of the table of services.
 
 use super::{Overview, Service};
+use crate::order::Order;
 use crate::session::status::Status;
 use crate::session::{Action, Effect, Session, lists};
 
@@ -38,7 +39,7 @@ impl Cursor {
         let mut all: Vec<_> = seen.services.iter().filter(|s| lists::matches(&self.filter, &[&s.name])).collect();
         if self.is_by_use(seen) {
             let used = |s: &Service| s.used.map_or(0.0, |(share, _)| share);
-            all.sort_by(|a, b| b.endangered().cmp(&a.endangered()).then(used(b).total_cmp(&used(a))));
+            all.order_by(|a, b| b.endangered().cmp(&a.endangered()).then(used(b).total_cmp(&used(a))));
         }
         all
     }

@@ -7,6 +7,7 @@ use super::Session;
 use crate::assessment;
 use crate::assessment::rows::{Found, Severity};
 use crate::brief::Decision;
+use crate::order::Order;
 use crate::review::{self, Point, State, Ticked};
 use crate::rules::{Finding, Grade, Listed};
 use crate::text::agree;
@@ -84,7 +85,7 @@ impl Session {
             });
         }
         findings.extend(review.entries.iter().map(|e| finding_line(e.finding, e.state, e.decision.as_ref())));
-        findings.sort_by_key(|l| GROUPS.iter().position(|g| *g == l.group));
+        findings.order_by_key(|l| GROUPS.iter().position(|g| *g == l.group));
         out.extend(findings);
         out.extend(review.items.iter().map(item_line));
         out.extend(review.points.iter().map(point_line));

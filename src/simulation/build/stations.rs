@@ -6,6 +6,7 @@ use crate::brief::{
     self, Delivery, LimitScope, LimiterKind, Or, QueueDiscipline, QueueKind, Rate, ResourceLimitKind, ServiceRole,
     ShedKind, Span,
 };
+use crate::order::Order;
 use crate::simulation::engine::model::{
     Balancing, Broker, Discipline, Failure, Gate, Limit, NEVER, SECOND, Station, UNLIMITED, time,
 };
@@ -151,7 +152,7 @@ impl Design {
             let senders = q.senders();
             let mut consumers: Vec<_> =
                 senders.iter().filter(|c| broker_of(c).is_some()).map(CallView::callee).collect();
-            consumers.sort_by_key(|s| s.as_ref().map(|s| s.id.text()));
+            consumers.order_by_key(|s| s.as_ref().map(|s| s.id.text()));
             consumers.dedup_by_key(|s| s.as_ref().map(|s| *s.id));
             if senders.is_empty() && !q.is_awaited() {
                 consumers.push(q.worker());

@@ -4,6 +4,7 @@
 use crate::brief::Fraction;
 use crate::formulas::quorum::search::{MOST_NODES, Wanted, search};
 use crate::formulas::quorum::{Error, Limits, Mix, Objective, Profile, Strategy, System, sets};
+use crate::order::Order;
 use crate::tasks::calc::prelude::*;
 
 /// Flags for node capacities and the workload.
@@ -36,7 +37,7 @@ pub fn mix(x: &Inputs) -> Result<Mix, Failure> {
 
 fn listed(system: &System, quorums: &[(Vec<usize>, f64)]) -> Vec<String> {
     let mut used: Vec<&(Vec<usize>, f64)> = quorums.iter().filter(|q| q.1 > 1e-9).collect();
-    used.sort_by(|a, b| b.1.total_cmp(&a.1));
+    used.order_by(|a, b| b.1.total_cmp(&a.1));
     let more = used.len().saturating_sub(MOST_LISTED);
     let mut texts: Vec<String> = used
         .iter()

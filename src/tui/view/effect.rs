@@ -8,6 +8,7 @@ use super::finding_sign;
 use crate::assessment::difference::Difference;
 pub(super) use crate::assessment::difference::about;
 use crate::assessment::rows::{Found, Number};
+use crate::order::Order;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 
@@ -83,7 +84,7 @@ pub(super) fn difference_lines(d: &Difference, cells: u16, t: &Theme) -> Vec<Lin
 pub(super) fn difference_beside(d: &Difference, named: &[String], cells: u16, t: &Theme) -> Vec<Line<'static>> {
     let mut out = Vec::new();
     let mut moved: Vec<_> = d.numbers.iter().collect();
-    moved.sort_by_cached_key(|n| {
+    moved.order_by_cached_key(|n| {
         (n.improved != Some(false), !n.missed, named.iter().position(|id| *id == n.id).unwrap_or(usize::MAX))
     });
     let labels = names(moved.iter().map(|n| (n.name.as_str(), n.place.as_str())), MOVED);

@@ -10,6 +10,7 @@ use super::effect::about;
 use super::{AWAITED, marked, no_match, note, rows, stack, wrapped};
 use crate::assessment::difference::{Delta, Difference};
 use crate::numbers::{Better, Figure};
+use crate::order::Order;
 use crate::session::entry;
 use crate::session::lab::Knob;
 use crate::tui::app::{App, Moves};
@@ -243,7 +244,7 @@ fn value(shown: &str) -> &str {
 /// The other numbers that change: missed targets first, then those that get worse.
 fn change_lines(d: &Difference, number: &str, cells: u16, t: &Theme) -> Vec<Line<'static>> {
     let mut others: Vec<&Delta> = d.numbers.iter().filter(|n| n.key != number).collect();
-    others.sort_by_key(|n| (!n.missed, n.improved != Some(false), n.target.is_empty()));
+    others.order_by_key(|n| (!n.missed, n.improved != Some(false), n.target.is_empty()));
     if others.is_empty() {
         return wrapped("No other number changes.", cells, Role::Muted, t);
     }

@@ -4,6 +4,7 @@ use foldhash::HashSet;
 
 use crate::brief::Id;
 use crate::decision::{class_rank, is_external};
+use crate::order::Order;
 use crate::system::System;
 use crate::system::facts::{CallView, DatasetView, OperationView, QueueView, ServiceView};
 use crate::system::hazards::is_record;
@@ -76,7 +77,7 @@ impl Walk {
         }
         let system = s.system();
         let mut calls: Vec<CallView<'a>> = system.calls_from(s.id).filter(|c| c.made_for(&self.workload)).collect();
-        calls.sort_by_key(|c| *c.id);
+        calls.order_by_key(|c| *c.id);
         let mut steps = Vec::new();
         for c in calls.iter().filter(|c| c.is_awaited()) {
             let Some(callee) = c.callee() else { continue };

@@ -13,6 +13,7 @@ use crate::import::doc::{Doc, Node};
 use crate::import::resources::{Remark, RemarkKind};
 use crate::import::source::Place;
 use crate::import::text::{folder_of, has_ending};
+use crate::order::Order;
 
 pub const FORMAT: Format = super::in_projects("CloudFormation and SAM", super::nothing_more);
 
@@ -61,7 +62,7 @@ fn read(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
 
 /// Of root templates that nest mostly the same templates, one is deployed: the largest.
 fn without_variants(mut all: Vec<Project>) -> Vec<Project> {
-    all.sort_by_key(|project| std::cmp::Reverse(project.files.len()));
+    all.order_by_key(|project| std::cmp::Reverse(project.files.len()));
     let mut kept: Vec<Project> = Vec::new();
     for project in all {
         let shared = |other: &Project| project.files.iter().filter(|file| other.files.contains(file)).count();

@@ -10,6 +10,7 @@ use crate::import::report::listed;
 use crate::import::resources::{Kept, Name, Remark, RemarkKind, Resources};
 use crate::import::settings::{Settings, flattened, variables_of};
 use crate::import::{File, environment, text};
+use crate::order::Order;
 
 const KIND: &str = "Spring";
 
@@ -215,7 +216,7 @@ pub(super) fn applications(found: &mut Resources, wanted: Option<&str>) -> Vec<A
         let active = active(&documents, &variables, &base, wanted, &mut found.remarks);
         documents
             .retain(|document| document.name.name.is_empty() || holds(&mut document.name.name.as_str(), &active, 0));
-        documents.sort_by_key(|document| {
+        documents.order_by_key(|document| {
             let (file, (name, profile)) = (&document.place.file, named(&document.place.file));
             let profile = profile.map(|profile| active.iter().position(|one| one == profile));
             let order = (
@@ -228,7 +229,7 @@ pub(super) fn applications(found: &mut Resources, wanted: Option<&str>) -> Vec<A
             std::cmp::Reverse((order, document.place.line))
         });
         let mut files: Vec<Arc<str>> = own.iter().map(|document| document.place.file.clone()).collect();
-        files.sort_by_key(|file| (file.len(), file.clone()));
+        files.order_by_key(|file| (file.len(), file.clone()));
         files.dedup();
         let (name, count) = (name.map(ToOwned::to_owned), variables.iter().count());
         out.push(Application { files, name, settings: layered(variables, &documents), variables: count });

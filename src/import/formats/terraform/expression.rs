@@ -12,6 +12,7 @@ use super::syntax::Lines;
 use crate::import::formats::cloud::{Data, Val};
 use crate::import::source::Place;
 use crate::import::text::below;
+use crate::order::Order;
 
 /// The limit on nested evaluations, which keeps a long chain of locals within the stack of a thread.
 const DEEPEST: usize = 96;
@@ -28,7 +29,7 @@ pub(super) fn elements(value: &Val) -> Option<Vec<(Val, Val)>> {
         }
         Data::Map(pairs) => {
             let mut pairs = pairs.to_vec();
-            pairs.sort_by(|a, b| a.0.cmp(&b.0));
+            pairs.order_by(|a, b| a.0.cmp(&b.0));
             Some(pairs.into_iter().map(|(key, value)| (Val::text(key, place()), value)).collect())
         }
         _ => None,

@@ -20,6 +20,7 @@ use crate::import::doc::{Doc, Node, Unreadable};
 use crate::import::resources::{Remark, RemarkKind, Resources};
 use crate::import::source::Place;
 use crate::import::text::{below, folder_of};
+use crate::order::Order;
 use crate::text::{count, some_of};
 
 pub const FORMAT: Format =
@@ -148,7 +149,7 @@ fn inputs(graph: &mut Graph<'_>, root: &Module, project: &mut Project) {
     let automatic =
         |name: &str| !name.contains('/') && (name.starts_with("terraform.tfvars") || name.contains(".auto.tfvars"));
     let (mut read, mut others): (Vec<&File<'_>>, Vec<_>) = all.partition(|file| automatic(&short(file)));
-    read.sort_by_key(|file| file.name.contains(".auto."));
+    read.order_by_key(|file| file.name.contains(".auto."));
     others.retain(|file| !["example", "sample", "backend"].iter().any(|word| short(file).contains(word)));
     let labels: Vec<String> = others.iter().map(|file| short(file)).collect();
     if let Some(chosen) = cloud::choose(&labels.iter().map(String::as_str).collect::<Vec<_>>(), sources.environment) {

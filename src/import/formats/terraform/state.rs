@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use crate::import::doc::Node;
 use crate::import::formats::cloud::{Kind, Resource, Val};
+use crate::order::Order;
 
 pub(super) fn fits(node: Node<'_>) -> bool {
     node.get("terraform_version").is_some() && root(node).is_some()
@@ -31,7 +32,7 @@ pub(super) fn resources(node: Node<'_>) -> Vec<Resource> {
         all.extend(module.list("resources").filter(|one| one.text_at("mode") != Some("data")));
         open.extend(module.list("child_modules"));
     }
-    all.sort_by_key(|one| one.place().line);
+    all.order_by_key(|one| one.place().line);
     let mut plan = Plan::default();
     for (i, one) in all.iter().enumerate() {
         let address = one.text_at("address").unwrap_or_default();

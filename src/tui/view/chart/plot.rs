@@ -10,6 +10,7 @@ use ratatui::widgets::canvas::{Canvas, Context, Line as Stroke};
 
 use crate::export::scale::Scale;
 use crate::numbers::charts::{Axis, Chart, Line as Series, Picture};
+use crate::order::Order;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 
@@ -237,7 +238,7 @@ impl Names {
         let mut best: Option<(f64, usize, usize)> = None;
         let aside = |x: usize| near.map_or_else(|| (width - length - x) / 8, |near| near.abs_diff(x) / 2);
         let mut columns: Vec<usize> = (0..width - length).collect();
-        columns.sort_by_key(|x| aside(*x));
+        columns.order_by_key(|x| aside(*x));
         for x in columns {
             let (span, aside) = (x..x + length, aside(x) as f64);
             if best.is_some_and(|(least, ..)| aside >= least) {

@@ -8,6 +8,7 @@ use super::{Section, beside, offered, panel, stacked};
 use crate::assessment;
 use crate::map::{self, Item};
 use crate::numbers::by_distance;
+use crate::order::Order;
 use crate::rules::{Grade, Listed};
 use crate::session::map::{Field, Mode};
 use crate::text::number::{compact_percent, compact_rate};
@@ -152,7 +153,7 @@ fn numbers(app: &App, item: Item, cells: u16, t: &Theme) -> Vec<Vec<Line<'static
     // Without a load, or for a store without its replication, such a number would describe only the defaults.
     let is_described = graph.has_values && (table != "dataset" || replicas.is_some());
     figures.retain(|f| is_described || !f.assumed());
-    figures.sort_by(|a, b| by_distance(a, b));
+    figures.order_by(|a, b| by_distance(a, b));
     out.extend(figures.into_iter().take(MOST_NUMBERS).map(|f| number_lines(&[assessment::number(f)], cells, t)));
     if out.is_empty() {
         let next =
