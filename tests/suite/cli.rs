@@ -325,3 +325,10 @@ fn the_examples_of_the_help_run() {
     }
     assert!(codes.len() > 30 && codes.contains(&1), "{codes:?}");
 }
+
+#[test]
+fn flags_that_exclude_each_other_are_named() {
+    let ran = crate::cli_support::Sandbox::new().run(&["scan", "--json", "--diff"]);
+    assert_eq!(ran.code, 2);
+    assert!(ran.err.contains("'--json' cannot be used with '--diff'"), "{}", ran.err);
+}

@@ -64,8 +64,8 @@ pub fn not_a_command(path: &Path) -> Result<(), Failure> {
     }
     let command = Cli::command();
     match nearest(word, command.get_subcommands().map(clap::Command::get_name)) {
-        Some(near) => Err(Failure::new(format_args!("unknown command or file \"{word}\""))
+        Some(near) if near != word => Err(Failure::new(format_args!("unknown command or file \"{word}\""))
             .hint(format_args!("did you mean `dsbench {near}`?"))),
-        None => Ok(()),
+        _ => Ok(()),
     }
 }
