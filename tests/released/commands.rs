@@ -16,9 +16,9 @@ struct Call {
 }
 
 /// A blank line ends a scenario, whose calls share a folder.
-fn scenarios() -> Vec<Vec<Call>> {
+fn scenarios(text: &'static str) -> Vec<Vec<Call>> {
     let mut all = vec![Vec::new()];
-    for line in CALLS.lines() {
+    for line in text.lines() {
         let calls = all.last_mut().unwrap();
         if line.is_empty() {
             all.push(Vec::new());
@@ -47,7 +47,7 @@ fn words(line: &str) -> Vec<String> {
 }
 
 /// Whether a document has a key; of a list, whether one of its elements has it.
-fn has(value: &Value, key: &str) -> bool {
+pub fn has(value: &Value, key: &str) -> bool {
     let (first, rest) = key.split_once('.').map_or((key, None), |(first, rest)| (first, Some(rest)));
     let name = first.trim_end_matches("[]");
     let Some(inner) = value.get(name) else { return false };
@@ -61,9 +61,14 @@ fn has(value: &Value, key: &str) -> bool {
 
 #[test]
 fn commands_keep_their_flags_exit_codes_and_keys() {
+    replay(CALLS, Folder::new);
+}
+
+/// Runs the calls of a script, each scenario in a new folder.
+pub fn replay(text: &'static str, new_folder: fn() -> Folder) {
     let mut wrong = Vec::new();
-    for scenario in scenarios() {
-        let folder = Folder::new();
+    for scenario in scenarios(text) {
+        let folder = new_folder();
         for call in scenario {
             let ran = folder.run(&call.args, &call.stdin.map_or_else(String::new, |file| folder.read(&file)));
             let (line, err) = (call.args.join(" "), String::from_utf8_lossy(&ran.stderr));

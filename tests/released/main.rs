@@ -11,5 +11,6 @@ mod formulas;
 mod records;
 mod stored;
 mod support;
+mod third;
 mod types;
 mod variants;

@@ -9,8 +9,13 @@ pub struct Folder(tempfile::TempDir);
 impl Folder {
     /// With a copy of everything below `files`.
     pub fn new() -> Self {
+        Self::with("files")
+    }
+
+    /// With a copy of another folder below `tests/released`.
+    pub fn with(files: &str) -> Self {
         let folder = Self(tempfile::tempdir().unwrap());
-        copy(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/files"), folder.path());
+        copy(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released").join(files), folder.path());
         folder
     }
 

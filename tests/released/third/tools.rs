@@ -1,0 +1,52 @@
+//! The tools of `dsbench mcp`: `tools.json` has the arguments of each, and a call with the keys of its result.
+
+use serde_json::{Map, Value, json};
+
+use crate::commands::has;
+
+fn released() -> Map<String, Value> {
+    serde_json::from_str(include_str!("tools.json")).unwrap()
+}
+
+/// The result of one request to a new server.
+fn request(method: &str, params: &Value) -> Value {
+    let client = json!({ "protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": { "name": "test", "version": "1" } });
+    let input = format!(
+        "{}\n{}\n{}\n",
+        json!({ "jsonrpc": "2.0", "id": 1, "method": "initialize", "params": client }),
+        json!({ "jsonrpc": "2.0", "method": "notifications/initialized" }),
+        json!({ "jsonrpc": "2.0", "id": 2, "method": method, "params": params }),
+    );
+    let out = String::from_utf8(super::folder().run(&["mcp".to_owned()], &input).stdout).unwrap();
+    let mut replies = out.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
+    replies.find(|reply| reply["id"] == 2).unwrap()["result"].take()
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+#[test]
+fn tools_keep_their_arguments_and_require_no_new_ones() {
+    let tools = request("tools/list", &json!({}));
+    for (name, old) in released() {
+        let tool = list(&tools["tools"]).iter().find(|tool| tool["name"] == name);
+        let schema = &tool.unwrap_or_else(|| panic!("no tool {name}"))["inputSchema"];
+        assert!(list(&schema["required"]).iter().all(|key| list(&old["required"]).contains(key)), "{name}");
+        for (argument, was) in old["arguments"].as_object().unwrap() {
+            let now = &schema["properties"][argument];
+            assert_eq!(now["type"], was["type"], "{name}: {argument}");
+            assert!(list(&was["enum"]).iter().all(|word| list(&now["enum"]).contains(word)), "{name}: {argument}");
+        }
+    }
+}
+
+#[test]
+fn results_keep_their_keys() {
+    for (name, old) in released() {
+        let result = request("tools/call", &json!({ "name": name, "arguments": old["call"] }));
+        for key in list(&old["keys"]) {
+            assert!(has(&result["structuredContent"], key.as_str().unwrap()), "{name}: no {key} in {result}");
+        }
+    }
+}
