@@ -1,18 +1,16 @@
-//! Pins the numbers and findings of many briefs in `tests/data/answers.txt`, so that a diff shows which of them a commit changes.
+//! Pins the numbers and findings of many briefs in `tests/data/answers`, so that a diff shows which of them a commit changes.
 //!
 //! Each value and each finding has a line. Inputs and fixes would make the file several times as large, so a checksum for each
 //! number and rule covers them.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::path::Path;
 
-use dsbench::brief::Brief;
-use dsbench::numbers::{Figure, System, derive_in};
-use dsbench::rules::{Finding, check};
+use dsbench::numbers::Figure;
+use dsbench::rules::Finding;
 
-use super::rule_keys::briefs;
-use crate::support::expected::assert_files;
+use crate::support::checked::{BRIEFS, Checked};
+use crate::support::expected::assert_folder;
 
 /// Lines for one number or rule of one brief. The checksum also covers those beyond.
 const MAX_LINES: usize = 40;
@@ -46,10 +44,7 @@ fn finding(finding: &Finding, waived: bool) -> Answer {
 }
 
 /// The answers of a brief by the id of their number or rule.
-fn answers(brief: &Brief) -> BTreeMap<&'static str, Vec<Answer>> {
-    let system = System::new(brief);
-    let figures = derive_in(&system);
-    let report = check(&system, &figures, "2026-11-24".parse().ok());
+fn answers(Checked { figures, report, .. }: &Checked) -> BTreeMap<&'static str, Vec<Answer>> {
     let numbers = figures.iter().map(|f| (f.id, number(f)));
     let open = report.open.iter().map(|f| (f.rule.id, finding(f, false)));
     let waived = report.waived.iter().map(|(f, _)| (f.rule.id, finding(f, true)));
@@ -69,21 +64,18 @@ fn checksum(answers: &[Answer]) -> u16 {
 
 #[test]
 fn every_number_and_rule_answers_as_before() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut text = String::new();
-    for (name, brief) in briefs() {
-        let name = Path::new(&name).strip_prefix(root).map_or(name.clone(), |path| path.display().to_string());
-        // Only this line is not indented, so `git diff` repeats it at the head of each hunk.
-        writeln!(text, "{}", name.replace(' ', "").replace('\\', "/")).unwrap();
-        for (id, answers) in answers(&brief) {
+    let file = |checked: &Checked| {
+        let mut text = String::new();
+        for (id, answers) in answers(checked) {
             for answer in answers.iter().take(MAX_LINES) {
-                writeln!(text, " {}", answer.line).unwrap();
+                writeln!(text, "{}", answer.line).unwrap();
             }
             if answers.len() > MAX_LINES {
-                writeln!(text, " {id} and {} more", answers.len() - MAX_LINES).unwrap();
+                writeln!(text, "{id} and {} more", answers.len() - MAX_LINES).unwrap();
             }
-            writeln!(text, " {id} checksum {:04x}", checksum(&answers)).unwrap();
+            writeln!(text, "{id} checksum {:04x}", checksum(&answers)).unwrap();
         }
-    }
-    assert_files([("tests/data/answers.txt", text)]);
+        (format!("{}.txt", checked.name), text)
+    };
+    assert_folder("tests/data/answers", BRIEFS.iter().map(file).collect());
 }

@@ -1,13 +1,11 @@
 //! Pins every screen with its styles: at four sizes, in colour and in monochrome.
 
-use std::path::{Path, PathBuf};
-
 use dsbench::tui::app::App;
 use dsbench::tui::theme::{Abilities, Palette, Theme};
 use dsbench::tui::view;
 
 use crate::support::app::{EXAMPLE, themed, walk};
-use crate::support::expected::assert_files;
+use crate::support::expected::assert_folder;
 use crate::support::screen;
 
 /// A screen by name: whether a brief is open, and the keys that lead to it.
@@ -60,10 +58,6 @@ fn drawn(palette: Palette, open: bool, keys: &str, (width, height): (u16, u16)) 
     screen::draw(width, height, |frame| view::draw(&mut app, frame))
 }
 
-fn path(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/frames").join(name)
-}
-
 /// Text, then the styles in colour, then those in monochrome.
 fn snapshot(open: bool, keys: &str, size: (u16, u16)) -> String {
     let colour = drawn(Palette::Default, open, keys, size);
@@ -75,22 +69,13 @@ fn snapshot(open: bool, keys: &str, size: (u16, u16)) -> String {
 
 #[test]
 fn every_screen_looks_as_it_did() {
-    let mut wanted = Vec::new();
     let mut frames = Vec::new();
     let layers = LAYERS.iter().flat_map(|s| [SIZES[0], SIZES[1], SIZES[3]].map(|size| (s, size)));
     for ((name, open, keys), size) in SCREENS.iter().flat_map(|s| SIZES.map(|size| (s, size))).chain(layers) {
         let file = format!("{name}-{}x{}.txt", size.0, size.1);
-        frames.push((path(&file), snapshot(*open, keys, size)));
-        wanted.push(file);
+        frames.push((file, snapshot(*open, keys, size)));
     }
-    assert_files(frames);
-    let dead: Vec<String> = std::fs::read_dir(path(""))
-        .into_iter()
-        .flatten()
-        .filter_map(|e| e.ok()?.file_name().into_string().ok())
-        .filter(|name| !wanted.contains(name))
-        .collect();
-    assert!(dead.is_empty(), "no screen draws these files of tests/data/frames: {dead:?}");
+    assert_folder("tests/data/frames", frames);
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! The opening page of a document: its length and its words, that it agrees with `check`, and that it follows the brief.
 
+use std::sync::LazyLock;
+
 use dsbench::brief::{self, Brief, Edit, apply};
 use dsbench::decision::{Argument, Design, opening};
 use dsbench::export::report;
@@ -50,13 +52,13 @@ fn large(services: usize, datasets: usize) -> Brief {
     read(&text)
 }
 
-fn briefs() -> Vec<(String, Brief)> {
-    let mut all: Vec<(String, Brief)> = PRESETS.iter().map(|p| (p.name.to_owned(), read(p.text))).collect();
-    all.push(("demo".to_owned(), read(DEMO)));
-    all.push(("half-answered".to_owned(), read(&dsbench::questions::skeleton("early_design", "Half"))));
-    all.push(("large".to_owned(), large(40, 8)));
-    all
-}
+/// Briefs by name, each with its page.
+static PAGES: LazyLock<Vec<(String, Brief, String)>> = LazyLock::new(|| {
+    let presets = PRESETS.iter().map(|p| (p.name, read(p.text)));
+    let half = read(&dsbench::questions::skeleton("early_design", "Half"));
+    let all = presets.chain([("demo", read(DEMO)), ("half-answered", half), ("large", large(40, 8))]);
+    all.map(|(name, brief)| (name.to_owned(), brief.clone(), page(&brief))).collect()
+});
 
 /// The text without what the brief says itself, and without the steps of a counterexample and charts.
 fn own_words(page: &str) -> String {
@@ -68,17 +70,16 @@ fn own_words(page: &str) -> String {
 
 #[test]
 fn a_page_is_short_and_says_nothing_in_codes() {
-    for (name, brief) in briefs() {
-        let text = page(&brief);
+    for (name, _, text) in PAGES.iter() {
         let words = text.split_whitespace().count();
         let most = if text.contains("Not ready for review") { 330 } else { 700 };
         assert!(words <= most, "{name}: {words} words\n{text}");
         assert!(text.matches("|---").count() <= 6, "{name}: more than one table\n{text}");
         assert!(!text.contains("\n## "), "{name}: a heading of the second level");
         for word in ["~", "n/a", "TBD", "unknown", "nobody", "  ", "..", " ."] {
-            assert!(!own_words(&text).contains(word), "{name} says `{word}`\n{text}");
+            assert!(!own_words(text).contains(word), "{name} says `{word}`\n{text}");
         }
-        let code = regex_like(&text);
+        let code = regex_like(text);
         assert!(code.is_none(), "{name} names {}\n{text}", code.unwrap_or_default());
     }
 }
@@ -98,8 +99,8 @@ fn regex_like(text: &str) -> Option<String> {
 
 #[test]
 fn sentences_are_short() {
-    for (name, brief) in briefs() {
-        for line in own_words(&page(&brief)).lines().filter(|l| !l.starts_with(['|', '#'])) {
+    for (name, _, text) in PAGES.iter() {
+        for line in own_words(text).lines().filter(|l| !l.starts_with(['|', '#'])) {
             for sentence in line.split_inclusive(['.', '?', ':']).filter(|s| !s.contains('"')) {
                 let words = sentence.split_whitespace().count();
                 assert!(words <= 30, "{name}: {words} words: {sentence}");
@@ -110,9 +111,8 @@ fn sentences_are_short() {
 
 #[test]
 fn the_verdict_agrees_with_the_findings() {
-    for (name, brief) in briefs() {
-        let open = check_brief(&brief, None).open.iter().filter(|f| f.severity == Severity::Error).count();
-        let text = page(&brief);
+    for (name, brief, text) in PAGES.iter() {
+        let open = check_brief(brief, None).open.iter().filter(|f| f.severity == Severity::Error).count();
         let ready = text.contains("**Ready for review.**") || text.contains("**Approved by");
         assert_eq!(ready, open == 0 && !text.contains("**Counterexample.**"), "{name}\n{text}");
     }
@@ -143,8 +143,8 @@ fn only_the_sentence_that_depends_on_an_answer_follows_it() {
 
 #[test]
 fn a_page_is_the_same_each_time() {
-    for (name, brief) in briefs() {
-        assert_eq!(page(&brief), page(&brief), "{name}");
+    for (name, brief, text) in PAGES.iter() {
+        assert_eq!(page(brief), *text, "{name}");
     }
 }
 

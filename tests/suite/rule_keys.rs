@@ -1,53 +1,21 @@
 //! Findings without their words: the same ones as in full, of every fixture, and each one's words on request.
 
 use std::collections::{BTreeMap, HashMap};
-use std::fs;
-use std::path::{Path, PathBuf};
 
-use dsbench::brief::{self, Brief, Date};
+use dsbench::brief::{self, Brief};
 use dsbench::export;
-use dsbench::findings::{Finding, FindingSummary, check, check_first, in_full, keys, moved};
+use dsbench::findings::{Finding, FindingSummary, check_first, in_full, keys, moved};
 use dsbench::numbers::{System, derive_in};
 use dsbench::rules::Listed;
 use dsbench::session::findings::{About, Part};
 
 use crate::numbers_wide::large;
 use crate::support::app::{app_with, press, shown};
-
-fn today() -> Option<Date> {
-    "2026-11-24".parse().ok()
-}
-
-fn files(dir: &Path, out: &mut Vec<PathBuf>) {
-    for entry in fs::read_dir(dir).unwrap().map(|e| e.unwrap().path()) {
-        if entry.is_dir() {
-            files(&entry, out);
-        } else if entry.to_string_lossy().ends_with(".brief.toml") {
-            out.push(entry);
-        }
-    }
-}
-
-/// Every readable brief of the repository, and two generated ones, by name.
-pub(super) fn briefs() -> Vec<(String, Brief)> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut paths = Vec::new();
-    for dir in ["tests/data/briefs", "tests/data/rules", "templates"] {
-        files(&root.join(dir), &mut paths);
-    }
-    paths.sort();
-    let read = |p: PathBuf| Some((p.display().to_string(), brief::read(&fs::read_to_string(&p).unwrap()).ok()?));
-    let mut all: Vec<_> = paths.into_iter().filter_map(read).collect();
-    for extent in [large::ORDINARY, large::LARGE] {
-        all.push((format!("{extent:?}"), brief::read(&large::brief(extent)).unwrap()));
-    }
-    assert!(all.len() > 250, "only {} briefs were found", all.len());
-    all
-}
+use crate::support::checked::{BRIEFS, Checked, today};
 
 fn keys_of(brief: &Brief) -> dsbench::findings::FindingSummaries {
-    let world = System::new(brief);
-    keys(&world, &derive_in(&world), today())
+    let system = System::new(brief);
+    keys(&system, &derive_in(&system), today())
 }
 
 /// Asserts that a summary and a full finding agree in everything but the text.
@@ -60,16 +28,13 @@ fn same(name: &str, lean: &FindingSummary, full: &Finding) {
 
 #[test]
 fn findings_without_words_are_the_same_findings() {
-    for (name, brief) in briefs() {
-        let world = System::new(&brief);
-        let figures = derive_in(&world);
-        let (lean, full) = (keys(&world, &figures, today()), check(&world, &figures, today()));
+    for Checked { name, summaries: lean, report: full, .. } in BRIEFS.iter() {
         let text = |keys: &[FindingSummary]| keys.iter().map(FindingSummary::text).collect::<Vec<_>>();
         assert_eq!(text(&lean.open), full.open.iter().map(Finding::key).collect::<Vec<_>>(), "{name}");
-        lean.open.iter().zip(&full.open).for_each(|(a, b)| same(&name, a, b));
+        lean.open.iter().zip(&full.open).for_each(|(a, b)| same(name, a, b));
         assert_eq!(lean.waived.len(), full.waived.len(), "{name}");
         for ((a, row), (b, place)) in lean.waived.iter().zip(&full.waived) {
-            same(&name, a, b);
+            same(name, a, b);
             assert_eq!(row, place, "{name}: another waiver accepts {}", b.key());
         }
     }
@@ -77,17 +42,14 @@ fn findings_without_words_are_the_same_findings() {
 
 #[test]
 fn the_first_of_each_kind_have_the_words_of_the_whole_check() {
-    for (name, brief) in briefs() {
-        let world = System::new(&brief);
-        let figures = derive_in(&world);
-        let known = keys(&world, &figures, today());
-        let (first, full) = (check_first(&world, &figures, today(), &known, 3), check(&world, &figures, today()));
+    for Checked { name, brief, figures, summaries, report: full } in BRIEFS.iter() {
+        let first = check_first(&System::new(brief), figures, today(), summaries, 3);
         assert_eq!(first.not_judged, full.not_judged, "{name}");
         assert_eq!(first.waived, full.waived, "{name}");
         assert_eq!(first.open.len(), full.open.len(), "{name}");
         let mut met: HashMap<_, usize> = HashMap::new();
         for (short, long) in first.open.iter().zip(&full.open) {
-            same(&name, &FindingSummary::of(short), long);
+            same(name, &FindingSummary::of(short), long);
             let met = met.entry((long.rule.id, long.severity, long.only_assumed())).or_default();
             *met += 1;
             if *met <= 3 {
@@ -101,11 +63,15 @@ fn the_first_of_each_kind_have_the_words_of_the_whole_check() {
 
 #[test]
 fn a_document_says_the_same_of_a_report_in_full_and_of_one_made_for_it() {
-    for (name, brief) in briefs() {
-        let world = System::new(&brief);
-        let figures = derive_in(&world);
-        let write = |report| export::markdown(&world, &figures, &report, "x.brief.toml", &BTreeMap::default()).unwrap();
-        let (whole, own) = (write(check(&world, &figures, None)), write(export::report(&world, &figures, None)));
+    for Checked { name, brief, figures, report, .. } in BRIEFS.iter() {
+        let system = System::new(brief);
+        let made = export::report(&system, figures, today());
+        // Equal reports give equal documents.
+        if made == *report {
+            continue;
+        }
+        let write = |report| export::markdown(&system, figures, report, "x.brief.toml", &BTreeMap::default()).unwrap();
+        let (whole, own) = (write(report), write(&made));
         let differs = whole.lines().zip(own.lines()).find(|(a, b)| a != b);
         assert_eq!(differs, None, "{name}");
         assert_eq!(whole.len(), own.len(), "{name}");
@@ -114,16 +80,14 @@ fn a_document_says_the_same_of_a_report_in_full_and_of_one_made_for_it() {
 
 #[test]
 fn words_on_request_are_those_of_the_whole_check() {
-    for (name, brief) in briefs() {
-        let world = System::new(&brief);
-        let figures = derive_in(&world);
-        let (lean, full) = (keys(&world, &figures, today()), check(&world, &figures, today()));
+    for Checked { name, brief, figures, summaries: lean, report: full } in BRIEFS.iter() {
+        let system = System::new(brief);
         // A page of the list at a time; of thousands, one in so many.
         let step = (full.open.len() / 400).max(1);
         let wanted: Vec<(&FindingSummary, &Finding)> = lean.open.iter().zip(&full.open).step_by(step).collect();
         for page in wanted.chunks(40) {
             let asked: Vec<&FindingSummary> = page.iter().map(|(k, _)| *k).collect();
-            let given = in_full(&world, &figures, today(), &lean, &asked);
+            let given = in_full(&system, figures, today(), lean, &asked);
             assert_eq!(given.len(), page.len(), "{name}: words are missing");
             for (given, (_, full)) in given.iter().zip(page) {
                 assert_eq!(given, *full, "{name}");

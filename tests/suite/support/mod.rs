@@ -2,6 +2,7 @@
 
 #[cfg(feature = "tui")]
 pub mod app;
+pub mod checked;
 pub mod expected;
 #[cfg(feature = "tui")]
 pub mod keys;
