@@ -1,4 +1,4 @@
-//! The goals of a sweep: `no errors`, `warnings <= 3`, `no RTY-02`, `D22 <= 9x`, `write availability >= 99.99 %`. A
+//! The goals of a sweep: `no errors`, `warnings <= 3`, `no RTY-02`, `D20 <= 4x`, `write availability >= 99.99 %`. A
 //! goal is parsed once against the present numbers and evaluated at every point.
 
 use super::{Error, State};
@@ -65,7 +65,7 @@ const OPS: [(&str, Op); 6] =
 pub fn read(figures: &[Figure], text: &str) -> Result<Vec<Goal>, Error> {
     let parts: Vec<&str> = text.split(" and ").map(str::trim).filter(|p| !p.is_empty()).collect();
     if parts.is_empty() {
-        return Err(Error::malformed(text, "the goal is empty; examples: `no errors`, `D22 <= 9x`"));
+        return Err(Error::malformed(text, "the goal is empty; examples: `no errors`, `D20 <= 4x`"));
     }
     parts.into_iter().map(|part| one(figures, part)).collect()
 }
@@ -84,7 +84,7 @@ fn one(figures: &[Figure], text: &str) -> Result<Goal, Error> {
         .filter_map(|(sign, op)| text.find(sign).map(|at| (at, sign.len(), *op)))
         .min_by_key(|(at, len, _)| (*at, std::cmp::Reverse(*len)))
     else {
-        return Err(wrong("expected `no errors`, or a number compared with a value, as in `D22 <= 9x`"));
+        return Err(wrong("expected `no errors`, or a number compared with a value, as in `D20 <= 4x`"));
     };
     let (name, value) = (text[..at].trim(), text[at + len..].trim());
     if value.is_empty() {
@@ -418,7 +418,7 @@ mod tests {
     fn mistakes_say_what_would_be_right() {
         let wrong = |text: &str| judged(text).unwrap_err().to_string();
         assert!(wrong("no mistakes").contains("no RULE"));
-        assert!(wrong("D22").contains("D22 <= 9x"));
+        assert!(wrong("D22").contains("D20 <= 4x"));
         assert!(wrong("D22 <=").contains("value to compare with is missing"));
         assert!(
             wrong("D01/slo.checkout-success#time <= 3").contains("a duration"),

@@ -131,3 +131,13 @@ fn every_command_of_the_readme_is_accepted_and_every_command_for_people_is_there
         );
     }
 }
+
+#[test]
+fn the_sweep_of_the_readme_works_on_the_demo() {
+    let line = README.lines().flat_map(spans).find(|span| span.contains("--vary")).unwrap();
+    let (words, goal) = line.trim_end_matches('"').split_once('"').unwrap();
+    let folder = crate::cli_support::Sandbox::new();
+    folder.write("checkout.brief.toml", dsbench::templates::DEMO);
+    let ran = folder.run(&words.split_whitespace().skip(1).chain([goal]).collect::<Vec<_>>());
+    assert!(ran.code == 0 && ran.out.contains("attempts 3 -> 1"), "{}{}", ran.out, ran.err);
+}

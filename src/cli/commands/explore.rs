@@ -15,7 +15,7 @@ const MOST_CHANGES: usize = 5;
 /// Vary fields, and find the smallest changes that reach a goal
 ///
 /// A range is a list (`1,2,3`), `FROM..TO`, `FROM..TO:STEP`, `FROM..TO:x2`, or `*` for all values of a field with a fixed set of
-/// values. A goal is `no errors`, `no RTY-02`, `warnings <= 3`, or a number compared with a value: `D22 <= 9x`,
+/// values. A goal is `no errors`, `no RTY-02`, `warnings <= 3`, or a number compared with a value: `D20 <= 4x`,
 /// `D08/dataset.cart#write >= 99.99 %`, `write availability >= 99.99 %`; join several with `and`. Missing required answers are not
 /// counted as errors here. Without `--vary`, each field with a number or a fixed set of values is varied alone, then in pairs of
 /// those that help.
@@ -29,7 +29,7 @@ pub struct Args {
     #[arg(long, value_name = "PATH=RANGE", add = complete::varied())]
     pub vary: Vec<String>,
 
-    /// The goal, such as `no errors and D22 <= 9x`.
+    /// The goal, such as `no errors and D20 <= 4x`.
     #[arg(long, value_name = "GOAL")]
     pub goal: Vec<String>,
 

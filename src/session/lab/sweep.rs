@@ -109,7 +109,7 @@ impl Session {
         } else {
             format!("Vary {} until", paths.iter().map(|p| short(p)).collect::<Vec<_>>().join(", "))
         };
-        let hint = "A goal such as `no errors`, `no RTY-02`, `D22 <= 9x` or `write availability >= 99.99 %`. Combine \
+        let hint = "A goal such as `no errors`, `no RTY-02`, `D20 <= 4x` or `write availability >= 99.99 %`. Combine \
           goals with `and`.";
         let draft = if self.lab.goal.is_empty() { "no errors".to_owned() } else { self.lab.goal.clone() };
         let entry = self.entry(title, hint.to_owned(), draft, Purpose::Explore { all });
