@@ -1,6 +1,6 @@
-//! What the value of a field does, as its declaration states it.
+//! The effect of a field, as its declaration states it.
 
-/// What the value of a field does. A test changes each field to check this.
+/// The results that depend on the value of a field. A test changes each field to check this.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Effect {

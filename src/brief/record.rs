@@ -59,7 +59,7 @@ impl Field {
         if self.unstated == "-" { "" } else { self.unstated }
     }
 
-    /// What its value does, for help; `None` for a table.
+    /// Its effect, for help; `None` for a table.
     pub(crate) fn effect_in_words(&self) -> Option<String> {
         let effect = match self.effect {
             _ if (self.ty)().inner_fields().is_some() => return None,

@@ -161,7 +161,7 @@ fn waived<'a>(design: &'a Design<'a>, first: Option<&Risk<'_>>) -> Option<Risk<'
     Some(risk)
 }
 
-/// What the members of a group share: a headline by its first topic, else a rule or a property.
+/// The subject of a group: a headline by its first topic, else a rule or a property.
 #[derive(Clone, Copy, PartialEq)]
 enum Subject {
     Headline(Topic),

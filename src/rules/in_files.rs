@@ -1,4 +1,4 @@
-//! What configuration files must prove for a finding to count in a scan, and its words in terms of those files.
+//! Rules in a scan: the proof that configuration files must give, and the words in terms of those files.
 
 /// The evidence that makes a finding of a rule count.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,7 +2,7 @@
 //!
 //! `flow` gives the demand, which no limit lowers, and `admitted` passes it through limiters, pools and queues.
 
-use super::admitted::Load;
+use super::admitted::{Load, exceeds};
 use super::fact::Origin;
 use super::facts::{CacheView, CallView, ServiceView};
 use super::provenance::Provenance;
@@ -27,9 +27,13 @@ pub(crate) struct ServiceLoad {
     pub inputs: Provenance,
 }
 
-/// A demand behind the limits before it.
+/// The load if it is not the demand: a limit has lowered it, or a queue with a stated `rate_in` adds to it.
+fn other_than(demand: f64, load: Option<&Load>) -> Option<&Load> {
+    load.filter(|load| load.limited || exceeds(load.peak, demand))
+}
+
 fn limited(demand: f64, load: Option<&Load>) -> f64 {
-    load.filter(|load| load.limited).map_or(demand, |load| load.peak)
+    other_than(demand, load).map_or(demand, |load| load.peak)
 }
 
 impl ServiceLoad {
@@ -41,7 +45,7 @@ impl ServiceLoad {
         for (x, _) in w.workloads().zip(&w.graph.reach).filter(|(_, reach)| place.is_some_and(|v| reach.services[*v])) {
             sources.take(x.rate_peak());
         }
-        if let Some(load) = s.admitted().filter(|load| load.limited && demand.is_some()) {
+        if let Some(load) = demand.and_then(|all| other_than(all, s.admitted())) {
             sources.extend(&load.trace);
         }
         let (stated, used) =
@@ -93,7 +97,9 @@ impl<'a> ServiceView<'a> {
 
     /// The load when every attempt fails, from that which no limit lowers.
     pub(crate) fn worst_load(&self, unlimited: f64) -> f64 {
-        self.admitted().filter(|load| load.limited).map_or(unlimited, |load| load.worst.min(unlimited))
+        let Some(demand) = self.load_peak() else { return unlimited };
+        other_than(demand, self.admitted())
+            .map_or(unlimited, |load| load.worst.min(unlimited * (load.peak / demand).max(1.0)))
     }
 }
 

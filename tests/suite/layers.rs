@@ -8,8 +8,8 @@ use crate::borders::{code, sources};
 /// The layers from the bottom up, each with the layers that it may use. All of them may use `text`, `order` and `parallel`.
 const LAYERS: &[(&str, &str)] = &[
     ("text", ""),
-    ("order", ""),
     ("parallel", ""),
+    ("order", ""),
     ("templates", ""),
     ("brief", ""),
     ("formulas", ""),

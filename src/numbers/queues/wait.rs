@@ -24,12 +24,12 @@ fn compute(s: &ServiceView<'_>, out: &mut Figures) {
         let f = out.push(&UTILISATION, &s.at, Amount::Share(rho), &t);
         let shed = w.sheds().find(|x| x.stated().on().as_ref().is_some_and(|on| on.id == *s.id));
         let starts = shed.filter(|x| *x.stated().kind() != Some(ShedKind::None)).and_then(|x| *x.stated().threshold());
-        // A limiter or a queue keeps part of the load away, and a default utilisation is no result.
+
         let capped = s.stated().util_peak().is_none() && s.admitted().is_some_and(|load| load.limited);
         let known = s.stated().util_peak().is_some() || s.stated().capacity().is_some();
-        f.aim((!capped).then_some(Amount::Share(starts.filter(|_| known).map_or(1.0, Fraction::get))));
+        f.aim(Some(Amount::Share(starts.filter(|_| known).map_or(1.0, Fraction::get))));
         if let Some(load) = s.admitted().filter(|_| capped) {
-            f.tell(|| format!("before limits; at most {} are let through", Amount::PerSecond(load.peak)));
+            f.tell(|| format!("after limits, which let {} through", Amount::PerSecond(load.peak)));
         }
         if let Some(x) = other {
             let (arrive, can) = (show_short(x.arrivals), show_short(x.capacity));
