@@ -53,8 +53,6 @@ pub mod decision;
 pub mod diagnose;
 #[doc(hidden)]
 pub mod export;
-#[doc(hidden)]
-pub mod formulas;
 pub(crate) mod generate;
 #[doc(hidden)]
 pub mod import;
@@ -67,7 +65,6 @@ pub mod model_check;
 #[doc(hidden)]
 pub mod numbers;
 mod order;
-mod parallel;
 #[doc(hidden)]
 pub mod questions;
 #[doc(hidden)]
@@ -96,6 +93,10 @@ mod text;
 pub mod tui;
 #[doc(hidden)]
 pub mod whatif;
+
+#[doc(hidden)]
+pub use dsbench_core::formulas;
+use dsbench_core::parallel;
 
 // Paths of the first release.
 #[doc(hidden)]

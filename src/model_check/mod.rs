@@ -1,4 +1,5 @@
 //! Model checking: state models of replication, leases and transactions, and the claims of a brief that they check.
 
 pub mod claims;
-pub mod models;
+
+pub use dsbench_core::model_check::models;

@@ -8,7 +8,6 @@ mod catalogue;
 mod cause;
 mod collapse;
 mod effects;
-pub mod engine;
 mod experiment;
 mod fault;
 mod fixes;
@@ -22,6 +21,7 @@ mod timeline;
 
 pub use catalogue::{default_faults, faults_for};
 pub(crate) use collapse::Collapse;
+pub use dsbench_core::simulation::engine;
 pub use fault::{Fault, Kind, kinds_help};
 pub use fixes::{Fix, fixes};
 pub use load_limit::{LoadLimit, highest_load};

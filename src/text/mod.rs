@@ -2,9 +2,10 @@
 
 pub(crate) mod clip;
 pub mod diff;
-pub(crate) mod number;
 
 use std::fmt::Display;
+
+pub(crate) use dsbench_core::text::number;
 
 /// The plural of a noun, or of the last word of a phrase: "calls", "retries", "fixes".
 pub(crate) fn plural(noun: &str) -> String {

@@ -13,7 +13,7 @@ fn the_lock_file_holds_one_crossterm_and_one_ratatui() {
 }
 
 /// The Rust files below a folder of the repository, with their texts.
-pub(super) fn sources(below: &str) -> Vec<(PathBuf, String)> {
+fn sources(below: &str) -> Vec<(PathBuf, String)> {
     fn walk(dir: &Path, out: &mut Vec<(PathBuf, String)>) {
         let Ok(entries) = fs::read_dir(dir) else { return };
         for entry in entries.flatten() {
@@ -32,6 +32,15 @@ pub(super) fn sources(below: &str) -> Vec<(PathBuf, String)> {
     out
 }
 
+/// The sources of both crates, each with its path below `src`.
+pub(super) fn program() -> Vec<(PathBuf, String)> {
+    let below = |folder: &'static str| {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
+        sources(folder).into_iter().map(move |(path, text)| (path.strip_prefix(&root).unwrap().to_owned(), text))
+    };
+    below("src").chain(below("core/src")).collect()
+}
+
 /// Code without comments: what is only talked about is not used.
 pub(super) fn code(text: &str) -> String {
     text.lines().filter(|l| !l.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n")
@@ -40,11 +49,10 @@ pub(super) fn code(text: &str) -> String {
 #[test]
 fn only_shells_and_the_store_touch_the_world() {
     let mut wrong = Vec::new();
-    let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
-    for (path, text) in sources("src") {
+    for (path, text) in program() {
         if ["main.rs", "cli", "mcp", "tasks", "tui", "store", "assessment/field_effects.rs"]
             .iter()
-            .any(|allowed| path.starts_with(src.join(allowed)))
+            .any(|allowed| path.starts_with(allowed))
         {
             continue;
         }
@@ -63,15 +71,15 @@ fn only_shells_and_the_store_touch_the_world() {
 #[test]
 fn a_terminal_is_known_in_one_place_only() {
     let mut wrong = Vec::new();
-    for (path, text) in sources("src") {
+    for (path, text) in program() {
         let name = path.to_string_lossy().replace('\\', "/");
         let text = code(&text);
         for word in ["ratatui::", "crossterm::", "tui_textarea::"] {
-            if text.contains(word) && !name.contains("/src/tui/") {
+            if text.contains(word) && !name.starts_with("tui/") {
                 wrong.push(format!("{name} uses {word}"));
             }
         }
-        if text.contains("tui_textarea") && !name.ends_with("/tui/widget/textarea.rs") {
+        if text.contains("tui_textarea") && name != "tui/widget/textarea.rs" {
             wrong.push(format!("{name} names the text area crate"));
         }
     }
@@ -80,7 +88,7 @@ fn a_terminal_is_known_in_one_place_only() {
 
 #[test]
 fn files_are_small() {
-    let long: Vec<String> = sources("src")
+    let long: Vec<String> = program()
         .into_iter()
         .map(|(path, text)| (path, text.lines().count()))
         .filter(|(_, lines)| *lines > 600)
@@ -91,7 +99,7 @@ fn files_are_small() {
 
 #[test]
 fn every_file_says_what_lives_there() {
-    let silent: Vec<String> = sources("src")
+    let silent: Vec<String> = program()
         .into_iter()
         .filter(|(_, text)| !text.starts_with("//!"))
         .map(|(path, _)| path.display().to_string())

@@ -1,9 +1,8 @@
 //! Each layer of `src` uses only the layers that are listed for it.
 
 use std::collections::BTreeSet;
-use std::path::Path;
 
-use crate::borders::{code, sources};
+use crate::borders::{code, program};
 
 /// The layers from the bottom up, each with the layers that it may use. All of them may use `text`, `order` and `parallel`.
 const LAYERS: &[(&str, &str)] = &[
@@ -138,10 +137,9 @@ fn used_layers(module: &[&str], source: &str) -> BTreeSet<String> {
 
 #[test]
 fn each_layer_uses_only_the_layers_listed_for_it() {
-    let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     let mut wrong = Vec::new();
-    for (path, source) in sources("src") {
-        let file = path.strip_prefix(&src).unwrap().with_extension("");
+    for (path, source) in program() {
+        let file = path.with_extension("");
         let module: Vec<&str> = file.iter().map(|part| part.to_str().unwrap()).filter(|part| *part != "mod").collect();
         // These files only declare or start the layers.
         if matches!(module[..], ["lib" | "main" | "model_check"]) {
@@ -177,7 +175,9 @@ fn the_lists_name_only_lower_layers() {
 
 #[test]
 fn the_manual_lists_the_layers_in_this_order() {
-    let rows = include_str!("../../CONTRIBUTING.md").lines().filter_map(|line| line.strip_prefix("| `src/"));
+    let rows = include_str!("../../CONTRIBUTING.md")
+        .lines()
+        .filter_map(|line| line.strip_prefix("| `src/").or(line.strip_prefix("| `core/src/")));
     let listed: Vec<&str> = rows.map(|row| row.split(['`', '.']).next().unwrap()).collect();
     assert_eq!(listed, LAYERS.iter().rev().map(|(name, _)| *name).collect::<Vec<_>>());
 }

@@ -32,7 +32,7 @@ fn the_check_the_map_and_the_document_agree() {
         world.write("a.brief.toml", &text);
         assert_eq!(world.run(&["check", "--design", "a.brief.toml"]).out.contains("OVL-02"), is_overloaded);
         world.run(&["export", "a.brief.toml", "--with", "svg"]).ok();
-        let (map, document) = (world.read("docs/a/system.svg"), world.read("docs/a.md"));
+        let (map, document) = (world.read("docs/a/calls.svg"), world.read("docs/a.md"));
         assert!(map.contains(share) && !map.contains("500%"), "{map}");
         assert!(document.contains(rate) && !document.contains("1,000 of 200"), "{document}");
     }

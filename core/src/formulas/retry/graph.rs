@@ -128,7 +128,7 @@ impl Graph {
     }
 
     /// The position of each service in the topological order.
-    pub(crate) fn topological_ranks(&self) -> Vec<usize> {
+    pub fn topological_ranks(&self) -> Vec<usize> {
         let mut ranks = vec![0; self.nodes];
         for (rank, &v) in self.order.iter().enumerate() {
             ranks[v] = rank;

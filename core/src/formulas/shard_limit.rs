@@ -8,7 +8,7 @@ const MIB: f64 = KIB * KIB;
 
 /// A product with fixed limits for each shard.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Limits {
+pub enum Limits {
     /// 1,000 write units of 1 KiB and 3,000 read units of 4 KiB.
     DynamoDb,
     /// 1,000 records or 1 MiB written, and 2 MiB read in at most five batches of 10,000 records.
@@ -17,7 +17,7 @@ pub(crate) enum Limits {
 
 impl Limits {
     /// The limits of a product, by its name in a brief.
-    pub(crate) fn of(product: &str) -> Option<Self> {
+    pub fn of(product: &str) -> Option<Self> {
         match product {
             "dynamodb" | "dynamodb_global_tables" => Some(Self::DynamoDb),
             "kinesis" => Some(Self::Kinesis),
@@ -26,7 +26,7 @@ impl Limits {
     }
 
     /// Writes per second of items with that many bytes.
-    pub(crate) fn writes(self, bytes: f64) -> f64 {
+    pub fn writes(self, bytes: f64) -> f64 {
         match self {
             Self::DynamoDb => 1000.0 / units(bytes, KIB),
             Self::Kinesis => (MIB / bytes.max(1.0)).min(1000.0),
@@ -34,7 +34,7 @@ impl Limits {
     }
 
     /// Reads per second; an eventually consistent read of DynamoDB costs half.
-    pub(crate) fn reads(self, bytes: f64, consistent: bool) -> f64 {
+    pub fn reads(self, bytes: f64, consistent: bool) -> f64 {
         match self {
             Self::DynamoDb => (if consistent { 3000.0 } else { 6000.0 }) / units(bytes, 4.0 * KIB),
             Self::Kinesis => (2.0 * MIB / bytes.max(1.0)).min(50_000.0),

@@ -35,7 +35,7 @@ impl Availability {
     }
 
     /// From separately computed sums, clamped to 0..=1 to absorb rounding errors.
-    pub(crate) fn from_parts(up: f64, down: f64) -> Self {
+    pub fn from_parts(up: f64, down: f64) -> Self {
         Self { up: up.clamp(0.0, 1.0), down: down.clamp(0.0, 1.0) }
     }
 
@@ -219,7 +219,7 @@ pub fn zoned(k: usize, zones: &[Zone]) -> Result<Availability> {
 }
 
 /// The distribution of the number of nodes up: `[i]` is the chance of exactly i. All terms positive: no cancellation.
-pub(crate) fn live_counts(nodes: &[f64]) -> Result<Vec<f64>> {
+pub fn live_counts(nodes: &[f64]) -> Result<Vec<f64>> {
     let mut live = vec![1.0];
     for &p in nodes {
         fraction("availability of a node", p)?;

@@ -34,7 +34,7 @@ pub mod replicas;
 pub mod retry;
 pub mod ring;
 pub mod rpo;
-pub(crate) mod shard_limit;
+pub mod shard_limit;
 pub mod slo;
 pub mod staleness;
 pub mod suspicion;

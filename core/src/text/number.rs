@@ -1,7 +1,7 @@
 //! Rounding and notation of numbers. Units of a brief are chosen by its quantities, which write their numbers here.
 
 /// A number rounded to so many significant digits, half up.
-pub(crate) fn rounded(x: f64, digits: i32) -> f64 {
+pub fn rounded(x: f64, digits: i32) -> f64 {
     if x == 0.0 || !x.is_finite() {
         return x;
     }
@@ -18,7 +18,7 @@ pub fn significant(x: f64) -> f64 {
 }
 
 /// At most so many decimals, without trailing zeros.
-pub(crate) fn decimals(x: f64, most: usize) -> String {
+pub fn decimals(x: f64, most: usize) -> String {
     let text = format!("{x:.most$}");
     let text = if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.') } else { &text };
     if text == "-0" { "0" } else { text }.to_owned()
@@ -73,22 +73,22 @@ pub fn thousands(x: f64) -> String {
 }
 
 /// A rate or a count with three significant digits, never with an exponent below 1e15.
-pub(crate) fn amount(x: f64) -> String {
+pub fn amount(x: f64) -> String {
     show_number(significant(x))
 }
 
 /// A measured rate or count with two significant digits, which is the accuracy of one run.
-pub(crate) fn about(x: f64) -> String {
+pub fn about(x: f64) -> String {
     amount(if x < 1.0 { (x * 10.0).round() / 10.0 } else { rounded(x, 2) })
 }
 
 /// A probability in the notation of targets for durability: "1e-11", "0.01".
-pub(crate) fn probability(x: f64) -> String {
+pub fn probability(x: f64) -> String {
     if x < 1e-3 { format!("{x:e}") } else { show_short(x) }
 }
 
 /// A share in per cent with three significant digits; one too small to matter says so.
-pub(crate) fn percent(share: f64) -> String {
+pub fn percent(share: f64) -> String {
     const NEVER: f64 = 1e-15;
     if share > 0.0 && share < NEVER {
         return format!("<{:e}%", NEVER * 100.0);
@@ -97,17 +97,17 @@ pub(crate) fn percent(share: f64) -> String {
 }
 
 /// A share in whole per cent.
-pub(crate) fn whole_percent(share: f64) -> String {
+pub fn whole_percent(share: f64) -> String {
     format!("{:.0}%", (share * 100.0).round())
 }
 
 /// A stated share in per cent, with all its digits but without the noise of binary fractions.
-pub(crate) fn exact_percent(share: f64) -> String {
+pub fn exact_percent(share: f64) -> String {
     format!("{}%", show_number((share * 1e8).round() / 1e6))
 }
 
 /// A share in at most five cells: whole per cent, and a multiple from ten on.
-pub(crate) fn compact_percent(share: f64) -> String {
+pub fn compact_percent(share: f64) -> String {
     match share {
         x if x >= 999.5 => ">999x".to_owned(),
         x if x >= 9.995 => format!("{x:.0}x"),
@@ -136,22 +136,22 @@ pub fn show_availability(up: f64, down: f64) -> String {
 }
 
 /// A rate with three significant digits.
-pub(crate) fn per_s(rate: f64) -> String {
+pub fn per_s(rate: f64) -> String {
     format!("{}/s", show_short(rate))
 }
 
 /// The smallest whole rate that is at least this one, as a fix writes it.
-pub(crate) fn per_s_at_least(rate: f64) -> String {
+pub fn per_s_at_least(rate: f64) -> String {
     format!("{:.0}/s", (rate - 1e-9).ceil().max(1.0))
 }
 
 /// A rate with commas: "3,600/s".
-pub(crate) fn per_s_grouped(rate: f64) -> String {
+pub fn per_s_grouped(rate: f64) -> String {
     if rate >= 1000.0 { format!("{}/s", thousands(rate.round())) } else { per_s(rate) }
 }
 
 /// A rate in about seven cells: "12k/s".
-pub(crate) fn compact_rate(rate: f64) -> String {
+pub fn compact_rate(rate: f64) -> String {
     match rate {
         x if x >= 1e8 => format!("{:.0}M/s", x / 1e6),
         x if x >= 999_500.0 => format!("{:.1}M/s", x / 1e6),
@@ -162,12 +162,12 @@ pub(crate) fn compact_rate(rate: f64) -> String {
 }
 
 /// A duration in seconds with three significant digits, so that the parts of a sum have the same unit.
-pub(crate) fn seconds(ms: f64) -> String {
+pub fn seconds(ms: f64) -> String {
     format!("{}s", show_short(ms / 1000.0))
 }
 
 /// A measured time, no more exact than the runs of a simulation: "14s", "2min".
-pub(crate) fn roughly(ms: f64) -> String {
+pub fn roughly(ms: f64) -> String {
     match ms / 1000.0 {
         s if s < 100.0 => format!("{}s", s.ceil()),
         s if s < 6000.0 => format!("{}min", (s / 60.0).round()),
@@ -176,7 +176,7 @@ pub(crate) fn roughly(ms: f64) -> String {
 }
 
 /// A limit on the size of a file: "8 MiB".
-pub(crate) fn bytes(n: u64) -> String {
+pub fn bytes(n: u64) -> String {
     const MIB: u64 = 1 << 20;
     if n >= MIB && n.is_multiple_of(MIB) { format!("{} MiB", n / MIB) } else { format!("{n} bytes") }
 }

@@ -4,21 +4,21 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 /// The threads for work within a key press or a read of files; starting more costs more than they save.
-pub(crate) const PAIR: usize = 2;
+pub const PAIR: usize = 2;
 
 /// The threads for work that takes seconds.
-pub(crate) fn cores() -> usize {
+pub fn cores() -> usize {
     std::thread::available_parallelism().map_or(1, usize::from)
 }
 
 /// The results of the tasks `0..count`, on at most `threads` threads including this one.
-pub(crate) fn map<T: Send>(count: usize, threads: usize, task: impl Fn(usize) -> T + Sync) -> Vec<T> {
+pub fn map<T: Send>(count: usize, threads: usize, task: impl Fn(usize) -> T + Sync) -> Vec<T> {
     let Ok(all) = try_map(count, threads, |i| Ok::<T, std::convert::Infallible>(task(i)));
     all
 }
 
 /// Like [`map`], or the error of the first task that fails. Tasks start in order, and none starts after an error.
-pub(crate) fn try_map<T: Send, E: Send>(
+pub fn try_map<T: Send, E: Send>(
     count: usize,
     threads: usize,
     task: impl Fn(usize) -> Result<T, E> + Sync,
@@ -34,7 +34,7 @@ pub(crate) fn try_map<T: Send, E: Send>(
 }
 
 /// The lists of all tasks as one.
-pub(crate) fn flat_map<T: Send>(count: usize, threads: usize, task: impl Fn(usize) -> Vec<T> + Sync) -> Vec<T> {
+pub fn flat_map<T: Send>(count: usize, threads: usize, task: impl Fn(usize) -> Vec<T> + Sync) -> Vec<T> {
     let lists = map(count, threads, task);
     let mut all = Vec::with_capacity(lists.iter().map(Vec::len).sum());
     for mut list in lists {
@@ -44,7 +44,7 @@ pub(crate) fn flat_map<T: Send>(count: usize, threads: usize, task: impl Fn(usiz
 }
 
 /// The result of `work`, while another thread does `other`. Without a free thread, `other` is left out.
-pub(crate) fn beside<T>(other: impl FnOnce() + Send, work: impl FnOnce() -> T) -> T {
+pub fn beside<T>(other: impl FnOnce() + Send, work: impl FnOnce() -> T) -> T {
     std::thread::scope(|scope| {
         let _ = std::thread::Builder::new().spawn_scoped(scope, other);
         work()

@@ -13,6 +13,7 @@ mod explore;
 pub mod history;
 pub mod leader;
 pub mod lease;
+mod machine;
 pub mod merge;
 pub mod once;
 pub mod outbox;
@@ -23,6 +24,7 @@ pub mod sequence;
 pub mod transactions;
 
 pub use explore::{CAP, Counterexample, Outcome, Verdict, explore, worst};
+pub use machine::Machine;
 pub use property::{Properties, Property};
 
 /// A model small enough to visit all its states.

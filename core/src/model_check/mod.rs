@@ -1,0 +1,3 @@
+//! The part of model checking that needs no brief.
+
+pub mod models;

@@ -1,0 +1,3 @@
+//! The part of the simulation that needs no brief.
+
+pub mod engine;
