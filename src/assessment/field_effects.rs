@@ -6,12 +6,12 @@ use std::sync::LazyLock;
 
 use crate::brief::effect::Effect;
 use crate::brief::stated::{StatedValue, stated_values};
-use crate::brief::{Brief, Edit, Field, Ty, Value, apply};
-use crate::model_check::claims::{Size, sized};
+use crate::brief::{Brief, Edit, Field, Ty, Value, apply, read};
+use crate::model_check::claims::claims;
 use crate::rules::Topic;
-use crate::system::System;
+use crate::system::{Provenance, System};
 
-/// The full brief, which states every field, and the others of the tests, in which single fields decide. The smallest first.
+/// The full brief, which states every field, and the others of the tests, in which single fields decide.
 static BRIEFS: LazyLock<Vec<(Brief, Vec<StatedValue>)>> = LazyLock::new(|| {
     fn texts(folder: &Path, all: &mut Vec<String>) {
         for path in folder.read_dir().unwrap().map(|entry| entry.unwrap().path()) {
@@ -22,24 +22,41 @@ static BRIEFS: LazyLock<Vec<(Brief, Vec<StatedValue>)>> = LazyLock::new(|| {
             }
         }
     }
+    let data = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data");
     let mut all = Vec::new();
     for folder in ["briefs", "rules", "pairs", "designs", "effects"] {
-        texts(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data").join(folder), &mut all);
+        texts(&data.join(folder), &mut all);
     }
     all.sort_by(|a, b| (a.len(), a).cmp(&(b.len(), b)));
-    let briefs = all.iter().filter_map(|text| crate::brief::read(text).ok());
+    let edits: toml::Table = include_str!("../../tests/data/effects/edits.toml").parse().unwrap();
+    let edited = edits.iter().map(|(name, values)| {
+        let mut brief = read(&std::fs::read_to_string(data.join(format!("{name}.brief.toml"))).unwrap()).unwrap();
+        let edits = values.as_table().unwrap().iter().map(|(path, value)| Edit::set(path.clone(), value.clone()));
+        apply(&mut brief, &edits.collect::<Vec<_>>()).unwrap();
+        brief
+    });
+    let briefs = edited.chain(all.iter().filter_map(|text| read(text).ok()));
     briefs.map(|brief| (brief.clone(), stated_values(&brief))).collect()
 });
 
-/// Numbers, findings and claims. That an answer is missing or a default does not count as an effect of its value.
+/// Numbers and findings with their inputs, and claims. That an answer is missing is no effect of its value.
 fn results(brief: &Brief) -> String {
     let found = super::of_beside(brief.clone(), "2026-11-24".parse().ok());
-    let numbers: Vec<_> = found.figures.iter().map(|f| (f.id, f.part, f.at, &f.amount, &f.target)).collect();
-    let findings = found.keys.open.iter().filter(|k| k.rule.topic != Topic::Brief);
-    let findings: Vec<_> = findings.map(|k| (k.rule.id, &k.at, k.severity)).collect();
-    let claims: Vec<_> =
-        sized(&found.system(), &found.figures, Size::Small).into_iter().map(|claim| claim.case).collect();
-    format!("{numbers:?}{findings:?}{claims:?}{:?}", found.unsampled.iter().map(|q| q.key).collect::<Vec<_>>())
+    let system = found.system();
+    let inputs = |trace: &Provenance| trace.inputs.iter().map(|input| input.at).collect::<Vec<_>>();
+    let numbers = found.figures.iter().map(|f| (f.id, f.part, f.at, &f.amount, &f.target, &f.remark, inputs(&f.trace)));
+    let keys: Vec<_> =
+        found.keys.open.iter().filter(|k| k.rule.topic != Topic::Brief || k.rule.id == "MET-01").collect();
+    let findings =
+        found.in_full_of(&system, &keys).into_iter().map(|f| (f.key(), f.severity, inputs(&f.trace), f.text));
+    let claims = claims(&system, &found.figures).into_iter().map(|claim| claim.case);
+    let samples: Vec<_> = found.unsampled.iter().map(|q| q.key).collect();
+    format!(
+        "{:?}{:?}{:?}{samples:?}",
+        numbers.collect::<Vec<_>>(),
+        findings.collect::<Vec<_>>(),
+        claims.collect::<Vec<_>>()
+    )
 }
 
 fn model(brief: &Brief) -> String {
@@ -58,6 +75,7 @@ fn changes(one: &StatedValue) -> Vec<Edit> {
     let scaled = |by: f64| match &one.value {
         Value::Integer(n) => Some(Value::Integer((*n as f64 * by).ceil() as i64)),
         Value::Float(x) => Some(Value::Float(x * by)),
+        Value::Datetime(_) => "2026-01-01".parse().ok().map(Value::Datetime),
         Value::Boolean(yes) => Some(Value::Boolean(!yes)),
         Value::String(text) => {
             let (number, unit) = text.split_at(text.find(|c: char| !c.is_ascii_digit() && c != '.')?);

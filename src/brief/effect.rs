@@ -4,7 +4,7 @@
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Effect {
-    /// No number, finding or simulation depends on it.
+    /// No number, finding about the design or simulation depends on it.
     Recorded,
     /// A number, a finding or a claim depends on it.
     Calculated,

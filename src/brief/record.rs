@@ -63,7 +63,7 @@ impl Field {
     pub(crate) fn effect_in_words(&self) -> Option<String> {
         let effect = match self.effect {
             _ if (self.ty)().inner_fields().is_some() => return None,
-            Effect::Recorded => "only recorded; no number, finding or simulation depends on it",
+            Effect::Recorded => "no number, finding about the design or simulation depends on it",
             Effect::Calculated => "used by numbers or rules",
             Effect::Simulated => "used by the simulation",
         };

@@ -72,10 +72,12 @@ use out::{round_span, rounded_up};
 mod prelude {
     pub use super::*;
     pub use crate::brief::*;
-    // Resolves names that several layers define.
-    pub(crate) use super::in_files::{InFiles, Parts, Proof};
-    pub use crate::brief::{Change, Touches};
     pub use crate::numbers::*;
+    pub use crate::system::{FieldRef, Known, Origin, Provenance, System};
+
+    pub(crate) use super::in_files::{InFiles, Parts, Proof};
+    // Resolves names that several layers define.
+    pub use crate::brief::{Change, Touches};
     pub(crate) use crate::text::number::{per_s, per_s_at_least, percent};
 }
 

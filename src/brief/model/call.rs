@@ -6,15 +6,15 @@ record! {
     /// Part of a call: backoff.
     Backoff {
         /// How the delay between attempts grows.
-        kind: BackoffKind = D default r#""fixed""#;
+        kind: BackoffKind = D default r#""fixed""# effect Simulated;
         /// Delay before the first retry.
-        base: Span = D range (0.0, f64::INFINITY) default r#""100ms""#;
+        base: Span = D range (0.0, f64::INFINITY) default r#""100ms""# effect Simulated;
         /// Factor by which each delay exceeds the previous one.
-        factor: f64 = D range (1.0, 1000.0) was (1.0, 10.0) default "2";
+        factor: f64 = D range (1.0, 1000.0) was (1.0, 10.0) default "2" effect Simulated;
         /// Maximum delay between two attempts.
-        cap: Span = D range (0.0, f64::INFINITY) default r#""1s""#;
+        cap: Span = D range (0.0, f64::INFINITY) default r#""1s""# effect Simulated;
         /// How delays are randomised, so that callers do not retry in sync.
-        jitter: Jitter = D default r#""none""#;
+        jitter: Jitter = D default r#""none""# effect Simulated;
     }
 }
 
@@ -22,17 +22,17 @@ record! {
     /// Part of a call: retry budget.
     RetryBudget {
         /// How retries are limited during an outage.
-        kind: RetryBudgetKind = D default r#""none""#;
+        kind: RetryBudgetKind = D default r#""none""# effect Simulated;
         /// Maximum retries per first attempt.
-        fraction: Fraction = D range (0.0, 1.0) default "0.1";
+        fraction: Fraction = D range (0.0, 1.0) default "0.1" effect Simulated;
         /// Retries per second that are always allowed, even with few calls.
-        min_rate: Rate = D range (0.0, f64::INFINITY) default r#""10/s""#;
+        min_rate: Rate = D range (0.0, f64::INFINITY) default r#""10/s""# effect Simulated;
         /// Time window over which calls count towards the budget.
-        ttl: Span = D range (0.0, f64::INFINITY) default r#""10s""#;
+        ttl: Span = D range (0.0, f64::INFINITY) default r#""10s""# effect Simulated;
         /// Maximum number of tokens in the bucket.
-        tokens: u64 = D range (1.0, f64::INFINITY) default "500";
+        tokens: u64 = D range (1.0, f64::INFINITY) default "500" effect Simulated;
         /// Tokens that a retry costs.
-        cost: u64 = D range (1.0, f64::INFINITY) default "14";
+        cost: u64 = D range (1.0, f64::INFINITY) default "14" effect Simulated;
     }
 }
 
@@ -40,11 +40,11 @@ record! {
     /// Part of a call: hedge.
     Hedge {
         /// Time to wait for the first attempt before sending a second one in parallel.
-        after: Or<Span, Percentile> = D;
+        after: Or<Span, Percentile> = D effect Simulated;
         /// Maximum number of additional parallel attempts.
-        max: u64 = D range (1.0, 1000.0) was (1.0, 5.0) default "1";
+        max: u64 = D range (1.0, 1000.0) was (1.0, 5.0) default "1" effect Simulated;
         /// Maximum additional calls, as a share of all calls.
-        budget: Or<Fraction, NoneWord> = D range (0.0, 1.0) default r#""none""#;
+        budget: Or<Fraction, NoneWord> = D range (0.0, 1.0) default r#""none""# effect Simulated;
     }
 }
 
@@ -52,21 +52,21 @@ record! {
     /// Part of a call: breaker.
     Breaker {
         /// What opens the breaker.
-        kind: BreakerKind = D default r#""none""#;
+        kind: BreakerKind = D default r#""none""# effect Simulated;
         /// Unit that shares one breaker: a host, a shard or the whole service.
-        scope: BreakerScope = D default r#""service""#;
+        scope: BreakerScope = D default r#""service""# effect Simulated;
         /// Failure rate at which the breaker opens.
-        fail_rate: Fraction = D range (0.0, 1.0) default "0.5";
+        fail_rate: Fraction = D range (0.0, 1.0) default "0.5" effect Simulated;
         /// Share of slow calls at which the breaker opens.
-        slow_rate: Fraction = D range (0.0, 1.0) default "1.0" omitted Except [];
+        slow_rate: Fraction = D range (0.0, 1.0) default "1.0" effect Recorded omitted Except [];
         /// Number of recent calls that the breaker evaluates.
-        window: u64 = D range (1.0, f64::INFINITY) default "100";
+        window: u64 = D range (1.0, f64::INFINITY) default "100" effect Simulated;
         /// Minimum number of calls before the breaker can open.
-        min_calls: u64 = D range (1.0, f64::INFINITY) default "100";
+        min_calls: u64 = D range (1.0, f64::INFINITY) default "100" effect Simulated;
         /// Time for which the breaker stays open before it probes again.
-        open: Span = D range (0.0, f64::INFINITY) default r#""60s""#;
+        open: Span = D range (0.0, f64::INFINITY) default r#""60s""# effect Simulated;
         /// Number of probe calls in the half-open state.
-        half_open: u64 = D range (1.0, f64::INFINITY) default "10";
+        half_open: u64 = D range (1.0, f64::INFINITY) default "10" effect Simulated;
     }
 }
 
@@ -74,11 +74,11 @@ record! {
     /// Part of a call: outlier ejection.
     OutlierEjection {
         /// Consecutive errors after which a host is ejected.
-        consecutive: u64 = D range (1.0, f64::INFINITY) default "5";
+        consecutive: u64 = D range (1.0, f64::INFINITY) default "5" effect Simulated;
         /// Interval at which hosts are compared.
         interval: Span = D range (0.0, f64::INFINITY) default r#""10s""# omitted Except [];
         /// Duration of the first ejection of a host.
-        base: Span = D range (0.0, f64::INFINITY) default r#""30s""#;
+        base: Span = D range (0.0, f64::INFINITY) default r#""30s""# effect Simulated;
         /// The share of the hosts that may be out at once, rounded down: 10 % of nine hosts is none.
         max: Fraction = D range (0.0, 1.0) default r#""10%""#;
     }
@@ -88,17 +88,17 @@ record! {
     /// Part of a call: deadline.
     Deadline {
         /// Source of the deadline.
-        source: DeadlineSource = D default r#""none""#;
+        source: DeadlineSource = D default r#""none""# effect Simulated;
         /// Duration of a fixed deadline.
-        value: Span = D range (0.001, f64::INFINITY) was (1.0, f64::INFINITY);
+        value: Span = D range (0.001, f64::INFINITY) was (1.0, f64::INFINITY) effect Simulated;
         /// Whether the remaining time is propagated with the call.
-        propagate: bool = D default "false";
+        propagate: bool = D default "false" effect Simulated;
         /// Format of the propagated deadline: remaining time or a timestamp.
         form: DeadlineForm = D default r#""remaining""#;
         /// Time reserved for the caller's own work.
-        reserve: Span = D range (0.0, f64::INFINITY) default r#""0s""#;
+        reserve: Span = D range (0.0, f64::INFINITY) default r#""0s""# effect Simulated;
         /// Minimum remaining time for starting the call.
-        min_remaining: Span = D range (0.0, f64::INFINITY);
+        min_remaining: Span = D range (0.0, f64::INFINITY) effect Simulated;
     }
 }
 
@@ -110,7 +110,7 @@ record! {
         /// Who creates the idempotency key: the client once per action, the client per attempt, or the server.
         key_source: IdempotencyKeySource = D default r#""client_intent""#;
         /// Fields that make the key unique.
-        key_scope: String = D range (1.0, 80.0);
+        key_scope: String = D range (1.0, 80.0) effect Recorded;
         /// Time for which a key is kept.
         window: Span = D range (0.0, f64::INFINITY) default r#""24h""#;
         /// Where keys are kept.
@@ -118,7 +118,7 @@ record! {
         /// Whether the key is stored atomically with the effect.
         atomic_with_effect: bool = D default "false";
         /// Whether a repeat returns the original response.
-        response_replay: bool = D default "true";
+        response_replay: bool = D default "true" effect Recorded;
         /// Whether the same key with a different payload is rejected.
         payload_hash: bool = D default "true";
         /// Size of a stored key with its response.
@@ -130,35 +130,35 @@ record! {
     /// A call from one service to another.
     Call {
         /// Service that makes the call.
-        from: Ref<ToService> = H;
+        from: Ref<ToService> = H effect Simulated;
         /// Service that receives the call.
-        to: Ref<ToService> = H;
+        to: Ref<ToService> = H effect Simulated;
         /// The products that make the call, the caller's library first: grpc, istio.
         via: Vec<ClientProduct> = O since 2 unstated "none" remark "the call retries only as stated";
         /// Dataset operations that the call performs.
-        operations: Vec<Ref<ToOperation>> = H unstated "every operation of service.datasets of the callee";
+        operations: Vec<Ref<ToOperation>> = H unstated "every operation of service.datasets of the callee" effect Simulated;
         /// Workloads that cause the call; by default, all that reach the caller.
-        workloads: Vec<Ref<ToWorkload>> = O unstated "all that reach the caller";
+        workloads: Vec<Ref<ToWorkload>> = O unstated "all that reach the caller" effect Simulated;
         /// Calls per request of the caller.
-        per_request: f64 = D range (0.0, 1000000000.0) was (0.0, 100000.0) unstated "1" default "1" suggest "1";
+        per_request: f64 = D range (0.0, 1000000000.0) was (0.0, 100000.0) unstated "1" default "1" suggest "1" effect Simulated;
         /// Whether the caller fails without a response.
-        critical: bool = H unstated "true" default "true" suggest "true";
+        critical: bool = H unstated "true" default "true" suggest "true" effect Simulated;
         /// Whether the dependency is hard or soft; with a soft dependency, the caller can respond without it.
-        client_avail_dependency: CallClientAvailDependency = H unstated "hard" remark "soft if `critical` or `fallback` say that the caller answers without it" default r#""hard""# suggest "hard";
+        client_avail_dependency: CallClientAvailDependency = H unstated "hard" remark "soft if `critical` or `fallback` say that the caller answers without it" default r#""hard""# suggest "hard" effect Simulated;
         /// Timeout of one attempt.
-        timeout: Or<Span, NoneWord> = H range (0.001, f64::INFINITY) was (1.0, 600000.0) unstated "1s" remark "DDL-03 fires without it" default r#""1s""# suggest "callee p99.9 + RTT (0.1 % false timeouts) (Amazon Builders' Library)";
+        timeout: Or<Span, NoneWord> = H range (0.001, f64::INFINITY) was (1.0, 600000.0) unstated "1s" remark "DDL-03 fires without it" default r#""1s""# suggest "callee p99.9 + RTT (0.1 % false timeouts) (Amazon Builders' Library)" effect Simulated;
         /// Timeout for establishing a connection.
         connect_timeout: Span = O range (0.001, f64::INFINITY) was (1.0, f64::INFINITY) unstated "1s" default r#""1s""# suggest "1s" omitted Except [];
         /// Time for which the caller keeps an idle connection for reuse; none: without a limit, 0s: no reuse.
         idle_timeout: Or<Span, NoneWord> = O since 3 range (0.0, f64::INFINITY) suggest "less than keep_alive of the callee";
         /// Maximum number of attempts, including the first.
-        attempts: u64 = H range (1.0, 2147483648.0) was (1.0, 10.0) unstated "3" default "3" suggest "3 (Google SRE book, AWS SDKs in standard mode; DynamoDB 4 since 2026-11); gRPC caps at 5 by default; 1 where another layer retries" @resolved;
+        attempts: u64 = H range (1.0, 2147483648.0) was (1.0, 10.0) unstated "3" default "3" suggest "3 (Google SRE book, AWS SDKs in standard mode; DynamoDB 4 since 2026-11); gRPC caps at 5 by default; 1 where another layer retries" effect Simulated @resolved;
         /// Maximum number of different backends tried per request.
-        peers: u64 = O range (1.0, f64::INFINITY) unstated "1" default "1" @resolved;
+        peers: u64 = O range (1.0, f64::INFINITY) unstated "1" default "1" effect Simulated @resolved;
         /// Whether retries by an SDK, mesh or proxy are known and included in attempts.
         hidden_retries: CallHiddenRetries = D unstated "unknown" default r#""unknown""# suggest "known (Envoy)";
         /// Failures that are retried.
-        retry_on: Vec<RetryOn> = D unstated "connect_fail, unavailable" default r#"["connect_fail", "unavailable"]"# suggest "connect_fail, unavailable";
+        retry_on: Vec<RetryOn> = D unstated "connect_fail, unavailable" default r#"["connect_fail", "unavailable"]"# suggest "connect_fail, unavailable" effect Simulated;
         /// Delay between attempts.
         backoff: Backoff = H when "if attempts > 1" unstated "fixed, base 100ms, jitter none" default r#"{ kind = "fixed", base = "100ms", factor = 2, cap = "1s", jitter = "none" }"# suggest "exponential, base 100ms, factor 2, cap 1s interactive, cap 20s batch (AWS SDKs); AWS base since 2026-11: 50ms transient (DynamoDB 25), 1s throttling; jitter full (AWS Architecture Blog), gRPC pm20";
         /// Limit on retries during an outage.
@@ -174,23 +174,23 @@ record! {
         /// Deadline for all attempts together.
         deadline: Deadline = H unstated "source none, propagate false" remark "form remaining, reserve 0s, min_remaining 1 RTT" default r#"{ source = "none", propagate = false, form = "remaining", reserve = "0s" }"# suggest "inherit, propagate, remaining, min_remaining 1 RTT";
         /// Whether the callee stops working once the caller has given up.
-        cancel_propagation: bool = D unstated "true" default "true" suggest "true";
+        cancel_propagation: bool = D unstated "true" default "true" suggest "true" effect Simulated;
         /// Maximum concurrent calls.
-        max_concurrency: u64 = D range (1.0, f64::INFINITY) unstated "1024" default "1024" suggest "1024 (Envoy)";
+        max_concurrency: u64 = D range (1.0, f64::INFINITY) unstated "1024" default "1024" suggest "1024 (Envoy)" effect Simulated;
         /// Maximum number of waiting calls.
-        max_pending: u64 = D range (0.0, f64::INFINITY) unstated "1024" default "1024" suggest "1024 (Envoy)";
+        max_pending: u64 = D range (0.0, f64::INFINITY) unstated "1024" default "1024" suggest "1024 (Envoy)" effect Simulated;
         /// Maximum concurrent retries.
-        max_retries: u64 = D range (0.0, f64::INFINITY) unstated "3" default "3" suggest "3 (Envoy)";
+        max_retries: u64 = D range (0.0, f64::INFINITY) unstated "3" default "3" suggest "3 (Envoy)" effect Simulated;
         /// How repeated calls are made harmless.
         idempotency: Idempotency = H when "if attempts > 1" unstated "mode of operation.idempotent, else none" remark "key_source client_intent, window 24h, store memory, atomic_with_effect false, response_replay true, payload_hash true, record_bytes 200 B" default r#"{ key_source = "client_intent", window = "24h", store = "memory", atomic_with_effect = false, response_replay = true, payload_hash = true, record_bytes = "200 B" }"# suggest "keyed, client_intent, window 24h (API v1, a minimum), replay true, payload_hash true (Stripe); 10min (DynamoDB transactions); 5min (SQS FIFO)";
         /// Response of the caller when the call fails.
-        fallback: Fallback = D unstated "block" default r#""block""# suggest "cached or degrade where the answer allows it";
+        fallback: Fallback = D unstated "block" default r#""block""# suggest "cached or degrade where the answer allows it" effect Simulated;
         /// Whether the caller continues without waiting for the result.
-        r#async: bool = D unstated "false" default "false";
+        r#async: bool = D unstated "false" default "false" effect Simulated;
         /// Queue used by an asynchronous call.
         queue: Ref<ToQueue> = H when "if async";
         /// Number of clients that may reconnect at the same time.
-        clients: u64 = D range (1.0, 1000000000.0) unstated "service.replicas of the caller";
+        clients: u64 = D range (1.0, 1000000000.0) unstated "service.replicas of the caller" effect Simulated;
         /// Events that make clients reconnect at the same time.
         herd_causes: Vec<HerdCause> = D unstated "reconnect, restart" default r#"["reconnect", "restart"]"#;
         /// Time window over which clients spread their reconnects.

@@ -26,7 +26,7 @@ record! {
     /// An operation on a dataset and its guarantees.
     Operation {
         /// Read, write, scan, delete, or a read and a write in one.
-        kind: OperationKind = H;
+        kind: OperationKind = H effect Simulated;
         /// Consistency guarantee of the operation.
         consistency: Consistency = H unstated "by class" remark "linearizable for class money, inventory, identity or semantics lock, sequence, else ryw and mr";
         /// Behaviour while replicas cannot reach each other.
@@ -36,7 +36,7 @@ record! {
         /// Whether users wait for the result.
         hot_path: bool = D unstated "true" default "true";
         /// Share of the requests to this dataset.
-        share: Fraction = D range (0.0, 1.0) unstated "equal parts of its kind in workload.mix";
+        share: Fraction = D range (0.0, 1.0) unstated "equal parts of its kind in workload.mix" effect Simulated;
         /// Replication settings that differ from the dataset's.
         replication: OperationReplication = O;
     }
@@ -66,7 +66,7 @@ record! {
         /// Number of full replicas assumed for durability.
         copies: u64 = D range (1.0, 1000.0) was (1.0, 15.0);
         /// How silent corruption is detected.
-        integrity: DurabilityIntegrity = D default r#""none""#;
+        integrity: DurabilityIntegrity = D default r#""none""# effect Recorded;
         /// Number of distinct node sets that hold all replicas of an object (copysets).
         copysets: u64 = D range (1.0, f64::INFINITY);
         /// Whether lost replicas are rebuilt one at a time or in parallel.
@@ -82,11 +82,11 @@ record! {
         /// Regions where the data must not be stored.
         deny: Vec<Ref<ToRegion>> = D;
         /// Granularity of the residency rule.
-        per: ResidencyPer = D;
+        per: ResidencyPer = D effect Recorded;
         /// Whether indexes and metadata must stay as well.
-        metadata: bool = D;
+        metadata: bool = D effect Recorded;
         /// Law or contract behind the rule.
-        note: String = D range (0.0, 280.0);
+        note: String = D range (0.0, 280.0) effect Recorded;
     }
 }
 
@@ -106,11 +106,11 @@ record! {
     /// A dataset with one owner and one set of guarantees.
     Dataset {
         /// Kind of data, for example money, user content or a cache.
-        class: DataClass = H unstated "money" default r#""money""# suggest "user_content is the common one";
+        class: DataClass = H unstated "money" default r#""money""# suggest "user_content is the common one" effect Simulated;
         /// The product that stores it: postgresql, kafka, s3.
         product: StoreProduct = O since 2;
         /// Data type, for example a register, a counter or a set.
-        semantics: Semantics = H unstated "document" default r#""document""# suggest "document";
+        semantics: Semantics = H unstated "document" default r#""document""# suggest "document" effect Simulated;
         /// Invariants that must always hold.
         invariants: Vec<Invariant> = H unstated "one: non_negative, scope key, guard none" remark "CON-09 fires without them" default r#"[{ text = "no value is negative", scope = "key", kind = "non_negative", guard = "none" }]"#;
         /// Whether this dataset is authoritative when others disagree.
@@ -132,7 +132,7 @@ record! {
         /// Legal or contractual limits on the storage location.
         residency: Or<Residency, NoneWord> = H unstated "allow = the first region only" suggest "\"none\" where no law or contract binds";
         /// Retention period of the data.
-        retention: Or<Span, UnboundedWord> = D range (0.0, f64::INFINITY) unstated "unbounded" default r#""unbounded""# suggest "unbounded";
+        retention: Or<Span, UnboundedWord> = D range (0.0, f64::INFINITY) unstated "unbounded" default r#""unbounded""# suggest "unbounded" effect Simulated;
         /// How deletes are implemented.
         delete_semantics: DatasetDeleteSemantics = D unstated "tombstone" default r#""tombstone""# suggest "tombstone";
         /// Priority during a partition: consistency or availability (CAP).
@@ -142,7 +142,7 @@ record! {
         /// Functionality that remains in degraded mode.
         degraded_mode: DegradedMode = H unstated "reject" default r#""reject""# suggest "read_only with CP, stale_serve with AP";
         /// How diverged replicas are reconciled.
-        reconcile: Reconcile = H when "if AP" unstated "none" default r#""none""#;
+        reconcile: Reconcile = H when "if AP" unstated "none" default r#""none""# effect Recorded;
         /// Whether several clients or sites may write the same item concurrently.
         concurrent_writers: ConcurrentWriters = H when "if AP" unstated "by scheme" remark "many if the scheme is leaderless, multi_leader or crdt, or the stance AP, else one_per_key";
         /// How conflicts between concurrent writes are resolved.

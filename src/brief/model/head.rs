@@ -6,13 +6,13 @@ record! {
     /// The head of the brief: what it is about, who owns it, why it is written.
     Head {
         /// Title of the brief.
-        title: String = H range (1.0, 80.0);
+        title: String = H range (1.0, 80.0) effect Recorded;
         /// Purpose of the system, in one line.
-        purpose: String = O since 2 range (1.0, 120.0);
+        purpose: String = O since 2 range (1.0, 120.0) effect Recorded;
         /// Person or team responsible for the design.
-        owner: String = H range (1.0, 80.0);
+        owner: String = H range (1.0, 80.0) effect Recorded;
         /// People or teams that review the design.
-        reviewers: Vec<String> = H;
+        reviewers: Vec<String> = H effect Recorded;
         /// Reason for writing the brief.
         trigger: Trigger = H unstated "early_design" default r#""early_design""#;
         /// Impact of an outage or of wrong results.
@@ -20,9 +20,9 @@ record! {
         /// Whether the decision can be reversed.
         reversibility: Reversibility = D unstated "two_way" default r#""two_way""# suggest "two_way";
         /// Version number of the brief.
-        revision: u64 = D range (1.0, f64::INFINITY) unstated "1" default "1";
+        revision: u64 = D range (1.0, f64::INFINITY) unstated "1" default "1" effect Recorded;
         /// Goals that are deliberately not pursued.
-        non_goals: Vec<String> = O unstated "none";
+        non_goals: Vec<String> = O unstated "none" effect Recorded;
         /// Incident that led to this brief.
         incident: Incident = H when "if trigger is an incident";
         /// Approval of the brief.
@@ -34,21 +34,21 @@ record! {
     /// The incident a brief answers.
     Incident {
         /// The ticket or post-mortem.
-        r#ref: String = O range (1.0, 80.0);
+        r#ref: String = O range (1.0, 80.0) effect Recorded;
         /// When the incident began.
-        started: toml::value::Datetime = O;
+        started: toml::value::Datetime = O effect Recorded;
         /// When the incident was over.
-        ended: toml::value::Datetime = O;
+        ended: toml::value::Datetime = O effect Recorded;
         /// Observed symptoms; each opens diagnosis trees.
-        symptoms: Vec<Symptom> = H when "if trigger is an incident" unstated "all trees offered";
+        symptoms: Vec<Symptom> = H when "if trigger is an incident" unstated "all trees offered" effect Recorded;
         /// Answers to diagnosis questions, each written ID=ANSWER.
-        evidence: Vec<String> = O unstated "none";
+        evidence: Vec<String> = O unstated "none" effect Recorded;
         /// Id of the hypothesis that was acted on.
-        cause: String = O range (1.0, 40.0);
+        cause: String = O range (1.0, 40.0) effect Recorded;
         /// Requests per second that the overloaded service handles when it is healthy.
-        capacity: Rate = O since 3 range (1e-9, f64::INFINITY);
+        capacity: Rate = O since 3 range (1e-9, f64::INFINITY) effect Recorded;
         /// Attempts that reach the overloaded service for each request of a user.
-        attempts: f64 = O since 3 range (1.0, 1000000.0);
+        attempts: f64 = O since 3 range (1.0, 1000000.0) effect Recorded;
     }
 }
 
@@ -56,9 +56,9 @@ record! {
     /// Who approved the brief, and when.
     Approval {
         /// Approval of the brief.
-        by: String = H when "for approved" range (1.0, 80.0);
+        by: String = H when "for approved" range (1.0, 80.0) effect Recorded;
         /// When it was approved.
-        on: Date = H when "for approved";
+        on: Date = H when "for approved" effect Recorded;
     }
 }
 
@@ -66,12 +66,12 @@ record! {
     /// A goal with a measure and a target.
     Goal {
         /// The goal, in a sentence.
-        text: String = H range (1.0, 200.0);
+        text: String = H range (1.0, 200.0) effect Recorded;
         /// How it is measured.
-        measure: String = H when "for one goal" range (1.0, 200.0);
+        measure: String = H when "for one goal" range (1.0, 200.0) effect Recorded;
         /// Target value with its unit.
-        target: String = H when "for one goal" range (1.0, 80.0);
+        target: String = H when "for one goal" range (1.0, 80.0) effect Recorded;
         /// Priority relative to other goals.
-        priority: GoalPriority = D unstated "must" default r#""must""# suggest "must";
+        priority: GoalPriority = D unstated "must" default r#""must""# suggest "must" effect Recorded;
     }
 }

@@ -28,7 +28,7 @@ record! {
         /// p99 of the time for which the lock is held.
         hold_p99: Span = H range (0.0, f64::INFINITY);
         /// Number of clients that compete for the lock.
-        contenders: u64 = H range (1.0, f64::INFINITY);
+        contenders: u64 = H range (1.0, f64::INFINITY) effect Recorded;
         /// Datasets and services that it protects.
         protects: Vec<Ref<ToResource>> = H when "if correctness";
         /// Lease duration without renewal (TTL).

@@ -7,19 +7,19 @@ record! {
     /// An open question and the default used until it is answered.
     OpenQuestion {
         /// The field that it is about.
-        path: Ref<ToPath> = H;
+        path: Ref<ToPath> = H effect Recorded;
         /// The question in a sentence.
-        text: String = D range (1.0, 280.0) unstated "the question's text";
+        text: String = D range (1.0, 280.0) unstated "the question's text" effect Recorded;
         /// Person or team that can answer it.
-        asked_of: String = D range (1.0, 80.0) unstated "brief.owner";
+        asked_of: String = D range (1.0, 80.0) unstated "brief.owner" effect Recorded;
         /// Date by which an answer is needed.
-        due: Date = D;
+        due: Date = D effect Recorded;
         /// Phase that requires the answer.
-        blocks: Ref<ToPhase> = O unstated "none";
+        blocks: Ref<ToPhase> = O unstated "none" effect Recorded;
         /// Default used until then.
-        default_used: String = D unstated "the value used when unstated";
+        default_used: String = D unstated "the value used when unstated" effect Recorded;
         /// Cost if that default is wrong.
-        cost_if_wrong: String = D range (0.0, 200.0);
+        cost_if_wrong: String = D range (0.0, 200.0) effect Recorded;
     }
 }
 
@@ -27,11 +27,11 @@ record! {
     /// A deliberately skipped field or table.
     Skipped {
         /// The field or table that is skipped.
-        path: Ref<ToPath> = H;
+        path: Ref<ToPath> = H effect Recorded;
         /// Not applicable, or later.
-        reason: SkippedReason = H unstated "later" default r#""later""#;
+        reason: SkippedReason = H unstated "later" default r#""later""# effect Recorded;
         /// Reason, in a few words.
-        text: String = H when "if not_applicable" range (0.0, 280.0);
+        text: String = H when "if not_applicable" range (0.0, 280.0) effect Recorded;
     }
 }
 
@@ -41,11 +41,11 @@ record! {
         /// The finding that is accepted.
         finding: Ref<ToFinding> = H;
         /// Scope of the waiver.
-        scope: String = O range (0.0, 200.0) unstated "the finding's entities";
+        scope: String = O range (0.0, 200.0) unstated "the finding's entities" effect Recorded;
         /// Justification, at least 40 characters.
         justification: String = H range (0.0, 2000.0) remark "MET-01 fires without it";
         /// Evidence: a page, a measurement or a runbook.
-        evidence: String = D range (0.0, 200.0);
+        evidence: String = D range (0.0, 200.0) effect Recorded;
         /// The person who accepts the risk and answers for it.
         approver: String = H range (1.0, 80.0) remark "MET-01 fires without it";
         /// Date on which the waiver was granted.
@@ -59,19 +59,19 @@ record! {
     /// Part of a review_note: points.
     Point {
         /// Text of the comment.
-        text: String = D range (1.0, 400.0);
+        text: String = D range (1.0, 400.0) effect Recorded;
         /// The field that it is about.
-        path: Ref<ToPath> = D;
+        path: Ref<ToPath> = D effect Recorded;
         /// Whether the comment was accepted.
-        accepted: bool = D;
+        accepted: bool = D effect Recorded;
         /// How bad the reviewer calls it.
-        severity: PointSeverity = O;
+        severity: PointSeverity = O effect Recorded;
         /// File and line, as the reviewer names them.
-        place: String = O range (1.0, 200.0);
+        place: String = O range (1.0, 200.0) effect Recorded;
         /// Consequence, in the reviewer's words.
-        impact: String = O range (1.0, 400.0);
+        impact: String = O range (1.0, 400.0) effect Recorded;
         /// Suggested fix, in the reviewer's words.
-        fix: String = O range (1.0, 400.0);
+        fix: String = O range (1.0, 400.0) effect Recorded;
     }
 }
 
@@ -79,23 +79,23 @@ record! {
     /// A review by another tool.
     ReviewNote {
         /// Tool that was asked.
-        cli: String = D range (1.0, 80.0);
+        cli: String = D range (1.0, 80.0) effect Recorded;
         /// Role given to the tool.
-        role: ReviewNoteRole = D unstated "planner" default r#""planner""# suggest "planner for a design, codereviewer for a change list (clink)";
+        role: ReviewNoteRole = D unstated "planner" default r#""planner""# suggest "planner for a design, codereviewer for a change list (clink)" effect Recorded;
         /// What was asked: a file or the text itself.
-        prompt: String = O range (0.0, 400.0);
+        prompt: String = O range (0.0, 400.0) effect Recorded;
         /// Files that were sent with the question.
-        attachments: Vec<String> = O unstated "none";
+        attachments: Vec<String> = O unstated "none" effect Recorded;
         /// Id of the conversation that this review continues.
-        continuation: String = O range (0.0, 80.0);
+        continuation: String = O range (0.0, 80.0) effect Recorded;
         /// When it was asked.
-        started: toml::value::Datetime = O;
+        started: toml::value::Datetime = O effect Recorded;
         /// When it answered.
-        ended: toml::value::Datetime = O;
+        ended: toml::value::Datetime = O effect Recorded;
         /// Exit code of the tool; 0 means success.
-        exit: i64 = O range (-255.0, 255.0);
+        exit: i64 = O range (-255.0, 255.0) effect Recorded;
         /// Verdict: agree, object or unsure.
-        verdict: ReviewNoteVerdict = D unstated "unsure" default r#""unsure""#;
+        verdict: ReviewNoteVerdict = D unstated "unsure" default r#""unsure""# effect Recorded;
         /// Comments of the review.
         points: Vec<Point> = D unstated "none";
     }
@@ -115,17 +115,17 @@ record! {
     /// Part of a review: one decision, on a finding or on an item of the checklist.
     Decided {
         /// The finding it is about.
-        finding: Ref<ToFinding> = O;
+        finding: Ref<ToFinding> = O effect Recorded;
         /// The item of the checklist it answers.
-        item: String = O range (1.0, 20.0);
+        item: String = O range (1.0, 20.0) effect Recorded;
         /// What was decided.
-        decision: Decision = D;
+        decision: Decision = D effect Recorded;
         /// Why, in the reviewer's words.
-        note: String = O range (0.0, 400.0);
+        note: String = O range (0.0, 400.0) effect Recorded;
         /// When it was decided.
-        on: Date = O;
+        on: Date = O effect Recorded;
         /// Until when it is put off.
-        until: Date = O;
+        until: Date = O effect Recorded;
     }
 }
 
@@ -133,15 +133,15 @@ record! {
     /// A review by a person. The verdict closes it; later decisions open a new one.
     Review {
         /// Who reviews the brief.
-        by: String = D range (1.0, 80.0);
+        by: String = D range (1.0, 80.0) effect Recorded;
         /// When the verdict was given.
-        on: Date = O;
+        on: Date = O effect Recorded;
         /// The revision that was looked at.
-        revision: u64 = O range (1.0, f64::INFINITY);
+        revision: u64 = O range (1.0, f64::INFINITY) effect Recorded;
         /// What the reviewer concludes.
-        verdict: ReviewNoteVerdict = D;
+        verdict: ReviewNoteVerdict = D effect Recorded;
         /// Reason for the verdict.
-        note: String = O range (0.0, 400.0);
+        note: String = O range (0.0, 400.0) effect Recorded;
         /// Decisions in the order in which they were made.
         decided: Vec<Decided> = D unstated "none";
     }

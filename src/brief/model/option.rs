@@ -12,12 +12,12 @@ record! {
     /// A design that was considered.
     DesignOption {
         /// Name of the option.
-        name: String = O range (1.0, 80.0);
+        name: String = O range (1.0, 80.0) effect Recorded;
         /// Fields of this brief that the option changes, with their new values.
-        set: Changes = O;
+        set: Changes = O effect Recorded;
         /// Whether the option was chosen, is possible or was rejected.
-        verdict: OptionVerdict = O;
+        verdict: OptionVerdict = O effect Recorded;
         /// Reason for the verdict.
-        because: String = O range (1.0, 200.0);
+        because: String = O range (1.0, 200.0) effect Recorded;
     }
 }

@@ -14,39 +14,39 @@ record! {
     /// A queue at a service or a call.
     Queue {
         /// Service or call that the queue belongs to.
-        on: Ref<ToPlace> = H;
+        on: Ref<ToPlace> = H effect Simulated;
         /// In memory, a broker, or a log.
-        kind: QueueKind = H;
+        kind: QueueKind = H effect Simulated;
         /// Maximum queue length: a time, a number of items or a size.
-        bound: Or<Span, Or<u64, Or<Size, UnboundedWord>>> = H unstated "unbounded" default r#""unbounded""# suggest "wait budget x service rate (D30)";
+        bound: Or<Span, Or<u64, Or<Size, UnboundedWord>>> = H unstated "unbounded" default r#""unbounded""# suggest "wait budget x service rate (D30)" effect Simulated;
         /// Order in which items are processed.
-        discipline: QueueDiscipline = D unstated "fifo" default r#""fifo""# suggest "fifo; adaptive_lifo + codel under overload (Fail at Scale)" omitted Only ["priority"];
+        discipline: QueueDiscipline = D unstated "fifo" default r#""fifo""# suggest "fifo; adaptive_lifo + codel under overload (Fail at Scale)" effect Simulated omitted Only ["priority"];
         /// Maximum age; older items are dropped.
-        max_age: Or<Span, UnboundedWord> = H range (0.0, f64::INFINITY) unstated "unbounded" default r#""unbounded""# suggest "at most the caller's deadline";
+        max_age: Or<Span, UnboundedWord> = H range (0.0, f64::INFINITY) unstated "unbounded" default r#""unbounded""# suggest "at most the caller's deadline" effect Simulated;
         /// Number of consumers.
-        consumers: u64 = H range (1.0, f64::INFINITY) unstated "1" default "1";
+        consumers: u64 = H range (1.0, f64::INFINITY) unstated "1" default "1" effect Simulated;
         /// Number of partitions; each is read by one consumer at a time.
-        partitions: u64 = O since 3 range (1.0, f64::INFINITY) unstated "shards of its topic" remark "no limit without a topic";
+        partitions: u64 = O since 3 range (1.0, f64::INFINITY) unstated "shards of its topic" remark "no limit without a topic" effect Simulated;
         /// Messages that one consumer processes within one service time, in a batch or in parallel.
-        batch: u64 = O since 3 range (1.0, f64::INFINITY) unstated "1" default "1";
+        batch: u64 = O since 3 range (1.0, f64::INFINITY) unstated "1" default "1" effect Simulated;
         /// Arrival rate at the peak.
-        rate_in: Rate = H range (0.0, f64::INFINITY) unstated "rate_peak of the workloads that reach it";
+        rate_in: Rate = H range (0.0, f64::INFINITY) unstated "rate_peak of the workloads that reach it" effect Simulated;
         /// Processing rate of all consumers together.
-        rate_out: Rate = H range (0.0, f64::INFINITY) remark "at most the active consumers / service time";
+        rate_out: Rate = H range (0.0, f64::INFINITY) remark "at most the active consumers / service time" effect Simulated;
         /// Largest backlog, measured or expected.
         backlog: u64 = O range (0.0, f64::INFINITY) omitted Except [];
         /// How often a message can be delivered.
-        delivery: Delivery = H unstated "at_least_once" default r#""at_least_once""# suggest "at_least_once";
+        delivery: Delivery = H unstated "at_least_once" default r#""at_least_once""# suggest "at_least_once" effect Simulated;
         /// Time for which a received message is hidden from other consumers.
-        visibility: Span = D range (0.0, f64::INFINITY) unstated "30s" default r#""30s""# suggest "30s (Amazon SQS)";
+        visibility: Span = D range (0.0, f64::INFINITY) unstated "30s" default r#""30s""# suggest "30s (Amazon SQS)" effect Simulated;
         /// Maximum number of deliveries before a message is moved to the dead-letter queue.
-        max_receives: Or<u64, UnboundedWord> = H when "if at_least_once" range (1.0, f64::INFINITY) unstated "5" remark "OVL-10 fires without it" default "5" suggest "5";
+        max_receives: Or<u64, UnboundedWord> = H when "if at_least_once" range (1.0, f64::INFINITY) unstated "5" remark "OVL-10 fires without it" default "5" suggest "5" effect Simulated;
         /// Whether messages that keep failing go to a dead-letter queue.
         dlq: bool = D unstated "true" remark "OVL-10 fires without it" default "true" suggest "true";
         /// Maximum age at which a dead-letter message may be replayed.
         dlq_replay: Span = D range (0.0, f64::INFINITY) unstated "0s without dlq, else 14d";
         /// Which messages arrive in order.
-        ordering: QueueOrdering = D unstated "per_key" default r#""per_key""# suggest "per_key" omitted Except ["none"];
+        ordering: QueueOrdering = D unstated "per_key" default r#""per_key""# suggest "per_key" effect Simulated omitted Except ["none"];
         /// Operations that the consumers perform.
         operations: Vec<Ref<ToOperation>> = H when "if at_least_once" unstated "none";
         /// How consumers handle duplicate messages.
@@ -60,21 +60,21 @@ record! {
     /// A cache at a service or a call.
     Cache {
         /// Service or call that the cache belongs to.
-        on: Ref<ToPlace> = H;
+        on: Ref<ToPlace> = H effect Simulated;
         /// Backing store that handles cache misses.
-        store: Ref<ToResource> = D unstated "the callee, or service.datasets";
+        store: Ref<ToResource> = D unstated "the callee, or service.datasets" effect Simulated;
         /// Reads that the cache may answer.
         operations: Vec<Ref<ToOperation>> = O since 3 unstated "every read of its store";
         /// Whether a write replaces the entry (on_write), or each read checks the version of the entry (versioned).
         invalidation: CacheInvalidation = O since 3 unstated "none" default r#""none""#;
         /// Share of requests that the cache answers.
-        hit_ratio: Fraction = H when "if on the path" range (0.0, 1.0) unstated "0.9" default "0.9" suggest "measured";
+        hit_ratio: Fraction = H when "if on the path" range (0.0, 1.0) unstated "0.9" default "0.9" suggest "measured" effect Simulated;
         /// Time to live of an entry.
-        ttl: Or<Span, UnboundedWord> = D range (0.0, f64::INFINITY) unstated "unbounded" default r#""unbounded""#;
+        ttl: Or<Span, UnboundedWord> = D range (0.0, f64::INFINITY) unstated "unbounded" default r#""unbounded""# effect Simulated;
         /// Jitter of the ttl, so that entries do not expire together.
-        ttl_jitter: Fraction = D range (0.0, 1.0) unstated "0.1" default "0.1" suggest "0.1";
+        ttl_jitter: Fraction = D range (0.0, 1.0) unstated "0.1" default "0.1" suggest "0.1" effect Simulated;
         /// Protection against concurrent fetches of the same entry.
-        stampede_guard: StampedeGuard = D unstated "none" default r#""none""# suggest "single_flight (Scaling Memcache at Facebook)" omitted Only ["xfetch"];
+        stampede_guard: StampedeGuard = D unstated "none" default r#""none""# suggest "single_flight (Scaling Memcache at Facebook)" effect Simulated omitted Only ["xfetch"];
         /// Time to recompute an entry.
         recompute: Span = D range (0.0, f64::INFINITY) unstated "latency of the store, p99" omitted Except [];
         /// Whether a start with an empty cache was tested.
@@ -86,13 +86,13 @@ record! {
     /// A concurrency or rate limit at a service or a call.
     Limiter {
         /// Service or call that the limiter belongs to.
-        on: Ref<ToPlace> = H;
+        on: Ref<ToPlace> = H effect Simulated;
         /// How the limiter counts requests.
-        kind: LimiterKind = D unstated "fixed_concurrency" default r#""fixed_concurrency""# suggest "fixed_concurrency";
+        kind: LimiterKind = D unstated "fixed_concurrency" default r#""fixed_concurrency""# suggest "fixed_concurrency" effect Simulated;
         /// Limit: concurrent requests or a rate.
-        limit: Or<u64, Rate> = D unstated "Little L x 1.2" suggest "Little L x 1.2";
+        limit: Or<u64, Rate> = D unstated "Little L x 1.2" suggest "Little L x 1.2" effect Simulated;
         /// Whether the limit counts for each instance, for all instances together, or for each client.
-        scope: LimitScope = O since 3 unstated "instance on a call" remark "on a service, both instance and fleet are checked";
+        scope: LimitScope = O since 3 unstated "instance on a call" remark "on a service, both instance and fleet are checked" effect Simulated;
         /// Signal that an adaptive limiter follows.
         signal: LimiterSignal = O unstated "none" default r#""none""# suggest "latency";
     }
@@ -102,17 +102,17 @@ record! {
     /// Load shedding of a service.
     Shed {
         /// The service that sheds.
-        on: Ref<ToPlace> = H;
+        on: Ref<ToPlace> = H effect Simulated;
         /// Criterion for rejecting requests.
-        kind: ShedKind = H when "for tier0, tier1" unstated "none" default r#""none""# suggest "priority" omitted Only ["client_quota"];
+        kind: ShedKind = H when "for tier0, tier1" unstated "none" default r#""none""# suggest "priority" effect Simulated omitted Only ["client_quota"];
         /// Priority classes in the order in which they are rejected.
-        order: Vec<String> = D unstated "none" suggest "sheddable first (Google SRE book)" omitted Except [];
+        order: Vec<String> = D unstated "none" suggest "sheddable first (Google SRE book)" effect Recorded omitted Except [];
         /// Priority classes of requests.
-        classes: Vec<String> = D unstated "critical_plus, critical, sheddable_plus, sheddable" default r#"["critical_plus", "critical", "sheddable_plus", "sheddable"]"# suggest "critical_plus, critical, sheddable_plus, sheddable (Google SRE book)";
+        classes: Vec<String> = D unstated "critical_plus, critical, sheddable_plus, sheddable" default r#"["critical_plus", "critical", "sheddable_plus", "sheddable"]"# suggest "critical_plus, critical, sheddable_plus, sheddable (Google SRE book)" effect Recorded;
         /// Utilisation at which shedding starts.
-        threshold: Fraction = D range (0.0, 1.0) unstated "1" default "1.0" suggest "0.9";
+        threshold: Fraction = D range (0.0, 1.0) unstated "1" default "1.0" suggest "0.9" effect Simulated;
         /// Requests sent per accepted request before an adaptive throttle rejects some.
-        k: f64 = D range (1.0, 10.0) unstated "2" default "2" suggest "2 (Google SRE book)";
+        k: f64 = D range (1.0, 10.0) unstated "2" default "2" suggest "2 (Google SRE book)" effect Simulated;
     }
 }
 
@@ -120,13 +120,13 @@ record! {
     /// A limited resource of a service.
     ResourceLimit {
         /// The service that has it.
-        service: Ref<ToService> = H;
+        service: Ref<ToService> = H effect Simulated;
         /// Type of resource: threads, connections, descriptors or a quota.
-        kind: ResourceLimitKind = H;
+        kind: ResourceLimitKind = H effect Simulated;
         /// Limit of the resource.
-        limit: Or<u64, Rate> = H;
+        limit: Or<u64, Rate> = H effect Simulated;
         /// Whether the limit counts for each instance, for all instances together, or for each client.
-        scope: LimitScope = O since 3 unstated "fleet" remark "for the threads or pools of several instances, both instance and fleet are checked";
+        scope: LimitScope = O since 3 unstated "fleet" remark "for the threads or pools of several instances, both instance and fleet are checked" effect Simulated;
         /// Use at the peak.
         peak_use: Or<u64, Rate> = D unstated "calculated from load, latency and pools";
         /// Quantity with which the use grows.

@@ -18,11 +18,11 @@ record! {
     /// Part of a partitioning: split.
     Split {
         /// Whether shards split automatically.
-        auto: bool = D;
+        auto: bool = D effect Recorded;
         /// The size at which one splits.
-        bytes: Size = D range (0.0, f64::INFINITY);
+        bytes: Size = D range (0.0, f64::INFINITY) effect Recorded;
         /// The rate at which one splits.
-        rps: Rate = D range (0.0, f64::INFINITY);
+        rps: Rate = D range (0.0, f64::INFINITY) effect Recorded;
     }
 }
 
@@ -30,7 +30,7 @@ record! {
     /// Part of a partitioning: rebalance.
     Rebalance {
         /// Event that triggers a rebalance.
-        trigger: RebalanceTrigger = D default r#""none""#;
+        trigger: RebalanceTrigger = D default r#""none""# effect Recorded;
         /// Maximum transfer rate per node.
         throttle: Or<Bandwidth, NoneWord> = D range (0.0, f64::INFINITY) default r#""50 MB/s""#;
         /// Maximum number of concurrent moves.
@@ -44,9 +44,9 @@ record! {
     /// Part of a partitioning: routing.
     Routing {
         /// Component that maps keys to shards: the client, a proxy or a directory.
-        by: RoutingBy = D default r#""proxy""#;
+        by: RoutingBy = D default r#""proxy""# effect Recorded;
         /// Whether requests with an outdated shard map are still handled correctly.
-        stale_ok: bool = D default "false";
+        stale_ok: bool = D default "false" effect Recorded;
     }
 }
 
@@ -54,7 +54,7 @@ record! {
     /// How a dataset is split.
     Partitioning {
         /// Fields that determine the shard of an item.
-        shard_key: Vec<String> = H unstated "tenant_id" default r#"["tenant_id"]"# suggest "a high-cardinality id, hashed";
+        shard_key: Vec<String> = H unstated "tenant_id" default r#"["tenant_id"]"# suggest "a high-cardinality id, hashed" effect Recorded;
         /// Beginning of the keys: a random id, a tenant or a time.
         key_shape: KeyShape = H unstated "timestamp_prefix" default r#""timestamp_prefix""# suggest "random_id";
         /// Number of distinct shard keys.

@@ -10,7 +10,7 @@ record! {
         /// Duration of the rollback.
         time: Span = D range (0.0, f64::INFINITY);
         /// Whether data written in the meantime is kept.
-        data_safe: bool = D default "false";
+        data_safe: bool = D default "false" effect Recorded;
         /// Whether the phase is irreversible.
         point_of_no_return: bool = D default "false";
     }
@@ -28,7 +28,7 @@ record! {
         /// Bake time: how long the phase is observed before the next one.
         bake: Span = H range (0.0, f64::INFINITY) unstated "60min" default r#""60min""# suggest "60min, 24h, 24h";
         /// Entry gate: what must hold before the phase starts.
-        entry_gate: String = H range (1.0, 200.0);
+        entry_gate: String = H range (1.0, 200.0) effect Recorded;
         /// Exit gate: metric and threshold that must hold before the next phase.
         exit_gate: String = H range (1.0, 200.0) remark "ROL-01 fires without it";
         /// Rollback procedure and its duration.
@@ -38,7 +38,7 @@ record! {
         /// Whether the phase was rehearsed.
         dry_run: bool = D unstated "false" default "false" suggest "true for one_way";
         /// Feature flag that controls the change.
-        flag: String = O range (1.0, 80.0) unstated "none";
+        flag: String = O range (1.0, 80.0) unstated "none" effect Recorded;
     }
 }
 
@@ -46,17 +46,17 @@ record! {
     /// A change with its owner, guardrail and rollback.
     Change {
         /// Affected service, file or configuration key.
-        target: Vec<String> = H;
+        target: Vec<String> = H effect Recorded;
         /// Type of change: code, configuration, schema, infrastructure or data.
-        kind: ChangeKind = D unstated "code" default r#""code""#;
+        kind: ChangeKind = D unstated "code" default r#""code""# effect Recorded;
         /// Other affected areas: schema, quorum or clients.
         touches: Vec<Touches> = D unstated "by kind" remark "schema for schema, quorum for a replication field, else none";
         /// Number of voters changed in one step.
         voters_at_once: u64 = H when "if touches quorum" range (0.0, 1000.0) was (0.0, 15.0) unstated "2 if touches quorum, else moot" suggest "1 (Raft paper)";
         /// State before the change.
-        before: String = O range (0.0, 200.0);
+        before: String = O range (0.0, 200.0) effect Recorded;
         /// State after the change.
-        after: String = O range (0.0, 200.0);
+        after: String = O range (0.0, 200.0) effect Recorded;
         /// Person responsible for the change and its rollback.
         owner: String = H range (1.0, 80.0) remark "CHG-01 fires without it";
         /// Guardrail: what must not get worse, and where it is measured.
@@ -64,7 +64,7 @@ record! {
         /// How the change is rolled back.
         rollback: String = H range (1.0, 200.0) remark "CHG-02 fires without it";
         /// Risk of the change.
-        risk: ChangeRisk = D unstated "med" default r#""med""#;
+        risk: ChangeRisk = D unstated "med" default r#""med""# effect Recorded;
         /// Whether the change can be undone.
         reversible: bool = D unstated "false" default "false";
         /// Changes that must come first.
@@ -80,7 +80,7 @@ record! {
     /// Part of a change_path: stop.
     Stop {
         /// How a change is stopped.
-        how: String = D range (1.0, 200.0);
+        how: String = D range (1.0, 200.0) effect Recorded;
         /// How long the stop takes.
         time: Span = D range (0.0, f64::INFINITY);
     }
@@ -90,13 +90,13 @@ record! {
     /// A deployment path to production.
     ChangePath {
         /// Type of deployment: releases, configuration, policy data, certificates and so on.
-        kind: ChangePathKind = D;
+        kind: ChangePathKind = D effect Recorded;
         /// Number of zones or cells reached in one step.
         fault_domains_per_step: u64 = H range (1.0, f64::INFINITY) unstated "all" remark "ROL-06 fires without it" suggest "1";
         /// Bake time of each step.
         bake: Span = H range (0.0, f64::INFINITY) unstated "0s" default r#""0s""# suggest "30min";
         /// Whether the next step starts automatically.
-        automatic: bool = D unstated "true" default "true";
+        automatic: bool = D unstated "true" default "true" effect Recorded;
         /// How a bad deployment is stopped.
         stop: Stop = D;
     }
@@ -106,20 +106,20 @@ record! {
     /// A known risk.
     Risk {
         /// What sort of risk it is.
-        kind: RiskKind = D;
+        kind: RiskKind = D effect Recorded;
         /// What may happen, in a sentence.
-        text: String = H range (1.0, 200.0);
+        text: String = H range (1.0, 200.0) effect Recorded;
         /// Likelihood, from 1 (low) to 5 (high).
-        likelihood: u64 = D range (1.0, 5.0) unstated "3" default "3";
+        likelihood: u64 = D range (1.0, 5.0) unstated "3" default "3" effect Recorded;
         /// Impact, from 1 (low) to 5 (high).
-        impact: u64 = D range (1.0, 5.0) unstated "3" default "3";
+        impact: u64 = D range (1.0, 5.0) unstated "3" default "3" effect Recorded;
         /// Measure that reduces the likelihood or the impact.
-        mitigation: String = H range (1.0, 200.0);
+        mitigation: String = H range (1.0, 200.0) effect Recorded;
         /// Metric or alert that detects it.
-        detection: String = H range (1.0, 200.0);
+        detection: String = H range (1.0, 200.0) effect Recorded;
         /// Person responsible for the risk.
-        owner: String = D range (1.0, 80.0);
+        owner: String = D range (1.0, 80.0) effect Recorded;
         /// Risk that remains after the mitigation.
-        residual: String = O range (0.0, 200.0);
+        residual: String = O range (0.0, 200.0) effect Recorded;
     }
 }

@@ -98,7 +98,7 @@ record! {
     /// A service.
     Service {
         /// Person or team that operates the service.
-        owner: String = H range (1.0, 80.0);
+        owner: String = H range (1.0, 80.0) effect Recorded;
         /// Whether another company runs it, such as a payment provider; its availability is then what that company promises.
         external: bool = O since 2 unstated "false" default "false";
         /// Impact of an outage.
@@ -106,15 +106,15 @@ record! {
         /// Zones of the instances, which are spread evenly.
         placement: Vec<Ref<ToZone>> = H when "if zone or region loss is tolerated" unstated "every zone of the first region, evenly";
         /// Number of instances.
-        replicas: u64 = H when "for capacity rules" range (1.0, 10000000000.0) was (1.0, 1000000.0) suggest "3";
+        replicas: u64 = H when "for capacity rules" range (1.0, 10000000000.0) was (1.0, 1000000.0) suggest "3" effect Simulated;
         /// Maximum number of instances that autoscaling can start.
         max_replicas: u64 = O since 3 range (1.0, 10000000000.0) unstated "service.replicas" omitted Except [];
         /// Availability, measured or promised.
         availability: Fraction = H when "on the critical path" range (0.0, 1.0) unstated "99.9%" default r#""99.9%""# suggest "99.9% for internal ones";
         /// Maximum request rate of all instances together.
-        capacity: Rate = H range (0.0, f64::INFINITY);
+        capacity: Rate = H range (0.0, f64::INFINITY) effect Simulated;
         /// Utilisation at the peak.
-        util_peak: Fraction = H range (0.0, 1.0) unstated "rate_peak that reaches it / capacity" remark "0.6 without a capacity" suggest "0.6";
+        util_peak: Fraction = H range (0.0, 1.0) unstated "rate_peak that reaches it / capacity" remark "0.6 without a capacity" suggest "0.6" effect Simulated;
         /// Latency of a response under normal load.
         latency: Latency = D;
         /// Service time: how long one request occupies a server.
@@ -122,13 +122,13 @@ record! {
         /// Coefficients of the Universal Scalability Law.
         usl: Usl = O unstated "none";
         /// Load balancing between instances.
-        balancing: Balancing = D unstated "random" default r#""random""# suggest "two_choices (Mitzenmacher 2001)";
+        balancing: Balancing = D unstated "random" default r#""random""# suggest "two_choices (Mitzenmacher 2001)" effect Simulated;
         /// Whether the service keeps state between requests.
-        state: ServiceState = D unstated "stateless" default r#""stateless""# suggest "stateless";
+        state: ServiceState = D unstated "stateless" default r#""stateless""# suggest "stateless" effect Recorded;
         /// Time until a new instance can serve requests.
         startup: Span = D range (0.0, f64::INFINITY) unstated "5s" default r#""5s""# suggest "5s" omitted Except [];
         /// Time for which a new instance is slower than others.
-        warmup: Span = D range (0.0, f64::INFINITY) unstated "60s" default r#""60s""# suggest "60s" omitted Except [];
+        warmup: Span = D range (0.0, f64::INFINITY) unstated "60s" default r#""60s""# suggest "60s" effect Recorded omitted Except [];
         /// Time after which the service closes an idle connection; none: never, 0s: after each response.
         keep_alive: Or<Span, NoneWord> = O since 3 range (0.0, f64::INFINITY) suggest "more than idle_timeout of every caller";
         /// Probe that restarts an instance.
@@ -148,7 +148,7 @@ record! {
         /// Time after which the platform aborts the work on a request or message, such as the timeout of a function.
         time_limit: Span = O since 3 range (0.001, f64::INFINITY) omitted Except [];
         /// Datasets that the service reads or writes.
-        datasets: Vec<Ref<ToDataset>> = H unstated "none";
+        datasets: Vec<Ref<ToDataset>> = H unstated "none" effect Simulated;
         /// Role of the service for others: requests, names, configuration or locks.
         role: ServiceRole = D unstated "request" default r#""request""# suggest "request; client: app or device outside";
         /// Whether clients keep a last known good copy.

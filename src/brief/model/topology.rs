@@ -6,7 +6,7 @@ record! {
     /// A zone of a region.
     Zone {
         /// Provider's name for the zone, as in the node label topology.kubernetes.io/zone.
-        name: String = O since 3 range (1.0, 63.0);
+        name: String = O since 3 range (1.0, 63.0) effect Recorded;
         /// Availability of the zone.
         availability: Fraction = D range (0.0, 1.0) was (0.9, 1.0) unstated "99.95%" default r#""99.95%""# suggest "99.95%; three zones a region";
     }
@@ -16,7 +16,7 @@ record! {
     /// A region.
     Region {
         /// Provider's name for the region.
-        name: String = O range (1.0, 80.0) unstated "its id";
+        name: String = O range (1.0, 80.0) unstated "its id" effect Recorded;
         /// Its latitude in degrees, for distances.
         lat: f64 = H when "if multi-region and no rtt" range (-90.0, 90.0);
         /// Its longitude in degrees, for distances.
@@ -43,7 +43,7 @@ record! {
     /// A failure domain: parts of the topology that fail together.
     SharedFate {
         /// Zones with a shared dependency.
-        zones: Vec<Ref<ToZone>> = D;
+        zones: Vec<Ref<ToZone>> = D effect Recorded;
         /// The shared dependency.
         cause: String = D range (1.0, 200.0);
     }
@@ -61,7 +61,7 @@ record! {
         /// Packet loss rate.
         loss: Fraction = D range (0.0, 1.0);
         /// Whether the values were measured.
-        measured: bool = D;
+        measured: bool = D effect Recorded;
     }
 }
 

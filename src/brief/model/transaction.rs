@@ -8,7 +8,7 @@ record! {
         /// The name of the step; steps run in the order of the list.
         id: String = D range (1.0, 80.0);
         /// The service that does it.
-        on: Ref<ToService> = D;
+        on: Ref<ToService> = D effect Recorded;
         /// Compensation of the step.
         compensation: String = D range (1.0, 200.0) default r#""none""#;
         /// Whether the compensation is idempotent.
@@ -28,11 +28,11 @@ record! {
         /// How entries are read from the outbox.
         via: OutboxVia = D default r#""cdc""#;
         /// Which messages arrive in order.
-        order: QueueOrdering = D default r#""per_key""#;
+        order: QueueOrdering = D default r#""per_key""# effect Recorded;
         /// Time for which consumers detect duplicates.
-        dedup_window: Span = D range (0.0, f64::INFINITY) default r#""24h""#;
+        dedup_window: Span = D range (0.0, f64::INFINITY) default r#""24h""# effect Recorded;
         /// Retention of outbox entries.
-        cleanup: Span = D range (0.0, f64::INFINITY) default r#""7d""#;
+        cleanup: Span = D range (0.0, f64::INFINITY) default r#""7d""# effect Recorded;
     }
 }
 

@@ -14,17 +14,17 @@ record! {
     /// Part of a workload: an HTTP request that a load test sends.
     HttpRequest {
         /// Share of the mix that it belongs to.
-        kind: RequestKind = O unstated "by method" remark "read for GET and HEAD, delete for DELETE, else write";
+        kind: RequestKind = O unstated "by method" remark "read for GET and HEAD, delete for DELETE, else write" effect Recorded;
         /// Its HTTP method, such as POST.
-        method: HttpMethod = O unstated "GET" default r#""GET""#;
+        method: HttpMethod = O unstated "GET" default r#""GET""# effect Recorded;
         /// Its path and query; {key} becomes a key of the workload, and {id} a new UUID.
-        path: String = O range (1.0, 2000.0);
+        path: String = O range (1.0, 2000.0) effect Recorded;
         /// Its body, with the same variables; sent as JSON unless a header states another type.
-        body: String = O range (0.0, 20000.0);
+        body: String = O range (0.0, 20000.0) effect Recorded;
         /// Its headers, each written Name: value, with the same variables.
-        headers: Vec<String> = O;
+        headers: Vec<String> = O effect Recorded;
         /// Status codes that count as success.
-        expect: Vec<u64> = O range (100.0, 599.0) unstated "200 to 299";
+        expect: Vec<u64> = O range (100.0, 599.0) unstated "200 to 299" effect Recorded;
     }
 }
 
@@ -32,11 +32,11 @@ record! {
     /// Part of a workload: mix.
     Mix {
         /// Share of requests that read; the five shares add up to 1.
-        read: Fraction = D range (0.0, 1.0);
+        read: Fraction = D range (0.0, 1.0) effect Simulated;
         /// The share of requests that write.
-        write: Fraction = D range (0.0, 1.0);
+        write: Fraction = D range (0.0, 1.0) effect Simulated;
         /// Share of requests that compare before they write (CAS).
-        cas: Fraction = D range (0.0, 1.0);
+        cas: Fraction = D range (0.0, 1.0) effect Simulated;
         /// Share of requests that read many items.
         scan: Fraction = D range (0.0, 1.0);
         /// The share of requests that delete.
@@ -50,7 +50,7 @@ record! {
         /// Size of the median item.
         p50: Size = D range (0.0, f64::INFINITY) was (0.0, 1000000000.0) default r#""1 kB""#;
         /// Value that 99% stay below.
-        p99: Size = D range (0.0, f64::INFINITY) was (0.0, 1000000000.0) default r#""10 kB""#;
+        p99: Size = D range (0.0, f64::INFINITY) was (0.0, 1000000000.0) default r#""10 kB""# effect Recorded;
     }
 }
 
@@ -58,7 +58,7 @@ record! {
     /// Part of a workload: skew.
     Skew {
         /// Distribution of requests over keys.
-        kind: SkewKind = D default r#""zipf""#;
+        kind: SkewKind = D default r#""zipf""# effect Simulated;
         /// Exponent of a zipf or latest distribution: 0 is even, 0.99 is typical.
         theta: f64 = D range (0.0, 2.0) default "0.99";
         /// Share of hot keys in a hot set.
@@ -82,11 +82,11 @@ record! {
     /// Part of a workload: arrival.
     Arrival {
         /// Whether requests arrive independently (open) or each client waits for its response (closed).
-        kind: ArrivalKind = D default r#""open""# omitted Only ["closed"];
+        kind: ArrivalKind = D default r#""open""# effect Recorded omitted Only ["closed"];
         /// Number of clients in a closed workload.
-        clients: u64 = D range (1.0, 1000000000000.0) was (1.0, 1000000000.0);
+        clients: u64 = D range (1.0, 1000000000000.0) was (1.0, 1000000000.0) effect Recorded;
         /// Pause of a client between two requests in a closed workload.
-        think: Span = D range (0.0, f64::INFINITY);
+        think: Span = D range (0.0, f64::INFINITY) effect Recorded;
     }
 }
 
@@ -94,11 +94,11 @@ record! {
     /// Part of a workload: service time.
     ServiceTime {
         /// Time for which one request occupies the entry service.
-        mean: Span = D range (0.000001, f64::INFINITY) was (0.001, 1000000.0);
+        mean: Span = D range (0.000001, f64::INFINITY) was (0.001, 1000000.0) effect Simulated;
         /// Value that half stay below.
-        p50: Span = D range (0.000001, f64::INFINITY) was (0.001, 1000000.0);
+        p50: Span = D range (0.000001, f64::INFINITY) was (0.001, 1000000.0) effect Simulated;
         /// Value that 99% stay below.
-        p99: Span = D range (0.000001, f64::INFINITY) was (0.001, 1000000.0);
+        p99: Span = D range (0.000001, f64::INFINITY) was (0.001, 1000000.0) effect Simulated;
     }
 }
 
@@ -106,13 +106,13 @@ record! {
     /// A stream of requests with common properties.
     Workload {
         /// First service that a request reaches.
-        entry_service: Ref<ToService> = H;
+        entry_service: Ref<ToService> = H effect Simulated;
         /// Datasets used by the requests.
         datasets: Vec<Ref<ToDataset>> = H unstated "every dataset of the services it reaches";
         /// Average request rate.
-        rate_avg: Rate = D range (1e-9, 1000000000000.0) was (1e-06, 1000000000.0) unstated "rate_peak / 3" suggest "peak = 3 x avg";
+        rate_avg: Rate = D range (1e-9, 1000000000000.0) was (1e-06, 1000000000.0) unstated "rate_peak / 3" suggest "peak = 3 x avg" effect Simulated;
         /// Peak request rate.
-        rate_peak: Rate = H range (1e-9, 1000000000000.0) was (1e-06, 1000000000.0) unstated "3 x rate_avg if that is stated, else 10000/s";
+        rate_peak: Rate = H range (1e-9, 1000000000000.0) was (1e-06, 1000000000.0) unstated "3 x rate_avg if that is stated, else 10000/s" effect Simulated;
         /// Growth of the load over time.
         growth: Growth = D range (0.0, 1000.0) was (0.0, 20.0) unstated "50%/y" default r#""50%/y""# suggest "50%/y";
         /// Mix of operations.
@@ -122,7 +122,7 @@ record! {
         /// Size of a response.
         resp_bytes: SizePair = D unstated "1 kB, 10 kB" default r#"{ p50 = "1 kB", p99 = "10 kB" }"# suggest "as req_bytes";
         /// Number of distinct keys.
-        key_count: u64 = D range (1.0, 1000000000000000.0);
+        key_count: u64 = D range (1.0, 1000000000000000.0) effect Simulated;
         /// Popularity distribution of keys.
         skew: Skew = D unstated "zipf, theta 0.99" default r#"{ kind = "zipf", theta = 0.99 }"# suggest "zipf 0.99 (YCSB); hotset 0.2 / 0.8";
         /// Number of parallel calls per request.
@@ -138,11 +138,11 @@ record! {
         /// Maximum time after which an offline client may resend a request.
         client_offline: Span = D range (0.0, f64::INFINITY) unstated "0s" remark "24h if a service of role client can reach it" default r#""0s""# suggest "0s for servers, 24h for mobile clients";
         /// Time after which the user or caller gives up.
-        deadline: Span = D range (0.001, f64::INFINITY) was (1.0, f64::INFINITY) unstated "threshold of its latency SLO" remark "none without one";
+        deadline: Span = D range (0.001, f64::INFINITY) was (1.0, f64::INFINITY) unstated "threshold of its latency SLO" remark "none without one" effect Simulated;
         /// Time for which one request occupies a server.
         service_time: ServiceTime = H when "for OVL rules" remark "its mean follows from p50 and p99 as lognormal, else it is p50";
         /// Coefficient of variation of the service time.
-        service_cv: f64 = D range (0.0, 1000.0) was (0.0, 20.0) unstated "1" default "1.0" suggest "1.0 (exponential, M/M/c)";
+        service_cv: f64 = D range (0.0, 1000.0) was (0.0, 20.0) unstated "1" default "1.0" suggest "1.0 (exponential, M/M/c)" effect Simulated;
         /// HTTP requests that a generated load test sends.
         requests: Vec<HttpRequest> = O since 3;
     }
@@ -166,15 +166,15 @@ record! {
     /// Part of a slo: the Prometheus series that measure it.
     SloSeries {
         /// Labels that select the series in place of the name of the entry service, written job=shop,route=/cart.
-        labels: String = O range (1.0, 400.0);
+        labels: String = O range (1.0, 400.0) effect Recorded;
         /// Upper bound of the histogram bucket that counts good requests.
-        bucket: Span = O range (0.001, f64::INFINITY) unstated "the threshold, if it is a standard bound";
+        bucket: Span = O range (0.001, f64::INFINITY) unstated "the threshold, if it is a standard bound" effect Recorded;
         /// HTTP status codes below 500 that count as errors.
-        error_codes: Vec<u64> = O range (100.0, 499.0) unstated "none";
+        error_codes: Vec<u64> = O range (100.0, 499.0) unstated "none" effect Recorded;
         /// PromQL for the rate of bad events, with {{.window}} as its range; replaces the standard metrics.
-        error_query: String = O range (1.0, 4000.0);
+        error_query: String = O range (1.0, 4000.0) effect Recorded;
         /// PromQL for the rate of all events, with {{.window}} as its range.
-        total_query: String = O range (1.0, 4000.0);
+        total_query: String = O range (1.0, 4000.0) effect Recorded;
     }
 }
 
@@ -186,7 +186,7 @@ record! {
         /// Service level indicator.
         sli: Sli = H unstated "availability" default r#""availability""# suggest "availability";
         /// Definition of a good event.
-        good_event: String = H range (1.0, 200.0) unstated "no 5xx and within the deadline" default r#""no 5xx and within the deadline""# suggest "same";
+        good_event: String = H range (1.0, 200.0) unstated "no 5xx and within the deadline" default r#""no 5xx and within the deadline""# suggest "same" effect Recorded;
         /// Where it is measured.
         measured_at: Or<MeasuredAt, Vec<MeasuredAt>> = D unstated "edge_lb" suggest "edge_lb (Google SRE workbook)";
         /// Target share of good events.
@@ -202,7 +202,7 @@ record! {
         /// Allocation of the error budget.
         budget_split: Shares<false> = D unstated "deploys 0.3, infra 0.3, deps 0.3, unknown 0.1" default "{ deploys = 0.3, infra = 0.3, deps = 0.3, unknown = 0.1 }" suggest "deploys 0.3, infra 0.3, deps 0.3; 0.1 kept";
         /// Policy for changes when the error budget is exhausted.
-        policy_on_exhaust: SloPolicyOnExhaust = D unstated "freeze" default r#""freeze""# suggest "freeze (Google SRE workbook)";
+        policy_on_exhaust: SloPolicyOnExhaust = D unstated "freeze" default r#""freeze""# suggest "freeze (Google SRE workbook)" effect Recorded;
         /// Availability promised in the external SLA.
         sla_external: Or<Fraction, NoneWord> = O range (0.0, 1.0) unstated "none" default r#""none""#;
         /// Prometheus series that generated alert rules read.

@@ -4,9 +4,9 @@
 mod options;
 mod wording;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
-use std::sync::{Mutex, PoisonError};
+use std::sync::{LazyLock, Mutex, PoisonError};
 
 use crate::brief::{Brief, Field, Ty, entry, field_at};
 
@@ -102,10 +102,13 @@ fn general(path: &str) -> String {
 
 /// The guided questions that write a field.
 fn writers(field: &str) -> Vec<&'static Question> {
-    let name = |part: &str| if part.contains(['{', '*']) { super::names::MAIN.to_owned() } else { part.to_owned() };
-    let at = |w: &Write| general(&w.path.split('.').map(name).collect::<Vec<_>>().join("."));
-    let writes = |q: &&Question| q.options.iter().flat_map(|o| o.writes).any(|w| covers(field, &at(w)));
-    QUESTIONS.into_iter().filter(writes).collect()
+    static WRITTEN: LazyLock<Vec<(&Question, BTreeSet<String>)>> = LazyLock::new(|| {
+        let name = |part: &str| if part.contains(['{', '*']) { super::names::MAIN.to_owned() } else { part.to_owned() };
+        let at = |w: &Write| general(&w.path.split('.').map(name).collect::<Vec<_>>().join("."));
+        let paths = |q: &Question| q.options.iter().flat_map(|o| o.writes).map(at).collect::<BTreeSet<_>>();
+        QUESTIONS.into_iter().map(|q| (q, paths(q))).collect()
+    });
+    WRITTEN.iter().filter(|(_, paths)| paths.iter().any(|path| covers(field, path))).map(|(q, _)| *q).collect()
 }
 
 /// A guided question whose every option writes the field, preferred because it explains its options. `again` includes
