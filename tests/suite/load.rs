@@ -25,15 +25,13 @@ fn retries_behind_a_limiter_multiply_only_what_it_admits() {
 
 #[test]
 fn the_check_the_map_and_the_document_agree() {
-    for (limit, is_overloaded, share, rate) in
-        [("100/s", false, "50%", "100 of 200/s"), ("600/s", true, "300%", "600 of 200/s")]
-    {
+    for (limit, is_overloaded, share) in [("100/s", false, "50%"), ("600/s", true, "300%")] {
         let (world, text) = (Sandbox::new(), LIMITED.replace("100/s", limit));
         world.write("a.brief.toml", &text);
         assert_eq!(world.run(&["check", "--design", "a.brief.toml"]).out.contains("OVL-02"), is_overloaded);
         world.run(&["export", "a.brief.toml", "--with", "svg"]).ok();
         let (map, document) = (world.read("docs/a/calls.svg"), world.read("docs/a.md"));
         assert!(map.contains(share) && !map.contains("500%"), "{map}");
-        assert!(document.contains(rate) && !document.contains("1,000 of 200"), "{document}");
+        assert!(document.contains(&format!("utilisation: {share} of its capacity")), "{document}");
     }
 }

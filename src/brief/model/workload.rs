@@ -38,7 +38,7 @@ record! {
         /// Share of requests that compare before they write (CAS).
         cas: Fraction = D range (0.0, 1.0) effect Simulated;
         /// Share of requests that read many items.
-        scan: Fraction = D range (0.0, 1.0);
+        scan: Fraction = D range (0.0, 1.0) effect Simulated;
         /// The share of requests that delete.
         delete: Fraction = D range (0.0, 1.0);
     }
