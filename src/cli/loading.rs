@@ -15,7 +15,9 @@ pub(crate) fn load(path: &Path) -> Result<Loaded, Failure> {
 /// Reads several briefs: those that can be read, each with its path, and the others.
 pub(crate) fn load_each<P: AsRef<Path>>(paths: &[P]) -> (Vec<(&Path, Loaded)>, Vec<Unread>) {
     let (loaded, unread) = briefs::load_each(paths);
-    loaded.iter().for_each(|(_, one)| warn(&one.warnings()));
+    for (_, one) in &loaded {
+        warn(&one.warnings());
+    }
     (loaded, unread)
 }
 

@@ -100,14 +100,14 @@ pub(super) fn verdict(facts: &Assessment) -> String {
     format!("Design: {design}. Review: {review}.")
 }
 
-fn is_of_design(finding: &&FindingSummary) -> bool {
+fn is_of_design(finding: &FindingSummary) -> bool {
     finding.grade() != Grade::Missing
 }
 
 /// The worst findings of the design that a change causes.
 pub(super) fn new_findings(before: &Assessment, after: &Assessment) -> Vec<String> {
     let (mut appear, _) = rules::moved(&before.keys, &after.keys);
-    appear.retain(is_of_design);
+    appear.retain(|finding| is_of_design(finding));
     let worst = after.in_full(&appear[..appear.len().min(EFFECTS)]);
     let worst = worst.iter().map(|f| format!("{} {}: {}", f.grade().word(), f.rule.id, f.text));
     worst.chain((appear.len() > EFFECTS).then(|| format!("and {} more", appear.len() - EFFECTS))).collect()
@@ -116,7 +116,7 @@ pub(super) fn new_findings(before: &Assessment, after: &Assessment) -> Vec<Strin
 /// The keys `new_findings`, `resolved` and `changed_numbers`: the effect of a change on the design.
 pub(super) fn effect(before: &Assessment, after: &Assessment) -> Value {
     let (_, mut go) = rules::moved(&before.keys, &after.keys);
-    go.retain(is_of_design);
+    go.retain(|finding| is_of_design(finding));
     let mut numbers = assessment::difference(before, after).numbers;
     numbers.retain(|n| !n.before.is_empty() && !n.after.is_empty());
     numbers.order_by_key(|n| (!n.missed, n.target.is_empty()));

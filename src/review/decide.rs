@@ -75,7 +75,7 @@ pub fn decide(brief: &Brief, who: Reviewer<'_>, choice: &Choice<'_>) -> Result<V
         Choice::Waive { finding, why, until } => return waiver(finding, why, who.by, who.today, *until),
         Choice::Fix { finding, fix } => {
             edits.extend(fix.edits.iter().cloned());
-            row([("finding", finding), ("decision", "fix"), ("note", &head(&fix.text, LONGEST_NOTE).to_owned())])
+            row([("finding", finding), ("decision", "fix"), ("note", head(&fix.text, LONGEST_NOTE))])
         }
         Choice::Dispute { finding, note } => {
             let note = explained(note, "a dispute", "why the finding is wrong here")?;

@@ -53,7 +53,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let checked = {
         let progress = Progress::start("searching");
         assessment::claims::verified(&loaded.brief, claims, args.max_states, &|| false, &mut |done, of| {
-            progress.parts(done, of)
+            progress.parts(done, of);
         })
     };
     let findings = claims::findings(&checked);

@@ -144,7 +144,9 @@ impl Search<'_> {
                 if configures {
                     let added = self.out.files[before..].iter().filter_map(|(file, _)| self.texts.get(file).cloned());
                     let settings: Vec<String> = added.chain([path.to_owned()]).collect();
-                    settings.iter().for_each(|text| self.plugin(folder, node, text));
+                    for text in &settings {
+                        self.plugin(folder, node, text);
+                    }
                 }
             }
         }
