@@ -175,7 +175,8 @@ fn plans(files: &[File<'_>]) -> Vec<Plan> {
     let read = |file: &File<'_>| {
         let folder = file.name.rsplit_once('/').map_or("", |(folder, _)| folder);
         let doc = Doc::parse(&file.name, 1, file.text).ok()?;
-        let root = doc.root();
+        // Kustomize reads its keys in any letter case.
+        let root = doc.root().any_case();
         let list = |key: &str| root.get(key).into_iter().flat_map(Node::items).collect::<Vec<_>>();
         let paths =
             |key: &str| list(key).into_iter().filter_map(Node::text).map(|p| below(folder, p)).collect::<Vec<_>>();

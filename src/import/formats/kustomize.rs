@@ -10,12 +10,13 @@ pub const FORMAT: Format =
     Format { name: "Kustomize", kinds: &["kustomize.config.k8s.io/Kustomization"], fits, read, values: nothing_more };
 
 fn fits(node: Node<'_>) -> bool {
-    ["configMapGenerator", "secretGenerator"].iter().any(|key| node.get(key).is_some())
+    ["configMapGenerator", "secretGenerator"].iter().any(|key| node.any_case().get(key).is_some())
 }
 
 fn read(node: Node<'_>, out: &mut Resources) {
     let folder = node.file().rsplit_once('/').map_or("", |(folder, _)| folder);
-    let generated = |key: &'static str| node.get(key).into_iter().flat_map(Node::items).map(move |map| (map, key));
+    let generated =
+        |key: &'static str| node.any_case().get(key).into_iter().flat_map(Node::items).map(move |map| (map, key));
     for (map, kind) in generated("configMapGenerator").chain(generated("secretGenerator")) {
         let Some(name) = map.text_at("name") else { continue };
         let name = Name::new(map.text_at("namespace").unwrap_or_default(), name);

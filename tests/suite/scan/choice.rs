@@ -86,3 +86,16 @@ fn a_renderer_that_hangs_is_stopped_and_none_of_the_repository_is_run() {
     assert!(run("bin".as_ref()).contains("is installed") && !world.exists("started"));
     assert!(run(world.path("bin").as_os_str()).contains("kustomize took more than 0.2s and was stopped"));
 }
+
+#[test]
+fn the_local_files_of_a_kustomization_are_read_in_any_letter_case() {
+    for key in ["resources", "Resources"] {
+        let world = folder(&[
+            ("app.yaml", &(ingress("web") + &sound("web", 1, ""))),
+            ("kustomization.yaml", &format!("{key}: [app.yaml, 'https://example.com/more.yaml']\n")),
+        ]);
+        let document = scan(&world, &[]);
+        assert_eq!(listed(&document), ["warn PRT-11 service.web"], "{key}");
+        assert!(document["not_read"][0].as_str().unwrap().contains("remote base"), "{key}");
+    }
+}
