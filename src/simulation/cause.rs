@@ -129,7 +129,7 @@ impl Window<'_> {
     /// The loop that keeps a service overloaded.
     fn feedback(&self, station: usize) -> String {
         let design = self.design;
-        let (attempts, normal) = (self.at(station, |c| c.attempts), design.flow.normal[station] * design.scale);
+        let (attempts, normal) = (self.at(station, |c| c.attempts), design.flow.admitted[station] * design.scale);
         let patience = design.flow.patience[station];
         let is_late = patience < NEVER && self.at(station, |c| c.timeouts.max(c.wasted)) > 0.25 * attempts;
         if design.utilisation(station) >= 1.0 {

@@ -35,3 +35,20 @@ fn the_check_the_map_and_the_document_agree() {
         assert!(document.contains(&format!("utilisation: {share} of its capacity")), "{document}");
     }
 }
+
+#[test]
+fn a_simulation_names_the_load_behind_the_limiter() {
+    let world = Sandbox::new();
+    world.write("a.brief.toml", &LIMITED.replace("1000/s", "400/s").replace("\"100/s", "\"300/s"));
+    let ran = world.run(&[
+        "simulate",
+        "a.brief.toml",
+        "--fault",
+        "capacity:index,length=1s",
+        "--seeds",
+        "1",
+        "--duration",
+        "45s",
+    ]);
+    assert!(ran.out.replace('\n', " ").contains("even without retries: 300/s"), "{}{}", ran.out, ran.err);
+}

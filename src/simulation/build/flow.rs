@@ -1,6 +1,6 @@
 //! The mean rates of a model, which size a run before it starts.
 
-use crate::simulation::engine::model::{Dependency, Model, NEVER, Time};
+use crate::simulation::engine::model::{Dependency, Gate, Limit, Model, NEVER, Time};
 
 /// More attempts of one call rarely fit into a run.
 const MOST_ATTEMPTS: u32 = 100;
@@ -9,7 +9,9 @@ const MOST_ATTEMPTS: u32 = 100;
 pub(in crate::simulation) struct Flow {
     /// Requests per second at each station, with warm caches and without retries.
     pub normal: Vec<f64>,
-    /// The same with empty caches, when every attempt fails.
+    /// The part of that which passes the rate limits and the brokers on its way.
+    pub admitted: Vec<f64>,
+    /// `normal` with empty caches, when every attempt fails.
     pub worst: Vec<f64>,
     /// The shortest timeout or deadline above each station.
     pub patience: Vec<Time>,
@@ -34,12 +36,23 @@ fn callers_first(model: &Model) -> Vec<usize> {
     order
 }
 
+/// The lowest rate limit among the gates of so many replicas or clients.
+fn rate_limit(gates: &[Gate], copies: u32) -> f64 {
+    let rate = |gate: &Gate| match gate.limit {
+        Limit::PerSecond(rate) if gate.shared => rate,
+        Limit::PerSecond(rate) => rate * f64::from(copies),
+        Limit::InFlight(_) => f64::INFINITY,
+    };
+    gates.iter().map(rate).fold(f64::INFINITY, f64::min)
+}
+
 impl Flow {
     pub fn new(model: &Model) -> Self {
         let n = model.stations.len();
         let (normal, worst, lookups) = (vec![0.0; n], vec![0.0; n], vec![0.0; model.calls.len()]);
-        let mut flow = Self { normal, worst, patience: vec![NEVER; n], lookups };
+        let mut flow = Self { normal, admitted: vec![0.0; n], worst, patience: vec![NEVER; n], lookups };
         let order = callers_first(model);
+        let mut sent = vec![0.0; model.calls.len()];
         for workload in &model.workloads {
             let (mut normal, mut cold, mut worst) = (vec![0.0; n], vec![0.0; n], vec![0.0; n]);
             let entry = workload.entry;
@@ -58,7 +71,9 @@ impl Flow {
                     let attempts = call.attempts.saturating_mul(1 + call.hedge.map_or(0, |hedge| hedge.max));
                     flow.lookups[index] += cold[from] * used.per_request;
                     cold[call.to] += cold[from] * used.per_request;
-                    normal[call.to] += normal[from] * used.per_request * (1.0 - hits);
+                    let misses = normal[from] * used.per_request * (1.0 - hits);
+                    normal[call.to] += misses;
+                    sent[index] += misses;
                     let most = worst[from] * used.per_request * f64::from(attempts.min(MOST_ATTEMPTS));
                     worst[call.to] = (worst[call.to] + most).min(1e100);
                     let is_awaited = matches!(call.dependency, Dependency::Hard | Dependency::Soft);
@@ -67,6 +82,24 @@ impl Flow {
                 }
             }
         }
+        flow.admit(model, &order, &sent);
         flow
+    }
+
+    /// Fills `admitted`. `sent` is the rate of each call without any limit.
+    fn admit(&mut self, model: &Model, order: &[usize], sent: &[f64]) {
+        for workload in &model.workloads {
+            self.admitted[workload.entry] += workload.per_s;
+        }
+        for &from in order.iter().filter(|from| self.normal[**from] > 0.0) {
+            let station = &model.stations[from];
+            self.admitted[from] = self.admitted[from].min(rate_limit(&station.gates, station.replicas));
+            let consumed = station.broker.and(station.capacity()).unwrap_or(f64::INFINITY);
+            let share = self.admitted[from].min(consumed) / self.normal[from];
+            for &index in &station.calls {
+                let call = &model.calls[index];
+                self.admitted[call.to] += (sent[index] * share).min(rate_limit(&call.guards.gates, call.clients));
+            }
+        }
     }
 }

@@ -104,7 +104,7 @@ impl Design {
 
     /// The utilisation of a station without retries; 0 without a limit.
     pub fn utilisation(&self, station: usize) -> f64 {
-        self.model.stations[station].capacity().map_or(0.0, |capacity| self.flow.normal[station] / capacity)
+        self.model.stations[station].capacity().map_or(0.0, |capacity| self.flow.admitted[station] / capacity)
     }
 
     /// The stations that receive requests.
