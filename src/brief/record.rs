@@ -65,7 +65,7 @@ impl Field {
             _ if (self.ty)().inner_fields().is_some() => return None,
             Effect::Recorded => "no number, finding about the design or simulation depends on it",
             Effect::Calculated => "used by numbers or rules",
-            Effect::Simulated => "used by the simulation",
+            Effect::Simulated => "used by the simulation; numbers and rules may use it too",
         };
         Some(match self.omitted {
             Omitted::Only([]) => effect.to_owned(),
