@@ -164,7 +164,7 @@ struct Plan {
     patched: bool,
     /// The text of the patches that it holds itself.
     inline: String,
-    /// Whether it lists something that is not among the files.
+    /// Whether it lists something that is not among the files, or that only Kustomize can resolve.
     incomplete: bool,
     /// Whether it is a component, which counts only inside another plan.
     part: bool,
@@ -199,9 +199,12 @@ fn plans(files: &[File<'_>]) -> Vec<Plan> {
         let inline =
             inline.filter_map(|patch| patch.text_at("patch").or(patch.text().filter(|text| text.contains('\n'))));
         let own = ["replicas", "replacements"].iter().any(|key| !list(key).is_empty());
+        let mut seen = HashSet::new();
+        let is_odd = root.entries().iter().any(|(key, _)| !key.is_ascii() || !seen.insert(key.to_ascii_lowercase()));
+        let has_plugins = ["generators", "transformers"].iter().any(|key| !list(key).is_empty());
         Some(Plan {
             inline: inline.chain(own.then_some(file.text)).collect(),
-            incomplete: resources.iter().any(|path| !known.contains(path.as_str())),
+            incomplete: is_odd || has_plugins || resources.iter().any(|path| !known.contains(path.as_str())),
             folder: folder.to_owned(),
             resources,
             patches,
