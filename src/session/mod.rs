@@ -3,7 +3,8 @@
 //! A shell sends a [`Msg`], performs the returned [`Effect`]s, and draws the fields of the [`Session`]. Numbers and
 //! findings are recalculated after every change; for a large brief, by a worker ([`results`]).
 //!
-//! The folder of a screen holds its state in `mod.rs` and, for the larger ones, its keys in `input.rs`.
+//! The folder of a screen holds its state in `mod.rs` and, for the larger ones, its keys in `input.rs`. A method that
+//! needs only that state belongs to its type; one that edits the brief, opens a dialog or changes screens, to `Session`.
 
 // Shared by all screens.
 pub mod action;
@@ -172,7 +173,7 @@ impl Session {
         }
         self.steps_if_due();
         self.guide.at = self.guide.open_from(0);
-        self.show_question();
+        self.guide.show_question(self.doc.brief(), &self.facts);
         self.go(Screen::Guide);
         self.preview_if_due();
         Ok(())
@@ -183,7 +184,7 @@ impl Session {
         if std::mem::take(&mut self.opening) {
             self.refresh_steps();
             self.guide.at = self.guide.open_from(0);
-            self.show_question();
+            self.guide.show_question(self.doc.brief(), &self.facts);
         }
     }
 

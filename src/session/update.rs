@@ -86,16 +86,16 @@ impl Session {
             }
             Msg::ExportSeen(targets) => self.show_export_targets(targets),
             Msg::FilesMissing(files) => self.missing_files = files,
-            Msg::ChartDrawn { chart, at, key, picture } => self.chart_drawn(chart, at, key, picture.map(|p| *p)),
+            Msg::ChartDrawn { chart, at, key, picture } => self.charts.receive(chart, at, key, picture.map(|p| *p)),
             Msg::Influence { figure, found } => self.show_influence(&figure, &found),
             Msg::Steps { state, figure, found } => self.receive_steps(state, &figure, found),
             Msg::Theirs(theirs) => self.show_file_difference(&theirs),
-            Msg::Exploring { ticket, done, millis } => self.explore_progress(ticket, done, millis),
+            Msg::Exploring { ticket, done, millis } => self.lab.note_progress(ticket, done, millis),
             Msg::Explored { ticket, outcome } => self.explored(ticket, outcome),
             Msg::Verifying { ticket, done, of } => self.search_progress(ticket, done, of),
             Msg::Verified { ticket, found } => self.searched(ticket, found),
-            Msg::Simulated { ticket, step } => self.simulated(ticket, *step),
-            Msg::Tick => self.next_frame(),
+            Msg::Simulated { ticket, step } => self.simulation.receive(ticket, *step),
+            Msg::Tick => self.simulation.next_frame(),
             Msg::Found { edits } => self.dialogs.push(Dialog::Confirm(Confirm {
                 title: "The last session ended unexpectedly".into(),
                 text: format!(
@@ -116,7 +116,7 @@ impl Session {
                 self.refresh();
                 self.steps_if_due();
                 self.guide.at = self.guide.open_from(0);
-                self.show_question();
+                self.guide.show_question(self.doc.brief(), &self.facts);
                 let back = format!("{} restored", count(changes.len() - lost, "answer"));
                 self.status = match lost {
                     0 => Status::good(back),
@@ -325,7 +325,7 @@ impl Session {
             Screen::Start => self.start.cursor = move_among(&self.start.shown(), self.start.cursor, by),
             Screen::Overview | Screen::Simulate => self.map_step_rows(by),
             Screen::Guide => self.guide_move(by),
-            Screen::Workbench => self.outline_move(by),
+            Screen::Workbench => self.outline.move_by(by),
             Screen::Lab => self.lab_move(by),
             Screen::Findings => self.findings.step(by),
             Screen::Review => self.review.cursor = lists::moved(self.review.cursor, by, self.review_rows().len()),
@@ -370,7 +370,7 @@ impl Session {
         self.touched = edits.first().map(|e| e.path().to_owned());
         self.refresh();
         if !self.guide.steps_due {
-            self.show_question();
+            self.guide.show_question(self.doc.brief(), &self.facts);
         }
         self.status = Status::plain(format!("{}: {what}", if back { "Undone" } else { "Redone" }));
         if edits.is_empty() { Vec::new() } else { vec![Effect::Journal(edits)] }
@@ -394,7 +394,7 @@ impl Session {
             Screen::Overview => {
                 self.facts.overview().first.as_ref().map(|f| format!("{}: {}\n{}", f.key, f.title, f.text))
             }
-            Screen::Simulate => self.simulation_text(),
+            Screen::Simulate => self.simulation.as_markdown(),
             Screen::Start | Screen::Reference => None,
         };
         match text {

@@ -25,7 +25,7 @@ impl Session {
         }
         self.touched = touched;
         self.refresh();
-        self.show_question();
+        self.guide.show_question(self.doc.brief(), &self.facts);
         let n = from.abs_diff(self.doc.at());
         let changes = count(n, "change");
         let what = if self.doc.at() < from { "undone" } else { "redone" };

@@ -52,7 +52,7 @@ impl Session {
                 self.dialogs.pop();
                 self.outline.preview = None;
                 if matches!(entry.purpose, Purpose::Trial(_)) {
-                    self.map_stop_typing();
+                    self.map.stop_typing();
                 }
                 self.refresh_preview();
             }
@@ -280,13 +280,13 @@ impl Session {
             Purpose::Field(path) => self.set_field(path, text),
             Purpose::Trial(path) => self.map_enter(path, text),
             Purpose::NamePart(addition) => self.map_create(addition, text),
-            Purpose::OwnFault => self.start_fault(text),
+            Purpose::OwnFault => self.simulation.start_fault(&self.facts, text),
             Purpose::Rename(path) => self.rename_entity(path, text),
             Purpose::Add(section) => self.add_entity(section, text),
             Purpose::Explore { all } => self.explore(text, *all),
             Purpose::Note { path, source } => self.note(path, source, text),
             Purpose::Duplicate(path) => self.duplicate_entity(path, text),
-            Purpose::ReviewFile => self.start_review(text),
+            Purpose::ReviewFile => self.start.open_for_review(text),
             Purpose::ImportFiles => self.start_import(text),
             Purpose::Waive(key) => self.enter_reason(key, text.trim()),
             Purpose::Approve { finding, reason } => self.waive(finding, reason, text.trim()),
@@ -349,7 +349,7 @@ impl Session {
                 self.dialogs.push(Dialog::Entry(entry));
                 Vec::new()
             }
-            Purpose::Another(briefs) => self.another(briefs, pick.cursor),
+            Purpose::Another(briefs) => self.start.open_chosen(briefs, pick.cursor),
             Purpose::Import => self.import_apply(pick.ticks.as_deref().unwrap_or_default()),
             Purpose::AddPart(all) => {
                 self.map_ask_name(all[pick.cursor].clone());

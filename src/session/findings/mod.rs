@@ -157,11 +157,23 @@ impl Plan {
 /// The most answers listed or asked for at once.
 const ANSWERS: usize = 5;
 
+impl Findings {
+    /// Whether each finding matches the filter: open ones first, then waived ones.
+    fn filter_matches(&self, facts: &Assessment) -> Option<Vec<bool>> {
+        let filter = &self.filter;
+        (!filter.trim().is_empty()).then(|| {
+            let report = facts.report();
+            let fits = |f: &Finding| matches(filter, &[&f.key(), f.rule.title, &f.text, f.grade().word()]);
+            report.open.iter().chain(report.waived.iter().map(|(f, _)| f)).map(fits).collect()
+        })
+    }
+}
+
 impl Session {
     /// Rebuilds the rows.
     pub(super) fn list_findings(&mut self) {
         let (facts, list) = (&self.facts, &self.findings);
-        let fits = self.filter_matches();
+        let fits = self.findings.filter_matches(&self.facts);
         let mut rows: Vec<Row> = Vec::new();
         for (part, advice) in SECTIONS {
             let keys: Vec<(usize, &FindingSummary)> = match part {
@@ -190,16 +202,6 @@ impl Session {
         self.findings.rows = rows;
         self.findings.cursor = self.findings.cursor.min(self.findings.rows.len().saturating_sub(1));
         self.findings.answers = self.best_answers();
-    }
-
-    /// Whether each finding matches the filter: open ones first, then waived ones.
-    fn filter_matches(&self) -> Option<Vec<bool>> {
-        let filter = &self.findings.filter;
-        (!filter.trim().is_empty()).then(|| {
-            let report = self.facts.report();
-            let fits = |f: &Finding| matches(filter, &[&f.key(), f.rule.title, &f.text, f.grade().word()]);
-            report.open.iter().chain(report.waived.iter().map(|(f, _)| f)).map(fits).collect()
-        })
     }
 
     /// The answers that would settle most open points; skipped for a large brief.

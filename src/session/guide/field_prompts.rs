@@ -26,7 +26,7 @@ impl Session {
         self.guide.closed_text_field.clear();
         self.refresh_steps();
         self.guide.at = 0;
-        self.show_question();
+        self.guide.show_question(self.doc.brief(), &self.facts);
         if self.guide.step().is_none() {
             self.go_to_field(&first);
         }
@@ -38,8 +38,8 @@ impl Session {
             self.guide.asking.fields.clear();
             self.refresh_steps();
             self.guide.at = at.min(self.guide.steps.len());
-            self.return_to_new_question();
-            self.show_question();
+            self.guide.return_to_new_question();
+            self.guide.show_question(self.doc.brief(), &self.facts);
         }
     }
 
@@ -56,7 +56,7 @@ impl Session {
         }
         self.guide.drafts.remove(&step.key);
         self.guide.at = self.guide.open_from(0);
-        self.show_question();
+        self.guide.show_question(self.doc.brief(), &self.facts);
         if self.guide.step().is_none() {
             self.go(self.guide.return_to);
         }

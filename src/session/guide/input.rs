@@ -1,14 +1,50 @@
 //! Keys of the guide: moving between questions, previewing an answer and submitting it.
 
 use super::prefetch::Seen;
-use super::{END, PendingAnswer};
+use super::{END, Guide, PendingAnswer};
 use crate::assessment;
+use crate::assessment::Assessment;
 use crate::assessment::difference::Difference;
+use crate::brief::Brief;
 use crate::session::dialog::{Dialog, Entry, Pager, Pick, Purpose};
 use crate::session::msg::Effect;
 use crate::session::status::Status;
 use crate::session::view_model::{Reply, State, Step, Stop};
 use crate::session::{Action, Error, Screen, Session, lists};
+
+impl Guide {
+    /// Reloads the question, and highlights its answer or the recommendation.
+    pub(in crate::session) fn show_question(&mut self, brief: &Brief, facts: &Assessment) {
+        self.load_question(brief, facts);
+        if let Some(key) = self.step().map(|s| s.key.clone()) {
+            self.visited.insert(key);
+        }
+        self.highlight();
+        self.preview_due = true;
+    }
+
+    fn load_question(&mut self, brief: &Brief, facts: &Assessment) {
+        let stop = self.steps.get(self.at);
+        let now = stop.and_then(|s| self.asking.step(brief, facts, &s.key));
+        self.now = now;
+    }
+
+    /// At the end of the path, goes to a question that an answer has added before it.
+    pub(super) fn return_to_new_question(&mut self) {
+        let new = |s: &Stop| s.state == State::Open && !self.visited.contains(&s.key);
+        if let Some(at) = self.steps.iter().position(new).filter(|_| self.at == self.steps.len()) {
+            (self.at, self.open_only) = (at, true);
+        }
+    }
+
+    /// The answer with the values entered before this one, and this one as it is typed.
+    fn answer_so_far(&self, index: usize, path: &str, text: &str) -> Option<PendingAnswer> {
+        let mut pending = self.pending.clone()?;
+        pending.entries.truncate(index);
+        pending.entries.push((path.to_owned(), text.trim().to_owned()));
+        Some(pending)
+    }
+}
 
 impl Session {
     pub(in crate::session) fn guide_on(&mut self, action: Action) -> Vec<Effect> {
@@ -26,28 +62,11 @@ impl Session {
         Vec::new()
     }
 
-    /// Reloads the question, and highlights its answer or the recommendation.
-    pub(in crate::session) fn show_question(&mut self) {
-        self.load_question();
-        if let Some(key) = self.guide.step().map(|s| s.key.clone()) {
-            self.guide.visited.insert(key);
-        }
-        self.guide.highlight();
-        self.guide.preview_due = true;
-    }
-
     /// Refreshes an outdated preview, at most once for each message.
     pub(in crate::session) fn preview_if_due(&mut self) {
         if self.guide.preview_due {
             self.refresh_preview();
         }
-    }
-
-    fn load_question(&mut self) {
-        let guide = &self.guide;
-        let stop = guide.steps.get(guide.at);
-        let now = stop.and_then(|s| guide.asking.step(self.doc.brief(), &self.facts, &s.key));
-        self.guide.now = now;
     }
 
     /// The current answer to a question of the path, as text.
@@ -81,7 +100,7 @@ impl Session {
                 None => self.guide.at = self.guide.at.min(self.guide.steps.len()),
             }
         }
-        self.load_question();
+        self.guide.load_question(self.doc.brief(), &self.facts);
         match &self.guide.asking.changes[..] {
             [] => {}
             [one] => self.status = Status::plain(one.clone()),
@@ -95,7 +114,7 @@ impl Session {
     fn reply_on_screen(&self) -> Option<Reply> {
         match self.dialogs.last() {
             Some(Dialog::Entry(Entry { purpose: Purpose::Wanted { index }, title, draft, .. })) => {
-                self.answer_so_far(*index, title, draft).map(PendingAnswer::reply)
+                self.guide.answer_so_far(*index, title, draft).map(PendingAnswer::reply)
             }
             Some(Dialog::Entry(entry)) if entry.inline && !entry.draft.trim().is_empty() => {
                 Some(Reply::Other(entry.draft.trim().to_owned()))
@@ -159,7 +178,7 @@ impl Session {
     pub(in crate::session) fn guide_turn(&mut self, forward: bool) {
         let last = self.guide.steps.len();
         self.guide.at = if forward { (self.guide.at + 1).min(last) } else { self.guide.at.saturating_sub(1) };
-        self.show_question();
+        self.guide.show_question(self.doc.brief(), &self.facts);
         if self.guide.aside.is_some() && self.guide.step().is_none() {
             self.go(self.guide.return_to);
         }
@@ -170,21 +189,13 @@ impl Session {
         self.guide.answered = self.old.then(|| after.to_owned());
         let from = self.guide.steps.iter().position(|s| s.key == after).map_or(self.guide.at, |i| i + 1);
         self.guide.at = if self.guide.open_only { self.guide.open_from(from) } else { from };
-        self.return_to_new_question();
-        self.show_question();
+        self.guide.return_to_new_question();
+        self.guide.show_question(self.doc.brief(), &self.facts);
         if self.guide.step().is_none() && self.guide.aside.is_none() && !self.old && self.screen == Screen::Guide {
             self.go(Screen::Overview);
             self.finished = true;
             let name = self.name.trim_end_matches(".brief.toml");
             self.status = Status::plain(format!("{} Enter exports docs/{name}.md.", self.guide_done()));
-        }
-    }
-
-    /// At the end of the path, goes to a question that an answer has added before it.
-    pub(super) fn return_to_new_question(&mut self) {
-        let new = |s: &Stop| s.state == State::Open && !self.guide.visited.contains(&s.key);
-        if let Some(at) = self.guide.steps.iter().position(new).filter(|_| self.guide.at == self.guide.steps.len()) {
-            (self.guide.at, self.guide.open_only) = (at, true);
         }
     }
 
@@ -405,7 +416,7 @@ impl Session {
                 self.guide.open_only = true;
                 self.refresh_steps();
                 self.guide.at = self.guide.open_from(0);
-                self.show_question();
+                self.guide.show_question(self.doc.brief(), &self.facts);
                 if self.guide.step().is_none() {
                     self.status = Status::good("All questions of the full path are answered");
                 }
@@ -436,7 +447,7 @@ impl Session {
         if let Some(at) = self.guide.steps.iter().position(|s| s.key == key) {
             self.guide.at = at;
             self.go(Screen::Guide);
-            self.show_question();
+            self.guide.show_question(self.doc.brief(), &self.facts);
         }
     }
 
@@ -446,20 +457,12 @@ impl Session {
         path: &str,
         text: &str,
     ) -> Result<Vec<Effect>, Error> {
-        let Some(reply) = self.answer_so_far(index, path, text) else { return Ok(Vec::new()) };
+        let Some(reply) = self.guide.answer_so_far(index, path, text) else { return Ok(Vec::new()) };
         // Validate on a copy now, so that an error appears under this value.
         if let Some(step) = self.guide.step() {
             self.guide.asking.tried(self.doc.brief(), &self.facts, &step.key, &reply.clone().reply())?;
         }
         self.guide.pending = Some(reply);
         Ok(self.ask_value(index + 1))
-    }
-
-    /// The answer with the values entered before this one, and this one as it is typed.
-    fn answer_so_far(&self, index: usize, path: &str, text: &str) -> Option<PendingAnswer> {
-        let mut pending = self.guide.pending.clone()?;
-        pending.entries.truncate(index);
-        pending.entries.push((path.to_owned(), text.trim().to_owned()));
-        Some(pending)
     }
 }

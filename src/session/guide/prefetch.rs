@@ -143,7 +143,7 @@ mod tests {
         let mut session = Session::new(Date::from_days(20_000), &[], None, &[]);
         session.open("example.brief.toml", text).unwrap();
         session.guide.at = 0;
-        session.show_question();
+        session.guide.show_question(session.doc.brief(), &session.facts);
         session.preview_if_due();
         session
     }
@@ -249,7 +249,7 @@ mod tests {
         let mut session = Session { beside: true, ..Session::new(Date::from_days(20_000), &[], None, &[]) };
         session.open("large.brief.toml", &format!("{text}\n{calls}")).unwrap();
         session.guide.at = session.guide.steps.iter().position(|s| s.id == "Q02").unwrap();
-        session.show_question();
+        session.guide.show_question(session.doc.brief(), &session.facts);
         session.preview_if_due();
         session
     }
@@ -282,7 +282,7 @@ mod tests {
         session.guide.path = "full".into();
         session.refresh_steps();
         session.guide.at = session.guide.steps.iter().position(|s| s.id == "Q05").unwrap();
-        session.show_question();
+        session.guide.show_question(session.doc.brief(), &session.facts);
         session.update(Msg::Do(Action::Other));
         session.update(Msg::Draft("many".into()));
         assert!(matches!(session.guide.preview, Some(Err(_))) && session.guide.awaited.is_none());

@@ -1,5 +1,6 @@
 //! Sweeps in the Lab: the fields and the goal, the progress, and the results. A worker of the shell runs them.
 
+use super::Lab;
 use crate::brief::Edit;
 use crate::order::Order;
 use crate::session::dialog::{Dialog, Purpose};
@@ -81,6 +82,14 @@ fn short(path: &str) -> &str {
     path.split_once('.').map_or(path, |(_, rest)| rest)
 }
 
+impl Lab {
+    pub(in crate::session) fn note_progress(&mut self, ticket: u64, done: usize, millis: u64) {
+        if let Some(job) = self.job.as_mut().filter(|j| j.ticket == ticket && j.running()) {
+            job.state = Progress::Running { done, millis };
+        }
+    }
+}
+
 impl Session {
     /// The fields of the next sweep: the marked ones, else the highlighted one.
     fn sweep_fields(&self) -> Vec<String> {
@@ -153,12 +162,6 @@ impl Session {
         job.state = Progress::Stopped;
         self.status = Status::plain("Search stopped");
         Some(vec![Effect::Stop])
-    }
-
-    pub(in crate::session) fn explore_progress(&mut self, ticket: u64, done: usize, millis: u64) {
-        if let Some(job) = self.lab.job.as_mut().filter(|j| j.ticket == ticket && j.running()) {
-            job.state = Progress::Running { done, millis };
-        }
     }
 
     pub(in crate::session) fn explored(&mut self, ticket: u64, outcome: Outcome) {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{Mode, Trial};
+use super::{Map, Mode, Trial};
 use crate::assessment;
 use crate::brief::{self, Edit, NoteSource, Scheme, Value, entry};
 use crate::session::dialog::{Dialog, Purpose};
@@ -122,6 +122,19 @@ pub(crate) struct Field {
     pub suggested: bool,
 }
 
+impl Map {
+    fn tried(&self, path: &str) -> Option<&Value> {
+        self.trial.iter().flat_map(|trial| &trial.edits).find_map(|edit| match edit {
+            Edit::Set { path: own, value } if own == path => Some(value),
+            _ => None,
+        })
+    }
+
+    pub(in crate::session) fn stop_typing(&mut self) {
+        self.trial = self.before_typing.clone();
+    }
+}
+
 impl Session {
     /// The fields of the selection.
     pub(crate) fn map_fields(&self) -> Vec<Field> {
@@ -130,7 +143,7 @@ impl Session {
         let field = |(label, path): (String, String)| Field {
             label,
             value: brief.get(&path).filter(|_| missing_entry(brief, &path).is_none()).as_ref().map(entry::shown),
-            tried: self.tried(&path).map(entry::shown),
+            tried: self.map.tried(&path).map(entry::shown),
             suggested: brief.notes.get(path.as_str()).is_some_and(|note| note.source == Some(NoteSource::Preset)),
             path,
         };
@@ -143,13 +156,6 @@ impl Session {
             all.extend(paths(&w, &data.at.to_string()).into_iter().take(5));
         }
         all.into_iter().map(field).collect()
-    }
-
-    fn tried(&self, path: &str) -> Option<&Value> {
-        self.map.trial.iter().flat_map(|trial| &trial.edits).find_map(|edit| match edit {
-            Edit::Set { path: own, value } if own == path => Some(value),
-            _ => None,
-        })
     }
 
     fn map_field(&self) -> Option<Field> {
@@ -191,7 +197,7 @@ impl Session {
         let Some(Field { path, .. }) = self.map_field() else { return };
         let Some(field) = brief::field_at(&path) else { return };
         let ty = (field.ty)();
-        let now = self.tried(&path).cloned().or_else(|| self.doc.brief().get(&path));
+        let now = self.map.tried(&path).cloned().or_else(|| self.doc.brief().get(&path));
         let next = match entry::words(&ty) {
             Some(words) => {
                 let at = now.and_then(|now| words.iter().position(|word| *word == entry::shown(&now)));
@@ -223,12 +229,8 @@ impl Session {
 
     /// Tries a value while it is typed, and returns why it is invalid.
     pub(in crate::session) fn map_typed(&mut self, path: &str, text: &str) -> Option<String> {
-        self.map_stop_typing();
+        self.map.stop_typing();
         self.field_edits(path, text).and_then(|edits| self.try_edits(path, edits)).err().map(|why| why.to_string())
-    }
-
-    pub(in crate::session) fn map_stop_typing(&mut self) {
-        self.map.trial = self.map.before_typing.clone();
     }
 
     /// Writes a typed value together with the other trial values.

@@ -52,6 +52,20 @@ pub enum Shown {
 /// The id of a chart, and its entity.
 type ChartKey = (&'static str, FieldRef);
 
+impl Charts {
+    pub(in crate::session) fn receive(&mut self, id: &'static str, at: FieldRef, key: u64, picture: Option<Picture>) {
+        self.asked.remove(&(id, at));
+        self.done.insert((id, at), (key, picture));
+    }
+
+    /// Only a table can have more rows than the screen.
+    fn scroll(&mut self, by: isize) {
+        if self.values {
+            self.top = self.top.saturating_add_signed(by).min(MOST_LINES);
+        }
+    }
+}
+
 impl Session {
     /// The charts of the brief, cached for each state.
     pub fn charts_listed(&self) -> Arc<Listed> {
@@ -133,12 +147,12 @@ impl Session {
             Action::Forward => return Some(self.charts_turn(true)),
             Action::Back => return Some(self.charts_turn(false)),
             Action::Table => (self.charts.values, self.charts.top) = (!self.charts.values, 0),
-            Action::Up => self.charts_scroll(-1),
-            Action::Down => self.charts_scroll(1),
-            Action::PageUp => self.charts_scroll(-PAGE),
-            Action::PageDown => self.charts_scroll(PAGE),
-            Action::First => self.charts_scroll(isize::MIN / 2),
-            Action::Last => self.charts_scroll(isize::MAX / 2),
+            Action::Up => self.charts.scroll(-1),
+            Action::Down => self.charts.scroll(1),
+            Action::PageUp => self.charts.scroll(-PAGE),
+            Action::PageDown => self.charts.scroll(PAGE),
+            Action::First => self.charts.scroll(isize::MIN / 2),
+            Action::Last => self.charts.scroll(isize::MAX / 2),
             Action::Apply => {
                 let effects = self.fix_first();
                 if self.dialogs.is_empty() {
@@ -182,17 +196,6 @@ impl Session {
         vec![Effect::Draw { brief: Box::new(self.doc.brief().clone()), chart: chart.id, at, key }]
     }
 
-    pub(in crate::session) fn chart_drawn(
-        &mut self,
-        id: &'static str,
-        at: FieldRef,
-        key: u64,
-        picture: Option<Picture>,
-    ) {
-        self.charts.asked.remove(&(id, at));
-        self.charts.done.insert((id, at), (key, picture));
-    }
-
     /// Moves to the next or previous chart.
     fn charts_turn(&mut self, forward: bool) -> Vec<Effect> {
         let total = self.charts_shown().len();
@@ -203,13 +206,6 @@ impl Session {
         }
         (self.charts.list.cursor, self.charts.top) = (to, 0);
         self.draw_slow()
-    }
-
-    /// Only a table can have more rows than the screen.
-    fn charts_scroll(&mut self, by: isize) {
-        if self.charts.values {
-            self.charts.top = self.charts.top.saturating_add_signed(by).min(MOST_LINES);
-        }
     }
 
     /// The charts of the numbers that the question on screen shows.

@@ -1,7 +1,7 @@
 //! Keys of the outline: editing and skipping fields, and adding, copying, renaming and removing entities and rows.
 
-use super::Typed;
-use crate::brief::{self, Edit, Field, Ty, Value};
+use super::{Outline, Typed};
+use crate::brief::{self, Brief, Edit, Field, Ty, Value};
 use crate::order::Order;
 use crate::questions::facts::{entity_of, ids};
 use crate::session::dialog::{Confirm, Consequence, Dialog, Pick, Purpose};
@@ -10,6 +10,30 @@ use crate::session::status::Status;
 use crate::session::view_model::{Row, RowKind};
 use crate::session::{Action, Error, Screen, Session, entry, lists};
 use crate::text::some_of;
+
+impl Outline {
+    pub(in crate::session) fn move_by(&mut self, by: isize) {
+        self.cursor = lists::moved(self.cursor, by, self.rows.len());
+    }
+
+    /// Opens or closes the section under the cursor; closing on a closed row goes up to its parent.
+    fn fold(&mut self, brief: &Brief, open: Option<bool>) {
+        let Some(row) = self.row().cloned() else { return };
+        if row.kind == RowKind::Field || (open == Some(false) && !row.open) {
+            if open == Some(false) {
+                let above = self.rows[..self.cursor].iter().rposition(|r| r.depth < row.depth);
+                self.cursor = above.unwrap_or(self.cursor);
+            }
+            return;
+        }
+        if open.unwrap_or(!row.open) {
+            self.open.insert(row.path);
+        } else {
+            self.open.remove(&row.path);
+        }
+        self.rebuild(brief);
+    }
+}
 
 impl Session {
     pub(in crate::session) fn outline_on(&mut self, action: Action) -> Vec<Effect> {
@@ -23,8 +47,8 @@ impl Session {
             Action::Unsure => return self.outline_unsure(),
             Action::Skip => self.outline_skip(),
             Action::Same => return self.outline_same(),
-            Action::Expand => self.outline_open(Some(true)),
-            Action::Collapse => self.outline_open(Some(false)),
+            Action::Expand => self.outline.fold(self.doc.brief(), Some(true)),
+            Action::Collapse => self.outline.fold(self.doc.brief(), Some(false)),
             _ => {}
         }
         Vec::new()
@@ -35,32 +59,10 @@ impl Session {
         self.outline.show(self.doc.brief(), path);
     }
 
-    pub(in crate::session) fn outline_move(&mut self, by: isize) {
-        self.outline.cursor = lists::moved(self.outline.cursor, by, self.outline.rows.len());
-    }
-
-    /// Opens or closes the section under the cursor; closing on a closed row goes up to its parent.
-    fn outline_open(&mut self, open: Option<bool>) {
-        let Some(row) = self.outline.row().cloned() else { return };
-        if row.kind == RowKind::Field || (open == Some(false) && !row.open) {
-            if open == Some(false) {
-                let above = self.outline.rows[..self.outline.cursor].iter().rposition(|r| r.depth < row.depth);
-                self.outline.cursor = above.unwrap_or(self.outline.cursor);
-            }
-            return;
-        }
-        if open.unwrap_or(!row.open) {
-            self.outline.open.insert(row.path);
-        } else {
-            self.outline.open.remove(&row.path);
-        }
-        self.outline.rebuild(self.doc.brief());
-    }
-
     fn outline_accept(&mut self) {
         match self.outline.row().cloned() {
             Some(row) if row.kind == RowKind::Field => self.edit_field(&row.path),
-            Some(_) => self.outline_open(None),
+            Some(_) => self.outline.fold(self.doc.brief(), None),
             None => {}
         }
     }

@@ -1,8 +1,8 @@
 //! Keys and dialogs of the review: deciding on findings, checklist items, comments and the verdict.
 
-use super::{About, Line};
+use super::{About, Line, Reviewing};
 use crate::assessment;
-use crate::brief::ReviewNoteVerdict;
+use crate::brief::{Date, ReviewNoteVerdict};
 use crate::reference::with_sources;
 use crate::review::{self, Choice, Readiness, Reviewer, State};
 use crate::session::dialog::{Dialog, Pager, Pick, Purpose};
@@ -11,6 +11,12 @@ use crate::session::msg::Effect;
 use crate::session::status::Status;
 use crate::session::{Action, Error, Screen, Session};
 use crate::text::{agree, count};
+
+impl Reviewing {
+    fn reviewer(&self, today: Option<Date>) -> Reviewer<'_> {
+        Reviewer { by: &self.by, today }
+    }
+}
 
 impl Session {
     /// Opens the review mode; the first time it asks who reviews.
@@ -112,7 +118,7 @@ impl Session {
     /// Applies a fix and records the reviewer; asks first if it causes an error.
     pub(in crate::session) fn review_take(&mut self, key: &str, fix: &crate::rules::Fix) -> Vec<Effect> {
         let choice = Choice::Fix { finding: key, fix };
-        match review::decide(self.doc.brief(), self.reviewer(), &choice) {
+        match review::decide(self.doc.brief(), self.review.reviewer(self.today), &choice) {
             Ok(edits) => {
                 let effects = self.take_fix(&format!("fix of {key}"), &fix.text, edits);
                 self.review_focus_next();
@@ -237,10 +243,6 @@ impl Session {
         vec![Effect::Write { name: review::file_name(&crate::export::document_name(&self.name)), text }]
     }
 
-    fn reviewer(&self) -> Reviewer<'_> {
-        Reviewer { by: &self.review.by, today: self.today }
-    }
-
     /// Moves to the next undecided row, starting `from` rows after the cursor.
     fn review_next(&mut self, from: usize) {
         let rows = self.review_rows();
@@ -278,20 +280,29 @@ impl Session {
             }
             Purpose::Dispute(key) => {
                 let choice = Choice::Dispute { finding: key, note: text };
-                (format!("dispute of {key}"), review::decide(self.doc.brief(), self.reviewer(), &choice)?)
+                (
+                    format!("dispute of {key}"),
+                    review::decide(self.doc.brief(), self.review.reviewer(self.today), &choice)?,
+                )
             }
             Purpose::Defer(key) => {
                 let (note, until) = split_date(text);
                 let choice = Choice::Defer { finding: key, note, until };
-                (format!("deferral of {key}"), review::decide(self.doc.brief(), self.reviewer(), &choice)?)
+                (
+                    format!("deferral of {key}"),
+                    review::decide(self.doc.brief(), self.review.reviewer(self.today), &choice)?,
+                )
             }
             Purpose::ItemNote(id) => {
                 let choice = Choice::Item { id, answer: "no", note: text };
-                (format!("answer to {id}"), review::decide(self.doc.brief(), self.reviewer(), &choice)?)
+                (
+                    format!("answer to {id}"),
+                    review::decide(self.doc.brief(), self.review.reviewer(self.today), &choice)?,
+                )
             }
             Purpose::VerdictNote(word) => {
                 let word: ReviewNoteVerdict = word.parse().map_err(|_| Error::Empty("a verdict"))?;
-                ("verdict".to_owned(), review::verdict(self.doc.brief(), self.reviewer(), word, text)?)
+                ("verdict".to_owned(), review::verdict(self.doc.brief(), self.review.reviewer(self.today), word, text)?)
             }
             _ => return Ok(Vec::new()),
         };
@@ -316,7 +327,7 @@ impl Session {
             }
             Purpose::Item(id) => {
                 let choice = Choice::Item { id, answer: label, note: "" };
-                review::decide(self.doc.brief(), self.reviewer(), &choice)
+                review::decide(self.doc.brief(), self.review.reviewer(self.today), &choice)
             }
             Purpose::Judge(note, point) => review::judge(self.doc.brief(), *note, *point, label == "accept"),
             Purpose::Verdict => {

@@ -2,11 +2,38 @@
 
 use std::fmt::Write;
 
+use super::Simulation;
+use crate::assessment::Assessment;
 use crate::export::escape_markdown;
 use crate::session::dialog::{Dialog, Pager, Pick, Purpose};
 use crate::session::status::Status;
 use crate::session::{Action, Effect, Error, Session};
 use crate::simulation::{self, Fault, Fix};
+
+impl Simulation {
+    pub(in crate::session) fn start_fault(&mut self, facts: &Assessment, text: &str) -> Result<Vec<Effect>, Error> {
+        let fault = Fault::parse(&facts.system(), text.trim());
+        self.fault = Some(fault.map_err(|why| Error::Fault(format!("{why}. {}", why.hint())))?);
+        self.forget_runs();
+        Ok(Vec::new())
+    }
+
+    /// The result as Markdown.
+    pub(in crate::session) fn as_markdown(&self) -> Option<String> {
+        let run = self.run.as_ref()?;
+        let sentences = [&run.headline, &run.cause].into_iter().chain(&self.limit).filter(|text| !text.is_empty());
+        let mut out: String = sentences.map(|text| escape_markdown(text) + "\n\n").collect();
+        let fixes = self.fixes.iter().flatten().map(|fix| format!("{}: {}", fix.text, fix.outcome)).collect();
+        for (heading, lines) in [("Changes that recover", &fixes), ("Notes on the model", &run.notes)] {
+            if !lines.is_empty() {
+                let _ = writeln!(out, "## {heading}\n");
+                out.extend(lines.iter().map(|line| format!("- {}\n", escape_markdown(line))).chain(["\n".to_owned()]));
+            }
+        }
+        let _ = writeln!(out, "With more runs: `dsbench simulate --fault {}`", run.fault);
+        Some(out)
+    }
+}
 
 impl Session {
     pub(in crate::session) fn simulate_on(&mut self, action: Action) -> Vec<Effect> {
@@ -44,7 +71,7 @@ impl Session {
 
     pub(in crate::session) fn fault_picked(&mut self, faults: &[String], at: usize) -> Vec<Effect> {
         if let Some(fault) = faults.get(at) {
-            if let Err(why) = self.start_fault(fault) {
+            if let Err(why) = self.simulation.start_fault(&self.facts, fault) {
                 self.status = Status::problem(why);
             }
         } else {
@@ -54,13 +81,6 @@ impl Session {
             self.dialogs.push(Dialog::Entry(entry));
         }
         Vec::new()
-    }
-
-    pub(in crate::session) fn start_fault(&mut self, text: &str) -> Result<Vec<Effect>, Error> {
-        let fault = Fault::parse(&self.facts.system(), text.trim());
-        self.simulation.fault = Some(fault.map_err(|why| Error::Fault(format!("{why}. {}", why.hint())))?);
-        self.simulation.forget_runs();
-        Ok(Vec::new())
     }
 
     /// The smallest change with which the system recovers, and whether it is being tried.
@@ -83,24 +103,8 @@ impl Session {
         Vec::new()
     }
 
-    /// The result as Markdown.
-    pub(in crate::session) fn simulation_text(&self) -> Option<String> {
-        let (state, run) = (&self.simulation, self.simulation.run.as_ref()?);
-        let sentences = [&run.headline, &run.cause].into_iter().chain(&state.limit).filter(|text| !text.is_empty());
-        let mut out: String = sentences.map(|text| escape_markdown(text) + "\n\n").collect();
-        let fixes = state.fixes.iter().flatten().map(|fix| format!("{}: {}", fix.text, fix.outcome)).collect();
-        for (heading, lines) in [("Changes that recover", &fixes), ("Notes on the model", &run.notes)] {
-            if !lines.is_empty() {
-                let _ = writeln!(out, "## {heading}\n");
-                out.extend(lines.iter().map(|line| format!("- {}\n", escape_markdown(line))).chain(["\n".to_owned()]));
-            }
-        }
-        let _ = writeln!(out, "With more runs: `dsbench simulate --fault {}`", run.fault);
-        Some(out)
-    }
-
     fn show_study(&mut self) {
-        let pager = self.simulation_text().map(|text| Pager { title: "Result of the simulation".into(), text });
+        let pager = self.simulation.as_markdown().map(|text| Pager { title: "Result of the simulation".into(), text });
         self.dialogs.extend(pager.map(Dialog::Pager));
     }
 

@@ -56,6 +56,38 @@ impl Simulation {
     }
 }
 
+impl Simulation {
+    /// Accepts a result of the last job.
+    pub(super) fn receive(&mut self, ticket: u64, step: Step) {
+        if ticket != self.ticket {
+            return;
+        }
+        match step {
+            Step::Run(run) => (self.run, self.second, self.playing) = (Some(run), 0, true),
+            Step::Tried(run) => (self.tried, self.second, self.playing) = (Some(run), 0, true),
+            Step::Stability(map) => self.stability = Some(map),
+            Step::Cell { row, column, recovered } => {
+                let cell = self.stability.as_mut().and_then(|map| map.cells.get_mut(row)?.get_mut(column));
+                if let Some(cell) = cell {
+                    *cell = Some(recovered);
+                }
+            }
+            Step::Fixes(fixes) => self.fixes = Some(fixes),
+            Step::Limit(sentence) => self.limit = Some(sentence),
+            Step::Failed(why) => self.failure = Some(why),
+        }
+    }
+
+    /// Shows the next frame of the run; it stops at the end, where the outcome is visible.
+    pub(super) fn next_frame(&mut self) {
+        self.ticking = false;
+        if self.playing {
+            self.second = (self.second + self.seconds().div_ceil(FRAMES)).min(self.last_second());
+            self.playing = self.second < self.last_second();
+        }
+    }
+}
+
 impl Session {
     /// Starts the runs that the screen lacks, and keeps a run playing.
     pub(super) fn simulate_if_due(&mut self) -> Vec<Effect> {
@@ -104,37 +136,5 @@ impl Session {
         chosen
             .or_else(|| simulation::faults_for(&w, &part()?).into_iter().next())
             .or_else(|| simulation::default_faults(&w).0.into_iter().next())
-    }
-
-    /// Accepts a result of the last job.
-    pub(super) fn simulated(&mut self, ticket: u64, step: Step) {
-        let state = &mut self.simulation;
-        if ticket != state.ticket {
-            return;
-        }
-        match step {
-            Step::Run(run) => (state.run, state.second, state.playing) = (Some(run), 0, true),
-            Step::Tried(run) => (state.tried, state.second, state.playing) = (Some(run), 0, true),
-            Step::Stability(map) => state.stability = Some(map),
-            Step::Cell { row, column, recovered } => {
-                let cell = state.stability.as_mut().and_then(|map| map.cells.get_mut(row)?.get_mut(column));
-                if let Some(cell) = cell {
-                    *cell = Some(recovered);
-                }
-            }
-            Step::Fixes(fixes) => state.fixes = Some(fixes),
-            Step::Limit(sentence) => state.limit = Some(sentence),
-            Step::Failed(why) => state.failure = Some(why),
-        }
-    }
-
-    /// Shows the next frame of the run; it stops at the end, where the outcome is visible.
-    pub(super) fn next_frame(&mut self) {
-        let state = &mut self.simulation;
-        state.ticking = false;
-        if state.playing {
-            state.second = (state.second + state.seconds().div_ceil(FRAMES)).min(state.last_second());
-            state.playing = state.second < state.last_second();
-        }
     }
 }

@@ -2,10 +2,39 @@
 
 use std::path::{Path, PathBuf};
 
-use super::{Begin, From};
+use super::{Begin, From, Start};
 use crate::session::dialog::{Dialog, Pick, Purpose};
 use crate::session::msg::Effect;
 use crate::session::{Action, Error, Screen, Session};
+
+impl Start {
+    /// Begins a brief. Its file gets a name with the first answer, unless the command line gave one.
+    fn create(&mut self, from: From) -> Vec<Effect> {
+        self.from = Some(from);
+        vec![Effect::Create { path: self.name.take(), from }]
+    }
+
+    pub(in crate::session) fn open_chosen(&mut self, briefs: &[PathBuf], chosen: usize) -> Vec<Effect> {
+        match chosen.checked_sub(1).and_then(|i| briefs.get(i)) {
+            Some(path) => self.open_existing(path),
+            None => self.create(From::Trigger("early_design")),
+        }
+    }
+
+    fn open_existing(&mut self, path: &Path) -> Vec<Effect> {
+        self.from = None;
+        vec![Effect::Open(path.to_owned())]
+    }
+
+    pub(in crate::session) fn open_for_review(&mut self, name: &str) -> Result<Vec<Effect>, Error> {
+        let name = name.trim();
+        if name.is_empty() {
+            return Err(Error::Empty("a file name"));
+        }
+        self.then = Some(Screen::Review);
+        Ok(vec![Effect::Open(PathBuf::from(name))])
+    }
+}
 
 impl Session {
     pub(in crate::session) fn start_on(&mut self, action: Action) -> Vec<Effect> {
@@ -23,7 +52,7 @@ impl Session {
             return Vec::new();
         };
         match item.does {
-            Begin::Open(path) => self.open_existing(&path),
+            Begin::Open(path) => self.start.open_existing(&path),
             Begin::List(group) => {
                 self.set_filter(group.to_lowercase());
                 Vec::new()
@@ -34,7 +63,7 @@ impl Session {
             }
             Begin::Diagnose => {
                 self.start.then = Some(Screen::Diagnose);
-                self.begin(From::Trigger("incident_divergence"))
+                self.start.create(From::Trigger("incident_divergence"))
             }
             Begin::Review => {
                 let hint = "A file such as orders.brief.toml or docs/orders.md".to_owned();
@@ -46,8 +75,8 @@ impl Session {
                 self.dialogs.push(Dialog::Entry(entry));
                 Vec::new()
             }
-            Begin::New(trigger) => self.begin(From::Trigger(trigger)),
-            Begin::Preset(name) => self.begin(From::Preset(name)),
+            Begin::New(trigger) => self.start.create(From::Trigger(trigger)),
+            Begin::Preset(name) => self.start.create(From::Preset(name)),
             Begin::Import => {
                 self.ask_import();
                 Vec::new()
@@ -59,12 +88,6 @@ impl Session {
     /// Opens the example in the current folder; its file is created with the first change.
     fn start_example() -> Vec<Effect> {
         vec![Effect::Create { path: Some(PathBuf::from("demo.brief.toml")), from: From::Example }]
-    }
-
-    /// Begins a brief. Its file gets a name with the first answer, unless the command line gave one.
-    fn begin(&mut self, from: From) -> Vec<Effect> {
-        self.start.from = Some(from);
-        vec![Effect::Create { path: self.start.name.take(), from }]
     }
 
     /// The other briefs of the folder, to choose from.
@@ -81,27 +104,6 @@ impl Session {
             barred: Vec::new(),
             purpose: Purpose::Another(briefs),
         }));
-    }
-
-    pub(in crate::session) fn another(&mut self, briefs: &[PathBuf], chosen: usize) -> Vec<Effect> {
-        match chosen.checked_sub(1).and_then(|i| briefs.get(i)) {
-            Some(path) => self.open_existing(path),
-            None => self.begin(From::Trigger("early_design")),
-        }
-    }
-
-    fn open_existing(&mut self, path: &Path) -> Vec<Effect> {
-        self.start.from = None;
-        vec![Effect::Open(path.to_owned())]
-    }
-
-    pub(in crate::session) fn start_review(&mut self, name: &str) -> Result<Vec<Effect>, Error> {
-        let name = name.trim();
-        if name.is_empty() {
-            return Err(Error::Empty("a file name"));
-        }
-        self.start.then = Some(Screen::Review);
-        Ok(vec![Effect::Open(PathBuf::from(name))])
     }
 
     /// Opens the mode that was chosen on the start screen, once the brief is open.
