@@ -7,7 +7,7 @@ use super::prose::{self, capital};
 use super::risks::Risk;
 use super::variants::{Side, everywhere, replaced, variants};
 use crate::brief::escape::{code, markdown};
-use crate::brief::{Changes, Edit, OptionVerdict, Span, Value};
+use crate::brief::{Changes, Edit, OptionVerdict, Rate, Span, Value};
 use crate::model_check::claims::all_hold;
 use crate::model_check::models::Property;
 use crate::numbers::Figure;
@@ -257,29 +257,42 @@ fn retry_last_call_only(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>)
     })
 }
 
-/// The text of a fix in prose; a text that names fields is replaced by a description of its edits.
+/// A fix in prose: one that only changes numbers by its edits, which name the part; any other by its description.
 pub fn in_words(system: &System<'_>, text: &str, edits: &[Edit]) -> String {
-    // The name of a part may look like the key of a field.
-    let is_key =
-        |word: &str| word == "=" || word.contains('_') && !is_part(system, word.trim_end_matches([',', ':', ';']));
-    if !text.split(' ').any(is_key) {
-        let words = text.split(' ').map(|word| match word.parse::<Span>() {
-            Ok(span) => prose::stated_time(span).to_string(),
-            // The first word is the verb, and a word after "the" is a noun of the sentence.
-            Err(_)
-                if is_part(system, word.trim_end_matches([',', ':', ';']))
-                    && !text.starts_with(word)
-                    && !text.contains(&format!("the {word}")) =>
-            {
-                let name = word.trim_end_matches([',', ':', ';']);
-                code(name) + &word[name.len()..]
-            }
-            Err(_) => markdown(word),
-        });
-        return words.collect::<Vec<_>>().join(" ") + &replaced_time(system, edits);
+    let is_number = |edit: &Edit| match edit {
+        Edit::Set { value: Value::String(text), .. } => {
+            text == "unbounded" || text.parse::<Span>().is_ok() || text.parse::<Rate>().is_ok()
+        }
+        Edit::Set { value, .. } => value.is_integer(),
+        _ => false,
+    };
+    let changes: Option<Vec<String>> =
+        edits.iter().map(|e| describe_edit(system, e).filter(|_| is_number(e))).collect();
+    match changes {
+        Some(changes) if (1..=MOST_CHANGES).contains(&changes.len()) => {
+            prose::list(&changes) + &replaced_time(system, edits)
+        }
+        _ => typeset(system, text, edits),
     }
-    let changes: Vec<String> = edits.iter().filter_map(|e| describe_edit(system, e)).take(3).collect();
-    if changes.is_empty() { String::new() } else { prose::list(&changes) }
+}
+
+/// More changes than these are easier to read in the description of their fix.
+const MOST_CHANGES: usize = 2;
+
+/// A description as Markdown, with times and the names of parts set as in the rest of the document.
+fn typeset(system: &System<'_>, text: &str, edits: &[Edit]) -> String {
+    let mut before = None;
+    let words = text.split(' ').map(|word| {
+        let name = word.trim_end_matches([',', ':', ';']);
+        // The first word is the verb, and a word after "the" is a noun of the sentence.
+        let may_be_name = before.replace(word).is_some_and(|before| before != "the");
+        match word.parse::<Span>() {
+            Ok(span) => prose::stated_time(span).to_string(),
+            Err(_) if may_be_name && is_part(system, name) => code(name) + &word[name.len()..],
+            Err(_) => markdown(word),
+        }
+    });
+    words.collect::<Vec<_>>().join(" ") + &replaced_time(system, edits)
 }
 
 /// " instead of 24 hours", where a single stated time is replaced.
@@ -295,12 +308,23 @@ fn describe_edit(system: &System<'_>, edit: &Edit) -> Option<String> {
     let Edit::Set { path, value } = edit else { return None };
     let mut steps = path.split('.');
     let (kind, id) = (steps.next()?, steps.next()?);
-    let field = steps.next_back()?.replace('_', " ");
+    let field = crate::brief::record::in_prose(
+        &steps.filter(|step| !matches!(*step, "replication" | "partitioning")).collect::<Vec<_>>().join("_"),
+    );
+    let field = match field.as_str() {
+        "n" => "number of replicas",
+        "w" => "write quorum",
+        "r" => "read quorum",
+        "k" => "number of synchronous standbys",
+        other => other,
+    };
     let whose = match kind {
         "call" => {
             let call = system.call(id)?;
             format!("calls from {} to {}", code(call.caller()?.id), code(call.callee()?.id))
         }
+        // These tables have no name, so their fields belong to no part.
+        "clock" | "topology" => return None,
         _ => code(id),
     };
     let value = match value {

@@ -62,6 +62,6 @@ pub fn change_list(p: &Page<'_>) -> String {
 fn unaddressed(p: &Page<'_>) -> String {
     let open = p.report.open.iter().any(|f| f.rule.id == crate::rules::UNPLANNED);
     p.argument.task().filter(|_| open).map_or_else(String::new, |task| {
-        format!("Missing: a change with an owner, a guardrail and a rollback to {task}.")
+        format!("Missing: a change to {task}. It needs an owner, a guardrail and a rollback.")
     })
 }
