@@ -7,7 +7,7 @@ use super::prose::{self, capital};
 use super::risks::Risk;
 use super::variants::{Side, everywhere, replaced, variants};
 use crate::brief::escape::{code, markdown};
-use crate::brief::{Changes, Edit, OptionVerdict, Rate, Span, Value};
+use crate::brief::{Changes, Edit, OptionVerdict, Span, Value};
 use crate::model_check::claims::all_hold;
 use crate::model_check::models::Property;
 use crate::numbers::Figure;
@@ -260,9 +260,7 @@ fn retry_last_call_only(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>)
 /// A fix in prose: one that only changes numbers by its edits, which name the part; any other by its description.
 pub fn in_words(system: &System<'_>, text: &str, edits: &[Edit]) -> String {
     let is_number = |edit: &Edit| match edit {
-        Edit::Set { value: Value::String(text), .. } => {
-            text == "unbounded" || text.parse::<Span>().is_ok() || text.parse::<Rate>().is_ok()
-        }
+        Edit::Set { value: Value::String(text), .. } => text == "unbounded" || text.parse::<Span>().is_ok(),
         Edit::Set { value, .. } => value.is_integer(),
         _ => false,
     };

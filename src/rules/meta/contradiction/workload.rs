@@ -19,7 +19,7 @@ pub(super) fn rates(rule: &'static Rule, x: &WorkloadView<'_>, out: &mut Out<'_>
         let edits = vec![set(&x.at, "rate_peak", usual.to_string())];
         finding.says(format!("{}: the average rate ({avg}) exceeds the peak rate ({peak})", x.id)).fix(
             0,
-            format!("rate_peak = {usual}, three times the average"),
+            format!("use a peak rate of {usual}, three times the average"),
             edits,
         )
     });
