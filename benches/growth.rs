@@ -1,4 +1,4 @@
-//! How the time of whole commands grows with the number of services and with the length of call paths.
+//! The time of a check of the demo, and how the time of whole commands grows with the number of services and with the length of call paths.
 
 #![allow(clippy::print_stdout, reason = "a benchmark prints its results")]
 
@@ -29,6 +29,8 @@ fn tiered((services, tiers): Size) -> String {
     let width = (services / tiers).max(1);
     let mut text = String::from("schema = 1\n[brief]\ntitle = \"Tiers\"\n");
     text.push_str("[workload.w]\nentry_service = \"s0\"\nrate_peak = \"100/s\"\n");
+    text.push_str("[slo.fast]\nworkload = \"w\"\nsli = \"latency\"\nobjective = \"99%\"\nthreshold = \"1s\"\n");
+    text.push_str("[failure.machine]\nmode = \"node_loss\"\nstance = \"tolerate_transparent\"\n");
     for from in 0..services {
         let _ = writeln!(text, "[service.s{from}]\nreplicas = 3\ncapacity = \"1000/s\"");
         let mut later = (from / width + 1) * width..services;
@@ -42,8 +44,8 @@ fn tiered((services, tiers): Size) -> String {
 }
 
 /// The median time of five runs.
-fn time(folder: &Path, command: &[&str], size: Size) -> Result<Duration, Box<dyn Error>> {
-    std::fs::write(folder.join("tiers.brief.toml"), tiered(size))?;
+fn time(folder: &Path, command: &[&str], brief: &str) -> Result<Duration, Box<dyn Error>> {
+    std::fs::write(folder.join("tiers.brief.toml"), brief)?;
     let mut times = Vec::new();
     for _ in 0..5 {
         let start = Instant::now();
@@ -61,8 +63,11 @@ fn time(folder: &Path, command: &[&str], size: Size) -> Result<Duration, Box<dyn
 
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = tempfile::tempdir()?;
+    let demo = time(folder.path(), &["check"], include_str!("../templates/demo.brief.toml"))?;
+    println!("check   of the demo, with its model checks: {demo:.0?}, goal 100ms");
     for (command, small, large, goal) in CASES {
-        let (before, after) = (time(folder.path(), command, small)?, time(folder.path(), command, large)?);
+        let (before, after) =
+            (time(folder.path(), command, &tiered(small))?, time(folder.path(), command, &tiered(large))?);
         let ratio = after.as_secs_f64() / before.as_secs_f64();
         println!("{:7} {small:?}: {before:.0?}, {large:?}: {after:.0?}; {ratio:.1} times, goal {goal}", command[0]);
     }

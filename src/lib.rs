@@ -65,6 +65,7 @@ pub mod model_check;
 #[doc(hidden)]
 pub mod numbers;
 mod order;
+pub(crate) mod promises;
 #[doc(hidden)]
 pub mod questions;
 #[doc(hidden)]

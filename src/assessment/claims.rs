@@ -1,15 +1,13 @@
 //! Searches for counterexamples to the claims of a brief: a small one for every document, and a deep one on request.
 
 use crate::brief::Brief;
-use crate::model_check::claims::{self, Checked, Claim, Size};
+use crate::model_check::claims::{self, Checked, Claim};
 use crate::numbers::{Figure, derive_in};
 use crate::system::System;
 
-/// Runs a small model check on the claims of a brief.
+/// Runs the bounded model check on the claims of a brief.
 pub fn searched(system: &System<'_>, figures: &[Figure]) -> Vec<Checked> {
-    /// A claim whose model has more states than this stays undecided.
-    const STATES: usize = 200_000;
-    claims::check(claims::sized(system, figures, Size::Small), STATES, &|| false, &mut |_, _| {})
+    claims::bounded(system, figures).claims.clone()
 }
 
 /// The claims of a brief with the bounds of the deep search.
@@ -27,6 +25,6 @@ pub(crate) fn verified(
     progress: &mut dyn FnMut(usize, usize),
 ) -> Vec<Checked> {
     let mut checked = claims::check(wanted, states, cancelled, progress);
-    claims::remedies(brief, &mut checked, cancelled);
+    crate::rules::remedies(brief, &mut checked, cancelled);
     checked
 }

@@ -168,10 +168,21 @@ pub(super) fn deltas(before: &[Figure], after: &[Figure], wanted: fn(&numbers::C
         .collect()
 }
 
+/// The findings that appear and those that go. A model check that is still pending proves neither.
+fn moved<'a>(before: &'a Assessment, after: &'a Assessment) -> (Vec<&'a FindingSummary>, Vec<&'a FindingSummary>) {
+    let (mut appear, mut go) = rules::moved(&before.keys, &after.keys);
+    if before.is_pending() || after.is_pending() {
+        for list in [&mut appear, &mut go] {
+            list.retain(|k| k.rule != &rules::CONTRADICTED);
+        }
+    }
+    (appear, go)
+}
+
 /// The numbers and findings that differ between two results; findings have no text.
 pub(crate) fn effect(before: &Assessment, after: &Assessment) -> Difference {
     let numbers = deltas(&before.figures, &after.figures, |_| true);
-    let (appear, go) = rules::moved(&before.keys, &after.keys);
+    let (appear, go) = moved(before, after);
     let count = |list: &[&FindingSummary]| list.iter().filter(|k| k.rule.id == UNSTATED).count();
     let (asked, settled) = (count(&appear), count(&go));
     let rows = |list: Vec<&FindingSummary>| {
@@ -211,7 +222,7 @@ fn written(before: &Brief, after: &Brief) -> Vec<(String, String)> {
 /// Like [`difference`], with the text of the findings.
 pub fn difference_in_full(before: &Assessment, after: &Assessment) -> Difference {
     let mut difference = difference(before, after);
-    let (appear, go) = rules::moved(&before.keys, &after.keys);
+    let (appear, go) = moved(before, after);
     let rows = |facts: &Assessment, mut keys: Vec<&FindingSummary>| {
         keys.retain(|k| k.rule.id != UNSTATED);
         facts.in_full(&keys).iter().map(|f| found(f, false)).collect()

@@ -4,9 +4,9 @@ use super::Assessment;
 use crate::brief::{Id, Scheme};
 use crate::numbers::{Amount, Figure, dependencies};
 use crate::order::Order;
-use crate::system::System;
 use crate::system::facts::DatasetView;
-use crate::system::loss::{RemainingReplicas, parts};
+use crate::system::loss::{Exposure, RemainingReplicas, parts};
+use crate::system::{Provenance, System};
 use crate::text::number::{show_short, whole_percent};
 use crate::text::{agree, count, some_of};
 
@@ -220,11 +220,19 @@ fn describe_replicas(d: &DatasetView<'_>, figures: &[Figure], lost: &[Part], not
         return note(false, format!("the placement of {id} is not stated"));
     };
     let (left, total) = (replicas.left(), replicas.total());
+    if let Some((members, all)) = r.arbiter_without_majority(lost, &mut Provenance::new()).filter(|_| left > 0) {
+        return note(true, format!("{id} cannot fail over: {members} of {all} members of its arbiter are left"));
+    }
     if left == total {
         return;
     }
     if left == 0 {
-        return note(true, format!("the data of {id} has no replica left"));
+        let lost = if d.is_cache() {
+            format!("{id} is empty, so its reads miss")
+        } else {
+            format!("the data of {id} has no replica left")
+        };
+        return note(!d.is_cache(), lost);
     }
     let count = format!("{left} of {total} replicas");
     if let Some((reads, writes)) = replicas.stopped(d) {
@@ -238,11 +246,21 @@ fn describe_replicas(d: &DatasetView<'_>, figures: &[Figure], lost: &[Part], not
         };
         return note(true, format!("{what} {id} stop: {count} is no quorum"));
     }
+    let places: Vec<Part> = lost.iter().filter(|part| part.is_place()).cloned().collect();
+    let mut inputs = Provenance::new();
+    let is_synchronous = |exposure: &Exposure| exposure.acknowledging > 1;
+    if d.exposure(&places, &mut inputs).as_ref().is_some_and(is_synchronous) && inputs.is_proven() {
+        note(true, format!("{id} can lose writes that only its lost replicas have acknowledged"));
+    }
     if replicas.is_leader_lost() && r.scheme().value.is_some_and(Scheme::has_leader) {
         let longest = figures.iter().find(|f| f.id == "D14" && f.part == "longest" && f.at == d.at);
         match longest.filter(|f| matches!(f.amount, Amount::Ms(_))) {
-            // The monitors that decide a failover usually run beside the replicas, but a brief does not place them.
-            Some(_) if 2 * left < total && r.scheme().value.is_some_and(Scheme::is_single_leader) => {
+            // The monitors that decide a failover usually run beside the replicas, unless the brief places them.
+            Some(_)
+                if 2 * left < total
+                    && r.scheme().value.is_some_and(Scheme::is_single_leader)
+                    && !r.failover_arbiter_placement().stated() =>
+            {
                 note(true, format!("writes to {id} stop if its failover needs a majority of the replicas"));
             }
             Some(time) => note(false, format!("writes to {id} fail for up to {}", time.shown())),

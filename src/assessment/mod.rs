@@ -1,4 +1,4 @@
-//! All that is known about a brief: numbers, findings, the effects of losses, counterexamples and simulated faults.
+//! All that is known about a brief: numbers, findings, promises, the effects of losses, counterexamples and simulated faults.
 //!
 //! Shells and the document format an [`Assessment`]. Its expensive parts are calculated on first use.
 
@@ -20,9 +20,10 @@ pub use difference::{difference, difference_in_full};
 pub use rows::{found, named, number};
 
 use crate::brief::{Brief, Date};
-use crate::model_check::claims::Checked;
+use crate::model_check::claims::{Bounded, Checked, bounded};
 use crate::numbers::staleness::{self, Question};
 use crate::numbers::{self, Figure};
+use crate::promises::Promises;
 use crate::rules::{self, Finding, FindingSummaries, FindingSummary, Report, UNSTATED};
 use crate::system::graph::CallGraph;
 use crate::system::memo::AnyCell;
@@ -47,7 +48,11 @@ pub struct Assessment {
     fixes: Arc<Mutex<(String, Vec<rules::Fix>)>>,
     counts: OnceLock<Counts>,
     losses: OnceLock<Vec<(Vec<String>, losses::Consequence)>>,
-    claims: OnceLock<Vec<Checked>>,
+    /// The claims, each with the result of the bounded search.
+    claims: Vec<Checked>,
+    /// Whether a search was left to a worker.
+    is_pending: bool,
+    promises: OnceLock<Promises>,
     pub(crate) faults: faults::Faults,
     pub(crate) views: Arc<Views>,
 }
@@ -93,40 +98,58 @@ pub fn of(brief: &Brief, today: Option<Date>) -> Assessment {
 
 /// Like [`of`], without copying a shared brief.
 pub fn of_shared(brief: Arc<Brief>, today: Option<Date>) -> Assessment {
-    analyse(brief, today, false)
+    analyse(brief, today, Pace::Both)
 }
 
 /// Like [`of`], without copying an owned brief.
 pub fn of_own(brief: Brief, today: Option<Date>) -> Assessment {
-    analyse(Arc::new(brief), today, false)
+    analyse(Arc::new(brief), today, Pace::Both)
 }
 
 /// Like [`of_own`], on a single thread, so that a core stays free for the interface.
 pub fn of_beside(brief: Brief, today: Option<Date>) -> Assessment {
-    analyse(Arc::new(brief), today, true)
+    analyse(Arc::new(brief), today, Pace::Alone)
+}
+
+/// Like [`of_shared`], but without the model checks whose results are not cached, so that no key waits for them.
+pub(crate) fn at_once(brief: Arc<Brief>, today: Option<Date>) -> Assessment {
+    analyse(brief, today, Pace::AtOnce)
+}
+
+/// The resources that an analysis may use.
+#[derive(Clone, Copy, PartialEq)]
+enum Pace {
+    /// Two threads.
+    Both,
+    /// One thread.
+    Alone,
+    /// Two threads, and no new model check.
+    AtOnce,
 }
 
 /// Like [`of_shared`], with the numbers that need sampling; `on` receives the share that is done.
 pub(crate) fn sampled(brief: Arc<Brief>, today: Option<Date>, on: &(dyn Fn(f64) -> bool + Sync)) -> Assessment {
-    analyse_with(brief, today, false, |system| (numbers::derive_whole_telling(system, on), Vec::new()))
+    analyse_with(brief, today, Pace::Both, |system| (numbers::derive_whole_telling(system, on), Vec::new()))
 }
 
-fn analyse(brief: Arc<Brief>, today: Option<Date>, alone: bool) -> Assessment {
-    analyse_with(brief, today, alone, staleness::split)
+fn analyse(brief: Arc<Brief>, today: Option<Date>, pace: Pace) -> Assessment {
+    analyse_with(brief, today, pace, staleness::split)
 }
 
 fn analyse_with(
     brief: Arc<Brief>,
     today: Option<Date>,
-    alone: bool,
+    pace: Pace,
     derive: impl FnOnce(&System<'_>) -> (Vec<Figure>, Vec<Question>),
 ) -> Assessment {
     let mut system = System::new(&brief);
-    system.alone = alone;
+    (system.alone, system.defers_searches) = (pace == Pace::Alone, pace == Pace::AtOnce);
     let (figures, unsampled) = derive(&system);
     let keys = rules::keys(&system, &figures, today);
+    let Bounded { claims, is_pending } = bounded(&system, &figures);
+    let (claims, is_pending) = (claims.clone(), *is_pending);
     let (running, graph) = (system.running, Some(system.graph));
-    Assessment { figures, unsampled, keys, brief, running, graph, today, ..Assessment::default() }
+    Assessment { figures, unsampled, keys, brief, running, graph, today, claims, is_pending, ..Assessment::default() }
 }
 
 impl Assessment {
@@ -142,7 +165,9 @@ impl Assessment {
     /// The brief with its defaults and its call graph.
     pub fn system(&self) -> System<'_> {
         let known = |graph| System::with_graph(&self.brief, self.running.clone(), graph);
-        self.graph.clone().map_or_else(|| System::new(&self.brief), known)
+        let mut system = self.graph.clone().map_or_else(|| System::new(&self.brief), known);
+        system.defers_searches = self.is_pending;
+        system
     }
 
     /// Whether the results are small enough to cache for a preview.
@@ -211,9 +236,38 @@ impl Assessment {
         self.losses.get_or_init(|| losses::summary(self))
     }
 
-    /// The claims, each with the result of a small search for a counterexample.
+    /// The claims, each with the result of the bounded search.
     pub(crate) fn claims(&self) -> &[Checked] {
-        self.claims.get_or_init(|| claims::searched(&self.system(), &self.figures))
+        &self.claims
+    }
+
+    /// Whether evidence is still missing, so that the promises may change without an edit.
+    pub(crate) fn is_pending(&self) -> bool {
+        self.is_pending
+    }
+
+    /// The promises with their states, calculated on first use.
+    pub(crate) fn promises(&self) -> &Promises {
+        self.promises.get_or_init(|| self.promises_of(&self.system()))
+    }
+
+    fn promises_of(&self, system: &System<'_>) -> Promises {
+        Promises::new(system, &self.figures, &self.keys, &self.claims)
+    }
+
+    /// Like [`Self::promises`], for a caller that has resolved the brief already.
+    pub(crate) fn promises_in(&self, system: &System<'_>) -> &Promises {
+        self.promises.get_or_init(|| self.promises_of(system))
+    }
+
+    /// Whether the design may be shown as sound.
+    pub(crate) fn is_green(&self) -> bool {
+        !self.is_pending && self.promises().tally().is_green(&rules::Counts::of(&self.keys.open))
+    }
+
+    /// The verdict on the design: "1 error. 1 of 8 promises is broken."
+    pub(crate) fn verdict(&self) -> String {
+        self.promises().tally().verdict(&rules::Counts::of(&self.keys.open), "")
     }
 
     pub fn counts(&self) -> Counts {

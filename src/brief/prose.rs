@@ -93,6 +93,41 @@ const PROSE: &[(&str, &str)] = &[
     ("2pc_xa", "two-phase commit (XA)"),
 ];
 
+impl super::FailureMode {
+    /// The failure as an event: "the loss of two machines". `some` turns a noun into the affected ones.
+    pub(crate) fn event(self, some: &dyn Fn(&str) -> String) -> String {
+        let counted = |what: &str, noun: &str| format!("the {what} of {}", some(noun));
+        match self {
+            Self::ProcessCrash => counted("crash", "process"),
+            Self::OsCrash => counted("crash", "operating system"),
+            Self::PowerLoss => "a power loss".to_owned(),
+            Self::ProcessPause => "a process pause".to_owned(),
+            Self::MembershipChange => "a membership change".to_owned(),
+            Self::NodeLoss => counted("loss", "machine"),
+            Self::DiskLoss => counted("loss", "disk"),
+            Self::DiskStall => "a stalled disk".to_owned(),
+            Self::BitRot => "silent data corruption".to_owned(),
+            Self::ZoneLoss => counted("loss", "zone"),
+            Self::RegionLoss => counted("loss", "region"),
+            Self::PartitionFull => "a network partition".to_owned(),
+            Self::PartitionPartial => "a partial network partition".to_owned(),
+            Self::LinkSlow => "a slow network link".to_owned(),
+            Self::MsgLoss => "lost messages".to_owned(),
+            Self::MsgDup => "duplicated messages".to_owned(),
+            Self::MsgReorder => "reordered messages".to_owned(),
+            Self::ClockStep => "a clock step".to_owned(),
+            Self::ClockDrift => "clock drift".to_owned(),
+            Self::DnsFail => "a DNS failure".to_owned(),
+            Self::DepDown => "the outage of a dependency".to_owned(),
+            Self::DepSlow => "a slow dependency".to_owned(),
+            Self::Overload => "an overload".to_owned(),
+            Self::ConfigPush => "a faulty configuration change".to_owned(),
+            Self::OperatorError => "an operator error".to_owned(),
+            Self::Byzantine => "a replica that sends wrong data".to_owned(),
+        }
+    }
+}
+
 /// A word of the file as it reads in a sentence: `zone loss` for `zone_loss`, `Raft` for `consensus_raft`.
 pub fn in_prose(word: &str) -> String {
     match PROSE.iter().find(|(of, _)| *of == word) {

@@ -142,12 +142,7 @@ pub fn failures(mode: FailureMode) -> String {
 
 /// "`orders`", or "the external service `payments`".
 pub fn service_name(s: &ServiceView<'_>) -> String {
-    if is_external(s) { format!("the external service {}", code(s.id)) } else { code(s.id) }
-}
-
-/// Whether another company operates the service.
-pub fn is_external(s: &ServiceView<'_>) -> bool {
-    s.is_external() || s.stated().owner().as_deref() == Some("external")
+    if s.is_external() { format!("the external service {}", code(s.id)) } else { code(s.id) }
 }
 
 /// Whether a word names a service, a store, a queue or an operation of a store.

@@ -1,14 +1,15 @@
 //! A brief with the results that its opening page is based on.
 
-use std::cell::Cell;
+use std::cell::{Cell, OnceCell};
 
 use crate::assessment::Assessment;
 use crate::assessment::faults::Faults;
 use crate::brief::{Brief, CapStance, DataClass, Date, Edit, Sli, apply};
 use crate::model_check::claims::Checked;
 use crate::numbers::{Figure, derive_in};
+use crate::promises::Promises;
 use crate::rules::required::{Awaited, unanswered};
-use crate::rules::{FindingSummaries, FindingSummary, Grade, Listed, Report, Severity, keys};
+use crate::rules::{FindingSummaries, FindingSummary, Report, Severity, keys};
 use crate::system::facts::{CallView, DatasetView, ServiceView, SloView, WorkloadView, region_of};
 use crate::system::{FieldRef, Origin, Provenance, System};
 
@@ -31,6 +32,7 @@ pub struct Design<'a> {
     /// The required answers that are missing.
     pub missing: Vec<String>,
     pub(super) faults: Faults,
+    promises: OnceCell<Promises>,
     variants: Cell<usize>,
 }
 
@@ -60,6 +62,7 @@ impl<'a> Design<'a> {
             workload,
             missing: unanswered(system, &awaited(report)).0,
             faults: Faults::default(),
+            promises: OnceCell::new(),
             variants: Cell::new(0),
         }
     }
@@ -67,7 +70,11 @@ impl<'a> Design<'a> {
     /// The design of an assessment, with the findings that the page may print.
     pub(crate) fn of(assessment: &'a Assessment, system: &'a System<'a>, report: &'a Report) -> Self {
         let design = Self::new(system, &assessment.figures, report, assessment.claims(), None);
-        Self { faults: assessment.faults.clone(), ..design }
+        Self { faults: assessment.faults.clone(), promises: assessment.promises_in(system).clone().into(), ..design }
+    }
+
+    pub(crate) fn promises(&self) -> &Promises {
+        self.promises.get_or_init(|| Promises::of_report(self.system(), self.figures, self.report))
     }
 
     /// A calculated number with its inputs.
@@ -113,19 +120,9 @@ impl<'a> Design<'a> {
             || undecided
     }
 
-    /// Whether a counterexample needs a default that `check` reports as an open point, so that it proves nothing yet.
-    pub(crate) fn is_open_point(&self, checked: &Checked) -> bool {
-        let same = |at: &FieldRef| (at.kind, at.id) == (checked.claim.at.kind, checked.claim.at.id);
-        let about = || self.report.open.iter().filter(|f| f.at.first().is_some_and(same) && f.rule.harm() == 1);
-        let assumed = |at: FieldRef| checked.claim.trace.assumed().any(|input| input.at == at);
-        let is_failover = |at: &FieldRef| at.field.starts_with("replication.failover.");
-        about().all(|f| f.grade() != Grade::Error)
-            && about().any(|f| f.waits_for().into_iter().filter(is_failover).any(assumed))
-    }
-
     /// The claims that a model check has violated with stated values.
     pub(crate) fn violated(&self) -> impl Iterator<Item = &'a Checked> {
-        self.checked.iter().filter(|c| c.steps().is_some() && !self.is_open_point(c))
+        self.checked.iter().filter(|c| c.steps().is_some() && c.inputs(self.system()).is_proven())
     }
 
     /// The same brief after some edits; None where they cannot be applied.

@@ -1,7 +1,7 @@
 //! Sensitivity of the verdict: each uncertain input is moved to both ends of its plausible range, and the brief is
 //! checked again.
 
-use super::case::{Case, is_external};
+use super::case::Case;
 use super::design::{Design, Tried};
 use super::headlines::of_rule;
 use super::prose::{self, Number, Stated};
@@ -287,7 +287,7 @@ fn owner(design: &Design<'_>, path: &str) -> Option<String> {
     let mut steps = path.split('.');
     let service =
         if steps.next() == Some("service") { steps.next().and_then(|id| design.system().service(id)) } else { None };
-    let own = service.filter(|s| !is_external(s)).and_then(|s| s.stated().owner().as_deref());
+    let own = service.filter(|s| !s.is_external()).and_then(|s| s.stated().owner().as_deref());
     own.or(head).map(markdown)
 }
 
@@ -372,7 +372,7 @@ fn uncertain_values(design: &Design<'_>) -> Vec<UncertainValue> {
     }
     for s in system.services() {
         let up = s.availability();
-        if let Some(share) = up.value.filter(|_| !up.absent() || !is_external(&s)) {
+        if let Some(share) = up.value.filter(|_| !up.absent() || !s.is_external()) {
             add(
                 "availability",
                 Some(s.id.text()),

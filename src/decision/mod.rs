@@ -22,7 +22,6 @@ mod system_summary;
 mod variants;
 
 pub use argument::Argument;
-pub(crate) use case::is_external;
 pub(crate) use choices::{Choice, every_choice, violated};
 pub use design::Design;
 pub(crate) use design::{Tried, class_rank};

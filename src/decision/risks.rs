@@ -205,6 +205,11 @@ pub fn warns(f: &Finding) -> bool {
     f.grade() == Grade::Warning && f.rule.harm() < 3
 }
 
+/// Whether a finding repeats a violated claim, which is a risk of its own.
+fn is_counterexample(f: &Finding) -> bool {
+    f.rule == &CONTRADICTED && f.grade().is_proven()
+}
+
 fn from_findings<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
     let mut groups: Vec<Group<'a>> = Vec::new();
     let mut group = |name: (Subject, Option<FieldRef>)| -> usize {
@@ -220,7 +225,7 @@ fn from_findings<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
         let at = Some(entity(&checked.claim.at)).filter(|_| headline.is_none_or(|h| !h.together));
         places.push((group((name, at)), Ok(checked)));
     }
-    for finding in design.report.open.iter().filter(|f| is_serious(f) || warns(f)) {
+    for finding in design.report.open.iter().filter(|f| (is_serious(f) || warns(f)) && !is_counterexample(f)) {
         let headline = of_rule(finding.rule);
         let name = Subject::new(headline, finding.rule.id);
         let at = finding.at.first().filter(|_| headline.is_some_and(|h| !h.together)).map(entity);

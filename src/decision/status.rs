@@ -6,8 +6,8 @@ use super::prose::{self, capital, counted, lower_first};
 use super::risks::{Kind, Risk};
 use crate::brief::escape::markdown;
 use crate::brief::{DataClass, InvariantGuard, Sli};
-use crate::numbers::achievable::{Verdict, achievable};
-use crate::rules::{Counts, FindingSummaries, FindingSummary, Severity, UNSTATED};
+use crate::promises::{Promise, State};
+use crate::rules::{Counts, FindingSummaries, FindingSummary, PromiseKind, Severity, UNSTATED};
 use crate::system::System;
 use crate::text::agree;
 
@@ -29,15 +29,23 @@ pub(super) fn preconditions(design: &Design<'_>) -> Vec<String> {
             tasks.push(format!("enforce the invariant {}", prose::quoted(text)));
         }
     }
-    let judged = achievable(system, design.figures);
-    let stated: Vec<_> = system.slos().zip(&judged).filter(|(slo, _)| slo.stated().objective().is_some()).collect();
+    let promises = design.promises();
+    let is_accepted = |promise: &Promise| {
+        promise.findings.iter().all(|f| design.report.open.iter().all(|open| f.id() != (open.rule.id, &open.at[..])))
+    };
+    match promises.all().iter().filter(|promise| promise.state == State::Broken && !is_accepted(promise)).count() {
+        0 => {}
+        n => tasks.push(format!("repair {}", counted(n as u64, "broken promise"))),
+    }
+    let stated: Vec<_> =
+        system.slos().filter_map(|slo| Some((promises.of(PromiseKind::Objective, &slo.at)?.state, slo))).collect();
     if stated.is_empty() {
         tasks.push("state an objective".to_owned());
     }
-    for (slo, judged) in stated {
+    for (state, slo) in stated {
         // Freshness, durability and correctness are measured in operation, not calculated.
         let sli = slo.sli().value.filter(|sli| matches!(sli, Sli::Availability | Sli::Latency));
-        if let Some(sli) = sli.filter(|_| judged.verdict == Verdict::Unknown) {
+        if let Some(sli) = sli.filter(|_| matches!(state, State::Open | State::NotChecked)) {
             tasks.push(format!("state the numbers that the {} objective depends on", sli.word()));
         }
     }
@@ -66,10 +74,14 @@ pub(super) fn status(argument: &Argument<'_>) -> String {
     let largest = largest.unwrap_or_default();
     let gaps = Counts::of(&argument.before.open).required;
     if let Some((by, on)) = approved.filter(|_| design.missing.is_empty() && gaps == 0) {
-        return format!("**Approved by {by} on {on}.{largest}** {}", waivers(design));
+        return format!(
+            "**Approved by {by} on {on}.{largest}** {} {}",
+            waivers(design),
+            design.promises().tally().sentence()
+        );
     }
     if argument.is_complete {
-        return format!("**Ready for review.{largest}** {}", waivers(design));
+        return format!("**Ready for review.{largest}** {} {}", waivers(design), design.promises().tally().sentence());
     }
     let needs = match (missing_answers(design), gaps) {
         (Some(missing), _) => format!("{missing}."),

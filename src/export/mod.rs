@@ -15,6 +15,7 @@ mod name;
 mod overview;
 pub mod page;
 mod plain;
+pub(crate) mod promises;
 mod record;
 mod rest;
 pub(crate) mod scale;

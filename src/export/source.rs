@@ -1,7 +1,7 @@
 //! The inputs of the record, and the fields printed so far. Each cell marks its field, so that the remaining fields can
 //! be listed without repetition.
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::{HashMap, HashSet};
 
 use super::Beside;
@@ -9,6 +9,7 @@ use crate::brief::field_at;
 use crate::decision::Argument;
 use crate::model_check::claims::Checked;
 use crate::numbers::Figure;
+use crate::promises::Promises;
 use crate::rules::Report;
 use crate::rules::required::Required;
 use crate::system::System;
@@ -26,6 +27,7 @@ pub struct Source<'a> {
     pub checked: &'a [Checked],
     /// The analysis behind the verdict; `None` if only the record is exported.
     pub argument: Option<&'a Argument<'a>>,
+    promises: OnceCell<Promises>,
     /// The fields of `required` that are not stated.
     unmet: HashSet<&'a str>,
     /// The fields that a part has printed.
@@ -60,9 +62,15 @@ impl<'a> Source<'a> {
             pictures,
             checked,
             argument: None,
+            promises: OnceCell::new(),
             unmet,
             printed: RefCell::default(),
         }
+    }
+
+    pub(super) fn promises(&self) -> &Promises {
+        let own = || self.promises.get_or_init(|| Promises::of_report(self.system, self.figures, self.report));
+        self.argument.map_or_else(own, |argument| argument.design.promises())
     }
 
     /// Marks a field or a whole table as printed.

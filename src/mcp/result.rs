@@ -87,17 +87,14 @@ impl Page {
     }
 }
 
-/// "Design: 1 error, 2 open points. Review: 3 required answers missing."
+/// "Design: 1 error. 1 of 8 promises is broken. Review: 3 required answers missing."
 pub(super) fn verdict(facts: &Assessment) -> String {
     let n = Counts::of(&facts.keys.open);
-    let problems = [(n.errors, "error"), (n.warnings, "warning"), (n.open_points, "open point")];
-    let problems: Vec<String> = problems.iter().filter(|(n, _)| *n > 0).map(|(n, word)| count(n, word)).collect();
-    let design = if problems.is_empty() { "no problems in the stated values".to_owned() } else { problems.join(", ") };
     let review = match n.required {
         0 => "no required answer is missing".to_owned(),
         n => format!("{} missing", count(n, "required answer")),
     };
-    format!("Design: {design}. Review: {review}.")
+    format!("Design: {} Review: {review}.", facts.verdict())
 }
 
 fn is_of_design(finding: &FindingSummary) -> bool {

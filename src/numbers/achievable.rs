@@ -1,16 +1,15 @@
-//! Whether the design can meet each objective, with the reason. Compares existing numbers with the target and computes
-//! none.
+//! Whether the design can meet each objective, with the reason.
 
 use super::availability::needed;
-use super::distance::between;
 use super::fact::FieldRef;
-use super::facts::{SloView, WorkloadView};
+use super::facts::{QueueView, SloView, WorkloadView};
 use super::figure::{Amount, Figure, show_availability, show_ms, show_short};
+use super::latency::objective::{as_percentile, floors, tail};
 use super::needs::dependencies;
 use super::provenance::Provenance;
 use super::resolved::System;
+use crate::brief::Sli;
 use crate::brief::Span;
-use crate::brief::{Sli, units::Quantity};
 use crate::formulas::failover::YEAR_MS;
 use crate::system::Known;
 use crate::system::facts::ServiceView;
@@ -52,6 +51,13 @@ pub struct Achievable {
     pub trace: Provenance,
 }
 
+impl Achievable {
+    /// Whether it is calculated with the default availability of a service, which says nothing about the design.
+    pub(crate) fn lacks_availability(&self) -> bool {
+        self.trace.deciding().iter().any(|input| (input.at.kind, input.at.field) == ("service", "availability"))
+    }
+}
+
 /// The value that a design achieves: "99.79%", "at least 85ms".
 #[derive(Debug, Clone, PartialEq)]
 pub struct Given {
@@ -85,7 +91,7 @@ pub fn achievable(w: &System<'_>, figures: &[Figure]) -> Vec<Achievable> {
 }
 
 /// The numbers that are relevant to an objective.
-const BEARING: [&str; 6] = ["D03", "D04", "D12", "D17", "D30", "D55"];
+const BEARING: [&str; 5] = ["D03", "D04", "D17", "D30", "D55"];
 
 type Judgement = (Verdict, Option<Given>, String);
 
@@ -100,10 +106,10 @@ fn judge(w: &System<'_>, s: &SloView<'_>, figures: &[&Figure], t: &mut Provenanc
     let Some(objective) = t.num(s.objective()) else { return unknown("the objective is not stated") };
     match *s.stated().sli() {
         None | Some(Sli::Availability) => availability(w, &x, objective, figures, t),
-        Some(Sli::Latency) => latency(w, s, &x, objective, figures, t),
+        Some(Sli::Latency) => latency(w, s, &x, objective, t),
         Some(Sli::Freshness) => freshness(s, &x, figures, t),
         Some(Sli::Durability) => durability(&x, objective, figures, t),
-        Some(Sli::QueueAge) => queue_age(w, s, &x, figures, t),
+        Some(Sli::QueueAge) => queue_age(w, s, &x, objective, figures, t),
         Some(Sli::Correctness | Sli::Throughput | Sli::Convergence) => unknown("no formula available: measure it"),
     }
 }
@@ -174,74 +180,66 @@ pub(crate) fn percentile_for(entry: &ServiceView<'_>, objective: f64) -> (f64, &
     if objective <= 0.99 { (0.99, "p99", entry.latency_p99()) } else { (0.999, "p99.9", entry.latency_p999()) }
 }
 
-/// Compares a latency objective with the minimum latency of a request and the sum of its tail latencies.
-fn latency(
-    w: &System<'_>,
-    s: &SloView<'_>,
-    x: &WorkloadView<'_>,
-    objective: f64,
-    figures: &[&Figure],
-    t: &mut Provenance,
-) -> Judgement {
+/// Times from defaults may be this many times as long in practice.
+const PLAUSIBLE: f64 = 5.0;
+
+/// Compares a latency objective with the least time of a request, and then with the sum of its tail latencies.
+fn latency(w: &System<'_>, s: &SloView<'_>, x: &WorkloadView<'_>, objective: f64, t: &mut Provenance) -> Judgement {
     let Some(threshold) = t.num(s.threshold()) else { return unknown("the threshold is not stated") };
-    let Some(needs) = dependencies(w, x) else { return unknown(format!("the entry of {} is not stated", x.id)) };
-    // The stated latency of the entry service does not depend on the inputs of the lower bound.
-    let mut rests = Provenance::new();
-    let mut floor = 0.0;
-    let mut from = String::new();
-    if let (Some(region), Some(placed)) = (rests.take(x.main_region()), needs.services[0].service.placement().value) {
-        let zones = w.zones_of(&placed);
-        let near = zones.iter().map(|z| between(w, &format!("{region}/"), z, &mut Provenance::new()).p50);
-        floor = near.fold(f64::INFINITY, f64::min);
-        floor = if floor.is_finite() { floor } else { 0.0 };
-        from = format!("the call path to {} takes {}", needs.services[0].service.id, show_ms(floor));
-    }
-    // A commit counts when more requests write than may be slow.
-    let writes = x.mix_writes().value.map_or(0.0, crate::brief::Fraction::get);
-    let mut commit: Option<(f64, &str)> = None;
-    for (place, _) in needs.datasets.iter().filter(|(_, share)| writes * share > 1.0 - objective) {
-        let Some((id, _)) = w.stated().dataset().get_index(*place) else { continue };
-        if let Some(f) = find(figures, "D12", "commit", &FieldRef::entity("dataset", id))
-            && let Amount::Ms(ms) = f.amount
-        {
-            rests.extend(&f.trace);
-            if commit.is_none_or(|(most, _)| ms > most) {
-                commit = Some((ms, id));
-            }
-        }
-    }
-    if let Some((ms, id)) = commit {
-        floor += ms;
-        let commit = format!("a commit of {id} {}", show_ms(ms));
-        from = if from.is_empty() { format!("{commit} alone") } else { format!("{from}, {commit}") };
-    }
-    let least = Some(Given { before: "at least ", value: show_ms(floor) });
-    if floor > threshold {
-        t.extend(&rests);
-        return (Verdict::NotAchievable, least, from);
+    let objective = as_percentile(objective);
+    let (Some(needs), Some(floors)) = (dependencies(w, x), floors(s)) else {
+        t.require(x.entry_service());
+        return unknown(format!("the path of {} is not known", x.id));
+    };
+    let at_least = |ms: f64| Some(Given { before: "at least ", value: show_ms(ms) });
+    if floors.proven.time.proven() > threshold {
+        t.extend(&floors.proven.stated);
+        return (Verdict::NotAchievable, at_least(floors.proven.time.ms), floors.proven.cause(w));
     }
     // Latency is measured at the caller, so that of the entry service includes its dependencies.
-    for need in &needs.services {
-        let p99 = need.service.latency_p99();
-        let Some(ms) = p99.value.map(Quantity::get).filter(|ms| *ms > threshold) else { continue };
-        if objective >= 0.99 && need.share >= 1.0 {
-            t.take(p99);
-            let given = Given { before: "a p99 of at least ", value: show_ms(ms) };
-            return (Verdict::NotAchievable, Some(given), format!("the p99 of {} alone", need.service.id));
+    for need in needs.services.iter().filter(|need| need.share >= 1.0) {
+        let (level, name, latency) = percentile_for(&need.service, objective);
+        let all = [(0.99, "p99", need.service.latency_p99()), (level, name, latency)];
+        let too_slow = |(level, _, ms): &(f64, &str, Known<Span>)| {
+            objective >= *level && ms.value.is_some_and(|ms| ms.get() > threshold)
+        };
+        if let Some((_, name, latency)) = all.into_iter().find(too_slow) {
+            let ms = t.num(latency).unwrap_or_default();
+            let given = if need.call.is_none() { Some(Given::exactly(show_ms(ms))) } else { at_least(ms) };
+            return (Verdict::NotAchievable, given, format!("the {name} of {}", need.service.id));
         }
     }
+    let least = at_least(floors.least.time.ms).filter(|_| floors.least.time.is_stated());
+    let Some(tail) = tail(s).filter(|_| objective <= 0.999) else {
+        return (Verdict::Unknown, least, "no field holds a percentile above p99.9".to_owned());
+    };
     let entry = &needs.services[0].service;
-    let (level, name, latency) = percentile_for(entry, objective);
-    let Some(ms) = t.num(latency) else {
-        t.extend(&rests);
-        return (Verdict::Unknown, least, format!("no {name} is stated for {}", entry.id));
+    let (_, name, own) = percentile_for(entry, objective);
+    let most = tail.time.proven() + PLAUSIBLE * tail.time.guessed;
+    if !tail.missing.is_proven() || most > threshold {
+        t.extend(&tail.missing);
+        if tail.missing.is_proven() && !own.stated() {
+            t.wait_for(own.at);
+        } else if tail.missing.is_proven() && tail.time.proven() <= threshold {
+            t.extend(&tail.defaults);
+        }
+        let why = if own.stated() {
+            format!("the {name} of {} and the round trip of its clients add up to {}", entry.id, show_ms(tail.time.ms))
+        } else {
+            format!("no {name} is stated for {}", entry.id)
+        };
+        return (Verdict::Unknown, least, why);
+    }
+    t.extend(&tail.stated);
+    let cause = match (own.stated(), tail.region) {
+        (true, Some(region)) if own.value.is_some_and(|ms| tail.time.proven() > ms.get()) => {
+            format!("the {name} of {} with the round trip from {region}", entry.id)
+        }
+        (true, _) => format!("the {name} of {}", entry.id),
+        (false, _) => format!("the sum of the {name} latencies along the path"),
     };
-    let verdict = match ms <= threshold {
-        true if objective <= level => Verdict::Achievable,
-        false if objective >= level => Verdict::NotAchievable,
-        _ => Verdict::Unknown,
-    };
-    (verdict, Some(Given::exactly(show_ms(ms))), format!("the {name} of {}", entry.id))
+    let ms = if own.stated() { tail.time.proven() } else { tail.time.ms };
+    (Verdict::Achievable, Some(Given::exactly(show_ms(ms))), cause)
 }
 
 fn freshness(s: &SloView<'_>, x: &WorkloadView<'_>, figures: &[&Figure], t: &mut Provenance) -> Judgement {
@@ -294,32 +292,43 @@ fn queue_age(
     w: &System<'_>,
     s: &SloView<'_>,
     x: &WorkloadView<'_>,
+    objective: f64,
     figures: &[&Figure],
     t: &mut Provenance,
 ) -> Judgement {
     let Some(threshold) = t.num(s.threshold()) else { return unknown("the threshold is not stated") };
     let place = w.stated().workload().get_index_of(x.id).unwrap_or(usize::MAX);
-    let mut found = None;
-    for q in w.queues() {
-        let on = q.stated().on().as_ref().and_then(|on| w.service(on).or_else(|| w.call(on)?.callee()));
-        if !on.is_some_and(|service| w.graph.reaches(place, service.id)) {
-            continue;
-        }
-        if let Some(f) = find(figures, "D30", "wait", &q.at)
-            && let Amount::Ms(ms) = f.amount
-        {
-            t.extend(&f.trace);
-            if ms > threshold {
+    let mut longest: Option<(f64, String)> = None;
+    for q in w.queues().filter(|q| q.consumer().is_some_and(|service| w.graph.reaches(place, service.id))) {
+        let (ms, cause) = match find(figures, "D30", "wait", &q.at).map(|f| (f, &f.amount)) {
+            Some((f, Amount::Ms(ms))) => {
+                t.extend(&f.trace);
                 let cause = format!("the wait in {} when it is full", q.id);
-                return (Verdict::NotAchievable, Some(Given::exactly(show_ms(ms))), cause);
+                if *ms > threshold {
+                    return (Verdict::NotAchievable, Some(Given::exactly(show_ms(*ms))), cause);
+                }
+                (*ms, cause)
             }
-            found = Some((q.id.to_string(), ms));
-        }
+            _ => match wait_at_peak(&q, x, objective, t).filter(|ms| *ms <= threshold) {
+                Some(ms) => (ms, format!("the wait in {} at its peak rate", q.id)),
+                None => return unknown(format!("no bound or spare rate of {} limits its wait to the threshold", q.id)),
+            },
+        };
+        longest = longest.filter(|(most, _)| *most >= ms).or(Some((ms, cause)));
     }
-    match found {
-        Some((id, ms)) => {
-            (Verdict::Achievable, Some(Given::exactly(show_ms(ms))), format!("the wait in {id} when it is full"))
-        }
-        None => unknown("no queue on its path has a bound and a service rate"),
+    match longest {
+        Some((ms, cause)) => (Verdict::Achievable, Some(Given { before: "at most ", value: show_ms(ms) }), cause),
+        None => unknown("no queue is on its path"),
     }
+}
+
+/// An upper bound on a percentile of the wait: each consumer as an M/M/1 queue, behind the backlog and a stated burst.
+fn wait_at_peak(q: &QueueView<'_>, x: &WorkloadView<'_>, share: f64, t: &mut Provenance) -> Option<f64> {
+    let (arrive, leave) = q.take_rate_in(t).zip(q.take_rate_out(t)).filter(|(arrive, leave)| arrive < leave)?;
+    let lanes =
+        [q.stated().partitions(), q.stated().consumers()].into_iter().flatten().max().map_or(1.0, |n| *n as f64);
+    let burst =
+        x.stated().burst().as_ref().and_then(|burst| Some((burst.ratio? * arrive - leave) * burst.length?.get()));
+    let queued = q.stated().backlog().unwrap_or(0) as f64 + burst.unwrap_or(0.0).max(0.0) / 1000.0;
+    Some(1000.0 * (queued / leave - lanes * (1.0 - share).ln() / (leave - arrive)))
 }

@@ -37,6 +37,7 @@ impl RepeatSources<'_> {
 
     fn queue(&mut self, q: &QueueView<'_>) -> Result<(), String> {
         let (age, receives) = (q.max_age(), q.max_receives());
+        let age_is_stated = age.stated();
         if self.counts(&age) {
             match self.t.take(age) {
                 Some(Or::A(age)) => self.parts.queue_age_ms = age.get(),
@@ -46,11 +47,15 @@ impl RepeatSources<'_> {
         if self.counts(&receives) {
             match self.t.take(receives) {
                 Some(Or::A(n)) => self.parts.redeliveries = n.saturating_sub(1) as f64,
+                // A message that has expired is not delivered again.
+                _ if age_is_stated => {}
                 _ => return Err("no window is long enough: messages are redelivered without limit".to_owned()),
             }
         }
         self.parts.visibility_ms = self.ms(q.visibility());
-        self.parts.replay_ms = self.ms(q.dlq_replay());
+        if q.dlq_replay().stated() || q.dlq().value != Some(false) {
+            self.parts.replay_ms = self.ms(q.dlq_replay());
+        }
         Ok(())
     }
 

@@ -32,6 +32,7 @@ mod retries;
 mod rollout;
 pub mod sensitivity;
 pub mod staleness;
+pub(crate) mod survival;
 mod tails;
 mod transactions;
 

@@ -69,6 +69,25 @@ pub fn all() -> impl Iterator<Item = Term> {
     })
 }
 
+/// The setting that stands for a field, or for that value of it, in the product with this title.
+pub(crate) fn setting_of(title: &str, path: &str, value: Option<&str>) -> Option<&'static str> {
+    let is_named =
+        |names: &str| names.split([' ', ',']).any(|name| name.len() > 4 && title.split(' ').any(|own| own == name));
+    // A table for several products marks the rows that belong to one of them.
+    let applies = |term: &Term| {
+        is_named(
+            term.meaning
+                .split_once(": ")
+                .filter(|(of, _)| term.product.contains(of))
+                .map_or(term.product, |(of, _)| of),
+        )
+    };
+    let fits = |term: &Term| {
+        term.names.starts_with('`') && term.leads_to(path) && term.value.is_none_or(|own| Some(own) == value)
+    };
+    all().filter(fits).find(applies)?.names().next()
+}
+
 /// The terms of that name, one for each product that has it. A setting may have its value behind it (`acks=all`) and
 /// the sections of its file before it (`spec.strategy.maxSurge`).
 pub fn find(name: &str) -> Vec<Term> {

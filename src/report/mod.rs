@@ -19,6 +19,7 @@ pub(crate) mod generate;
 pub(crate) mod handoff;
 pub(crate) mod new;
 pub(crate) mod presets;
+pub(crate) mod promise;
 pub(crate) mod reference;
 pub(crate) mod review;
 pub(crate) mod scan;

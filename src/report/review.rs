@@ -3,7 +3,9 @@
 use serde::Serialize;
 
 use super::check::MissingTarget;
+use super::promise::Promise;
 use crate::brief::{self, PointSeverity};
+use crate::promises::Promises;
 use crate::review::{self, Review, State};
 
 /// The facts about the file that only a shell can supply.
@@ -27,6 +29,7 @@ pub(crate) struct ReviewReport<'a> {
     undecided: Vec<String>,
     required_not_stated: usize,
     findings: Vec<ReviewedFinding<'a>>,
+    promises: Vec<Promise<'a>>,
     fixed: Vec<FixedFinding<'a>>,
     checklist: Vec<ChecklistItem<'a>>,
     points: Vec<Comment<'a>>,
@@ -87,7 +90,7 @@ struct Decision<'a> {
     note: &'a str,
 }
 
-pub(crate) fn report<'a>(file: ReviewedFile<'a>, review: &'a Review<'a>) -> ReviewReport<'a> {
+pub(crate) fn report<'a>(file: ReviewedFile<'a>, review: &'a Review<'a>, promises: &'a Promises) -> ReviewReport<'a> {
     let findings = review.entries.iter().map(|entry| ReviewedFinding {
         key: entry.finding.key(),
         rule: entry.finding.rule.id,
@@ -125,6 +128,7 @@ pub(crate) fn report<'a>(file: ReviewedFile<'a>, review: &'a Review<'a>) -> Revi
         undecided: review.undecided(),
         required_not_stated: review.missing,
         findings: findings.collect(),
+        promises: promises.all().iter().map(Promise::new).collect(),
         fixed: review.fixed.iter().map(|(key, d)| FixedFinding { key, decision: decision(d) }).collect(),
         checklist: checklist.collect(),
         points: comments.collect(),

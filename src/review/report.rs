@@ -18,13 +18,17 @@ pub fn file_name(document: &str) -> String {
 pub fn markdown(brief: &Brief, review: &Review<'_>, changed: Option<&str>) -> String {
     let title = brief.brief.as_ref().and_then(|b| b.title.as_deref()).unwrap_or("Untitled");
     let mut out = format!("# Review of {}\n\n", text(title));
-    let _ = writeln!(out, "The brief is **{}**.", review.readiness().word());
+    let (promises, verdict) = review.verdict(brief);
+    let _ = writeln!(out, "The brief is **{}**. Design: {verdict}", review.readiness().word());
     if let Some(note) = changed {
         let _ = writeln!(out, "\n> {}", text(note));
     }
     verdicts(review, &mut out);
     list("Blocking issues", &review.obstacles(), &mut out);
     list("Pending decisions", &review.undecided(), &mut out);
+    if !promises.all().is_empty() {
+        let _ = writeln!(out, "\n## Promises\n\n{}", crate::export::promises::markdown_table(&promises).trim_end());
+    }
     decisions(review, &mut out);
     expiry_dates(review, &mut out);
     open_findings(review, &mut out);

@@ -2,10 +2,12 @@
 //! calculated from the brief and its findings alone.
 
 use crate::brief::{self, Brief, Date, Decided, ReviewNoteVerdict};
-use crate::rules::{Finding, Report, Severity, UNSTATED, Waivable};
+use crate::rules::{Counts, Finding, FindingSummaries, FindingSummary, Report, Severity, UNSTATED, Waivable};
 use crate::text::{agree, count};
 
 use super::checklist::{ITEMS, Item};
+use crate::promises::Promises;
+use crate::system::System;
 
 /// The review state of a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -211,6 +213,22 @@ fn verdicts(brief: &Brief) -> Vec<(ReviewNoteVerdict, Decision)> {
 }
 
 impl Review<'_> {
+    /// The promises of the brief under review, and the verdict on its design.
+    pub(crate) fn verdict(&self, brief: &Brief) -> (Promises, String) {
+        let system = System::new(brief);
+        let summaries = |waived: bool| {
+            self.entries
+                .iter()
+                .filter(move |e| (e.state == State::Waived) == waived)
+                .map(|e| FindingSummary::of(e.finding))
+        };
+        let findings =
+            FindingSummaries { open: summaries(false).collect(), waived: summaries(true).map(|f| (f, 0)).collect() };
+        let promises = Promises::searched(&system, &crate::numbers::derive_known(&system), &findings);
+        let verdict = promises.tally().verdict(&Counts::of(&findings.open), "");
+        (promises, verdict)
+    }
+
     /// The issues that must be resolved before the brief is ready.
     pub fn obstacles(&self) -> Vec<String> {
         let mut out = Vec::new();

@@ -100,7 +100,7 @@ pub(super) fn can_lose(d: &DatasetView<'_>, t: &mut Provenance) -> Option<&'stat
 }
 
 /// Why a scheme cannot be linearizable with any read path.
-pub(super) fn forks(scheme: Scheme, d: &DatasetView<'_>, t: &mut Provenance) -> Option<&'static str> {
+pub(crate) fn forks(scheme: Scheme, d: &DatasetView<'_>, t: &mut Provenance) -> Option<&'static str> {
     match scheme {
         Scheme::MultiLeaderLww => return Some("one of two concurrent acknowledged writes is dropped"),
         Scheme::MultiLeaderVc => return Some("two sites can acknowledge conflicting writes"),

@@ -1,8 +1,9 @@
 //! Suggested fixes and their order. A fix changes the design, a stated fact or a promise. Fixes are listed in that
 //! order, smallest first, so that keeping a promise comes before weakening it.
 
-use crate::brief::{Brief, Edit};
+use crate::brief::{Brief, Edit, StoreProduct};
 use crate::order::Order;
+use crate::system::{System, Unavailable};
 
 /// One way to resolve a finding, as edits of the brief.
 #[derive(Debug, Clone, PartialEq)]
@@ -123,12 +124,45 @@ impl Fix {
     }
 }
 
-/// Puts fixes in order: edits, then repairs that no edit can make, then lower promises.
-pub(super) fn order(fixes: &mut [Fix], brief: &Brief) {
+/// Drops the fixes that the product or the provider does not allow, and puts the others in order: edits, then repairs
+/// that no edit can make, then lower promises.
+pub(super) fn order(fixes: &mut Vec<Fix>, system: &System<'_>) {
+    let obstacle = |fix: &Fix| {
+        let replaces_product =
+            fix.edits.iter().any(|edit| matches!(edit, Edit::Unset { path } if path.ends_with(".product")));
+        fix.edits.iter().find_map(|edit| system.unavailable(edit)).filter(|_| !replaces_product)
+    };
+    let dropped = fixes.iter().find_map(obstacle);
+    fixes.retain(|fix| obstacle(fix).is_none());
     for fix in fixes.iter_mut() {
-        fix.touches = fix.most_serious(brief);
+        fix.touches = fix.most_serious(system.written());
+        fix.text += &product_settings(&fix.edits, system);
+    }
+    if let Some(obstacle) = dropped.filter(|_| fixes.iter().all(|fix| fix.touches == Touches::Promise)) {
+        let text = match obstacle {
+            Unavailable::Product(product) => {
+                format!("no setting of {} prevents this; keep the data in a store that does", title(product))
+            }
+            Unavailable::Provider(name) => format!("{name} is run by its provider; limit or queue the calls to it"),
+        };
+        fixes.push(Fix { text, edits: Vec::new(), weight: 3, touches: Touches::Design });
     }
     fixes.order_by_key(|f| (f.touches == Touches::Promise, f.edits.is_empty(), f.touches, f.weight));
+}
+
+fn title(product: StoreProduct) -> &'static str {
+    crate::formulas::datastore::datastore(product.word()).map_or(product.word(), |store| store.title)
+}
+
+/// " (settings: acks, min.insync.replicas)": the settings of the named product that some edits stand for.
+fn product_settings(edits: &[Edit], system: &System<'_>) -> String {
+    let setting = |edit: &Edit| {
+        let Edit::Set { path, value } = edit else { return None };
+        let product = (*system.dataset(path.strip_prefix("dataset.")?.split('.').next()?)?.stated().product())?;
+        crate::reference::terms::setting_of(title(product), path, value.as_str())
+    };
+    let names: indexmap::IndexSet<&str> = edits.iter().filter_map(setting).collect();
+    if names.is_empty() { String::new() } else { format!(" (settings: {})", Vec::from_iter(names).join(", ")) }
 }
 
 fn is_among(fields: &[(&str, &str)], path: &str) -> bool {
@@ -177,13 +211,13 @@ mod tests {
             weight,
             touches: Touches::Design,
         };
-        let mut fixes = [
+        let mut fixes = vec![
             fix(0, "slo.main.objective", "99%"),
             fix(1, "service.a.capacity", "9/s"),
             fix(3, "dataset.d.replication.scheme", "crdt"),
             fix(0, "slo.other.objective", "99%"),
         ];
-        order(&mut fixes, &brief);
+        order(&mut fixes, &System::new(&brief));
         let paths: Vec<&str> = fixes.iter().map(|f| f.text.as_str()).collect();
         let expected =
             ["dataset.d.replication.scheme", "slo.other.objective", "service.a.capacity", "slo.main.objective"];

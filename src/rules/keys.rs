@@ -154,15 +154,21 @@ pub fn keys(system: &System<'_>, figures: &[Figure], today: Option<Date>) -> Fin
     keys_of(system, figures, today, &|_| true)
 }
 
-/// The contradictions of a brief and the findings of one rule; other findings may be missing.
+/// The contradictions of a brief and the findings of one rule; other findings may be missing. `with_promises` adds those
+/// that break a promise, which can take a model check.
 pub(super) fn errors_and(
     rule: &Rule,
+    with_promises: bool,
     system: &System<'_>,
     figures: &[Figure],
     today: Option<Date>,
 ) -> FindingSummaries {
     let contradicts = |r: &Rule| r.severity == Severity::Error && !r.reports_missing();
-    keys_of(system, figures, today, &|r| rule.looks_back || r == rule || contradicts(r) || ABSORBING.contains(r.id))
+    keys_of(system, figures, today, &|r| {
+        let is_needed = rule.looks_back || r == rule || contradicts(r) || ABSORBING.contains(r.id);
+        // Rules that look back are silent about a cause that an earlier rule reports.
+        if r == &super::CONTRADICTED && r != rule { with_promises } else { is_needed || !r.breaks.is_empty() }
+    })
 }
 
 fn keys_of(
@@ -269,7 +275,7 @@ fn worded<'r>(
     }
     let mut found: HashMap<(&'static str, Vec<FieldRef>), VecDeque<Finding>> = HashMap::default();
     for mut finding in out.findings {
-        super::fix::order(&mut finding.fixes, system.written());
+        super::fix::order(&mut finding.fixes, system);
         found.entry((finding.rule.id, finding.at.clone())).or_default().push_back(finding);
     }
     let mut take = |k: &&FindingSummary| found.get_mut(&(k.rule.id, k.at.to_vec()))?.pop_front();
@@ -303,7 +309,7 @@ mod tests {
             let figures = crate::numbers::staleness::split(&system).0;
             let all = keys(&system, &figures, None);
             for rule in all.open.iter().map(|k| k.rule) {
-                let some = errors_and(rule, &system, &figures, None);
+                let some = errors_and(rule, true, &system, &figures, None);
                 let of_rule =
                     |keys: &FindingSummaries| keys.open.iter().filter(|k| k.rule == rule).cloned().collect::<Vec<_>>();
                 assert!(some.contradictions().eq(all.contradictions()), "{}", rule.id);

@@ -4,6 +4,7 @@
 //! open point. An input with neither value nor default leaves the rule unchecked on that entity: listed as such, never
 //! passed.
 
+mod breaks;
 mod changes;
 mod claims;
 mod clocks;
@@ -29,6 +30,7 @@ mod out;
 mod overload;
 mod partitioning;
 mod paths;
+mod promises;
 mod quorum;
 pub mod required;
 mod retries;
@@ -41,8 +43,14 @@ mod trial;
 mod unchecked;
 mod verdict;
 
-pub use experiments::{CONTRADICTED, injection};
+pub use breaks::PromiseKind;
+pub(crate) use breaks::disproves;
+pub(crate) use consistency::isolation;
+pub(crate) use durability::{LOST_WITH_PLACE, messages};
+pub use experiments::{CONTRADICTED, counterexamples, injection, remedies};
 pub use fix::{Fix, Touches};
+pub(crate) use promises::{MISSED, STOPPED};
+pub(crate) use transactions::saga;
 
 pub use grouped::{Answer, Answers, Group, Listed, answers, by_rule, worst};
 pub(crate) use keys::Ids;
@@ -62,9 +70,10 @@ pub(crate) use verdict::{Counts, rank};
 // Names that most rules use.
 use crate::numbers::count;
 use crate::rule;
+pub(crate) use claims::forks;
 use claims::{
-    by_clock, can_lose, forks, from_copy, looks, merge_rule, named, needs_contact, objective_text, own_writes, set,
-    table, whole, zero_rpo,
+    by_clock, can_lose, from_copy, looks, merge_rule, named, needs_contact, objective_text, own_writes, set, table,
+    whole, zero_rpo,
 };
 use out::{round_span, rounded_up};
 
@@ -97,6 +106,7 @@ const FAMILIES: &[&[&Rule]] = &[
     partitioning::RULES,
     overload::RULES,
     durability::RULES,
+    promises::RULES,
     observability::RULES,
     experiments::RULES,
     rollout::RULES,

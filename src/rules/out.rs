@@ -5,6 +5,7 @@ use std::fmt::Display;
 use std::ops::Range;
 use std::sync::Arc;
 
+use super::breaks::PromiseKind;
 use super::claims::set;
 use super::fix::{Fix, Touches};
 use super::grouped::Listed;
@@ -300,6 +301,18 @@ impl<'a> Out<'a> {
         let full = matches!(self.detail, Detail::Full);
         let findings = self.findings.iter().filter(move |_| full).map(|f| f as &dyn Located);
         findings.chain(self.keys.iter().map(|k| k as &dyn Located))
+    }
+
+    /// Whether an earlier rule that breaks one of these kinds of promise has reported an entity, with this grade or worse.
+    pub(super) fn has_reported(
+        &self,
+        rule: &Rule,
+        kinds: &[PromiseKind],
+        grade: Grade,
+        about: &dyn Fn(&FieldRef) -> bool,
+    ) -> bool {
+        let breaks = |f: &&dyn Located| f.rule().breaks.iter().any(|kind| kinds.contains(kind));
+        self.so_far(rule).filter(breaks).any(|f| f.grade() <= grade.max(Grade::Warning) && f.at().iter().any(about))
     }
 
     /// Records that a rule could not be checked, if its trace has missing inputs.

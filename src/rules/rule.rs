@@ -1,6 +1,7 @@
 //! The definition of a rule: one record with its condition and message together. The long page of each is
 //! `reference/rules/ID.md`.
 
+use super::breaks::PromiseKind;
 use super::in_files::InFiles;
 use super::out::Out;
 use super::topic::Topic;
@@ -85,6 +86,8 @@ pub struct Rule {
     /// How a scan of configuration files treats it.
     #[doc(hidden)]
     pub in_files: Option<&'static InFiles>,
+    /// The kinds of promise that its findings disprove for their entity.
+    pub breaks: &'static [PromiseKind],
     /// Whether it can be waived.
     pub waivable: Waivable,
     /// Rules that report the same cause: a finding is merged into theirs on the same entity, if that is at least as
@@ -141,13 +144,14 @@ impl PartialEq for Rule {
 }
 
 /// Declares the rule of a file as `RULE`, with its function `check`: `rule!("RTY-02" "retries-multiply" Error Justified
-/// Overload, "title")`, with `suppressed_by ["ID"]`, `reads ["D04"]`, `topic Retries`, `scan IN_FILES` and
+/// Overload, "title")`, with `suppressed_by ["ID"]`, `reads ["D04"]`, `topic Retries`, `scan IN_FILES`,
+/// `breaks [NoLoss]` and
 /// `; looks_back` behind it where they apply.
 /// `check` takes the whole brief, or one entity: then it is called for each of that kind.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! rule {
-    ($id:literal $slug:literal $severity:ident $waivable:ident $concern:ident, $title:literal $(, suppressed_by [$($by:literal),*])? $(, reads [$($number:literal),*])? $(, topic $topic:ident)? $(, scan $scan:ident)? $(; $flag:ident)?) => {
+    ($id:literal $slug:literal $severity:ident $waivable:ident $concern:ident, $title:literal $(, suppressed_by [$($by:literal),*])? $(, reads [$($number:literal),*])? $(, topic $topic:ident)? $(, scan $scan:ident)? $(, breaks [$($kind:ident),*])? $(; $flag:ident)?) => {
         /// The rule of this file.
         pub static RULE: $crate::rules::Rule = $crate::rules::Rule {
             id: $id,
@@ -157,6 +161,7 @@ macro_rules! rule {
             concern: $crate::rules::Concern::$concern,
             topic: $crate::record!(@or $crate::rules::Topic::Changes $(, $crate::rules::Topic::$topic)?),
             in_files: $crate::record!(@or None $(, Some(&$scan))?),
+            breaks: &[$($($crate::rules::PromiseKind::$kind),*)?],
             waivable: $crate::rules::Waivable::$waivable,
             suppressed_by: &[$($($by),*)?],
             reads: &[$($($number),*)?],

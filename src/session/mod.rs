@@ -310,7 +310,8 @@ impl Session {
 
     /// The effect of these edits on numbers and findings.
     pub(crate) fn difference_of(&self, edits: &[Edit]) -> Result<Difference, Error> {
-        self.trial(edits).run(false)
+        let next = crate::rules::with_edits(self.facts.brief(), edits)?;
+        Ok(assessment::difference(&self.facts, &self.assess(Arc::new(next))))
     }
 
     /// Packages edits so that a worker can try them.
@@ -319,7 +320,12 @@ impl Session {
     }
 
     pub(crate) fn facts_of(&self, brief: &crate::brief::Brief) -> Assessment {
-        assessment::of(brief, self.today)
+        self.assess(Arc::new(brief.clone()))
+    }
+
+    /// The results of a brief within a key press; model checks are left to the worker, where there is one.
+    pub(crate) fn assess(&self, brief: Arc<crate::brief::Brief>) -> Assessment {
+        if self.beside { assessment::at_once(brief, self.today) } else { assessment::of_shared(brief, self.today) }
     }
 
     /// The numbers that still need sampling.
@@ -339,7 +345,7 @@ impl Session {
             self.old = true;
             self.refresh_screens();
         } else {
-            self.set_facts(Arc::new(assessment::of_shared(self.doc.shared(), self.today)));
+            self.set_facts(Arc::new(self.assess(self.doc.shared())));
         }
     }
 

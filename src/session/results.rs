@@ -23,6 +23,7 @@ impl Changed {
     /// Calculates the results.
     pub fn results(&self) -> Arc<Assessment> {
         let facts = assessment::of_shared(Arc::clone(&self.brief), self.today);
+        facts.promises();
         if self.mapped {
             // Otherwise the next frame would calculate them.
             let _ = (facts.scene(), facts.overview());
@@ -87,12 +88,22 @@ impl Session {
     /// The state whose results are pending; `None` if the results are current.
     pub fn changed(&self) -> Option<Changed> {
         let mapped = matches!(self.screen, Screen::Overview | Screen::Simulate);
-        self.old.then(|| Changed { state: self.state, brief: self.doc.shared(), today: self.today, mapped })
+        self.awaits_results().then(|| Changed {
+            state: self.state,
+            brief: self.doc.shared(),
+            today: self.today,
+            mapped,
+        })
+    }
+
+    /// Whether the results are outdated, or lack a model check.
+    pub(crate) fn awaits_results(&self) -> bool {
+        self.old || self.facts.is_pending()
     }
 
     /// Accepts results from a worker, and returns false if they are outdated.
     pub fn take_results(&mut self, state: u64, results: Arc<Assessment>) -> bool {
-        let wanted = self.old && self.state == state;
+        let wanted = self.awaits_results() && self.state == state;
         if wanted {
             let said = std::mem::take(&mut self.status);
             self.set_facts(results);

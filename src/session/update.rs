@@ -280,7 +280,7 @@ impl Session {
             Action::Editor => Some("The editor"),
             Action::Answers => Some("The list of answers"),
             Action::History => Some("The list of changes"),
-            Action::OpenCoverage => Some("The list of claims"),
+            Action::OpenCoverage => Some("The list of promises"),
             Action::Lose => Some("Losing a part"),
             Action::Fix => Some("A fix"),
             Action::Charts => Some("A chart"),

@@ -40,6 +40,8 @@ pub mod templates;
 pub mod watch;
 pub mod write_new;
 
+use std::path::{Path, PathBuf};
+
 pub use atomic::write_atomic;
 pub use config::Config;
 pub use dirs::Dirs;
@@ -62,3 +64,17 @@ pub fn is_brief(path: &std::path::Path) -> bool {
 // Names of earlier releases.
 #[doc(hidden)]
 pub use source_link as beside;
+
+/// The only brief of a folder, when there is exactly one.
+pub fn only_brief(folder: &Path) -> Option<PathBuf> {
+    let mut found = briefs(folder);
+    found.pop().filter(|_| found.is_empty())
+}
+
+/// The briefs of a folder.
+pub(crate) fn briefs(folder: &Path) -> Vec<PathBuf> {
+    let folder = if folder.as_os_str().is_empty() { Path::new(".") } else { folder };
+    let entries = std::fs::read_dir(folder).into_iter().flatten().filter_map(Result::ok);
+    let brief = |p: &PathBuf| p.is_file() && is_brief(p);
+    entries.map(|e| e.path()).filter(brief).collect()
+}

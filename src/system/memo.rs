@@ -37,6 +37,12 @@ pub(crate) struct Memo {
     pub waiting: OnceLock<Waiting>,
     /// The hard dependencies of each workload.
     pub dependencies: AnyCell,
+    /// The result of each tolerated failure.
+    pub survival: AnyCell,
+    /// The least time of a request, for each latency objective.
+    pub request_times: AnyCell,
+    /// The claims with the results of their model checks.
+    pub claims: AnyCell,
     /// The maximum duration of each call, with its inputs.
     pub waits: OnceLock<Vec<Option<(Wait, Provenance)>>>,
     /// The queues, limiters and caches at each service and call.

@@ -1,6 +1,7 @@
 //! A brief with defaults applied: the values in use, their origin, and policies that span several fields.
 //! Numbers and rules read the brief through this layer, which reports no findings.
 
+mod abilities;
 pub(crate) mod admitted;
 mod arbiter;
 mod attached;
@@ -34,6 +35,7 @@ mod unstated;
 pub(crate) mod wait;
 mod walks;
 
+pub(crate) use abilities::Unavailable;
 pub use fact::{Base, FieldRef, Input, Known, Origin, Shown};
 pub use provenance::{Inputs, Provenance};
 pub use unstated::Certainty;

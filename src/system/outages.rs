@@ -3,7 +3,7 @@
 use super::fact::{FieldRef, Known, Origin};
 use super::facts::{FailureView, QueueView, ServiceView, answers_without};
 use super::provenance::Provenance;
-use crate::brief::{FailureMode, Id, Or, QueueKind, Span, Stance};
+use crate::brief::{Delivery, FailureMode, Id, Or, QueueKind, Span, Stance};
 
 /// A time in which no message is processed.
 #[derive(Debug, Clone)]
@@ -81,6 +81,28 @@ fn needed_by<'a>(s: &ServiceView<'a>) -> Vec<ServiceView<'a>> {
 }
 
 impl QueueView<'_> {
+    /// Whether the messages of a queue are meant to wait for their consumers.
+    pub(crate) fn is_durable(&self) -> bool {
+        let broker = self.stated().kind().is_some_and(|kind| kind != QueueKind::InMemory);
+        let implied = self.stated().delivery().is_some() || self.stated().dlq().is_some();
+        (broker || !self.is_awaited() || implied && self.stated().kind().is_none())
+            && *self.stated().delivery() != Some(Delivery::AtMostOnce)
+    }
+
+    /// The time in which the average arrivals fill the bound of a queue, with their rate.
+    pub(crate) fn time_to_fill(&self, t: &mut Provenance) -> Option<(f64, f64)> {
+        let items = match (*self.stated().bound())? {
+            Or::B(Or::A(items)) => items as f64,
+            Or::B(Or::B(Or::A(size))) => size.get() / self.message_bytes(t)?,
+            _ => return None,
+        };
+        let load = self.arrivals().filter(|load| load.proven > 0.0)?;
+        let rate = load.average.min(load.proven);
+        t.take(self.bound());
+        t.mention_all(&load.trace);
+        (rate > 0.0).then(|| (items / rate * 1000.0, rate))
+    }
+
     /// The outages of its consumer and of the consumer's dependencies.
     pub(crate) fn outages(&self) -> Vec<Outage> {
         let Some(consumer) = self.consumer() else { return Vec::new() };

@@ -223,6 +223,17 @@ impl Provenance {
         deciding.for_each(|input| self.inputs.push(Part::One(input.clone())));
     }
 
+    /// Adds the inputs other than those of `fields`.
+    pub(crate) fn extend_without(&mut self, other: &Self, fields: &[&str]) {
+        let kept = other.inputs.iter().filter(|input| !fields.contains(&input.at.field));
+        let deciding = other.deciding();
+        for input in kept {
+            let mut one = Self::new();
+            one.inputs.push(Part::One(input.clone()));
+            self.include(&one, deciding.contains(&input));
+        }
+    }
+
     /// Marks all inputs so far as unable to change the result, because a stated value settles it alone.
     pub(crate) fn settle(&mut self) {
         let all = std::mem::take(self);
@@ -239,6 +250,15 @@ impl Provenance {
     /// Notes that the result depends on a field that has neither a value nor a default.
     pub(crate) fn wait_for(&mut self, at: FieldRef) {
         self.note(at, Origin::Missing, Shown::None);
+    }
+
+    /// Like [`Self::take`], except that a missing value leaves the result open.
+    pub(crate) fn require<T: Show>(&mut self, known: Known<T>) -> Option<T> {
+        if known.value.is_none() {
+            self.wait_for(known.at);
+            return None;
+        }
+        self.take(known)
     }
 
     /// Notes for which values of the deciding inputs the result holds.

@@ -26,6 +26,8 @@ pub struct System<'a> {
     pub(super) unanswered: Unanswered,
     /// Whether to calculate on one thread, because the other core is busy.
     pub alone: bool,
+    /// Whether to do without model checks whose results are not cached, because a key press waits.
+    pub(crate) defers_searches: bool,
     pub(crate) memo: Memo,
 }
 
@@ -105,12 +107,20 @@ impl<'a> System<'a> {
     pub fn new(brief: &'a Brief) -> Self {
         let (running, unanswered) = (Running::new(brief).map(Arc::new), Unanswered::new(brief));
         let graph = CallGraph::new(brief, running.as_deref(), &unanswered);
-        Self { brief, graph, running, unanswered, alone: false, memo: Memo::default() }
+        Self { brief, graph, running, unanswered, alone: false, defers_searches: false, memo: Memo::default() }
     }
 
     /// Like [`Self::new`], reusing the product defaults and the call graph of another `System` of the same brief.
     pub(crate) fn with_graph(brief: &'a Brief, running: Option<Arc<Running>>, graph: CallGraph) -> Self {
-        Self { brief, graph, running, unanswered: Unanswered::new(brief), alone: false, memo: Memo::default() }
+        Self {
+            brief,
+            graph,
+            running,
+            unanswered: Unanswered::new(brief),
+            alone: false,
+            defers_searches: false,
+            memo: Memo::default(),
+        }
     }
 
     /// The brief as stated, for printing, waivers and edits.

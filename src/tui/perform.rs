@@ -16,7 +16,7 @@ use crate::session::Screen as View;
 use crate::session::status::{Status, Tone};
 use crate::session::{Effect, Msg, exporting, start};
 use crate::store::marks::Marks;
-use crate::store::{Change, Dirs, Document, Error, Found, Opened, recent, targets};
+use crate::store::{Change, Dirs, Document, Error, Found, Opened, briefs, recent, targets};
 
 /// The state that effects need: the open file, recoverable work and the pages marked as read.
 #[derive(Debug)]
@@ -561,19 +561,9 @@ fn edit(editor: &str, path: &Path) -> Result<(), String> {
     }
 }
 
-/// The only brief of a folder, when there is exactly one.
-pub fn only_brief(folder: &Path) -> Option<PathBuf> {
-    let mut found = briefs(folder);
-    found.pop().filter(|_| found.is_empty())
-}
-
-/// The briefs of a folder.
-pub(super) fn briefs(folder: &Path) -> Vec<PathBuf> {
-    let folder = if folder.as_os_str().is_empty() { Path::new(".") } else { folder };
-    let entries = std::fs::read_dir(folder).into_iter().flatten().filter_map(Result::ok);
-    let brief = |p: &PathBuf| p.is_file() && crate::store::is_brief(p);
-    entries.map(|e| e.path()).filter(brief).collect()
-}
+// The path of earlier releases.
+#[doc(hidden)]
+pub use crate::store::only_brief;
 
 /// `shop.brief.toml`, or `shop-2.brief.toml` where that is taken.
 fn free_name(folder: &Path, name: &str) -> PathBuf {

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 use super::app::App;
 use super::input::{Event, Input};
 use super::keymap::Keymap;
-use super::perform::{Files, Next, briefs, only_brief};
+use super::perform::{Files, Next, only_brief};
 use super::terminal::{self, Screen, Signals};
 use super::theme::{ASCII, Abilities, Palette, Theme, UNICODE};
 use super::view;
@@ -19,7 +19,7 @@ use crate::order::Order;
 use crate::session::Session;
 use crate::session::status::Status;
 use crate::store::marks::Marks;
-use crate::store::{Dirs, config, load, recent};
+use crate::store::{Dirs, briefs, config, load, recent};
 use crate::templates::{DEMO, EXAMPLE_FILE};
 
 /// The minimum time between two checks for changes to the file by other programs.

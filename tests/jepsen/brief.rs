@@ -97,9 +97,9 @@ pub fn brief(id: &str, design: &Table, claims: &[String]) -> Result<String, Stri
     }
     let operations = claimed(&mut b, claims)?;
     let all = || Value::Array(operations.iter().map(|o| Value::from(format!("d.{o}"))).collect());
-    if let Some(under) = design.get("under_partition") {
+    for (key, value) in design.iter().filter(|(key, _)| ["under_partition", "idempotent"].contains(&key.as_str())) {
         for o in &operations {
-            put(&mut b, &format!("dataset.d.operation.{o}.under_partition"), under.clone());
+            put(&mut b, &format!("dataset.d.operation.{o}.{key}"), value.clone());
         }
     }
     if b.get("transaction").is_some() {
@@ -176,7 +176,7 @@ fn field(b: &mut Table, design: &Table, key: &str, value: &Value) -> Result<(), 
                 let words = if value.is_array() { value.clone() } else { Value::Array(vec![value.clone()]) };
                 put(b, "call.c.retry_on", words);
             }
-            "ack_means" | "under_partition" => {}
+            "ack_means" | "under_partition" | "idempotent" => {}
             _ => {
                 let (path, span) = elsewhere(key).ok_or_else(|| format!("the design field `{key}` is not known"))?;
                 match value {

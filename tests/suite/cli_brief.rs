@@ -62,7 +62,7 @@ fn a_baseline_hides_what_was_there_before() {
     // A second mistake is not in it.
     w.write("demo.brief.toml", &DEMO.replace("timeout = \"3200ms\"", "timeout = \"20s\""));
     let text = w.run(&["check", "demo.brief.toml", "--baseline", "base.json"]).no();
-    assert!(text.contains("error DDL-02: ") && !text.contains("RTY-02"), "{text}");
+    assert!(text.contains("error DDL-02: ") && !text.contains("error RTY-02"), "{text}");
     w.write("base.json", "{}");
     assert!(w.run(&["check", "demo.brief.toml", "--baseline", "base.json"]).wrong().contains("--update-baseline"));
 }

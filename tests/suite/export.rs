@@ -194,11 +194,11 @@ fn an_objective_stands_beside_what_the_design_gives() {
     assert_eq!(up[1..4], ["99.95%", &format!("{figures} (D04)"), "unknown"]);
     assert!(up[4].starts_with("gateway needs 99.978%"), "{up:?}");
     let fast = row(&doc, head, "checkout-latency");
-    assert_eq!(fast[1..4], ["99% within 300ms", "at least ~4ms", "unknown"]);
+    assert_eq!(fast[1..4], ["99% within 300ms", "at least ~94.8ms", "unknown"]);
     brief::apply(&mut brief, &[Edit::set("service.gateway.availability", "99.9%")]).unwrap();
     let doc = render(&brief);
     let missed = row(&doc, head, "checkout-success");
-    assert_eq!(missed[3], "**~no**");
+    assert_eq!(missed[3], "**no**");
     assert!(missed[4].contains("weakest of 5: gateway"), "{missed:?}");
     let better = [
         Edit::set("service.gateway.availability", "99.999%"),
@@ -208,10 +208,11 @@ fn an_objective_stands_beside_what_the_design_gives() {
     ];
     brief::apply(&mut brief, &better).unwrap();
     let doc = render(&brief);
-    assert_eq!(row(&doc, head, "checkout-success")[3], "~yes");
+    // The defaults of its stores keep no promise.
+    assert_eq!(row(&doc, head, "checkout-success")[3], "unknown");
     let fast = row(&doc, head, "checkout-latency");
-    assert_eq!(fast[3], "**~no**");
-    assert!(fast[4].contains("a commit of orders"), "{fast:?}");
+    assert_eq!(fast[3], "**no**");
+    assert!(fast[4].contains("the round trip from us"), "{fast:?}");
 }
 
 #[test]

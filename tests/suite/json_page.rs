@@ -184,7 +184,7 @@ fn a_command_that_fails_prints_one_document_with_the_error() {
     for line in [
         "check a.brief.toml --baseline none.json --format json",
         "fix none.json --json",
-        "fix --json",
+        "diff a.brief.toml --json",
         "derive none.brief.toml --json",
         "fix a.brief.toml --rule RTY-99 --json",
         "answer a.brief.toml none.json --json",

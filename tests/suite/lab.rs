@@ -512,7 +512,7 @@ fn searched(text: &str) -> Vec<dsbench::machines::Checked> {
 
 #[test]
 fn a_search_from_the_lab_tells_the_steps_that_break_a_claim_and_is_kept_until_the_brief_changes() {
-    let text = include_str!("../data/rules/CHA-06/fires.brief.toml");
+    let text = include_str!("../data/briefs/lost-write.brief.toml");
     let mut app = app_with(text);
     let asked = |effects: &[Effect]| {
         effects.iter().find_map(|e| if let Effect::Verify { ticket, .. } = e { Some(*ticket) } else { None })

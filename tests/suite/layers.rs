@@ -18,28 +18,32 @@ const LAYERS: &[(&str, &str)] = &[
     ("map", "brief system numbers"),
     ("simulation", "brief formulas system numbers"),
     ("reference", "numbers"),
-    ("rules", "templates brief formulas system numbers"),
+    ("model_check/claims", "brief model_check/models system numbers"),
+    ("rules", "templates brief formulas model_check/models system numbers reference model_check/claims"),
+    ("promises", "formulas model_check/models system numbers model_check/claims rules"),
     ("questions", "brief system numbers"),
     ("diagnose", "brief system numbers"),
     ("import", "brief formulas"),
     ("coverage", "brief system rules"),
     ("whatif", "templates brief system numbers rules"),
-    ("model_check/claims", "brief model_check/models system numbers rules"),
-    ("assessment", "templates brief system numbers simulation rules questions model_check/claims"),
+    ("assessment", "templates brief system numbers simulation rules promises questions model_check/claims"),
     ("scan", "brief system rules import assessment"),
-    ("decision", "brief formulas model_check/models system numbers simulation rules model_check/claims assessment"),
+    (
+        "decision",
+        "brief formulas model_check/models system numbers simulation rules promises model_check/claims assessment",
+    ),
     (
         "export",
-        "brief formulas model_check/models system numbers reference rules questions diagnose coverage \
+        "brief formulas model_check/models system numbers reference rules promises questions diagnose coverage \
          model_check/claims assessment decision map",
     ),
     ("generate", "brief formulas model_check/models system numbers rules assessment decision export"),
     ("review/handoff", "brief model_check/models system numbers rules coverage model_check/claims"),
-    ("review", "brief system rules export review/handoff"),
+    ("review", "brief system numbers rules promises export review/handoff"),
     ("store", "brief import"),
     (
         "report",
-        "templates brief formulas model_check/models system numbers reference rules questions diagnose import coverage \
+        "templates brief formulas model_check/models system numbers reference rules promises questions diagnose import coverage \
          whatif model_check/claims assessment decision export review/handoff review scan simulation generate",
     ),
     (
@@ -49,22 +53,22 @@ const LAYERS: &[(&str, &str)] = &[
     ),
     (
         "session",
-        "templates brief model_check/models system numbers reference rules questions diagnose import coverage whatif \
+        "templates brief model_check/models system numbers reference rules promises questions diagnose import coverage whatif \
          model_check/claims assessment decision export review map simulation generate",
     ),
     (
         "tui",
-        "templates brief model_check/models system numbers reference rules questions whatif model_check/claims export \
+        "templates brief model_check/models system numbers reference rules promises questions whatif model_check/claims export \
          assessment store session report tasks map simulation generate",
     ),
     (
         "mcp",
-        "templates brief model_check/models system numbers simulation reference rules questions diagnose import scan \
+        "templates brief model_check/models system numbers simulation reference rules promises questions diagnose import scan \
          model_check/claims assessment export review/handoff review store report tasks",
     ),
     (
         "cli",
-        "templates brief formulas model_check/models system numbers reference rules questions diagnose import whatif \
+        "templates brief formulas model_check/models system numbers reference rules promises questions diagnose import whatif \
          model_check/claims assessment export review/handoff review store report tui scan simulation generate tasks mcp",
     ),
     ("api", "brief model_check/models system numbers rules import model_check/claims assessment export"),
@@ -113,7 +117,8 @@ fn expand<'a>(text: &'a str, prefix: &[&'a str], paths: &mut Vec<Vec<&'a str>>) 
 
 /// The layers that the source of a module names through `crate::` or `super::`.
 fn used_layers(module: &[&str], source: &str) -> BTreeSet<String> {
-    let source = code(source);
+    // A hidden alias keeps a released path, and nothing in the program uses it.
+    let source = code(source).replace("#[doc(hidden)]\npub use crate::", "");
     let (mut module, mut paths, mut offset) = (module.to_vec(), Vec::new(), 0);
     // The last lines of the inline modules that are open, as rustfmt indents them.
     let mut ends: Vec<String> = Vec::new();

@@ -82,6 +82,7 @@ mod preset_documents;
 mod presets;
 mod products;
 #[cfg(feature = "tui")]
+mod promises;
 mod properties;
 mod proven;
 mod questions;

@@ -311,7 +311,8 @@ fn the_coverage_of_claims_opens_over_any_screen() {
     let mut app = app_with(EXAMPLE);
     press(&mut app, "C");
     let text = shown(&mut app, 80, 24);
-    assert!(text.contains("Claims and their evidence") && text.contains("claims are fully covered"), "{text}");
+    assert!(text.contains("Promises and their evidence") && text.contains("promises is broken"), "{text}");
+    assert!(shown(&mut app, 80, 90).contains("claims are fully covered"));
     press(&mut app, "<esc>");
     assert!(app.session.dialogs.is_empty());
 }

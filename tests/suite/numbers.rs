@@ -403,7 +403,7 @@ fn every_number_gives_a_figure_somewhere() {
     }
     let silent: Vec<&str> = NUMBERS.iter().map(|n| n.id).filter(|id| !seen.contains(id)).collect();
     assert!(silent.is_empty(), "no brief shows {silent:?}");
-    assert_eq!(NUMBERS.len(), 59);
+    assert_eq!(NUMBERS.len(), 60);
 }
 
 #[test]

@@ -297,8 +297,9 @@ mod objectives {
         let all = judged(&[("slo.checkout-latency.threshold", "2ms")]);
         let fast = of(&all, "slo.checkout-latency");
         assert_eq!(fast.verdict, Verdict::NotAchievable);
-        assert!(fast.cause.contains("commit"), "{}", fast.cause);
-        assert_eq!(fast.gives.as_ref().unwrap().words(false), "at least 4ms");
+        // Its slowest clients are in another region, and their round trip comes on top of the commit.
+        assert_eq!(fast.cause, "the round trip from us takes 85ms");
+        assert_eq!(fast.gives.as_ref().unwrap().words(false), "at least 94.8ms");
     }
 
     #[test]

@@ -10,7 +10,7 @@ use dsbench::numbers::{System, derive_whole};
 use dsbench::templates::{DEMO, PRESETS};
 
 const SECTIONS: [(&str, &[&str]); 5] = [
-    ("## 1 Architecture brief", &["Goals.", "CAP stance.", "Consistency model.", "Failure assumptions."]),
+    ("## 1 Architecture brief", &["Goals.", "Promises.", "CAP stance.", "Consistency model.", "Failure assumptions."]),
     (
         "## 2 Design",
         &[
@@ -176,10 +176,19 @@ fn every_document_has_the_five_sections_with_their_topics_in_order() {
     }
 }
 
+/// The prose of a document, and its promises. Their sentence and their table have the same form in every output.
+fn apart_from_promises(document: &str) -> (String, String) {
+    let text = prose_of(document);
+    let (before, rest) = text.split_once("**Promises.**").unwrap();
+    let (promises, after) = rest.split_once("**CAP stance.**").unwrap();
+    (format!("{before}**CAP stance.**{after}"), promises.to_owned())
+}
+
 #[test]
 fn documents_are_short() {
     for Exported { name, document, .. } in EXPORTED.iter() {
-        let text = prose_of(document);
+        let (text, promises) = apart_from_promises(document);
+        assert!(tables(&promises).iter().all(|table| table.len() <= 17), "{name}: {promises}");
         let words = text.lines().flat_map(str::split_whitespace).filter(|w| w.contains(char::is_alphanumeric)).count();
         let small = !["large", "full"].contains(name);
         let (most, tables_most) = if small { (1_250, 4) } else { (2_500, 7) };
@@ -195,7 +204,7 @@ fn documents_are_short() {
 #[test]
 fn no_table_wastes_its_room() {
     for Exported { name, document, .. } in EXPORTED.iter() {
-        for table in tables(&prose_of(document)) {
+        for table in tables(&apart_from_promises(document).0) {
             assert!(table.len() > 2, "{name}: a single row is a sentence: {table:?}");
             for column in 0..table[0].len() {
                 let cells: BTreeSet<&str> = table[1..].iter().map(|row| row[column].as_str()).collect();
@@ -212,7 +221,7 @@ fn sentences_are_short_and_have_few_numbers() {
     for Exported { name, document, .. } in EXPORTED.iter() {
         // The steps of a counterexample name clients, replicas and values.
         let step = |line: &str| line.contains("Client ") && line.starts_with(|c: char| c.is_ascii_digit());
-        for line in prose_of(document).lines().filter(|l| !l.starts_with(['|', '#']) && !step(l)) {
+        for line in apart_from_promises(document).0.lines().filter(|l| !l.starts_with(['|', '#']) && !step(l)) {
             for sentence in sentences(line) {
                 let words = sentence.split_whitespace().filter(|w| w.contains(char::is_alphanumeric)).count();
                 let numbers = sentence.split_whitespace().filter(|w| w.contains(|c: char| c.is_ascii_digit())).count();

@@ -44,7 +44,7 @@ fn linearizable_is_doubted_where_it_breaks() {
             &["CON-02"],
         ),
         ("scheme = \"crdt\"\nn = 3", &["CON-02"]),
-        ("scheme = \"multi_leader_certified\"\nn = 3\nread_path = \"nearest\"", &["CON-03"]),
+        ("scheme = \"multi_leader_certified\"\nn = 3\nread_path = \"nearest\"", &["CON-02"]),
         ("scheme = \"consensus_raft\"\nvoters = 3\nread_path = \"leader_local\"", &["CON-03"]),
         ("scheme = \"consensus_raft\"\nvoters = 3\nread_path = \"follower_session\"", &["CON-03"]),
         ("scheme = \"leaderless_quorum\"\nn = 3\nr = 1\nw = 1\nversion_source = \"logical\"", &["CON-04"]),

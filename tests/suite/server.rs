@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::cli_support::Sandbox;
 
 /// The reply to a request for a tool, whose arguments are given as JSON text.
-fn reply(folder: &Sandbox, tool: &str, arguments: &str) -> Value {
+pub fn reply(folder: &Sandbox, tool: &str, arguments: &str) -> Value {
     let mut server = folder.command(&["mcp"]).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     let client = json!({ "protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": { "name": "test", "version": "1" } });
     let mut input = server.stdin.take().unwrap();

@@ -177,7 +177,7 @@ fn a_slow_line_carries_what_a_person_does() {
     // Eight moves of the highlight, with all that is shown beside it, within a second.
     for screen in ["<f6>", "<f7>", "<f3>", "<f9>"] {
         terminal.press_and_see(screen);
-        let moves: usize = ["j", "j", "j", "j", "j", "j", "j", "k"].map(|key| spent(&mut terminal, key)).iter().sum();
+        let moves: usize = ["j", "j", "j", "j", "j", "j", "k", "k"].map(|key| spent(&mut terminal, key)).iter().sum();
         assert!(moves <= 10 * A_TENTH, "on screen {screen} eight moves take {moves} bytes");
     }
     // Letters into a field, where nothing else on the screen changes.
@@ -265,7 +265,7 @@ fn a_kill_at_any_byte_of_the_screen_loses_no_answer_that_was_shown() {
         dsbench::brief::read(&read(file)).unwrap_or_else(|p| panic!("round {round}: the file is torn: {p:?}"));
         let mut terminal = Terminal::start(home.path(), &["shop.brief.toml"], &[]);
         terminal.wait_until_open();
-        assert!(terminal.shows("missing"), "round {round}: {}", terminal.text());
+        assert!(terminal.shows("promise"), "round {round}: {}", terminal.text());
         if terminal.text().contains("ended unexpectedly") {
             terminal.press("\r");
             terminal.until("answers are back", |t| t.shows("restored"));

@@ -9,8 +9,8 @@ use dsbench::verify::{Verdict, sequence};
 
 use super::cli_support::Sandbox;
 
-const FALSE: &str = include_str!("../data/rules/CHA-06/fires.brief.toml");
-const QUIET: &str = include_str!("../data/rules/CHA-06/quiet.brief.toml");
+const FALSE: &str = include_str!("../data/briefs/lost-write.brief.toml");
+const QUIET: &str = include_str!("../data/briefs/no-failover.brief.toml");
 
 fn checked(text: &str) -> Vec<Checked> {
     let brief = brief::read(text).unwrap_or_else(|p| panic!("{}", p[0]));

@@ -141,6 +141,8 @@ record! {
         workloads: Vec<Ref<ToWorkload>> = O unstated "all that reach the caller" effect Simulated;
         /// Calls per request of the caller.
         per_request: f64 = D range (0.0, 1000000000.0) was (0.0, 100000.0) unstated "1" default "1" suggest "1" effect Simulated;
+        /// Whether it runs at the same time as the other parallel calls of its caller; otherwise the caller waits for each in turn.
+        parallel: bool = O since 4 unstated "both orders are calculated";
         /// Whether the caller fails without a response.
         critical: bool = H unstated "true" default "true" suggest "true" effect Simulated;
         /// Whether the dependency is hard or soft; with a soft dependency, the caller can respond without it.

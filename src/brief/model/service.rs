@@ -98,7 +98,7 @@ record! {
     /// A service.
     Service {
         /// Person or team that operates the service.
-        owner: String = H range (1.0, 80.0) effect Recorded;
+        owner: String = H range (1.0, 80.0);
         /// Whether another company runs it, such as a payment provider; its availability is then what that company promises.
         external: bool = O since 2 unstated "false" default "false";
         /// Impact of an outage.

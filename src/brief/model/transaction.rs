@@ -2,6 +2,18 @@
 
 use super::prelude::*;
 
+crate::words! {
+    /// The response to a compensation that fails.
+    OnFailure {
+        /// It is stored and repeated until it succeeds.
+        Retry = "retry",
+        /// It is handed to a person.
+        Park = "park",
+        /// It is tried once.
+        Ignore = "ignore",
+    }
+}
+
 record! {
     /// Part of a transaction: steps.
     Step {
@@ -13,6 +25,8 @@ record! {
         compensation: String = D range (1.0, 200.0) default r#""none""#;
         /// Whether the compensation is idempotent.
         idempotent: bool = D;
+        /// Response to a failure of the compensation: repeat it, hand it to a person, or ignore it.
+        on_failure: OnFailure = O since 4 suggest "retry";
         /// Whether others can see that the step is pending.
         semantic_lock: bool = D;
         /// Failure rate of the step.

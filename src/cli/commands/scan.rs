@@ -139,7 +139,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
             let failed: Vec<_> = annotations(&scan).filter(|one| one.severity >= denied).collect();
             let files: BTreeSet<&str> =
                 found.files.iter().map(|file| &**file).chain(failed.iter().map(|one| one.file)).collect();
-            junit::suites("scan", files.into_iter(), &failed, out)?;
+            junit::suites("scan", files.into_iter(), &failed, &|_| None, out)?;
         }
     }
     context.out.flush()?;

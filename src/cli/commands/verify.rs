@@ -4,7 +4,7 @@
 use crate::assessment;
 use crate::cli::Progress;
 use crate::cli::prelude::*;
-use crate::model_check::claims::{self, Checked, Claim};
+use crate::model_check::claims::{Checked, Claim};
 use crate::model_check::models::{CAP, Verdict as ModelVerdict};
 use crate::report::verify::VerdictCounts;
 use crate::rules::Finding;
@@ -56,7 +56,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
             progress.parts(done, of);
         })
     };
-    let findings = claims::findings(&checked);
+    let findings = crate::rules::counterexamples(&checked);
     if args.json {
         context.out.json(&report::verify::report(&loaded.name, &loaded.text.body, &checked, &findings))?;
     } else {

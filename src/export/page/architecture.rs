@@ -2,7 +2,6 @@
 
 use super::Page;
 use super::focus;
-use super::grid::grid;
 use super::sequence::sequence;
 use super::subject::{Subject, shared};
 use crate::brief::record::in_prose;
@@ -12,21 +11,20 @@ use crate::brief::{
 };
 use crate::decision::prose::{self, Paragraph, beside, list, not_stated, sentence, share, stated_time, time};
 use crate::decision::{by_pause, in_partition, warns};
-use crate::export::block::Table;
 use crate::export::escape::{code, markdown};
 use crate::model_check::claims::Checked;
-use crate::model_check::models::Verdict as SearchVerdict;
+use crate::model_check::models::Property;
 use crate::numbers::Amount;
-use crate::numbers::achievable::{Achievable, Verdict, achievable, percentile_for};
 use crate::order::Order;
+use crate::promises::State;
 use crate::rules::{Finding, Severity};
-use crate::system::facts::{DatasetView, FailureView, OperationView, SloView};
+use crate::system::facts::{DatasetView, FailureView, SloView};
 use crate::system::{FieldRef, Shown};
 
 /// The most goals, invariants or objectives in one paragraph.
 const MOST: usize = 3;
 
-/// The goals, and each objective with its calculated result.
+/// The goals and the objectives.
 pub fn goals(p: &Page<'_>) -> String {
     let w = p.system();
     let mut out = Paragraph::default();
@@ -55,28 +53,21 @@ pub fn goals(p: &Page<'_>) -> String {
             out.say(format!("Non-goals: {}.", items.join("; ")));
         }
     }
-    let judged = achievable(w, p.figures);
-    let objectives: Vec<(SloView<'_>, &Achievable)> =
-        w.slos().zip(&judged).filter(|(s, _)| s.stated().objective().is_some()).collect();
-    let mut table = String::new();
+    let objectives: Vec<SloView<'_>> = w.slos().filter(|s| s.stated().objective().is_some()).collect();
     if objectives.is_empty() {
         missing.push("the objective");
-    } else if objectives.len() > MOST {
-        table = format!("\n\n{}", objective_table(p, &objectives));
-    } else {
-        for (slo, judged) in &objectives {
-            objective(p, slo, judged, &mut out);
-        }
     }
+    // The table of promises lists them all.
+    objectives.iter().filter(|_| objectives.len() <= MOST).for_each(|slo| objective(p, slo, &mut out));
     out.say(not_stated(&missing));
     if missing.len() == 2 {
         out.say("Without them, the design cannot be assessed.");
     }
-    out.end() + &table
+    out.end()
 }
 
 /// The objective of a workload in a sentence, and how much of it the design uses up.
-fn objective(p: &Page<'_>, slo: &SloView<'_>, judged: &Achievable, out: &mut Paragraph) {
+fn objective(p: &Page<'_>, slo: &SloView<'_>, out: &mut Paragraph) {
     let Some(objective) = *slo.stated().objective() else { return };
     let of = slo.stated().workload().as_ref().filter(|_| p.system().stated().workload().len() > 1);
     let of = of.map_or_else(String::new, |id| format!(" of {}", code(id)));
@@ -87,7 +78,6 @@ fn objective(p: &Page<'_>, slo: &SloView<'_>, judged: &Achievable, out: &mut Par
             let over = slo.stated().window().map(|x| format!(" over {}", stated_time(x)));
             out.say(format!("The availability objective{of} is {asks}{}.", over.unwrap_or_default()));
             out.say(budget_use(p, slo));
-            return;
         }
         (Sli::Latency, Some(within)) => {
             let within = stated_time(within);
@@ -99,28 +89,6 @@ fn objective(p: &Page<'_>, slo: &SloView<'_>, judged: &Achievable, out: &mut Par
             out.say(format!("The {kind} objective{of} is {asks}{}.", within.unwrap_or_default()));
         }
     }
-    let entry = slo.stated().workload().as_ref().and_then(|x| p.system().workload(x)?.stated().entry_service().clone());
-    let entry = entry.and_then(|id| p.system().service(&id)).filter(|_| sli == Sli::Latency && judged.gives.is_some());
-    let latency = entry.zip(slo.objective().value).map(|(entry, objective)| {
-        let (_, name, latency) = percentile_for(&entry, objective.get());
-        (format!("the {name} latency of {}", code(entry.id)), latency.value.is_some())
-    });
-    out.say(match (judged.verdict, latency) {
-        (Verdict::Achievable, Some((latency, _))) => {
-            let value = judged.gives.as_ref().map_or_else(String::new, |given| spaced(&given.words(false)));
-            format!("The design meets it: {latency} is {value}.")
-        }
-        (Verdict::Achievable, None) => "The design meets it.".to_owned(),
-        (Verdict::NotAchievable, _) => "The design misses it.".to_owned(),
-        (Verdict::Unknown, Some((latency, false))) => format!("It cannot be checked, because {latency} is not stated."),
-        (Verdict::Unknown, _) => String::new(),
-    });
-}
-
-/// Formats the times in a calculated value for prose: "at least 85 ms".
-fn spaced(given: &str) -> String {
-    let word = |word: &str| word.parse().map_or_else(|_| markdown(word), |time| stated_time(time).cell().to_owned());
-    given.split(' ').map(word).collect::<Vec<_>>().join(" ")
 }
 
 /// How much of the error budget the expected failures use.
@@ -140,35 +108,6 @@ fn budget_use(p: &Page<'_>, slo: &SloView<'_>) -> String {
     beside(Some(share(used)), budget, |used, budget| {
         format!("Expected failures use {used} of the error budget of {budget}.")
     })
-}
-
-fn objective_table(p: &Page<'_>, objectives: &[(SloView<'_>, &Achievable)]) -> String {
-    const ROWS: usize = 8;
-    let mut rows: Vec<_> = objectives.iter().collect();
-    rows.order_by_key(|(_, judged)| match judged.verdict {
-        Verdict::NotAchievable => 0,
-        Verdict::Unknown => 1,
-        Verdict::Achievable => 2,
-    });
-    let mut table = Table::new(&["Objective", "Target", "Calculated", "Assessment"]);
-    for (slo, judged) in rows.iter().take(ROWS) {
-        let within = slo.stated().threshold().map(|t| format!(" within {}", stated_time(t).cell()));
-        let asks = slo.stated().objective().map_or_else(String::new, |o| Shown::Share(o.get()).to_string());
-        let gives = judged.gives.as_ref().map_or_else(|| "not stated".to_owned(), |given| spaced(&given.words(false)));
-        table.row(vec![
-            code(slo.id),
-            format!("{asks}{}", within.unwrap_or_default()),
-            gives,
-            match judged.verdict {
-                Verdict::Achievable => "met",
-                Verdict::NotAchievable => "missed",
-                Verdict::Unknown => "cannot be checked",
-            }
-            .to_owned(),
-        ]);
-    }
-    let more = p.more(rows.len().saturating_sub(ROWS), "objective", "objectives", "workloads-and-objectives");
-    if more.is_empty() { grid(table, "objectives") } else { format!("{}\n{more}", grid(table, "objectives")) }
 }
 
 /// How a dataset trades consistency against availability and latency.
@@ -239,8 +178,15 @@ pub fn consistency_model(p: &Page<'_>) -> String {
     let data = focus::datasets(p.system());
     let mut out = Paragraph::default();
     let mut groups: Vec<(&Consistency, Vec<(String, FieldRef)>)> = Vec::new();
-    let broken: Vec<FieldRef> =
-        p.checked().iter().filter(|c| c.steps().is_some() && !by_pause(c)).map(|c| c.claim.at).collect();
+    let broken: Vec<FieldRef> = p
+        .argument
+        .design
+        .promises()
+        .all()
+        .iter()
+        .filter(|promise| promise.state == State::Broken)
+        .map(|promise| promise.at)
+        .collect();
     let mut open = Vec::new();
     for d in &data {
         for o in d.operations() {
@@ -303,33 +249,19 @@ fn searched(p: &Page<'_>, out: &mut Paragraph) -> String {
         });
         return first.steps().map_or_else(String::new, sequence);
     }
-    if let Some(id) = p.checked().iter().find(|c| c.steps().is_some()).and_then(|c| c.claim.at.id) {
+    let by_promotion = |c: &&Checked| {
+        let data = c.claim.at.id.and_then(|id| p.system().dataset(&id));
+        c.claim.property == Property::NoLoss
+            && c.steps().is_some()
+            && data.is_some_and(|d| !d.replication().failover_promote_rule().stated())
+    };
+    if let Some(id) = p.checked().iter().find(by_promotion).and_then(|c| c.claim.at.id) {
         out.say(format!(
             "A failover of {} can lose acknowledged writes if it promotes a replica that is behind; its rule is not stated.",
             code(&id)
         ));
-        return String::new();
-    }
-    let held = |c: &&Checked| matches!(c.found, Some((SearchVerdict::Held, _))) && is_promised(p, c);
-    if let Some(claim) = p.checked().iter().find(held).map(|c| &c.claim.text) {
-        let (entity, claim) = claim.split_once(' ').unwrap_or((claim, "holds"));
-        out.say(format!(
-            "A bounded model check found no violation of the claim that {} {}.",
-            code(entity),
-            markdown(claim)
-        ));
     }
     String::new()
-}
-
-/// Whether a checked claim is about an operation that states a guarantee.
-fn is_promised(p: &Page<'_>, checked: &Checked) -> bool {
-    let at = checked.claim.at;
-    let data = at.id.and_then(|id| p.system().dataset(&id));
-    let promises = |o: &OperationView<'_>| {
-        o.stated().consistency().as_ref().is_some_and(|c| *c != Consistency::Level(Level::Eventual))
-    };
-    data.is_some_and(|d| d.operations().any(|o| at.sub.is_none_or(|sub| sub == *o.id) && promises(&o)))
 }
 
 /// A guarantee as a sentence, with "must" if the model check found a violation.
@@ -435,35 +367,6 @@ pub fn failure_assumptions(p: &Page<'_>) -> String {
 
 /// A failure in words: "the loss of two machines".
 pub fn failure(f: &FailureView<'_>) -> Option<String> {
-    let mode = (*f.stated().mode())?;
     let n = f.stated().concurrent_max().unwrap_or(1);
-    let counted = |what: &str, noun: &str| format!("the {what} of {}", prose::counted(n, noun));
-    Some(match mode {
-        FailureMode::ProcessCrash => counted("crash", "process"),
-        FailureMode::OsCrash => counted("crash", "operating system"),
-        FailureMode::PowerLoss => "a power loss".to_owned(),
-        FailureMode::ProcessPause => "a process pause".to_owned(),
-        FailureMode::MembershipChange => "a membership change".to_owned(),
-        FailureMode::NodeLoss => counted("loss", "machine"),
-        FailureMode::DiskLoss => counted("loss", "disk"),
-        FailureMode::DiskStall => "a stalled disk".to_owned(),
-        FailureMode::BitRot => "silent data corruption".to_owned(),
-        FailureMode::ZoneLoss => counted("loss", "zone"),
-        FailureMode::RegionLoss => counted("loss", "region"),
-        FailureMode::PartitionFull => "a network partition".to_owned(),
-        FailureMode::PartitionPartial => "a partial network partition".to_owned(),
-        FailureMode::LinkSlow => "a slow network link".to_owned(),
-        FailureMode::MsgLoss => "lost messages".to_owned(),
-        FailureMode::MsgDup => "duplicated messages".to_owned(),
-        FailureMode::MsgReorder => "reordered messages".to_owned(),
-        FailureMode::ClockStep => "a clock step".to_owned(),
-        FailureMode::ClockDrift => "clock drift".to_owned(),
-        FailureMode::DnsFail => "a DNS failure".to_owned(),
-        FailureMode::DepDown => "the outage of a dependency".to_owned(),
-        FailureMode::DepSlow => "a slow dependency".to_owned(),
-        FailureMode::Overload => "an overload".to_owned(),
-        FailureMode::ConfigPush => "a faulty configuration change".to_owned(),
-        FailureMode::OperatorError => "an operator error".to_owned(),
-        FailureMode::Byzantine => "a replica that sends wrong data".to_owned(),
-    })
+    Some(f.stated().mode().as_ref()?.event(&|noun| prose::counted(n, noun)))
 }

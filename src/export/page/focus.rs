@@ -20,6 +20,5 @@ pub fn datasets<'a>(w: &'a System<'a>) -> Vec<DatasetView<'a>> {
 /// The replication scheme, unless it is only the usual one of a product that the brief names and says no more about.
 pub(super) fn scheme(d: &DatasetView<'_>) -> Option<Scheme> {
     let r = d.replication();
-    let described = d.stated().replication().as_ref().is_some_and(|stated| stated.scheme.is_some()) || r.n().stated();
-    r.scheme().value.filter(|scheme| r.scheme().stated() && (described || *scheme == Scheme::ExternalManaged))
+    r.scheme().value.filter(|_| r.is_described())
 }

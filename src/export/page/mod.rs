@@ -10,6 +10,7 @@ mod focus;
 mod grid;
 mod incident;
 mod opening;
+mod promises;
 mod request;
 mod risks;
 mod rollout;
@@ -110,6 +111,7 @@ pub static TOPICS: &[(&str, Writer, &[Topic])] = &[
             Topic::Contradiction,
         ],
     ),
+    ("promises", promises::promises, &[]),
     ("diagram", |p| super::overview::overview(p.system()), &[]),
     ("request", request::request, &[]),
     ("cap_stance", architecture::cap_stance, &[Topic::BothClaimed, Topic::TradeOff, Topic::NeedsQuorum]),

@@ -56,6 +56,14 @@ pub fn summary(s: &Source<'_>) -> Block {
     block
 }
 
+/// Every promise with its state and its evidence.
+pub(super) fn promises(s: &Source<'_>) -> Block {
+    let mut block = Block::new();
+    block.text(s.promises().tally().sentence());
+    block.table(&crate::export::promises::table(s.promises().all().iter(), crate::promises::Promise::reason));
+    block
+}
+
 /// The reason for the brief, in the wording of the two answers that set its trigger.
 fn why_now(s: &Source<'_>) -> String {
     let trigger = s.system.head().trigger();

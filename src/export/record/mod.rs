@@ -31,6 +31,7 @@ pub static PARTS: &[(&str, Part)] = &[
     ("summary", architecture::summary),
     ("incident", incident::incident),
     ("goals", architecture::goals),
+    ("promises", architecture::promises),
     ("objectives", objectives::objectives),
     ("cap_stance", architecture::cap_stance),
     ("consistency_model", architecture::consistency_model),

@@ -7,7 +7,9 @@ use crate::export::cell::{assumed, entity, field, known, stated};
 use crate::export::escape::{code, markdown};
 use crate::export::figures;
 use crate::export::rest::Place;
-use crate::numbers::achievable::{Verdict, achievable};
+use crate::numbers::achievable::achievable;
+use crate::promises::State;
+use crate::rules::PromiseKind;
 use crate::system::Shown;
 use crate::system::facts::WorkloadView;
 use crate::text::number::show_number;
@@ -159,12 +161,12 @@ fn reached(s: &Source<'_>, block: &mut Block) {
             None | Some(Sli::Availability) if a.gives.is_some() => " (D04)",
             _ => "",
         };
-        let verdict = match a.verdict {
-            _ if guess => "unknown".to_owned(),
-            Verdict::NotAchievable => format!("**{}no**", mark(guessed)),
-            Verdict::Achievable => format!("{}yes", mark(guessed)),
-            Verdict::Unknown => "unknown".to_owned(),
-        };
+        let verdict = match s.promises().of(PromiseKind::Objective, &slo.at).map(|promise| promise.state) {
+            Some(State::Broken) => "**no**",
+            Some(State::Kept) => "yes",
+            _ => "unknown",
+        }
+        .to_owned();
         let gives = format!("{}{number}", markdown(&gives).replace("\\~", "~"));
         let because = if guess { "its target is not stated".to_owned() } else { markdown(&a.cause) };
         table.row(vec![code(slo.id), asks, gives, verdict, because]);

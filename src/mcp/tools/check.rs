@@ -4,6 +4,7 @@ use super::prelude::*;
 use crate::assessment::Assessment;
 use crate::brief::read::Lines;
 use crate::mcp::result::{effect, verdict};
+use crate::promises::{Promise, State};
 use crate::rules::{self, Counts, Finding, Grade, Listed, UNSTATED, Unchecked, by_rule};
 
 /// Fixes of one finding; the smallest comes first.
@@ -12,7 +13,7 @@ const FIXES: usize = 2;
 pub(super) static CHECK: Tool = Tool {
     name: "check",
     title: "Check a design",
-    description: "Judge the design in a brief. Returns the verdict and the findings, worst first, each with its numbers \
+    description: "Judge the design in a brief. Returns the verdict, the promises that are not kept, and the findings, worst first, each with its numbers \
                   and its smallest fixes. Errors and warnings are proven by stated values; an open point depends on a \
                   default, and `waits_for` names the fields that settle it.",
     access: Access::Reads,
@@ -20,8 +21,8 @@ pub(super) static CHECK: Tool = Tool {
         BRIEF,
         optional(
             "scope",
-            Kind::Word(|| vec!["design", "advice", "review"]),
-            "design (default) lists the problems of the system, advice the possible improvements, and review the answers, \
+            Kind::Word(|| vec!["design", "advice", "review", "promises"]),
+            "design (default) lists the problems of the system, advice the possible improvements, promises all promises with their evidence, and review the answers, \
              tests and alerts that are missing.",
         ),
         WHAT_IF,
@@ -53,9 +54,12 @@ fn run(call: &Call) -> Outcome {
         (scope == "design").then(|| Unchecked::sentences(&rules::unchecked(&facts.system(), &report.not_judged)));
     let advice = by_rule(report.open.iter().filter(|f| scope == "design" && f.grade() == Grade::Advice));
     let advice = advice.iter().map(|group| format!("{} {}", group[0].rule.id, group[0].rule.title));
+    let is_listed = |promise: &&Promise| scope == "promises" || scope == "design" && promise.state != State::Kept;
+    let promises = facts.promises().all().iter().filter(is_listed);
     let body = json!({
         "not_stated": first(unstated.iter().flat_map(|f| &f.at).map(ToString::to_string), 4 * LISTED),
         "findings": findings,
+        "promises": first(promises.map(|p| format!("{}: {} ({})", p.state.words(), p.text, p.reason())), if scope == "promises" { 4 * LISTED } else { LISTED }),
         "advice": first(advice, LISTED),
         "waived": first(report.waived.iter().map(|(f, _)| f.key()), LISTED),
         "not_checked": unchecked,
@@ -81,6 +85,7 @@ fn finding(f: &Finding, facts: &Assessment, lines: &Lines<'_>) -> Value {
         "title": f.rule.title,
         "text": f.text,
         "line": report::finding::position(f, lines).map(|(line, _)| line),
+        "breaks": first(facts.promises().broken_by(f.rule.id, &f.at).map(|promise| promise.text.clone()), LISTED),
         "condition": f.holds_if(),
         "waits_for": first(f.waits_for().iter().map(ToString::to_string), 4 * LISTED),
         "fixes": fixes.collect::<Vec<_>>(),

@@ -30,13 +30,16 @@ pub(super) fn consensus(
     // Losing a disk is modelled as a power loss that can drop any part of the log.
     let wiped = wiped(d, t);
     let power_losses = if wiped || forgets(d.system(), ack, t) { scope.faults } else { 0 };
+    // A read that a quorum orders like a write follows a commit in the term of its leader.
+    let reads_by_log = !r.term_start_barrier().stated()
+        && s.reads.as_ref().is_some_and(|reads| reads.path.value == Some(ReadPath::Quorum));
     let model = Leader {
         acks: Acks::Followers(if leader_alone(ack) { 0 } else { w.saturating_sub(1) }),
         durable: durable(ack) && !wiped,
         election: Election::Vote { quorum: e, check },
         catch_up_before_vote: power_losses > 0 && catches_up(&r, t),
         // A barrier entry has no timestamp for a clock-based vote to compare.
-        barrier: check != VoteCheck::Clock && t.take(r.term_start_barrier()) == Some(true),
+        barrier: check != VoteCheck::Clock && (reads_by_log || t.take(r.term_start_barrier()) == Some(true)),
         reads: if reads_matter(asked) { reads(s.reads.as_ref(), &r, true, t)? } else { Reads::Confirmed },
         bounds: Bounds { terms: 3, crashes: 0, power_losses },
         ..Leader::consensus(n, script::ONE_WRITE)

@@ -1,5 +1,6 @@
 //! Maps locks in a brief to a lease model that compares the margin with drift, pause and delivery time.
 
+use super::Numbers;
 use super::case::{Case, Machine};
 use super::claim::Claim;
 use crate::model_check::models::Property;
@@ -7,7 +8,7 @@ use crate::model_check::models::lease::{self, Lease};
 use crate::numbers::prelude::*;
 
 /// Claims for every lock that is needed for correctness, and for those that a `[model_check]` row requests.
-pub(super) fn claims(w: &System<'_>, figures: &[Figure]) -> Vec<Claim> {
+pub(super) fn claims(w: &System<'_>, figures: &Numbers<'_>) -> Vec<Claim> {
     let mut out: Vec<Claim> = Vec::new();
     for l in w.locks() {
         let mut properties = Vec::new();
@@ -37,9 +38,9 @@ fn fenced(l: &LockView<'_>, t: &mut Provenance) -> bool {
 }
 
 /// Scales the lease to small units. The verdict depends only on whether the delays are bounded and fit the margin.
-fn case(l: &LockView<'_>, figures: &[Figure], t: &mut Provenance) -> Case {
+fn case(l: &LockView<'_>, figures: &Numbers<'_>, t: &mut Provenance) -> Case {
     let expires = !matches!(t.take(l.ttl()), Some(Or::B(_)));
-    let figure = |part: &str| figures.iter().find(|f| f.id == "D40" && f.at == l.at && f.part == part);
+    let figure = |part: &'static str| figures.get(&(l.at, part)).copied();
     let slack = figure("slack").inspect(|f| t.extend(&f.trace)).and_then(|f| f.amount.number());
     if let Some(f) = figure("needed").filter(|_| slack.is_none() && expires) {
         t.extend(&f.trace);

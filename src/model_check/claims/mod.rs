@@ -1,31 +1,33 @@
-//! Checks the claims of a brief: maps each to a model from `models`, searches its states, and reports violations as
-//! findings.
+//! Checks the claims of a brief: maps each to a model from `models`, and searches its states.
 //!
 //! A claim is checked against the guarantee that the design gives: write order rather than exclusion for a fenced lock,
 //! and one leader per term rather than one at a time for consensus. A claim that no model covers is reported with the
 //! reason.
 
+mod bounded;
 mod case;
 mod claim;
 mod data;
-mod finding;
 mod leader;
 mod leaderless;
 mod locks;
 mod once;
-mod remedy;
+pub(crate) mod remedy;
 mod scope;
 mod settings;
 mod transactions;
 
+pub(crate) use bounded::{Bounded, bounded};
 pub use case::{Case, Machine};
 pub use claim::{Claim, NoModel};
-pub use finding::findings;
-pub use remedy::{Remedy, all_hold, remedies};
+pub use remedy::{Remedy, all_hold};
 pub use scope::Size;
 
 use crate::model_check::models::{Outcome, Properties, Verdict};
 use crate::numbers::prelude::*;
+
+/// Numbers by their entity and part.
+type Numbers<'a> = foldhash::HashMap<(FieldRef, &'static str), &'a Figure>;
 
 /// A claim and its verdict.
 #[derive(Debug, Clone, PartialEq)]
@@ -55,6 +57,10 @@ pub fn claims(system: &System<'_>, figures: &[Figure]) -> Vec<Claim> {
 /// The same with models of the given size.
 pub fn sized(system: &System<'_>, figures: &[Figure], size: Size) -> Vec<Claim> {
     let mut all = data::claims(system, size);
+    // A large brief has thousands of numbers, and these claims need two of them.
+    let figures: Numbers<'_> =
+        figures.iter().filter(|f| matches!(f.id, "D40" | "D46")).map(|f| ((f.at, f.part), f)).collect();
+    let figures = &figures;
     all.extend(locks::claims(system, figures));
     all.extend(transactions::claims(system));
     all.extend(once::claims(system, figures));
@@ -68,6 +74,20 @@ pub fn check(
     cancelled: &dyn Fn() -> bool,
     told: &mut dyn FnMut(usize, usize),
 ) -> Vec<Checked> {
+    check_with(claims, &mut |machine, asked, (done, all)| {
+        told(done, all);
+        let outcome = machine.search(asked, cap, cancelled);
+        if done + 1 == all {
+            told(all, all);
+        }
+        outcome
+    })
+}
+
+/// A search of one model for some properties; it also receives the number of finished searches and their total.
+type Search<'a> = dyn FnMut(&Machine, Properties, (usize, usize)) -> Outcome + 'a;
+
+fn check_with(claims: Vec<Claim>, search: &mut Search<'_>) -> Vec<Checked> {
     let mut searches: Vec<(Machine, Properties)> = Vec::new();
     for claim in &claims {
         let Ok(case) = &claim.case else { continue };
@@ -76,12 +96,9 @@ pub fn check(
             None => searches.push((case.machine.clone(), Properties::of(&[claim.judged]))),
         }
     }
-    let mut outcomes: Vec<Outcome> = Vec::new();
-    for (done, (machine, asked)) in searches.iter().enumerate() {
-        told(done, searches.len());
-        outcomes.push(machine.search(*asked, cap, cancelled));
-    }
-    told(searches.len(), searches.len());
+    let numbered = searches.iter().enumerate();
+    let outcomes: Vec<Outcome> =
+        numbered.map(|(done, (machine, asked))| search(machine, *asked, (done, searches.len()))).collect();
     let found = |claim: &Claim| {
         let case = claim.case.as_ref().ok()?;
         let place = searches.iter().position(|(machine, _)| *machine == case.machine)?;
@@ -90,3 +107,7 @@ pub fn check(
     };
     claims.into_iter().map(|claim| Checked { found: found(&claim), claim, remedies: Vec::new() }).collect()
 }
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use crate::rules::{counterexamples as findings, remedies};

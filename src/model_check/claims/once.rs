@@ -1,18 +1,21 @@
 //! Maps deduplication in a brief to a model: the key, its retention, and whether it is recorded atomically with the
 //! effect.
 
+use super::Numbers;
 use super::case::{Case, Machine};
 use super::claim::{Claim, NoModel};
 use super::scope::count;
 use crate::model_check::models::Property;
 use crate::model_check::models::once::Once;
+use crate::numbers::horizon;
 use crate::numbers::prelude::*;
+use crate::system::wait::waits;
 
 /// A claim for each call and queue that states deduplication.
-pub(super) fn claims(w: &System<'_>, figures: &[Figure]) -> Vec<Claim> {
+pub(super) fn claims(w: &System<'_>, figures: &Numbers<'_>) -> Vec<Claim> {
     let keyed = |i: &Option<Idempotency>| i.as_ref().and_then(|i| i.mode) == Some(IdempotencyMode::Keyed);
     let mut out = Vec::new();
-    for c in w.calls().filter(|c| keyed(c.stated().idempotency())) {
+    for (c, plan) in w.calls().zip(waits(w)).filter(|(c, _)| keyed(c.stated().idempotency())) {
         let mut t = Provenance::new();
         t.take(c.idempotency_mode());
         // Retrying a request that certainly did not arrive creates no duplicate.
@@ -21,13 +24,15 @@ pub(super) fn claims(w: &System<'_>, figures: &[Figure]) -> Vec<Claim> {
             t.take(c.retry_on());
         }
         let sent = Deliveries { attempts, copies: u8::from(c.stated().queue().is_some()) };
-        let memory = (c.idempotency_window(), c.idempotency_atomic_with_effect());
+        let stated = plan.as_ref().and_then(|plan| horizon::of_call(w, &c, plan, true, &mut Provenance::new())?.ok());
+        let memory = Memory { window: c.idempotency_window(), atomic: c.idempotency_atomic_with_effect(), stated };
         out.push(claim(&c.at, c.id, sent, memory, figures, t));
     }
     for q in w.queues().filter(|q| keyed(q.stated().idempotency())) {
         let mut t = Provenance::new();
         t.take(q.idempotency_mode());
-        let memory = (q.idempotency_window(), q.idempotency_atomic_with_effect());
+        let stated = horizon::of_queue(w, &q, true, &mut Provenance::new()).ok();
+        let memory = Memory { window: q.idempotency_window(), atomic: q.idempotency_atomic_with_effect(), stated };
         out.push(claim(&q.at, q.id, Deliveries { attempts: 1, copies: 1 }, memory, figures, t));
     }
     out
@@ -40,20 +45,32 @@ struct Deliveries {
     copies: u8,
 }
 
-/// `memory` is for how long a key is kept, and whether it is recorded with the effect.
+/// The record of a key.
+struct Memory {
+    window: Known<Span>,
+    /// Whether it is written with the effect.
+    atomic: Known<bool>,
+    /// The part of the time of the last repeat that stated values give, ms.
+    stated: Option<f64>,
+}
+
+/// The part of that time that defaults give may be this many times as long in practice.
+const PLAUSIBLE: f64 = 10.0;
+
 fn claim(
     at: &FieldRef,
     id: &str,
     sent: Deliveries,
-    (window, atomic): (Known<Span>, Known<bool>),
-    figures: &[Figure],
+    Memory { window, atomic, stated }: Memory,
+    figures: &Numbers<'_>,
     mut t: Provenance,
 ) -> Claim {
     let Deliveries { attempts, copies } = sent;
     let atomic = t.take(atomic) == Some(true);
-    let needed = figures.iter().find(|f| f.id == "D46" && f.at == *at && f.part == "window");
+    let needed = figures.get(&(*at, "window"));
     if let Some(f) = needed {
-        t.extend(&f.trace);
+        let longest = stated.zip(f.amount.number()).map(|(stated, all)| stated + PLAUSIBLE * (all - stated));
+        t.include(&f.trace, longest.zip(window.value).is_none_or(|(ms, window)| ms > window.get()));
     }
     // Unlimited retention exceeds any window, as in IDM-01.
     let short = match (t.num(window), needed.map(|f| &f.amount)) {

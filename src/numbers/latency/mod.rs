@@ -1,7 +1,10 @@
 //! Latency of commits and of the network.
 
 mod commit;
+pub(crate) mod objective;
+mod path;
 mod quorum_commit;
+mod request;
 mod round_trip_floor;
 
 use super::Number;
@@ -11,4 +14,4 @@ pub(crate) use quorum_commit::{commit_from, commit_of};
 const GROUP: &str = "Latency";
 
 /// In the order of their ids.
-pub(super) const NUMBERS: &[&Number] = &[&commit::NUMBER, &round_trip_floor::NUMBER];
+pub(super) const NUMBERS: &[&Number] = &[&commit::NUMBER, &round_trip_floor::NUMBER, &request::NUMBER];

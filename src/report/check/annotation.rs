@@ -53,6 +53,6 @@ fn from_finding<'a>(brief: &CheckedBrief<'a>, finding: &Finding) -> Annotation<'
         rule: finding.rule.id,
         key: finding.key(),
         severity: finding.severity,
-        text: format!("{}: {}{fix}", finding.rule.title, finding.with_condition()),
+        text: format!("{}: {}{fix}{}", finding.rule.title, finding.with_condition(), brief.breaks_line(finding)),
     }
 }

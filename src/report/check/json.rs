@@ -6,8 +6,10 @@ use std::rc::Rc;
 use serde::{Serialize, Serializer};
 
 use super::{CheckRun, CheckedBrief, MissingTarget, ReadProblem};
+use crate::promises::Tally;
 use crate::report::finding::{EditBudget, Finding};
 use crate::report::list::{LazyList, strings};
+use crate::report::promise::{Promise, tally};
 use crate::rules::{self, Counts, Severity};
 
 #[derive(Serialize)]
@@ -15,6 +17,7 @@ pub(crate) struct CheckReport<'a> {
     schema: &'static str,
     findings: LazyList<'a, OpenFinding<'a>>,
     waived: LazyList<'a, WaivedFinding<'a>>,
+    promises: LazyList<'a, InFile<'a, Promise<'a>>>,
     not_judged: LazyList<'a, InFile<'a, UncheckedRule>>,
     not_checked: Vec<InFile<'a, UncheckedTopic<'a>>>,
     missing_targets: Vec<InFile<'a, &'a MissingTarget>>,
@@ -37,9 +40,11 @@ impl Serialize for OpenFinding<'_> {
             #[serde(flatten)]
             finding: Finding<'f>,
             in_baseline: bool,
+            breaks: Vec<&'f str>,
         }
         let finding = Finding::new(&self.finding, self.brief.name, &self.brief.lines).within(&self.budget);
-        Keys { finding, in_baseline: self.in_baseline }.serialize(serializer)
+        let breaks = self.brief.broken_by(&self.finding).map(|promise| promise.id.as_str()).collect();
+        Keys { finding, in_baseline: self.in_baseline, breaks }.serialize(serializer)
     }
 }
 
@@ -79,6 +84,7 @@ struct Totals {
     info: usize,
     waived: usize,
     groups: Counts,
+    promises: Tally,
 }
 
 pub(crate) fn report(run: CheckRun<'_>) -> CheckReport<'_> {
@@ -125,6 +131,11 @@ pub(crate) fn report(run: CheckRun<'_>) -> CheckReport<'_> {
         schema: "dsbench/check/1",
         findings,
         waived: waived_findings,
+        promises: LazyList::new(move || {
+            run.briefs.iter().flat_map(|brief| {
+                brief.promises.all().iter().map(|p| InFile { file: brief.name, item: Promise::new(p) })
+            })
+        }),
         not_judged,
         not_checked: not_checked.collect(),
         missing_targets: missing_targets.collect(),
@@ -135,6 +146,7 @@ pub(crate) fn report(run: CheckRun<'_>) -> CheckReport<'_> {
             info: count(Severity::Info),
             waived: waived(run).count(),
             groups: Counts::of(open()),
+            promises: tally(run.briefs.iter().map(|brief| &brief.promises)),
         },
     }
 }

@@ -14,7 +14,8 @@ use serde::Serialize;
 use crate::assessment::{self, Assessment};
 use crate::brief::read::Lines;
 use crate::brief::{Brief, Date};
-use crate::rules::{self, Finding, Report, Severity, Unchecked};
+use crate::promises::{Promise, Promises};
+use crate::rules::{self, Finding, Listed, Report, Severity, Unchecked};
 use crate::system::System;
 use baseline::Baseline;
 
@@ -26,6 +27,7 @@ pub(crate) struct CheckedBrief<'t> {
     /// Lists every finding, but a message and fixes only as far as [`Detail`] asks for them.
     pub report: Report,
     pub unchecked: Vec<Unchecked>,
+    pub promises: Promises,
     /// Filled in by the shell, because it takes a file system.
     pub missing_targets: Vec<MissingTarget>,
     /// The index from which open findings are built on demand, and the date of the check.
@@ -58,14 +60,17 @@ impl<'t> CheckedBrief<'t> {
             Detail::Full | Detail::Streamed => facts.offered(),
         };
         let unchecked = rules::unchecked(&system, &report.not_judged);
+        let promises = facts.promises_in(&system).clone();
         drop(system);
-        Self { name, lines, facts, report, unchecked, missing_targets: Vec::new(), deferred }
+        Self { name, lines, facts, report, unchecked, promises, missing_targets: Vec::new(), deferred }
     }
 
     /// For a brief that is already checked; `facts` stays empty.
     pub fn from_report(name: &'t str, brief: &Brief, text: &'t str, report: Report) -> Self {
-        let unchecked = rules::unchecked(&System::new(brief), &report.not_judged);
+        let system = System::new(brief);
+        let unchecked = rules::unchecked(&system, &report.not_judged);
         Self {
+            promises: Promises::of_report(&system, &crate::numbers::derive_known(&system), &report),
             name,
             lines: Lines::of(text),
             facts: Assessment::default(),
@@ -74,6 +79,20 @@ impl<'t> CheckedBrief<'t> {
             missing_targets: Vec::new(),
             deferred: None,
         }
+    }
+}
+
+impl CheckedBrief<'_> {
+    /// The promises that a finding breaks, or would break if it is an open point.
+    pub fn broken_by<'a>(&'a self, finding: &'a Finding) -> impl Iterator<Item = &'a Promise> {
+        self.promises.broken_by(finding.rule.id, &finding.at)
+    }
+
+    /// The same as a line that follows a message: "\nBreaks: orders loses no acknowledged write".
+    pub fn breaks_line(&self, finding: &Finding) -> String {
+        let names: Vec<&str> = self.broken_by(finding).map(|promise| promise.text.as_str()).collect();
+        let verb = if finding.grade().is_proven() { "Breaks" } else { "May break" };
+        if names.is_empty() { String::new() } else { format!("\n{verb}: {}", crate::text::listed(names, 3)) }
     }
 }
 

@@ -6,7 +6,9 @@ use serde::Serialize;
 
 use super::CheckRun;
 use super::annotation::{Annotation, UNREADABLE, annotations};
+use crate::promises::Tally;
 use crate::report::list::LazyList;
+use crate::report::promise::tally;
 use crate::rules::{RULES, Severity};
 
 #[derive(Serialize)]
@@ -23,6 +25,13 @@ struct Run<'a> {
     tool: Tool,
     column_kind: &'static str,
     results: LazyList<'a, SarifResult>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    properties: Option<PropertyBag>,
+}
+
+#[derive(Serialize)]
+struct PropertyBag {
+    promises: Tally,
 }
 
 #[derive(Serialize)]
@@ -108,7 +117,9 @@ struct Fingerprints {
 pub(crate) fn report(run: CheckRun<'_>) -> SarifLog<'_> {
     let ids = run.briefs.iter().flat_map(|brief| run.new_findings(brief)).map(|f| f.rule.id);
     let unreadable = run.unreadable.iter().any(|file| !file.problems.is_empty()).then_some(UNREADABLE);
-    log(&ids.chain(unreadable).collect(), move || annotations(run))
+    let mut log = log(&ids.chain(unreadable).collect(), move || annotations(run));
+    log.runs[0].properties = Some(PropertyBag { promises: tally(run.briefs.iter().map(|brief| &brief.promises)) });
+    log
 }
 
 /// The log of some annotations, whose rules have these ids.
@@ -121,7 +132,7 @@ pub(crate) fn log<'a, I: Iterator<Item = Annotation<'a>> + 'a>(
     SarifLog {
         schema: "https://json.schemastore.org/sarif-2.1.0.json",
         version: "2.1.0",
-        runs: [Run { tool: Tool { driver }, column_kind: "unicodeCodePoints", results }],
+        runs: [Run { tool: Tool { driver }, column_kind: "unicodeCodePoints", results, properties: None }],
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CLK-02" "lease-read-without-bound" Warn Justified Data, "lease reads rely on unbounded clock drift or pauses", topic Clocks);
+rule!("CLK-02" "lease-read-without-bound" Warn Justified Data, "lease reads rely on unbounded clock drift or pauses", topic Clocks, breaks [Consistency]);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();

@@ -4,7 +4,7 @@ use super::ordering_clock;
 use crate::rules::prelude::*;
 use crate::text::agree;
 
-rule!("CLK-04" "clock-order-without-wait" Error Justified Data, "clock-based versions can violate real-time order", topic Clocks);
+rule!("CLK-04" "clock-order-without-wait" Error Justified Data, "clock-based versions can violate real-time order", topic Clocks, breaks [Consistency]);
 
 /// How a tolerated failure moves a clock beyond its bound, in words; None if the clock stays within it.
 fn beyond_bound(w: &System<'_>, f: &FailureView<'_>, eps: f64, t: &mut Provenance) -> Option<String> {

@@ -5,7 +5,7 @@ use crate::rules::prelude::*;
 
 rule!(
     "CLK-01" "time-decides-between-writes" Error Justified Data,
-    "the order of writes depends on inaccurate clocks", reads ["D35"], topic Clocks
+    "the order of writes depends on inaccurate clocks", reads ["D35"], topic Clocks, breaks [NoLoss, Consistency]
 );
 
 /// Highest acceptable `2 x clock skew x writes per second of the hottest key`.

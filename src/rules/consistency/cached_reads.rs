@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CON-19" "cache-before-fresh-reads" Error Justified Data, "a cache returns older data than its reads allow", topic Consistency);
+rule!("CON-19" "cache-before-fresh-reads" Error Justified Data, "a cache returns older data than its reads allow", topic Consistency, breaks [Consistency, Staleness]);
 
 /// A stated limit on staleness.
 struct Promise {

@@ -3,7 +3,7 @@
 use super::session;
 use crate::rules::prelude::*;
 
-rule!("CON-01" "consistent-and-available" Error Never Data, "consistency and availability are claimed in a partition", topic BothClaimed);
+rule!("CON-01" "consistent-and-available" Error Never Data, "consistency and availability are claimed in a partition", topic BothClaimed, breaks [Consistency, Partition]);
 
 fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
     if o.stated().under_partition().is_none_or(|u| u == UnderPartition::Fail) {

@@ -3,7 +3,7 @@
 use crate::rules::prelude::*;
 
 /// The anomalies that an isolation level allows.
-pub(super) fn anomaly(isolation: Isolation) -> &'static str {
+pub(crate) fn anomaly(isolation: Isolation) -> &'static str {
     match isolation {
         Isolation::ReadUncommitted => "reads of aborted writes and lost updates",
         Isolation::ReadCommitted | Isolation::Mav => "lost updates and read skew",
@@ -17,13 +17,13 @@ pub(super) fn anomaly(isolation: Isolation) -> &'static str {
 }
 
 /// The isolation level that a claim names.
-pub(super) fn asked(claim: &Consistency) -> Option<Isolation> {
+pub(crate) fn asked(claim: &Consistency) -> Option<Isolation> {
     let Consistency::Level(level) = claim else { return None };
     level.word().parse().ok()
 }
 
 /// Rank in the order of strength; Adya's repeatable read is not comparable with either snapshot level.
-pub(super) fn strength(isolation: Isolation) -> u8 {
+pub(crate) fn strength(isolation: Isolation) -> u8 {
     match isolation {
         Isolation::ReadUncommitted => 0,
         Isolation::ReadCommitted => 1,
@@ -39,14 +39,14 @@ pub(super) fn strength(isolation: Isolation) -> u8 {
 
 /// Whether a setting provides a claimed level. Snapshot and repeatable read do not provide each other: snapshot allows
 /// write skew, and repeatable read allows phantoms.
-pub(super) fn gives(setting: Isolation, claim: Isolation) -> bool {
+pub(crate) fn gives(setting: Isolation, claim: Isolation) -> bool {
     let beside = claim == Isolation::RepeatableRead && setting == Isolation::Snapshot
         || matches!(claim, Isolation::Snapshot | Isolation::ParallelSnapshot) && setting == Isolation::RepeatableRead;
     !beside && strength(setting) >= strength(claim)
 }
 
 /// The weakest level that provides all claimed ones.
-pub(super) fn least_for(claims: &[Isolation]) -> Isolation {
+pub(crate) fn least_for(claims: &[Isolation]) -> Isolation {
     let most = claims.iter().copied().max_by_key(|c| strength(*c)).unwrap_or(Isolation::ReadUncommitted);
     if claims.iter().all(|c| gives(most, *c)) { most } else { Isolation::Serializable }
 }

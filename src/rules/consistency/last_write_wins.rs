@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CON-12" "last-writer-wins-on-value" Error Justified Data, "last write wins can lose updates", suppressed_by ["CON-15"], reads ["D42"], topic Conflicts);
+rule!("CON-12" "last-writer-wins-on-value" Error Justified Data, "last write wins can lose updates", suppressed_by ["CON-15"], reads ["D42"], topic Conflicts, breaks [NoLoss, Invariant]);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
@@ -16,7 +16,11 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let counter = *d.stated().semantics() == Some(Semantics::Counter);
     let Some(class) = (if counter { t.mention(d.class()) } else { t.take(d.class()) }) else { return };
     let counts = matches!(class, DataClass::Money | DataClass::Inventory | DataClass::Identity | DataClass::Counter);
-    if !counts && !counter {
+    // Other content counts if it is stated to exist nowhere else, and is changed in place.
+    let is_record = class == DataClass::UserContent
+        && *d.stated().system_of_record() == Some(true)
+        && *d.stated().semantics() != Some(Semantics::AppendLog);
+    if !counts && !counter && !is_record {
         return;
     }
     let lost = out.figure(rule, "D42", "hottest", &d.at).and_then(|f| match f.amount {

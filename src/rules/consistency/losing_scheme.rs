@@ -2,13 +2,19 @@
 
 use crate::rules::prelude::*;
 
-rule!("CON-02" "linearizable-on-losing-scheme" Error Never Data, "a linearizable operation can lose or fork writes", topic MissedWrites);
+rule!("CON-02" "linearizable-on-losing-scheme" Error Never Data, "a linearizable operation can lose or fork writes", topic MissedWrites, breaks [Consistency]);
 
 fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
     let Some(claim) = t.take(o.claimed()).filter(Consistency::linearizable) else { return };
     let Some(scheme) = t.take(o.scheme()) else { return };
-    let Some(why) = forks(scheme, &o.dataset, &mut t) else { return };
+    let forked = forks(scheme, &o.dataset, &mut t);
+    let lags = scheme == Scheme::MultiLeaderCertified
+        && looks(o)
+        && t.take(o.read_path()).is_some_and(|path| from_copy(path) || path == ReadPath::LeaderLocal);
+    let Some(why) = forked.or(lags.then_some("a site responds before it has applied the writes of the others")) else {
+        return;
+    };
     out.report(rule, &[&o.at], t, |finding| {
         let own = o.stated().replication().as_ref().is_some_and(|x| x.scheme.is_some());
         let at = if own { &o.at } else { &o.dataset.at };
@@ -35,6 +41,8 @@ fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
                 "disable failover: the dataset is down until the leader is repaired",
                 vec![set(&r, "replication.failover.mode", "none")],
             );
+        } else if forked.is_none() {
+            finding = super::latest(finding, o);
         } else {
             finding =
                 finding.set(2, "use a consensus protocol for this operation", "replication.scheme", "consensus_raft");

@@ -4,7 +4,7 @@ use super::{counted, tied};
 use crate::formulas::staleness::quorum_miss;
 use crate::rules::prelude::*;
 
-rule!("CON-05" "own-writes-missed" Error Never Data, "clients can miss their own writes", topic OwnWrites);
+rule!("CON-05" "own-writes-missed" Error Never Data, "clients can miss their own writes", topic OwnWrites, breaks [Consistency]);
 
 fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -3,7 +3,7 @@
 mod cached_reads;
 mod dropped_writes;
 mod impossible_claim;
-mod isolation;
+pub(crate) mod isolation;
 mod last_write_wins;
 mod losing_scheme;
 mod missed_writes;

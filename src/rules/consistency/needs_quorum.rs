@@ -5,7 +5,7 @@ use crate::rules::{Out, Rule, named, needs_contact, rule, set};
 use crate::system::facts::{DatasetView, OperationView};
 use crate::system::{FieldRef, Provenance, System};
 
-rule!("CON-18" "partition-answer-needs-quorum" Error Justified Outage, "the stated partition behaviour needs a quorum", topic NeedsQuorum);
+rule!("CON-18" "partition-answer-needs-quorum" Error Justified Outage, "the stated partition behaviour needs a quorum", topic NeedsQuorum, breaks [Partition]);
 
 /// The field that makes a read stop with the writes. A read path or a quorum that is not stated contradicts nothing.
 fn stops(d: &DatasetView<'_>, read: Option<&OperationView<'_>>, t: &mut Provenance) -> Option<FieldRef> {

@@ -5,7 +5,7 @@ use crate::rules::{Out, Rule, merge_rule, rule, set};
 use crate::system::facts::{DatasetView, OperationView};
 use crate::system::{FieldRef, Provenance};
 
-rule!("CON-11" "no-merge-rule" Error Never Data, "concurrent writes have no conflict resolution", topic Conflicts);
+rule!("CON-11" "no-merge-rule" Error Never Data, "concurrent writes have no conflict resolution", topic Conflicts, breaks [NoLoss]);
 
 fn diverges(o: &OperationView<'_>) -> bool {
     *o.stated().under_partition() == Some(UnderPartition::AcceptDiverge)

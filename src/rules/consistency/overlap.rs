@@ -3,7 +3,7 @@
 use super::{counted, session};
 use crate::rules::prelude::*;
 
-rule!("CON-04" "overlap-taken-for-linearizable" Error Never Data, "the quorum settings do not provide linearizability", topic MissedWrites);
+rule!("CON-04" "overlap-taken-for-linearizable" Error Never Data, "the quorum settings do not provide linearizability", topic MissedWrites, breaks [Consistency]);
 
 fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

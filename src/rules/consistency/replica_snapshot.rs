@@ -4,7 +4,7 @@ use super::isolation::{asked, strength};
 use super::{carried_by, latest, read_path_of};
 use crate::rules::prelude::*;
 
-rule!("CON-17" "transactions-read-replicas" Error Never Data, "replicas do not provide the claimed isolation", topic Consistency);
+rule!("CON-17" "transactions-read-replicas" Error Never Data, "replicas do not provide the claimed isolation", topic Consistency, breaks [Consistency]);
 
 /// Whether an operation reads inside a transaction: by its kind, or because its transaction lists no other read.
 fn reads_inside(w: &System<'_>, o: &OperationView<'_>) -> bool {

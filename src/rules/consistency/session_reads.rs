@@ -3,7 +3,7 @@
 use super::{latest, read_path_of, tied};
 use crate::rules::prelude::*;
 
-rule!("CON-06" "session-across-replicas" Error Never Data, "sessions can read from a replica that is behind", topic OwnWrites);
+rule!("CON-06" "session-across-replicas" Error Never Data, "sessions can read from a replica that is behind", topic OwnWrites, breaks [Consistency]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for o in w.datasets().flat_map(|d| d.operations()).filter(looks) {

@@ -3,7 +3,7 @@
 use super::{latest, read_path_of};
 use crate::rules::prelude::*;
 
-rule!("CON-03" "linearizable-but-stale-reads" Error Never Data, "linearizable reads can return stale data", topic MissedWrites);
+rule!("CON-03" "linearizable-but-stale-reads" Error Never Data, "linearizable reads can return stale data", topic MissedWrites, breaks [Consistency]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for o in w.datasets().flat_map(|d| d.operations()).filter(looks) {
@@ -14,6 +14,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         t.include(&replication, !from_copy(path));
         // A managed store lets each request ask for the latest value, whatever its default is.
         if scheme == Scheme::ExternalManaged && o.read_path().origin != Origin::Stated {
+            continue;
+        }
+        // CON-02 reports sites that certify writes.
+        if scheme == Scheme::MultiLeaderCertified {
             continue;
         }
         let r = o.dataset.replication();
@@ -28,8 +32,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 let timeout = t.mention(r.election_timeout()).map_or(1000.0, Span::get);
                 format!("a deposed leader can serve stale reads for {} or longer", show_ms(timeout))
             }
-            ReadPath::LeaderLocal if scheme == Scheme::MultiLeaderCertified => {
-                "a site can respond before it has applied certified writes".to_owned()
+            ReadPath::LeaderLocal if scheme.is_single_leader() && is_elected(&r, &mut t) => {
+                "a deposed leader serves stale reads until it learns of the election".to_owned()
             }
             // CON-02 reports a single leader that is not fenced.
             _ => continue,
@@ -47,4 +51,13 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             )
         });
     }
+}
+
+/// Whether it is stated that a majority replaces the leader, which stops its writes but not its reads.
+fn is_elected(r: &ReplicationView<'_>, t: &mut Provenance) -> bool {
+    let rule = r.failover_promote_rule();
+    rule.stated()
+        && t.take(rule) == Some(PromoteRule::MajorityElection)
+        && t.take(r.failover_mode()) == Some(FailoverMode::Auto)
+        && r.stated().leader_lease().is_none()
 }

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CON-14" "staleness-bound-below-lag" Error Justified Data, "the replication lag exceeds the staleness bound", topic Consistency);
+rule!("CON-14" "staleness-bound-below-lag" Error Justified Data, "the replication lag exceeds the staleness bound", topic Consistency, breaks [Consistency, Staleness]);
 
 /// Whether a replica that lags behind may serve an operation.
 fn behind(o: &OperationView<'_>) -> bool {

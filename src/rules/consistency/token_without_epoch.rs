@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("CON-07" "session-token-without-epoch" Warn Justified Data, "session tokens are ambiguous after a failover", topic Consistency);
+rule!("CON-07" "session-token-without-epoch" Warn Justified Data, "session tokens are ambiguous after a failover", topic Consistency, breaks [Consistency]);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -37,7 +37,11 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         let words: Vec<&str> = answers.iter().map(|(.., words)| *words).collect();
         finding
             .fields(answers.iter().map(|(field, ..)| *field))
-            .says(format!("{} is replicated, but no priority is stated: {open}", d.id))
+            .says(if r.is_described() {
+                format!("{} is replicated, but no priority is stated: {open}", d.id)
+            } else {
+                format!("no priority is stated for the replicas that {} may have: {open}", d.id)
+            })
             .fix(0, words.join(", and "), answers.iter().map(|(field, value, _)| set(&d.at, field, *value)).collect())
     });
 }

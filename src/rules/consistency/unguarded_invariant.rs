@@ -3,7 +3,7 @@
 use super::{carried_by, text_of};
 use crate::rules::prelude::*;
 
-rule!("CON-08" "invariant-without-coordination" Error Justified Data, "an invariant across shards is not enforced", topic Invariants);
+rule!("CON-08" "invariant-without-coordination" Error Justified Data, "an invariant across shards is not enforced", topic Invariants, breaks [Invariant]);
 
 /// An operation that can violate invariants of its dataset: each with its place in the list.
 struct Unguarded<'a> {

@@ -4,7 +4,7 @@ use super::isolation::{anomaly, asked, gives, least_for, strength};
 use crate::rules::prelude::*;
 use crate::text::agree;
 
-rule!("CON-16" "isolation-below-claim" Error Never Data, "the isolation level is weaker than claimed", topic Consistency);
+rule!("CON-16" "isolation-below-claim" Error Never Data, "the isolation level is weaker than claimed", topic Consistency, breaks [Consistency]);
 
 fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -4,7 +4,7 @@ use super::isolation::{anomaly, strength};
 use super::text_of;
 use crate::rules::prelude::*;
 
-rule!("CON-10" "write-skew-possible" Error Justified Data, "the isolation level can break an invariant", topic Invariants);
+rule!("CON-10" "write-skew-possible" Error Justified Data, "the isolation level can break an invariant", topic Invariants, breaks [Invariant]);
 
 /// Whether an invariant needs serializable transactions. A guard that decides in one place holds at every isolation
 /// level.

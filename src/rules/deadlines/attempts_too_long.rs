@@ -38,7 +38,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         out.report(rule, &[&c.at], t, |finding| {
             let all = if attempts > 1 { format!(" for {attempts} attempts") } else { String::new() };
-            let (worst, has) = (show_ms(worst), show_ms(left));
+            let (needed, worst, has) = (worst, show_ms(worst), show_ms(left));
             let text = format!("{} needs up to {worst}{all}, but has only {has} ({})", c.id, whose.describe(w));
             let mut finding = finding.says(text).fields(["attempts", "timeout"]).condition(format!(
                 "the delays between the attempts add up to more than {}",
@@ -47,7 +47,17 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             for input in &above.inputs {
                 finding = finding.because(input.at);
             }
-            with_fixes(finding, w, &c, timeout)
+            let finding = with_fixes(finding, w, &c, timeout);
+            if attempts == 1 || finding.paths.iter().all(|at| *at != c.at.field("deadline.value")) {
+                return finding;
+            }
+            let longer = rounded_up(needed);
+            finding.set(
+                1,
+                format!("extend the deadline to {longer}, so that all {attempts} attempts fit"),
+                "deadline.value",
+                longer.to_string(),
+            )
         });
     }
 }

@@ -3,7 +3,7 @@
 use super::{flushed, volatile_ack};
 use crate::rules::prelude::*;
 
-rule!("DUR-06" "acknowledged-from-memory" Error Justified Data, "writes are acknowledged before they are on disk", topic PowerFailure);
+rule!("DUR-06" "acknowledged-from-memory" Error Justified Data, "writes are acknowledged before they are on disk", topic PowerFailure, breaks [NoLoss]);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

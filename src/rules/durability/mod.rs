@@ -2,11 +2,16 @@
 
 mod above_target;
 mod in_memory;
+mod lost_messages;
+mod lost_with_place;
+pub(crate) mod messages;
 mod no_backup;
 mod one_region;
 mod power_failure;
 mod reappearing;
 mod shrinking_set;
+
+pub(crate) use lost_with_place::RULE as LOST_WITH_PLACE;
 
 use super::Rule;
 use crate::rules::prelude::*;
@@ -20,6 +25,8 @@ pub(super) const RULES: &[&Rule] = &[
     &reappearing::RULE,
     &in_memory::RULE,
     &one_region::RULE,
+    &lost_with_place::RULE,
+    &lost_messages::RULE,
 ];
 
 /// The first level that acknowledges writes before they are on disk: that of the dataset, else that of an operation.

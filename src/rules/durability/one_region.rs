@@ -4,7 +4,7 @@ use foldhash::HashSet;
 
 use crate::rules::prelude::*;
 
-rule!("DUR-07" "all-replicas-in-one-region" Error Justified Data, "a multi-region design keeps all replicas in one region", topic Replication);
+rule!("DUR-07" "all-replicas-in-one-region" Error Justified Data, "a multi-region design keeps all replicas in one region", topic Replication, breaks [NoLoss]);
 
 /// Whether the design is for several regions: by its trigger, or because a service that uses the dataset runs in
 /// several.

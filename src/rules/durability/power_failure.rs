@@ -3,7 +3,7 @@
 use super::{flushed, volatile_ack};
 use crate::rules::prelude::*;
 
-rule!("DUR-01" "power-loss-loses-writes" Error Justified Data, "a power failure can lose acknowledged writes", suppressed_by ["DUR-06"], topic PowerFailure);
+rule!("DUR-01" "power-loss-loses-writes" Error Justified Data, "a power failure can lose acknowledged writes", suppressed_by ["DUR-06"], topic PowerFailure, breaks [NoLoss]);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let w = d.system();

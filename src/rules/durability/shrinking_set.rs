@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("DUR-04" "in-sync-set-shrinks" Error Justified Data, "the in-sync set can shrink to a single replica", suppressed_by ["FLV-02"], topic InSyncSet);
+rule!("DUR-04" "in-sync-set-shrinks" Error Justified Data, "the in-sync set can shrink to a single replica", suppressed_by ["FLV-02"], topic InSyncSet, breaks [NoLoss]);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();

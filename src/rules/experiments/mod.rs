@@ -4,6 +4,7 @@ mod injection;
 mod no_abort;
 mod outdated;
 mod recovery;
+mod remedy;
 mod tolerated;
 mod violation;
 mod without_faults;
@@ -11,7 +12,8 @@ mod without_faults;
 use super::Rule;
 use crate::rules::prelude::*;
 pub use injection::injection;
-pub use violation::RULE as CONTRADICTED;
+pub use remedy::remedies;
+pub use violation::{RULE as CONTRADICTED, counterexamples};
 
 /// In the order in which findings are listed.
 pub(super) const RULES: &[&Rule] =

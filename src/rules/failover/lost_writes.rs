@@ -5,7 +5,7 @@ use crate::numbers::failover::lag_of;
 use crate::rules::prelude::*;
 use crate::text::agree;
 
-rule!("FLV-02" "zero-rpo-not-kept" Error Never Data, "acknowledged writes can be lost although the RPO is 0", topic LostInFailover);
+rule!("FLV-02" "zero-rpo-not-kept" Error Never Data, "acknowledged writes can be lost although the RPO is 0", topic LostInFailover, breaks [NoLoss]);
 
 /// How many nodes may be lost at the same time, as far as that is tolerated; at least one.
 fn losses(w: &System<'_>, d: &DatasetView<'_>, t: &mut Provenance) -> u64 {

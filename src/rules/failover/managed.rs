@@ -3,7 +3,7 @@
 use crate::numbers::failover::takeover;
 use crate::rules::prelude::*;
 
-rule!("FLV-12" "managed-failover-longer-than-rto" Error Justified Outage, "the failover of a managed store takes longer than the RTO", suppressed_by ["FLV-06"], topic Failover);
+rule!("FLV-12" "managed-failover-longer-than-rto" Error Justified Outage, "the failover of a managed store takes longer than the RTO", suppressed_by ["FLV-06"], topic Failover, breaks [Recovery]);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let (Some(Scheme::ExternalManaged), Some(Or::A(rto))) = (*d.replication().stated().scheme(), *d.stated().rto())

@@ -3,7 +3,7 @@
 use crate::rules::losses::Loss;
 use crate::rules::prelude::*;
 
-rule!("FLV-11" "leader-without-failover" Error Justified Outage, "no replica takes over from a lost leader", topic Failover, scan IN_FILES);
+rule!("FLV-11" "leader-without-failover" Error Justified Outage, "no replica takes over from a lost leader", topic Failover, scan IN_FILES, breaks [Recovery, MachineLoss]);
 
 const IN_FILES: InFiles = InFiles {
     one: "{} has replicas, but none takes over from a lost primary",

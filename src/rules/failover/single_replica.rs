@@ -5,7 +5,7 @@ use crate::rules::losses::Loss;
 use crate::rules::prelude::*;
 
 rule!(
-    "FLV-09" "single-copy-expected-to-survive" Error Justified Outage, "a single replica cannot tolerate the loss of its node", topic LostMachine, scan IN_FILES
+    "FLV-09" "single-copy-expected-to-survive" Error Justified Outage, "a single replica cannot tolerate the loss of its node", topic LostMachine, scan IN_FILES, breaks [Recovery, MachineLoss]
 );
 
 const IN_FILES: InFiles = InFiles {
@@ -29,7 +29,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         return;
     }
     // A cache can be rebuilt from its source.
-    if *d.stated().class() == Some(DataClass::Cache) && *d.stated().system_of_record() == Some(false) {
+    if d.is_cache() {
         return;
     }
     let Some(loss) = Loss::expected(d.system(), FailureMode::NodeLoss, &d.at, &mut t) else { return };

@@ -4,7 +4,7 @@ use crate::numbers::failover::takeover;
 use crate::rules::prelude::*;
 use crate::text::number::seconds;
 
-rule!("FLV-06" "failover-longer-than-rto" Error Justified Outage, "failover takes longer than the RTO", topic SlowFailover);
+rule!("FLV-06" "failover-longer-than-rto" Error Justified Outage, "failover takes longer than the RTO", topic SlowFailover, breaks [Recovery]);
 
 /// How long clients take to find a new leader, ms; 0 if traffic steering is not stated: drivers know the members.
 fn rediscovery(w: &System<'_>, t: &mut Provenance) -> f64 {

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("FLV-07" "new-leader-without-barrier" Warn Never Data, "a new leader can serve stale reads", topic StaleLeader);
+rule!("FLV-07" "new-leader-without-barrier" Warn Never Data, "a new leader can serve stale reads", topic StaleLeader, breaks [Consistency]);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("FLV-01" "failover-without-fence" Error Never Data, "failover does not fence the old leader", topic Fencing, scan IN_FILES);
+rule!("FLV-01" "failover-without-fence" Error Never Data, "failover does not fence the old leader", topic Fencing, scan IN_FILES, breaks [NoLoss, Consistency, Invariant, Partition]);
 
 const IN_FILES: InFiles = InFiles {
     one: "after a failover of {}, the old primary still takes writes",

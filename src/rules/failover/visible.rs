@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("FLV-13" "visible-failover" Warn Justified Outage, "users notice a failover that must be invisible", topic Failover);
+rule!("FLV-13" "visible-failover" Warn Justified Outage, "users notice a failover that must be invisible", topic Failover, breaks [MachineLoss]);
 
 /// Clients hide a shorter failover by retrying, where no deadline is stated.
 const NOTICED_MS: f64 = 10_000.0;

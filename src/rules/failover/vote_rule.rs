@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("FLV-10" "vote-ignores-the-log" Error Never Data, "the election ignores which node has the acknowledged writes", topic Elections);
+rule!("FLV-10" "vote-ignores-the-log" Error Never Data, "the election ignores which node has the acknowledged writes", topic Elections, breaks [NoLoss, Consistency]);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();

@@ -6,7 +6,7 @@ use crate::rules::prelude::*;
 use crate::system::Input;
 use crate::system::wait::waits;
 
-rule!("IDM-01" "dedup-window-too-short" Error Justified Data, "idempotency keys expire before the last possible retry", topic AppliedTwice);
+rule!("IDM-01" "dedup-window-too-short" Error Justified Data, "idempotency keys expire before the last possible retry", topic AppliedTwice, breaks [Once]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let short = |ms: &Horizon, window: Span| ms.as_ref().map_or(true, |ms| *ms > window.get());

@@ -5,7 +5,7 @@ use crate::system::hazards::{Repeat, repeated_effects};
 
 rule!(
     "IDM-08" "repeated-external-effect" Error Justified Data,
-    "an external service can be called twice for one request", suppressed_by ["RTY-01"], topic CalledTwice
+    "an external service can be called twice for one request", suppressed_by ["RTY-01"], topic CalledTwice, breaks [Once]
 );
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {

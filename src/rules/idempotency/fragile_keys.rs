@@ -3,7 +3,7 @@
 use super::relies_on_keys;
 use crate::rules::prelude::*;
 
-rule!("IDM-06" "keys-weaker-than-effect" Warn Justified Data, "idempotency keys are less durable than the effect", suppressed_by ["IDM-02"], topic Idempotency);
+rule!("IDM-06" "keys-weaker-than-effect" Warn Justified Data, "idempotency keys are less durable than the effect", suppressed_by ["IDM-02"], topic Idempotency, breaks [Once]);
 
 /// Where an acknowledged write is, from the least to the most durable place.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

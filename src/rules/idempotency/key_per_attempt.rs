@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("IDM-03" "key-per-attempt" Error Never Data, "every retry uses a new idempotency key", topic Idempotency);
+rule!("IDM-03" "key-per-attempt" Error Never Data, "every retry uses a new idempotency key", topic Idempotency, breaks [Once]);
 
 fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     // By default, the client creates one key per user action.

@@ -4,7 +4,7 @@ use super::relies_on_keys;
 use crate::rules::prelude::*;
 use crate::rules::retries::key_store;
 
-rule!("IDM-02" "check-and-effect-not-atomic" Error Never Data, "the idempotency check and the effect are not atomic", topic AppliedTwice);
+rule!("IDM-02" "check-and-effect-not-atomic" Error Never Data, "the idempotency check and the effect are not atomic", topic AppliedTwice, breaks [Once]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let fresh = out.trace();

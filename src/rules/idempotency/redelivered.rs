@@ -3,7 +3,7 @@
 use crate::rules::prelude::*;
 use crate::rules::retries::{harmful, key_store};
 
-rule!("IDM-05" "redelivery-not-idempotent" Error Never Data, "redelivered messages are applied again", topic AppliedTwice; looks_back);
+rule!("IDM-05" "redelivery-not-idempotent" Error Never Data, "redelivered messages are applied again", topic AppliedTwice, breaks [Once]; looks_back);
 
 /// Whether RTY-01 already reports the call that fills a queue.
 fn found_on_call(rule: &Rule, w: &System<'_>, q: &QueueView<'_>, grade: Grade, out: &Out<'_>) -> bool {

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("LCK-03" "global-lock-on-hot-path" Error Justified Overload, "a global lock on the hot path", topic Locks);
+rule!("LCK-03" "global-lock-on-hot-path" Error Justified Overload, "a global lock on the hot path", topic Locks, breaks [Load]);
 
 fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -4,7 +4,7 @@ use super::{fence, for_correctness, protected, unchecked};
 use crate::formulas::lease;
 use crate::rules::prelude::*;
 
-rule!("LCK-02" "lease-margin-too-small" Error Never Data, "the lease margin is too small", suppressed_by ["LCK-01"], topic LeaseMargin);
+rule!("LCK-02" "lease-margin-too-small" Error Never Data, "the lease margin is too small", suppressed_by ["LCK-01"], topic LeaseMargin, breaks [Exclusion]);
 
 fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -3,7 +3,7 @@
 use super::{for_correctness, for_efficiency};
 use crate::rules::prelude::*;
 
-rule!("LCK-04" "lock-in-a-store-that-forgets" Warn Justified Data, "a failover can lose a correctness lock", topic Locks);
+rule!("LCK-04" "lock-in-a-store-that-forgets" Warn Justified Data, "a failover can lose a correctness lock", suppressed_by ["LCK-08"], topic Locks, breaks [Exclusion]);
 
 fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -3,7 +3,7 @@
 use super::renewal::renewed;
 use crate::rules::prelude::*;
 
-rule!("LCK-09" "work-outlives-its-lock" Error Justified Data, "the work takes longer than its lock", topic Locks);
+rule!("LCK-09" "work-outlives-its-lock" Error Justified Data, "the work takes longer than its lock", topic Locks, breaks [Exclusion]);
 
 fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     // A lock that is renewed lasts as long as its holder works.

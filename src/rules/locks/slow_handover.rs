@@ -3,7 +3,7 @@
 use super::unchecked;
 use crate::rules::prelude::*;
 
-rule!("LCK-07" "lock-handover-too-slow" Error Justified Outage, "lock handover takes longer than the RTO", reads ["D41"], topic Locks);
+rule!("LCK-07" "lock-handover-too-slow" Error Justified Outage, "lock handover takes longer than the RTO", reads ["D41"], topic Locks, breaks [Recovery]);
 
 fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -3,7 +3,7 @@
 use super::{for_correctness, for_efficiency};
 use crate::rules::prelude::*;
 
-rule!("LCK-08" "lock-store-splits" Error Never Data, "both sides of a partition can grant the lock", topic TwoHolders);
+rule!("LCK-08" "lock-store-splits" Error Never Data, "both sides of a partition can grant the lock", topic TwoHolders, breaks [Exclusion, Partition]);
 
 /// Why a dataset can grant a lock to two holders; None if it cannot or if its scheme is not stated.
 fn granted_twice(d: &DatasetView<'_>, t: &mut Provenance) -> Option<&'static str> {
@@ -16,7 +16,7 @@ fn granted_twice(d: &DatasetView<'_>, t: &mut Provenance) -> Option<&'static str
 
 fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
-    let Some(provider) = t.take(l.provider()) else { return };
+    let Some(provider) = t.mention(l.provider()) else { return };
     if !for_correctness(l, &mut t) {
         return;
     }
@@ -30,7 +30,9 @@ fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
             }
             Some((d, why))
         }
-        None if matches!(provider, LockProvider::DataGrid | LockProvider::BrokerQueue) => None,
+        None if matches!(provider, LockProvider::DataGrid | LockProvider::BrokerQueue) => {
+            t.take(l.provider()).and(None)
+        }
         None => return,
     };
     out.report(rule, &[&l.at], t, |finding| {

@@ -3,7 +3,7 @@
 use super::{fence, for_correctness, for_efficiency, protected};
 use crate::rules::prelude::*;
 
-rule!("LCK-01" "lock-without-fence" Error Never Data, "a correctness lock has no fencing token", topic TwoHolders);
+rule!("LCK-01" "lock-without-fence" Error Never Data, "a correctness lock has no fencing token", topic TwoHolders, breaks [Exclusion]);
 
 fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -8,7 +8,7 @@ use crate::rules::prelude::*;
 
 rule!(
     "SLO-06" "budget-spent-on-failovers" Warn Justified Outage,
-    "failovers and planned work exceed the error budget", reads ["D03", "D14"], topic Objectives
+    "failovers and planned work exceed the error budget", reads ["D03", "D14"], topic Objectives, breaks [Objective]
 );
 
 /// The share of the error budget that is reserved for deploys and experiments.

@@ -3,7 +3,7 @@
 use super::latency;
 use crate::rules::prelude::*;
 
-rule!("SLO-04" "latency-below-commit-floor" Error Never Latency, "a write cannot commit within the latency objective", topic Objectives);
+rule!("SLO-04" "latency-below-commit-floor" Error Never Latency, "a write cannot commit within the latency objective", topic Objectives, breaks [Objective]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for (s, x) in latency(w) {

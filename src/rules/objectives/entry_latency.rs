@@ -4,7 +4,7 @@ use super::latency;
 use crate::rules::prelude::*;
 
 rule!(
-    "SLO-11" "objective-faster-than-its-entry" Error Justified Latency, "the entry service is slower than the latency objective", topic Objectives
+    "SLO-11" "objective-faster-than-its-entry" Error Justified Latency, "the entry service is slower than the latency objective", topic Objectives, breaks [Objective]
 );
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {

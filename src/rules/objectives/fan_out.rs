@@ -4,7 +4,7 @@ use super::latency;
 use crate::formulas::tail::{fan_out_slow, leaf_quantile};
 use crate::rules::prelude::*;
 
-rule!("SLO-05" "fan-out-breaks-latency" Warn Justified Latency, "fan-out makes slow requests common", topic Objectives);
+rule!("SLO-05" "fan-out-breaks-latency" Warn Justified Latency, "fan-out makes slow requests common", topic Objectives, breaks [Objective]);
 
 /// The stated latency percentiles of a service: share of requests, and ms.
 fn percentiles(s: &ServiceView<'_>) -> Vec<(f64, f64)> {
@@ -13,6 +13,27 @@ fn percentiles(s: &ServiceView<'_>) -> Vec<(f64, f64)> {
         .into_iter()
         .filter_map(|(q, ms)| Some((q, ms?.get())))
         .collect()
+}
+
+/// The value on the line through the nearest two points, which are sorted; `None` with fewer than two.
+fn on_line(points: &[(f64, f64)], x: f64) -> Option<f64> {
+    let pair = points.windows(2).find(|pair| x <= pair[1].0).or(points.last_chunk::<2>().map(|pair| &pair[..]))?;
+    let ((x0, y0), (x1, y1)) = (pair[0], pair[1]);
+    (x1 > x0).then(|| y0 + (y1 - y0) * (x - x0) / (x1 - x0))
+}
+
+/// The share of calls that take at most `ms`. Between stated percentiles, the tail falls as a power of the time.
+fn share_within(known: &[(f64, f64)], ms: f64) -> f64 {
+    let points: Vec<(f64, f64)> = known.iter().map(|(share, ms)| (ms.ln(), (1.0 - share).ln())).collect();
+    let stated = known.iter().filter(|(_, limit)| *limit <= ms).map(|(share, _)| *share).fold(0.0, f64::max);
+    let inside = stated > 0.0 && known.last().is_some_and(|(_, last)| ms < *last);
+    on_line(&points, ms.ln()).filter(|_| inside).map_or(stated, |tail| 1.0 - tail.exp())
+}
+
+/// The time within which a share of the calls ends.
+fn time_of_share(known: &[(f64, f64)], share: f64) -> f64 {
+    let points: Vec<(f64, f64)> = known.iter().map(|(share, ms)| (-(1.0 - share).ln(), ms.ln())).collect();
+    on_line(&points, -(1.0 - share).ln()).map_or_else(|| known.last().map_or(0.0, |(_, ms)| *ms), f64::exp)
 }
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
@@ -34,10 +55,14 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let mut t = own.clone();
             let within = known.iter().filter(|(_, ms)| *ms <= threshold).map(|(q, _)| *q).fold(0.0, f64::max);
             let Ok(needed) = leaf_quantile(objective, n) else { continue };
-            // A hedged call is slow only if both requests are.
-            let hedged = call.stated().hedge().as_ref().is_some_and(|h| h.after.is_some());
-            let twice = 1.0 - (1.0 - within) * (1.0 - within);
-            let reached = if hedged { twice } else { within };
+            // A hedged call is slow only if both requests are; the second has the time that its delay leaves.
+            let hedged_after = |delay: f64| 1.0 - (1.0 - within) * (1.0 - share_within(&known, threshold - delay));
+            let delay = call.stated().hedge().as_ref().and_then(|h| h.after).map(|after| match after {
+                Or::A(delay) => delay.get(),
+                Or::B(percentile) => time_of_share(&known, percentile.0 / 100.0),
+            });
+            let twice = hedged_after(time_of_share(&known, 0.95));
+            let reached = delay.map_or(within, hedged_after);
             if reached >= needed {
                 continue;
             }
@@ -77,7 +102,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     .because(x.at.field("fan_out"))
                     .because(leaf.at.field("latency.p99"))
                     .fields(["threshold"]);
-                if !hedged && twice >= needed {
+                if let Some(late) = delay.filter(|delay| *delay >= threshold) {
+                    finding.text += &format!("; a hedged request after {} comes too late", show_ms(late));
+                }
+                if twice >= needed {
                     let hedge =
                         table([("after", Value::from("p95")), ("max", Value::from(1)), ("budget", Value::from("5%"))]);
                     finding = finding.fix(

@@ -3,7 +3,7 @@
 use crate::rules::prelude::*;
 use crate::system::admitted::exceeds;
 
-rule!("SLO-15" "lag-exceeds-rpo" Error Justified Data, "the replication lag exceeds the RPO", reads ["D16"], topic Objectives);
+rule!("SLO-15" "lag-exceeds-rpo" Error Justified Data, "the replication lag exceeds the RPO", reads ["D16"], topic Objectives, breaks [NoLoss]);
 
 /// Whether MET-04 compares the same two values.
 fn is_contradiction(r: &ReplicationView<'_>) -> bool {

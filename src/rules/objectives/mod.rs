@@ -12,6 +12,7 @@ mod no_margin;
 mod no_objective;
 mod one_failure;
 mod other_window;
+mod request_time;
 mod server_only;
 mod shared_service;
 mod slow_steering;
@@ -42,6 +43,7 @@ pub(super) const RULES: &[&Rule] = &[
     &slow_steering::RULE,
     &lag_above_rpo::RULE,
     &unknown_provider::RULE,
+    &request_time::RULE,
 ];
 
 /// Availability objectives with their workloads.

@@ -4,7 +4,7 @@ use super::availability;
 use crate::rules::prelude::*;
 use crate::system::admitted::exceeds;
 
-rule!("SLO-14" "failover-of-traffic-too-slow" Error Justified Outage, "detection and DNS TTL exceed the error budget", topic Objectives);
+rule!("SLO-14" "failover-of-traffic-too-slow" Error Justified Outage, "detection and DNS TTL exceed the error budget", topic Objectives, breaks [Objective]);
 
 /// The datasets of a workload that are stated to have one leader for all their data.
 fn led<'a>(x: &WorkloadView<'a>) -> Vec<DatasetView<'a>> {

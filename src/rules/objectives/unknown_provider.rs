@@ -3,7 +3,7 @@
 use super::availability;
 use crate::rules::prelude::*;
 
-rule!("SLO-16" "provider-without-availability" Warn Justified Outage, "a provider may be weaker than the objective", topic UnknownProvider);
+rule!("SLO-16" "provider-without-availability" Warn Justified Outage, "a provider may be weaker than the objective", topic UnknownProvider, breaks [Objective]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     if !w.services().any(|s| s.is_external() && !s.availability().stated()) {

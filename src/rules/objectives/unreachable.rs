@@ -7,7 +7,7 @@ use crate::rules::prelude::*;
 
 rule!(
     "SLO-02" "objective-above-dependencies" Error Justified Outage,
-    "an objective exceeds what its dependencies provide", reads ["D04"], topic MissedObjective
+    "an objective exceeds what its dependencies provide", reads ["D04"], topic MissedObjective, breaks [Objective]
 );
 
 /// The unavailability of a workload that does not need one of its services.

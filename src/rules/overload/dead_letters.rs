@@ -1,6 +1,5 @@
 //! OVL-15: messages that fail during an outage are gone before it ends.
 
-use super::outage::is_durable;
 use crate::rules::prelude::*;
 use crate::system::admitted::exceeds;
 use crate::system::outages::Outage;
@@ -38,7 +37,7 @@ fn dropped(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
 }
 
 fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
-    if !is_durable(q) || matches!(*q.stated().max_receives(), Some(Or::B(_))) {
+    if !q.is_durable() || matches!(*q.stated().max_receives(), Some(Or::B(_))) {
         return;
     }
     if *q.stated().dlq() == Some(false) {

@@ -5,7 +5,7 @@ use super::{error_if, outage};
 use crate::formulas::queueing::{drain_ms, oldest_ms};
 use crate::rules::prelude::*;
 
-rule!("OVL-08" "backlog-expires" Error Justified Data, "queued messages expire before they are processed", topic Queues);
+rule!("OVL-08" "backlog-expires" Error Justified Data, "queued messages expire before they are processed", topic Queues, breaks [Disruption]);
 
 /// A backlog with its rates per second.
 struct Backlog {

@@ -6,6 +6,7 @@ mod cold_cache;
 mod dead_letters;
 mod expiring_backlog;
 mod expiring_together;
+mod hot_consumer;
 mod idle_protection;
 mod narrow_limit;
 mod near_limit;
@@ -50,6 +51,7 @@ pub(super) const RULES: &[&Rule] = &[
     &idle_protection::RULE,
     &throttled_consumer::RULE,
     &unnoticed_backlog::RULE,
+    &hot_consumer::RULE,
 ];
 
 /// Highest utilisation at the peak that a fix plans for.

@@ -8,7 +8,7 @@ use crate::system::admitted::{Load, exceeds};
 use crate::system::facts::{LimiterView, answers_without};
 use crate::system::gates::Gate;
 
-rule!("OVL-14" "limit-below-the-load" Error Justified Overload, "a pool or limiter admits less than the peak load", reads ["D31"], topic Protection);
+rule!("OVL-14" "limit-below-the-load" Error Justified Overload, "a pool or limiter admits less than the peak load", reads ["D31"], topic Protection, breaks [Load]);
 
 /// For each service, whether it or one behind it is offered more than its capacity or quota.
 fn strained(w: &System<'_>) -> Vec<bool> {

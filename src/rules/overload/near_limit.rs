@@ -5,7 +5,7 @@ use crate::rules::prelude::*;
 use crate::system::admitted::exceeds;
 use crate::system::gates::{Copies, Gate};
 
-rule!("OVL-09" "resource-near-its-limit" Error Justified Overload, "a resource exceeds its limit or is about to", topic Protection, scan IN_FILES);
+rule!("OVL-09" "resource-near-its-limit" Error Justified Overload, "a resource exceeds its limit or is about to", topic Protection, scan IN_FILES, breaks [Load]);
 
 const IN_FILES: InFiles = InFiles {
     one: "clients can open more connections than {} accepts",

@@ -16,41 +16,19 @@ pub(super) struct Loss {
     trace: Provenance,
 }
 
-/// Whether the messages of a queue are meant to wait for their consumers.
-pub(super) fn is_durable(q: &QueueView<'_>) -> bool {
-    let broker = q.stated().kind().is_some_and(|kind| kind != QueueKind::InMemory);
-    let implied = q.stated().delivery().is_some() || q.stated().dlq().is_some();
-    (broker || !q.is_awaited() || implied && q.stated().kind().is_none())
-        && *q.stated().delivery() != Some(Delivery::AtMostOnce)
-}
-
 /// Edits that raise every stated limit on the age of messages to a time.
 pub(super) fn keep_for(q: &QueueView<'_>, ms: f64) -> Vec<Edit> {
     let shorter = q.retentions().into_iter().filter(|known| known.value.is_some_and(|time| time.get() < ms));
     shorter.map(|known| Edit::set(known.at.to_string(), rounded_up(ms).to_string())).collect()
 }
 
-/// The time in which the average arrivals fill the bound of a queue, with their rate.
-fn time_to_fill(q: &QueueView<'_>, t: &mut Provenance) -> Option<(f64, f64)> {
-    let items = match (*q.stated().bound())? {
-        Or::B(Or::A(items)) => items as f64,
-        Or::B(Or::B(Or::A(size))) => size.get() / q.message_bytes(t)?,
-        _ => return None,
-    };
-    let load = q.arrivals().filter(|load| load.proven > 0.0)?;
-    let rate = load.average.min(load.proven);
-    t.take(q.bound());
-    t.mention_all(&load.trace);
-    (rate > 0.0).then(|| (items / rate * 1000.0, rate))
-}
-
 pub(super) fn loss(q: &QueueView<'_>) -> Option<Loss> {
-    if !is_durable(q) {
+    if !q.is_durable() {
         return None;
     }
     let (mut kept, mut held) = (Provenance::new(), Provenance::new());
     let expiry = q.retention().and_then(|known| Some((known.at, kept.num(known)?)));
-    let full = time_to_fill(q, &mut held).filter(|(ms, _)| expiry.is_none_or(|(_, age)| *ms < age));
+    let full = q.time_to_fill(&mut held).filter(|(ms, _)| expiry.is_none_or(|(_, age)| *ms < age));
     let (at, bridged, mut trace) = match full {
         Some((ms, _)) => (q.at.field("bound"), ms, held),
         None => (expiry?.0, expiry?.1, kept),
@@ -74,7 +52,7 @@ impl Loss {
             let down = format!("{} can be down for {}", outage.of, show_ms(outage.ms));
             let finding = finding.because(at).because(outage.at);
             let mut edits = keep_for(q, 2.0 * outage.ms);
-            if let Some((ms, rate)) = time_to_fill(q, &mut Provenance::new()).filter(|(ms, _)| *ms < outage.ms) {
+            if let Some((ms, rate)) = q.time_to_fill(&mut Provenance::new()).filter(|(ms, _)| *ms < outage.ms) {
                 let items = (2.0 * rate * outage.ms / 1000.0).ceil() as i64;
                 edits.push(set(&q.at, "bound", items));
                 if overflows_at.is_some() {

@@ -5,7 +5,7 @@ use crate::numbers::capacity::{UtilisationCheck, beside, busiest_first};
 use crate::rules::partitioning::highest_safe_utilisation;
 use crate::rules::prelude::*;
 
-rule!("OVL-02" "utilisation-of-one" Error Never Overload, "peak load exceeds the capacity", topic OverCapacity);
+rule!("OVL-02" "utilisation-of-one" Error Never Overload, "peak load exceeds the capacity", topic OverCapacity, breaks [Load]);
 
 /// The utilisation that a fix plans for a service, with the reason where it is lower than usual.
 fn planned(w: &System<'_>, s: &ServiceView<'_>) -> (f64, &'static str) {

@@ -7,7 +7,7 @@ use crate::system::admitted::exceeds;
 use crate::system::facts::answers_without;
 use crate::text::number::show_number;
 
-rule!("OVL-03" "waiting-breaks-objective" Error Justified Latency, "queueing delay alone breaks the latency objective", topic Protection);
+rule!("OVL-03" "waiting-breaks-objective" Error Justified Latency, "queueing delay alone breaks the latency objective", topic Protection, breaks [Objective]);
 
 fn take_busy_time(s: &ServiceView<'_>, t: &mut Provenance) -> Option<f64> {
     let Some(busy) = s.busy_time() else { return t.num(s.service_time_mean()) };

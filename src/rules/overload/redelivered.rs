@@ -4,7 +4,7 @@ use super::error_if;
 use crate::rules::prelude::*;
 use crate::system::wait::wait_of;
 
-rule!("OVL-11" "redelivered-during-its-work" Error Justified Data, "messages are redelivered while they are still processed", topic Protection, scan IN_FILES);
+rule!("OVL-11" "redelivered-during-its-work" Error Justified Data, "messages are redelivered while they are still processed", topic Protection, scan IN_FILES, breaks [Once]);
 
 const IN_FILES: InFiles = InFiles {
     one: "{} redelivers messages that are still processed",

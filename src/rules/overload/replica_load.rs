@@ -3,7 +3,7 @@
 use crate::rules::prelude::*;
 use crate::system::admitted::exceeds;
 
-rule!("OVL-17" "replicas-overloaded" Error Justified Overload, "the replicas cannot handle the peak load", reads ["D57"], topic Protection);
+rule!("OVL-17" "replicas-overloaded" Error Justified Overload, "the replicas cannot handle the peak load", reads ["D57"], topic Protection, breaks [Load]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for f in out.figures_of(rule, "D57", "capacity").collect::<Vec<_>>() {

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("OVL-20" "consumer-throttled" Error Justified Outage, "a queue starts more consumers than their limit admits", topic Protection, scan IN_FILES);
+rule!("OVL-20" "consumer-throttled" Error Justified Outage, "a queue starts more consumers than their limit admits", topic Protection, scan IN_FILES, breaks [Load]);
 
 const IN_FILES: InFiles = InFiles {
     one: "the consumer of {} is throttled",

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("PRT-06" "few-shard-keys" Error Justified Overload, "the shard key has too few distinct values", topic Partitioning);
+rule!("PRT-06" "few-shard-keys" Error Justified Overload, "the shard key has too few distinct values", topic Partitioning, breaks [Load]);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let p = d.partitioning();

@@ -3,7 +3,7 @@
 use super::hottest::Hottest;
 use crate::rules::prelude::*;
 
-rule!("PRT-03" "hot-key" Error Justified Overload, "a single key exceeds the capacity of a shard", reads ["D35"], topic Partitioning);
+rule!("PRT-03" "hot-key" Error Justified Overload, "a single key exceeds the capacity of a shard", reads ["D35"], topic Partitioning, breaks [Load]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for d in w.datasets().filter(|d| d.stated().partitioning().is_some()) {

@@ -4,7 +4,7 @@ use super::FULL;
 use super::hottest::Hottest;
 use crate::rules::prelude::*;
 
-rule!("PRT-02" "hot-shard" Error Justified Overload, "the hottest shard is near its capacity", suppressed_by ["PRT-03", "PRT-01"], reads ["D35"], topic Partitioning);
+rule!("PRT-02" "hot-shard" Error Justified Overload, "the hottest shard is near its capacity", suppressed_by ["PRT-03", "PRT-01"], reads ["D35"], topic Partitioning, breaks [Load]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for d in w.datasets().filter(|d| d.partitioning().stated().shards().is_some()) {

@@ -118,7 +118,12 @@ impl Hottest {
         let salted = |n: u64| Self { handled: HotKey::Salt, salts: n, ..*self };
         if let Some(n) = fewest(&salted, 1024) {
             let edits = vec![set(&d.at, "partitioning.hot_key", "salt"), set(&d.at, "partitioning.salts", whole(n))];
-            fixes.push((2, format!("split the hottest key into {n} salted keys"), edits));
+            let is_ordered = |q: QueueView<'_>| {
+                q.topic().is_some_and(|topic| topic.id == d.id) && q.ordering().value != Some(QueueOrdering::None)
+            };
+            let price =
+                if d.system().queues().any(is_ordered) { "; this gives up the order of its messages" } else { "" };
+            fixes.push((2, format!("split the hottest key into {n} salted keys{price}"), edits));
         }
         for (handled, words) in [
             (HotKey::RequestCoalesce, "coalesce concurrent reads of the same key"),

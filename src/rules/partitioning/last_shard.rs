@@ -3,7 +3,7 @@
 use super::{WRITE_HEAVY, load};
 use crate::rules::prelude::*;
 
-rule!("PRT-01" "inserts-on-one-shard" Error Justified Overload, "all inserts go to the last shard", topic Partitioning);
+rule!("PRT-01" "inserts-on-one-shard" Error Justified Overload, "all inserts go to the last shard", topic Partitioning, breaks [Load]);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let p = d.partitioning();

@@ -6,7 +6,7 @@ use crate::rules::prelude::*;
 
 rule!(
     "PRT-11" "single-instance" Error Justified Outage,
-    "a service on the request path has one instance", suppressed_by ["PRT-09"], topic Partitioning, scan IN_FILES
+    "a service on the request path has one instance", suppressed_by ["PRT-09"], topic Partitioning, scan IN_FILES, breaks [MachineLoss, ZoneLoss]
 );
 
 const IN_FILES: InFiles = InFiles {

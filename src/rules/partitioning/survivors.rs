@@ -7,7 +7,7 @@ use crate::numbers::capacity::{MAX_AFTER_FAILURE, busiest_first};
 use crate::rules::prelude::*;
 use crate::system::loss::{Unit, tolerated_losses, utilisation_after};
 
-rule!("PRT-09" "survivors-overloaded" Error Justified Overload, "too little capacity remains after a tolerated failure", suppressed_by ["OVL-02"], topic Survivors);
+rule!("PRT-09" "survivors-overloaded" Error Justified Overload, "too little capacity remains after a tolerated failure", suppressed_by ["OVL-02"], topic Survivors, breaks [MachineLoss, ZoneLoss, RegionLoss]);
 
 /// A tolerated loss and the utilisation after it.
 struct Loss {

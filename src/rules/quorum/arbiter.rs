@@ -1,19 +1,20 @@
 //! QUO-15: one failure removes the majority of the arbiter.
 
 use crate::rules::prelude::*;
+use crate::system::loss::{Part, regions, zones};
 
-rule!("QUO-15" "arbiter-loses-majority" Error Justified Outage, "one failure removes the majority of the arbiter", topic Replication);
+rule!("QUO-15" "arbiter-loses-majority" Error Justified Outage, "one failure removes the majority of the arbiter", topic Replication, breaks [Recovery, MachineLoss, ZoneLoss, RegionLoss]);
 
-/// The zone whose loss leaves no majority of the members, and the members there.
-fn deciding_zone(d: &DatasetView<'_>, members: &[Id]) -> Option<(Id, usize)> {
-    let r = d.replication();
-    let replicas = r.stated().placement().as_ref().map(|zones| d.system().zones_of(zones));
-    // Monitors are needed only if the leader is lost with them.
-    let matters =
-        |zone: &Id| r.arbiter() != Some(Arbiter::Monitors) || replicas.as_ref().is_none_or(|r| r.contains(zone));
-    let counted =
-        members.iter().filter(|zone| matters(zone)).map(|zone| (*zone, members.iter().filter(|z| *z == zone).count()));
-    counted.filter(|(_, there)| 2 * there >= members.len()).min_by_key(|(_, there)| std::cmp::Reverse(*there))
+/// The zone or tolerated region whose loss leaves no majority of the members, and the members there.
+fn deciding_place(d: &DatasetView<'_>, mode: FailureMode) -> Option<(Part, usize, FailureMode)> {
+    let (w, r) = (d.system(), d.replication());
+    let failure = w.failure_of(&[mode], &d.at);
+    let places = if mode == FailureMode::ZoneLoss { zones(w) } else { regions(w) };
+    let lost = |place: Part| {
+        let (left, all) = r.arbiter_without_majority(std::slice::from_ref(&place), &mut Provenance::new())?;
+        failure.as_ref().is_none_or(|f| f.reaches(&place)).then_some((place, all - left, mode))
+    };
+    places.into_iter().filter_map(lost).min_by_key(|(_, there, _)| std::cmp::Reverse(*there))
 }
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
@@ -25,17 +26,19 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         return;
     }
     let accepted = |mode| matches!(w.stance_on(mode, &d.at).value, Some(Stance::FailStop | Stance::OutOfScope));
-    let zone = deciding_zone(d, &members).filter(|_| !accepted(FailureMode::ZoneLoss));
-    let (lost, there) = match zone {
-        Some((zone, there)) => (zone.to_string(), there),
-        None if members.len() < 3 && !accepted(FailureMode::NodeLoss) => ("one machine".to_owned(), 1),
+    let is_promised = |mode| w.tolerates(mode, &d.at) && w.stance_on(mode, &d.at).stated();
+    let zone = deciding_place(d, FailureMode::ZoneLoss).filter(|_| !accepted(FailureMode::ZoneLoss));
+    let region = deciding_place(d, FailureMode::RegionLoss).filter(|_| is_promised(FailureMode::RegionLoss));
+    let (lost, there, mode) = match region.or(zone) {
+        Some((place, there, mode)) => (place.id().to_owned(), there, mode),
+        None if members.len() < 3 && !accepted(FailureMode::NodeLoss) => {
+            ("one machine".to_owned(), 1, FailureMode::NodeLoss)
+        }
         None => return,
     };
-    let promised = zone.is_some()
-        && w.tolerates(FailureMode::ZoneLoss, &d.at)
-        && w.stance_on(FailureMode::ZoneLoss, &d.at).stated();
+    let promised = mode != FailureMode::NodeLoss && is_promised(mode);
     if promised {
-        t.take(w.stance_on(FailureMode::ZoneLoss, &d.at));
+        t.take(w.stance_on(mode, &d.at));
     }
     out.report_at(if promised { Severity::Error } else { Severity::Warn }, rule, &[&d.at], t, |finding| {
         let (all, needed) = (members.len(), majority(members.len() as u64));
@@ -44,9 +47,15 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             all - there
         );
         let finding = finding.about(text).fields(["replication.failover.arbiter_placement"]);
-        let zones: Vec<Value> = super::place::regions(w).into_iter().flatten().take(3).map(Value::from).collect();
-        let words = "run three members of the arbiter in three zones";
-        if zones.len() < 3 {
+        let (places, words) = match (mode, super::place::regions(w)) {
+            (FailureMode::RegionLoss, regions) => (regions, "run three members of the arbiter in three regions"),
+            (_, regions) => (
+                regions.into_iter().flatten().map(|zone| vec![zone]).collect(),
+                "run three members of the arbiter in three zones",
+            ),
+        };
+        let zones: Vec<Value> = super::place::round_robin(&places, 3).into_iter().map(Value::from).collect();
+        if places.len() < 3 {
             return finding.advise(words);
         }
         finding.set(2, words, "replication.failover.arbiter_placement", Value::Array(zones))

@@ -3,7 +3,7 @@
 use super::tolerated;
 use crate::rules::prelude::*;
 
-rule!("QUO-09" "amnesiac-replica-votes" Error Never Data, "a replica that has lost its data can vote", topic Elections);
+rule!("QUO-09" "amnesiac-replica-votes" Error Never Data, "a replica that has lost its data can vote", topic Elections, breaks [NoLoss, Consistency]);
 
 /// How a replica can lose data, and the field that states it.
 fn loses(w: &System<'_>, d: &DatasetView<'_>, t: &mut Provenance) -> Option<(String, FieldRef)> {

@@ -3,7 +3,7 @@
 use super::majorities;
 use crate::rules::prelude::*;
 
-rule!("QUO-01" "quorums-do-not-meet" Error Never Data, "the write and election quorums may not overlap", topic Elections);
+rule!("QUO-01" "quorums-do-not-meet" Error Never Data, "the write and election quorums may not overlap", topic Elections, breaks [NoLoss, Consistency]);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

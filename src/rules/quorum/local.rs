@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("QUO-10" "local-quorums-across-regions" Error Justified Data, "local quorums do not overlap across regions", topic QuorumOverlap);
+rule!("QUO-10" "local-quorums-across-regions" Error Justified Data, "local quorums do not overlap across regions", topic QuorumOverlap, breaks [Consistency]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for d in w.datasets().filter(|d| *d.replication().stated().quorum_scope() == Some(QuorumScope::Local)) {
@@ -40,7 +40,11 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 .fields(["replication.quorum_scope"])
                 .because(first.at.field("consistency"))
                 .because(clients)
-                .fix(1, format!("use global quorums (r = w = {m}); writes then wait for other regions"), global)
+                .fix(
+                    1,
+                    format!("use global quorums of {m} for reads and writes; writes then wait for other regions"),
+                    global,
+                )
                 .fix(
                     2,
                     "claim eventual consistency",

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("QUO-13" "membership-without-agreement" Error Never Data, "members can change without a majority", topic Elections);
+rule!("QUO-13" "membership-without-agreement" Error Never Data, "members can change without a majority", topic Elections, breaks [NoLoss, Consistency]);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();

@@ -8,7 +8,7 @@ mod local;
 mod maintenance;
 mod many_voters;
 mod membership;
-mod place;
+pub(super) mod place;
 mod region_lost;
 mod shared_zone;
 mod sloppy;

@@ -11,7 +11,7 @@ pub(super) fn whole(zone: &str) -> &str {
 }
 
 /// The zones of the brief, by region.
-pub(super) fn regions(w: &System<'_>) -> Vec<Vec<String>> {
+pub(in crate::rules) fn regions(w: &System<'_>) -> Vec<Vec<String>> {
     w.stated().region().iter().map(|(r, region)| region.zone.keys().map(|z| format!("{r}/{z}")).collect()).collect()
 }
 
@@ -26,7 +26,7 @@ pub(super) fn spread(places: &[Vec<String>], n: usize, most: u64) -> Option<Valu
 }
 
 /// A zone for each of n replicas, distributed over the places round-robin.
-fn round_robin(places: &[Vec<String>], n: usize) -> Vec<String> {
+pub(in crate::rules) fn round_robin(places: &[Vec<String>], n: usize) -> Vec<String> {
     let used: Vec<_> = places.iter().filter(|zones| !zones.is_empty()).collect();
     let each = |i: usize| {
         let zones = used[i % used.len()];

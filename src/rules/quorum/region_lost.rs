@@ -3,7 +3,7 @@
 use super::place::{judge, regions};
 use crate::rules::prelude::*;
 
-rule!("QUO-03" "region-holds-quorum" Error Never Outage, "a tolerated region loss removes the quorum", topic LostPlace);
+rule!("QUO-03" "region-holds-quorum" Error Never Outage, "a tolerated region loss removes the quorum", topic LostPlace, breaks [Recovery, RegionLoss]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     judge(rule, w, out, FailureMode::RegionLoss, region_of, &regions(w));

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("QUO-06" "sloppy-quorum-under-claim" Error Never Data, "a sloppy quorum does not guarantee overlap", topic QuorumOverlap);
+rule!("QUO-06" "sloppy-quorum-under-claim" Error Never Data, "a sloppy quorum does not guarantee overlap", topic QuorumOverlap, breaks [Consistency]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for d in w.datasets().filter(|d| *d.replication().stated().sloppy_quorum() == Some(true)) {

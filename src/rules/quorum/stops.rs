@@ -5,7 +5,7 @@ use crate::rules::losses::Loss;
 use crate::rules::prelude::*;
 use crate::system::replicas::{Need, Purpose, Quorum};
 
-rule!("QUO-07" "tolerated-loss-stops-writes" Error Justified Outage, "a lost machine stops all writes", topic LostMachine, scan IN_FILES);
+rule!("QUO-07" "tolerated-loss-stops-writes" Error Justified Outage, "a lost machine stops all writes", topic LostMachine, scan IN_FILES, breaks [Recovery, MachineLoss]);
 
 const IN_FILES: InFiles = InFiles::new(230, Proof::Never);
 

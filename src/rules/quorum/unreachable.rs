@@ -5,7 +5,7 @@ use crate::system::replicas::Purpose;
 use crate::system::unreachable::Unreachable;
 use crate::text::agree;
 
-rule!("QUO-14" "quorum-above-replicas" Error Justified Outage, "a quorum needs more replicas than there are", topic Replication, scan IN_FILES);
+rule!("QUO-14" "quorum-above-replicas" Error Justified Outage, "a quorum needs more replicas than there are", topic Replication, scan IN_FILES, breaks [Recovery, MachineLoss, ZoneLoss]);
 
 const IN_FILES: InFiles = InFiles::new(220, Proof::Stated);
 

@@ -3,7 +3,7 @@
 use super::{key_store, repeated, without};
 use crate::rules::prelude::*;
 
-rule!("RTY-01" "retry-without-idempotency" Error Never Data, "a retry can apply a write more than once", topic RetriedWrite);
+rule!("RTY-01" "retry-without-idempotency" Error Never Data, "a retry can apply a write more than once", topic RetriedWrite, breaks [Once]);
 
 /// After these errors the request may have been executed.
 const UNSURE: [RetryOn; 2] = [RetryOn::Timeout, RetryOn::UnavailableAfterSend];

@@ -3,7 +3,7 @@
 use super::repeated;
 use crate::rules::prelude::*;
 
-rule!("RTY-10" "hedge-without-budget" Error Justified Data, "hedged requests are unbudgeted or unsafe to repeat", topic Retries);
+rule!("RTY-10" "hedge-without-budget" Error Justified Data, "hedged requests are unbudgeted or unsafe to repeat", topic Retries, breaks [Once]);
 
 fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     let Some(hedge) = c.stated().hedge() else { return };
@@ -33,7 +33,8 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
             };
             why.push(format!("hedging without a budget adds {usual}{}% under overload", extra * 100));
         }
-        let finding = finding.about(why.join("; "));
+        let finding =
+            finding.about(why.join("; ")).condition("the call writes, and a repeated write has a second effect");
         let finding = if twice.is_some() {
             finding.fields(["hedge", "idempotency.mode"])
         } else {

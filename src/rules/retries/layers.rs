@@ -5,7 +5,7 @@ use indexmap::IndexSet;
 use super::storm;
 use crate::rules::prelude::*;
 
-rule!("RTY-02" "retries-multiply" Error Justified Overload, "retries multiply across layers", topic MultipliedRetries, scan IN_FILES);
+rule!("RTY-02" "retries-multiply" Error Justified Overload, "retries multiply across layers", topic MultipliedRetries, scan IN_FILES, breaks [Disruption]);
 
 const IN_FILES: InFiles = InFiles::new(190, Proof::Stated);
 

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("RTY-05" "budgeted-retries-saturate" Warn Justified Overload, "retries overload a service even within their budget", topic RetryLoad);
+rule!("RTY-05" "budgeted-retries-saturate" Warn Justified Overload, "retries overload a service even within their budget", topic RetryLoad, breaks [Disruption]);
 
 /// The utilisation that retries may cause.
 const FULL: f64 = 0.9;

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("TXN-08" "blind-transaction-retry" Error Never Data, "automatic retries resend writes based on stale reads", topic Transactions);
+rule!("TXN-08" "blind-transaction-retry" Error Never Data, "automatic retries resend writes based on stale reads", topic Transactions, breaks [Consistency, Invariant]);
 
 /// Whether a level is snapshot isolation or stronger.
 fn snapshot_or_stronger(claim: &Consistency) -> bool {

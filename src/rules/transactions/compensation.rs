@@ -1,9 +1,9 @@
 //! TXN-03: a saga step cannot be compensated safely.
 
-use super::saga::{is_saga, name, undoable, write};
+use super::saga::{compensated, is_saga, name, write};
 use crate::rules::prelude::*;
 
-rule!("TXN-03" "saga-step-without-compensation" Error Never Data, "a saga step cannot be compensated safely", topic TornChange);
+rule!("TXN-03" "saga-step-without-compensation" Error Never Data, "a saga step cannot be compensated safely", topic TornChange, breaks [Atomicity]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for x in w.transactions().filter(is_saga) {
@@ -25,8 +25,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             t.take(x.pivot_step());
         }
         let (mut none, mut twice, mut unknown, mut edits) = (Vec::new(), Vec::new(), false, Vec::new());
-        // No step can fail after the last one.
-        for (i, step) in undoable(&x).into_iter().filter(|(i, _)| i + 1 < steps.len()) {
+        for (i, step) in compensated(&x) {
             let id = name(i, step);
             if step.compensation.as_deref().is_none_or(|c| c.trim().is_empty() || c == "none") {
                 edits.push(write(&x, i, "compensation", format!("undo {id}")));
@@ -41,7 +40,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         if none.is_empty() && twice.is_empty() {
             if unknown {
-                t.missing.push(x.at.field("steps"));
+                t.missing.push(x.at.field("steps.idempotent"));
                 out.unjudged(rule, std::slice::from_ref(&x.at), &t);
             }
             continue;

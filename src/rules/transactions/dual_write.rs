@@ -5,7 +5,7 @@ use foldhash::HashSet;
 use super::outbox;
 use crate::rules::prelude::*;
 
-rule!("TXN-02" "dual-write" Error Never Data, "one change is written to two stores without an outbox", topic TornChange);
+rule!("TXN-02" "dual-write" Error Never Data, "one change is written to two stores without an outbox", topic TornChange, breaks [Atomicity]);
 
 fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     let w = x.system();

@@ -4,7 +4,7 @@ use super::participants::{hold, parts};
 use crate::numbers::partitioning::hottest_share;
 use crate::rules::prelude::*;
 
-rule!("TXN-05" "hot-key-locked-too-long" Error Justified Overload, "a hot key receives more requests than its lock allows", topic Transactions);
+rule!("TXN-05" "hot-key-locked-too-long" Error Justified Overload, "a hot key receives more requests than its lock allows", topic Transactions, breaks [Load]);
 
 /// Whether a protocol locks rows until it commits.
 fn locks(protocol: TxnProtocol) -> bool {

@@ -2,7 +2,7 @@
 
 use crate::rules::prelude::*;
 
-rule!("TXN-09" "commit-marker-not-tied" Error Never Data, "a late commit or abort can affect the next transaction", topic Transactions);
+rule!("TXN-09" "commit-marker-not-tied" Error Never Data, "a late commit or abort can affect the next transaction", topic Transactions, breaks [Atomicity]);
 
 fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     let loose = matches!(

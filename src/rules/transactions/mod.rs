@@ -5,10 +5,11 @@ mod compensation;
 mod cross_shard;
 mod dual_write;
 mod hot_key;
+mod ignored_failure;
 mod inside_store;
 mod late_marker;
 mod participants;
-mod saga;
+pub(crate) mod saga;
 mod shared_database;
 mod two_phase_commit;
 mod unrecorded_effect;
@@ -33,6 +34,7 @@ pub(super) const RULES: &[&Rule] = &[
     &write_and_publish::RULE,
     &shared_database::RULE,
     &unrecorded_effect::RULE,
+    &ignored_failure::RULE,
 ];
 
 /// Edits that write the event in the same transaction as the change.

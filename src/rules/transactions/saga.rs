@@ -2,25 +2,31 @@
 
 use crate::rules::prelude::*;
 
-pub(super) fn is_saga(x: &TransactionView<'_>) -> bool {
+pub(crate) fn is_saga(x: &TransactionView<'_>) -> bool {
     matches!(*x.stated().protocol(), Some(TxnProtocol::SagaOrchestrated | TxnProtocol::SagaChoreo | TxnProtocol::Tcc))
 }
 
 /// The steps before the pivot, with their index. Only these are compensated.
-pub(super) fn undoable<'a>(x: &TransactionView<'a>) -> Vec<(usize, &'a Step)> {
+pub(crate) fn undoable<'a>(x: &TransactionView<'a>) -> Vec<(usize, &'a Step)> {
     let steps = x.stated().steps().as_deref().unwrap_or_default();
     let pivot =
         x.stated().pivot_step().as_ref().and_then(|p| steps.iter().position(|s| s.id.as_deref() == Some(&p.id)));
     steps.iter().enumerate().take(pivot.unwrap_or(steps.len())).collect()
 }
 
+/// The steps that a later failure compensates; no step can fail after the last one.
+pub(crate) fn compensated<'a>(x: &TransactionView<'a>) -> Vec<(usize, &'a Step)> {
+    let last = x.stated().steps().as_ref().map_or(0, Vec::len);
+    undoable(x).into_iter().filter(|(i, _)| i + 1 < last).collect()
+}
+
 /// The id of a step, or its position.
-pub(super) fn name(i: usize, step: &Step) -> String {
+pub(crate) fn name(i: usize, step: &Step) -> String {
     step.id.clone().unwrap_or_else(|| format!("step {}", i + 1))
 }
 
 /// Writes a field of a step.
-pub(super) fn write(x: &TransactionView<'_>, i: usize, field: &str, value: impl Into<Value>) -> Edit {
+pub(crate) fn write(x: &TransactionView<'_>, i: usize, field: &str, value: impl Into<Value>) -> Edit {
     Edit::set(format!("{}[{i}].{field}", x.at.field("steps")), value)
 }
 

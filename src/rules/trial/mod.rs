@@ -6,7 +6,7 @@ pub(crate) mod batch;
 use super::keys::{FindingSummaries, FindingSummary, Ids, errors_and, keys};
 use super::out::Finding;
 use super::rule::Rule;
-use super::{Fix, Grade, Listed, Report, Touches};
+use super::{CONTRADICTED, Fix, Grade, Listed, Report, Touches, disproves};
 use crate::brief::{Brief, Date, Edit, Problem, apply};
 use crate::numbers::{Figure, derive_in, staleness};
 use crate::order::Order;
@@ -25,9 +25,10 @@ pub struct Trial<'a> {
     before: &'a FindingSummaries,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq)]
 enum Outcome {
-    Settles,
+    /// The finding is gone; the rule, if any, then reports that another promise is broken.
+    Settles(Option<&'static Rule>),
     /// The finding stays, and nothing gets worse.
     Remains,
     /// The edits cannot be applied, or cause an error.
@@ -63,11 +64,11 @@ impl<'a> Trial<'a> {
     }
 
     /// Tries edits: their outcome, and the numbers after them.
-    fn outcome(&self, finding: &FindingSummary, edits: &[Edit]) -> (Outcome, Vec<Figure>) {
+    fn outcome(&self, finding: &FindingSummary, edits: &[Edit], with_promises: bool) -> (Outcome, Vec<Figure>) {
         let Ok(after) = with_edits(self.brief, edits) else { return (Outcome::Harms, Vec::new()) };
         let system = System::new(&after);
         let figures = staleness::split(&system).0;
-        let after = errors_and(finding.rule, &system, &figures, self.today);
+        let after = errors_and(finding.rule, with_promises, &system, &figures, self.today);
         let outcome = if !new_errors(self.before, &after, finding.rule, edits).is_empty() {
             Outcome::Harms
         } else if after
@@ -79,7 +80,16 @@ impl<'a> Trial<'a> {
         {
             Outcome::Remains
         } else {
-            Outcome::Settles
+            let known: Ids<'_> = self.before.open.iter().map(FindingSummary::id).collect();
+            let breaks = |k: &&FindingSummary| disproves(*k) && (!k.rule.breaks.is_empty() || k.rule == &CONTRADICTED);
+            Outcome::Settles(
+                after
+                    .open
+                    .iter()
+                    .filter(breaks)
+                    .find(|k| !known.contains(&k.id()) && k.rule != finding.rule)
+                    .map(|k| k.rule),
+            )
         };
         (outcome, figures)
     }
@@ -108,8 +118,8 @@ impl<'a> Trial<'a> {
     pub fn first<'f>(&self, finding: &'f Finding) -> Option<(&'f Fix, Vec<Figure>)> {
         let key = FindingSummary::of(finding);
         finding.fixes.iter().filter(|fix| !fix.edits.is_empty()).find_map(|fix| {
-            let (outcome, figures) = self.outcome(&key, &fix.edits);
-            (outcome == Outcome::Settles).then_some((fix, figures))
+            let (outcome, figures) = self.outcome(&key, &fix.edits, false);
+            (outcome == Outcome::Settles(None)).then_some((fix, figures))
         })
     }
 
@@ -131,8 +141,12 @@ impl<'a> Trial<'a> {
                 advice.push(fix.clone());
                 continue;
             }
-            match self.outcome(&key, &fix.edits).0 {
-                Outcome::Settles => working.push(fix.clone()),
+            match self.outcome(&key, &fix.edits, true).0 {
+                Outcome::Settles(None) => working.push(fix.clone()),
+                Outcome::Settles(Some(rule)) => {
+                    let text = format!("{}; this breaks another promise: {}", fix.text, rule.title);
+                    working.push(Fix { text, touches: Touches::Promise, ..fix.clone() });
+                }
                 Outcome::Remains => {
                     let text = format!("{}; this alone is not enough", fix.text);
                     advice.push(Fix { text, edits: Vec::new(), ..fix.clone() });

@@ -1,16 +1,32 @@
-//! The page of claims: a matrix of their evidence, then the missing evidence.
+//! The page of promises: the state and evidence of each, then the tests, metrics and alerts that cover them.
 
 use std::fmt::Write;
 
 use super::{Dialog, Pager};
+use crate::brief::escape::markdown;
 use crate::coverage::{Row, coverage};
+use crate::decision::prose::capital;
+use crate::promises::Promises;
 use crate::session::Session;
 
 impl Session {
     pub(in crate::session) fn open_coverage(&mut self) {
-        let text = page(&coverage(self.doc.brief()));
-        self.dialogs.push(Dialog::Pager(Pager { title: "Claims and their evidence".into(), text }));
+        let text = promises(self.facts.promises()) + &page(&coverage(self.doc.brief()));
+        self.dialogs.push(Dialog::Pager(Pager { title: "Promises and their evidence".into(), text }));
     }
+}
+
+/// The promises by state, each with its evidence.
+fn promises(all: &Promises) -> String {
+    let mut out = format!("{}\n\n", all.tally().sentence());
+    for group in all.all().chunk_by(|a, b| a.state == b.state) {
+        let _ = writeln!(out, "## {}\n", capital(group[0].state.words()));
+        for promise in group {
+            let _ = writeln!(out, "- **{}**: {}", markdown(&promise.text), markdown(&promise.reason()));
+        }
+        out.push('\n');
+    }
+    out + "## Tests, metrics and alerts\n\n"
 }
 
 /// The kinds of evidence that fit on a page next to the claim.

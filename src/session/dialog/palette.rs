@@ -50,7 +50,7 @@ const COMMANDS: &[(&str, Action)] = &[
     ("answers: list all answers", Action::Answers),
     ("review: decide on each finding and give a verdict", Action::OpenReview),
     ("diagnose: find the cause of an incident", Action::OpenDiagnose),
-    ("coverage: claims and their evidence", Action::OpenCoverage),
+    ("promises and their evidence, coverage of claims", Action::OpenCoverage),
     ("verify: search for counterexamples to claims", Action::Verify),
     ("explore: vary fields to reach a goal", Action::Explore),
     ("search: find the smallest change that reaches a goal", Action::ExploreAll),

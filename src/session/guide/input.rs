@@ -2,7 +2,6 @@
 
 use super::prefetch::Seen;
 use super::{END, Guide, PendingAnswer};
-use crate::assessment;
 use crate::assessment::Assessment;
 use crate::assessment::difference::Difference;
 use crate::brief::Brief;
@@ -144,7 +143,7 @@ impl Session {
             self.guide.awaited = Some(reply);
             return;
         }
-        let seen = Seen::new(reply, &self.facts, tried.map(|next| assessment::of_own(next, self.today)));
+        let seen = Seen::new(reply, &self.facts, tried.map(|next| self.assess(std::sync::Arc::new(next))));
         self.guide.preview = Some(seen.preview.clone());
         if let Some(place) = self.place() {
             self.foresee(place, seen);

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use super::{Map, Mode, Trial};
-use crate::assessment;
 use crate::brief::{self, Edit, NoteSource, Scheme, Value, entry};
 use crate::session::dialog::{Dialog, Purpose};
 use crate::session::status::Status;
@@ -187,7 +186,7 @@ impl Session {
     /// Replaces all trial values.
     pub(in crate::session) fn map_try(&mut self, edits: Vec<Edit>) -> Result<(), Error> {
         let next = crate::rules::with_edits(self.doc.brief(), &edits)?;
-        let facts = (!self.works_beside()).then(|| Arc::new(assessment::of_own(next, self.today)));
+        let facts = (!self.works_beside()).then(|| Arc::new(self.assess(Arc::new(next))));
         self.map.trial = (!edits.is_empty()).then_some(Trial { edits, facts });
         Ok(())
     }

@@ -15,6 +15,7 @@ use crate::assessment::rows::Found;
 use crate::decision::{Design, lost_at_once, most_important};
 use crate::numbers::Figure;
 use crate::numbers::achievable::{Verdict, achievable};
+use crate::promises::{Promises, State};
 use crate::rules::{self, Finding, FindingSummary, Group, Listed, Report, UNSTATED, Unchecked};
 use crate::system::{FieldRef, System};
 use crate::text::{agree, count};
@@ -87,7 +88,7 @@ pub fn of(facts: &Assessment) -> Overview {
     Overview {
         services,
         effect: effect.unwrap_or_default(),
-        objectives: objectives(&system, &facts.figures),
+        objectives: objectives(&system, &facts.figures, facts.promises_in(&system)),
         more: facts.keys.contradictions().filter(|k| Some(*k) != first).count(),
         absent: facts.counts().absent,
         open_points: facts.counts().on_defaults,
@@ -171,17 +172,26 @@ fn field_phrase(field: &str, entities: &str) -> String {
     if entities.is_empty() { format!("the {name}") } else { format!("the {name} of {entities}") }
 }
 
-fn objectives(w: &System<'_>, figures: &[Figure]) -> Vec<Objective> {
+fn objectives(w: &System<'_>, figures: &[Figure], promises: &Promises) -> Vec<Objective> {
     let judged = achievable(w, figures);
     let rows = w.slos().zip(judged).filter_map(|(slo, judged)| {
         let objective = slo.stated().objective().as_ref()?;
         let what = slo.stated().sli().map_or_else(|| "availability".to_owned(), crate::brief::Sli::in_prose);
         let within = slo.stated().threshold().as_ref().map_or_else(String::new, |t| format!(" within {t}"));
+        let promise = promises.of(rules::PromiseKind::Objective, &slo.at)?;
+        let verdict = match promise.state {
+            State::Kept => Verdict::Achievable,
+            State::Broken => Verdict::NotAchievable,
+            State::Open | State::NotChecked => Verdict::Unknown,
+        };
         let gives = match &judged.gives {
-            Some(gives) if judged.verdict != Verdict::Unknown => {
+            Some(gives)
+                if judged.verdict != Verdict::Unknown && (verdict == judged.verdict || promise.findings.is_empty()) =>
+            {
                 format!("expected {}", gives.words(judged.trace.any_assumed()))
             }
-            _ => judged.cause.clone(),
+            _ if promise.findings.is_empty() => judged.cause.clone(),
+            _ => promise.reason(),
         };
         let budget = figures.iter().find(|f| f.id == "D01" && f.part == "time" && f.at == slo.at);
         let budget = budget.map_or_else(String::new, |f| {
@@ -191,12 +201,7 @@ fn objectives(w: &System<'_>, figures: &[Figure]) -> Vec<Objective> {
                 slo.window().value.map_or_else(String::new, |w| w.to_string())
             )
         });
-        Some(Objective {
-            at: slo.at,
-            verdict: judged.verdict,
-            text: format!("{what} {objective}{within}: {gives}"),
-            budget,
-        })
+        Some(Objective { at: slo.at, verdict, text: format!("{what} {objective}{within}: {gives}"), budget })
     });
     rows.collect()
 }

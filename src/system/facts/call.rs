@@ -8,6 +8,7 @@ facts! { CallView of Call {
     via: Vec<ClientProduct> = {via} "via";
     workloads: Vec<Ref<ToWorkload>> = {workloads} "workloads";
     per_request: f64 = {per_request} "per_request";
+    parallel: bool = {parallel} "parallel";
     critical: bool = {critical} "critical";
     timeout: Or<Span, NoneWord> = {timeout} "timeout";
     connect_timeout: Span = {connect_timeout} "connect_timeout";

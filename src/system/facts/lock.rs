@@ -4,7 +4,6 @@ use super::prelude::*;
 
 facts! { LockView of Lock {
     purpose: LockPurpose = {purpose} "purpose";
-    provider: LockProvider = {provider} "provider";
     store: Ref<ToDataset> = {store} "store";
     scope: LockScope = {scope} "scope";
     hot_path: bool = {hot_path} "hot_path";
@@ -25,6 +24,24 @@ facts! { LockView of Lock {
 } }
 
 impl LockView<'_> {
+    /// The kind of store that grants it: stated, else that of the product of its store.
+    pub fn provider(&self) -> Known<LockProvider> {
+        use StoreProduct as P;
+        let store = self.raw.store.as_ref().and_then(|id| self.system().dataset(id));
+        let by_product = store.and_then(|d| d.raw.product).and_then(|product| match product {
+            P::Redis | P::RedisSentinel | P::Valkey => Some(LockProvider::RedisSingle),
+            P::Etcd | P::Consul => Some(LockProvider::ConsensusKv),
+            P::Zookeeper => Some(LockProvider::Zk),
+            _ => None,
+        });
+        match by_product.filter(|_| self.raw.provider.is_none()) {
+            Some(provider) => Known::derived(provider, self.at.field("store")),
+            None => {
+                resolve(self.system(), self.at.field("provider"), self.raw.provider, || *Defaults::<Lock>::provider())
+            }
+        }
+    }
+
     /// Whether the lock is a row or an advisory lock in the database that it protects: the transaction that writes holds it, and
     /// both end together.
     pub fn in_the_transaction(&self) -> bool {

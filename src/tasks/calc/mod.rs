@@ -75,6 +75,7 @@ pub static CALCULATORS: &[&Calculator] = &[
     &retry::BACKOFF,
     &retry::DEADLINE,
     &tail::TAIL,
+    &tail::PATH,
     &tail::HEDGE,
     &tail::QUEUE,
     &burst::BURST,

@@ -68,6 +68,31 @@ fn tail_of(x: &Inputs, out: &mut Results) -> Result<(), Failure> {
     Ok(())
 }
 
+/// `calc path`.
+pub(super) static PATH: Calculator = Calculator {
+    name: "path",
+    about: "Calculate the median time of a request that makes several calls, in sequence and in parallel",
+    flags: &[
+        required("calls", Count, "Calls per request"),
+        required("rtt", Span, "Round trip to the callee"),
+        required("callee", Span, "Median latency of the callee"),
+        with_default("own", Span, "0ms", "Time in the service itself"),
+        with_default("client", Span, "0ms", "Round trip of the client"),
+    ],
+    results: &[("sequential_ms", "ms", "calls in sequence"), ("parallel_ms", "ms", "calls in parallel, at least")],
+    numbers: &["D60"],
+    example: "--calls 5 --rtt 120ms --callee 3ms",
+    run: path_of,
+};
+
+fn path_of(x: &Inputs, out: &mut Results) -> Result<(), Failure> {
+    let (around, call) = (x.num("client")? + x.num("own")?, x.num("rtt")? + x.num("callee")?);
+    let calls = f64::from(x.count("calls")?);
+    out.put("sequential_ms", around + calls * call);
+    out.put("parallel_ms", around + calls.min(1.0) * call);
+    Ok(())
+}
+
 /// `calc hedge`.
 pub static HEDGE: Calculator = Calculator {
     name: "hedge",

@@ -227,7 +227,7 @@ pub static BINDINGS: &[Binding] = &[
     b(Global, &["H"], History, "", "List the changes of this session and go to any of them"),
     b(Global, &["R"], OpenReview, "", "Review the brief"),
     b(Global, &["D"], OpenDiagnose, "", "Diagnose an incident"),
-    b(Global, &["C"], OpenCoverage, "", "Show the claims of the brief and their evidence"),
+    b(Global, &["C"], OpenCoverage, "", "Show the promises of the brief and their evidence"),
     b(Global, &["L"], Lose, "", "Show the effect of losing zones, regions, leaders or services"),
     b(Global, &["N"], New, "", "Start a new brief in this folder, or open another one"),
     b(Global, &["I"], Import, "", "Import configuration files of the system"),

@@ -18,6 +18,8 @@ use crate::tui::theme::Role;
 
 /// Cells that the header keeps for the names of the program and the brief.
 const NAME: usize = 16;
+/// The longest name of a brief that the count of the review makes room for.
+const WHOLE_NAME: usize = 26;
 
 /// The name, whether it is saved, and the counts.
 pub(super) fn header(app: &App, frame: &mut Frame, area: Rect) {
@@ -25,12 +27,18 @@ pub(super) fn header(app: &App, frame: &mut Frame, area: Rect) {
     let mut spans = vec![Span::styled(" dsbench", t.style(Role::Heading))];
     if s.open {
         let n = s.counts();
-        let clean = n.errors + n.warnings + n.on_defaults == 0;
+        let (is_green, promises) = (s.facts.is_green(), s.facts.promises().tally());
+        let kept = match promises.total() {
+            0 => " no promises ".to_owned(),
+            all => format!(" {}/{} kept ", promises.kept, count(all, "promise")),
+        };
         let counts = [
-            (clean, format!(" {} no problems ", t.glyphs.good), Role::Good),
+            (is_green, format!(" {} {} kept ", t.glyphs.good, count(promises.kept, "promise")), Role::Good),
             (n.errors > 0, format!(" {} {} ", t.glyphs.error, count(n.errors, "error")), Role::Danger),
             (n.warnings > 0, format!(" {} {} ", t.glyphs.warn, count(n.warnings, "warning")), Role::Warn),
             (n.on_defaults > 0, format!(" ? {} ", count(n.on_defaults, "open point")), Role::Warn),
+            (!is_green && !s.facts.is_pending(), kept, if promises.broken > 0 { Role::Danger } else { Role::Muted }),
+            (s.facts.is_pending(), " checking promises ".to_owned(), Role::Muted),
             (n.required > 0, format!(" review: {} missing ", n.required), Role::Muted),
         ];
         let shown = counts.into_iter().filter(|(shown, ..)| *shown);
@@ -41,7 +49,11 @@ pub(super) fn header(app: &App, frame: &mut Frame, area: Rect) {
                 span.style = t.style(Role::Muted);
             }
         }
-        // In a narrow terminal, the last counts make room for the name.
+        // In a narrow terminal, the last counts make room for the name; that of the review goes first.
+        let named = text::width(&s.name).min(WHOLE_NAME) + 13;
+        if n.required > 0 && right.iter().map(Span::width).sum::<usize>() + named > usize::from(area.width) {
+            right.pop();
+        }
         while right.len() > 1 && right.iter().map(Span::width).sum::<usize>() + NAME > usize::from(area.width) {
             right.pop();
         }

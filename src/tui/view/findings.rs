@@ -5,8 +5,8 @@ use ratatui::Frame;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use super::stack;
 use super::{AWAITED, WIDE, finding_sign, focused, hanging, marked, rows, wrapped};
+use super::{promises, stack};
 use crate::assessment;
 use crate::assessment::difference::Difference;
 use crate::assessment::rows::{Fix, Found};
@@ -18,6 +18,7 @@ use crate::session::fixes;
 use crate::session::view_model::Touches;
 use crate::text::{agree, count};
 use crate::tui::app::{App, Moves};
+use crate::tui::keymap::Context;
 use crate::tui::layout;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
@@ -40,12 +41,18 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     } else {
         // The height is about half of the screen at most, and does not depend on the highlighted row.
         let most = usize::from(area.height.saturating_sub(3)) * 11 / 20;
-        let height = (total + usize::from(missing_rows(app, most as u16))).min(most.max(3)) as u16;
+        let height =
+            (total + usize::from(missing_rows(app, most as u16)) + promise_lines(app, 0, most as u16, &t).len())
+                .min(most.max(3)) as u16;
         let panes = [("Findings", height), (title.as_str(), 0)];
         let inner = stack::panes(frame, area, (if focused(app) { 0 } else { 9 }, 3), &panes, &t);
         (inner[0], inner.get(1).copied())
     };
-    let (above, list) = layout::cut_top(list, missing_rows(app, list.height));
+    let promises = promise_lines(app, list.width, list.height, &t);
+    let missing = missing_rows(app, list.height);
+    let (top, list) = layout::cut_top(list, promises.len() as u16);
+    scroll::draw(frame, top, &promises, 0, &t);
+    let (above, list) = layout::cut_top(list, missing);
     missing_files(app, frame, above, &t);
     let Some(row) = row else {
         return scroll::draw(frame, list, &empty_list(app, list.width, &t), 0, &t);
@@ -72,6 +79,24 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     }
 }
 
+/// The verdict on the promises and the first that are not kept, in at most a third of the rows.
+fn promise_lines(app: &App, cells: u16, rows: u16, t: &Theme) -> Vec<Line<'static>> {
+    let (facts, rows) = (&app.session.facts, usize::from(rows.saturating_sub(2) / 3));
+    let (verdict, role) = promises::verdict(facts);
+    let verdict = text::truncate(&verdict, usize::from(cells).saturating_sub(1), t.glyphs.ellipsis).into_owned();
+    let hint = app
+        .keymap
+        .key_of(&[Context::Global], Action::OpenCoverage)
+        .map_or_else(String::new, |key| format!("  {key} lists them"));
+    let first = Line::from(vec![Span::styled(verdict, t.style(role)), Span::styled(hint, t.style(Role::Muted))]);
+    let mut lines: Vec<Line<'static>> =
+        [first].into_iter().chain(promises::not_kept(facts, cells.saturating_sub(1), rows, t)).take(rows).collect();
+    for line in &mut lines {
+        line.spans.insert(0, Span::raw(" "));
+    }
+    lines
+}
+
 /// The text of an empty list.
 fn empty_list(app: &App, cells: u16, t: &Theme) -> Vec<Line<'static>> {
     let (s, filter) = (&app.session, &app.session.findings.filter);
@@ -80,7 +105,7 @@ fn empty_list(app: &App, cells: u16, t: &Theme) -> Vec<Line<'static>> {
         return wrapped(&super::no_match(filter, all, "finding"), cells, Role::Muted, t);
     }
     let unchecked = Unchecked::sentences(&unchecked(&s.facts.system(), &s.facts.report().not_judged));
-    let mut lines = wrapped("No problems found, and no answer is missing.", cells, Role::Good, t);
+    let mut lines = wrapped("No findings, and no answer is missing.", cells, Role::Text, t);
     lines.extend(wrapped(&unchecked, cells, Role::Text, t));
     lines
 }

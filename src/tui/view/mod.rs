@@ -20,6 +20,7 @@ mod map;
 mod numbers;
 mod outline;
 mod page;
+mod promises;
 mod reference;
 mod review;
 mod side;

@@ -1,6 +1,7 @@
 //! Findings as annotations of a GitHub workflow: `::error file=F,line=N,col=N,title=KEY::TEXT`.
 
 use crate::cli::prelude::*;
+use crate::promises::State;
 use crate::report::check::CheckRun;
 use crate::report::finding::position;
 use crate::rules::Severity;
@@ -20,7 +21,7 @@ pub fn write(run: CheckRun<'_>, out: &mut Out) -> io::Result<()> {
                 Some(fix) => format!("{}: {}\nfix: {}", f.rule.title, f.with_condition(), fix.says()),
                 None => format!("{}: {}", f.rule.title, f.with_condition()),
             };
-            let line = command(f.severity, c.name, position(&f, &c.lines), &f.key(), &text);
+            let line = command(f.severity, c.name, position(&f, &c.lines), &f.key(), &(text + &c.breaks_line(&f)));
 
             if f.rule.reports_missing() {
                 gaps.push(line);
@@ -29,7 +30,11 @@ pub fn write(run: CheckRun<'_>, out: &mut Out) -> io::Result<()> {
             }
         }
     }
-    gaps.iter().try_for_each(|line| writeln!(out, "{line}"))
+    gaps.iter().try_for_each(|line| writeln!(out, "{line}"))?;
+    for c in run.briefs.iter().filter(|c| c.promises.all().iter().any(|promise| promise.state != State::Kept)) {
+        writeln!(out, "{}", command(Severity::Info, c.name, None, "promises", &c.promises.tally().sentence()))?;
+    }
+    Ok(())
 }
 
 /// The annotations of each level that GitHub shows for one step.

@@ -9,14 +9,16 @@ use crate::rules::Severity;
 /// One suite for each file. Findings from `denied` on are failures; a file without one has a passed test.
 pub fn write(run: CheckRun<'_>, denied: Severity, out: &mut Out) -> io::Result<()> {
     let files = run.unreadable.iter().map(|u| u.name.as_str()).chain(run.briefs.iter().map(|c| c.name));
-    suites("check", files, &annotations(run).filter(|r| r.severity >= denied).collect::<Vec<_>>(), out)
+    let promises = |file: &str| run.briefs.iter().find(|c| c.name == file).map(|c| c.promises.tally().sentence());
+    suites("check", files, &annotations(run).filter(|r| r.severity >= denied).collect::<Vec<_>>(), &promises, out)
 }
 
-/// The report of a command on some files.
+/// The report of a command on some files, each with its `remark`.
 pub(crate) fn suites<'f>(
     command: &str,
     files: impl Iterator<Item = &'f str>,
     failed: &[Annotation<'_>],
+    remark: &dyn Fn(&str) -> Option<String>,
     out: &mut Out,
 ) -> io::Result<()> {
     writeln!(out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>")?;
@@ -43,6 +45,9 @@ pub(crate) fn suites<'f>(
                 row.rule, row.line, row.column
             )?;
             writeln!(out, "    </testcase>")?;
+        }
+        if let Some(text) = remark(file) {
+            writeln!(out, "    <system-out>{}</system-out>", escaped(&text))?;
         }
         writeln!(out, "  </testsuite>")?;
     }

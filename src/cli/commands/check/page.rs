@@ -17,6 +17,20 @@ impl Page {
         self.0.extend(wrapped(indent, pieces));
     }
 
+    /// A row of two columns: a state, and a text with its reason, which moves to its own line where both do not fit.
+    pub fn labelled(&mut self, state: &str, text: &str, reason: &str) {
+        const INDENT: usize = 15;
+        let one = if reason.is_empty() { text.to_owned() } else { format!("{text}: {reason}") };
+        let mut lines = wrapped(INDENT, one.split(' '));
+        if lines.len() > 1 {
+            lines = [wrapped(INDENT, text.split(' ')), wrapped(INDENT + 2, reason.split(' '))].concat();
+        }
+        if let Some(first) = lines.first_mut() {
+            *first = format!("  {state:<width$}{}", first.trim_start(), width = INDENT - 2);
+        }
+        self.0.extend(lines);
+    }
+
     /// A line that is not wrapped.
     pub fn line(&mut self, line: String) {
         self.0.push(line);

@@ -1,30 +1,47 @@
-//! The two lines that end a check: one for the design, one for the review.
+//! The end of a check: the promises, a line for the design and one for the review.
 
 use super::page::Page;
 use crate::cli::prelude::*;
 
+use crate::promises::{Promises, State};
+use crate::report::check::CheckedBrief;
 use crate::rules::{Counts, Unchecked};
 use crate::text::agree;
 
-/// "1 error, 2 open points".
-pub(super) fn counts(n: &Counts) -> String {
-    let all = [(n.errors, "error"), (n.warnings, "warning"), (n.open_points, "open point")];
-    let some: Vec<String> = all.into_iter().filter(|(n, _)| *n > 0).map(|(n, word)| count(n, word)).collect();
-    match some.join(", ") {
-        text if text.is_empty() => "no problems found".to_owned(),
-        text if n.errors == 0 => format!("no errors, {text}"),
-        text => text,
-    }
+/// `unlisted` counts the findings that are not listed, each with the reason.
+pub(super) fn design(page: &mut Page, n: &Counts, unlisted: &[(usize, &str)], brief: &CheckedBrief<'_>) {
+    let unlisted =
+        unlisted.iter().filter(|(n, _)| *n > 0).map(|(n, word)| format!("; {n} {word}")).collect::<Vec<_>>().concat();
+    let verdict = brief.promises.tally().verdict(n, &unlisted);
+    page.say(0, format!("Design: {verdict} {}", Unchecked::sentences(&brief.unchecked)).trim_end());
 }
 
-/// `unlisted` counts the findings that are not listed, each with the reason.
-pub(super) fn design(page: &mut Page, n: &Counts, unlisted: &[(usize, &str)], unchecked: &[Unchecked]) {
-    let unlisted = unlisted.iter().filter(|(n, _)| *n > 0).map(|(n, word)| format!("; {n} {word}"));
-    page.say(
-        0,
-        format!("Design: {}{}. {}", counts(n), unlisted.collect::<String>(), Unchecked::sentences(unchecked))
-            .trim_end(),
-    );
+/// Promises of one state that the short text lists.
+const LISTED: usize = 4;
+
+/// The promises that are not kept, each with its reason; with `all`, every promise with its evidence.
+pub(super) fn promises(page: &mut Page, promises: &Promises, all: bool) {
+    if promises.all().iter().all(|promise| promise.state == State::Kept && !all) {
+        return;
+    }
+    page.say(0, "Promises:");
+    for group in promises.all().chunk_by(|a, b| a.state == b.state) {
+        let state = group[0].state;
+        let listed = match state {
+            _ if all => group.len(),
+            State::Kept => 0,
+            _ if group.len() > LISTED => LISTED - 1,
+            _ => group.len(),
+        };
+        for promise in &group[..listed] {
+            page.labelled(state.words(), &promise.text, &promise.reason());
+        }
+        if listed < group.len() {
+            let rest = if listed == 0 { count(group.len(), "other") } else { format!("{} more", group.len() - listed) };
+            page.labelled(state.words(), &format!("{rest} (--all shows the evidence)"), "");
+        }
+    }
+    page.gap();
 }
 
 /// `known` counts the required answers in the baseline, and `file` is the brief as the argument of a command.

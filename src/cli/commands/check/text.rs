@@ -43,13 +43,14 @@ pub(super) fn page(run: CheckRun<'_>, all: bool, today: Date) -> Page {
             file.short(&mut page, &findings);
         }
         file.missing_targets(&mut page);
+        summary::promises(&mut page, &c.promises, all);
         let n = Counts::of(&findings);
         let of_design = |f: &Finding| !f.rule.reports_missing();
         let unlisted = [
             (c.report.waived.iter().filter(|(f, _)| of_design(f)).count(), "waived"),
             (c.report.open.iter().filter(|f| of_design(f) && run.in_baseline(c, f)).count(), "in the baseline"),
         ];
-        summary::design(&mut page, &n, &unlisted, &c.unchecked);
+        summary::design(&mut page, &n, &unlisted, c);
         if !run.design_only {
             let invalid = findings.iter().filter(|f| f.rule.id == INVALID_WAIVER).count();
             let known = c.report.open.iter().filter(|f| !of_design(f) && run.in_baseline(c, f));
@@ -64,7 +65,8 @@ pub(super) fn page(run: CheckRun<'_>, all: bool, today: Date) -> Page {
         let n = Counts::of(&every);
         let rest = [(n.required, "missing answer"), (run.unreadable.len(), "invalid file")];
         let rest = rest.into_iter().filter(|(n, _)| *n > 0).map(|(n, word)| format!("; {}", count(n, word)));
-        page.say(0, &format!("{}: {}{}", count(files, "file"), summary::counts(&n), rest.collect::<String>()));
+        let tally = crate::report::promise::tally(run.briefs.iter().map(|brief| &brief.promises));
+        page.say(0, &format!("{}: {}", count(files, "file"), tally.verdict(&n, &rest.collect::<String>())));
     }
     page
 }

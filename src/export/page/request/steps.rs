@@ -3,7 +3,7 @@
 use foldhash::HashSet;
 
 use crate::brief::Id;
-use crate::decision::{class_rank, is_external};
+use crate::decision::class_rank;
 use crate::order::Order;
 use crate::system::System;
 use crate::system::facts::{CallView, DatasetView, OperationView, QueueView, ServiceView};
@@ -39,7 +39,7 @@ impl Step<'_> {
     }
 
     fn is_external(&self) -> bool {
-        matches!(self, Self::Call(c) if c.callee().is_some_and(|s| is_external(&s)))
+        matches!(self, Self::Call(c) if c.callee().is_some_and(|s| s.is_external()))
     }
 }
 
@@ -82,7 +82,7 @@ impl Walk {
         for c in calls.iter().filter(|c| c.is_awaited()) {
             let Some(callee) = c.callee() else { continue };
             let below = self.from(&callee, Some(c), depth + 1);
-            if !below.is_empty() || (is_external(&callee) && !only_reads(c)) {
+            if !below.is_empty() || (callee.is_external() && !only_reads(c)) {
                 steps.push(Step::Call(c.clone()));
                 steps.extend(below);
             }

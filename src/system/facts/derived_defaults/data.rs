@@ -197,6 +197,14 @@ impl ReplicationView<'_> {
         })
     }
 
+    /// Whether the brief describes it. A product alone says how a dataset would be replicated, but not that it is.
+    pub(crate) fn is_described(&self) -> bool {
+        let scheme = self.scheme();
+        scheme.origin == Origin::Stated
+            || scheme.stated()
+                && (scheme.value == Some(Scheme::ExternalManaged) || self.n().stated() || self.placement().stated())
+    }
+
     /// Replicas that hold data: n without the witnesses.
     pub fn data_copies(&self) -> Known<u64> {
         if self.scheme_used().is_consensus() { self.voters() } else { self.n() }

@@ -184,7 +184,7 @@ fn replica_lines(all: &map::Replicas, cells: u16, t: &Theme) -> Vec<Line<'static
 fn findings(app: &App, (cells, rows): (u16, usize), t: &Theme) -> Vec<Line<'static>> {
     let (s, all) = (&app.session, app.session.map_findings());
     let Some(found) = s.map_finding() else {
-        return hanging(" ", "No problems found here.", cells, Role::Muted, t);
+        return hanging(" ", "No findings here.", cells, Role::Muted, t);
     };
     let is_open = all.first().is_some_and(|key| key.grade() == Grade::Open);
     let (sign, role) = finding_sign(&found, t);

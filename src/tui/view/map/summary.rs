@@ -6,6 +6,7 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use super::{Section, beside, offered, others, stacked};
+use crate::assessment::Assessment;
 use crate::assessment::rows::TO_DO;
 use crate::brief::Brief;
 use crate::numbers::achievable::Verdict;
@@ -15,7 +16,7 @@ use crate::text::{agree, count};
 use crate::tui::app::App;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
-use crate::tui::view::{WIDE, chart, finding_sign, focused, hanging, losses, marked, wrapped};
+use crate::tui::view::{WIDE, chart, finding_sign, focused, hanging, losses, marked, promises, wrapped};
 
 /// A chart of fewer rows shows no shape.
 const CHART_ROWS: usize = 9;
@@ -32,7 +33,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     let (cells, side) = (left.width.saturating_sub(2), right.width.saturating_sub(3));
     let rows = usize::from(area.height.saturating_sub(2));
     let section = |pane, title: &str, lines| -> Section { (title.to_owned(), focus && cursor.pane == pane, lines) };
-    let first = section(Pane::First, "Fix first", first_lines(overview, app.session.doc.brief(), (cells, rows), &t));
+    let first = section(Pane::First, "Fix first", first_lines(&facts, app.session.doc.brief(), (cells, rows), &t));
     let goals = |cells| {
         let here = cursor.row_in(Pane::Objectives, overview);
         section(Pane::Objectives, "Objectives", objective_lines(overview, here, cells, wide && rows > 12, &t))
@@ -117,18 +118,17 @@ fn objective_lines(overview: &Overview, here: Option<usize>, cells: u16, whole: 
 }
 
 /// The sentence of the finding and its fix come first; its title and the effect of the fix follow as far as they fit.
-fn first_lines(overview: &Overview, brief: &Brief, (cells, rows): (u16, usize), t: &Theme) -> Vec<Line<'static>> {
-    let (mut out, cells) = (Vec::new(), cells.saturating_sub(2));
+fn first_lines(facts: &Assessment, brief: &Brief, (cells, rows): (u16, usize), t: &Theme) -> Vec<Line<'static>> {
+    let (overview, mut out, cells) = (facts.overview(), Vec::new(), cells.saturating_sub(2));
     match &overview.first {
         None => {
-            let (verdict, role) = match overview.open_points {
-                0 => ("No problems found.".to_owned(), Role::Good),
-                n => (
-                    format!("No problem is proven. {} {} open: press 3.", count(n, "point"), agree(n, "is", "are")),
-                    Role::Text,
-                ),
+            let (verdict, role) = promises::verdict(facts);
+            let open = match overview.open_points {
+                0 => String::new(),
+                n => format!(" {} {} open: press 3.", count(n, "point"), agree(n, "is", "are")),
             };
-            out.extend(wrapped(format!("{verdict} {}", overview.unchecked).trim_end(), cells, role, t));
+            out.extend(wrapped(format!("{verdict}{open} {}", overview.unchecked).trim_end(), cells, role, t));
+            out.extend(promises::not_kept(facts, cells, rows.saturating_sub(out.len() + 2).min(MOST_OTHERS), t));
             if let Some(risk) = &overview.risk {
                 out.extend(wrapped(&format!("Largest risk: {risk}"), cells, Role::Text, t));
             }
