@@ -31,7 +31,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         let share = lost
             .map_or_else(String::new, |p| format!(" ({}% of the writes to the hottest key)", show_short(p * 100.0)));
         let mut finding = finding
-            .about(format!("last write wins drops one of two concurrent acknowledged writes{share}"))
+            .about(format!("last write wins discards one of two concurrent acknowledged writes{share}"))
             .because(at)
             .fields(["class"]);
         if at.field == "conflict_policy" {
