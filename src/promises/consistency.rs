@@ -1,5 +1,6 @@
 //! Promises about what operations see: their consistency, bounds on staleness, and invariants.
 
+use super::data::lag_within;
 use super::judge::{Evidence, Judge, Subject, is_about};
 use crate::model_check::models::Property;
 use crate::numbers::prelude::*;
@@ -163,11 +164,7 @@ fn fresh(d: &DatasetView<'_>, read: Option<&OperationView<'_>>, bound: f64) -> E
     if !reads_replicas(d, read, &mut t) {
         return Evidence::Shown("the leader answers the reads".to_owned(), t);
     }
-    match t.require(d.replication().async_lag_p99()).map(Span::get) {
-        Some(lag) if lag > bound => Evidence::NoMethod(format!("the replicas lag by {}", show_ms(lag))),
-        Some(lag) => Evidence::Shown(format!("the p99 replication lag is {}", show_ms(lag)), t),
-        None => Evidence::pending(t),
-    }
+    lag_within(d, bound, t)
 }
 
 pub(super) fn staleness(judge: &mut Judge<'_>) {

@@ -2,7 +2,7 @@
 
 use super::judge::{Evidence, Judge, Subject, is_about};
 use crate::model_check::models::Property;
-use crate::numbers::failover::{lag_of, takeover};
+use crate::numbers::failover::takeover;
 use crate::numbers::prelude::*;
 use crate::numbers::survival::exposed_writes;
 use crate::rules::messages::{destinations, leak};
@@ -131,15 +131,30 @@ fn synchronous(judge: &Judge<'_>, d: &DatasetView<'_>, acknowledging: u64, count
 
 /// The replication lag, or for a single replica the interval of its backups, against an RPO above 0.
 fn within(d: &DatasetView<'_>, rpo: f64, mut t: Provenance) -> Evidence {
-    let single = d.replication().n().value == Some(1);
-    let found =
-        if single { t.require(d.backup_interval()).map(Span::get) } else { lag_of(d, &mut t).map(|(lag, _)| lag) };
-    match found {
-        Some(ms) if ms <= rpo && single => Evidence::Shown(format!("a backup is taken every {}", show_ms(ms)), t),
-        Some(ms) if ms <= rpo => Evidence::Shown(format!("the replicas lag by {}", show_ms(ms)), t),
-        Some(ms) => Evidence::NoMethod(format!("the copy is {} behind, and nothing else is described", show_ms(ms))),
-        None if single => Evidence::pending(t),
-        None => Evidence::needs(d.at.field("replication.async_lag.p99")),
+    if d.replication().n().value != Some(1) {
+        return lag_within(d, rpo, t);
+    }
+    match t.require(d.backup_interval()).map(Span::get) {
+        Some(ms) if ms <= rpo => Evidence::Shown(format!("a backup is taken every {}", show_ms(ms)), t),
+        Some(ms) => Evidence::NoMethod(format!("the backup is {} old, and no other copy is described", show_ms(ms))),
+        None => Evidence::pending(t),
+    }
+}
+
+/// The stated maximum of the replication lag against a bound, else its p99.
+pub(super) fn lag_within(d: &DatasetView<'_>, bound: f64, mut t: Provenance) -> Evidence {
+    let r = d.replication();
+    let (lag, name) = match r.async_lag_max().value.filter(|_| r.async_lag_max().stated()) {
+        Some(Or::A(most)) => (Some(most), "maximum"),
+        Some(Or::B(_)) => return Evidence::NoMethod("the replication lag has no maximum".to_owned()),
+        None => (t.require(r.async_lag_p99()), "p99"),
+    };
+    match lag.map(Span::get) {
+        Some(ms) if ms <= bound => Evidence::Shown(format!("the {name} replication lag is {}", show_ms(ms)), t),
+        Some(ms) if t.is_proven() => {
+            Evidence::NoMethod(format!("the lag reaches {}, and no field says how often", show_ms(ms)))
+        }
+        _ => Evidence::pending(t),
     }
 }
 
@@ -174,6 +189,9 @@ fn failover(d: &DatasetView<'_>, rto: f64) -> Evidence {
             && (r.n().value == Some(1) || scheme.has_leader() && r.failover_mode().value == Some(FailoverMode::None))
     {
         return Evidence::NoMethod("no replica takes over, and no field holds the time of a restore".to_owned());
+    }
+    if scheme.is_single_leader() && r.failover_mode().value == Some(FailoverMode::Manual) {
+        return Evidence::NoMethod("a person promotes a replica, and no field holds how long that takes".to_owned());
     }
     if scheme.is_multi_writer() {
         return match d.quorums(&mut t) {

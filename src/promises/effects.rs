@@ -26,6 +26,15 @@ pub(super) fn once(judge: &mut Judge<'_>) {
             }
             _ => Evidence::needs(at.field("idempotency.mode")),
         });
+        // IDM-03 reports such keys of a call.
+        let source = at
+            .id
+            .filter(|_| at.kind == "queue")
+            .and_then(|id| w.queue(&id)?.stated().idempotency().as_ref()?.key_source);
+        let evidence = match source.filter(|source| *source != IdempotencyKeySource::ClientIntent) {
+            Some(_) => evidence.and(Evidence::NoMethod("a message that is sent again gets a new key".to_owned())),
+            None => evidence,
+        };
         let subject = Subject { kind: PromiseKind::Once, slug: "once", at, text: format!("{what} takes effect once") };
         judge.add(subject, evidence, &|finding| is_about(finding, &at));
     }

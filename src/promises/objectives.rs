@@ -6,6 +6,7 @@ use crate::numbers::prelude::*;
 use crate::rules::{FindingSummary, MISSED, PromiseKind};
 use crate::system::admitted::exceeds;
 use crate::text::number::{per_s, whole_percent};
+use crate::text::some_of;
 
 pub(super) fn objectives(judge: &mut Judge<'_>) {
     let w = judge.system;
@@ -130,6 +131,22 @@ pub(super) fn load(judge: &mut Judge<'_>) {
         let evidence = match reach.entry {
             Some(_) => queues.iter().map(drained).fold(served(w.services().filter(|s| reaches(s.id))), Evidence::and),
             None => Evidence::needs(x.at.field("entry_service")),
+        };
+        // A capacity that is not stated leaves a service open, but most stores and providers have none to state.
+        let stores = reach
+            .datasets
+            .iter()
+            .filter_map(|id| w.dataset(id))
+            .filter(|d| !d.partitioning().shard_cap_rps_w().stated());
+        let providers = w.services().filter(|s| reaches(s.id) && s.is_external() && !s.capacity().stated());
+        let mut unmeasured: Vec<&str> = stores.map(|d| d.id.text()).chain(providers.map(|s| s.id.text())).collect();
+        unmeasured.sort_unstable();
+        let evidence = match unmeasured[..] {
+            [] => evidence,
+            _ => evidence.and(Evidence::Shown(
+                format!("the capacity of {} is not counted", some_of(unmeasured, 2)),
+                Provenance::new(),
+            )),
         };
         let on_path = |at: &FieldRef| match (at.kind, at.id) {
             ("service", Some(id)) => reaches(&id),

@@ -115,7 +115,7 @@ impl Checked {
             }
             // With fewer replicas, each of them acknowledges a write.
             Some(Scheme::SingleLeaderSemisync | Scheme::SingleLeaderSyncall) => {
-                settled.retain(|field| *field != "replication.n")
+                settled.retain(|field| *field != "replication.n");
             }
             Some(_) => {}
         }

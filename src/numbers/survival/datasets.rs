@@ -125,8 +125,10 @@ impl Count<'_, '_> {
             return None;
         }
         let arbiter = self.r.arbiter();
+        // Half of the replicas cannot tell a lost region from a broken link to it.
+        let is_minority = 2 * left < all || 2 * left == all && lost.iter().any(|part| matches!(part, Part::Region(_)));
         let decided_outside =
-            matches!(arbiter, Some(Arbiter::Coordinator | Arbiter::Monitors)) || arbiter.is_none() && 2 * left < all;
+            matches!(arbiter, Some(Arbiter::Coordinator | Arbiter::Monitors)) || arbiter.is_none() && is_minority;
         if decided_outside && self.r.failover_mode().value == Some(FailoverMode::Auto) {
             self.t.require(self.r.failover_arbiter_placement());
         }

@@ -63,7 +63,11 @@ impl Survival {
         let data = self.fewest.map(|(id, left, all)| format!("{id} keeps {left} of {}", count(all, "replica")));
         let load = self.busiest.map(|(id, used)| format!("{id} runs at {}", crate::text::number::whole_percent(used)));
         let facts: Vec<String> = data.into_iter().chain(load).collect();
-        let facts = if facts.is_empty() { "each part keeps an instance".to_owned() } else { facts.join(" and ") };
+        let facts = if facts.is_empty() {
+            "each part that requests wait for keeps an instance".to_owned()
+        } else {
+            facts.join(" and ")
+        };
         format!("{}, {facts}", self.cases)
     }
 

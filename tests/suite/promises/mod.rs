@@ -249,6 +249,20 @@ fn defaults_of_the_last_repeat_decide_only_near_the_window() {
 }
 
 #[test]
+fn a_rare_lag_and_a_manual_failover_keep_no_target() {
+    let standby = |most: &str, mode: &str| {
+        Verdict::of(&format!(
+            "[dataset.posts]\nrpo = \"5s\"\nrto = \"1min\"\n[dataset.posts.replication]\nscheme = \"single_leader_async\"\nn = 2\n\
+             async_lag = {{ p99 = \"2s\", max = \"{most}\" }}\n\
+             failover = {{ mode = \"{mode}\", detect = \"10s\", fence_old = true }}\n"
+        ))
+    };
+    let (loss, recovery) = ("no-loss/dataset.posts", "back-within/dataset.posts");
+    standby("10min", "manual").has(loss, "not_checked", "reaches 10min").has(recovery, "not_checked", "a person");
+    standby("4s", "auto").has(loss, "kept", "maximum replication lag is 4s").has(recovery, "kept", "10s");
+}
+
+#[test]
 fn a_fix_fits_its_product() {
     let single = |product: &str| {
         let node = "failure.node = { mode = \"node_loss\", stance = \"tolerate_transparent\" }";
