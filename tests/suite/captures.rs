@@ -56,6 +56,8 @@ const SCREENS: &[(&str, &str, &str)] = &[
 
 /// Stands in for a document until a worker has made it, which may take more than a frame.
 const BEING_MADE: &str = "Creating the document";
+/// The same for the promises.
+const BEING_CHECKED: &str = "checking promises";
 
 /// Those that lie over a screen and are closed before the next.
 const LAYERS: [&str; 9] = ["lose", "help", "palette", "charts", "compare", "sweep", "verify", "export", "history"];
@@ -79,12 +81,14 @@ fn every_screen_is_captured() {
         assert_eq!(terminal.end().0, 0);
         let mut terminal = started(home.path(), &["demo", "--out", "."], width, height);
         terminal.wait_for("deliberate");
+        terminal.wait_without(BEING_CHECKED);
         for (name, keys, shows) in SCREENS {
             for key in split(keys) {
                 terminal.press_and_see(key);
             }
             terminal.wait_for(shows);
             terminal.wait_without(BEING_MADE);
+            terminal.wait_without(BEING_CHECKED);
             keep(name, &terminal);
             if LAYERS.contains(name) {
                 terminal.press_and_see("\u{1b}");
@@ -144,6 +148,7 @@ fn the_walk_is_recorded() {
     for (keys, shows, caption, seconds) in WALK {
         terminal.press(keys);
         terminal.wait_for(shows);
+        terminal.wait_without(BEING_CHECKED);
         frames.extend((*seconds > 0.0).then(|| Frame::of(terminal.emulator.screen(), caption, *seconds)));
     }
     terminal.press("q");
