@@ -53,8 +53,13 @@ struct Server {
 pub(crate) fn serve(folder: &Path, today: Clock) -> Result<(), Failure> {
     let workers = Arc::new(Semaphore::new(WORKERS as usize));
     let server = Server { root: Arc::new(Root::enter(folder)?), today, workers: Arc::clone(&workers) };
-    // Workers get the stack of a main thread, on which the same tasks run as commands.
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_time().thread_stack_size(8 << 20).build();
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_time()
+        // Workers get the stack of a main thread, on which the same tasks run as commands.
+        .thread_stack_size(8 << 20)
+        // One more each for stdin and stdout. Without a limit, a busy machine adds threads, and each keeps its memory.
+        .max_blocking_threads(WORKERS as usize + 2)
+        .build();
     let runtime = runtime.map_err(|e| Failure::new(format_args!("cannot start the server: {e}")))?;
     let served = runtime.block_on(async {
         let (messages, forwarded) = tokio::io::duplex(1 << 16);
