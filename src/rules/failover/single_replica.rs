@@ -34,18 +34,28 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     }
     let Some(loss) = Loss::expected(d.system(), FailureMode::NodeLoss, &d.at, &mut t) else { return };
     out.report_at(loss.severity(), rule, &[&d.at], t, |finding| {
-        let mut standby = vec![
-            set(&d.at, "replication.scheme", "single_leader_semisync"),
-            set(&d.at, "replication.n", 3),
-            set(&d.at, "replication.k", 1),
-        ];
+        // Some products, such as Redis, can only replicate asynchronously.
+        let waits = set(&d.at, "replication.scheme", "single_leader_semisync");
+        let (mut standby, words) = if d.system().unavailable(&waits).is_none() {
+            (
+                vec![waits, set(&d.at, "replication.k", 1)],
+                "add two standbys, wait for one of them, and fence the old leader before promotion",
+            )
+        } else {
+            (
+                vec![set(&d.at, "replication.scheme", "single_leader_async")],
+                "add two replicas with automatic failover, which can lose the last writes",
+            )
+        };
+        standby.insert(1, set(&d.at, "replication.n", 3));
+        let is_synchronous = standby.len() > 2;
         standby.extend(safe_promotion(d));
         // A replicated dataset must state its behaviour in a partition.
         if d.stated().cap_on_partition().is_none() {
-            standby.push(set(&d.at, "cap_on_partition", "CP"));
+            standby.push(set(&d.at, "cap_on_partition", if is_synchronous { "CP" } else { "AP" }));
         }
         if d.stated().pacelc_else().is_none() {
-            standby.push(set(&d.at, "pacelc_else", "EC"));
+            standby.push(set(&d.at, "pacelc_else", if is_synchronous { "EC" } else { "EL" }));
         }
         if r.stated().w().is_some() {
             standby.push(Edit::unset(d.at.field("replication.w").to_string()));
@@ -55,7 +65,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         let finding = finding
             .says(format!("{} has only one replica, {effect}", d.id))
             .fields(["replication.scheme"])
-            .fix(3, "add two standbys, wait for one of them, and fence the old leader before promotion", standby);
+            .fix(3, words, standby);
         loss.accepted(d.system(), finding, format!("accept that {} stops when its node is lost", d.id))
     });
 }
