@@ -25,7 +25,6 @@ pub mod doc;
 pub mod environment;
 mod expand;
 pub mod formats;
-pub(crate) mod hazards;
 mod ids;
 pub mod join;
 mod lists;
@@ -131,7 +130,6 @@ pub(crate) struct Scope {
     pub for_development: Option<String>,
     /// The other systems that are in production too, each with the folders or the files that start its workloads.
     pub peers: Vec<(String, Vec<Arc<str>>)>,
-    pub hazards: Vec<hazards::Hazard>,
 }
 
 /// A document, or one resource of a list, with the resources that the formats found in it.
@@ -240,11 +238,12 @@ pub(crate) fn import_rendered(
     stores::add_outside(&mut found);
     let system = join::join(&mut found);
     shared::platforms(&system, &found, &mut out.scope);
-    out.scope.hazards = hazards::find(&system, &found, &out.scope);
     let stated = std::mem::take(&mut found.facts);
     let mut facts = Vec::with_capacity(stated.len());
     shared::values(&system, &found, &mut facts);
     connections::values(&system, &found, &mut facts);
+    formats::balancers::values(&system, &found, &mut facts);
+    formats::compose::restarts(&system, &found, &out.scope, &mut facts);
     facts.extend(stated);
     for format in FORMATS {
         (format.values)(&system, &found, &mut facts);

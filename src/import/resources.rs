@@ -123,7 +123,7 @@ pub struct Workload {
     pub(crate) is_for_development: bool,
     /// The services that must have ended before it starts.
     pub(crate) awaits_end: Vec<String>,
-    pub(crate) serving: super::hazards::Serving,
+    pub(crate) serving: super::formats::balancers::Serving,
 }
 
 /// A field of a service as one workload states it.
@@ -176,7 +176,7 @@ impl Workload {
             outside: false,
             is_for_development: false,
             awaits_end: Vec::new(),
-            serving: super::hazards::Serving::default(),
+            serving: super::formats::balancers::Serving::default(),
         }
     }
 }

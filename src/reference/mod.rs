@@ -165,6 +165,7 @@ pub static PAGES: &[Page] = pages! {
         "IDM-01", "IDM-02", "IDM-03", "IDM-04", "IDM-05", "IDM-06", "IDM-07", "IDM-08",
         "LCK-01", "LCK-02", "LCK-03", "LCK-04", "LCK-05", "LCK-06", "LCK-07", "LCK-08", "LCK-09",
         "LIF-01", "LIF-02", "LIF-03", "LIF-04", "LIF-05", "LIF-06", "LIF-07", "LIF-08", "LIF-09", "LIF-10", "LIF-11",
+        "LIF-12", "LIF-13",
         "MET-01", "MET-02", "MET-03", "MET-04",
         "OBS-01", "OBS-02", "OBS-03", "OBS-04", "OBS-05",
         "OVL-01", "OVL-02", "OVL-03", "OVL-04", "OVL-05", "OVL-06", "OVL-07", "OVL-08", "OVL-09", "OVL-10", "OVL-11",

@@ -13,7 +13,7 @@ pub enum Proof {
     Never,
     /// It is a warning although an answer could settle it.
     Likely,
-    /// It is listed even as advice.
+    /// It is listed as advice where it is no more than that, or waits for an answer.
     Advice,
 }
 

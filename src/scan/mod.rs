@@ -14,7 +14,6 @@ use std::collections::{HashMap, HashSet};
 
 use crate::assessment;
 use crate::brief::{Brief, Confidence, Edit, Value, apply};
-use crate::import::hazards::Hazard;
 use crate::import::render::Texts;
 use crate::import::{Choices, Found, Imported, Place, RemarkKind, Source, merge};
 use crate::order::Order;
@@ -168,12 +167,14 @@ impl<'f> Files<'f> {
                 let by_default = matches!(value.source, Source::Default { .. });
                 value.confidence == Confidence::High && (check.proof == Proof::Files || !by_default)
             };
+            // A call is often inferred from an address, but its settings are still stated.
+            let is_guess = |value: &&Imported| value.confidence == Confidence::Low && !value.path.starts_with("call.");
             let grade = match finding.grade() {
-                _ if inputs.is_empty() || !relevant => return None,
+                _ if inputs.is_empty() || !relevant || inputs.iter().any(is_guess) => return None,
                 Grade::Error if check.proof <= Proof::Errors && inputs.iter().all(sure) => Grade::Error,
                 Grade::Error | Grade::Warning => Grade::Warning,
                 Grade::Open if check.proof == Proof::Likely => Grade::Warning,
-                Grade::Advice if check.proof == Proof::Advice => Grade::Advice,
+                Grade::Open | Grade::Advice if check.proof == Proof::Advice => Grade::Advice,
                 _ => return None,
             };
             Some((check, grade, finding))
@@ -223,26 +224,6 @@ impl<'f> Files<'f> {
     }
 }
 
-impl Finding {
-    fn of(hazard: &Hazard) -> Option<Self> {
-        let evidence = hazard.evidence.iter().cloned().map(|(place, quote)| Evidence { place, quote });
-        Some(Self {
-            rule: rules::rule(hazard.rule)?,
-            key: format!("{}/{}.{}", hazard.rule, hazard.kind, hazard.service),
-            grade: if hazard.is_advice { Grade::Advice } else { Grade::Warning },
-            title: hazard.titles[0].replace("{}", &hazard.service),
-            many: hazard.titles[1],
-            entity: format!("service.{}", hazard.service),
-            evidence: evidence.collect(),
-            detail: hazard.detail.clone(),
-            path: Vec::new(),
-            fix: hazard.fix.clone(),
-            in_pods: false,
-            system: 0,
-        })
-    }
-}
-
 /// The brief that `import` would write, without its notes.
 fn brief_of(found: &Found) -> Brief {
     let mut brief = Brief { schema: Some(crate::brief::read::SCHEMA), ..Brief::default() };
@@ -265,9 +246,7 @@ impl Scan {
         judged.order_by_key(|(check, grade, _)| (*grade, check.rank));
         let mut findings: Vec<Finding> =
             judged.iter().map(|(check, grade, finding)| files.finding(check, *grade, finding, &reach)).collect();
-        findings.extend(found.scope.hazards.iter().filter_map(Finding::of));
         findings.retain(|finding| !finding.evidence.is_empty());
-        findings.order_by_key(|finding| finding.grade);
         let mut others = found.scope.others.clone();
         others.order_by_key(|other| other.matches('/').count());
         others.retain(|other| found.scope.parts.iter().all(|(path, _)| path != other));

@@ -37,11 +37,13 @@ enum Form {
 }
 
 /// The settings for times whose defaults a fix changes: the product, the end of the field, and the key in Terraform and
-/// in CloudFormation. All count seconds.
-const SETTINGS: [(&str, &str, [&str; 2]); 3] = [
+/// in other files. All count seconds.
+const SETTINGS: [(&str, &str, [&str; 2]); 5] = [
     ("Amazon SQS", ".visibility", ["visibility_timeout_seconds", "VisibilityTimeout"]),
     ("AWS Lambda", ".time_limit", ["timeout", "Timeout"]),
     ("Pub/Sub", ".visibility", ["ack_deadline_seconds", ""]),
+    ("gunicorn", ".keep_alive", ["--keep-alive"; 2]),
+    ("uvicorn", ".keep_alive", ["--timeout-keep-alive"; 2]),
 ];
 
 /// The highest values that products accept.
@@ -64,6 +66,7 @@ fn addition(old: &Imported, new: &Value, texts: &Texts) -> Option<(Token, String
     let seconds = (Span::parse(new.as_str()?).ok()?.get() / 1000.0).ceil();
     let line = texts.get(&place.file)?.lines().nth((place.line as usize).checked_sub(1)?)?;
     let (key, sign) = if place.file.ends_with(".tf") { (terraform, " = ") } else { (template, ": ") };
+    let sign = if key.starts_with("--") { " " } else { sign };
     let form = if line.starts_with("resource ") && line.ends_with('{') { Form::Added } else { Form::ByHand };
     let token = Token {
         place: place.clone(),

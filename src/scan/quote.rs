@@ -108,6 +108,13 @@ pub(super) fn token(value: &Value, place: &Place, texts: &Texts) -> Option<Token
         all.retain(equal);
     }
     let [mut token] = <[Token; 1]>::try_from(all).ok()?;
+    // In a list of arguments, the flag stands above its value.
+    if token.key.is_empty() && lines[at].trim_start().starts_with('-') {
+        let flag = lines.get(at.checked_sub(1)?)?.trim_start_matches([' ', '-']).trim_matches(['"', '\'', '-', ' ']);
+        if lines[at - 1].contains("--") && !flag.contains(['=', ' ', ':']) && !names_a_secret(flag) {
+            (token.key, token.sign) = (format!("--{flag}"), " ");
+        }
+    }
     if token.key.is_empty() || GENERIC.contains(&token.key.as_str()) {
         // A block of Terraform may stand in one line.
         let block = lines[at][..token.bytes.start].rsplit_once('{').map(|(before, _)| before.trim());
@@ -120,8 +127,13 @@ pub(super) fn token(value: &Value, place: &Place, texts: &Texts) -> Option<Token
     Some(token)
 }
 
-/// Settings of Kubernetes whose default or absence is a value of the brief.
-const ABSENT: [(&str, &str); 8] = [
+/// Settings of a platform whose default or absence is a value of the brief.
+const ABSENT: [(&str, &str); 13] = [
+    ("restart", "restart policy"),
+    ("shutdown.delay", "preStop"),
+    ("not_listening", "ports"),
+    ("keep_alive", "keep-alive"),
+    ("balancer_idle_timeout", "idle timeout"),
     ("replicas", "replicas"),
     ("update.surge", "maxSurge"),
     ("update.unavailable", "maxUnavailable"),
@@ -148,7 +160,8 @@ pub(super) fn evidence(value: &Imported, texts: &Texts) -> Vec<Evidence> {
         Source::Default { product, because } => {
             let key = ABSENT.iter().find(|(one, _)| *one == field).map_or(field, |(_, key)| key);
             let quote = match shown.as_str() {
-                "false" | "none" if key != field => format!("no {key}"),
+                "false" | "none" | "0s" if key != field => format!("no {key}"),
+                _ if field == "not_listening" => format!("no {key}"),
                 _ if key.starts_with("timing") => format!("default {key}: {shown}"),
                 _ if *product == "Kubernetes" => format!("{key}: {shown} (default)"),
                 _ => format!("{key}: {shown} (default of {product})"),

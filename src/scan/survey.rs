@@ -76,11 +76,13 @@ impl Survey {
             survey.systems[finding.system].system.split(" (").next().map(ToOwned::to_owned)
         };
         let is_one = old.systems.len() == 1 && self.systems.len() == 1;
+        let mut by_name = std::collections::HashMap::<_, Vec<_>>::new();
+        for was in &old.findings {
+            by_name.entry(name(was)).or_default().push(was);
+        }
         let is_old = |new: &Finding| {
-            let is_same = |was: &&Finding| {
-                name(was) == name(new) && (is_one || was.key == new.key || place(old, was) == place(self, new))
-            };
-            old.findings.iter().filter(is_same).any(|was| was.grade <= new.grade)
+            let is_same = |was: &&&Finding| is_one || was.key == new.key || place(old, was) == place(self, new);
+            by_name.get(&name(new)).into_iter().flatten().filter(is_same).any(|was| was.grade <= new.grade)
         };
         let new: Vec<Finding> = self.findings.iter().filter(|finding| !is_old(finding)).cloned().collect();
         self.not_read.retain(|one| old.not_read.iter().all(|was| was.key() != one.key()));

@@ -50,7 +50,11 @@ fn a_path_becomes_a_list_and_the_list_a_new_brief() {
     s.update(found(3));
     assert_eq!(
         rows(&s)[..3],
-        ["x workload main: entry_service web", "x service web: replicas 3", "x service stock: replicas 1"]
+        [
+            "x workload main: entry_service web",
+            "x service web: replicas 3, restart false",
+            "x service stock: replicas 1, restart false"
+        ]
     );
     // Without the service, its call goes as well.
     go_to(&mut s, "service stock");

@@ -153,6 +153,12 @@ record! {
         reject_cost: Fraction = O since 4 range (0.0, 1.0) unstated "0" effect Simulated;
         /// Time after which the service closes an idle connection; none: never, 0s: after each response.
         keep_alive: Or<Span, NoneWord> = O since 3 range (0.0, f64::INFINITY) suggest "more than idle_timeout of every caller";
+        /// Time for which a load balancer in front of it, which the brief does not list, reuses an idle connection.
+        balancer_idle_timeout: Span = O since 4 range (0.0, f64::INFINITY);
+        /// Number of its replicas that get requests but do not listen, such as workers that match the same selector.
+        not_listening: u64 = O since 4 range (0.0, 1000000000.0);
+        /// Whether an instance is started again after a crash or a reboot.
+        restart: bool = O since 4;
         /// Probe that restarts an instance.
         liveness: Liveness = O since 3 unstated "none";
         /// Probe that takes an instance out of load balancing.

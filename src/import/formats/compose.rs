@@ -4,19 +4,24 @@ use std::collections::{HashMap, HashSet};
 
 use super::{Format, nothing_more};
 use crate::brief::Confidence;
-use crate::import::Part;
 use crate::import::doc::Node;
+use crate::import::join::System;
 use crate::import::resources::{
-    Behind, Entry, Host, Mount, Name, Party, Port, Remark, RemarkKind, Resources, Text, Use, Workload,
+    About, Behind, Entry, Fact, Host, Mount, Name, Party, Port, Rank, Remark, RemarkKind, Resources, Text, Use,
+    Workload,
 };
 use crate::import::source::Source;
 use crate::import::text::{below, has_ending};
+use crate::import::{Part, Scope};
 use crate::text::some_of;
 
 pub const FORMAT: Format = Format { name: "Docker compose", kinds: &[], fits, read, values: nothing_more };
 
 /// Marks a service with settings that only a swarm reads, among its keys.
 pub(in crate::import) const OF_SWARM: &str = "deploy.placement";
+
+/// Follows the key `restart` where it turns restarts off.
+const NO_RESTART: &str = "restart: no";
 
 fn fits(node: Node<'_>) -> bool {
     let name = node.file().rsplit('/').next().unwrap_or_default();
@@ -53,6 +58,11 @@ fn one(folder: &str, id: &str, service: Node<'_>, out: &mut Resources) {
     workload.layered = true;
     workload.keys = service.entries().into_iter().map(|(key, _)| key.to_owned()).collect();
     workload.keys.extend(service.at("deploy.restart_policy").map(|_| "restart".to_owned()));
+    if matches!(service.text_at("restart"), Some("no" | "false"))
+        || service.text_at("deploy.restart_policy.condition") == Some("none")
+    {
+        workload.keys.push(NO_RESTART.to_owned());
+    }
     if ["deploy.placement", "deploy.update_config"].iter().any(|path| service.at(path).is_some()) {
         workload.keys.push(OF_SWARM.to_owned());
     }
@@ -221,6 +231,33 @@ pub(in crate::import) fn without_inactive(found: &mut Resources, environment: Op
     if !inactive.is_empty() {
         let text = "no active profile starts this. To choose one: --env PROFILE".to_owned();
         found.remarks.push(Remark { kind: RemarkKind::LeftOut, what: some_of(&inactive, 3), text, question: None });
+    }
+}
+
+/// Marks the services of a project in production that stay stopped after a crash.
+pub(in crate::import) fn restarts(system: &System, found: &Resources, scope: &Scope, facts: &mut Vec<Fact>) {
+    if scope.on_one_host.is_empty() || scope.for_development.is_some() {
+        return;
+    }
+    let awaited: HashSet<&String> = found.workloads.iter().flat_map(|w| &w.awaits_end).collect();
+    let ends = |name: &String| {
+        awaited.contains(name) || ["migrat", "init", "setup", "seed"].iter().any(|word| name.contains(word))
+    };
+    for service in &system.services {
+        let first = &found.workloads[service.workloads[0]];
+        let last = first.keys.iter().rfind(|key| ["restart", NO_RESTART].contains(&key.as_str()));
+        // Without a port, a service that is stated not to restart is a job.
+        let stays_down = last.is_none_or(|key| key == NO_RESTART && !first.ports.is_empty());
+        if first.layered && stays_down && !ends(&first.name.name) {
+            facts.push(Fact {
+                about: About::Entity(format!("service.{}", service.id)),
+                field: "restart".into(),
+                value: false.into(),
+                source: Source::Default { product: "Docker", because: service.place.clone() },
+                confidence: Confidence::High,
+                rank: Rank::Default,
+            });
+        }
     }
 }
 

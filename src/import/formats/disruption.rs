@@ -58,6 +58,11 @@ pub(super) fn autoscaler(node: Node<'_>) -> Option<Scaled> {
         Lookup::Absent => Some((default?, Source::Default { product, because: node.place() })),
         Lookup::Open(_) => None,
     };
+    let annotations = node.at("metadata.annotations");
+    if let Some(paused) = annotations.and_then(|all| all.get("autoscaling.keda.sh/paused-replicas")) {
+        let fixed = paused.whole().map(|n| (n, Source::at(paused.place())));
+        return Some(Scaled { workload, least: fixed.clone(), most: fixed });
+    }
     Some(Scaled { workload, least: count(keys[0], Some(1)), most: count(keys[1], most) })
 }
 

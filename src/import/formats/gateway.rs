@@ -1,5 +1,6 @@
 //! Gateway API: where requests enter, and timeouts and retries of routes between services.
 
+use super::lookup::Open;
 use super::open::Writer;
 use super::{Format, name_of, nothing_more};
 use crate::import::doc::Node;
@@ -32,9 +33,19 @@ pub(super) fn services(route: Node<'_>) -> Vec<Party> {
         .collect()
 }
 
+fn is_foreign(route: Node<'_>, parent: Node<'_>) -> bool {
+    let own = name_of(route).space;
+    parent.text_at("kind") == Some("Service")
+        && !own.is_empty()
+        && parent.text_at("namespace").is_some_and(|space| space != own)
+}
+
 fn takes_all(rule: Node<'_>) -> bool {
-    let whole =
-        |one: Node<'_>| one.unknown_key("path").is_none() && one.text_at("path.value").is_none_or(|path| path == "/");
+    let whole = |one: Node<'_>| {
+        one.unknown_key("path").is_none()
+            && one.text_at("path.type") != Some("Exact")
+            && one.text_at("path.value").is_none_or(|path| path == "/")
+    };
     rule.list("matches").next().is_none() || rule.list("matches").any(whole)
 }
 
@@ -44,7 +55,8 @@ fn read(node: Node<'_>, out: &mut Resources) {
             let entry = |backend| {
                 Some(Entry { to: named(node, backend)?, place: backend.place(), rank: u8::from(!takes_all(rule)) })
             };
-            out.entries.extend(rule.list("backendRefs").filter_map(entry));
+            out.entries
+                .extend(rule.list("backendRefs").filter(|to| to.count("weight").stated() != Some(0)).filter_map(entry));
         }
     }
     // Rules for some requests say nothing about the others, if one rule takes the rest.
@@ -53,6 +65,11 @@ fn read(node: Node<'_>, out: &mut Resources) {
         for to in services(node) {
             let mut fields =
                 Writer::new(&mut out.facts, About::Calls { from: None, to }, Rank::Route, "Gateway API", rule.place());
+            // The proxy applies a route of another namespace only to the callers there.
+            if let Some(parent) = node.list("spec.parentRefs").find(|parent| is_foreign(node, *parent)) {
+                fields.open("deadline", Open::new(parent.place(), "it applies only to some callers"));
+                continue;
+            }
             fields.set("deadline", rule.millis("timeouts.request").map(deadline));
             fields.set("timeout", rule.millis("timeouts.backendRequest").filter(|ms| *ms > 0.0).span());
             fields.set("attempts", rule.count("retry.attempts").map(|n| n + 1).whole());

@@ -94,7 +94,11 @@ fn routes(node: Node<'_>, out: &mut Resources) {
         return;
     }
     let takes_all = |route: &Node<'_>| {
-        let whole = |one: Node<'_>| one.text_at("uri.prefix") == Some("/") && one.entries().len() == 1;
+        let whole = |one: Node<'_>| {
+            let every_path =
+                one.text_at("uri.prefix") == Some("/") || matches!(one.text_at("uri.regex"), Some(".*" | "/.*"));
+            every_path && one.unknown_key("uri name").is_none()
+        };
         route.list("match").next().is_none() || route.list("match").any(whole)
     };
     let by_path = |route: &Node<'_>| {
@@ -122,6 +126,11 @@ fn settings(route: Node<'_>, several: bool, fields: Writer<'_>) {
     let delegated = route.get("delegate").map(|n| Open::new(n.place(), "another VirtualService may set it"));
     let (timeout, retries) =
         (route.millis("timeout").unless(delegated.clone()), route.find("retries").unless(delegated));
+    if let Some(fault) = route.get("fault") {
+        let open = Open::new(fault.place(), "a fault is injected, which may turn timeouts and retries off");
+        fields.open("deadline", open.clone());
+        return fields.open("attempts", open);
+    }
     if several || !timeout.is_absent() {
         fields.set_or("deadline", timeout.map(deadline), deadline(0.0));
     }

@@ -1,14 +1,14 @@
 //! Kubernetes: what runs, how often, and which addresses it gets.
 
+use super::balancers::{self, Serving};
 use super::lookup::Lookup;
 use super::{Format, disruption, name_of, pods, policies};
 use crate::brief::{Confidence, Value};
 use crate::import::address::possible;
 use crate::import::doc::Node;
-use crate::import::hazards::{self, Serving};
 use crate::import::merge::EVERY_ZONE;
 use crate::import::resources::{
-    About, Behind, Entry, Fact, Host, InUse, Name, Party, Port, Rank, Resources, Text, Use, Variables, Workload,
+    About, Behind, Entry, Fact, Host, InUse, Name, Party, Port, Rank, Resources, Scaled, Text, Use, Variables, Workload,
 };
 use crate::import::source::Source;
 use crate::import::units::{size, span};
@@ -51,7 +51,7 @@ pub const FORMAT: Format = Format {
 fn read(node: Node<'_>, out: &mut Resources) {
     match node.text_at("kind").unwrap_or_default() {
         "Service" if node.at("spec.template").is_none() => {
-            out.kept.extend(hazards::note(node));
+            out.kept.extend(balancers::note(node));
             host(node, out);
         }
         "ConfigMap" => out.maps.extend(variables(node, &["data"])),
@@ -86,7 +86,7 @@ fn replicas(node: Node<'_>, pod: Node<'_>) -> Option<(u64, Source)> {
             let least = ["min-scale", "minScale"]
                 .iter()
                 .find_map(|key| notes.get(&format!("autoscaling.knative.dev/{key}")))?;
-            return Some((least.whole()?, Source::at(least.place())));
+            return Some((least.whole().filter(|n| *n > 0)?, Source::at(least.place())));
         }
         _ => node.find("spec.replicas"),
     };
@@ -105,6 +105,16 @@ fn workload(node: Node<'_>, out: &mut Resources) {
         "CronJob" => node.at("spec.jobTemplate.spec.template"),
         _ => node.at("spec.template"),
     };
+    // A Rollout may take its pods from a Deployment, which it then scales to zero.
+    if let (Some(other), Lookup::Stated(n, place)) =
+        (node.text_at("spec.workloadRef.name"), node.count("spec.replicas"))
+    {
+        out.scaled.push(Scaled {
+            workload: Name::new(&name.space, other),
+            least: Some((n, Source::at(place))),
+            most: None,
+        });
+    }
     let Some(pod) = pod else { return };
     let mut workload = Workload::new(name.clone(), node.place());
     // A hook of Helm runs once, at an installation or a test.
@@ -127,10 +137,10 @@ fn workload(node: Node<'_>, out: &mut Resources) {
     let claims = node.at("spec.volumeClaimTemplates").into_iter().flat_map(Node::items);
     let mut sizes = claims.filter_map(|c| c.at("spec.resources.requests.storage"));
     workload.volume = sizes.find_map(|n| Some((n.parsed(size)?, n.place())));
-    if let Some(rule) = spread(spec).filter(|rule| pods::selects_own(*rule, &workload)) {
+    if let Some(place) = pods::in_every_zone(spec, &workload) {
         let about = About::Service(Party::Name(name.clone()));
         let zones = Value::Array(vec![EVERY_ZONE.into()]);
-        out.facts.push(Fact::stated(about, "placement", zones, rule.place(), Rank::Service));
+        out.facts.push(Fact::stated(about, "placement", zones, place, Rank::Service));
     }
     // A mounted settings file is read by the program.
     for map in spec.get("volumes").into_iter().flat_map(Node::items) {
@@ -179,19 +189,6 @@ fn workload(node: Node<'_>, out: &mut Resources) {
         out.titles.push(title.to_owned());
     }
     out.workloads.push(workload);
-}
-
-/// The rule that forces the pods of a workload into different zones. A mere preference does not count.
-fn spread(spec: Node<'_>) -> Option<Node<'_>> {
-    let zone = |key: Option<&str>| key.is_some_and(|key| key.ends_with("/zone"));
-    let mut rules = spec.get("topologySpreadConstraints").into_iter().flat_map(Node::items);
-    let strict = |r: &Node<'_>| {
-        zone(r.text_at("topologyKey")) && r.text_at("whenUnsatisfiable").is_none_or(|w| w == "DoNotSchedule")
-    };
-    rules.find(strict).or_else(|| {
-        let apart = spec.at("affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution");
-        apart.into_iter().flat_map(Node::items).find(|r| zone(r.text_at("topologyKey")))
-    })
 }
 
 /// Labels and annotations of a pod that put it into a mesh.
@@ -246,12 +243,6 @@ pub(super) fn container(node: Node<'_>, out: &mut Workload) {
     for words in ["command", "args"] {
         let words = node.get(words).into_iter().flat_map(Node::one_or_more);
         out.texts.extend(words.filter_map(|word| text("", word, Confidence::High)));
-    }
-    if let Some(probe) = node.get("startupProbe").filter(|p| p.is_map()) {
-        let number = |key: &str, default: f64| probe.get(key).and_then(Node::number).unwrap_or(default);
-        let seconds =
-            number("initialDelaySeconds", 0.0) + number("periodSeconds", 10.0) * number("failureThreshold", 3.0);
-        out.startup = Some((span(seconds * 1000.0), Source::at(probe.place())));
     }
 }
 
@@ -326,7 +317,7 @@ fn host(node: Node<'_>, out: &mut Resources) {
 fn ingress(node: Node<'_>, out: &mut Resources) {
     let space = name_of(node).space;
     proxied(node, out);
-    out.kept.extend(hazards::note(node));
+    out.kept.extend(balancers::note(node));
     let mut add = |backend: Node<'_>, rank| {
         let service = backend.text_at("service.name").or_else(|| backend.text_at("serviceName"));
         out.entries.extend(service.map(|s| Entry {
@@ -364,7 +355,10 @@ fn proxied(node: Node<'_>, out: &mut Resources) {
                 out.facts.push(Fact::stated(about.clone(), field, span(seconds * 1000.0), n.place(), Rank::Route));
             }
         }
-        if let Some((tries, n)) = set("proxy-next-upstream-tries").and_then(|n| Some((n.whole()?, n))) {
+        // 0 tries means no limit.
+        let never = set("proxy-next-upstream").filter(|n| matches!(n.text(), Some("off" | "false"))).map(|n| (1, n));
+        let tries = || set("proxy-next-upstream-tries").and_then(|n| Some((n.whole().filter(|tries| *tries > 0)?, n)));
+        if let Some((tries, n)) = never.or_else(tries) {
             out.facts.push(Fact::stated(about, "attempts", crate::import::units::whole(tries), n.place(), Rank::Route));
         }
     }

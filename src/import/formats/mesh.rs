@@ -76,6 +76,8 @@ pub(super) fn members(mesh: &str, system: &System, found: &Resources) -> Vec<Opt
         let space = spaces.get(name.space.as_str()).copied();
         match workloads.get(name).copied().flatten().or(space.flatten()) {
             _ if service.composed => None,
+            // The webhook of Istio skips such a namespace, whatever its pods ask for.
+            _ if mesh == "istio" && space == Some(Some(false)) => None,
             Some(injected) => injected.then_some(Confidence::High),
             // Other namespaces ask for the proxy, and this one does not.
             None if any_space && !name.space.is_empty() => space.is_none().then_some(Confidence::Med),

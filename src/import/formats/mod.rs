@@ -1,5 +1,6 @@
 //! The formats that are read: one file and one record each.
 
+pub(super) mod balancers;
 mod cloud;
 mod cloudformation;
 pub(super) mod compose;
@@ -26,6 +27,7 @@ mod poolers;
 mod postgres;
 pub(super) mod prometheus;
 pub(crate) mod round_trips;
+mod servers;
 mod slo;
 mod spring;
 mod strimzi;

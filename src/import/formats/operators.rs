@@ -270,7 +270,16 @@ fn members(node: Node<'_>, operator: &Operator) -> Lookup<u64> {
     let size = |group: Node<'_>| {
         group.count(key).or(|| operator.usual.map_or(Lookup::Absent, |n| Lookup::Stated(n, group.place())))
     };
-    let sum = node.list(groups).map(size).reduce(|sum, size| size.and_then(|n, _| sum.map(|others| others + n)));
+    // Masters and coordinators of Elasticsearch hold no shards.
+    let holds_data = |group: &Node<'_>| {
+        let roles = group.get("config").and_then(|config| config.get("node.roles"));
+        roles.is_none_or(|roles| roles.items().filter_map(Node::text).any(|role| role.starts_with("data")))
+    };
+    let sum = node
+        .list(groups)
+        .filter(holds_data)
+        .map(size)
+        .reduce(|sum, size| size.and_then(|n, _| sum.map(|others| others + n)));
     sum.unwrap_or_else(|| node.find(groups).and_then(|_, _| Lookup::Absent))
 }
 

@@ -31,10 +31,12 @@ pub(super) fn read(node: Node<'_>, spec: Node<'_>, workload: &mut Workload) {
     if let Some((word, source)) = spread {
         add("spread", word.into(), source);
     }
-    let readiness = spec.get("containers").into_iter().flat_map(Node::items).find_map(|c| c.get("readinessProbe"));
-    workload.unready = readiness
-        .filter(|probe| probe.is_map())
-        .and_then(|probe| Some((span(acts_after(probe)?.0), Source::at(probe.place()))));
+    let listens = |container: &Node<'_>| container.list("ports").next().is_some();
+    workload.own.extend(server(spec).filter(listens).and_then(super::servers::keep_alive));
+    let probe = |key: &str| server(spec)?.get(key).filter(|probe| probe.is_map());
+    let time = |probe: Node<'_>, delay: f64| Some((span(delay + acts_after(probe)?.0), Source::at(probe.place())));
+    workload.unready = probe("readinessProbe").and_then(|probe| time(probe, 0.0));
+    workload.startup = probe("startupProbe").and_then(|probe| time(probe, initial_delay(probe)?));
     for volume in spec.get("volumes").into_iter().flat_map(Node::items) {
         let claim = volume.text_at("persistentVolumeClaim.claimName");
         workload.claims.extend(claim.map(ToOwned::to_owned));
@@ -75,6 +77,11 @@ fn acts_after(probe: Node<'_>) -> Option<(f64, Source)> {
     Some((ms, if places.is_empty() { default(probe.place()) } else { Source::Files(places) }))
 }
 
+/// In ms from the start of the container.
+fn initial_delay(probe: Node<'_>) -> Option<f64> {
+    Some(probe.decimal("initialDelaySeconds").value_or(0.0).ok()? * 1000.0)
+}
+
 /// The check of a probe, without its timing.
 fn check_of(probe: Node<'_>) -> Option<(&'static str, u64)> {
     let kind = ["httpGet", "exec", "grpc", "tcpSocket"].into_iter().find(|key| probe.get(key).is_some())?;
@@ -104,7 +111,10 @@ fn probes(node: Node<'_>, spec: Node<'_>, add: &mut impl FnMut(&'static str, Val
     }
     // A startup probe and a readiness gate also keep requests away, and Knative adds its own probe.
     let none = |c: Node<'_>| c.find("readinessProbe").is_absent() && c.find("startupProbe").is_absent();
-    if containers().all(none) && spec.find("readinessGates").is_absent() && node.text_at("kind") != Some("Service") {
+    if containers().chain(spec.list("initContainers")).all(none)
+        && spec.find("readinessGates").is_absent()
+        && node.text_at("kind") != Some("Service")
+    {
         add("readiness.enabled", false.into(), default(main.place()));
     }
     let Some(liveness) = probe(main, "livenessProbe") else { return };
@@ -114,11 +124,9 @@ fn probes(node: Node<'_>, spec: Node<'_>, add: &mut impl FnMut(&'static str, Val
         add("liveness.separate", true.into(), Source::at(liveness.place()));
     }
     let first = probe(main, "startupProbe");
-    let initial = first.unwrap_or(liveness).decimal("initialDelaySeconds").value_or(0.0);
-    if let (Ok(initial), Some(start)) = (initial, first.map_or(Some(0.0), |probe| Some(acts_after(probe)?.0)))
-        && initial + start > 0.0
-    {
-        add("liveness.delay", span(initial * 1000.0 + start).into(), Source::at(first.unwrap_or(liveness).place()));
+    let started = first.map_or(Some(0.0), |probe| Some(initial_delay(probe)? + acts_after(probe)?.0));
+    if let Some(ms) = started.zip(initial_delay(liveness)).map(|(a, b)| a.max(b)).filter(|ms| *ms > 0.0) {
+        add("liveness.delay", span(ms).into(), Source::at(first.unwrap_or(liveness).place()));
     }
 }
 
@@ -152,11 +160,33 @@ fn shutdown(spec: Node<'_>, add: &mut impl FnMut(&'static str, Value, Source)) {
 }
 
 /// Whether a rule counts the pods of this workload. Without a selector it counts none.
-pub(super) fn selects_own(rule: Node<'_>, workload: &Workload) -> bool {
+fn selects_own(rule: Node<'_>, workload: &Workload) -> bool {
+    let own = |key: &str| workload.labels.iter().find(|(own, _)| own == key).map(|(_, text)| text.as_str());
+    // Labels that are in another file cannot be compared.
+    let differs =
+        |key: &str, wanted: &[&str]| own(key).map_or(!workload.labels.is_empty(), |text| !wanted.contains(&text));
+    let fails = |test: Node<'_>| {
+        let values: Vec<&str> = test.list("values").filter_map(Node::text).collect();
+        test.text_at("operator") == Some("In") && test.text_at("key").is_some_and(|key| differs(key, &values))
+    };
     let wanted = super::kubernetes::labels(rule.at("labelSelector.matchLabels"));
-    let is_other =
-        |(key, value): &(String, String)| workload.labels.iter().any(|(own, text)| own == key && text != value);
-    !rule.find("labelSelector").is_absent() && !wanted.iter().any(is_other)
+    !rule.find("labelSelector").is_absent()
+        && !wanted.iter().any(|(key, value)| differs(key, &[value]))
+        && !rule.list("labelSelector.matchExpressions").any(fails)
+}
+
+/// Whether a selector or a required affinity limits the pods to some zones.
+fn is_pinned(spec: Node<'_>) -> bool {
+    let terms = spec.list("affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms");
+    let tested = terms.flat_map(|term| term.list("matchExpressions")).filter_map(|test| test.text_at("key"));
+    let selected = spec.get("nodeSelector").map(Node::entries).unwrap_or_default();
+    tested.chain(selected.into_iter().map(|(key, _)| key)).any(|key| key.ends_with("/zone"))
+}
+
+/// The place of the rule that forces the pods into every zone.
+pub(super) fn in_every_zone(spec: Node<'_>, workload: &Workload) -> Option<Place> {
+    let spread = workload.own.iter().find(|own| own.field == "spread" && own.value.as_str() == Some("zones"))?;
+    spread.source.place().filter(|_| !is_pinned(spec)).cloned()
 }
 
 /// The strongest rule that keeps the pods apart.
@@ -170,8 +200,12 @@ fn spread(node: Node<'_>, spec: Node<'_>, workload: &Workload) -> Option<(&'stat
     let preferred = apart.find("preferredDuringSchedulingIgnoredDuringExecution").stated();
     let rules = constraints.stated().into_iter().chain(required).chain(preferred).flat_map(Node::items);
     let rules = rules.filter(|rule| selects_own(rule.get("podAffinityTerm").unwrap_or(*rule), workload));
+    let fewest = workload.replicas.as_ref().map_or(0, |(n, _)| *n);
+    let takes_port = spec.list("containers").flat_map(|c| c.list("ports")).any(|port| port.get("hostPort").is_some());
     let strength = |rule: Node<'_>| match rule.text_at("topologyKey") {
         _ if rule.text_at("whenUnsatisfiable") == Some("ScheduleAnyway") => 0,
+        // That many pods may share one place while the others are empty.
+        _ if rule.count("maxSkew").stated().is_some_and(|skew| skew > 1 && skew >= fewest) => 0,
         Some(key) => 1 + usize::from(key.ends_with("/zone")),
         None => 0,
     };
@@ -179,6 +213,7 @@ fn spread(node: Node<'_>, spec: Node<'_>, workload: &Workload) -> Option<(&'stat
         Some(rule) => Some((["preferred", "nodes", "zones"][strength(rule)], Source::at(rule.place()))),
         // Pods of a DaemonSet, and pods that take a port of their node, never share one.
         None if node.text_at("kind") == Some("DaemonSet")
+            || takes_port
             || spec.get("hostNetwork").and_then(Node::flag) == Some(true) =>
         {
             None

@@ -28,6 +28,13 @@ type Standbys = Lookup<(Lookup<u64>, Lookup<bool>)>;
 
 /// Reads the settings of Zalando's, CloudNativePG's, Crunchy's and Percona's resources.
 pub(super) fn read(node: Node<'_>, members: Option<u64>, fields: &mut Writer<'_>) {
+    let follows = node
+        .at("spec.replica.enabled")
+        .filter(|on| on.flag() == Some(true))
+        .or_else(|| node.at("spec.standby").filter(|all| all.boolean("enabled").stated() != Some(false)));
+    if let Some(setting) = follows {
+        return fields.open("replication.scheme", Open::new(setting.place(), "this cluster follows another one"));
+    }
     let by_hand = parameter(node, "synchronous_standby_names")
         .place()
         .map(|p| Open::new(p.clone(), "the list of standbys is not read"));
@@ -94,7 +101,7 @@ fn cloud_native(node: Node<'_>, fields: &mut Writer<'_>) -> Standbys {
         Lookup::Stated((block.count("number").or(|| Lookup::Stated(1, place.clone())), preferred), place)
     });
     // With the older settings, as many standbys confirm as are ready, up to the maximum and down to none.
-    let most = node.count("spec.maxSyncReplicas").or(|| node.count("spec.minSyncReplicas")).filter(|n| *n > 0);
+    let most = node.count("spec.maxSyncReplicas").filter(|n| *n > 0);
     block.or(|| {
         most.and_then(|n, place| {
             Lookup::Stated((Lookup::Stated(n, place.clone()), Lookup::Stated(true, place.clone())), place)

@@ -201,5 +201,9 @@ fn topic(topic: &Kept, cluster: Option<&Kept>, system: &System, out: &mut Vec<Fa
     let retention = (compacted.map(|_| -1.0).or(|| either(both, "retention.ms", "log.retention.ms", number)))
         .or(|| of_cluster("log.retention.minutes", 60_000.0))
         .or(|| of_cluster("log.retention.hours", 3_600_000.0));
+    let by_size = either(both, "retention.bytes", "log.retention.bytes", number).filter(|bytes| *bytes >= 0.0);
+    let retention = by_size
+        .and_then(|_, place| Lookup::Open(Open::new(place, "the limit of the size may delete messages earlier")))
+        .or(|| retention);
     fields.set_or("max_age", retention.map(|ms| if ms < 0.0 { "unbounded".to_owned() } else { span(ms) }), "7d");
 }

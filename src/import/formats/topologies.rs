@@ -53,6 +53,9 @@ pub(super) fn read(node: Node<'_>, product: StoreProduct, members: Lookup<u64>, 
                 fields.without("replication.ack_level");
                 let automatic = node.boolean("spec.replication.primary.autoFailover");
                 let automatic = automatic.or(|| node.boolean("spec.replication.primary.automaticFailover"));
+                let proxy =
+                    node.at("spec.maxScaleRef").map(|one| Open::new(one.place(), "MaxScale performs the failover"));
+                let automatic = proxy.map_or(automatic, Lookup::Open);
                 fields.set(
                     "replication.failover.mode",
                     automatic.or(|| Lookup::Stated(true, here.clone())).map(|on| if on { "auto" } else { "manual" }),

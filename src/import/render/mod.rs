@@ -91,17 +91,26 @@ impl Rendering {
         let mut origins: HashMap<Arc<str>, origin::Origins<'_>> =
             self.outputs.iter().map(|one| (one.input.output_name(), origin::Origins::new(one, texts))).collect();
         let mut files = Vec::new();
-        let of_values = found.values.iter_mut().flat_map(|value| match &mut value.source {
-            Source::Files(places) => places.as_mut_slice(),
-            Source::Default { because, .. } | Source::Measured(because) => std::slice::from_mut(because),
-        });
-        let of_hazards = found.scope.hazards.iter_mut().flat_map(|one| &mut one.evidence).map(|(place, _)| place);
-        for place in of_values.chain(of_hazards) {
-            // The values of a release may be rendered themselves, by a text before this one.
-            for _ in 0..NESTING + 2 {
-                let Some(origins) = origins.get_mut(&place.file) else { break };
-                *place = origins.of(place.line);
-                files.extend(source_of(&place.file).is_none().then(|| place.file.clone()));
+        let lacks_values = |input: &&Input| matches!(input, Input::Chart(chart) if chart.release.as_ref().is_some_and(|one| !one.gaps.is_empty()));
+        let incomplete = self.outputs.iter().map(|one| &one.input).filter(lacks_values);
+        let incomplete: HashMap<Arc<str>, &str> = incomplete.map(|one| (one.output_name(), one.folder())).collect();
+        for value in &mut found.values {
+            let places = match &mut value.source {
+                Source::Files(places) => places.as_mut_slice(),
+                Source::Default { because, .. } | Source::Measured(because) => std::slice::from_mut(because),
+            };
+            for place in places {
+                let chart = incomplete.get(&place.file);
+                // The values of a release may be rendered themselves, by a text before this one.
+                for _ in 0..NESTING + 2 {
+                    let Some(origins) = origins.get_mut(&place.file) else { break };
+                    *place = origins.of(place.line);
+                    files.extend(source_of(&place.file).is_none().then(|| place.file.clone()));
+                }
+                // The values that were not read may replace each default of the chart.
+                if chart.is_some_and(|folder| charts::within(&place.file, folder).is_some()) {
+                    value.confidence = crate::brief::Confidence::Low;
+                }
             }
         }
         found.files.retain(|file| !origins.contains_key(file));

@@ -6,12 +6,14 @@ mod disruption_budget;
 mod killed_at_start;
 mod killed_requests;
 mod liveness_dependency;
+mod not_listening;
 mod outage;
 mod restart_before_unready;
 mod rollout_stops;
 mod shared_volume;
 mod stops_early;
 mod without_readiness;
+mod without_restart;
 
 use super::Rule;
 use crate::rules::prelude::*;
@@ -29,6 +31,8 @@ pub(super) const RULES: &[&Rule] = &[
     &rollout_stops::RULE,
     &shared_volume::RULE,
     &without_readiness::RULE,
+    &not_listening::RULE,
+    &without_restart::RULE,
 ];
 
 /// Time that a fix leaves between two limits, ms.

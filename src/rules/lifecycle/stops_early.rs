@@ -3,7 +3,16 @@
 use super::{beyond, killed_requests::longest_request, seconds};
 use crate::rules::prelude::*;
 
-rule!("LIF-02" "stops-before-deregistration" Error Justified Outage, "an instance stops while it still receives requests", topic Lifecycle);
+rule!("LIF-02" "stops-before-deregistration" Error Justified Outage, "an instance stops while it still receives requests", topic Lifecycle, scan IN_FILES);
+
+// The program may wait by itself, which no file of a platform shows.
+const IN_FILES: InFiles = InFiles {
+    one: "{} stops before its load balancer lets go of it",
+    many: "{} services stop before their load balancer lets go of them",
+    detail: false,
+    in_pods: "add a preStop sleep of 15s, unless the program waits by itself; a rollout can give 502",
+    ..InFiles::new(135, Proof::Advice)
+};
 
 fn receives_requests(s: &ServiceView<'_>) -> bool {
     let enters = |x: WorkloadView<'_>| x.stated().entry_service().as_ref().is_some_and(|entry| entry.id == *s.id);

@@ -20,6 +20,9 @@ facts! { ServiceView of Service {
     startup: Span = {startup} "startup";
     warmup: Span = {warmup} "warmup";
     keep_alive: Or<Span, NoneWord> = {keep_alive} "keep_alive";
+    balancer_idle_timeout: Span = {balancer_idle_timeout} "balancer_idle_timeout";
+    not_listening: u64 = {not_listening} "not_listening";
+    restart: bool = {restart} "restart";
     liveness_after: Span = {liveness[Liveness].after} "liveness.after";
     liveness_delay: Span = {liveness[Liveness].delay} "liveness.delay";
     liveness_depends_on: Vec<Ref<ToParticipant>> = {liveness[Liveness].depends_on} "liveness.depends_on";

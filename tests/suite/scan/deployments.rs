@@ -86,7 +86,7 @@ fn each_system_in_production_gets_a_line_and_the_worst_its_findings() {
     let out = world.run(&["scan"]).ok();
     assert!(
         out.starts_with("till/compose.yaml")
-            && out.contains("db: no restart")
+            && out.contains("nothing restarts db")
             && out.contains("3 services; no findings"),
         "{out}"
     );
@@ -144,7 +144,7 @@ fn stores_and_queues_of_google_cloud_and_azure_are_judged() {
 fn faults_between_a_balancer_a_service_and_its_pods_are_found() {
     let web = pods("web", 3, SERVES) + SERVICE;
     let [worker, canary] = ["name: jobs", SERVES].map(|container| web.clone() + &pods("other", 1, container));
-    only_the_first_has("LIF-11/selector", [&[("a.yaml", &worker)], &[("a.yaml", &canary)]]);
+    only_the_first_has("LIF-12", [&[("a.yaml", &worker)], &[("a.yaml", &canary)]]);
     let named = worker
         .replace("containerPort", "name: http, containerPort")
         .replace("port: 80 }]", "port: 80, targetPort: http }]");
@@ -153,11 +153,32 @@ fn faults_between_a_balancer_a_service_and_its_pods_are_found() {
                    { alb.ingress.kubernetes.io/target-type: ip }\nspec: { defaultBackend: { service: { name: shop } } }\n";
     let behind = |more: &str| pods("web", 3, &format!("{SERVES}, {more}")) + SERVICE + ingress;
     let sleeps = behind("lifecycle: { preStop: { sleep: { seconds: 15 } } }");
-    only_the_first_has("LIF-02/pre-stop", [&[("a.yaml", &behind("name: web"))], &[("a.yaml", &sleeps)]]);
+    only_the_first_has("LIF-02", [&[("a.yaml", &behind("name: web"))], &[("a.yaml", &sleeps)]]);
     let closes = behind("command: [gunicorn, --threads, '4']");
     for sound in ["command: [gunicorn]", "command: [uvicorn, --timeout-keep-alive=75]"] {
-        only_the_first_has("LIF-01/keep-alive", [&[("a.yaml", &closes)], &[("a.yaml", &behind(sound))]]);
+        only_the_first_has("LIF-01", [&[("a.yaml", &closes)], &[("a.yaml", &behind(sound))]]);
     }
+}
+
+#[test]
+fn check_of_the_imported_brief_has_the_findings_of_the_scan() {
+    let selects_worker = pods("web", 3, SERVES) + SERVICE + &pods("other", 1, "name: jobs");
+    let stays_down =
+        "services:\n  a: { image: s/a:1, restart: 'no', ports: ['80:80'] }\n  b: { image: s/b:1, restart: always }\n";
+    for (file, text, rule) in [("a.yaml", &*selects_worker, "LIF-12"), ("compose.yaml", stays_down, "LIF-13")] {
+        let world = folder(&[(file, text)]);
+        assert!(world.run(&["scan"]).ok().contains(rule));
+        world.run(&["import", ".", "--brief", "x.brief.toml"]).ok();
+        let checked = world.run(&["check", "x.brief.toml", "--all"]).out;
+        assert!(checked.contains(rule), "{checked}");
+    }
+}
+
+#[test]
+fn the_action_installs_outside_the_repository_whose_toolchain_may_be_older() {
+    let action = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/action.yml")).unwrap();
+    let step = action.split("    - name: ").find(|step| step.contains("cargo install")).unwrap();
+    assert!(step.contains("working-directory: ${{ runner.temp }}"), "{step}");
 }
 
 #[test]

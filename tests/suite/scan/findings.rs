@@ -122,10 +122,12 @@ fn read_replicas_are_no_failover_without_a_monitor() {
 }
 
 #[test]
-fn compose_gets_one_finding_for_its_host() {
+fn the_one_host_of_compose_is_a_note_and_a_missing_restart_a_finding() {
     let compose = "services:\n  web:\n    image: shop/web\n    ports: ['80:80']\n    environment: { DB_HOST: db }\n  \
                    db:\n    image: postgres:16\n";
-    assert_eq!(listed(&scan(&folder(&[("compose.yaml", compose)]), &[])), ["warn PRT-11 service.web"]);
+    let found = scan(&folder(&[("compose.yaml", compose)]), &[]);
+    assert_eq!(listed(&found), ["warn LIF-13 service.web", "warn LIF-13 service.db"]);
+    assert!(found["notes"][0].as_str().unwrap().contains("the one host"), "{found}");
 }
 
 #[test]

@@ -15,10 +15,13 @@ pub(super) fn read(cloud: &mut Cloud<'_>) {
         let settings = &stack.resources[*i].settings;
         settings.is("create_mode", "replica") && !settings.is("replication_role", "none")
     };
-    for i in stack.of_kind(Kind::AzureDatabase).filter(|i| !is_replica(i)) {
-        let readers: Vec<usize> =
-            stack.referrers(i, Kind::AzureDatabase, "source_server_id").into_iter().filter(is_replica).collect();
-        database(cloud, i, &readers);
+    for product in [StoreProduct::Postgresql, StoreProduct::Mysql] {
+        let kind = Kind::AzureDatabase(product);
+        for i in stack.of_kind(kind).filter(|i| !is_replica(i)) {
+            let readers: Vec<usize> =
+                stack.referrers(i, kind, "source_server_id").into_iter().filter(is_replica).collect();
+            database(cloud, i, product, &readers);
+        }
     }
     stack.of_kind(Kind::AzureCache).for_each(|i| cache(cloud, i));
     stack.of_kind(Kind::ContainerApp).for_each(|i| container_app(cloud, i));
@@ -26,11 +29,9 @@ pub(super) fn read(cloud: &mut Cloud<'_>) {
     stack.of_kind(Kind::AzureQueue).for_each(|i| queue(cloud, i));
 }
 
-fn database(cloud: &mut Cloud<'_>, i: usize, readers: &[usize]) {
+fn database(cloud: &mut Cloud<'_>, i: usize, product: StoreProduct, readers: &[usize]) {
     let settings = cloud.settings(i);
-    // Only the versions of MySQL have a dot.
-    let is_mysql = settings.word("version").stated().is_some_and(|version| version.contains('.'));
-    cloud.add(i, Some(if is_mysql { StoreProduct::Mysql } else { StoreProduct::Postgresql }));
+    cloud.add(i, Some(product));
     stores::with_standby(cloud, i, settings.word("high_availability.mode").map(|mode| mode != "disabled"), readers);
     stores::dataset(cloud, i).default("backup.kind", "pitr");
 }
@@ -61,7 +62,11 @@ fn container_app(cloud: &mut Cloud<'_>, i: usize) {
 fn web_app(cloud: &mut Cloud<'_>, i: usize) {
     let stack = cloud.stack;
     cloud.add(i, None);
-    cloud.entry(i, cloud.place(i), 2);
+    let is_off = |key: &str| cloud.settings(i).boolean(key).stated() == Some(false);
+    if !is_off("enabled") {
+        let rank = if is_off("public_network_access_enabled") { 3 } else { 2 };
+        cloud.entry(i, cloud.place(i), rank);
+    }
     let Some(plan) = stack.target(i, "service_plan_id", Kind::ServicePlan) else { return };
     let settings = cloud.settings(plan);
     let scalers =
@@ -71,7 +76,13 @@ fn web_app(cloud: &mut Cloud<'_>, i: usize) {
     let is_automatic = settings.word("sku_name").stated().is_some_and(is_elastic)
         || settings.boolean("premium_plan_auto_scale_enabled").value_or(false) != Ok(false);
     let workers = match scaler {
-        Some(scaler) => at_least(scaler.count("profile.capacity.minimum")),
+        _ if settings.boolean("per_site_scaling_enabled").stated() == Some(true) => {
+            cloud.settings(i).count("site_config.worker_count")
+        }
+        Some(scaler) => {
+            let minimums = scaler.all("profile").into_iter().map(|profile| profile.count("capacity.minimum"));
+            at_least(minimums.min_by_key(|one| one.clone().stated()).unwrap_or(Lookup::Absent))
+        }
         None if is_automatic => Lookup::Absent,
         None => settings
             .count("worker_count")
@@ -89,4 +100,5 @@ fn queue(cloud: &mut Cloud<'_>, i: usize) {
     fields.set_or("visibility", lock.span(), "1min");
     fields.set_or("max_receives", settings.count("max_delivery_count").whole(), 10);
     fields.default("dlq", true);
+    fields.set_or("ordering", settings.boolean("requires_session").map(super::queues::ordering), "none");
 }

@@ -117,7 +117,9 @@ pub(super) fn instances(cloud: &mut Cloud<'_>, i: usize) {
     cloud.add(i, None);
     // Without a scaling policy, a group keeps the desired number.
     let is_scaled = !cloud.stack.referrers(i, Kind::ScalingPolicy, "autoscaling_group_name").is_empty();
-    let desired = settings.count("desired_capacity").filter(|n| *n > 0 && !is_scaled);
+    let is_ignored =
+        settings.all("lifecycle.ignore_changes").iter().any(|one| one.scalar().as_deref() == Some("desired_capacity"));
+    let desired = settings.count("desired_capacity").filter(|n| *n > 0 && !is_scaled && !is_ignored);
     cloud.replicas(i, desired.or(|| settings.count("min_size")).filter(|n| *n > 0), "Amazon EC2");
     let most = settings.count("max_size").filter(|n| *n > 0).whole();
     cloud.writer(About::Service(cloud.party(i)), i, "Amazon EC2").set("max_replicas", most);

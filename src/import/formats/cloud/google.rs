@@ -67,7 +67,12 @@ fn service(cloud: &mut Cloud<'_>, i: usize) {
         .known(|text| go_duration(&text))
         .or(|| settings.seconds("template.spec.timeout_seconds"));
     cloud.writer(About::Service(cloud.party(i)), i, "Cloud Run").set("time_limit", limit.span());
-    if settings.word("ingress").value_or(String::new()).is_ok_and(|ingress| !ingress.contains("internal_only")) {
+    let annotations = settings.find("metadata.annotations").stated();
+    let is_internal =
+        annotations.and_then(|all| all.get("run.googleapis.com/ingress")?.scalar()).as_deref() == Some("internal");
+    if !is_internal
+        && settings.word("ingress").value_or(String::new()).is_ok_and(|ingress| !ingress.contains("internal_only"))
+    {
         cloud.entry(i, cloud.place(i), 2);
     }
 }
@@ -80,12 +85,18 @@ fn subscription(cloud: &mut Cloud<'_>, i: usize) {
     let mut fields = cloud.writer(About::Entity(format!("queue.{}", cloud.reference(i))), i, "Pub/Sub");
     fields.stated("kind", "broker_queue", place);
     fields.set_or("max_age", settings.word("message_retention_duration").known(|text| go_duration(&text)).span(), "7d");
+    fields.set_or("ordering", settings.boolean("enable_message_ordering").map(super::queues::ordering), "none");
     let Some((service, place)) = on else { return };
     fields.stated("on", service, place);
     fields.set_or("visibility", settings.seconds("ack_deadline_seconds").filter(|ms| *ms > 0.0).span(), "10s");
     let policy = settings.find("dead_letter_policy.dead_letter_topic");
-    let attempts =
-        |_, place| settings.count("dead_letter_policy.max_delivery_attempts").or(|| Lookup::Stated(5, place)).whole();
+    let attempts = |_, place| {
+        settings
+            .count("dead_letter_policy.max_delivery_attempts")
+            .filter(|n| *n > 0)
+            .or(|| Lookup::Stated(5, place))
+            .whole()
+    };
     fields.set_or("dlq", policy.clone().map(|_| true), false);
     fields.set_or("max_receives", policy.and_then(attempts), Value::from("unbounded"));
 }

@@ -1,6 +1,7 @@
 //! Resources of AWS, Google Cloud and Azure as services, stores, queues and calls. Terraform and CloudFormation both lead here.
 
 mod azure;
+mod beside;
 mod compute;
 mod google;
 mod kinds;
@@ -52,6 +53,7 @@ pub(super) fn read(stack: &Stack, space: &str) -> Resources {
     google::read(&mut cloud);
     azure::read(&mut cloud);
     routes::read(&mut cloud);
+    beside::read(&mut cloud);
     let mentioned = compute::calls(&mut cloud);
     queues::read(&mut cloud, &mentioned);
     // The address of a module may hold a token, so only its line is named.
@@ -161,7 +163,16 @@ impl<'s> Cloud<'s> {
         let has = |kinds: &[Kind]| kinds.iter().any(|kind| self.stack.of_kind(*kind).next().is_some());
         let provider = match () {
             () if has(&[Kind::GoogleDatabase, Kind::GoogleCache]) => google::PROVIDER,
-            () if has(&[Kind::AzureDatabase, Kind::AzureCache, Kind::ContainerApp, Kind::WebApp]) => azure::PROVIDER,
+            () if has(&[
+                Kind::AzureDatabase(StoreProduct::Postgresql),
+                Kind::AzureDatabase(StoreProduct::Mysql),
+                Kind::AzureCache,
+                Kind::ContainerApp,
+                Kind::WebApp,
+            ]) =>
+            {
+                azure::PROVIDER
+            }
             () => "AWS",
         };
         let setting = |fact: &&mut Fact| !matches!(&*fact.field, "kind" | "on" | "service");

@@ -114,6 +114,10 @@ fn redrive(cloud: &Cloud<'_>, i: usize, unassigned: Option<usize>) -> Lookup<Val
     policy.unless(unassigned).unless(stack.unread_for(i))
 }
 
+pub(super) fn ordering(is_kept: bool) -> &'static str {
+    if is_kept { "per_key" } else { "none" }
+}
+
 /// `policy` is none for a dead-letter queue, which needs no further one.
 fn queue(cloud: &mut Cloud<'_>, i: usize, consumer: Option<&Consumer>, policy: Option<Lookup<Val>>) {
     let (settings, place) = (cloud.settings(i), cloud.place(i));
@@ -123,7 +127,7 @@ fn queue(cloud: &mut Cloud<'_>, i: usize, consumer: Option<&Consumer>, policy: O
     fields.stated("kind", "broker_queue", place);
     fields.set_or("visibility", settings.seconds("visibility_timeout_seconds|VisibilityTimeout").span(), "30s");
     fields.set_or("max_age", settings.seconds("message_retention_seconds|MessageRetentionPeriod").span(), "4d");
-    fields.set_or("ordering", settings.boolean("fifo_queue").map(|fifo| if fifo { "per_key" } else { "none" }), "none");
+    fields.set_or("ordering", settings.boolean("fifo_queue").map(ordering), "none");
     let Some((service, place)) = on else { return };
     fields.stated("on", service, place);
     if let Some(mapping) = mapping {

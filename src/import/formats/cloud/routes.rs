@@ -113,7 +113,10 @@ fn gateway(cloud: &mut Cloud<'_>, i: usize) {
             }
             if !cloud.workloads.contains_key(&i) {
                 cloud.add(i, None);
-                cloud.entry(i, cloud.place(i), 0);
+                let kinds =
+                    settings.all("endpoint_configuration.types|EndpointConfiguration.Type|EndpointConfiguration");
+                let is_private = kinds.iter().any(|kind| kind.scalar().as_deref() == Some("PRIVATE"));
+                cloud.entry(i, cloud.place(i), if is_private { 3 } else { 0 });
             }
             let about = cloud.link(i, to, uri.place.clone(), Confidence::High);
             // With this value the gateway answers before the function runs.

@@ -60,7 +60,7 @@ pub(super) fn engine(cloud: &Cloud<'_>, i: usize) -> Option<StoreProduct> {
 pub(super) fn dataset<'c>(cloud: &'c mut Cloud<'_>, i: usize) -> Writer<'c> {
     let provider = match cloud.stack.resources[i].kind {
         Kind::GoogleDatabase | Kind::GoogleCache => super::google::PROVIDER,
-        Kind::AzureDatabase | Kind::AzureCache => super::azure::PROVIDER,
+        Kind::AzureDatabase(_) | Kind::AzureCache => super::azure::PROVIDER,
         Kind::Managed(_) => "its provider",
         _ => "AWS",
     };

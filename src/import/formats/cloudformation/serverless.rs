@@ -30,7 +30,7 @@ fn resolved(value: &Val, root: Node<'_>, stage: &str) -> Val {
 }
 
 /// An event as SAM would state it.
-fn event(kind: &str, value: &Val) -> Option<Val> {
+fn event(kind: &str, value: &Val, provider: Option<&Val>) -> Option<Val> {
     let place = || value.place.clone();
     let (kind, key) = match kind {
         "sqs" => ("SQS", "Queue"),
@@ -40,6 +40,10 @@ fn event(kind: &str, value: &Val) -> Option<Val> {
         _ => return None,
     };
     let own = value.entries().iter().filter(|(name, _)| ["batchSize", "enabled"].contains(&name.as_str())).cloned();
+    let shared = || provider?.find("apiGateway.timeoutInMillis").stated().filter(|_| kind == "Api");
+    let timeout = value.get("timeoutInMillis").or_else(shared).map(|ms| ("TimeoutInMillis".to_owned(), ms.clone()));
+    let scaling = |most: &Val| ("ScalingConfig".to_owned(), Val::map([("MaximumConcurrency", most.clone())], place()));
+    let own = own.chain(timeout).chain(value.get("maximumConcurrency").map(scaling));
     let properties = Val::map(own.chain([(key.to_owned(), value.get("arn").unwrap_or(value).clone())]), place());
     Some(Val::map([("Type", Val::text(kind, place())), ("Properties", properties)], place()))
 }
@@ -64,8 +68,11 @@ pub(super) fn resources(root: Node<'_>, wanted: Option<&str>) -> (Vec<Resource>,
         let shared = |key: &str| provider.as_ref().and_then(|all| all.get(key));
         let variables =
             [shared("environment"), function.get("environment")].into_iter().flatten().flat_map(Val::entries);
-        let events =
-            function.all("events").into_iter().flat_map(Val::entries).filter_map(|(kind, value)| event(kind, value));
+        let events = function
+            .all("events")
+            .into_iter()
+            .flat_map(Val::entries)
+            .filter_map(|(kind, value)| event(kind, value, provider.as_ref()));
         let usual = Val::new(Data::Number(6.0), place.clone());
         let settings = [
             ("timeout", function.get("timeout").or(shared("timeout")).cloned().or(Some(usual))),

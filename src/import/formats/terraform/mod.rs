@@ -173,7 +173,7 @@ fn project(sources: &Sources<'_>, root: &Module, unit: Option<&File<'_>>) -> Pro
         others.first().filter(|_| Standing::of(&project.place.file, sources.environment) != Standing::Aside)
     {
         let text = format!(
-            "dsbench does not read {}. Describe it in a brief: dsbench import",
+            "dsbench does not read {}. Add it by hand to the brief that `dsbench import` writes",
             some_of(others.iter().map(|(name, _)| name), 1)
         );
         project.found.remarks.push(Remark { kind: RemarkKind::NotRead, what: place.to_string(), text, question: None });
