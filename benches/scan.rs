@@ -1,4 +1,5 @@
-//! How the time of `dsbench scan` grows: with ten times the manifests, and with 100,000 files that are none.
+//! How the time of `dsbench scan` grows: with ten times the resources, with 100,000 files that are none, and with sixty
+//! charts, if helm is installed.
 
 #![allow(clippy::unwrap_used, clippy::print_stdout)]
 
@@ -42,6 +43,23 @@ fn terraform(folder: &Path, count: usize) {
     }
 }
 
+/// Charts of one service each, which Argo CD deploys.
+fn charts(folder: &Path, count: usize) {
+    for i in 0..count {
+        let chart = folder.join(format!("charts/svc-{i}"));
+        fs::create_dir_all(chart.join("templates")).unwrap();
+        fs::write(chart.join("Chart.yaml"), format!("apiVersion: v2\nname: svc-{i}\nversion: 1.0.0\n")).unwrap();
+        manifests(&chart.join("templates"), 1);
+        let file = chart.join("templates/svc-0.yaml");
+        fs::write(&file, fs::read_to_string(&file).unwrap().replace("svc-0", &format!("svc-{i}"))).unwrap();
+        let application = format!(
+            "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {{name: svc-{i}}}\nspec:\n  \
+             source: {{path: charts/svc-{i}}}\n  destination: {{namespace: production}}\n"
+        );
+        fs::write(folder.join(format!("svc-{i}.yaml")), application).unwrap();
+    }
+}
+
 fn fastest(mut run: impl FnMut()) -> Duration {
     let once = |_| {
         let start = Instant::now();
@@ -54,7 +72,7 @@ fn fastest(mut run: impl FnMut()) -> Duration {
 fn scan(folder: &Path) -> Duration {
     let mut command = Command::new(env!("CARGO_BIN_EXE_dsbench"));
     command.arg("scan").current_dir(folder).stdout(Stdio::null());
-    fastest(|| assert_eq!(command.status().unwrap().code(), Some(1)))
+    fastest(|| assert!(matches!(command.status().unwrap().code(), Some(0 | 1))))
 }
 
 fn list(folder: &Path) -> usize {
@@ -69,14 +87,14 @@ fn main() {
         folder
     });
     let (few, many) = (scan(small.path()), scan(large.path()));
-    println!("300 manifests {few:.0?}, 3,000 manifests {many:.0?}: {:.1} times (goal: 15)", many.div_duration_f64(few));
+    println!("300 manifests {few:.2?}, 3,000 manifests {many:.2?}: {:.1} times (goal: 15)", many.div_duration_f64(few));
     let [some, more] = [300, 3_000].map(|count| {
         let folder = tempfile::tempdir().unwrap();
         terraform(folder.path(), count);
         scan(folder.path())
     });
     println!(
-        "300 functions {some:.0?}, 3,000 functions {more:.0?}: {:.1} times (goal: 15)",
+        "300 functions {some:.2?}, 3,000 functions {more:.2?}: {:.1} times (goal: 15)",
         more.div_duration_f64(some)
     );
     for i in 0..100_000 {
@@ -89,4 +107,12 @@ fn main() {
         "100,000 other files add {:.0?}; listing them takes {listing:.0?}",
         scan(small.path()).saturating_sub(few)
     );
+    if Command::new("helm").arg("version").output().is_ok() {
+        let folder = tempfile::tempdir().unwrap();
+        charts(folder.path(), 60);
+        let render =
+            |i| Command::new("helm").args(["template", &format!("charts/svc-{i}")]).current_dir(&folder).output();
+        let in_turn = fastest(|| assert!((0..60).all(|i| render(i).unwrap().status.success())));
+        println!("60 charts {:.1?}; helm alone, one after the other, {in_turn:.1?}", scan(folder.path()));
+    }
 }

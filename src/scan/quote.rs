@@ -61,12 +61,15 @@ fn tokens(line: &str, place: &Place) -> Vec<Token> {
                 .map_or((before, " "), |rest| (rest, if rest.ends_with(' ') { " = " } else { "=" })),
         };
         let before = before.trim_end_matches(['"', '\'', ' ']);
+        // In a list of arguments, the flag is the item before its value.
+        let item = before.strip_suffix(',').map(|list| list.trim_end_matches(['"', '\'']));
+        let flag = item.map(|list| &list[list.trim_end_matches(in_key).len()..]).filter(|item| item.starts_with("--"));
         let rest = before.trim_end_matches(in_key);
         let spaced = before
             .rsplit([';', '"', '\''])
             .next()
             .filter(|words| words.to_ascii_lowercase().starts_with("max") && words.len() < 20);
-        let key = spaced.unwrap_or(&before[rest.len()..]).trim_start_matches('-');
+        let key = flag.unwrap_or_else(|| spaced.unwrap_or(&before[rest.len()..]).trim_start_matches('-'));
         let hidden = names_a_secret(key) || key.contains("//");
         let value = content[start..end].to_owned();
         (!hidden).then(|| Token { place: place.clone(), key: key.to_owned(), sign, value, bytes: start..end })
@@ -79,7 +82,7 @@ fn name_above(lines: &[&str], at: usize) -> Option<String> {
     let word = |text: &str| {
         let text = text.trim_start_matches([' ', '"', '\'']);
         Some(text.split(|c: char| !c.is_ascii_alphanumeric() && !"_-.".contains(c)).next()?.to_owned())
-            .filter(|w| !w.is_empty())
+            .filter(|w| w.contains(|c: char| c.is_ascii_alphanumeric()))
     };
     let starts_item = lines[at].trim_start().starts_with('-');
     let neighbour = if starts_item { lines.get(at + 1) } else { lines.get(at.checked_sub(1)?) };
@@ -198,6 +201,9 @@ mod tests {
             ("- name: DB_PASSWORD\n  value: \"20\"", 2, None),
             ("- op: replace\n  path: /spec/replicas\n  value: 20", 3, Some("replicas: 20")),
             ("settings {\n  backup { enabled = 20 }", 2, Some("backup.enabled = 20")),
+            ("command: [serve, --threads, \"8\", \"--keep-alive\", \"20\"]", 1, Some("--keep-alive 20")),
+            ("args:\n  - --keep-alive\n  - \"20\"", 3, Some("--keep-alive 20")),
+            ("command: [serve, --password, \"20\"]", 1, None),
             ("token: hunter2", 1, None),
         ] {
             let (place, texts) = (Place { file: "a".into(), line }, Texts::from([("a".into(), text.to_owned())]));
