@@ -14,7 +14,8 @@ use crate::tasks::diagnosis::{Given, set_answer, suggestion};
 /// numbers and findings are shown for each cause.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Brief of the affected system; adds its numbers and findings.
+    /// Brief of the affected system; adds its numbers and findings. Default, except with --json: the only brief of the
+    /// folder.
     #[arg(add = complete::briefs())]
     pub file: Option<PathBuf>,
 
@@ -27,7 +28,7 @@ pub struct Args {
     pub answer: Vec<String>,
 
     /// Add the failure mode, the risk and the change of this hypothesis to the brief.
-    #[arg(long, value_name = "ID", requires = "file", conflicts_with = "json")]
+    #[arg(long, value_name = "ID", conflicts_with = "json")]
     pub apply: Option<String>,
 
     /// Print one JSON document.
@@ -79,10 +80,20 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     };
     let to_apply = args.apply.as_deref().map(hypothesis).transpose()?;
     let hint = "`dsbench diagnose` lists the symptoms";
-    if let Some((hypothesis, path)) = to_apply.zip(args.file.as_deref()) {
+    // Programs that name no brief get the same JSON in every folder.
+    let found = crate::store::only_brief(std::path::Path::new("")).filter(|_| args.file.is_none() && !args.json);
+    let found = found.and_then(|path| path.file_name().map(PathBuf::from));
+    if let Some(hypothesis) = to_apply {
+        let path = args.file.as_deref().or(found.as_deref());
+        let path = path.ok_or_else(|| Failure::new("--apply needs a brief").hint("name its file behind `diagnose`"))?;
         return apply(hypothesis, given.situation(None, hint)?.load, path, context);
     }
-    let brief = args.file.as_deref().map(load).transpose()?.map(|loaded| loaded.brief);
+    let brief = match (&args.file, &found) {
+        (Some(path), _) => Some(load(path)?.brief),
+        // A brief that was not asked for must not stand in the way during an incident.
+        (None, Some(path)) => load(path).ok().map(|loaded| loaded.brief),
+        (None, None) => None,
+    };
     let situation = given.situation(brief.as_ref(), hint)?;
     let today = context.today()?;
     let system = brief.map(|brief| AffectedSystem::analyse(brief, today));
@@ -90,6 +101,12 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         context.out.json(&report::diagnose::report(&situation, system.as_ref()))?;
     } else {
         text::write(&situation, system.as_ref(), &mut context.out)?;
+        if let Some(path) = found.as_deref().map(shown) {
+            match system {
+                Some(_) => writeln!(context.out, "\nWith the numbers of {path}.")?,
+                None => writeln!(context.out, "\nWithout {path}, which cannot be read: `dsbench check` says why.")?,
+            }
+        }
     }
     Ok(Verdict::Yes)
 }
