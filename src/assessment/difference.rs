@@ -32,7 +32,15 @@ pub struct Delta {
     pub needs: Option<&'static str>,
 }
 
+/// The times that a choice of replication is paid with: of a commit, and of a failover.
+const PRICES: [(&str, &str); 2] = [("D12", "#commit"), ("D14", "#longest")];
+
 impl Delta {
+    /// Whether it is one of the times by which designs are compared.
+    pub(crate) fn is_price(&self) -> bool {
+        PRICES.iter().any(|(id, part)| self.id == *id && self.key.ends_with(part))
+    }
+
     /// "mail: worst-case load".
     pub fn label(&self) -> String {
         match about(&self.place) {
@@ -77,10 +85,14 @@ pub struct Difference {
 
 impl Difference {
     /// The numbers that exist before and after, bad news first: those that miss their targets, then those that get
-    /// worse. Among them, the worst problem before the change comes first, and each entity once before any comes again.
+    /// worse, a price before others. Among them, the worst problem before the change comes first, and each entity once
+    /// before any comes again.
     pub fn ranked(&self) -> Vec<&Delta> {
         let mut moved: Vec<_> = self.numbers.iter().filter(|n| !n.before.is_empty() && !n.after.is_empty()).collect();
-        let class = |n: &Delta| (!n.missed, n.improved != Some(false), n.target.is_empty());
+        let class = |n: &Delta| {
+            let is_worse = n.improved == Some(false);
+            (!n.missed, !is_worse, !(is_worse && n.is_price()), n.target.is_empty())
+        };
         moved.order_by(|a, b| class(a).cmp(&class(b)).then(b.beyond.total_cmp(&a.beyond)));
         let mut met = foldhash::HashSet::default();
         let mut moved: Vec<_> = moved.into_iter().map(|n| (!met.insert(&n.place), n)).collect();

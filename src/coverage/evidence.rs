@@ -202,7 +202,7 @@ fn owners(brief: &Brief, claim: &Claim) -> Vec<String> {
         "dataset" => holding(name),
         "call" => {
             // The caller owns a call to an external service.
-            let outside = |s: &str| brief.service.get(s).is_some_and(|s| s.external == Some(true));
+            let outside = |s: &str| brief.service.get(s).is_some_and(crate::brief::Service::is_external);
             let ends = brief.call.get(name).map(|c| (c.to.as_ref().filter(|to| !outside(&to.id)), c.from.as_ref()));
             ends.and_then(|(to, from)| to.map_or_else(|| service(&from?.id), |to| service(&to.id)))
                 .into_iter()

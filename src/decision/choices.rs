@@ -62,18 +62,13 @@ impl Choice {
 pub fn choices(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Vec<Choice> {
     let mut all: Vec<Choice> = Vec::new();
     if let Some(d) = &design.data {
-        all.extend(replicas(d));
+        // That a provider replicates its store is no decision, unless the brief gives a reason.
+        all.extend(replicas(d).filter(|choice| !d.is_managed() || choice.stated.is_some()));
         all.extend(partition(d));
     }
     all.extend(retries(design));
-    all.extend(deliveries(design.system()));
     all.extend(transactions(design.system()));
-    // That a provider replicates its store is no decision, unless the brief gives a reason.
-    if design.data.as_ref().is_some_and(super::design::is_opaque)
-        && all.first().is_some_and(|first| first.stated.is_none() && first.fields.is_empty())
-    {
-        all.remove(0);
-    }
+    all.extend(deliveries(design.system()));
     all.truncate(MOST);
     for choice in &mut all {
         choice.changes = to_change(choice, lead, fixes);
@@ -214,7 +209,7 @@ fn weaker_replication(d: &DatasetView<'_>) -> Vec<Vec<Edit>> {
 /// The behaviour of both sides of a network partition, from the operations.
 fn partition(d: &DatasetView<'_>) -> Option<Choice> {
     // The sides of a managed store are its provider's business.
-    if super::design::is_opaque(d) && !d.replication().spans_regions() {
+    if d.is_managed() && !d.replication().spans_regions() {
         return None;
     }
     let (side, both) = ("minority side", "both sides");
@@ -342,11 +337,12 @@ fn deliveries(system: &System<'_>) -> Option<Choice> {
     })
 }
 
-/// Transactions across services, and locks.
+/// Transactions across services, sagas first, and locks.
 fn transactions(system: &System<'_>) -> Vec<Choice> {
     let name = |id: &str| code(id.rsplit_once('.').map_or(id, |(_, id)| id));
     let mut all: Vec<Choice> = Vec::new();
-    for x in system.transactions() {
+    let (sagas, others): (Vec<_>, Vec<_>) = system.transactions().partition(crate::rules::saga::is_saga);
+    for x in sagas.into_iter().chain(others) {
         let who: Vec<String> = x.stated().participants().iter().flatten().map(|p| name(p.id.text())).collect();
         let Some(protocol) = x.stated().protocol().filter(|_| who.len() > 1) else { continue };
         let how = match protocol {

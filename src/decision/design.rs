@@ -114,7 +114,7 @@ impl<'a> Design<'a> {
 
         open(class.stated(), class.at)
             || open(scheme.stated(), scheme.at)
-            || (!is_opaque(d) && (open(n.stated(), n.at) || n.value > Some(1) && open(placed.stated(), placed.at)))
+            || (!d.is_managed() && (open(n.stated(), n.at) || n.value > Some(1) && open(placed.stated(), placed.at)))
             || d.stated().operation().is_empty()
             || undecided
     }
@@ -296,9 +296,4 @@ pub fn decisive_places(d: &DatasetView<'_>) -> Vec<Place> {
 /// The fields that the open points of a report depend on.
 pub(super) fn awaited(report: &Report) -> Awaited {
     report.open.iter().flat_map(crate::rules::Finding::waits_for).collect()
-}
-
-/// Whether a provider decides how many replicas a dataset has.
-pub(super) fn is_opaque(d: &DatasetView<'_>) -> bool {
-    d.replication().scheme().value == Some(crate::brief::Scheme::ExternalManaged)
 }

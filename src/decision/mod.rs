@@ -30,6 +30,7 @@ pub(crate) use missing::fields_in_words;
 pub use missing::{Wanted, most_important};
 pub(crate) use options::options;
 pub use page::opening;
+pub(crate) use risks::largest_risk;
 pub use risks::{by_pause, lost_at_once, warns};
 pub use rollout_budget::{PhaseCost, alerts, of_phase};
 pub use sides::in_partition;

@@ -428,8 +428,8 @@ impl Options {
     fn printed(&self) -> Option<String> {
         let rows = &self.shown;
         let differs = |i: &usize| {
-            let texts: Vec<Option<&str>> = rows.iter().map(|r| r.cells[*i].as_ref().map(|c| c.text.as_str())).collect();
-            texts.iter().all(Option::is_some) && texts.iter().any(|t| *t != texts[0])
+            let mut cells = rows.iter().filter_map(|r| r.cells[*i].as_ref());
+            rows[0].cells[*i].as_ref().is_some_and(|own| cells.any(|cell| cell.text != own.text))
         };
         // The first column may already say whether writes are lost.
         let lost = self.head[0] == prose::capital(NO_LOSS);
@@ -447,8 +447,8 @@ impl Options {
         let bold = rows.iter().position(|r| ["recommended", "chosen"].iter().any(|a| r.assessment.starts_with(a)));
         for (i, row) in rows.iter().enumerate() {
             let name = if Some(i) == bold { format!("**{}**", row.name) } else { row.name.clone() };
-            let cells =
-                columns.iter().map(|c| row.cells[*c].as_ref().map_or(String::new(), |c| c.text.clone())).collect();
+            let text = |cell: &Option<Cell>| cell.as_ref().map_or("not known", |cell| &cell.text).to_owned();
+            let cells = columns.iter().map(|c| text(&row.cells[*c])).collect();
             out.push(line([vec![name], cells, vec![row.assessment.clone()]].concat()));
         }
         Some(out.join("\n"))

@@ -277,9 +277,7 @@ fn interruption_to_confirm(design: &Design<'_>) -> Option<String> {
             code(id)
         ));
     }
-    let rejects = *d.stated().cap_on_partition() == Some(CapStance::Cp)
-        && design.missing.is_empty()
-        && !super::design::is_opaque(d);
+    let rejects = *d.stated().cap_on_partition() == Some(CapStance::Cp) && design.missing.is_empty() && !d.is_managed();
     rejects.then(|| {
         format!("Confirm that the minority side of a network partition may reject requests to {}.", code(d.id))
     })

@@ -104,6 +104,12 @@ pub fn lost_at_once(design: &Design<'_>) -> Option<String> {
 /// The sentence for a region or zone whose loss no failure of the brief covers.
 const NOT_JUDGED: &str = "Whether this risk is acceptable is not stated.";
 
+/// The risk that the document names first, phrased to follow a colon: "the region `home` fails. It ...".
+pub(crate) fn largest_risk(design: &Design<'_>) -> Option<String> {
+    let risk = risks(design).into_iter().next()?;
+    Some(format!("{}. {}", risk.in_a_sentence(), risk.words.consequence).trim_end().to_owned())
+}
+
 /// Every risk, the most harmful first.
 pub fn risks<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
     let mut all = from_findings(design);
@@ -485,7 +491,7 @@ pub fn uncovered(design: &Design<'_>) -> Vec<Place> {
 
 fn lost_places<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
     let told = uncovered(design).into_iter().map(|p| {
-        let is_counted = design.data.as_ref().is_some_and(|d| !super::design::is_opaque(d));
+        let is_counted = design.data.as_ref().is_some_and(|d| !d.is_managed());
         let holds = match p.here {
             n if n == p.of && !is_counted => "all data".to_owned(),
             n if n == p.of && n > 1 => format!("all {} replicas", count(n)),

@@ -130,7 +130,7 @@ fn beyond(argument: &Argument<'_>, lead: &Risk<'_>) -> String {
 
 impl Risk<'_> {
     /// The headline for the middle of a sentence; the text of the author is quoted.
-    fn in_a_sentence(&self) -> String {
+    pub(super) fn in_a_sentence(&self) -> String {
         if self.kind == Kind::Registered {
             format!("\"{}\"", self.words.headline)
         } else {

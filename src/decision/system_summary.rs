@@ -7,8 +7,10 @@ use super::design::Design;
 use super::prose;
 use crate::brief::escape::{code, markdown};
 use crate::brief::{DataClass, Fraction, GoalPriority};
+use crate::numbers::achievable::{in_failovers, is_noticeable};
 use crate::order::Order;
 use crate::system::FieldRef;
+use crate::system::Provenance;
 use crate::system::facts::{CallView, DatasetView, ServiceView, WorkloadView, region_of};
 
 /// The most calls that are named; a longer path is summarised by its length and its end.
@@ -287,5 +289,7 @@ fn availability(design: &Design<'_>) -> Option<String> {
         ));
     }
     let shown = prose::availability(1.0 - figure.amount.number()?, 1.0 - objective.get());
-    Some(format!("The calculated availability is {}; the objective is {stated}.", shown.beside(&stated)))
+    let failovers = in_failovers(&workload, &|at| design.figure("D03", "year", at), &mut Provenance::new());
+    let apart = if is_noticeable(failovers, objective.get()) { " without failovers" } else { "" };
+    Some(format!("The calculated availability is {}{apart}; the objective is {stated}.", shown.beside(&stated)))
 }

@@ -156,8 +156,13 @@ fn availability(
     }
     // Tolerate floating-point rounding.
     if total <= allowed * (1.0 + 1e-9) {
-        let spent = show_short(total / allowed * 100.0);
-        (Verdict::Achievable, has, format!("dependencies and failovers use {spent}% of the budget"))
+        let spent = |share: f64| show_short(share / allowed * 100.0);
+        let cause = if is_noticeable(failover, objective) {
+            format!("dependencies use {}% of the budget, and failovers another {}%", spent(down), spent(failover))
+        } else {
+            format!("dependencies and failovers use {}% of the budget", spent(total))
+        };
+        (Verdict::Achievable, has, cause)
     } else if down <= allowed {
         let lost = show_ms(failover * YEAR_MS);
         (Verdict::NotAchievable, has, format!("without failovers, which add {lost} per year"))
@@ -322,6 +327,11 @@ fn wait_at_peak(q: &QueueView<'_>, x: &WorkloadView<'_>, share: f64, t: &mut Pro
         x.stated().burst().as_ref().and_then(|burst| Some((burst.ratio? * arrive - leave) * burst.length?.get()));
     let queued = q.stated().backlog().unwrap_or(0) as f64 + burst.unwrap_or(0.0).max(0.0) / 1000.0;
     Some(1000.0 * (queued / leave - lanes * (1.0 - share).ln() / (leave - arrive)))
+}
+
+/// Whether failovers use enough of an error budget to be named beside an availability that leaves them out.
+pub(crate) fn is_noticeable(in_failovers: f64, objective: f64) -> bool {
+    in_failovers >= 0.01 * (1.0 - objective)
 }
 
 /// The share of the time in which a store of a workload fails over; `yearly` finds D03 of a dataset.

@@ -6,8 +6,8 @@ use super::provenance::Provenance;
 use super::resolved::System;
 use crate::brief::{Idempotency, IdempotencyMode, Or, Span};
 use crate::formulas::dedup::{Redelivery, window_ms};
-use crate::system::Known;
 use crate::system::wait::Wait;
+use crate::system::{Known, Origin};
 
 /// Milliseconds, or why there is no end.
 pub(crate) type Horizon = Result<f64, String>;
@@ -33,6 +33,13 @@ impl RepeatSources<'_> {
 
     fn ms(&mut self, known: Known<Span>) -> f64 {
         if self.counts(&known) { self.t.num(known).unwrap_or(0.0) } else { 0.0 }
+    }
+
+    fn skew(&mut self, w: &System<'_>) {
+        let skew = w.clock().skew_bound();
+        if skew.stated() || w.set_aside(&skew.at) != Some(Origin::NotApplicable) {
+            self.parts.skew_ms = self.ms(skew);
+        }
     }
 
     fn queue(&mut self, q: &QueueView<'_>) -> Result<(), String> {
@@ -67,16 +74,17 @@ impl RepeatSources<'_> {
 /// How long a message of a queue can be redelivered.
 pub(crate) fn of_queue(w: &System<'_>, q: &QueueView<'_>, only_stated: bool, t: &mut Provenance) -> Horizon {
     let mut again = RepeatSources { parts: Redelivery::default(), only_stated, t };
-    again.parts.skew_ms = again.ms(w.clock().skew_bound());
+    again.skew(w);
     again.queue(q)?;
     again.sum()
 }
 
-/// The queue whose stated redeliveries make the caller repeat a call after its key has expired.
-pub(crate) fn outlasting_queue<'a>(c: &CallView<'a>) -> Option<QueueView<'a>> {
-    let (w, window) = (c.system(), c.stated().idempotency().as_ref()?.window?.get());
-    let mut read = w.calls_to(c.caller()?.id).filter_map(|call| w.queue(call.stated().queue().as_ref()?));
-    read.find(|q| of_queue(w, q, true, &mut Provenance::new()).is_ok_and(|ms| ms > window))
+/// The queue that the caller consumes and whose stated redeliveries repeat a call for the longest time.
+pub(crate) fn consumed_queue<'a>(c: &CallView<'a>) -> Option<QueueView<'a>> {
+    let (w, caller) = (c.system(), c.caller().filter(|_| c.stated().queue().is_none())?);
+    let read = w.calls_to(caller.id).filter_map(|call| w.queue(call.stated().queue().as_ref()?));
+    let lasts = |q: &QueueView<'_>| of_queue(w, q, true, &mut Provenance::new()).unwrap_or(f64::INFINITY);
+    read.filter(QueueView::is_durable).max_by(|a, b| lasts(a).total_cmp(&lasts(b)))
 }
 
 /// How long a call can be repeated; None if its retry settings are unknown.
@@ -95,12 +103,18 @@ pub(crate) fn of_call(
         };
         again.parts.retries_ms = retries.ok()?;
     }
-    again.parts.skew_ms = again.ms(w.clock().skew_bound());
+    again.skew(w);
     if let Some(q) = c.stated().queue().as_ref().and_then(|q| w.queue(q))
         && let Err(why) = again.queue(&q)
     {
         return Some(Err(why));
     }
+    // The defaults of that queue are asked for by its own keys, not by those of each call of its consumer.
+    again.only_stated = true;
+    if let Some(Err(why)) = consumed_queue(c).map(|q| again.queue(&q)) {
+        return Some(Err(why));
+    }
+    again.only_stated = only_stated;
     let from = c.stated().from().as_ref().and_then(|f| w.graph.index.get(&f.id).copied());
     for (x, reach) in w.workloads().zip(&w.graph.reach) {
         if from.is_some_and(|v| reach.services[v]) {

@@ -3,8 +3,9 @@
 use super::judge::{Evidence, Judge, Subject, is_about};
 use crate::model_check::models::Property;
 use crate::numbers::prelude::*;
-use crate::rules::PromiseKind;
 use crate::rules::saga::{compensated, is_saga};
+use crate::rules::{FindingSummary, PromiseKind};
+use crate::system::hazards::{Repeat, RepeatedEffect, repeated_effects};
 use crate::text::{count, join};
 
 pub(super) fn once(judge: &mut Judge<'_>) {
@@ -22,8 +23,9 @@ pub(super) fn once(judge: &mut Judge<'_>) {
         .queues()
         .filter(|q| keyed(q.stated().idempotency()) || *q.stated().delivery() == Some(Delivery::EffectivelyOnce));
     let queues = queues.map(|q| (q.at, format!("a message of {}", q.id), Some(q.idempotency_mode())));
+    let effects = repeated_effects(w.written());
     for (at, what, mode) in calls.chain(queues) {
-        let evidence = judge.searched(&at, |_| true).unwrap_or_else(|| match mode.and_then(|mode| mode.value) {
+        let evidence = deduplicated(judge, &at).unwrap_or_else(|| match mode.and_then(|mode| mode.value) {
             Some(IdempotencyMode::Natural) => {
                 Evidence::Shown("a repeated write changes nothing".to_owned(), Provenance::new())
             }
@@ -38,14 +40,43 @@ pub(super) fn once(judge: &mut Judge<'_>) {
             Some(_) => evidence.and(Evidence::NoMethod("a message that is sent again gets a new key".to_owned())),
             None => evidence,
         };
-        let call = at.id.filter(|_| at.kind == "call").and_then(|id| w.call(&id));
-        let evidence = match call.as_ref().and_then(crate::numbers::horizon::outlasting_queue) {
-            Some(q) => evidence
-                .and(Evidence::NoMethod(format!("a late message of {} can repeat it after its key has expired", q.id))),
-            None => evidence,
-        };
+        // The check of a consumer does not cover what it has a provider do before it fails.
+        let is_own =
+            |effect: &&RepeatedEffect| at.kind == "queue" && Some(effect.cause) == at.id.map(Repeat::Redelivery);
+        let calls: Vec<CallView<'_>> =
+            effects.iter().filter(is_own).filter_map(|effect| w.call(&effect.call)).collect();
+        let evidence =
+            calls.iter().filter(|c| c.is_awaited()).map(|c| at_provider(judge, c)).fold(evidence, Evidence::and);
         let subject = Subject { kind: PromiseKind::Once, slug: "once", at, text: format!("{what} takes effect once") };
-        judge.add(subject, evidence, &|finding| is_about(finding, &at));
+        let concerns =
+            |finding: &FindingSummary| is_about(finding, &at) || calls.iter().any(|c| is_about(finding, &c.at));
+        judge.add(subject, evidence, &concerns);
+    }
+}
+
+/// The result of the model check of the keys of a call or a queue, with the reason why it holds.
+fn deduplicated(judge: &Judge<'_>, at: &FieldRef) -> Option<Evidence> {
+    let call = at.id.filter(|_| at.kind == "call").and_then(|id| judge.system.call(&id));
+    let why = if call.is_none_or(|c| c.idempotency_atomic_with_effect().value == Some(true)) {
+        "its key is stored together with the effect, and kept until after the last repeat"
+    } else {
+        "nothing in the brief repeats it"
+    };
+    judge.searched(at, |_| true).map(|evidence| match evidence {
+        Evidence::Shown(text, inputs) if !text.is_empty() => Evidence::Shown(why.to_owned(), inputs),
+        other => other,
+    })
+}
+
+/// Whether a call to a provider takes effect once when a redelivery repeats it.
+fn at_provider(judge: &Judge<'_>, c: &CallView<'_>) -> Evidence {
+    match c.stated().idempotency().as_ref().and_then(|i| i.mode) {
+        None => Evidence::needs(c.at.field("idempotency")),
+        Some(IdempotencyMode::None) => Evidence::NoMethod(format!("a redelivery repeats the call {}", c.id)),
+        Some(_) => match judge.searched(&c.at, |_| true) {
+            Some(Evidence::Shown(_, inputs)) => Evidence::pending(inputs),
+            other => other.unwrap_or_else(|| Evidence::pending(Provenance::new())),
+        },
     }
 }
 

@@ -6,6 +6,9 @@ use crate::numbers::survival::survival;
 use crate::rules::{FindingSummary, PromiseKind, STOPPED};
 use crate::text::some_of;
 
+/// The beginning of each promise about a failure.
+pub(super) const TOLERATES: &str = "the system tolerates ";
+
 pub(super) fn failures(judge: &mut Judge<'_>) {
     let w = judge.system;
     let tolerated: Vec<FailureView<'_>> = w.failures().filter(FailureView::is_tolerated).collect();
@@ -35,10 +38,10 @@ pub(super) fn failures(judge: &mut Judge<'_>) {
             .map(|name| name.split_once('.').map_or(&**name, |(_, id)| id))
             .collect();
         let text = match (mode, some_of(names, 2)) {
-            (_, names) if names.is_empty() => format!("the system tolerates {}", failure.event()),
-            (FailureMode::DepDown, names) => format!("the system tolerates an outage of {names}"),
-            (FailureMode::DepSlow, names) => format!("the system tolerates a slowdown of {names}"),
-            (_, names) => format!("the system tolerates {} at {names}", failure.event()),
+            (_, names) if names.is_empty() => format!("{TOLERATES}{}", failure.event()),
+            (FailureMode::DepDown, names) => format!("{TOLERATES}an outage of {names}"),
+            (FailureMode::DepSlow, names) => format!("{TOLERATES}a slowdown of {names}"),
+            (_, names) => format!("{TOLERATES}{} at {names}", failure.event()),
         };
         let subject = Subject { kind: PromiseKind::of_failure(mode), slug: "survives", at: failure.at, text };
         judge.add(subject, evidence(failure, mode).and(super::recovery::after(failure, mode)), &concerns);
@@ -81,7 +84,7 @@ fn affected<'a>(failure: &FailureView<'a>) -> Vec<DatasetView<'a>> {
 /// The inputs that say whether acknowledged writes are on disk.
 fn flushed(failure: &FailureView<'_>) -> Provenance {
     let mut t = Provenance::new();
-    let own = affected(failure).into_iter().filter(|d| d.replication().scheme().value != Some(Scheme::ExternalManaged));
+    let own = affected(failure).into_iter().filter(|d| !d.is_managed());
     own.for_each(|d| _ = t.take(d.replication().ack_level()));
     t
 }

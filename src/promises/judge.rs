@@ -102,8 +102,8 @@ impl<'a> Judge<'a> {
     /// The result of the model checks on an entity that are `wanted`; `None` if there is none.
     pub fn searched(&self, at: &FieldRef, wanted: impl Fn(&Checked) -> bool) -> Option<Evidence> {
         let one = |c: &&Checked| match (&c.found, &c.claim.case) {
-            (Some((Verdict::Held, states)), _) => Evidence::Shown(
-                format!("no violation in all {} states of its model", thousands(*states as f64)),
+            (Some((Verdict::Held, states)), Ok(case)) => Evidence::Shown(
+                format!("no violation in a model with {} ({} states)", case.bounds, thousands(*states as f64)),
                 c.inputs(self.system),
             ),
             (Some((Verdict::Broken(run), _)), _) => Evidence::Refuted {

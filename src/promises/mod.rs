@@ -66,6 +66,15 @@ pub(crate) struct Promise {
 }
 
 impl Promise {
+    /// The texts of several promises as one, in which tolerated failures share their beginning.
+    pub fn together(all: &[Self]) -> String {
+        let texts = all.iter().map(|promise| promise.text.as_str());
+        match texts.clone().map(|text| text.strip_prefix(failures::TOLERATES)).collect::<Option<Vec<_>>>() {
+            Some(events) => format!("{}{}", failures::TOLERATES, crate::text::join(&events, "and")),
+            None => texts.collect::<Vec<_>>().join("; "),
+        }
+    }
+
     /// The evidence, and for a broken promise the rule that reports it.
     pub fn reason(&self) -> String {
         match self.findings.first().filter(|_| self.state == State::Broken) {

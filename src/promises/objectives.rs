@@ -190,11 +190,10 @@ fn served<'a>(services: impl Iterator<Item = ServiceView<'a>>) -> Evidence {
                 t.extend(&load.inputs);
                 known.push((*s.id, used));
             }
-            // The limit of a consumer is the rate of its queue, and that of a provider a quota.
+            // The limit of a consumer is the rate of its queue.
             None if consumes() => has_queue = true,
-            None if s.is_external() || s.system().set_aside(&s.at.field("capacity")) == Some(Origin::NotApplicable) => {
-            }
-            None => t.wait_for(s.at.field("capacity")),
+            None if s.needs_capacity() => t.wait_for(s.at.field("capacity")),
+            None => {}
         }
     }
     let busiest = known.iter().copied().max_by(|a, b| a.1.total_cmp(&b.1).then_with(|| b.0.text().cmp(a.0.text())));

@@ -13,9 +13,7 @@ pub(super) fn lookup(names: &Names, brief: &Brief, name: &str) -> Option<Vec<Str
     let cache = || brief.cache.get(names.entity.strip_prefix("cache.")?);
     let publisher = || hazards::publishers(brief).into_iter().find(|found| *found.service == *names.service);
     let fork = || hazards::forks(brief).into_iter().next();
-    let own = || {
-        brief.service.iter().filter(|(_, s)| s.external != Some(true) && s.role.is_none_or(|r| r.word() != "client"))
-    };
+    let own = || brief.service.iter().filter(|(_, s)| !s.is_external() && s.role.is_none_or(|r| r.word() != "client"));
     Some(match name {
         "caller" => texts(call().and_then(|call| call.from.as_ref())),
         "callee" => texts(call().and_then(|call| call.to.as_ref())),
@@ -30,6 +28,7 @@ pub(super) fn lookup(names: &Names, brief: &Brief, name: &str) -> Option<Vec<Str
         "published_store" => texts(publisher().map(|found| found.store)),
         "published_queues" => texts(publisher().into_iter().flat_map(|found| found.queues)),
         "published_to" => texts(publisher().map(|found| join(&found.queues, "and"))),
+        "charged_store" => texts(hazards::store_beside_provider(brief, &names.call, |id| **id != *names.call)),
         "writers" => {
             let shared = hazards::shared_datasets(brief).into_iter().find(|(dataset, _)| **dataset == *names.dataset);
             texts(shared.map(|(_, writers)| listed(&writers, 4)))

@@ -20,7 +20,7 @@ const SEVERAL_REGIONS: &str = "count(region.*) > 1";
 const SHARDED: &str = "stated(dataset.{dataset}.partitioning.shards) and dataset.{dataset}.partitioning.shards > 1";
 
 /// The guided questions, each with a condition in addition to its own.
-pub(super) const GUIDED: [(&str, &str); 37] = [
+pub(super) const GUIDED: [(&str, &str); 39] = [
     ("Q50", "true"),
     ("Q05", "true"),
     ("Q52", "true"),
@@ -34,12 +34,13 @@ pub(super) const GUIDED: [(&str, &str); 37] = [
     ("Q68", SEVERAL_REGIONS),
     ("Q67", r#"count(region.*) > 1 and not (dataset.{dataset}.product is_in ["etcd", "consul", "zookeeper"])"#),
     ("Q21", r#"dataset.{dataset}.class is_in ["money", "inventory"]"#),
+    ("Q61", "true"),
     ("Q22", "true"),
     (
         "Q25",
         r#"dataset.{dataset}.replication.scheme is_in ["single_leader_async", "single_leader_semisync", "single_leader_syncall"]"#,
     ),
-    ("Q18", "true"),
+    ("Q18", "not exists(queue.{dataset})"),
     (
         "Q19",
         r#"dataset.{dataset}.replication.scheme is_in ["leaderless_quorum", "multi_leader_lww", "multi_leader_vc"]"#,
@@ -57,6 +58,7 @@ pub(super) const GUIDED: [(&str, &str); 37] = [
     ("Q56", "true"),
     ("Q57", "true"),
     ("Q59", "true"),
+    ("Q72", "true"),
     ("Q64", "true"),
     ("Q65", "true"),
     ("Q70", "true"),
@@ -81,12 +83,7 @@ pub(super) fn steps(known: &Known, walk: &Walk) -> Vec<Step> {
     for fields in known.missing.map(Missing::for_promises).unwrap_or_default() {
         // Answers that cannot settle a promise are not worth asking for, except those that any review asks about.
         let settles = fields.iter().all(|path| fields::is_worded(path));
-        // Short times count only once keys turn out to expire soon after the last repeat.
-        let is_long = |path: &String| [".idempotency.window", ".max_age"].iter().any(|end| path.ends_with(end));
-        let lacks_long = fields.iter().any(is_long);
-        let is_short = |path: &String| path == "clock.skew_bound" || path.ends_with(".visibility");
-        let fields = fields.into_iter().filter(|path| !(lacks_long && is_short(path)));
-        wanted.extend(fields.filter(|path| settles || path.starts_with("service.")));
+        wanted.extend(fields.into_iter().filter(|path| settles || path.starts_with("service.")));
     }
     wanted.extend(of_parts(known.brief));
     // An idempotency key settles whether the operations behind it are safe to repeat.

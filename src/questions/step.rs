@@ -127,13 +127,35 @@ impl Step {
     }
 
     /// The question as shown on screen. Unlike `text`, it omits the id of a single workload, which the user may never
-    /// have seen, and the longest path, because the answer counts for all.
+    /// have seen, and the longest path, because the answer counts for all. It names a call by its ends.
     pub fn spoken(&self, brief: &Brief) -> String {
-        let template = &self.template().replace(" along {chain}", "");
+        let mut template = self.template().replace(" along {chain}", "");
+        if let Some(calls) = self.calls_by_ends(brief) {
+            let slots = ["the call {subject}", "{subject}", "{call}"];
+            template = slots.iter().fold(template, |text, slot| text.replace(slot, &calls));
+        }
+        let template = &template;
         if brief.workload.len() > 1 {
             return self.fill(brief, template);
         }
         self.fill(brief, &template.replace("{workload}", "the system"))
+    }
+
+    /// "the call from web to orders", unless one of its calls has an open end or shares both with another.
+    fn calls_by_ends(&self, brief: &Brief) -> Option<String> {
+        let ids: Vec<String> = match self.names.fields.first() {
+            Some(field) if field.starts_with("call.") => {
+                self.names.fields.iter().map(|f| super::names::named(f)).collect()
+            }
+            Some(_) => return None,
+            None => std::iter::once(&self.names.call).chain(&self.names.also).cloned().collect(),
+        };
+        let ends = |call: &crate::brief::Call| Some(format!("{} to {}", call.from.as_deref()?, call.to.as_deref()?));
+        let is_unique = |own: &String| brief.call.values().filter(|call| ends(call).as_ref() == Some(own)).count() == 1;
+        let all = ids.iter().map(|id| ends(brief.call.get(id.as_str())?).filter(is_unique));
+        let all: Vec<String> = all.collect::<Option<_>>()?;
+        let calls = if all.len() == 1 { "the call" } else { "each of the calls" };
+        Some(format!("{calls} from {}", crate::text::listed(&all, NAMED)))
     }
 
     /// The question with its placeholders.

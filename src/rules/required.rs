@@ -76,11 +76,12 @@ fn moot(w: &System<'_>, at: &FieldRef) -> bool {
             let bare = |p: &Partitioning| Partitioning { shard_cap: None, ..p.clone() } == Partitioning::default();
             d.stated().partitioning().as_ref().is_some_and(|p| p.shard_cap.is_some() && bare(p))
         }),
-        ("dataset", "replication.n") => {
-            w.dataset(id).is_some_and(|d| d.replication().scheme().value == Some(Scheme::ExternalManaged))
-        }
+        ("dataset", "replication.n") => w.dataset(id).is_some_and(|d| d.is_managed()),
+        // The acknowledgements of a broker decide these, and one replica leaves no choice.
         ("dataset", "cap_on_partition" | "pacelc_else" | "degraded_mode") => w.dataset(id).is_some_and(|d| {
-            d.replication().scheme().value == Some(Scheme::None) || d.replication().n().value == Some(1)
+            d.is_broker()
+                || d.replication().scheme().value == Some(Scheme::None)
+                || d.replication().n().value == Some(1)
         }),
         _ => false,
     }
@@ -420,7 +421,7 @@ fn dataset(w: &System<'_>, d: &crate::system::facts::DatasetView<'_>, path: &str
         }),
         "reconcile" | "concurrent_writers" => ap,
         "conflict_policy" => d.concurrent_writers().value == Some(ConcurrentWriters::Many),
-        "backup" => d.system_of_record().value == Some(true),
+        "backup" => d.system_of_record().value == Some(true) && !d.is_broker(),
         "partitioning" => false,
         "scheme" => d.partitioning().shards().value.is_some_and(|n| n > 1),
         _ if !replicated || !known => false,

@@ -90,9 +90,12 @@ impl Scenario {
     /// The share of the requests that fail or wait while instances are lost, if the others do not take over.
     pub(crate) fn unserved(&self) -> Option<f64> {
         let lasts = self.late(&self.timeline.good) - self.piled_up() < WORKING * self.late(&self.timeline.requests);
-        let is_loss = matches!(self.fault.kind, Kind::Instance | Kind::Zone | Kind::Region);
-        (is_loss && lasts && self.verdict == Verdict::Recovers)
+        (self.is_loss() && lasts && self.verdict == Verdict::Recovers)
             .then(|| (self.failed_in_fault() + self.waiting_share()).min(1.0))
+    }
+
+    fn is_loss(&self) -> bool {
+        matches!(self.fault.kind, Kind::Instance | Kind::Zone | Kind::Region)
     }
 
     /// The seconds of the second half of the fault, which lies behind its detection.
@@ -312,7 +315,10 @@ impl Scenario {
         if let Some(share) = unserved {
             self.outcome = format!("{} {harm} meanwhile", whole_percent(share));
         } else if self.verdict == Verdict::Recovers && failed >= 0.01 {
-            let during = format!("During the fault, {} of the requests fail.", whole_percent(failed));
+            let is_over = self.late(&self.timeline.good) >= 0.99 * self.late(&self.timeline.requests);
+            let when =
+                if self.is_loss() && is_over { ", before the loss is detected and others take over" } else { "" };
+            let during = format!("During the fault, {} of the requests fail{when}.", whole_percent(failed));
             self.cause = if self.cause.is_empty() { during } else { format!("{during} {}", self.cause) };
         }
         self.notes = notes(self, design);

@@ -4,10 +4,10 @@ use std::collections::hash_map::Entry;
 
 use foldhash::{HashMap, HashSet};
 
-use super::facts::{CallView, ServiceView, TransactionView};
+use super::facts::{CallView, DatasetView, ServiceView};
 use crate::brief::{
     Brief, Call, DataClass, Dataset, Delivery, Id, InvariantGuard, OperationKind, QueueKind, RetryOn, Semantics,
-    StoreProduct, TxnProtocol,
+    Service, StoreProduct, TxnProtocol,
 };
 
 /// A service that writes to a database and publishes to a broker.
@@ -43,8 +43,15 @@ pub(crate) fn is_awaited(call: &Call) -> bool {
     call.r#async != Some(true)
 }
 
+impl Service {
+    /// Whether another company runs it.
+    pub(crate) fn is_external(&self) -> bool {
+        self.external.unwrap_or_else(|| self.owner.as_deref() == Some("external"))
+    }
+}
+
 fn is_external(brief: &Brief, service: &str) -> bool {
-    brief.service.get(service).is_some_and(|s| s.external == Some(true))
+    brief.service.get(service).is_some_and(Service::is_external)
 }
 
 /// Whether a dataset holds data that cannot be rebuilt, and is not the log of a broker.
@@ -58,9 +65,20 @@ pub(crate) fn is_record(dataset: &Dataset) -> bool {
             Some(Clickhouse | Elasticsearch | Memcached | Opensearch | Redis | RedisSentinel | Valkey)
         ),
     };
-    let log = dataset.product.is_some_and(StoreProduct::carries_messages)
-        || matches!(dataset.semantics, Some(Semantics::AppendLog | Semantics::Queue));
-    dataset.system_of_record.unwrap_or(!copy) && !log
+    dataset.system_of_record.unwrap_or(!copy) && !is_log(dataset)
+}
+
+fn is_log(dataset: &Dataset) -> bool {
+    dataset.product.is_some_and(StoreProduct::carries_messages)
+        || matches!(dataset.semantics, Some(Semantics::AppendLog | Semantics::Queue))
+}
+
+impl DatasetView<'_> {
+    /// Whether it only holds the messages of a queue until they are consumed.
+    pub(crate) fn is_broker(&self) -> bool {
+        let is_read = self.system().queues().any(|q| q.id == self.id || q.topic().is_some_and(|d| d.id == self.id));
+        is_log(self.raw) && self.raw.system_of_record != Some(true) && is_read
+    }
 }
 
 /// Whether the stated operations of a call leave it possible that it writes, to `dataset` if one is given.
@@ -139,7 +157,7 @@ pub(crate) fn publishers(brief: &Brief) -> Vec<Publisher> {
         let written = |d: &Id| brief.dataset.get(d).is_some_and(is_record) && links.writes(*id, *d, is_awaited);
         let store = service.datasets.iter().flatten().map(|d| d.id).find(written)?;
         let found = Publisher { service: *id, store, queues };
-        (service.external != Some(true) && !is_described(brief, &found)).then_some(found)
+        (!service.is_external() && !is_described(brief, &found)).then_some(found)
     };
     brief.service.iter().filter_map(publisher).collect()
 }
@@ -197,7 +215,7 @@ pub(crate) fn repeated_effects(brief: &Brief) -> Vec<RepeatedEffect> {
 /// dataset says how their writes are ordered.
 pub(crate) fn shared_datasets(brief: &Brief) -> Vec<(Id, Vec<Id>)> {
     let mut users: HashMap<Id, Vec<Id>> = HashMap::default();
-    for (id, service) in brief.service.iter().filter(|(_, s)| s.external != Some(true)) {
+    for (id, service) in brief.service.iter().filter(|(_, s)| !s.is_external()) {
         service.datasets.iter().flatten().for_each(|d| users.entry(d.id).or_default().push(*id));
     }
     users.retain(|_, services| services.len() > 1);
@@ -219,7 +237,7 @@ pub(crate) fn shared_datasets(brief: &Brief) -> Vec<(Id, Vec<Id>)> {
 
 /// For each external service that requests wait for, the first call to it.
 pub(crate) fn provider_calls(brief: &Brief) -> Vec<Id> {
-    if !brief.service.values().any(|s| s.external == Some(true)) {
+    if !brief.service.values().any(Service::is_external) {
         return Vec::new();
     }
     let entries = brief.workload.values().filter_map(|x| Some((x.entry_service.as_ref()?.id, ())));
@@ -244,18 +262,23 @@ pub(crate) fn forks(brief: &Brief) -> Vec<(Id, Vec<Id>)> {
     brief.service.keys().filter_map(fork).collect()
 }
 
+/// The store of money or stock that the caller of a provider also writes, unless a transaction that `counts` covers
+/// the provider.
+pub(crate) fn store_beside_provider(brief: &Brief, call: &str, counts: impl Fn(&Id) -> bool) -> Option<Id> {
+    let (from, to) = ends(brief.call.get(call).filter(|call| is_awaited(call))?)?;
+    let is_covered = brief.transaction.iter().any(|(id, transaction)| {
+        counts(id) && transaction.participants.as_ref().is_none_or(|all| all.iter().any(|part| part.id == to))
+    });
+    let is_valuable = |id: &Id| {
+        brief.dataset.get(id).is_some_and(|d| matches!(d.class, Some(DataClass::Money | DataClass::Inventory)))
+    };
+    let stores = brief.service.get(&from).filter(|_| is_external(brief, &to) && !is_covered)?.datasets.as_ref()?;
+    stores.iter().map(|store| store.id).find(is_valuable)
+}
+
 /// The provider that a service waits for beside a write of money or stock, if the brief has no transaction for both.
 pub(crate) fn uncoordinated_provider<'a>(service: &ServiceView<'a>) -> Option<(CallView<'a>, Id)> {
     let system = service.system();
-    let mut stores = service.stated().datasets().iter().flatten().filter_map(|d| system.dataset(d));
-    let store = stores.find(|d| matches!(d.stated().class(), Some(DataClass::Money | DataClass::Inventory)))?;
-    let uncoordinated = |provider: &ServiceView<'_>| {
-        let covers = |t: TransactionView<'_>| {
-            t.stated().participants().as_ref().is_none_or(|parts| parts.iter().any(|part| part.id == *provider.id))
-        };
-        provider.is_external() && !system.transactions().any(covers)
-    };
-    let call =
-        system.calls_from(service.id).find(|c| c.is_awaited() && c.callee().is_some_and(|to| uncoordinated(&to)))?;
-    Some((call, *store.id))
+    let mut calls = system.calls_from(service.id).filter(|c| c.callee().is_some_and(|to| to.is_external()));
+    calls.find_map(|call| store_beside_provider(system.written(), call.id, |_| true).map(|store| (call, store)))
 }

@@ -73,6 +73,13 @@ impl ServiceLoad {
 }
 
 impl<'a> ServiceView<'a> {
+    /// Whether a review asks for its capacity. That of a provider is a quota, and clients have none.
+    pub(crate) fn needs_capacity(&self) -> bool {
+        !self.is_external()
+            && *self.stated().role() != Some(crate::brief::ServiceRole::Client)
+            && self.system().set_aside(&self.at.field("capacity")) != Some(super::Origin::NotApplicable)
+    }
+
     pub(crate) fn load(&self) -> &'a ServiceLoad {
         let w = self.system();
         &w.memo.loads.of_services.get_or_init(|| w.services().map(|s| ServiceLoad::new(&s)).collect())

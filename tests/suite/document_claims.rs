@@ -62,7 +62,7 @@ fn a_key_that_expires_before_the_last_redelivery_keeps_no_promise() {
             .to_owned()
     };
 
-    assert_eq!(["7d", "60d"].map(state), ["kept", "not checked"]);
+    assert_eq!(["7d", "60d"].map(state), ["kept", "**broken**"]);
 }
 
 #[test]
@@ -135,4 +135,82 @@ fn plan_without_flags_takes_the_only_brief() {
 
     assert_eq!(w.run(&["plan"]).out, w.run(&["plan", "a.brief.toml"]).out);
     assert!(w.run(&["plan"]).out.contains("a.brief.toml"));
+}
+
+const PROVIDER: &str = "service.psp = { external = true, availability = '99.99%' }\n";
+
+/// The arrows of the sequence diagram of a payment with these saga steps, as `from>to`.
+fn arrows_of_saga(steps: &str) -> Vec<String> {
+    let call = "call.charge = { from = 'orders', to = 'psp', timeout = '500ms' }";
+    let saga = format!(
+        "transaction.pay = {{ protocol = 'saga_orchestrated', participants = ['orders', 'psp'], steps = [{steps}] }}"
+    );
+    let document = exported(&with(&format!("{SHOP}{PROVIDER}{call}\n{saga}")));
+    let name = |alias: &str| {
+        document.lines().find_map(|line| line.trim().strip_prefix(&format!("participant {alias} as "))).unwrap()
+    };
+    let arrows = document.lines().filter_map(|line| line.trim().split_once(':')?.0.split_once("->>"));
+    arrows.map(|(from, to)| format!("{}>{}", name(from), name(to))).collect()
+}
+
+#[test]
+fn the_sequence_diagram_follows_the_steps_of_a_saga_or_is_left_out() {
+    let [intent, charge, credit] = [("intent", "orders"), ("charge", "psp"), ("credit", "orders")]
+        .map(|(id, on)| format!("{{ id = '{id}', on = '{on}' }}"));
+
+    assert_eq!(arrows_of_saga(&format!("{charge}, {credit}")), ["web>orders", "orders>psp", "orders>db"]);
+    let all = arrows_of_saga(&format!("{intent}, {charge}, {credit}"));
+    assert_eq!(all, ["web>orders", "orders>db", "orders>psp", "orders>db"]);
+    assert_eq!(arrows_of_saga("{ id = 'intent' }, { id = 'charge' }"), [""; 0]);
+}
+
+/// The output of `check` for a consumer whose provider keeps its keys for this long.
+fn check_of_consumer(window: &str) -> String {
+    let keys =
+        |window: &str| format!("idempotency = {{ mode = 'keyed', atomic_with_effect = true, window = '{window}' }}");
+    let times = "max_age = '1h', max_receives = 5, dlq = true, dlq_replay = '14d'";
+    let queue = SHOP.replace("rate_out", &format!("{times}, {}, rate_out", keys("30d")));
+    let call = format!("call.send = {{ from = 'mail', to = 'psp', timeout = '1s', {} }}", keys(window));
+    let out = with(&format!("{queue}{PROVIDER}{call}")).run(&["check", "--all"]).out;
+    out.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn a_message_takes_effect_once_only_if_the_provider_keeps_its_keys_until_the_last_replay() {
+    let (short, long) = (check_of_consumer("24h"), check_of_consumer("30d"));
+
+    assert!(short.contains("IDM-01") && short.contains("look up the effect at psp"), "{short}");
+    assert!(short.contains("broken a message of kafka takes effect once"), "{short}");
+    assert!(!long.contains("IDM-01") && long.contains("kept a message of kafka takes effect once"), "{long}");
+}
+
+#[test]
+fn a_broker_needs_no_backup_unless_it_is_the_system_of_record() {
+    let findings = |more: &str| {
+        let broker = format!("dataset.kafka = {{ product = 'kafka', backup = 'none'{more} }}");
+        with(&format!("{SHOP}{broker}")).run(&["check", "--json"]).out
+    };
+
+    assert!(!findings("").contains("DUR-03/dataset.kafka") && !findings("").contains("CON-09/dataset.kafka"));
+    assert!(findings(", system_of_record = true").contains("DUR-03/dataset.kafka"));
+}
+
+#[test]
+fn a_failover_of_cockroachdb_waits_for_the_lease() {
+    let brief = SHOP.replace("class = \"money\"", "product = 'cockroachdb', rto = '1min'");
+
+    let out = with(&brief).run(&["check", "--all"]).out;
+
+    assert!(out.contains("a failover takes up to 6s"), "{out}");
+}
+
+#[test]
+fn diagnose_takes_the_only_brief_if_it_can_be_read() {
+    let last_line = |w: Sandbox| {
+        let out = w.run(&["diagnose", "--symptom", "retry-storm"]).ok();
+        out.lines().last().unwrap().to_owned()
+    };
+
+    assert_eq!(last_line(with(SHOP)), "With the numbers of shop.brief.toml.");
+    assert!(last_line(with("not a brief")).starts_with("Without shop.brief.toml"));
 }

@@ -139,9 +139,11 @@ pub const DATASTORES: &[Datastore] = &[
         defaults: &[
             ("replication.scheme", "consensus_raft"),
             ("replication.read_path", "leader_lease"),
+            ("replication.leader_lease", "6s"),
+            ("replication.election_timeout", "2s"),
             ("replication.failover.promote_rule", "majority_election"),
         ],
-        remark: "one Raft group for each range",
+        remark: "one Raft group for each range, whose new leader waits until the old lease has expired",
     },
     Datastore {
         name: "kafka",

@@ -8,6 +8,7 @@ use super::RiskText;
 use crate::brief::escape::code;
 use crate::brief::units::Quantity;
 use crate::brief::{FailureMode, Or, Stance};
+use crate::numbers::horizon::consumed_queue;
 use crate::rules::Topic;
 use crate::system::facts::{CallView, OperationView, QueueView, ServiceView};
 use crate::text::{agree, join};
@@ -82,7 +83,11 @@ pub(super) fn applied_twice(c: &Case<'_>) -> Option<RiskText> {
             format!("{} makes up to {attempts}, and nothing detects duplicates.", code(call.caller()?.id))
         }
     };
-    let repeat = if call.repeats_requests() { "a retry" } else { "a repeat by the client" };
+    let repeat = match consumed_queue(&call) {
+        Some(_) => "a redelivery",
+        None if call.repeats_requests() => "a retry",
+        None => "a repeat by the client",
+    };
     Some(RiskText {
         headline: format!("{repeat} can execute {ops} twice"),
         consequence: cause,

@@ -137,9 +137,9 @@ pub fn cap_stance(p: &Page<'_>) -> String {
     });
     for (i, text) in told.iter().take(MOST).enumerate() {
         // Only the first sentence needs the introduction.
-        out.say(if i == 0 { text.as_str() } else { text.trim_start_matches("During a network partition, ") });
+        out.say(prose::capital(if i == 0 { text } else { text.trim_start_matches("During a network partition, ") }));
     }
-    let open: Vec<_> = data.iter().filter(|d| d.stated().cap_on_partition().is_none()).map(|d| d.id).collect();
+    let open = focus::lacking(&data, |d| d.stated().cap_on_partition().is_none());
     if !open.is_empty() {
         out.say(format!("Not stated: the behaviour of {} during a partition.", Subject::new(&open).text));
     }

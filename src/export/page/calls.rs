@@ -208,12 +208,7 @@ pub fn idempotency_transactions(p: &Page<'_>) -> String {
     if let [one] = keyed.as_slice() {
         let kept = one.stated().idempotency().as_ref().and_then(|i| i.window).map(stated_time);
         let needed = p.value("D46", "window", &one.at).map(time);
-        let why = match (crate::numbers::horizon::outlasting_queue(one), &kept) {
-            (Some(queue), Some(kept)) => {
-                format!(", kept for {kept}; a message of {} can repeat the call later", code(queue.id))
-            }
-            _ => beside(needed, kept, |needed, kept| format!(", kept for {kept} (required: {needed})")),
-        };
+        let why = beside(needed, kept, |needed, kept| format!(", kept for {kept} (required: {needed})"));
         out.say(format!("The call from {} carries an idempotency key{why}.", ends(p, one)));
     } else if !keyed.is_empty() {
         let callees: IndexSet<&str> = keyed.iter().filter_map(|c| Some(c.callee()?.id.text())).collect();

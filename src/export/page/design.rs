@@ -362,11 +362,7 @@ pub fn overload(p: &Page<'_>) -> String {
     for ((at, first), all) in alike.iter().take(3) {
         out.say(format!("{at}{} to shed {first}.", super::subject::Subject::new(all).verb("starts", "start")));
     }
-    let has_limit = |s: &ServiceView<'_>| {
-        let is_exempt = w.set_aside(&s.at.field("capacity")) == Some(crate::system::Origin::NotApplicable);
-        !s.is_external() && !is_exempt && *s.stated().role() != Some(crate::brief::ServiceRole::Client)
-    };
-    let bare: Vec<&Id> = w.services().filter(|s| !stated(s) && has_limit(s)).map(|s| s.id).collect();
+    let bare: Vec<&Id> = w.services().filter(|s| !stated(s) && s.needs_capacity()).map(|s| s.id).collect();
     let mut missing = Vec::new();
     if shedding.is_empty() {
         missing.push("load shedding".to_owned());

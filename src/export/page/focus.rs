@@ -1,6 +1,6 @@
 //! The entities that a short document names first.
 
-use crate::brief::{Scheme, Size};
+use crate::brief::{Id, Scheme, Size};
 use crate::decision::class_rank;
 use crate::order::Order;
 use crate::system::System;
@@ -15,6 +15,12 @@ pub fn datasets<'a>(w: &'a System<'a>) -> Vec<DatasetView<'a>> {
         rank(a).cmp(&rank(b)).then(size(b).total_cmp(&size(a))).then_with(|| a.id.cmp(b.id))
     });
     all
+}
+
+/// The datasets that lack an answer about partitions. A broker needs none beside a store: its acknowledgements decide.
+pub(super) fn lacking<'a>(data: &[DatasetView<'a>], lacks: impl Fn(&DatasetView<'a>) -> bool) -> Vec<&'a Id> {
+    let has_store = data.iter().any(|d| !d.is_broker());
+    data.iter().filter(|d| lacks(d) && !(has_store && d.is_broker())).map(|d| d.id).collect()
 }
 
 /// The replication scheme, unless it is only the usual one of a product that the brief names and says no more about.

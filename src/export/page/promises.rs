@@ -9,16 +9,6 @@ const ROWS: usize = 16;
 /// The most promises with the same evidence that share a row.
 const IN_A_ROW: usize = 3;
 
-/// The texts of some promises in one cell.
-fn together(same: &[Promise]) -> String {
-    const TOLERATES: &str = "the system tolerates ";
-    let texts = same.iter().map(|promise| promise.text.as_str());
-    match texts.clone().map(|text| text.strip_prefix(TOLERATES)).collect::<Option<Vec<_>>>() {
-        Some(failures) => format!("{TOLERATES}{}", crate::text::join(&failures, "and")),
-        None => texts.collect::<Vec<_>>().join("; "),
-    }
-}
-
 pub(super) fn promises(p: &Page<'_>) -> String {
     let promises = p.argument.design.promises();
     let (all, sentence) = (promises.all(), promises.tally().sentence());
@@ -31,7 +21,7 @@ pub(super) fn promises(p: &Page<'_>) -> String {
     let groups: Vec<&[Promise]> = all.chunk_by(alike).flat_map(|same| same.chunks(IN_A_ROW)).take(ROWS).collect();
     let more =
         p.more(all.len() - groups.iter().map(|same| same.len()).sum::<usize>(), "promise", "promises", "promises");
-    let joined = |same: &&[Promise]| Promise { text: together(same), ..same[0].clone() };
+    let joined = |same: &&[Promise]| Promise { text: Promise::together(same), ..same[0].clone() };
     let shown: Vec<Promise> = groups.iter().map(joined).collect();
     // Only the record names rules.
     let reason =

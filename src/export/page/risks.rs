@@ -34,13 +34,9 @@ pub fn partition_handling(p: &Page<'_>) -> String {
         "datasets behave differently and",
         "partition-handling",
     ));
-    let open: Vec<&Id> = data
-        .iter()
-        .filter(|d| {
-            d.stated().cap_on_partition().is_none() && d.operations().all(|o| o.stated().under_partition().is_none())
-        })
-        .map(|d| d.id)
-        .collect();
+    let open = focus::lacking(&data, |d| {
+        d.stated().cap_on_partition().is_none() && d.operations().all(|o| o.stated().under_partition().is_none())
+    });
     let merged: Vec<&Id> =
         data.iter().filter(|d| accepts_both(d) && d.stated().reconcile().is_none()).map(|d| d.id).collect();
     let mut missing = Vec::new();
@@ -275,7 +271,7 @@ pub fn degraded_modes(p: &Page<'_>) -> String {
         let who = crate::text::join(consumers.iter().take(MOST + 1).map(|id| code(id)), "or");
         out.say(format!("If {who} is down, its messages wait in {}.", code(queue)));
     }
-    let open: Vec<&Id> = data.iter().filter(|d| d.stated().degraded_mode().is_none()).map(|d| d.id).collect();
+    let open = focus::lacking(&data, |d| d.stated().degraded_mode().is_none());
     if !open.is_empty() {
         out.say(not_stated(&[format!("the degraded mode of {}", codes(&open))]));
     }

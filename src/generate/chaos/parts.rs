@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use super::Case;
-use crate::brief::{ChaosSettings, ChaosTarget, FailureMode, Id, Scheme, Span};
+use crate::brief::{ChaosSettings, ChaosTarget, FailureMode, Id, Span};
 use crate::generate::entry::{is_client, server_of};
 use crate::generate::syntax::{Labels, json_string, labels};
 use crate::generate::{Output, Question};
@@ -50,7 +50,7 @@ impl<'a> Part<'a> {
             Self::Service(s) => {
                 (s.system(), s.is_external() || is_client(s) || s.owner().value.as_deref() == Some("external"))
             }
-            Self::Dataset(d) => (d.system(), d.replication().scheme().value == Some(Scheme::ExternalManaged)),
+            Self::Dataset(d) => (d.system(), d.is_managed()),
         };
         let stated = system.validation().stated().chaos().as_ref().and_then(|settings| target(settings, self));
         stated.map_or(outside, |(_, target)| target.labels.is_none() && (outside || target.host.is_some()))

@@ -76,7 +76,10 @@ fn claim(
     if let Some(f) = needed {
         let longest = stated.zip(f.amount.number()).map(|(stated, all)| stated + PLAUSIBLE * (all - stated));
         let room = window.value.zip(f.amount.number()).map_or(0.0, |(window, all)| window.get() - all);
-        let small: Vec<&str> = LIMITED.iter().filter(|(_, most)| room >= *most).map(|(field, _)| *field).collect();
+        // Short times count only once keys turn out to expire soon after the last repeat.
+        let is_early = !window.stated() || f.trace.assumed().any(|input| input.at.field == "max_age");
+        let small = LIMITED.iter().filter(|(_, most)| is_early || room >= *most);
+        let small: Vec<&str> = small.map(|(field, _)| *field).collect();
         let mut inputs = Provenance::new();
         inputs.extend_except(&f.trace, &small);
         t.include(&inputs, longest.zip(window.value).is_none_or(|(ms, window)| ms > window.get()));

@@ -70,7 +70,7 @@ fn overload(
         return None;
     }
     let Some(now) = load.known_utilisation() else {
-        if s.system().set_aside(&s.at.field("capacity")) != Some(Origin::NotApplicable) {
+        if s.needs_capacity() {
             t.wait_for(s.at.field("capacity"));
         }
         return None;

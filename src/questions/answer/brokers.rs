@@ -3,13 +3,6 @@
 use crate::brief::{Brief, Edit, QueueKind, StoreProduct, Value};
 use crate::system::System;
 
-const COMMON: &str = r#"
-class = "log"
-cap_on_partition = "CP"
-pacelc_else = "EC"
-degraded_mode = "reject"
-"#;
-
 /// Kafka with `acks=all` and `min.insync.replicas=2`.
 const IN_SYNC: &str = r#"
 scheme = "single_leader_syncall"
@@ -56,7 +49,7 @@ fn dataset(brief: &Brief, id: &str, how: &str) -> toml::Table {
         }
         replication.insert("placement".into(), zones);
     }
-    let mut dataset = table(COMMON);
+    let mut dataset = table(r#"class = "log""#);
     dataset.extend((!is_single).then(|| ("rpo".into(), "0s".into())));
     dataset.extend(product.map(|product| ("product".into(), product.word().into())));
     dataset.insert("semantics".into(), if is_log { "append_log" } else { "queue" }.into());

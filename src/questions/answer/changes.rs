@@ -18,8 +18,7 @@ pub(super) fn edits(brief: &Brief) -> Vec<Edit> {
         None => "no more requests fail than before".to_owned(),
     };
     let stores = system.datasets().filter(|d| system.queue(d.id).is_none());
-    let (managed, own): (Vec<_>, Vec<_>) =
-        stores.partition(|d| d.replication().scheme().value == Some(crate::brief::Scheme::ExternalManaged));
+    let (managed, own): (Vec<_>, Vec<_>) = stores.partition(crate::system::facts::DatasetView::is_managed);
     let [managed, stores] = [managed, own].map(|all| all.iter().map(|d| (d.id.to_string(), store(d))).collect());
     let queues = system.queues().map(|q| {
         let limit = q.stated().max_receives().and_then(|most| most.value().copied());

@@ -291,7 +291,7 @@ fn hint(field: Option<&Field>) -> String {
     let Some(field) = field else { return "names, separated by commas".into() };
     match (field.name, (field.ty)()) {
         ("mix", _) => return "a percentage such as 80%".into(),
-        ("steps", _) => return "the steps in their order, each with its compensation in brackets".into(),
+        ("steps", _) => return "the steps in their order, each as ACTION at SERVICE (undo: COMPENSATION)".into(),
         ("max_receives", _) => return "a number, such as 3, or 3 then DLQ".into(),
         (_, Ty::Words(words)) => return format!("one of {}", words.join(", ").replace('_', " ")),
         _ => {}

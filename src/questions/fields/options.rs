@@ -12,13 +12,13 @@ const ATOMIC: &[Write] = &[record::set("{fields}.atomic_with_effect", Literal::B
 /// Two to four options: the usual values or the words of the field, then that it is not known or does not apply.
 pub(super) fn options(brief: &Brief, field: Option<&Field>, path: &str, wording: Option<&Wording>) -> Vec<Choice> {
     let (mut out, mut unlisted): (Vec<Choice>, Vec<Choice>) = (Vec::new(), Vec::new());
-    if path.ends_with(".placement") {
+    if path.ends_with("placement") {
         const ALL: &[Write] = &[record::set(FIELDS, Literal::List(&[Literal::Text("*/*")]))];
         const SPREAD: &[Write] = &[record::set(FIELDS, Literal::List(&[Literal::Text("{spread_zones}")]))];
         let all = Choice::new("All zones", "Spread evenly over every zone of the brief.").writes(ALL);
         // A few replicas fill the zones of the first region before they reach another.
         if path.starts_with("dataset.") {
-            let what = "One replica in each region, or in each zone of the only region.";
+            let what = "One in each region, or in each zone of the only region.";
             out.push(Choice::new("As far apart as possible", what).writes(SPREAD));
             unlisted.extend([all, Choice::new("One in each region", what).writes(SPREAD)].map(|o| o.of(&[UNLISTED])));
         } else {

@@ -28,7 +28,9 @@ pub(super) fn find(field: &str) -> Option<&'static Wording> {
 }
 
 /// The headers of the fields whose names are not words of the trade.
-pub(super) const HEADERS: [(&str, &str); 19] = [
+pub(super) const HEADERS: [(&str, &str); 21] = [
+    ("arbiter_placement", "Failover"),
+    ("atomic_with_effect", "Key storage"),
     ("dlq_replay", "Replay"),
     ("max_age", "Retention"),
     ("window", "Key lifetime"),
@@ -123,6 +125,8 @@ static WORDINGS: &[Wording] = &[
     ask("call.idempotency", "What happens if the call {subject} arrives twice?")
         .offering(&[("keyed=Idempotency key", "The receiver stores the key with the effect, and ignores the repetition."), ("natural=It is harmless", "It only reads, or sets a value."), ("none=It counts twice", "It takes effect twice.")]),
     ask("call.idempotency.window", "For how long does the receiver of the call {subject} keep an idempotency key?"),
+    ask("call.idempotency.atomic_with_effect", "Does the receiver of the call {subject} store the key and the effect together?")
+        .offering(&[("true", "In one transaction, as payment providers do."), ("false", "In two steps, so two attempts at once can both succeed.")]),
     ask("call.queue", "Through which queue does {subject} go?"),
     // Data.
     ask("dataset.class", "Which kind of data is in {subject}?")
@@ -181,6 +185,7 @@ static WORDINGS: &[Wording] = &[
         .offering(&[("leader_local", "The leader, without asking others."), ("read_index", "The leader, after a quorum has confirmed its role."), ("follower", "Followers, which may be behind."), ("quorum", "A read quorum.")]),
     ask("dataset.replication.failover", "Who replaces a failed leader of {subject}?")
         .offering(&[("auto", "A controller or an election, within seconds."), ("manual", "An operator, within minutes or hours."), ("none", "It stays down until it is repaired.")]),
+    ask("dataset.replication.failover.arbiter_placement", "In which zones do the monitors run that decide a failover of {subject}?"),
     ask("dataset.replication.failover.detect", "After how long is a failed leader of {subject} given up?"),
     ask("dataset.replication.failover.fence_old", "Is the old leader of {subject} stopped before a new one starts?")
         .offering(&[("true", "It is fenced, and cannot confirm writes any more."), ("false", "It can confirm writes until it learns of its successor.")]),
@@ -288,7 +293,7 @@ static WORDINGS: &[Wording] = &[
     ask("transaction.rate", "How often per second does the transaction {subject} run?"),
     ask("transaction.participants", "Which services, datasets and queues take part in the transaction {subject}?"),
     ask("transaction.lock_hold_p99", "For how long does the transaction {subject} hold its locks?"),
-    ask("transaction.steps", "Which steps does the saga {subject} have, as in reserve (undo: release), charge (undo: refund), confirm?"),
+    ask("transaction.steps", "Which steps does the saga {subject} have, as in reserve at stock (undo: release), confirm at shop?"),
     ask("transaction.auto_retry", "What does the client do when the transaction {subject} is aborted?")
         .offering(&[("rerun", "It runs the whole transaction again, reads included."), ("blind", "It sends the same writes again."), ("none", "It reports the error.")]),
     ask("transaction.marker_fence", "What keeps a late commit out of the next transaction after {subject}?")

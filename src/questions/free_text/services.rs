@@ -50,7 +50,11 @@ fn known(brief: &Brief, name: &str) -> Option<Kind> {
 const TABLES: [Kind; 4] = [Kind::Service, Kind::Queue, Kind::Dataset, Kind::Cache];
 
 fn service_kind(brief: &Brief, service: &str) -> Kind {
-    if brief.service.get(service).is_some_and(|s| s.external == Some(true)) { Kind::External } else { Kind::Service }
+    if brief.service.get(service).is_some_and(crate::brief::Service::is_external) {
+        Kind::External
+    } else {
+        Kind::Service
+    }
 }
 
 /// Gives the name at the cursor its next kind, and returns the text with the new cursor.

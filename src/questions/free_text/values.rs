@@ -94,6 +94,10 @@ pub(super) fn field(at: &Subject) -> Result<Reading, Error> {
             continue;
         }
         typed::certain(field, text)?;
+        if field.name == "steps" && !text.contains('{') {
+            out.set(path.clone(), steps(at.known.brief, text));
+            continue;
+        }
         if field.name == "availability" && text.trim().trim_end_matches('%').parse() == Ok(0.0) {
             return Err(Error::unexpected(text, "the share of time that it works, such as 99.95%"));
         }
@@ -122,18 +126,20 @@ fn value_of(field: &Field, path: &str, text: &str) -> Result<Value, Error> {
         (Ty::Bool, "yes") => Ok(Value::Boolean(true)),
         (Ty::Bool, "no") => Ok(Value::Boolean(false)),
         (Ty::Words(_), _) => word_at(path, text).map(Value::String),
-        _ if field.name == "steps" && !text.contains('{') => Ok(steps(text)),
         (ty, _) => brief::entry::parse(&ty, text),
     }
 }
 
-/// `reserve (undo: release), charge`: the steps of a saga, each with its compensation.
-fn steps(text: &str) -> Value {
+/// `reserve at stock (undo: release), charge`: the steps of a saga, each with its service and its compensation.
+fn steps(brief: &brief::Brief, text: &str) -> Value {
     let step = |part: &str| {
         let (name, undo) = part.split_once('(').map_or((part, None), |(name, undo)| (name, Some(undo)));
         let undo = undo
             .map(|undo| undo.trim_end_matches([')', ' ']).trim_start_matches("undo").trim_start_matches([':', ' ']));
-        let fields = [("id", Some(name.trim())), ("compensation", undo)].into_iter();
+        let placed = [" at ", " on ", " in "].iter().filter_map(|word| name.trim().rsplit_once(word));
+        let mut placed = placed.filter(|(_, service)| brief.service.contains_key(*service));
+        let (name, service) = placed.next().map_or((name, None), |(name, service)| (name, Some(service)));
+        let fields = [("id", Some(name.trim())), ("on", service), ("compensation", undo)].into_iter();
         Value::Table(fields.filter_map(|(key, text)| Some((key.to_owned(), text?.into()))).collect())
     };
     Value::Array(parts(text).into_iter().map(step).collect())

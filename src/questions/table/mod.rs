@@ -52,7 +52,7 @@ const WRITES: &str = r#"kind in ["write", "cas", "rmw", "multi_write", "delete"]
 pub(super) static PARTS: &Question = &baseline::services::QUESTION;
 
 /// All questions, by id.
-pub static QUESTIONS: [&Question; 71] = [
+pub static QUESTIONS: [&Question; 72] = [
     &baseline::trigger::QUESTION,
     &baseline::criticality::QUESTION,
     &baseline::goal::QUESTION,
@@ -124,4 +124,5 @@ pub static QUESTIONS: [&Question; 71] = [
     &changes::list::QUESTION,
     &validation::paging::QUESTION,
     &replication::brokers::QUESTION,
+    &locks::provider_effect::QUESTION,
 ];

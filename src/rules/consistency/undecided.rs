@@ -9,7 +9,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
     let r = d.replication();
     let Some(scheme) = t.take(r.scheme()) else { return };
-    if !(cap || pacelc) || scheme == Scheme::None || t.take(r.n()).is_some_and(|n| n < 2) {
+    if !(cap || pacelc) || d.is_broker() || scheme == Scheme::None || t.take(r.n()).is_some_and(|n| n < 2) {
         return;
     }
     out.report(rule, &[&d.at], t, |finding| {

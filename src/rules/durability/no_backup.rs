@@ -15,9 +15,9 @@ const IN_FILES: InFiles = InFiles {
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
-    // A cache is not a system of record unless it is stated to be one.
+    // Neither a cache nor a broker is a system of record unless it is stated to be one.
     let derived = *d.stated().class() == Some(DataClass::Cache) && d.stated().system_of_record().is_none();
-    if derived || t.take(d.system_of_record()) != Some(true) {
+    if derived || d.is_broker() || t.take(d.system_of_record()) != Some(true) {
         return;
     }
     let kind = d.backup_kind();

@@ -1,7 +1,7 @@
 //! IDM-01: idempotency keys expire before the last possible retry.
 
 use crate::formulas::dedup::{Redelivery, window_ms};
-use crate::numbers::horizon::{Horizon, keyed, of_call, of_queue};
+use crate::numbers::horizon::{Horizon, consumed_queue, keyed, of_call, of_queue};
 use crate::rules::prelude::*;
 use crate::system::Input;
 use crate::system::wait::waits;
@@ -18,7 +18,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let mut t = out.trace();
         let need = plan.as_ref().and_then(|plan| of_call(w, &c, plan, true, &mut t));
         if let Some(need) = need.filter(|need| short(need, window)) {
-            let queue = c.stated().queue().as_ref().and_then(|q| w.queue(q));
+            let queue = c.stated().queue().as_ref().and_then(|q| w.queue(q)).or_else(|| consumed_queue(&c));
             report(rule, w, out, (c.idempotency_window(), window), &need, t, queue.as_ref());
         }
     }
@@ -72,7 +72,15 @@ fn report(
         let name = at.id.as_ref().map_or(at.kind, |id| id);
         let text = format!("{name}: idempotency keys expire after {window}, but {why}");
         let finding = causes.iter().fold(finding.says(text).because(field), |finding, at| finding.because(*at));
-        longer(w, finding, &at, need, queue)
+        let call = at.id.filter(|_| at.kind == "call").and_then(|id| w.call(&id));
+        match call.and_then(|c| Some((c.callee().filter(ServiceView::is_external)?, consumed_queue(&c)?))) {
+            // How long a provider keeps its keys is not ours to change.
+            Some((provider, q)) => finding.advise(format!(
+                "look up the effect at {} before handling a message of {} that is older than {window}, or drop such messages",
+                provider.id, q.id
+            )),
+            None => longer(w, finding, &at, need, queue),
+        }
     });
 }
 

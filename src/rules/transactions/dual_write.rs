@@ -52,6 +52,16 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     }
     t.take(x.participants());
     out.report(rule, &[&x.at], t, |finding| {
+        // A provider reads no outbox.
+        let is_provider = |name: &&&str| w.service(name).is_some_and(|s| s.is_external());
+        if let (Some(provider), Some(own)) = (pair.iter().find(is_provider), pair.iter().find(|n| !is_provider(n))) {
+            return finding
+                .says(format!(
+                    "a crash between the call to {provider} and the write of {own} leaves an effect without a record"
+                ))
+                .fields(["protocol", "participants"])
+                .advise(format!("store the intent before the call, and reconcile open intents with {provider}"));
+        }
         let stores = match pair.as_slice() {
             [one, other] => format!("{one} and {other}"),
             all => all.join(", "),

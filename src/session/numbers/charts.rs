@@ -232,7 +232,8 @@ impl Session {
             if let Some(own) = all.iter().find(|at| format!("{about}.").starts_with(&format!("{at}."))) {
                 all = vec![*own];
             }
-            all.iter().take(3).find_map(|at| chart.draw(&system, at)).map(|p| (chart, p))
+            let mut pictures = all.iter().take(3).filter_map(|at| chart.draw(&system, at));
+            pictures.find(|picture| !picture.is_flat()).map(|picture| (chart, picture))
         })
     }
 }

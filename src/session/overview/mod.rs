@@ -12,7 +12,7 @@ use foldhash::{HashMap, HashSet};
 use crate::assessment::Assessment;
 use crate::assessment::difference::Delta;
 use crate::assessment::rows::Found;
-use crate::decision::{Design, lost_at_once, most_important};
+use crate::decision::{Design, largest_risk, most_important};
 use crate::numbers::Figure;
 use crate::numbers::achievable::{Verdict, achievable};
 use crate::promises::{Promises, State};
@@ -48,7 +48,7 @@ pub struct Overview {
     pub open_points: usize,
     pub unchecked: String,
     pub next: Option<Next>,
-    /// The failure with the largest blast radius, shown when there is nothing to fix.
+    /// The largest risk as the document names it, shown when there is nothing to fix.
     pub risk: Option<String>,
     /// The service that retries endanger most.
     pub amplified: Option<FieldRef>,
@@ -79,10 +79,16 @@ pub fn of(facts: &Assessment) -> Overview {
     let services = load::services(&system, &facts.figures);
     let first = facts.worst_problem();
     let (found, effect) = facts.lead(&system).unzip();
-    // Of all findings, only open points decide which answer comes next.
-    let assumed: Vec<&FindingSummary> =
-        facts.keys.open.iter().filter(|k| k.group() == Group::Defaults && facts.is_small()).collect();
-    let report = Report { open: facts.in_full_of(&system, &assumed), ..Report::default() };
+    // Open points decide which answer comes next; the other findings count only for the largest risk.
+    let report = match first {
+        _ if !facts.is_small() => Report::default(),
+        None => facts.first_of_each_rule(&system, usize::MAX),
+        Some(_) => {
+            let assumed: Vec<&FindingSummary> =
+                facts.keys.open.iter().filter(|k| k.group() == Group::Defaults).collect();
+            Report { open: facts.in_full_of(&system, &assumed), ..Report::default() }
+        }
+    };
     let needed = facts.is_small() && (first.is_none_or(|k| !k.grade().is_proven()) || facts.counts().missing() > 0);
     let design = needed.then(|| Design::new(&system, &facts.figures, &report, &[], None));
     Overview {
@@ -100,7 +106,11 @@ pub fn of(facts: &Assessment) -> Overview {
             .and_then(most_important_answer)
             .or_else(|| next_answer(facts, &report)),
         amplified: amplified(&system),
-        risk: design.as_ref().filter(|_| first.is_none()).and_then(lost_at_once).map(|text| text.replace('`', "")),
+        risk: design
+            .as_ref()
+            .filter(|_| first.is_none())
+            .and_then(largest_risk)
+            .map(|text| text.replace(['`', '\\'], "")),
     }
 }
 

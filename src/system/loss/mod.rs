@@ -85,6 +85,11 @@ impl FailureView<'_> {
 }
 
 impl DatasetView<'_> {
+    /// Whether a provider decides how it is replicated.
+    pub(crate) fn is_managed(&self) -> bool {
+        self.replication().scheme().value == Some(crate::brief::Scheme::ExternalManaged)
+    }
+
     /// Whether it only holds copies, so that a lost replica causes misses and nothing else.
     pub(crate) fn is_cache(&self) -> bool {
         let copies = self.raw.class == Some(DataClass::Cache) || self.raw.product == Some(StoreProduct::Memcached);

@@ -80,12 +80,18 @@ pub(super) fn difference_lines(d: &Difference, cells: u16, t: &Theme) -> Vec<Lin
     difference_beside(d, &[], cells, t)
 }
 
-/// The same beside a question: numbers that get worse first, then those that it names.
+/// The same beside a question: missed targets and the price of the answer first, then numbers that get worse, then
+/// those that the question names.
 pub(super) fn difference_beside(d: &Difference, named: &[String], cells: u16, t: &Theme) -> Vec<Line<'static>> {
     let mut out = Vec::new();
     let mut moved: Vec<_> = d.numbers.iter().collect();
     moved.order_by_cached_key(|n| {
-        (n.improved != Some(false), !n.missed, named.iter().position(|id| *id == n.id).unwrap_or(usize::MAX))
+        (
+            !n.missed,
+            !n.is_price(),
+            n.improved != Some(false),
+            named.iter().position(|id| *id == n.id).unwrap_or(usize::MAX),
+        )
     });
     let labels = names(moved.iter().map(|n| (n.name.as_str(), n.place.as_str())), MOVED);
     let mut listed = 0;
@@ -202,6 +208,16 @@ mod tests {
             difference_beside(&d, &["D36".to_owned()], 40, &theme).iter().map(ToString::to_string).collect();
         assert!(lines[0].starts_with(" front: safe peak utilisation") && lines[1].starts_with(" back: "), "{lines:?}");
         assert!(lines[2].starts_with(" largest burn"), "{lines:?}");
+    }
+
+    #[test]
+    fn the_latency_of_an_answer_is_listed_however_many_numbers_get_worse() {
+        let theme = Theme::new(Palette::Mono, &Abilities::default());
+        let worse = |i| Delta { improved: Some(false), ..delta("D07", "dataset.db", &format!("availability {i}")) };
+        let commit = Delta { key: "D12/dataset.db#commit".into(), ..delta("D12", "dataset.db", "commit latency") };
+        let d = Difference { numbers: (0..MOVED).map(worse).chain([commit]).collect(), ..Difference::default() };
+        let first = difference_beside(&d, &["D07".to_owned()], 40, &theme)[0].to_string();
+        assert!(first.starts_with(" commit latency"), "{first}");
     }
 
     #[test]

@@ -82,7 +82,7 @@ fn charted(app: &mut App, area: Rect) -> Vec<Line<'static>> {
             lines.extend(chart::lines(chart, picture, usize::from(area.width), rows, &t));
             lines
         }
-        None => wrapped("Not enough information for a diagram.", area.width, Role::Muted, &t),
+        None => wrapped("No chart has anything to show yet.", area.width, Role::Muted, &t),
     }
 }
 

@@ -5,6 +5,7 @@ use dsbench::findings::check_brief;
 
 use super::keys::Say::{Label, Text};
 use super::keys::{NEW, assert_shows, document, question, session, type_text};
+use crate::cli_support::Sandbox;
 use crate::support::app::{app_with, walk};
 
 const SHOP: &str = "shop -> orders -> postgres; orders -> kafka -> billing -> stripe";
@@ -66,6 +67,28 @@ fn protections_that_the_user_states_remove_the_hazards() {
     assert!(!open.iter().any(|f| ["TXN-10", "IDM-08"].contains(&f.rule.id)), "{open:#?}");
     let text = document(&app);
     assert!(text.contains("stays in the outbox") && text.contains("repeat carries the same idempotency key"), "{text}");
+}
+
+#[test]
+fn one_answer_says_what_follows_a_charge_without_a_record() {
+    const PAYMENTS: &str = "schema = 4\nworkload.main.entry_service = 'pay'\nservice.pay.datasets = ['ledger']\n\
+                            service.bank.external = true\ndataset.ledger.class = 'money'\n\
+                            call.charge = { from = 'pay', to = 'bank' }\n";
+    let after = |label: &str| {
+        let w = Sandbox::new();
+        w.write("pay.brief.toml", PAYMENTS);
+        let question = "How does pay keep its call to bank and its write to ledger in step?";
+        w.run_with(&["answer", "pay.brief.toml"], &serde_json::json!({ "answers": { question: label } }).to_string())
+            .ok();
+        let checked: serde_json::Value = serde_json::from_str(&w.run(&["check", "--json"]).out).unwrap();
+        let found = checked["findings"].as_array().unwrap().iter();
+        let found = found.filter(|f| f["rule"] == "TXN-02" || f["rule"] == "TXN-12");
+        found.map(|f| format!("{}: {}", f["rule"].as_str().unwrap(), f["text"].as_str().unwrap())).collect::<Vec<_>>()
+    };
+
+    assert!(after("Not known yet")[0].starts_with("TXN-12"));
+    assert!(after("Two separate steps")[0].starts_with("TXN-02: a crash between the call to bank"));
+    assert_eq!(["Intent first", "The call only reads"].map(after), [[""; 0]; 2]);
 }
 
 #[test]

@@ -126,7 +126,7 @@ fn a_counterexample_is_a_finding_with_its_steps() {
     feed(r#"{ scheme = "consensus_raft", voters = 3, read_path = "read_index" }"#).has(
         id,
         "kept",
-        "no violation in all",
+        "no violation in a model with 3 replicas",
     );
 }
 
@@ -245,7 +245,7 @@ fn defaults_of_the_last_repeat_decide_only_near_the_window() {
     };
     hooks("30min").has("once/queue.hooks", "broken", "IDM-01");
     hooks("75min").has("once/queue.hooks", "open", "state ");
-    hooks("7d").has("once/queue.hooks", "kept", "no violation");
+    hooks("7d").has("once/queue.hooks", "kept", "kept until after the last repeat");
 }
 
 #[test]

@@ -11,11 +11,11 @@ use crate::system::FieldRef;
 use crate::system::facts::{CallView, DatasetView, OperationView, QueueView, ServiceView};
 use crate::system::hazards::uncoordinated_provider;
 
-/// The two cells of a step.
-pub(super) fn of(p: &Page<'_>, step: &Step<'_>) -> [String; 2] {
+/// The two cells of a step, which `is_first` if no step before it has an effect.
+pub(super) fn of(p: &Page<'_>, step: &Step<'_>, is_first: bool) -> [String; 2] {
     let cells = match step {
         Step::Call(call) => [failed_call(p, call), unanswered_call(p, call)],
-        Step::Write(service, store) => [failed_write(p, service, store), unanswered_write(store)],
+        Step::Write(service, store) => [failed_write(p, service, store, is_first), unanswered_write(store)],
         Step::Publish { service, queue, store } => publish(p, service, queue, *store),
         Step::Deliver(queue, consumer) => deliver(p, queue, consumer),
     };
@@ -90,7 +90,7 @@ fn unanswered_call(p: &Page<'_>, call: &CallView<'_>) -> String {
     }
 }
 
-fn failed_write(p: &Page<'_>, service: &ServiceView<'_>, store: &DatasetView<'_>) -> String {
+fn failed_write(p: &Page<'_>, service: &ServiceView<'_>, store: &DatasetView<'_>, is_first: bool) -> String {
     let scheme = super::super::focus::scheme(store);
     let longest = p
         .figure("D14", "longest", &store.at)
@@ -107,11 +107,10 @@ fn failed_write(p: &Page<'_>, service: &ServiceView<'_>, store: &DatasetView<'_>
             let has_part = |x: &crate::system::facts::TransactionView<'_>| {
                 x.stated().participants().iter().flatten().any(|part| part.id == *service.id || part.id == *store.id)
             };
-            match sagas.find(has_part) {
-                Some(saga) => format!(
-                    "this write is not stored; the saga {} finishes or compensates its earlier steps",
-                    code(saga.id)
-                ),
+            match sagas.find(has_part).filter(|_| !is_first) {
+                Some(saga) => {
+                    format!("it is not stored; the saga {} finishes or compensates earlier steps", code(saga.id))
+                }
                 None => "nothing is stored".to_owned(),
             }
         },

@@ -25,19 +25,23 @@ pub(super) fn request(p: &Page<'_>) -> String {
     let several = p.system().stated().workload().len() > 1;
     let who = if several { format!("A request of the kind {}", code(&workload)) } else { "A write".to_owned() };
     text.say(format!("{who} takes these main steps."));
-    let mut acting = IndexSet::new();
-    if shown.iter().any(|step| !matches!(step, Step::Deliver(..)) && !acting.insert(step.ends().0)) {
+    let unplaced = steps::unplaced_saga(p.system(), shown);
+    if let Some(saga) = unplaced {
+        text.say(format!("Their order is not shown: the steps of the saga {} do not all name a service.", code(saga)));
+    } else if steps::is_order_assumed(p.system(), shown) {
         text.say("Within a service, their order may differ.");
     }
     text.say(p.more(steps.len() - shown.len(), "step", "steps", "timeouts-and-retries"));
     let mut table = Table::new(&["Step", "If it fails", "If it succeeds without a reply"]);
-    for (number, step) in (1..).zip(shown) {
+    for (i, step) in shown.iter().enumerate() {
         let (from, to) = step.ends();
-        let [fails, unanswered] = failures::of(p, step);
+        let [fails, unanswered] = failures::of(p, step, unplaced.is_none() && !shown[..i].iter().any(Step::has_effect));
         let to = if from == to { "its store".to_owned() } else { code(&to) };
-        table.row(vec![format!("{number}. {} to {to}", code(&from)), fails, unanswered]);
+        let number = if unplaced.is_some() { String::new() } else { format!("{}. ", i + 1) };
+        table.row(vec![format!("{number}{} to {to}", code(&from)), fails, unanswered]);
     }
-    format!("{}\n\n{}\n\n{}", text.end(), diagram(shown), grid(table, "steps"))
+    let parts = [Some(text.end()), unplaced.is_none().then(|| diagram(shown)), Some(grid(table, "steps"))];
+    parts.into_iter().flatten().collect::<Vec<_>>().join("\n\n")
 }
 
 fn diagram(steps: &[Step<'_>]) -> String {

@@ -38,6 +38,11 @@ impl Step<'_> {
         }
     }
 
+    /// Whether it changes something itself, and not only through later steps.
+    pub fn has_effect(&self) -> bool {
+        !matches!(self, Self::Call(_)) || self.is_external()
+    }
+
     fn is_external(&self) -> bool {
         matches!(self, Self::Call(c) if c.callee().is_some_and(|s| s.is_external()))
     }
@@ -46,6 +51,30 @@ impl Step<'_> {
 pub(super) struct Request<'a> {
     pub workload: Id,
     pub steps: Vec<Step<'a>>,
+}
+
+/// The saga among some steps whose stated order cannot be followed, because a step of it names no service.
+pub(super) fn unplaced_saga<'a>(system: &'a System<'a>, steps: &[Step<'_>]) -> Option<&'a Id> {
+    let takes_part = |id: Id| steps.iter().map(Step::ends).any(|(from, to)| from == id || to == id);
+    let found = system.transactions().find(|t| {
+        let is_unplaced = |all: &Vec<crate::brief::Step>| all.len() > 1 && all.iter().any(|step| step.on.is_none());
+        t.stated().steps().as_ref().is_some_and(is_unplaced)
+            && t.stated().participants().as_ref().is_none_or(|all| all.iter().any(|part| takes_part(part.id)))
+    });
+    found.map(|t| t.id)
+}
+
+/// Whether a service takes several steps that no saga puts in order.
+pub(super) fn is_order_assumed(system: &System<'_>, steps: &[Step<'_>]) -> bool {
+    let sagas = system.transactions().filter_map(|t| t.stated().steps().as_ref()).flatten();
+    let placed: HashSet<Id> = sagas.filter_map(|step| Some(step.on.as_ref()?.id)).collect();
+    let is_placed = |step: &Step<'_>| match step {
+        Step::Call(_) => placed.contains(&step.ends().1),
+        Step::Write(service, _) => placed.contains(service.id),
+        Step::Publish { .. } | Step::Deliver(..) => false,
+    };
+    let own = || steps.iter().filter(|step| !matches!(step, Step::Deliver(..)));
+    own().any(|step| !is_placed(step) && own().filter(|other| other.ends().0 == step.ends().0).count() > 1)
 }
 
 /// The request that reaches an external service, else the most valuable data, else the one with the most steps.
@@ -80,13 +109,18 @@ impl Walk {
         let mut calls: Vec<CallView<'a>> = system.calls_from(s.id).filter(|c| c.made_for(&self.workload)).collect();
         // The steps of a saga state an order; parts without one come first.
         let sagas: Vec<_> = system.transactions().filter_map(|t| t.stated().steps().as_ref()).flatten().collect();
-        let place = |id: &Id| sagas.iter().position(|step| step.on.as_ref().is_some_and(|on| on.id == *id));
+        let is_on = |step: &crate::brief::Step, id: &Id| step.on.as_ref().is_some_and(|on| on.id == *id);
+        let place = |id: &Id| sagas.iter().position(|step| is_on(step, id));
+        let own = place(s.id).zip(sagas.iter().rposition(|step| is_on(step, s.id)));
         calls.order_by_key(|c| (c.callee().and_then(|callee| place(callee.id)), *c.id));
-        let (mut steps, mut after_write) = (Vec::new(), Vec::new());
+        let (mut steps, mut between_writes, mut after_write) = (Vec::new(), Vec::new(), Vec::new());
         for c in calls.iter().filter(|c| c.is_awaited()) {
             let Some(callee) = c.callee() else { continue };
-            let is_later = place(s.id).zip(place(callee.id)).is_some_and(|(own, other)| own < other);
-            let steps = if is_later { &mut after_write } else { &mut steps };
+            let steps = match own.zip(place(callee.id)) {
+                Some(((_, last), other)) if last < other => &mut after_write,
+                Some(((first, _), other)) if first < other => &mut between_writes,
+                _ => &mut steps,
+            };
             let below = self.from(&callee, Some(c), depth + 1);
             if !below.is_empty() || (callee.is_external() && !only_reads(c)) {
                 steps.push(Step::Call(c.clone()));
@@ -100,7 +134,11 @@ impl Walk {
         };
         let stores: Vec<DatasetView<'a>> = stores.filter(written).collect();
         let store = stores.iter().map(|d| *d.id).find(|id| system.written().dataset.get(id).is_some_and(is_record));
-        steps.extend(stores.into_iter().map(|d| Step::Write(s.clone(), d)));
+        let writes = || stores.iter().map(|d| Step::Write(s.clone(), d.clone()));
+        steps.extend(writes());
+        if !between_writes.is_empty() {
+            steps.extend(between_writes.into_iter().chain(writes()));
+        }
         steps.extend(after_write);
         let mut published = HashSet::default();
         for c in calls.iter().filter(|c| !c.is_awaited()) {

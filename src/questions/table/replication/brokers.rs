@@ -10,6 +10,7 @@ pub static QUESTION: Question = Question {
     asked_when: "exists(queue.{broker_ids})",
     settled: "exists(dataset.{broker_ids}) or not exists(queue.{broker_ids})",
     why: "A message is only as safe as the broker that has confirmed it.",
+    shows: &["D12", "D14", "D10"],
     rules: &["QUO-03"],
     recommend: &[
         Recommend::when("exists(queue.{own_brokers})", &["Three replicas"]),
@@ -18,10 +19,10 @@ pub static QUESTION: Question = Question {
     options: &[
         Choice::new(
             "Three replicas",
-            "In three zones or regions; at least two confirm a message, and a failed leader is fenced and replaced.",
+            "In three zones or regions; two confirm a message, none may be lost, and a failed leader is fenced and replaced.",
         )
         .starts("brokers replicated"),
-        Choice::new("By the provider", "A managed service stores each message in several zones.")
+        Choice::new("By the provider", "A managed service stores each message in several zones; none may be lost.")
             .starts("brokers managed"),
         Choice::new("One instance", "In one zone; no message is sent or delivered while it is down.")
             .starts("brokers single"),

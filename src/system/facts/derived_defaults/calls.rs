@@ -43,7 +43,7 @@ impl ServiceView<'_> {
 
     /// Whether another company runs it, in which case only its availability is required.
     pub fn is_external(&self) -> bool {
-        self.raw.external.unwrap_or_else(|| self.raw.owner.as_deref() == Some("external"))
+        self.raw.is_external()
     }
 
     /// Where its instances run: stated, else every zone of the first region.

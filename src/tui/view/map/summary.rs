@@ -130,7 +130,7 @@ fn first_lines(facts: &Assessment, brief: &Brief, (cells, rows): (u16, usize), t
             out.extend(wrapped(format!("{verdict}{open} {}", overview.unchecked).trim_end(), cells, role, t));
             out.extend(promises::not_kept(facts, cells, rows.saturating_sub(out.len() + 2).min(MOST_OTHERS), t));
             if let Some(risk) = &overview.risk {
-                out.extend(wrapped(&format!("Remaining risk: {risk}"), cells, Role::Text, t));
+                out.extend(wrapped(&format!("Largest risk: {risk}"), cells, Role::Text, t));
             }
         }
         Some(found) => {
