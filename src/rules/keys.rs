@@ -7,6 +7,7 @@ use std::ops::Deref;
 use foldhash::HashMap;
 
 use super::RULES;
+use super::grouped::Listed;
 use super::merge::{ABSORBING, settle};
 use super::out::{Detail, Finding, NotJudged, Out, Wanted};
 use super::rule::{Rule, Severity, Waivable};
@@ -284,16 +285,18 @@ fn worded<'r>(
     (wanted.iter().map(&mut take).collect(), out.not_judged)
 }
 
-/// The findings that appear and those that go between two states of a brief.
+/// The findings that appear and those that go between two states of a brief. A finding also appears when it becomes
+/// a warning or an error, as an open point does with the answer that proves it.
 pub fn moved<'a>(
     before: &'a FindingSummaries,
     after: &'a FindingSummaries,
 ) -> (Vec<&'a FindingSummary>, Vec<&'a FindingSummary>) {
-    let only = |these: &'a FindingSummaries, others: &FindingSummaries| {
-        let others: Ids<'_> = others.open.iter().map(FindingSummary::id).collect();
-        these.open.iter().filter(|k| !others.contains(&k.id())).collect()
-    };
-    (only(after, before), only(before, after))
+    // The worst finding of a rule and place comes first, and must be the one that stays in the map.
+    let was: HashMap<_, Grade> = before.open.iter().rev().map(|k| (k.id(), k.grade())).collect();
+    let is_new = |k: &&FindingSummary| was.get(&k.id()).is_none_or(|was| k.grade().is_proven() && k.grade() < *was);
+    let stays: Ids<'_> = after.open.iter().map(FindingSummary::id).collect();
+    let go = before.open.iter().filter(|k| !stays.contains(&k.id()));
+    (after.open.iter().filter(is_new).collect(), go.collect())
 }
 
 /// The runs for many variants of a brief: none if arithmetic alone gives its present findings on overload.

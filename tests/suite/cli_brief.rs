@@ -267,6 +267,24 @@ fn diff_shows_decisions_numbers_and_findings() {
 }
 
 #[test]
+fn an_open_point_that_becomes_an_error_is_a_new_finding() {
+    let w = Sandbox::new();
+    for (name, replication) in [("sync", "'single_leader_semisync', k = 1"), ("async", "'single_leader_async'")] {
+        let brief =
+            format!("schema = 4\ndataset.db = {{ rpo = '0s', replication = {{ n = 3, scheme = {replication} }} }}");
+        w.write(&format!("{name}.brief.toml"), &brief);
+    }
+    let is_listed = |from: &str, to: &str, list: &str| {
+        let doc = w.run(&["diff", from, to, "--json"]).json();
+        doc["findings"][list].as_array().unwrap().iter().any(|f| f["rule"] == "FLV-02")
+    };
+
+    assert!(is_listed("sync.brief.toml", "async.brief.toml", "appear"));
+    assert!(!is_listed("async.brief.toml", "sync.brief.toml", "appear"));
+    assert!(!is_listed("async.brief.toml", "sync.brief.toml", "go"), "it is still an open point");
+}
+
+#[test]
 fn the_demo_shows_one_mistake_its_fix_and_a_document() {
     let w = Sandbox::new();
     let text = w.run(&["demo", "--out", "here"]).ok();

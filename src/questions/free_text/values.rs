@@ -137,7 +137,7 @@ fn steps(brief: &brief::Brief, text: &str) -> Value {
         let undo = undo
             .map(|undo| undo.trim_end_matches([')', ' ']).trim_start_matches("undo").trim_start_matches([':', ' ']));
         let placed = [" at ", " on ", " in "].iter().filter_map(|word| name.trim().rsplit_once(word));
-        let mut placed = placed.filter(|(_, service)| brief.service.contains_key(*service));
+        let mut placed = placed.filter(|(_, service)| brief.service.contains_key(service));
         let (name, service) = placed.next().map_or((name, None), |(name, service)| (name, Some(service)));
         let fields = [("id", Some(name.trim())), ("on", service), ("compensation", undo)].into_iter();
         Value::Table(fields.filter_map(|(key, text)| Some((key.to_owned(), text?.into()))).collect())
