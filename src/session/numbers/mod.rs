@@ -55,9 +55,11 @@ impl Session {
         out
     }
 
-    /// The figures that matter most: targets missed first, then those nearest to their target.
+    /// The figures that matter most: targets missed first, then those nearest to their target. One that only repeats
+    /// defaults says nothing about this system.
     pub fn numbers_that_matter(&self, most: usize) -> Vec<&Figure> {
-        let mut rows: Vec<&Figure> = self.facts.figures.iter().filter(|f| f.target.is_some()).collect();
+        let has_target = self.facts.figures.iter().filter(|f| f.target.is_some());
+        let mut rows: Vec<&Figure> = has_target.filter(|f| !f.trace.only_assumed()).collect();
         rows.order_by(|a, b| by_distance(a, b));
         rows.truncate(most);
         rows

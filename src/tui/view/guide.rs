@@ -125,7 +125,7 @@ fn question(app: &mut App, frame: &mut Frame, area: Rect, focus: bool) {
     let seen = if typed { (0, field) } else { (at + drawn.first, at + drawn.last) };
     lines.extend(drawn.lines);
     let ends = lines.len();
-    let why = wrapped(&format!("Why this matters: {}", step.why), cells, Role::Muted, &t);
+    let why = wrapped(&step.footnote(), cells, Role::Muted, &t);
     if lines.len() + 1 + why.len() <= usize::from(inner.height) {
         lines.push(Line::default());
         lines.extend(why);

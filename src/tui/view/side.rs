@@ -141,7 +141,7 @@ fn follows(app: &mut App, area: Rect) -> Vec<Line<'static>> {
         let Some(step) = s.guide.step() else {
             let rows: Vec<Number> = s.numbers_that_matter(10).into_iter().map(assessment::number).collect();
             if rows.is_empty() {
-                let text = "No targets yet. Objectives, deadlines and limits are targets.";
+                let text = "No number can be compared with an objective, a deadline or a limit yet.";
                 return wrapped(text, cells, Role::Muted, t);
             }
             return number_lines(&rows, cells, t);

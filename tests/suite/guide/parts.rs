@@ -44,6 +44,17 @@ fn one_key_changes_the_kind_of_a_part() {
 }
 
 #[test]
+fn the_end_of_the_guide_shows_a_utilisation_only_if_one_was_answered() {
+    let is_shown = |script: &[(&str, super::keys::Say)]| {
+        let app = session(NEW, script);
+        app.session.numbers_that_matter(10).iter().any(|figure| figure.label == "utilisation")
+    };
+
+    assert!(!is_shown(&[(PARTS, Text(SHOP))]));
+    assert!(is_shown(&[(PARTS, Text(SHOP)), ("How busy", Text("40%"))]));
+}
+
+#[test]
 fn enter_alone_reaches_a_document_that_names_the_hazards() {
     let text = document(&session(NEW, &[(PARTS, Text(SHOP))]));
     let opening = text.split("## 1 ").next().unwrap();

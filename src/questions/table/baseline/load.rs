@@ -10,7 +10,7 @@ pub static QUESTION: Question = Question {
     scope: Scope::Workload,
     settled: "stated(workload.{workload}.rate_peak)",
     creates: Some("workload.{new}"),
-    why: "Most capacity calculations start from the peak rate. A range uses its upper end, so the results are conservative.",
+    why: "Capacity is calculated from the peak rate and its share of writes. For a range, the upper end counts.",
     shows: &["D19", "D28", "D31", "D36"],
     rules: &["OVL-02", "OVL-03", "RTY-05"],
     recommend: &[Recommend::always(&["Small"])],
