@@ -75,7 +75,14 @@ fn sides(p: &Page<'_>, d: &DatasetView<'_>, who: &Subject) -> String {
         out.say(conflicts(d));
     } else if let Some(scheme) = scheme {
         let rejects = if failing.is_empty() { "requests".to_owned() } else { codes(&failing) };
-        let and = if may.is_empty() { String::new() } else { format!(", and {may}") };
+        let reads_alone = read_paths(d).iter().any(|(path, _)| *path == ReadPath::LeaderLocal);
+        let and = match may.as_str() {
+            "" if scheme.is_single_leader() && reads_alone => {
+                ", except that an old leader answers reads until it is stopped".to_owned()
+            }
+            "" => String::new(),
+            may => format!(", and {may}"),
+        };
         match (scheme, d.replication().w().value) {
             (_, Some(1)) if !d.replication().scheme().value.is_some_and(Scheme::has_leader) => {}
             (s, Some(w)) if s.is_consensus() || s == Scheme::LeaderlessQuorum || s.is_single_leader() && w > 1 => {
@@ -88,10 +95,6 @@ fn sides(p: &Page<'_>, d: &DatasetView<'_>, who: &Subject) -> String {
                 out.say(format!("Replicas{of} that cannot reach the others reject {rejects}{and}."));
             }
             _ => {}
-        }
-        let reads_alone = read_paths(d).iter().any(|(path, _)| *path == ReadPath::LeaderLocal);
-        if scheme.is_single_leader() && reads_alone && stale.is_empty() {
-            out.say("A leader on that side still answers reads until it is stopped.");
         }
         let longest = p.value("D14", "longest", &d.at).map(time);
         let rto = match d.stated().rto() {
