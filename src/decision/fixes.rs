@@ -314,7 +314,7 @@ fn describe_edit(system: &System<'_>, edit: &Edit) -> Option<String> {
         "w" => "write quorum",
         "r" => "read quorum",
         "k" => "number of synchronous standbys",
-        other => other,
+        other => super::missing::usual_name(path).unwrap_or(other),
     };
     let whose = match kind {
         "call" => {

@@ -175,10 +175,9 @@ pub fn in_short(design: &Design<'_>) -> Option<String> {
     }
 }
 
-/// Some fields in words: "the promotion rule of `orders`, and 2 more".
-pub(crate) fn fields_in_words(paths: &[String]) -> String {
-    const NAMED: usize = 2;
-    const NAMES: [(&str, &str); 26] = [
+/// The name of a field whose own words do not read as prose.
+pub(super) fn usual_name(field: &str) -> Option<&'static str> {
+    const NAMES: [(&str, &str); 27] = [
         ("shard_cap", "shard capacity"),
         ("arbiter_placement", "zones of the failover arbiter"),
         ("cap_on_partition", "behaviour in a partition"),
@@ -201,11 +200,18 @@ pub(crate) fn fields_in_words(paths: &[String]) -> String {
         ("latency.p50", "median latency"),
         ("idempotency.window", "deduplication window"),
         ("atomic_with_effect", "atomic storage of the key"),
+        ("dlq_replay", "retention of dead letters"),
         ("max_age", "retention"),
         ("rate_out", "consumer capacity"),
         ("rpo", "RPO"),
         ("rto", "RTO"),
     ];
+    NAMES.iter().find(|(end, _)| field.ends_with(end)).map(|(_, name)| *name)
+}
+
+/// Some fields in words: "the promotion rule of `orders`, and 2 more".
+pub(crate) fn fields_in_words(paths: &[String]) -> String {
+    const NAMED: usize = 2;
     let mut all: indexmap::IndexMap<String, Vec<&str>> = indexmap::IndexMap::new();
     for path in paths {
         let (id, field) = match path.splitn(3, '.').collect::<Vec<_>>()[..] {
@@ -216,8 +222,7 @@ pub(crate) fn fields_in_words(paths: &[String]) -> String {
             field.strip_prefix("operation.").and_then(|rest| rest.split_once('.')).map_or(field, |(_, own)| own);
         let plain =
             || field.trim_start_matches("replication.").trim_start_matches("partitioning.").replace(['.', '_'], " ");
-        let name =
-            NAMES.iter().find(|(end, _)| field.ends_with(end)).map_or_else(plain, |(_, name)| (*name).to_owned());
+        let name = usual_name(field).map_or_else(plain, str::to_owned);
         let ids = all.entry(name).or_default();
         ids.extend(id.filter(|id| !ids.contains(id)));
     }
