@@ -129,7 +129,7 @@ fn of_parts(brief: &Brief) -> Vec<String> {
         peak(id) >= MAY_NEED_SHARDS && is_record(dataset) && !brief.queue.contains_key(id.text())
     });
     let shards = busy
-        .filter(|(id, _)| !super::parts::is_coordinator(brief, id))
+        .filter(|(_, dataset)| !dataset.product.is_some_and(|p| p.coordinates() || p.stores_objects()))
         .map(|(id, _)| format!("dataset.{id}.partitioning.shards"));
     // A client that tries again repeats a charge, even if no service retries.
     let has_money = brief.dataset.values().any(|dataset| dataset.class == Some(crate::brief::DataClass::Money));

@@ -157,6 +157,34 @@ fn a_script_that_always_answers_the_same_gets_to_the_end() {
 }
 
 #[test]
+fn recommendations_fit_an_object_store_and_a_store_without_a_leader() {
+    let w = Sandbox::new();
+    w.run(&["new", "meters.brief.toml"]).ok();
+    let next = |path| w.run(&["ask", "--json", "--limit", "1", "--path", path]).json()["questions"].get(0).cloned();
+    let mut asked = Vec::new();
+    while let Some(question) = next(if asked.len() < 3 { "quick" } else { "required" }) {
+        let text = question["question"].as_str().unwrap().to_owned();
+        let answer = match question["header"].as_str().unwrap() {
+            "Purpose" => "Meter readings for billing",
+            "Services" => "meters -> cassandra, s3",
+            "Load" => "5000/s",
+            "Owners" => "The team",
+            _ => question["options"][0]["label"].as_str().unwrap(),
+        };
+        w.run_with(&["answer", "meters.brief.toml"], &json!({ "answers": { &text: answer } }).to_string()).ok();
+        asked.push(text);
+        assert!(asked.len() < 80, "{asked:#?}");
+    }
+
+    let brief = dsbench::brief::read(&w.read("meters.brief.toml")).unwrap();
+    assert_eq!(brief.get("dataset.cassandra.class"), Some("money".into()));
+    assert_eq!(brief.get("dataset.s3.class"), Some("user_content".into()));
+    assert!(asked.iter().any(|text| text == "What orders the writes to cassandra?"), "{asked:#?}");
+    assert_eq!(brief.get("dataset.cassandra.replication.version_source"), None);
+    assert!(asked.iter().any(|text| text == "How many shards does cassandra have?"), "{asked:#?}");
+}
+
+#[test]
 fn eleven_parts_reach_the_change_list_within_40_answers_and_meet_no_field_name() {
     let w = crate::cli_support::Sandbox::new();
     w.run(&["new", "rides.brief.toml"]).ok();

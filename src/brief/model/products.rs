@@ -57,6 +57,11 @@ impl StoreProduct {
         matches!(self, Self::Etcd | Self::Consul | Self::Zookeeper)
     }
 
+    /// Whether the product is an object store, which spreads its files by itself.
+    pub(crate) fn stores_objects(self) -> bool {
+        matches!(self, Self::S3 | Self::Gcs | Self::AzureBlob | Self::Minio | Self::Ceph)
+    }
+
     /// Whether only a provider runs the product.
     pub(crate) fn is_only_managed(self) -> bool {
         matches!(self, Self::Sqs | Self::Kinesis | Self::Pubsub)

@@ -194,7 +194,7 @@ static WORDINGS: &[Wording] = &[
     ask("dataset.replication.rejoin", "What does a replica of {subject} do when it returns?")
         .offering(&[("catch_up_before_vote", "It catches up, then votes."), ("wipe_and_learn", "It starts empty, as a learner."), ("vote_immediately", "It votes at once, with the data that it has.")]),
     ask("dataset.replication.version_source", "What orders the writes to {subject}?")
-        .offering(&[("leader_log", "The log of the leader."), ("vector_clock", "Version vectors."), ("client_clock", "The clocks of the clients."), ("server_clock", "The clocks of the servers.")]),
+        .offering(&[("client_clock", "The clocks of the clients."), ("server_clock", "The clocks of the servers."), ("vector_clock", "Version vectors.")]),
     ask("dataset.replication.quorum_scope", "Where are the quorums of {subject} counted?")
         .offering(&[("global", "Across all regions."), ("local", "Within the region of the client.")]),
     ask("dataset.replication.sloppy_quorum", "May other nodes replace unreachable replicas of {subject} in a quorum?")

@@ -21,6 +21,11 @@ pub static QUESTION: Question = Question {
         ),
         // A store behind a cache is mostly read, so the money is in the other one.
         Recommend::when(r#"any(cache.*; store is "{dataset}") and count(dataset.*) > 1"#, &["Lost writes"]),
+        // An object store holds files, whatever the system does with money.
+        Recommend::when(
+            r#"dataset.{dataset}.product in ["s3", "gcs", "azure_blob", "minio", "ceph"]"#,
+            &["Lost writes"],
+        ),
         // Any server answers a read of ZooKeeper, in the order of its session.
         Recommend::when(r#"dataset.{dataset}.product = "zookeeper""#, &["Lost writes"]),
         Recommend::when(r#"dataset.{dataset}.product in ["etcd", "consul"]"#, &["Outdated reads"]),
