@@ -145,11 +145,14 @@ impl Running {
         let scheme = brief.dataset.get(&id).and_then(|d| d.replication.as_ref()?.scheme);
         let usual = store.default_of("replication.scheme");
         let changed = scheme.is_some_and(|scheme| usual.is_some_and(|usual| usual != scheme.word()));
-        for (field, default) in store.defaults {
+        let still_holds = |field: &str| match field {
             // With another scheme, other replicas acknowledge a write.
-            if changed && *field == "replication.ack_level" {
-                continue;
-            }
+            "replication.ack_level" => !changed,
+            // A consensus group elects its leader by itself.
+            "replication.failover.mode" => !(changed && scheme.is_some_and(crate::brief::Scheme::is_consensus)),
+            _ => true,
+        };
+        for (field, default) in store.defaults.iter().filter(|(field, _)| still_holds(field)) {
             let path = format!("dataset.{id}.{field}");
             let value = match (default.parse::<bool>(), default.parse::<i64>()) {
                 (Ok(yes), _) => Value::from(yes),

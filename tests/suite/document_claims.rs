@@ -205,6 +205,18 @@ fn a_failover_of_cockroachdb_waits_for_the_lease() {
 }
 
 #[test]
+fn a_consensus_group_replaces_its_leader_although_its_product_usually_waits_for_a_person() {
+    let loses_all = |scheme: &str| {
+        let brief = SHOP.replace("class = \"money\"", "product = 'postgresql'").replace("\"raft\"", scheme);
+        let out = with(&brief).run(&["simulate", "--fault", "zone:home/a"]).out;
+        assert!(out.contains("zone home/a is lost"), "{out}");
+        out.contains("100% of the requests fail")
+    };
+
+    assert_eq!(["'raft'", "'single_leader_semisync'"].map(loses_all), [false, true]);
+}
+
+#[test]
 fn diagnose_takes_the_only_brief_if_it_can_be_read() {
     let last_line = |w: Sandbox| {
         let out = w.run(&["diagnose", "--symptom", "retry-storm"]).ok();
