@@ -29,7 +29,7 @@ pub(in crate::questions::table) static QUESTION: Question = Question {
             .writes(&[text("transaction.{call}.protocol", "none"), set("transaction.{call}.participants", List(&[Text("{callee}"), Text("{caller}")]))]),
         Choice::new(
             "Intent first",
-            "A saga: it stores the intent, calls, then stores the result. A job retries until each open intent is finished or cancelled.",
+            "A saga: it stores the intent, calls, then stores the result. A job retries until each intent is finished or cancelled; cancelling twice is harmless.",
         )
         .writes(&[
             text("transaction.{call}.protocol", "saga_orchestrated"),
