@@ -2,20 +2,24 @@
 //!
 //! No function reads a file, the clock or the environment. Texts and today's date are arguments, and results are values.
 
-use crate::assessment::{self, claims};
-use crate::model_check::models;
-use crate::system::System;
-use crate::{brief, export, import, numbers, rules};
+use crate::documents::export;
+use crate::evaluation::assessment::{self, claims};
+use crate::evaluation::model_check::models;
+use crate::evaluation::numbers;
+use crate::evaluation::rules;
+use crate::model::brief;
+use crate::model::system::System;
+use crate::sources::import;
 
 #[doc(inline)]
 pub use crate::{
-    brief::{Brief, Date, Error, Problem},
-    export::TemplateError,
-    import::Remark,
-    model_check::claims::{Checked, Claim},
-    model_check::models::Verdict,
-    numbers::{Amount, Figure},
-    rules::{Finding, Fix, Report, Severity},
+    documents::export::TemplateError,
+    evaluation::model_check::claims::{Checked, Claim},
+    evaluation::model_check::models::Verdict,
+    evaluation::numbers::{Amount, Figure},
+    evaluation::rules::{Finding, Fix, Report, Severity},
+    model::brief::{Brief, Date, Error, Problem},
+    sources::import::Remark,
 };
 
 /// Reads a brief from its TOML text.

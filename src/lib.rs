@@ -39,76 +39,27 @@
 
 pub mod api;
 
-// The layers of the program, which CONTRIBUTING.md describes. They are public for its tests and for clients of earlier releases.
-pub(crate) mod assessment;
-#[doc(hidden)]
-pub mod brief;
+// The shells, and below them the wings that CONTRIBUTING.md describes.
 #[doc(hidden)]
 pub mod cli;
-#[doc(hidden)]
-pub mod coverage;
-#[doc(hidden)]
-pub mod decision;
-#[doc(hidden)]
-pub mod diagnose;
-#[doc(hidden)]
-pub mod export;
-pub(crate) mod generate;
-#[doc(hidden)]
-pub mod import;
-#[doc(hidden)]
-pub mod map;
 #[cfg(feature = "mcp")]
-pub(crate) mod mcp;
-#[doc(hidden)]
-pub mod model_check;
-#[doc(hidden)]
-pub mod numbers;
-mod order;
-pub(crate) mod plan;
-pub(crate) mod promises;
-#[doc(hidden)]
-pub mod questions;
-#[doc(hidden)]
-pub mod reference;
-pub(crate) mod report;
-#[doc(hidden)]
-pub mod review;
-#[doc(hidden)]
-pub mod rules;
-#[doc(hidden)]
-pub mod scan;
-#[doc(hidden)]
-pub mod session;
-#[doc(hidden)]
-pub mod simulation;
-#[doc(hidden)]
-pub mod store;
-#[doc(hidden)]
-pub mod system;
-pub(crate) mod tasks;
-#[doc(hidden)]
-pub mod templates;
-mod text;
-pub(crate) mod traces;
+mod mcp;
 #[cfg(feature = "tui")]
 #[doc(hidden)]
 pub mod tui;
-#[doc(hidden)]
-pub mod whatif;
+
+mod app;
+mod documents;
+mod evaluation;
+mod model;
+mod sources;
+
+mod order;
+mod released;
+mod text;
 
 #[doc(hidden)]
 pub use dsbench_core::formulas;
 use dsbench_core::{geography, parallel};
-
-// Paths of the first release.
 #[doc(hidden)]
-pub use formulas as analysis;
-#[doc(hidden)]
-pub use model_check::{claims as machines, models as verify};
-#[doc(hidden)]
-pub use review::handoff;
-#[doc(hidden)]
-pub use rules as findings;
-#[doc(hidden)]
-pub use whatif as explore;
+pub use released::*;

@@ -14,15 +14,15 @@ use super::briefs::load;
 use super::commands::explain::with_names;
 use super::error::{Outcome, Verdict};
 use super::output::Out;
-use crate::assessment;
-use crate::brief::path::{Named, named};
-use crate::brief::{Brief, Field, Symptom, Trigger, Ty};
-use crate::numbers::NUMBERS;
-use crate::questions::table::QUESTIONS;
-use crate::reference::PAGES;
-use crate::rules::{FindingSummary, RULES, Severity};
-use crate::store::is_brief;
-use crate::templates::PRESETS;
+use crate::app::store::is_brief;
+use crate::evaluation::assessment;
+use crate::evaluation::numbers::NUMBERS;
+use crate::evaluation::questions::table::QUESTIONS;
+use crate::evaluation::reference::PAGES;
+use crate::evaluation::rules::{FindingSummary, RULES, Severity};
+use crate::model::brief::path::{Named, named};
+use crate::model::brief::{Brief, Field, Symptom, Trigger, Ty};
+use crate::model::templates::PRESETS;
 
 /// The variable by which a script asks for completions; it holds the name of the shell.
 pub const VARIABLE: &str = "DSBENCH_COMPLETE";
@@ -162,7 +162,8 @@ fn fields_of(table: &str) -> &'static [Field] {
 /// Pages and their folders.
 pub fn pages() -> ArgValueCandidates {
     names(|| {
-        let mut folders: Vec<&str> = PAGES.iter().map(crate::reference::Page::kind).filter(|k| !k.is_empty()).collect();
+        let mut folders: Vec<&str> =
+            PAGES.iter().map(crate::evaluation::reference::Page::kind).filter(|k| !k.is_empty()).collect();
         folders.dedup();
         let folders = folders.into_iter().map(|kind| candidate(kind, "folder"));
         folders.chain(PAGES.iter().map(|p| candidate(p.name(), p.title()))).collect()
@@ -215,7 +216,7 @@ fn stated() -> Vec<String> {
         }
     }
     let mut out = BTreeSet::new();
-    for text in files().iter().filter_map(|path| crate::store::load::read(path).ok()) {
+    for text in files().iter().filter_map(|path| crate::app::store::load::read(path).ok()) {
         walk(&text.body.parse().unwrap_or_default(), "", &mut out);
     }
     out.into_iter().collect()

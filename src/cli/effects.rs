@@ -7,10 +7,10 @@ use serde_json::Value;
 use super::count;
 use super::output::{Out, Style};
 use super::table::Table;
-use crate::assessment::difference::Difference;
-use crate::assessment::rows::Found;
-use crate::report;
-use crate::rules::Group;
+use crate::app::report;
+use crate::evaluation::assessment::difference::Difference;
+use crate::evaluation::assessment::rows::Found;
+use crate::evaluation::rules::Group;
 
 /// More changed numbers than this are counted, not listed.
 const MOST_NUMBERS: usize = 24;
@@ -60,7 +60,7 @@ fn findings(heading: &str, style: Style, found: &[Found], out: &mut Out) -> io::
         let word = match (f.group, f.severity) {
             (Group::Missing, _) => "missing",
             (Group::Defaults, _) => "open",
-            (_, crate::assessment::rows::Severity::Info) => "advice",
+            (_, crate::evaluation::assessment::rows::Severity::Info) => "advice",
             (_, severity) => severity.word(),
         };
         writeln!(out, "  {word} {key}  {title}")?;

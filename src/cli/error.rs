@@ -4,7 +4,7 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use super::output::clean;
-pub use crate::tasks::failure::{Failure, Kind};
+pub use crate::app::tasks::failure::{Failure, Kind};
 
 /// The result of a command that ran to its end.
 #[derive(Debug, Clone, Copy)]

@@ -24,7 +24,7 @@ use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Subcommand};
 
-pub use crate::tasks::{asking, briefs, progress};
+pub use crate::app::tasks::{asking, briefs, progress};
 use crate::text::count;
 use args::Cli;
 use error::{Failure, Outcome, Verdict};
@@ -37,8 +37,8 @@ mod prelude {
     pub use super::briefs::{Loaded, change, not_stdin};
     pub(crate) use super::loading::{load, load_each};
     pub use super::*;
-    pub(crate) use crate::report;
-    pub use crate::store::error::shown;
+    pub(crate) use crate::app::report;
+    pub use crate::app::store::error::shown;
     pub use std::io::{self, Write};
     pub use std::path::{Path, PathBuf};
 }
@@ -59,7 +59,7 @@ pub struct Context {
 impl Context {
     /// Notes a file that was written, so that a later failure names it.
     pub fn wrote(&mut self, path: &Path) {
-        self.written.push(crate::store::error::shown(path));
+        self.written.push(crate::app::store::error::shown(path));
     }
 
     /// Prints a note to stderr, and ignores write errors.
@@ -110,7 +110,7 @@ pub fn run(args: impl IntoIterator<Item = OsString>) -> ExitCode {
         Ok(verdict)
     });
     // A worker of the session or of the server may still be rendering.
-    crate::store::programs::stop_all();
+    crate::app::store::programs::stop_all();
     let outcome = outcome.map_err(|failure| failure.after(&context.written));
     finish(outcome.inspect_err(|failure| print_json_failure(failure, &args, &mut context.out)))
 }
@@ -123,7 +123,7 @@ fn with_only_brief(args: &[OsString], error: &clap::Error) -> Option<[Vec<OsStri
     if ["new", "import", "diff"].iter().any(|command| args[at] == *command) {
         return None;
     }
-    let brief = crate::store::only_brief(Path::new(""))?;
+    let brief = crate::app::store::only_brief(Path::new(""))?;
     let name = [brief.file_name()?.to_owned()];
     Some([at, args.len() - 1].map(|at| [&args[..=at], &name, &args[at + 1..]].concat()))
 }
@@ -138,7 +138,7 @@ fn print_json_failure(failure: &Failure, args: &[OsString], out: &mut Out) {
     if let Some(command) = command.filter(|_| asked && !out.has_json) {
         // The failure itself is reported on stderr, also where stdout is closed.
         let _ = out
-            .json(&crate::report::failure::report(command, &failure.lines, &failure.hints))
+            .json(&crate::app::report::failure::report(command, &failure.lines, &failure.hints))
             .and_then(|()| out.flush());
     }
 }

@@ -10,8 +10,8 @@ use serde::Serialize;
 use unicode_width::UnicodeWidthStr;
 
 use super::progress::Progress;
-pub(crate) use crate::tasks::escape::escaped_json;
-pub use crate::tasks::escape::{WIDTH, clean, clipped};
+pub(crate) use crate::app::tasks::escape::escaped_json;
+pub use crate::app::tasks::escape::{WIDTH, clean, clipped};
 
 /// When to use colour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]

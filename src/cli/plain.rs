@@ -9,12 +9,14 @@ use super::briefs::{Loaded, load, not_stdin};
 use super::error::{Failure, Outcome, Verdict};
 use super::output::{Style, clean};
 use super::{Context, count, effects};
-use crate::assessment::{self, Assessment};
-use crate::brief::{Date, Edit};
-use crate::questions::answer_text::{RECOMMENDED, understand};
-use crate::questions::writes::What;
-use crate::questions::{self, Given, Known, Route, Stands, State, Step, Walk, answer, current_answer, entry, skeleton};
-use crate::store::{Text, create_new, error::shown, schema_beside};
+use crate::app::store::{Text, create_new, error::shown, schema_beside};
+use crate::evaluation::assessment::{self, Assessment};
+use crate::evaluation::questions::answer_text::{RECOMMENDED, understand};
+use crate::evaluation::questions::writes::What;
+use crate::evaluation::questions::{
+    self, Given, Known, Route, Stands, State, Step, Walk, answer, current_answer, entry, skeleton,
+};
+use crate::model::brief::{Date, Edit};
 
 /// A parsed line of input.
 enum Reply {
@@ -58,7 +60,7 @@ pub fn run(path: &Path, name: Option<PathName>, context: &mut Context) -> Outcom
         };
         // A run that has answered what a review needs ends there.
         if name.is_none() && was_required && route.topics_left().is_none() {
-            let left = crate::questions::left_for_review(p.facts.counts().required);
+            let left = crate::evaluation::questions::left_for_review(p.facts.counts().required);
             writeln!(context.out, "{left} `dsbench export` writes the document.")?;
             break;
         }
@@ -101,7 +103,8 @@ you enter a new one. u: not sure. s, or s REASON: skip. w: why this matters. q: 
 fn new_brief(path: &Path) -> Result<Loaded, Failure> {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let body = skeleton::blank("early_design", name.split('.').next().unwrap_or(&name));
-    let brief = crate::brief::read(&body).map_err(|p| Failure::at(p.iter().map(ToString::to_string).collect()))?;
+    let brief =
+        crate::model::brief::read(&body).map_err(|p| Failure::at(p.iter().map(ToString::to_string).collect()))?;
     Ok(Loaded { name: shown(path), text: Text { body, ..Text::default() }, brief, migrated: None })
 }
 
@@ -255,7 +258,7 @@ impl Prompt<'_> {
         context.wrote(self.path);
         schema_beside(self.path, &after.text.body)?;
         self.exists = true;
-        after.text.hash = crate::store::sha256(after.text.body.as_bytes());
+        after.text.hash = crate::app::store::sha256(after.text.body.as_bytes());
         Ok(Some(after))
     }
 }

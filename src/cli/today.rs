@@ -4,7 +4,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use super::Context;
 use super::error::Failure;
-use crate::brief::Date;
+use crate::model::brief::Date;
 
 const DAY_S: i64 = 86_400;
 

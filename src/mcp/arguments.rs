@@ -2,8 +2,8 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::brief::reader::did_you_mean;
-use crate::tasks::failure::Failure;
+use crate::app::tasks::failure::Failure;
+use crate::model::brief::reader::did_you_mean;
 use crate::text::clip::clip;
 
 /// The search for a similar name takes time in proportion to the length of a text.

@@ -3,9 +3,9 @@
 use serde_json::Value as Json;
 
 use super::arguments::Object;
-use crate::brief::path::{Named, named};
-use crate::brief::{self, Brief, Edit, NoteSource, Problem, Ty, Value, entry};
-use crate::tasks::failure::Failure;
+use crate::app::tasks::failure::Failure;
+use crate::model::brief::path::{Named, named};
+use crate::model::brief::{self, Brief, Edit, NoteSource, Problem, Ty, Value, entry};
 
 /// The longest text of a note or a skipped row.
 const NOTE_LENGTH: usize = 280;

@@ -1,10 +1,10 @@
 //! The fields of a brief as an agent needs them to write values: those of a table, and the most common ones.
 
 use super::arguments::Object;
-use crate::brief::path::{Named, named};
-use crate::brief::record::Record;
-use crate::brief::{Brief, Field, Ty, field_at};
-use crate::report::explain::with_names;
+use crate::app::report::explain::with_names;
+use crate::model::brief::path::{Named, named};
+use crate::model::brief::record::Record;
+use crate::model::brief::{Brief, Field, Ty, field_at};
 
 /// The fields in which people usually describe a system, by table.
 const COMMON: [(&str, &str); 10] = [

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::arguments::Object;
-use crate::questions::askuser::Asked;
+use crate::evaluation::questions::askuser::Asked;
 
 const UNSURE: &str = "Unsure";
 

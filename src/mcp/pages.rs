@@ -1,6 +1,6 @@
 //! The reference pages as resources.
 
-use crate::reference::{PAGES, Page, page};
+use crate::evaluation::reference::{PAGES, Page, page};
 
 const PREFIX: &str = "dsbench://reference/";
 

@@ -1,6 +1,6 @@
 //! The instructions of the server and its prompts. The prompts are sections of the plugin's skill, so both say the same.
 
-use crate::reference::Page;
+use crate::evaluation::reference::Page;
 
 /// Some clients show only this text and the names of the tools at first, and cut it at 2 KB.
 pub(super) const INSTRUCTIONS: &str = "\

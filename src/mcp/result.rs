@@ -3,10 +3,10 @@
 use serde_json::{Value, json};
 
 use super::arguments::Object;
-use crate::assessment::{self, Assessment};
+use crate::app::tasks::failure::Failure;
+use crate::evaluation::assessment::{self, Assessment};
+use crate::evaluation::rules::{self, Counts, FindingSummary, Grade, Listed};
 use crate::order::Order;
-use crate::rules::{self, Counts, FindingSummary, Grade, Listed};
-use crate::tasks::failure::Failure;
 use crate::text::clip::clip;
 use crate::text::count;
 

@@ -2,9 +2,9 @@
 
 use std::path::{Component, Path, PathBuf};
 
-use crate::store::error::shown;
-use crate::store::identity::resolve;
-use crate::tasks::failure::Failure;
+use crate::app::store::error::shown;
+use crate::app::store::identity::resolve;
+use crate::app::tasks::failure::Failure;
 
 /// The working directory, without links.
 #[derive(Debug)]

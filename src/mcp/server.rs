@@ -24,8 +24,8 @@ use super::prompts::{INSTRUCTIONS, PROMPTS};
 use super::root::Root;
 use super::tools::{Access, Call, Reply, TOOLS, Tool};
 use super::{input, pages, result};
-use crate::brief::Date;
-use crate::tasks::failure::Failure;
+use crate::app::tasks::failure::Failure;
+use crate::model::brief::Date;
 use crate::text::clip::clip;
 
 /// A longer message is answered with an error, without being held in memory.

@@ -11,14 +11,14 @@ use super::theme::Theme;
 use super::widget::field::Field;
 use super::widget::textarea::Area;
 use super::worker::PreviewKey;
-use crate::assessment::difference::Difference;
-use crate::brief::Edit;
-use crate::numbers::charts::{Chart, Picture};
-use crate::session::charts::Shown;
-use crate::session::dialog::Dialog;
-use crate::session::findings::Plan;
-use crate::session::{Action, Effect, Focus, Msg, Paper, Screen, Session};
-use crate::system::FieldRef;
+use crate::app::session::charts::Shown;
+use crate::app::session::dialog::Dialog;
+use crate::app::session::findings::Plan;
+use crate::app::session::{Action, Effect, Focus, Msg, Paper, Screen, Session};
+use crate::evaluation::assessment::difference::Difference;
+use crate::evaluation::numbers::charts::{Chart, Picture};
+use crate::model::brief::Edit;
+use crate::model::system::FieldRef;
 
 /// The application as a terminal shows it.
 #[derive(Debug)]
@@ -52,7 +52,7 @@ pub struct App {
     /// The document that the last frame lacked, for the worker to render.
     pub paper_missed: Option<PreviewKey>,
     /// The cached effect of edits: session state, key of the edits, difference.
-    pub(super) effect: Option<(u64, String, crate::session::prefetch::Preview)>,
+    pub(super) effect: Option<(u64, String, crate::app::session::prefetch::Preview)>,
     /// The effect that the last frame lacked, for the worker to calculate: session state, key, edits.
     pub(super) effect_missed: Option<(u64, String, Vec<Edit>)>,
     /// The rule whose fixes the last frame lacked, for the worker to try.
@@ -104,7 +104,7 @@ pub struct Preview {
 impl Preview {
     /// Renders a document for a page of that width. Its front matter is for programs and is left out.
     pub fn new(document: &str, (state, cells): PreviewKey, theme: &Theme) -> Preview {
-        let source = crate::export::unwrapped(document).to_owned();
+        let source = crate::documents::export::unwrapped(document).to_owned();
         let rendered = super::markdown::render(&source, cells, theme);
         Preview { source, state, cells, rendered, shown: None }
     }

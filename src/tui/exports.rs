@@ -2,12 +2,12 @@
 
 use std::path::Path;
 
-use crate::generate::{self, KINDS, Kind, Output, stamp};
-use crate::report::files::FileState;
-use crate::session::exporting::{self, Target, There, Written};
-use crate::session::{Msg, export_plan};
-use crate::store::{Error, listing, source_of};
-use crate::tasks::files::{self, Compared, NotWritten, Planned};
+use crate::app::report::files::FileState;
+use crate::app::session::exporting::{self, Target, There, Written};
+use crate::app::session::{Msg, export_plan};
+use crate::app::store::{Error, listing, source_of};
+use crate::app::tasks::files::{self, Compared, NotWritten, Planned};
+use crate::documents::generate::{self, KINDS, Kind, Output, stamp};
 use crate::text::diff::difference;
 
 /// The export folder, relative to the working directory.

@@ -10,13 +10,13 @@ use super::exports::{self, Task};
 use super::input::Input;
 use super::terminal::Screen;
 use super::worker::Jobs;
-use crate::brief::Edit;
-use crate::brief::migrate::OLDEST;
-use crate::session::Screen as View;
-use crate::session::status::{Status, Tone};
-use crate::session::{Effect, Msg, exporting, start};
-use crate::store::marks::Marks;
-use crate::store::{Change, Dirs, Document, Error, Found, Opened, briefs, recent, targets};
+use crate::app::session::Screen as View;
+use crate::app::session::status::{Status, Tone};
+use crate::app::session::{Effect, Msg, exporting, start};
+use crate::app::store::marks::Marks;
+use crate::app::store::{Change, Dirs, Document, Error, Found, Opened, briefs, recent, targets};
+use crate::model::brief::Edit;
+use crate::model::brief::migrate::OLDEST;
 
 /// The state that effects need: the open file, recoverable work and the pages marked as read.
 #[derive(Debug)]
@@ -77,13 +77,13 @@ impl Files {
             None if !found.is_empty() => start::text(start::From::Trigger("early_design"), ""),
             None => String::new(),
         };
-        let older = crate::brief::migrate(&text);
+        let older = crate::model::brief::migrate(&text);
         self.older = older.as_ref().map(|_| document.text.encode(&text));
         if let Some(migrated) = &older {
             text.clone_from(&migrated.text);
         }
-        app.session.source = Some(crate::store::source_of(Path::new(exports::OUT), path));
-        let doubt = crate::brief::read::doubts(&text).into_iter().next();
+        app.session.source = Some(crate::app::store::source_of(Path::new(exports::OUT), path));
+        let doubt = crate::model::brief::read::doubts(&text).into_iter().next();
         app.update(Msg::Opened { name, text });
         // A brief with answers opens on the map, unless a review or a diagnosis was asked for.
         let begun = exists && app.session.describes_something();
@@ -93,7 +93,7 @@ impl Files {
         self.opened = exists.then(|| std::fs::canonicalize(path).ok()).flatten();
         (self.document, self.exists, self.found) = (Some(document), exists, found);
         if let Some((document, hash)) = exported.filter(|_| app.session.open) {
-            let changed = *hash != crate::export::brief_hash(app.session.doc.brief());
+            let changed = *hash != crate::documents::export::brief_hash(app.session.doc.brief());
             let since = if changed { "; it has changed since" } else { "" };
             app.session.status = Status::plain(format!("{} was exported from this brief{since}", document.display()));
         }
@@ -131,9 +131,9 @@ impl Files {
     pub fn problems(&self) -> Vec<String> {
         let Some(document) = &self.document else { return Vec::new() };
         let text = &document.text.body;
-        let read = match crate::brief::migrate(text) {
-            Some(older) => crate::brief::read(&older.text),
-            None => crate::brief::read(text),
+        let read = match crate::model::brief::migrate(text) {
+            Some(older) => crate::model::brief::read(&older.text),
+            None => crate::model::brief::read(text),
         };
         read.err().into_iter().flatten().map(|p| format!("{}:{p}", document.path.display())).collect()
     }
@@ -200,7 +200,7 @@ impl Files {
                     }
                 }
                 Effect::Begin { name, text } => {
-                    let path = free_name(&self.folder(), &crate::brief::to_id(&name));
+                    let path = free_name(&self.folder(), &crate::model::brief::to_id(&name));
                     if self.switch_to(app, &path, Some(text)) {
                         self.save(app, false);
                     }
@@ -293,13 +293,13 @@ impl Files {
         self.unnamed = false;
         let head = app.session.doc.brief().brief.as_ref();
         let Some(purpose) = head.and_then(|b| b.purpose.as_deref()) else { return };
-        let path = free_name(&self.folder(), &crate::questions::graph::short_id(purpose));
+        let path = free_name(&self.folder(), &crate::evaluation::questions::graph::short_id(purpose));
         let Ok(Opened { document, exists: false, .. }) = Document::open(&self.dirs, &path) else { return };
         if let Some(provisional) = self.document.replace(document) {
             let _ = provisional.close();
         }
         app.session.name = path.file_name().map(|n| n.to_string_lossy().into_owned()).unwrap_or_default();
-        app.session.source = Some(crate::store::source_of(Path::new(exports::OUT), &path));
+        app.session.source = Some(crate::app::store::source_of(Path::new(exports::OUT), &path));
     }
 
     fn journal(&mut self, app: &mut App, edits: &[Edit]) {
@@ -346,7 +346,7 @@ impl Files {
             }
         };
         if let Some(old) = self.older.take()
-            && let Err(error) = crate::store::backup(&document.path, &old)
+            && let Err(error) = crate::app::store::backup(&document.path, &old)
         {
             app.update(Msg::NotSaved(format!("not saved: cannot back up the old file: {error}; {}", error.hint())));
             self.older = Some(old);
@@ -448,7 +448,7 @@ impl Files {
     fn reload(&mut self, app: &mut App) {
         let Some(document) = &mut self.document else { return };
         let problems = match document.theirs() {
-            Ok(text) => crate::brief::read(&text.body).err(),
+            Ok(text) => crate::model::brief::read(&text.body).err(),
             Err(error) => {
                 app.update(Msg::Trouble(error.to_string()));
                 return;
@@ -547,9 +547,10 @@ fn source_brief(path: &Path) -> Result<Option<(PathBuf, String)>, Error> {
     if path.extension().is_none_or(|e| e != "md") || !path.is_file() {
         return Ok(None);
     }
-    let text = crate::store::load::read(path)?;
-    let (brief, hash) = crate::export::origin(&text.body).ok_or_else(|| Error::NotExported { path: path.into() })?;
-    match crate::store::brief_of(path, &brief) {
+    let text = crate::app::store::load::read(path)?;
+    let (brief, hash) =
+        crate::documents::export::origin(&text.body).ok_or_else(|| Error::NotExported { path: path.into() })?;
+    match crate::app::store::brief_of(path, &brief) {
         Some(found) => Ok(Some((found, hash))),
         None => Err(Error::NoBrief { path: path.into(), brief }),
     }
@@ -568,7 +569,7 @@ fn edit(editor: &str, path: &Path) -> Result<(), String> {
 
 // The path of earlier releases.
 #[doc(hidden)]
-pub use crate::store::only_brief;
+pub use crate::app::store::only_brief;
 
 /// `shop.brief.toml`, or `shop-2.brief.toml` where that is taken.
 fn free_name(folder: &Path, name: &str) -> PathBuf {

@@ -14,13 +14,13 @@ use super::terminal::{self, Screen, Signals};
 use super::theme::{ASCII, Abilities, Palette, Theme, UNICODE};
 use super::view;
 use super::worker::{Prefetch, Previews, Sampler, Source, Thread};
-use crate::brief::Date;
+use crate::app::session::Session;
+use crate::app::session::status::Status;
+use crate::app::store::marks::Marks;
+use crate::app::store::{Dirs, briefs, config, load, recent};
+use crate::model::brief::Date;
+use crate::model::templates::{DEMO, EXAMPLE_FILE};
 use crate::order::Order;
-use crate::session::Session;
-use crate::session::status::Status;
-use crate::store::marks::Marks;
-use crate::store::{Dirs, briefs, config, load, recent};
-use crate::templates::{DEMO, EXAMPLE_FILE};
 
 /// The minimum time between two checks for changes to the file by other programs.
 const FILE_CHECK_INTERVAL: Duration = Duration::from_secs(2);
@@ -97,8 +97,8 @@ impl From<io::Error> for Failure {
     }
 }
 
-impl From<crate::store::Error> for Failure {
-    fn from(error: crate::store::Error) -> Failure {
+impl From<crate::app::store::Error> for Failure {
+    fn from(error: crate::app::store::Error) -> Failure {
         Failure::Message(format!("{error}\n{}", error.hint()))
     }
 }
@@ -117,7 +117,7 @@ fn prepare(
     let recent: Vec<PathBuf> = recent.into_iter().filter(recent::Recent::exists).map(|r| r.path).collect();
     let mut session = Session::new(options.today, &recent, missing.map(Path::to_path_buf), &read);
     (session.beside, session.opening) = (true, true);
-    session.templates = crate::store::templates::read(&options.dirs)?;
+    session.templates = crate::app::store::templates::read(&options.dirs)?;
     if start {
         let mut found = unsaved(&options.dirs);
         found.order_by_key(|(file, ..)| file.file_name() != missing.and_then(Path::file_name));
@@ -143,7 +143,7 @@ fn open(app: &mut App, files: &mut Files, path: &Path) -> Result<(), Failure> {
 
 /// The unsaved work of crashed sessions. Their journals are released again, because opening the file locks them.
 fn unsaved(dirs: &Dirs) -> Vec<(PathBuf, usize, &'static str)> {
-    use crate::store::recovery::{Standing, list};
+    use crate::app::store::recovery::{Standing, list};
     let found = list(dirs).found.into_iter();
     found
         .map(|f| {
@@ -283,7 +283,7 @@ fn event_loop(
                         files.flush();
                         return Ok(u8::try_from(128 + signal).unwrap_or(1));
                     }
-                    SignalAction::Suspend => vec![crate::session::Effect::Suspend],
+                    SignalAction::Suspend => vec![crate::app::session::Effect::Suspend],
                     SignalAction::Resume => {
                         screen.reclaim()?;
                         Vec::new()

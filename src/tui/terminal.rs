@@ -257,7 +257,7 @@ impl Signals {
                 let ends = Self::ENDS.contains(&signal);
                 if sender.send(Event::Signal(signal)).is_err() || (ends && asked) {
                     restore();
-                    crate::store::programs::stop_all();
+                    crate::app::store::programs::stop_all();
                     let _ = signal_hook::low_level::emulate_default_handler(signal);
                     return;
                 }

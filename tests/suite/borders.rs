@@ -50,7 +50,7 @@ pub(super) fn code(text: &str) -> String {
 fn only_shells_and_the_store_touch_the_world() {
     let mut wrong = Vec::new();
     for (path, text) in program() {
-        if ["main.rs", "cli", "mcp", "tasks", "tui", "store", "assessment/field_effects.rs"]
+        if ["main.rs", "cli", "mcp", "app/tasks", "tui", "app/store", "evaluation/assessment/field_effects.rs"]
             .iter()
             .any(|allowed| path.starts_with(allowed))
         {

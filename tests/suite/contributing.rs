@@ -93,13 +93,13 @@ fn every_file_that_a_manual_names_exists() {
 fn the_tables_of_what_can_be_added_name_records_that_exist() {
     // The names of tables of records, each with the file that holds it.
     for (table, file) in [
-        ("RULES", "src/rules/mod.rs"),
-        ("NUMBERS", "src/numbers/mod.rs"),
-        ("PARTS", "src/export/record/mod.rs"),
-        ("ITEMS", "src/review/checklist.rs"),
-        ("KINDS", "src/coverage/kinds.rs"),
-        ("CLIENTS", "src/review/handoff/clients.rs"),
-        ("TREES", "src/diagnose/table/mod.rs"),
+        ("RULES", "src/evaluation/rules/mod.rs"),
+        ("NUMBERS", "src/evaluation/numbers/mod.rs"),
+        ("PARTS", "src/documents/export/record/mod.rs"),
+        ("ITEMS", "src/documents/review/checklist.rs"),
+        ("KINDS", "src/evaluation/coverage/kinds.rs"),
+        ("CLIENTS", "src/documents/review/handoff/clients.rs"),
+        ("TREES", "src/evaluation/diagnose/table/mod.rs"),
     ] {
         let text = fs::read_to_string(root(file)).unwrap_or_else(|e| panic!("{file}: {e}"));
         assert!(text.contains(&format!("static {table}:")), "{file} holds no {table}");

@@ -1,6 +1,7 @@
 //! Each layer of `src` uses only the layers that are listed for it.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use crate::borders::{code, program};
 
@@ -9,12 +10,14 @@ const LAYERS: &[(&str, &str)] = &[
     ("text", ""),
     ("parallel", ""),
     ("order", ""),
-    ("templates", ""),
     ("formulas", ""),
     ("geography", "formulas"),
+    ("templates", ""),
     ("brief", "geography"),
-    ("model_check/models", ""),
     ("system", "brief formulas geography"),
+    ("traces", ""),
+    ("import", "brief formulas geography traces"),
+    ("model_check/models", ""),
     ("numbers", "templates brief formulas geography system"),
     ("map", "brief system numbers"),
     ("simulation", "brief formulas system numbers"),
@@ -24,9 +27,7 @@ const LAYERS: &[(&str, &str)] = &[
     ("promises", "formulas model_check/models system numbers simulation model_check/claims rules"),
     ("plan", "brief geography system numbers rules promises"),
     ("questions", "brief geography system numbers"),
-    ("traces", ""),
     ("diagnose", "brief system numbers traces"),
-    ("import", "brief formulas geography traces"),
     ("coverage", "brief system rules"),
     ("whatif", "templates brief system numbers rules"),
     ("assessment", "templates brief system numbers simulation rules promises plan questions model_check/claims"),
@@ -77,12 +78,29 @@ const LAYERS: &[(&str, &str)] = &[
     ("api", "brief model_check/models system numbers rules import model_check/claims assessment export"),
 ];
 
+/// The wings from the bottom up.
+const WINGS: [&str; 5] = ["model", "sources", "evaluation", "documents", "app"];
+
+/// The position of the wing whose folder holds a layer.
+fn wing_of(layer: &str) -> Option<usize> {
+    let folder = layer.split('/').next().unwrap();
+    WINGS.iter().position(|wing| {
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(wing).join(folder);
+        path.is_dir() || path.with_extension("rs").is_file()
+    })
+}
+
 /// Exported macros have a path at the root of the crate, but belong to a layer.
 const MACROS: [(&str, &str); 5] =
     [("record", "brief"), ("words", "brief"), ("facts", "system"), ("number", "numbers"), ("rule", "rules")];
 
 /// The layer of a path from the root of the crate. An alias such as `findings` is no layer, so no list allows it.
 fn layer(path: &[&str]) -> String {
+    let path = match path {
+        [wing, rest @ ..] if WINGS.contains(wing) => rest,
+        [first, ..] if wing_of(first).is_some() => return format!("released::{first}"),
+        _ => path,
+    };
     let nested = path[..path.len().min(2)].join("/");
     if LAYERS.iter().any(|(name, _)| *name == nested) {
         return nested;
@@ -134,7 +152,7 @@ fn used_layers(module: &[&str], source: &str) -> BTreeSet<String> {
             module.pop();
         }
         for (at, _) in line.match_indices("crate::").chain(line.match_indices("super::")) {
-            if !line[..at].ends_with("::") && !line[..at].ends_with(|c: char| c.is_alphanumeric() || c == '_') {
+            if !line[..at].ends_with("::") && !line[..at].ends_with(|c: char| c.is_alphanumeric() || "_$".contains(c)) {
                 expand(&source[offset + at..], &module, &mut paths);
             }
         }
@@ -148,9 +166,17 @@ fn each_layer_uses_only_the_layers_listed_for_it() {
     let mut wrong = Vec::new();
     for (path, source) in program() {
         let file = path.with_extension("");
-        let module: Vec<&str> = file.iter().map(|part| part.to_str().unwrap()).filter(|part| *part != "mod").collect();
-        // These files only declare or start the layers.
-        if matches!(module[..], ["lib" | "main" | "model_check"]) {
+        let mut module: Vec<&str> =
+            file.iter().map(|part| part.to_str().unwrap()).filter(|part| *part != "mod").collect();
+        // The core crate has no wings.
+        let mut source = source;
+        if let ["model_check" | "simulation", ..] = module[..] {
+            source = source.replace(&format!("crate::{}", module[0]), &format!("crate::evaluation::{}", module[0]));
+            module.insert(0, "evaluation");
+        }
+        // These files only declare, start or rename the layers.
+        let is_wing = module.len() == 1 && WINGS.contains(&module[0]);
+        if is_wing || matches!(module[..], ["lib" | "main"] | [_, "model_check"] | ["released", ..]) {
             continue;
         }
         let own = layer(&module);
@@ -182,24 +208,32 @@ fn the_lists_name_only_lower_layers() {
 }
 
 #[test]
-fn the_manual_lists_the_layers_in_this_order() {
-    let rows = include_str!("../../CONTRIBUTING.md")
-        .lines()
-        .filter_map(|line| line.strip_prefix("| `src/").or(line.strip_prefix("| `core/src/")));
-    let listed: Vec<&str> = rows.map(|row| row.split(['`', '.']).next().unwrap()).collect();
-    assert_eq!(listed, LAYERS.iter().rev().map(|(name, _)| *name).collect::<Vec<_>>());
+fn no_layer_is_above_one_of_a_higher_wing() {
+    assert!(LAYERS.iter().filter_map(|(layer, _)| wing_of(layer)).is_sorted());
+}
+
+#[test]
+fn the_first_screen_of_the_manual_lists_the_wings_in_this_order_with_their_folders() {
+    let mut rows = include_str!("../../CONTRIBUTING.md").lines().take(24);
+    for (position, wing) in WINGS.iter().enumerate().rev() {
+        let row = rows.find(|row| row.starts_with(&format!("| `src/{wing}`"))).expect(wing);
+        for (layer, _) in LAYERS.iter().filter(|(layer, _)| wing_of(layer) == Some(position)) {
+            assert!(row.contains(layer.split('/').next().unwrap()), "{layer} is not in {row}");
+        }
+    }
 }
 
 #[test]
 fn aliases_groups_and_relative_paths_are_seen() {
-    let used = |source| used_layers(&["rules", "fix"], source).into_iter().collect::<Vec<_>>().join(" ");
+    let used = |source| used_layers(&["evaluation", "rules", "fix"], source).into_iter().collect::<Vec<_>>().join(" ");
     assert_eq!(used("let report = crate::findings::check(&system);"), "findings");
     assert_eq!(
-        used("use crate::{\n    cli as shell,\n    model_check::{claims, models::CAP},\n};"),
+        used("use crate::{\n    cli as shell,\n    evaluation::model_check::{claims, models::CAP},\n};"),
         "cli model_check/claims model_check/models"
     );
-    assert_eq!(used("use super::super::session::Session;"), "session");
-    assert_eq!(used("mod tests {\n    use super::super::out;\n}\nuse super::super::tui;"), "rules tui");
+    assert_eq!(used("use super::super::super::app::session::Session;"), "session");
+    assert_eq!(used("use crate::brief::Brief;"), "released::brief");
+    assert_eq!(used("mod tests {\n    use super::super::out;\n}\nuse super::super::super::tui;"), "rules tui");
     assert_eq!(used("use crate::*;\ncrate::number!();"), "* numbers");
     assert_eq!(used("// crate::cli\npub(crate) fn f() {}"), "");
 }

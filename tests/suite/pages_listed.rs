@@ -19,8 +19,8 @@ fn the_table_of_pages_is_the_folder() {
     walk(&root, &root, &mut found);
     let listed: Vec<&str> = dsbench::reference::PAGES.iter().map(|p| p.path).collect();
     let missing: Vec<&String> = found.iter().filter(|f| !listed.contains(&f.as_str())).collect();
-    assert!(missing.is_empty(), "in reference/ but not in src/reference/mod.rs: {missing:?}");
-    assert_eq!(found.len(), listed.len(), "src/reference/mod.rs lists a page twice");
+    assert!(missing.is_empty(), "in reference/ but not in src/evaluation/reference/mod.rs: {missing:?}");
+    assert_eq!(found.len(), listed.len(), "src/evaluation/reference/mod.rs lists a page twice");
 }
 
 #[test]

@@ -3,10 +3,10 @@
 use std::io::{self, Write};
 
 use super::{CALCULATORS, Calculator, Flag, Kind, Need};
+use crate::app::report::calc::{self, CalculatorEntry, FlagEntry, ResultEntry};
 use crate::cli::Context;
 use crate::cli::output::Style;
 use crate::cli::table::Table;
-use crate::report::calc::{self, CalculatorEntry, FlagEntry, ResultEntry};
 
 pub fn write(json: bool, context: &mut Context) -> io::Result<()> {
     let out = &mut context.out;

@@ -5,11 +5,11 @@ mod list;
 
 pub use args::Args;
 
-use crate::cli::prelude::*;
-use crate::report::calc;
-pub use crate::tasks::calc::{
+use crate::app::report::calc;
+pub use crate::app::tasks::calc::{
     CALCULATORS, Calculator, Cell, Flag, Inputs, Kind, Need, Results, optional, required, with_default,
 };
+use crate::cli::prelude::*;
 
 pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let Some(calculator) = args.calculator else {

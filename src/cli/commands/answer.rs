@@ -1,13 +1,13 @@
 //! `dsbench answer`: applies the output of AskUserQuestion, and lists the invalid answers and the effect of the others.
 
-use crate::assessment;
-use crate::assessment::difference::Difference;
+use crate::app::store::load;
 use crate::cli::asking::read_answers;
 use crate::cli::commands::ask::load_or_say;
 use crate::cli::prelude::*;
-use crate::questions::askuser::Applied;
-use crate::review::handoff;
-use crate::store::load;
+use crate::documents::review::handoff;
+use crate::evaluation::assessment;
+use crate::evaluation::assessment::difference::Difference;
+use crate::evaluation::questions::askuser::Applied;
 
 /// Apply answers from AskUserQuestion output
 ///
@@ -35,7 +35,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let (name, text) = if args.answers == stdin {
         ("<stdin>".to_owned(), load::read_from(io::stdin().lock(), Path::new("<stdin>"))?)
     } else {
-        (crate::store::error::shown(&args.answers), load::read(&args.answers)?)
+        (crate::app::store::error::shown(&args.answers), load::read(&args.answers)?)
     };
     let document: serde_json::Value = serde_json::from_str(&text.body).or_else(|e| {
         handoff::document(&text.body).ok_or_else(|| {

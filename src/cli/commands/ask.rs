@@ -1,11 +1,11 @@
 //! `dsbench ask`: the next questions, as AskUserQuestion input or as line prompts.
 
-use crate::assessment;
 use crate::cli::asking::{PathName, drop_seen, known, route, start};
 use crate::cli::plain;
 use crate::cli::prelude::*;
-use crate::questions::Walk;
-use crate::questions::askuser::batch;
+use crate::evaluation::assessment;
+use crate::evaluation::questions::Walk;
+use crate::evaluation::questions::askuser::batch;
 
 /// Answer the next questions of a brief
 ///

@@ -1,16 +1,16 @@
 //! `dsbench demo`: shows the answers, numbers, findings, fix and document of an embedded example. On a terminal it
 //! opens the example in the session.
 
-use crate::assessment::{self, Assessment};
-use crate::brief::Date;
+use crate::app::store::create_new;
+use crate::app::store::export_target::OutDir;
+use crate::app::tasks::files;
 use crate::cli::asking::known;
 use crate::cli::commands::export::files;
 use crate::cli::prelude::*;
-use crate::questions::{Route, State, Walk};
-use crate::store::create_new;
-use crate::store::export_target::OutDir;
-use crate::tasks::files;
-use crate::templates::{DEMO, EXAMPLE_FILE};
+use crate::evaluation::assessment::{self, Assessment};
+use crate::evaluation::questions::{Route, State, Walk};
+use crate::model::brief::Date;
+use crate::model::templates::{DEMO, EXAMPLE_FILE};
 
 /// The numbers that the demo shows, in this order.
 const KEY_NUMBERS: [&str; 9] = ["D01", "D04", "D08", "D10", "D12", "D14", "D20", "D24", "D28"];
@@ -58,7 +58,7 @@ fn write(args: &Args) -> Result<(OutDir, PathBuf), Failure> {
         create_new(&path, DEMO.as_bytes(), true)?;
     } else {
         // A temporary copy of the example need not wait for the disk.
-        std::fs::write(&path, DEMO).map_err(|e| crate::store::Error::io("save", &path, e))?;
+        std::fs::write(&path, DEMO).map_err(|e| crate::app::store::Error::io("save", &path, e))?;
     }
     Ok((dir, path))
 }
@@ -82,12 +82,12 @@ fn session(args: &Args, context: &mut Context) -> Result<Option<Verdict>, Failur
         return Ok(None);
     }
     let options = run::Options {
-        dirs: crate::store::Dirs::from_env()?,
+        dirs: crate::app::store::Dirs::from_env()?,
         // A folder that the user chose may hold unsaved work, which the session offers to recover at its start.
         file: args.out.as_ref().map(|_| write(args)).transpose()?.map(|(_, path)| path),
         today: context.today()?,
         no_color: context.no_color,
-        hint: Some(crate::templates::EXAMPLE_HINT.to_owned()),
+        hint: Some(crate::model::templates::EXAMPLE_HINT.to_owned()),
     };
     let said = |failure: Failure| [failure.lines, failure.hints].concat().join("\n").replacen("error: ", "", 1);
     let make = || write(args).map(|(_, path)| path).map_err(said);
@@ -145,11 +145,11 @@ fn numbers(facts: &Assessment, out: &mut Out) -> io::Result<()> {
 fn findings(facts: &Assessment, out: &mut Out) -> io::Result<()> {
     heading("3. Findings", out)?;
     let (missing, others): (Vec<_>, Vec<_>) =
-        facts.report().open.iter().partition(|f| f.rule.id == crate::rules::UNSTATED);
-    for f in others.into_iter().filter(|f| f.rule.id != crate::rules::UNPLANNED) {
+        facts.report().open.iter().partition(|f| f.rule.id == crate::evaluation::rules::UNSTATED);
+    for f in others.into_iter().filter(|f| f.rule.id != crate::evaluation::rules::UNPLANNED) {
         let word = out.paint(super::check::style(f.severity), f.severity.word());
         writeln!(out, "  {word} {}: {}", clean(&f.key()), clean(f.rule.title))?;
-        if f.severity == crate::rules::Severity::Error {
+        if f.severity == crate::evaluation::rules::Severity::Error {
             for line in f.text.lines() {
                 writeln!(out, "    {}", clean(line))?;
             }

@@ -2,12 +2,12 @@
 
 use serde_json::Value;
 
+use crate::app::report::derive::Sensitivity;
 use crate::cli::prelude::*;
 use crate::cli::progress::sampled;
-use crate::numbers::{Amount, Figure, NUMBERS, number};
-use crate::report::derive::Sensitivity;
-use crate::system::provenance::assumed_in;
-use crate::system::{Input, System};
+use crate::evaluation::numbers::{Amount, Figure, NUMBERS, number};
+use crate::model::system::provenance::assumed_in;
+use crate::model::system::{Input, System};
 
 /// Show the numbers calculated from a brief, and their inputs
 #[derive(Debug, clap::Args)]

@@ -1,8 +1,8 @@
 //! `dsbench diff`: decisions, numbers and findings that differ between two briefs.
 
+use crate::app::report::diff::Comparison;
 use crate::cli::briefs::all_read;
 use crate::cli::prelude::*;
-use crate::report::diff::Comparison;
 
 /// Compare the decisions, numbers and findings of two briefs
 #[derive(Debug, clap::Args)]

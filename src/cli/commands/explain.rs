@@ -5,15 +5,15 @@ use std::io::{self, Write};
 
 use strsim::jaro_winkler;
 
+use crate::app::report::explain::{FieldEntry, report};
 use crate::cli::{Context, Failure, Out, Outcome, Style, Verdict, complete};
-use crate::numbers::NUMBERS;
+use crate::evaluation::numbers::NUMBERS;
+use crate::evaluation::questions::table::QUESTIONS;
+use crate::evaluation::reference::terms::{self, Term};
+use crate::evaluation::reference::{PAGES, Page};
 use crate::order::Order;
-use crate::questions::table::QUESTIONS;
-use crate::reference::terms::{self, Term};
-use crate::reference::{PAGES, Page};
-use crate::report::explain::{FieldEntry, report};
 
-pub use crate::report::explain::with_names;
+pub use crate::app::report::explain::with_names;
 
 /// Explain a rule, number, question, field or a setting of a product
 #[derive(Debug, clap::Args)]

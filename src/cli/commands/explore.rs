@@ -2,10 +2,10 @@
 
 use std::ops::ControlFlow;
 
+use crate::app::report::explore::Sweep;
 use crate::cli::Progress;
 use crate::cli::prelude::*;
-use crate::report::explore::Sweep;
-use crate::whatif::{self, LIMIT, Plan, Point, cost};
+use crate::evaluation::whatif::{self, LIMIT, Plan, Point, cost};
 
 /// Rows of a sweep that are printed; JSON has all of them.
 const MOST_ROWS: usize = 60;

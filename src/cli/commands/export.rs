@@ -1,12 +1,12 @@
 //! `dsbench export`: the brief as a markdown document.
 
+use crate::app::report::export::ExportedFile;
+use crate::app::report::files::FileState;
+use crate::app::tasks::export::{has_pictures, render};
+use crate::app::tasks::files::{self, Planned};
 use crate::cli::briefs::{all_read, document_name};
 use crate::cli::prelude::*;
-use crate::export::RECORD;
-use crate::report::export::ExportedFile;
-use crate::report::files::FileState;
-use crate::tasks::export::{has_pictures, render};
-use crate::tasks::files::{self, Planned};
+use crate::documents::export::RECORD;
 
 /// Export briefs as Markdown documents
 ///
@@ -90,7 +90,7 @@ fn print(files: &[StatusLine], json: bool, context: &mut Context) -> io::Result<
 
 /// The files of an export by name, the document first, with the templates of the user.
 pub fn files(loaded: &Loaded, path: &Path, folder: &Path, pictures: bool) -> Result<Vec<(String, String)>, Failure> {
-    let overrides = crate::store::templates::read(&crate::store::Dirs::from_env()?)?;
+    let overrides = crate::app::store::templates::read(&crate::app::store::Dirs::from_env()?)?;
     render(loaded, path, folder, &overrides, pictures)
 }
 

@@ -2,12 +2,12 @@
 
 use std::collections::HashMap;
 
-use crate::assessment;
-use crate::assessment::fixing::Made;
-use crate::assessment::rows::Found;
 use crate::cli::output::wrapped;
 use crate::cli::prelude::*;
-use crate::rules::{RULES, rule};
+use crate::evaluation::assessment;
+use crate::evaluation::assessment::fixing::Made;
+use crate::evaluation::assessment::rows::Found;
+use crate::evaluation::rules::{RULES, rule};
 
 /// Apply the suggested fix of each finding
 #[derive(Debug, clap::Args)]

@@ -2,15 +2,15 @@
 
 use clap::builder::{PossibleValue, PossibleValuesParser};
 
+use crate::app::report::files::FileState;
+use crate::app::report::generate::{GenerateReport, GeneratedFile};
+use crate::app::store::{listing, source_of};
+use crate::app::tasks::files;
 use crate::cli::briefs::document_name;
 use crate::cli::output::wrapped;
 use crate::cli::prelude::*;
-use crate::generate::{self, Input, KINDS, stamp};
-use crate::report::files::FileState;
-use crate::report::generate::{GenerateReport, GeneratedFile};
-use crate::store::{listing, source_of};
-use crate::system::System;
-use crate::tasks::files;
+use crate::documents::generate::{self, Input, KINDS, stamp};
+use crate::model::system::System;
 use crate::text::{agree, count};
 
 /// Write alert rules, a load test, chaos experiments or decision records

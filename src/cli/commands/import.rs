@@ -2,14 +2,14 @@
 
 use std::io::IsTerminal;
 
-use crate::brief::schema::with_directive;
-use crate::brief::{Brief, to_id};
+use crate::app::store::imports::{self, Request};
+use crate::app::store::{create_new, schema_beside, sources};
 use crate::cli::prelude::*;
-use crate::import::merge::files_of;
-use crate::import::report::{self as import_report, Line};
-use crate::import::{Choices, FORMATS, Found, Merge, merge, new_brief};
-use crate::store::imports::{self, Request};
-use crate::store::{create_new, schema_beside, sources};
+use crate::model::brief::schema::with_directive;
+use crate::model::brief::{Brief, to_id};
+use crate::sources::import::merge::files_of;
+use crate::sources::import::report::{self as import_report, Line};
+use crate::sources::import::{Choices, FORMATS, Found, Merge, merge, new_brief};
 use crate::text::diff::difference;
 
 /// Write or update a brief from configuration files
@@ -95,7 +95,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     } else {
         let loaded = load(&path)?;
         if !found.measured.files.is_empty() {
-            consequences = crate::tasks::drift::consequences(&loaded.brief, &found, context.today()?);
+            consequences = crate::app::tasks::drift::consequences(&loaded.brief, &found, context.today()?);
         }
         let mut take = args.take.clone();
         if write && take.is_empty() && !args.json && io::stdin().is_terminal() && io::stdout().is_terminal() {
@@ -243,7 +243,7 @@ fn read(args: &Args, base: &Path) -> Result<Found, Failure> {
         environment: args.env.clone(),
         ..args.rendering.request()
     };
-    let found = crate::tasks::progress::Progress::during("reading", || imports::import(request))?;
+    let found = crate::app::tasks::progress::Progress::during("reading", || imports::import(request))?;
     match imports::nothing(&found, &args.paths) {
         None => Ok(found),
         Some(why) => {

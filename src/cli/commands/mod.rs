@@ -38,7 +38,7 @@ use super::error::Outcome;
 /// Runs the subcommand, or the interactive session if there is none.
 pub fn dispatch(cli: Cli, context: &mut Context) -> Outcome {
     if cli.command.as_ref().is_some_and(Command::renders) {
-        crate::store::programs::stop_on_signals();
+        crate::app::store::programs::stop_on_signals();
     }
     match cli.command {
         None => session::run(cli.file.as_deref(), cli.plain, context),

@@ -2,14 +2,14 @@
 
 use std::str::FromStr;
 
-use crate::brief::reader::did_you_mean;
-use crate::brief::schema::with_directive;
-use crate::brief::{Edit, Trigger, rewrite};
+use crate::app::tasks::new::{create, title};
 use crate::cli::commands::presets::unknown;
 use crate::cli::prelude::*;
-use crate::questions::{example, skeleton};
-use crate::tasks::new::{create, title};
-use crate::templates;
+use crate::evaluation::questions::{example, skeleton};
+use crate::model::brief::reader::did_you_mean;
+use crate::model::brief::schema::with_directive;
+use crate::model::brief::{Edit, Trigger, rewrite};
+use crate::model::templates;
 
 /// Create a brief, with an example of each table
 #[derive(Debug, clap::Args)]

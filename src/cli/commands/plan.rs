@@ -2,11 +2,11 @@
 
 use clap::{Arg, ArgMatches, Command};
 
+use crate::app::tasks::plan::{NEW_FILE, Task};
 use crate::cli::output::wrapped;
 use crate::cli::prelude::*;
-use crate::plan::requirements::REQUIREMENTS;
-use crate::plan::{Candidate, Plan, Recovery, Request};
-use crate::tasks::plan::{NEW_FILE, Task};
+use crate::evaluation::plan::requirements::REQUIREMENTS;
+use crate::evaluation::plan::{Candidate, Plan, Recovery, Request};
 use crate::text::number::whole_percent;
 
 /// Find the regions, replicas and shards that keep your requirements
@@ -66,7 +66,7 @@ impl clap::Args for Given {
 pub(crate) fn run(args: &Args, context: &mut Context) -> Outcome {
     let request =
         Request { dataset: args.dataset.as_deref(), provider: args.provider.as_deref(), today: Some(context.today()?) };
-    let only = || crate::store::only_brief(std::path::Path::new("")).filter(|_| args.requirements.0.is_empty());
+    let only = || crate::app::store::only_brief(std::path::Path::new("")).filter(|_| args.requirements.0.is_empty());
     let file = args.file.clone().or_else(|| Some(only()?.file_name()?.into()));
     let task = Task { file: file.as_deref(), requirements: args.requirements.0.clone(), request, apply: args.apply };
     let (plan, written) = task.run(context)?;

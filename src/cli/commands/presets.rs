@@ -1,7 +1,7 @@
 //! `dsbench presets`: the published systems that a brief can start from.
 
 use crate::cli::prelude::*;
-use crate::templates::{PRESETS, preset};
+use crate::model::templates::{PRESETS, preset};
 
 /// List the presets or print one
 #[derive(Debug, clap::Args)]

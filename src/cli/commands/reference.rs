@@ -1,9 +1,9 @@
 //! `dsbench reference`: the pages that come with the program.
 
+use crate::app::report::reference::report;
 use crate::cli::commands::explain;
 use crate::cli::{Context, Outcome, Style, Table, Verdict, complete};
-use crate::reference::PAGES;
-use crate::report::reference::report;
+use crate::evaluation::reference::PAGES;
 
 /// List the reference pages or print one
 #[derive(Debug, clap::Args)]

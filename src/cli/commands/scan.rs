@@ -5,18 +5,18 @@ use std::fs;
 use std::time::Duration;
 
 use super::check::{Deny, Format, baseline, github, junit, style};
-use crate::brief::Span;
+use crate::app::report::check::baseline::Baseline;
+use crate::app::report::check::{gitlab, sarif};
+use crate::app::report::scan::{annotations, document};
+use crate::app::store::imports::{self, Read, Request};
+use crate::app::store::{history, sources};
 use crate::cli::output::wrapped;
 use crate::cli::prelude::*;
-use crate::report::check::baseline::Baseline;
-use crate::report::check::{gitlab, sarif};
-use crate::report::scan::{annotations, document};
-use crate::rules::{Grade, Severity};
-use crate::scan::patch::{Patch, Withheld};
-use crate::scan::survey::Survey;
-use crate::scan::text::{Kind, Line, lines};
-use crate::store::imports::{self, Read, Request};
-use crate::store::{history, sources};
+use crate::evaluation::rules::{Grade, Severity};
+use crate::evaluation::scan::patch::{Patch, Withheld};
+use crate::evaluation::scan::survey::Survey;
+use crate::evaluation::scan::text::{Kind, Line, lines};
+use crate::model::brief::Span;
 
 /// Report the reliability problems that the configuration in a folder proves
 ///

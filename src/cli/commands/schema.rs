@@ -1,8 +1,8 @@
 //! `dsbench schema`: prints the JSON Schema of a brief, which is generated from the field tables and committed; a test
 //! keeps it current.
 
-use crate::brief::SCHEMA;
 use crate::cli::prelude::*;
+use crate::model::brief::SCHEMA;
 
 /// Print the JSON Schema of a brief, for editors
 #[derive(Debug, clap::Args)]
@@ -38,7 +38,7 @@ mod tests {
     #[test]
     fn the_schema_that_is_printed_is_that_of_the_field_tables() {
         let mut made = String::new();
-        write(&crate::brief::json_schema(), "", &mut made);
+        write(&crate::model::brief::json_schema(), "", &mut made);
         crate::cli::commands::generated::assert_current(&(made + "\n"), super::SCHEMA, "brief.schema.json");
     }
 }

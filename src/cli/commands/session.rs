@@ -2,10 +2,10 @@
 
 use clap::CommandFactory;
 
-use crate::brief::reader::nearest;
 use crate::cli::args::Cli;
 use crate::cli::plain;
 use crate::cli::prelude::*;
+use crate::model::brief::reader::nearest;
 
 pub fn run(file: Option<&Path>, plain: bool, context: &mut Context) -> Outcome {
     if let Some(path) = file {
@@ -14,7 +14,7 @@ pub fn run(file: Option<&Path>, plain: bool, context: &mut Context) -> Outcome {
         if let (true, Err(error)) = (path.is_symlink(), std::fs::metadata(path))
             && error.kind() != std::io::ErrorKind::NotFound
         {
-            return Err(crate::store::Error::io("read", path, error).into());
+            return Err(crate::app::store::Error::io("read", path, error).into());
         }
     }
     if plain {
@@ -34,7 +34,7 @@ fn full(file: Option<&Path>, context: &mut Context) -> Outcome {
         return Err(instead(Failure::new(why.lines().next().unwrap_or_default()), file));
     }
     let options = run::Options {
-        dirs: crate::store::Dirs::from_env()?,
+        dirs: crate::app::store::Dirs::from_env()?,
         file: file.map(Path::to_path_buf),
         today: context.today()?,
         no_color: context.no_color,

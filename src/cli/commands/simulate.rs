@@ -4,8 +4,8 @@ use std::sync::{Mutex, PoisonError};
 
 use crate::cli::Progress;
 use crate::cli::prelude::*;
-use crate::simulation::{self, Control, Fault, Options, Request, Stage, Study, parse_rate, parse_span};
-use crate::system::System;
+use crate::evaluation::simulation::{self, Control, Fault, Options, Request, Stage, Study, parse_rate, parse_span};
+use crate::model::system::System;
 
 /// Simulate a fault and report whether the system recovers
 #[derive(Debug, clap::Args)]

@@ -1,13 +1,13 @@
 //! `dsbench verify`: bounded model checking of the claims of a brief. It prints a counterexample and exits with 1 if
 //! one is violated.
 
-use crate::assessment;
+use crate::app::report::verify::VerdictCounts;
 use crate::cli::Progress;
 use crate::cli::prelude::*;
-use crate::model_check::claims::{Checked, Claim};
-use crate::model_check::models::{CAP, Verdict as ModelVerdict};
-use crate::report::verify::VerdictCounts;
-use crate::rules::Finding;
+use crate::evaluation::assessment;
+use crate::evaluation::model_check::claims::{Checked, Claim};
+use crate::evaluation::model_check::models::{CAP, Verdict as ModelVerdict};
+use crate::evaluation::rules::Finding;
 
 /// Search for counterexamples to the claims of a brief, with bounded models
 #[derive(Debug, clap::Args)]
@@ -56,7 +56,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
             progress.parts(done, of);
         })
     };
-    let findings = crate::rules::counterexamples(&checked);
+    let findings = crate::evaluation::rules::counterexamples(&checked);
     if args.json {
         context.out.json(&report::verify::report(&loaded.name, &loaded.text.body, &checked, &findings))?;
     } else {

@@ -1,9 +1,9 @@
 //! The tool `calc`: one calculation without a brief.
 
 use super::prelude::*;
-use crate::brief::reader::did_you_mean;
+use crate::app::tasks::calc::{CALCULATORS, Calculator, Inputs, Need};
 use crate::mcp::arguments::Object;
-use crate::tasks::calc::{CALCULATORS, Calculator, Inputs, Need};
+use crate::model::brief::reader::did_you_mean;
 use crate::text::clip::clip;
 
 pub(super) static CALC: Tool = Tool {

@@ -1,11 +1,11 @@
 //! The tool `check`: the verdict on a brief, and its findings with their fixes.
 
 use super::prelude::*;
-use crate::assessment::Assessment;
-use crate::brief::read::Lines;
+use crate::evaluation::assessment::Assessment;
+use crate::evaluation::promises::{Promise, State};
+use crate::evaluation::rules::{self, Counts, Finding, Grade, Listed, UNSTATED, Unchecked, by_rule};
 use crate::mcp::result::{effect, verdict};
-use crate::promises::{Promise, State};
-use crate::rules::{self, Counts, Finding, Grade, Listed, UNSTATED, Unchecked, by_rule};
+use crate::model::brief::read::Lines;
 
 /// Fixes of one finding; the smallest comes first.
 const FIXES: usize = 2;

@@ -1,9 +1,9 @@
 //! The tool `derive`: the numbers that follow from a brief.
 
 use super::prelude::*;
-use crate::numbers::{self, Figure, NUMBERS, by_distance, derive_whole_telling};
+use crate::evaluation::numbers::{self, Figure, NUMBERS, by_distance, derive_whole_telling};
+use crate::model::system::System;
 use crate::order::Order;
-use crate::system::System;
 
 pub(super) static DERIVE: Tool = Tool {
     name: "derive",

@@ -1,14 +1,14 @@
 //! The tool `diagnose`: likely causes of an incident, and the observations that separate them.
 
 use super::prelude::*;
-use crate::diagnose::advice::Advice;
-use crate::diagnose::shedding::{self, Shedding};
-use crate::diagnose::situation::Situation;
-use crate::diagnose::{Answers, Asked, Diagnosis, Opened, Standing, TREES, confirm, edits};
+use crate::app::report::diagnose::{AffectedSystem, Traces};
+use crate::app::tasks::briefs::Loaded;
+use crate::app::tasks::diagnosis::{Given, set_answer};
+use crate::evaluation::diagnose::advice::Advice;
+use crate::evaluation::diagnose::shedding::{self, Shedding};
+use crate::evaluation::diagnose::situation::Situation;
+use crate::evaluation::diagnose::{Answers, Asked, Diagnosis, Opened, Standing, TREES, confirm, edits};
 use crate::mcp::arguments::Object;
-use crate::report::diagnose::{AffectedSystem, Traces};
-use crate::tasks::briefs::Loaded;
-use crate::tasks::diagnosis::{Given, set_answer};
 
 /// Supported causes that come with their mitigation and fix.
 const IN_FULL: usize = 2;
@@ -159,7 +159,7 @@ fn tree(
 
 fn cause(standing: &Standing, affected: Option<(&Loaded, &AffectedSystem)>, confirmed: bool) -> Value {
     let hypothesis = standing.hypothesis;
-    let evidence = |e: &crate::diagnose::Evidence| format!("{} {}", e.asked.text(), e.answer.word());
+    let evidence = |e: &crate::evaluation::diagnose::Evidence| format!("{} {}", e.asked.text(), e.answer.word());
     let numbers = affected.map(|(_, system)| confirm(hypothesis, &system.figures)).unwrap_or_default();
     let numbers = numbers.iter().take(NUMBERS).map(|n| format!("{}; {}", super::derive::line(n.figure), n.says.text()));
     compact(json!({

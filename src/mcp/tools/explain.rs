@@ -1,12 +1,12 @@
 //! The tool `explain`: reference pages, the fields of a table, and the values that a brief states.
 
 use super::prelude::*;
-use crate::brief::path::named;
-use crate::brief::record::Record;
-use crate::brief::{Brief, Field, differences};
+use crate::evaluation::reference::{PAGES, terms};
 use crate::mcp::fields::{table, unknown};
 use crate::mcp::result::PAGE_BYTES;
-use crate::reference::{PAGES, terms};
+use crate::model::brief::path::named;
+use crate::model::brief::record::Record;
+use crate::model::brief::{Brief, Field, differences};
 
 pub(super) static EXPLAIN: Tool = Tool {
     name: "explain",
@@ -57,7 +57,7 @@ fn stated(call: &Call, name: &str) -> Outcome {
     values.retain(|field| field.after.is_some() && below(&field.path) && !field.path.starts_with("notes"));
     let (lines, more) = call.page(&values, |field| {
         let note = loaded.brief.notes.get(&field.path);
-        let source = note.and_then(|note| note.source).map(crate::brief::NoteSource::word);
+        let source = note.and_then(|note| note.source).map(crate::model::brief::NoteSource::word);
         let note: Vec<&str> = source.into_iter().chain(note.and_then(|note| note.text.as_deref())).collect();
         let note = if note.is_empty() { String::new() } else { format!(" # {}", note.join(": ")) };
         let value = field.after.as_deref().filter(|value| *value != "present").unwrap_or("{}");
@@ -73,8 +73,10 @@ fn folder(call: &Call, name: &str) -> Outcome {
         return Err(Failure::new(unknown(name)));
     }
     if pages.is_empty() {
-        let names =
-            PAGES.iter().map(crate::reference::Page::name).chain(Brief::fields().iter().map(|field| field.name));
+        let names = PAGES
+            .iter()
+            .map(crate::evaluation::reference::Page::name)
+            .chain(Brief::fields().iter().map(|field| field.name));
         let names: Vec<&str> = names.chain(terms::all().flat_map(terms::Term::names)).collect();
         let failure = Failure::new(format_args!("there is nothing called \"{name}\" to explain"));
         return Err(failure.near(name, names, "the names patterns, rules, numbers and experiments list their pages"));

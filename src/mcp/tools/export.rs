@@ -1,13 +1,13 @@
 //! The tools `export` and `handoff`: the document for a review, and the package for an external reviewer.
 
 use super::prelude::*;
-use crate::export::Overrides;
+use crate::app::store::error::shown;
+use crate::app::tasks::export::render;
+use crate::app::tasks::files::{self, NotWritten};
+use crate::app::tasks::handoff::{Request, default_folder, write_package};
+use crate::documents::export::Overrides;
+use crate::documents::review::handoff::{About, CLIENTS};
 use crate::mcp::result::verdict;
-use crate::review::handoff::{About, CLIENTS};
-use crate::store::error::shown;
-use crate::tasks::export::render;
-use crate::tasks::files::{self, NotWritten};
-use crate::tasks::handoff::{Request, default_folder, write_package};
 
 const OTHER_FOLDER: &str = "give another folder as out, or ask the user to move the file";
 

@@ -4,14 +4,14 @@ use serde::{Deserialize, Serialize};
 
 use super::Reply;
 use super::prelude::*;
-use crate::assessment::Assessment;
+use crate::app::tasks::asking::{self, PathName};
+use crate::evaluation::assessment::Assessment;
+use crate::evaluation::questions::Walk;
+use crate::evaluation::questions::askuser::{Applied, Asked, batch};
 use crate::mcp::arguments::{Object, Parameter};
 use crate::mcp::edits;
 use crate::mcp::form::{self, Filled, Form, Question};
 use crate::mcp::result::{PAGE_BYTES, effect, new_findings, verdict};
-use crate::questions::Walk;
-use crate::questions::askuser::{Applied, Asked, batch};
-use crate::tasks::asking::{self, PathName};
 use crate::text::clip::clip;
 
 /// Clients repeat a call at most ten times.

@@ -24,10 +24,10 @@ use super::edits;
 use super::form::{Filled, Form};
 use super::result::{LISTED, Page, compact, first, merged, next};
 use super::root::Root;
-use crate::brief::{Date, Edit};
-use crate::store::error::shown;
-use crate::tasks::briefs::{self, Loaded};
-use crate::tasks::failure::Failure;
+use crate::app::store::error::shown;
+use crate::app::tasks::briefs::{self, Loaded};
+use crate::app::tasks::failure::Failure;
+use crate::model::brief::{Date, Edit};
 use crate::text::some_of;
 
 /// Imports that all tools share.
@@ -35,11 +35,11 @@ mod prelude {
     pub(super) use serde_json::{Value, json};
 
     pub(super) use super::{Access, BRIEF, Call, OFFSET, Outcome, Tool, WHAT_IF, done};
-    pub(super) use crate::assessment;
+    pub(super) use crate::app::report;
+    pub(super) use crate::app::tasks::failure::Failure;
+    pub(super) use crate::evaluation::assessment;
     pub(super) use crate::mcp::arguments::{Kind, optional, required};
     pub(super) use crate::mcp::result::{LISTED, compact, first, merged, next};
-    pub(super) use crate::report;
-    pub(super) use crate::tasks::failure::Failure;
     pub(super) use crate::text::count;
 }
 

@@ -4,16 +4,16 @@ use std::path::Path;
 
 use super::prelude::*;
 use super::scan;
-use crate::brief::schema::{SCHEMA_FILE, with_directive};
-use crate::brief::{self, Brief, Edit, Trigger};
-use crate::import::new_brief;
+use crate::app::store::imports;
+use crate::app::store::{self, error::shown};
+use crate::app::tasks::{briefs, new};
 use crate::mcp::arguments::Object;
 use crate::mcp::fields;
 use crate::mcp::result::verdict;
-use crate::store::imports;
-use crate::store::{self, error::shown};
-use crate::tasks::{briefs, new};
-use crate::templates::{PRESETS, preset};
+use crate::model::brief::schema::{SCHEMA_FILE, with_directive};
+use crate::model::brief::{self, Brief, Edit, Trigger};
+use crate::model::templates::{PRESETS, preset};
+use crate::sources::import::new_brief;
 use crate::text::clip::clip;
 
 pub(super) static NEW: Tool = Tool {
@@ -103,7 +103,7 @@ fn start(call: &Call, path: &Path, folder: &Path) -> Result<(String, Vec<String>
 
 /// The ids in the main tables, from which the paths of fields follow.
 fn entities(brief: &Brief) -> Object {
-    let ids = |table: &str| first(crate::questions::facts::ids(brief, table), 3 * LISTED);
+    let ids = |table: &str| first(crate::evaluation::questions::facts::ids(brief, table), 3 * LISTED);
     let tables = ["workload", "service", "call", "dataset", "queue", "cache"].map(|table| (table, ids(table)));
     tables.into_iter().filter(|(_, ids)| !ids.is_empty()).map(|(table, ids)| (table.to_owned(), ids.into())).collect()
 }

@@ -1,10 +1,10 @@
 //! The tool `plan`: the regions, replicas and shards that keep some requirements.
 
 use super::prelude::*;
-use crate::plan::Request;
-use crate::plan::requirements::REQUIREMENTS;
-use crate::store::error::shown;
-use crate::tasks::plan::Task;
+use crate::app::store::error::shown;
+use crate::app::tasks::plan::Task;
+use crate::evaluation::plan::Request;
+use crate::evaluation::plan::requirements::REQUIREMENTS;
 
 pub(super) static PLAN: Tool = Tool {
     name: "plan",

@@ -3,11 +3,11 @@
 use std::path::{Path, PathBuf};
 
 use super::prelude::*;
+use crate::app::store::imports::{self, Read, Request};
+use crate::evaluation::rules::Grade;
+use crate::evaluation::scan::Finding;
+use crate::evaluation::scan::survey::Survey;
 use crate::mcp::arguments::Parameter;
-use crate::rules::Grade;
-use crate::scan::Finding;
-use crate::scan::survey::Survey;
-use crate::store::imports::{self, Read, Request};
 use crate::text::clip::clip;
 
 pub(super) const ENVIRONMENT: Parameter =
@@ -43,7 +43,7 @@ fn run(call: &Call) -> Outcome {
     if call.arguments.count("offset").is_some_and(|offset| offset > 0) {
         return done(json!({ "findings": findings, "next": following }));
     }
-    let brief = format!("{}.brief.toml", crate::brief::to_id(&imports::name(&paths)));
+    let brief = format!("{}.brief.toml", crate::model::brief::to_id(&imports::name(&paths)));
     following.push(if Path::new(&brief).exists() {
         next("check", json!({ "brief": brief }), "judge the brief of this system as well")
     } else {

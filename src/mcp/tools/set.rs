@@ -1,9 +1,9 @@
 //! The tool `set`: writes fields of a brief, each with its source.
 
 use super::prelude::*;
-use crate::brief::NoteSource;
 use crate::mcp::edits;
 use crate::mcp::result::{effect, verdict};
+use crate::model::brief::NoteSource;
 
 pub(super) static SET: Tool = Tool {
     name: "set",
@@ -49,7 +49,7 @@ fn run(call: &Call) -> Outcome {
         edits::attribute(&loaded.brief, &mut all, source, reason);
         Ok((all, loaded.brief.clone()))
     })?;
-    let changed = crate::brief::differences(&before, &after.brief);
+    let changed = crate::model::brief::differences(&before, &after.brief);
     let changed = changed.iter().filter(|field| !field.path.starts_with("notes") && field.path != "schema");
     let replaced = changed.clone().filter_map(|field| {
         let old = field.before.as_deref().filter(|old| *old != "present")?;

@@ -1,8 +1,8 @@
 //! The tool `simulate`: whether a system recovers from a fault, and the changes with which it does.
 
 use super::prelude::*;
-use crate::simulation::{self, Control, Fault, Options, Request, parse_rate};
-use crate::system::System;
+use crate::evaluation::simulation::{self, Control, Fault, Options, Request, parse_rate};
+use crate::model::system::System;
 
 pub(super) static SIMULATE: Tool = Tool {
     name: "simulate",

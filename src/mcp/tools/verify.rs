@@ -1,10 +1,10 @@
 //! The tool `verify`: a bounded search for counterexamples to the claims of a brief.
 
 use super::prelude::*;
-use crate::assessment::claims;
-use crate::model_check::models::CAP;
+use crate::app::report::verify::{Claim, ClaimVerdict, VerdictCounts, claim, verdict};
+use crate::evaluation::assessment::claims;
+use crate::evaluation::model_check::models::CAP;
 use crate::order::Order;
-use crate::report::verify::{Claim, ClaimVerdict, VerdictCounts, claim, verdict};
 
 pub(super) static VERIFY: Tool = Tool {
     name: "verify",

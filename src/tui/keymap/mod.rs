@@ -2,7 +2,7 @@
 
 mod table;
 
-pub use crate::session::Action;
+pub use crate::app::session::Action;
 pub use table::{BINDINGS, Binding};
 
 use std::collections::BTreeMap;

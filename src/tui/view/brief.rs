@@ -4,8 +4,8 @@ use ratatui::Frame;
 use ratatui::layout::Rect;
 
 use super::{drawing, focused, note, page, pane};
-use crate::session::Paper;
-use crate::system::System;
+use crate::app::session::Paper;
+use crate::model::system::System;
 use crate::tui::app::{App, Preview};
 
 pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {

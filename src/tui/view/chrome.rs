@@ -5,11 +5,11 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 use ratatui::widgets::{Clear, Widget};
 
-use crate::assessment;
-use crate::session::dialog::{Dialog, Purpose};
-use crate::session::findings::Row;
-use crate::session::status::Tone;
-use crate::session::{Action, Focus, Paper, Screen};
+use crate::app::session::dialog::{Dialog, Purpose};
+use crate::app::session::findings::Row;
+use crate::app::session::status::Tone;
+use crate::app::session::{Action, Focus, Paper, Screen};
+use crate::evaluation::assessment;
 use crate::text::count;
 use crate::tui::app::{App, Spot};
 use crate::tui::keymap::Context;
@@ -397,19 +397,23 @@ fn works(app: &App, action: Action) -> bool {
         (Screen::Lab, Action::Compare) => !s.lab.pins.is_empty(),
         (Screen::Lab, Action::Found) => s.lab.job.as_ref().is_some_and(|j| !j.running()),
         (Screen::Workbench, Action::Note) => s.outline.row().is_some_and(|r| {
-            r.kind == crate::session::view_model::RowKind::Field && r.state == crate::session::view_model::State::Stated
+            r.kind == crate::app::session::view_model::RowKind::Field
+                && r.state == crate::app::session::view_model::State::Stated
         }),
         (Screen::Workbench, Action::Same) => s.outline.row().is_some_and(|r| {
-            r.kind == crate::session::view_model::RowKind::Field
-                && r.state == crate::session::view_model::State::Stated
+            r.kind == crate::app::session::view_model::RowKind::Field
+                && r.state == crate::app::session::view_model::State::Stated
                 && r.path.matches('.').count() > 1
         }),
         (Screen::Workbench, Action::Duplicate) => s.outline.row().is_some_and(|r| {
-            matches!(r.kind, crate::session::view_model::RowKind::Entity | crate::session::view_model::RowKind::Item)
+            matches!(
+                r.kind,
+                crate::app::session::view_model::RowKind::Entity | crate::app::session::view_model::RowKind::Item
+            )
         }),
         (Screen::Findings, action) => s.finding_works(action),
         (Screen::Workbench, Action::Rename) => {
-            s.outline.row().is_some_and(|r| r.kind == crate::session::view_model::RowKind::Entity)
+            s.outline.row().is_some_and(|r| r.kind == crate::app::session::view_model::RowKind::Entity)
         }
         _ => true,
     }

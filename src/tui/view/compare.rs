@@ -5,9 +5,9 @@ use ratatui::text::{Line, Span};
 
 use super::effect::{about, finding_lines, fitted};
 use super::{AWAITED, difference_lines, marked, no_match, note, popup, rows, wrapped};
-use crate::rules::Severity;
-use crate::session::exploring::{Job, Progress};
-use crate::session::lists::matches;
+use crate::app::session::exploring::{Job, Progress};
+use crate::app::session::lists::matches;
+use crate::evaluation::rules::Severity;
 use crate::tui::app::{App, Moves};
 use crate::tui::layout;
 use crate::tui::text;
@@ -168,7 +168,7 @@ pub(super) fn draw_explored(app: &mut App, frame: &mut Frame, cursor: usize) {
     scroll::draw(frame, detail, &lines, 0, &t);
 }
 
-fn explored_line(job: &Job, point: &crate::whatif::Point, cells: usize, t: &Theme) -> Line<'static> {
+fn explored_line(job: &Job, point: &crate::evaluation::whatif::Point, cells: usize, t: &Theme) -> Line<'static> {
     let (change, cost) = job.words(point);
     let (mark, right) = match &point.result {
         Err(why) => (t.glyphs.error, why.to_string()),

@@ -5,7 +5,7 @@ use ratatui::layout::Rect;
 
 use super::list_detail::{self, ListView, Row};
 use super::{focused, no_match, pane, wrapped};
-use crate::session::diagnose::{About, Line as Shown};
+use crate::app::session::diagnose::{About, Line as Shown};
 use crate::tui::app::App;
 use crate::tui::layout::Regions;
 use crate::tui::theme::{Role, Theme};

@@ -5,9 +5,9 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use super::{chrome, compare, cover, help, history, list, marked, no_match, note, page, popup, rows, wrapped};
-use crate::session::Screen;
-use crate::session::dialog::{Confirm, Dialog, Entry, Pager, Pick};
-use crate::session::view_model::State;
+use crate::app::session::Screen;
+use crate::app::session::dialog::{Confirm, Dialog, Entry, Pager, Pick};
+use crate::app::session::view_model::State;
 use crate::tui::app::App;
 use crate::tui::keymap::Context;
 use crate::tui::layout::{self, Regions};
@@ -24,7 +24,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
         Some(Dialog::Entry(entry)) if entry.inline => {}
         Some(Dialog::Entry(entry)) => draw_entry(app, frame, &entry, regions),
         Some(Dialog::Pick(pick)) => match &pick.purpose {
-            crate::session::dialog::Purpose::Lose(parts) => {
+            crate::app::session::dialog::Purpose::Lose(parts) => {
                 super::losses::draw(app, frame, app.below_map, &pick, parts);
             }
             _ => draw_pick(app, frame, &pick),
@@ -56,7 +56,7 @@ fn draw_entry(app: &mut App, frame: &mut Frame, entry: &Entry, regions: &Regions
     let t = app.theme.clone();
     // Covers only the main pane, so that the effect of the value stays visible in the side pane.
     let beside = regions.side.is_some() && matches!(app.session.screen, Screen::Guide | Screen::Workbench);
-    let main = if matches!(entry.purpose, crate::session::dialog::Purpose::Trial(_)) {
+    let main = if matches!(entry.purpose, crate::app::session::dialog::Purpose::Trial(_)) {
         Some(app.fields_of_map).filter(|area| area.height > 2)
     } else {
         beside.then_some(regions.main)
@@ -69,8 +69,8 @@ fn draw_entry(app: &mut App, frame: &mut Frame, entry: &Entry, regions: &Regions
     let text_rows = if entry.area { 8 } else { 1 };
     let height = 2 + hint.len() as u16 + text_rows + 1 + error.len() as u16;
     // The title of a value that an option needs is the path of its field.
-    let is_path = matches!(entry.purpose, crate::session::dialog::Purpose::Wanted { .. });
-    let title = if is_path { crate::questions::fields::prompt(&entry.title) } else { entry.title.clone() };
+    let is_path = matches!(entry.purpose, crate::app::session::dialog::Purpose::Wanted { .. });
+    let title = if is_path { crate::evaluation::questions::fields::prompt(&entry.title) } else { entry.title.clone() };
     let title = text::visible(&title).into_owned();
     let inner = if let Some(main) = main {
         let height = if beside { height.min(main.height) } else { main.height };
@@ -129,7 +129,7 @@ fn draw_pick(app: &mut App, frame: &mut Frame, pick: &Pick) {
 /// Draws the map of an import over the whole screen, and returns the area below it.
 fn import_map(app: &App, frame: &mut Frame, pick: &Pick) -> Option<Rect> {
     let all = frame.area();
-    let is_import = pick.purpose == crate::session::dialog::Purpose::Import && all.height >= 20;
+    let is_import = pick.purpose == crate::app::session::dialog::Purpose::Import && all.height >= 20;
     let brief = app.session.import_preview().filter(|_| is_import)?;
     let area = Rect { y: all.y + 1, height: all.height - 3, ..all };
     let lines = super::map::lines(brief, (area.width - 2, area.height * 11 / 20), &app.theme);

@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use ratatui::text::{Line, Span};
 
 use super::wrapped;
-use crate::export::diagram::{self, Calls, Copy, Role as Part, Zone};
-use crate::system::System;
+use crate::documents::export::diagram::{self, Calls, Copy, Role as Part, Zone};
+use crate::model::system::System;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 
@@ -201,7 +201,7 @@ mod tests {
     const TEXT: &str = include_str!("../../../tests/data/briefs/example.brief.toml");
 
     fn drawn(text: &str, cells: usize, f: fn(&System<'_>, usize, &Theme) -> Vec<Line<'static>>) -> Vec<String> {
-        let brief = crate::brief::read(text).unwrap();
+        let brief = crate::model::brief::read(text).unwrap();
         let theme = Theme::new(Palette::Mono, &Abilities::default());
         f(&System::new(&brief), cells, &theme).iter().map(ToString::to_string).collect()
     }

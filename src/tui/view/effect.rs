@@ -5,9 +5,9 @@ use std::collections::HashMap;
 use ratatui::text::{Line, Span};
 
 use super::finding_sign;
-use crate::assessment::difference::Difference;
-pub(super) use crate::assessment::difference::about;
-use crate::assessment::rows::{Found, Number};
+use crate::evaluation::assessment::difference::Difference;
+pub(super) use crate::evaluation::assessment::difference::about;
+use crate::evaluation::assessment::rows::{Found, Number};
 use crate::order::Order;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
@@ -178,7 +178,7 @@ mod tests {
         assert_eq!(fitted("main-availability: 1st alert above", 20, "~"), "main-av~: 1st alert~");
         assert_eq!(fitted("no entity in this name", 10, "~"), "no entity~");
     }
-    use crate::assessment::difference::Delta;
+    use crate::evaluation::assessment::difference::Delta;
     use crate::tui::theme::{Abilities, Palette};
 
     fn delta(id: &str, place: &str, name: &str) -> Delta {

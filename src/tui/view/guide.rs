@@ -8,8 +8,8 @@ use ratatui::text::{Line, Span};
 use ratatui::widgets::{Clear, Widget};
 
 use super::{clickable, focused, list, pane, side, wrapped};
-use crate::session::guide::END;
-use crate::session::view_model::State;
+use crate::app::session::guide::END;
+use crate::app::session::view_model::State;
 use crate::text::some_of;
 use crate::tui::app::App;
 use crate::tui::layout::{Regions, cut_top};

@@ -3,8 +3,8 @@
 use ratatui::text::{Line, Span};
 
 use super::{no_match, wrapped};
-use crate::session::Screen;
-use crate::session::lists::matches;
+use crate::app::session::Screen;
+use crate::app::session::lists::matches;
 use crate::tui::app::App;
 use crate::tui::keymap::label;
 use crate::tui::text;

@@ -4,8 +4,8 @@ use ratatui::Frame;
 use ratatui::text::{Line, Span};
 
 use super::{marked, no_match, note, popup, rows, wrapped};
-use crate::session::exporting::{Panel, There};
-use crate::session::lists::matches;
+use crate::app::session::exporting::{Panel, There};
+use crate::app::session::lists::matches;
 use crate::tui::app::{App, Spot};
 use crate::tui::layout;
 use crate::tui::text;

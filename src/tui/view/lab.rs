@@ -8,11 +8,11 @@ use ratatui::text::{Line, Span};
 use super::compare::progress_lines;
 use super::effect::about;
 use super::{AWAITED, marked, no_match, note, rows, stack, wrapped};
-use crate::assessment::difference::{Delta, Difference};
-use crate::numbers::{Better, Figure};
+use crate::app::session::entry;
+use crate::app::session::lab::Knob;
+use crate::evaluation::assessment::difference::{Delta, Difference};
+use crate::evaluation::numbers::{Better, Figure};
 use crate::order::Order;
-use crate::session::entry;
-use crate::session::lab::Knob;
 use crate::tui::app::{App, Moves};
 use crate::tui::layout::{self, Regions};
 use crate::tui::text;
@@ -223,7 +223,7 @@ fn idle_lines(app: &App, cells: u16, t: &Theme) -> Vec<Line<'static>> {
     let lab = &app.session.lab;
     let mut lines = Vec::new();
     if let Some(job) = lab.job.as_ref().filter(|j| j.running()) {
-        lines.extend(progress_lines(job, &app.key_below(crate::session::Action::Close), cells, t));
+        lines.extend(progress_lines(job, &app.key_below(crate::app::session::Action::Close), cells, t));
         lines.push(Line::default());
     }
     if !lab.pins.is_empty() {

@@ -6,8 +6,8 @@ use ratatui::text::{Line, Span};
 
 use super::map::{BAR, beside, panel, usage};
 use super::{hanging, list, no_match, wrapped};
-use crate::assessment::losses::{self, Consequence, Loss};
-use crate::session::dialog::Pick;
+use crate::app::session::dialog::Pick;
+use crate::evaluation::assessment::losses::{self, Consequence, Loss};
 use crate::tui::app::App;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
@@ -65,7 +65,7 @@ fn consequence(of: &str, c: &Consequence, cells: u16, t: &Theme) -> Vec<Line<'st
 /// The worst consequence of each loss.
 pub(super) fn summary(rows: &[(Vec<String>, Consequence)], cells: u16, t: &Theme) -> Vec<Line<'static>> {
     if rows.is_empty() {
-        return hanging(" ", crate::session::losses::NOTHING, cells, Role::Muted, t);
+        return hanging(" ", crate::app::session::losses::NOTHING, cells, Role::Muted, t);
     }
     let of = |names: &[String]| match names {
         [a, b, c] => format!("{a}, {b} or {c}: "),

@@ -44,9 +44,9 @@ use super::layout::{self, Regions, SMALLEST};
 use super::text;
 use super::theme::{Role, Theme};
 use super::widget::scroll;
-use crate::assessment::rows::Found;
-use crate::session::view_model::Group;
-use crate::session::{Focus, Screen};
+use crate::app::session::view_model::Group;
+use crate::app::session::{Focus, Screen};
+use crate::evaluation::assessment::rows::Found;
 use crate::text::count;
 
 /// From this width on, lists of sentences have their explanation beside them.
@@ -262,8 +262,8 @@ fn finding_sign(found: &Found, theme: &Theme) -> (&'static str, Role) {
 }
 
 /// The sign and role of a severity.
-fn sign(severity: crate::assessment::rows::Severity, theme: &Theme) -> (&'static str, Role) {
-    use crate::assessment::rows::Severity;
+fn sign(severity: crate::evaluation::assessment::rows::Severity, theme: &Theme) -> (&'static str, Role) {
+    use crate::evaluation::assessment::rows::Severity;
     match severity {
         Severity::Error => (theme.glyphs.error, Role::Danger),
         Severity::Warn => (theme.glyphs.warn, Role::Warn),

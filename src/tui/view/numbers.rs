@@ -6,8 +6,8 @@ use ratatui::text::Line;
 
 use super::groups::{self, Groups};
 use super::{WIDE, focused, pane, stack};
-use crate::assessment;
-use crate::assessment::rows::Number;
+use crate::evaluation::assessment;
+use crate::evaluation::assessment::rows::Number;
 use crate::tui::app::App;
 use crate::tui::layout::{self, Regions};
 use crate::tui::markdown;

@@ -4,7 +4,7 @@ use ratatui::Frame;
 use ratatui::text::{Line, Span};
 
 use super::{focused, marked, pane, rows, side, wrapped};
-use crate::session::view_model::{Row, RowKind, State};
+use crate::app::session::view_model::{Row, RowKind, State};
 use crate::tui::app::App;
 use crate::tui::layout::Regions;
 use crate::tui::text;

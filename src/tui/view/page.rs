@@ -5,7 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::style::Style;
 use ratatui::text::Line;
 
-use crate::session::lists::matches;
+use crate::app::session::lists::matches;
 use crate::tui::app::App;
 use crate::tui::text;
 use crate::tui::theme::Role;

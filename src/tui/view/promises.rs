@@ -2,8 +2,8 @@
 
 use ratatui::text::{Line, Span};
 
-use crate::assessment::Assessment;
-use crate::promises::{Promise, State};
+use crate::evaluation::assessment::Assessment;
+use crate::evaluation::promises::{Promise, State};
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 

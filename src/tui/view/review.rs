@@ -5,8 +5,8 @@ use ratatui::text::Line;
 
 use super::list_detail::{self, ListView, Row};
 use super::{AWAITED, difference_lines, finding_sign, focused, no_match, sign, wrapped};
-use crate::session::Action;
-use crate::session::review::{About, Line as Shown};
+use crate::app::session::Action;
+use crate::app::session::review::{About, Line as Shown};
 use crate::tui::app::{App, Moves};
 use crate::tui::layout::Regions;
 use crate::tui::theme::{Role, Theme};

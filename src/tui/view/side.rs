@@ -6,13 +6,13 @@ use ratatui::text::{Line, Span};
 
 use super::effect::{difference_beside, finding_lines, number_lines};
 use super::{chart, difference_lines, pane, wrapped};
-use crate::assessment;
-use crate::assessment::difference::Difference;
-use crate::assessment::rows::Number;
-use crate::brief::{Edit, field_at};
-use crate::session::dialog::Dialog;
-use crate::session::outline::Typed;
-use crate::session::{Action, Screen, Side};
+use crate::app::session::dialog::Dialog;
+use crate::app::session::outline::Typed;
+use crate::app::session::{Action, Screen, Side};
+use crate::evaluation::assessment;
+use crate::evaluation::assessment::difference::Difference;
+use crate::evaluation::assessment::rows::Number;
+use crate::model::brief::{Edit, field_at};
 use crate::text::count;
 use crate::tui::app::{App, Moves};
 use crate::tui::layout::Regions;
@@ -215,8 +215,12 @@ fn typed_beside(app: &mut App, edits: &[Edit], cells: u16) -> Vec<Line<'static>>
 
 /// The numbers that a question moves and the patterns that answer it, by name; their pages open from the palette.
 fn beside(id: &str, shows: &[String], cells: u16, t: &crate::tui::theme::Theme) -> Vec<Line<'static>> {
-    let numbers = shows.iter().filter_map(|d| crate::numbers::number(d)).map(crate::numbers::registry::Number::title);
-    let patterns = crate::reference::patterns_for(id).into_iter().map(|p| format!("{} {}", p.name(), p.title()));
+    let numbers = shows
+        .iter()
+        .filter_map(|d| crate::evaluation::numbers::number(d))
+        .map(crate::evaluation::numbers::registry::Number::title);
+    let patterns =
+        crate::evaluation::reference::patterns_for(id).into_iter().map(|p| format!("{} {}", p.name(), p.title()));
     let mut out = Vec::new();
     for (heading, list) in [
         ("Affected numbers", numbers.collect::<Vec<_>>()),
@@ -250,7 +254,7 @@ fn why(app: &App, cells: u16) -> Vec<Line<'static>> {
         out.push(Line::default());
         if let Some(field) = field_at(&row.path) {
             out.extend(wrapped(field.doc.trim(), cells, Role::Text, t));
-            out.extend(wrapped(&crate::session::entry::hint(field), cells, Role::Text, t));
+            out.extend(wrapped(&crate::app::session::entry::hint(field), cells, Role::Text, t));
             if let Some(used) = field.when_unstated() {
                 out.extend(wrapped(&format!("Default: {used}"), cells, Role::Assumed, t));
             }

@@ -7,18 +7,18 @@ use std::sync::mpsc::{self, Receiver, Sender};
 use std::time::{Duration, Instant};
 
 use super::{Mailbox, Source, Thread};
-use crate::assessment::claims;
-use crate::brief::{Brief, Date};
-use crate::model_check::models::CAP;
-use crate::numbers::charts::Chart;
-use crate::numbers::{Figure, sensitivity};
-use crate::session::Msg;
-use crate::session::export_plan::Sheet;
-use crate::system::{FieldRef, System};
+use crate::app::session::Msg;
+use crate::app::session::export_plan::Sheet;
+use crate::evaluation::assessment::claims;
+use crate::evaluation::model_check::models::CAP;
+use crate::evaluation::numbers::charts::Chart;
+use crate::evaluation::numbers::{Figure, sensitivity};
+use crate::evaluation::whatif::{self, Plan};
+use crate::model::brief::{Brief, Date};
+use crate::model::system::{FieldRef, System};
 use crate::tui::exports::{self, Task};
 use crate::tui::imports;
 use crate::tui::input::Event;
-use crate::whatif::{self, Plan};
 
 /// Short enough for a progress bar to move, long enough for a slow connection.
 const PROGRESS_INTERVAL: Duration = Duration::from_millis(200);
@@ -133,7 +133,7 @@ impl Jobs {
     }
 
     /// Starts the runs of a simulation, superseding those that are running.
-    pub(crate) fn simulate(&self, ticket: u64, runs: crate::session::simulate::Job) -> io::Result<()> {
+    pub(crate) fn simulate(&self, ticket: u64, runs: crate::app::session::simulate::Job) -> io::Result<()> {
         self.simulations.superseding_job().spawn("simulation", move |job| {
             runs.run(&|| job.is_stale(), &|step| job.send(Msg::Simulated { ticket, step: Box::new(step) }));
         })
@@ -172,14 +172,14 @@ impl Jobs {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::Session;
+    use crate::app::session::Session;
     use std::sync::mpsc::channel;
 
     const TEXT: &str = include_str!("../../../tests/data/briefs/example.brief.toml");
 
     #[test]
     fn a_job_sends_its_outcome_and_wakes_the_loop() {
-        let brief = crate::brief::read(TEXT).unwrap();
+        let brief = crate::model::brief::read(TEXT).unwrap();
         let plan = Plan::read(&brief, &["dataset.cart.replication.w=1..3".into()], &[], 10).unwrap();
         let (sender, receiver) = channel();
         let mut worker = Jobs::default();
@@ -197,7 +197,7 @@ mod tests {
 
     #[test]
     fn a_model_check_sends_progress_and_its_result() {
-        let brief = crate::brief::read(TEXT).unwrap();
+        let brief = crate::model::brief::read(TEXT).unwrap();
         let (sender, receiver) = channel();
         let mut worker = Jobs::default();
         worker.connect(Thread::start("test").unwrap(), sender);
@@ -233,13 +233,13 @@ mod tests {
         let messages = worker.receive();
         assert_eq!((messages.len(), receiver.try_iter().count()), (3, 3));
         assert!(
-            messages.iter().all(|m| matches!(m, Msg::ExportSeen(t) if t.len() == 2 + crate::generate::KINDS.len() && t[0].path.ends_with("a.md")))
+            messages.iter().all(|m| matches!(m, Msg::ExportSeen(t) if t.len() == 2 + crate::documents::generate::KINDS.len() && t[0].path.ends_with("a.md")))
         );
     }
 
     #[test]
     fn a_stopped_job_sends_no_outcome() {
-        let brief = crate::brief::read(TEXT).unwrap();
+        let brief = crate::model::brief::read(TEXT).unwrap();
         let vary = ["workload.place-order.fan_out=1..1000".to_owned()];
         let plan = Plan::read(&brief, &vary, &[], 1001).unwrap();
         let (sender, receiver) = channel();

@@ -5,10 +5,10 @@ use std::sync::Arc;
 use std::sync::mpsc::Sender;
 
 use super::{Job, Mailbox, Source, Thread};
-use crate::assessment::Assessment;
-use crate::session::Session;
-use crate::session::prefetch::{Outlook, Place, Seen};
-use crate::session::view_model::Reply;
+use crate::app::session::Session;
+use crate::app::session::prefetch::{Outlook, Place, Seen};
+use crate::app::session::view_model::Reply;
+use crate::evaluation::assessment::Assessment;
 use crate::tui::input::Event;
 
 #[derive(Debug)]
@@ -108,7 +108,7 @@ mod tests {
     use std::sync::mpsc::channel;
 
     use super::*;
-    use crate::brief::{Date, Edit};
+    use crate::model::brief::{Date, Edit};
 
     /// Changes to a large brief do not wait for the analysis, and the final analysis includes all of them.
     #[test]

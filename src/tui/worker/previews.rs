@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::sync::mpsc::Sender;
 
 use super::{Mailbox, Source, Thread};
-use crate::session::findings::Plan;
-use crate::session::prefetch;
+use crate::app::session::findings::Plan;
+use crate::app::session::prefetch;
 use crate::tui::app::{App, Preview};
 use crate::tui::input::Event;
 
@@ -105,8 +105,8 @@ mod tests {
     use std::sync::mpsc::channel;
 
     use super::*;
-    use crate::brief::Date;
-    use crate::session::{Action, Msg, Session};
+    use crate::app::session::{Action, Msg, Session};
+    use crate::model::brief::Date;
     use crate::tui::keymap::Keymap;
     use crate::tui::theme::{Abilities, Palette, Theme};
     use crate::tui::view;
@@ -146,10 +146,10 @@ mod tests {
         previews.receive(&mut app);
         assert!(screen(&mut app).contains("payments-platform") && app.paper_missed.is_none());
         let first = app.session.markdown();
-        let first = crate::export::unwrapped(&first);
+        let first = crate::documents::export::unwrapped(&first);
         assert!(app.preview.as_ref().is_some_and(|p| p.source == first), "the worker writes what would be exported");
 
-        let edit = crate::brief::Edit::set("brief.title", "Another title");
+        let edit = crate::model::brief::Edit::set("brief.title", "Another title");
         app.session.change("title", &[edit]).unwrap();
         previews.submit(&mut app);
         assert_eq!(previews.rendering, None, "the results come first");

@@ -4,7 +4,7 @@ use std::sync::mpsc::Sender;
 use std::time::{Duration, Instant};
 
 use super::{Job, Mailbox, Source, Thread};
-use crate::numbers::staleness::{self, Question};
+use crate::evaluation::numbers::staleness::{self, Question};
 use crate::tui::input::Event;
 
 /// Limits the rate of results, because each one repeats the analysis of the brief.
@@ -62,14 +62,14 @@ fn sample(questions: &[Question], job: &Job<()>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::system::System;
+    use crate::model::system::System;
 
     fn questions(mean: &str) -> Vec<Question> {
         let text = format!(
             "schema = 1\n[region.eu.zone.a]\n[region.eu.zone.b]\n[topology]\nrtt = [{{ between = [\"eu/*\", \"eu/*\"], p50 = \
              \"{mean}\" }}]\n[dataset.d.replication]\nscheme = \"leaderless_quorum\"\nn = 2\nr = 1\nw = 1\n"
         );
-        staleness::questions(&System::new(&crate::brief::read(&text).unwrap()))
+        staleness::questions(&System::new(&crate::model::brief::read(&text).unwrap()))
     }
 
     #[test]

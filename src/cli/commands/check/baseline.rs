@@ -1,9 +1,9 @@
 //! Reading and writing the baseline file.
 
+use crate::app::report::check::baseline::Baseline;
+use crate::app::store;
 use crate::cli::output::escaped_json;
 use crate::cli::prelude::*;
-use crate::report::check::baseline::Baseline;
-use crate::store;
 
 pub(in crate::cli::commands) fn read(path: &Path) -> Result<Baseline, Failure> {
     Baseline::parse(&store::load::read(path)?.body).map_err(|error| {

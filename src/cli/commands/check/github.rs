@@ -1,10 +1,10 @@
 //! Findings as annotations of a GitHub workflow: `::error file=F,line=N,col=N,title=KEY::TEXT`.
 
+use crate::app::report::check::CheckRun;
+use crate::app::report::finding::position;
 use crate::cli::prelude::*;
-use crate::promises::State;
-use crate::report::check::CheckRun;
-use crate::report::finding::position;
-use crate::rules::Severity;
+use crate::evaluation::promises::State;
+use crate::evaluation::rules::Severity;
 
 pub fn write(run: CheckRun<'_>, out: &mut Out) -> io::Result<()> {
     for file in run.unreadable {

@@ -1,10 +1,10 @@
 //! Findings as JUnit XML.
 
+use crate::app::report::check::CheckRun;
+use crate::app::report::check::annotation::{Annotation, annotations};
 use crate::cli::prelude::*;
-use crate::export::svg::escaped;
-use crate::report::check::CheckRun;
-use crate::report::check::annotation::{Annotation, annotations};
-use crate::rules::Severity;
+use crate::documents::export::svg::escaped;
+use crate::evaluation::rules::Severity;
 
 /// One suite for each file. Findings from `denied` on are failures; a file without one has a passed test.
 pub fn write(run: CheckRun<'_>, denied: Severity, out: &mut Out) -> io::Result<()> {

@@ -12,13 +12,13 @@ pub use page::style;
 
 use clap::ValueEnum;
 
-use crate::brief::read::Lines;
+use crate::app::report::check::baseline::Baseline;
+use crate::app::report::check::{CheckRun, CheckedBrief, Detail, gitlab, json, sarif};
+use crate::app::store::targets::in_repository;
 use crate::cli::briefs::{Source, Unread, all_read, briefs_in, missing_targets};
 use crate::cli::prelude::*;
-use crate::report::check::baseline::Baseline;
-use crate::report::check::{CheckRun, CheckedBrief, Detail, gitlab, json, sarif};
-use crate::rules::{Finding, Report, Severity};
-use crate::store::targets::in_repository;
+use crate::evaluation::rules::{Finding, Report, Severity};
+use crate::model::brief::read::Lines;
 
 /// Check the design of briefs, and what their review still needs
 #[derive(Debug, Default, clap::Args)]

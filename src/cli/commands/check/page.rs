@@ -2,7 +2,7 @@
 
 use crate::cli::output::wrapped;
 use crate::cli::prelude::*;
-use crate::rules::{Grade, Severity};
+use crate::evaluation::rules::{Grade, Severity};
 
 #[derive(Debug, Default)]
 pub(super) struct Page(Vec<String>);

@@ -1,10 +1,10 @@
 //! The result of `dsbench fix --rule`, without writing it.
 
-use crate::assessment::Assessment;
-use crate::assessment::fixing::{self, Which};
-use crate::brief::{Date, Edit};
-use crate::numbers::Figure;
-use crate::rules::{Finding, Fix};
+use crate::evaluation::assessment::Assessment;
+use crate::evaluation::assessment::fixing::{self, Which};
+use crate::evaluation::numbers::Figure;
+use crate::evaluation::rules::{Finding, Fix};
+use crate::model::brief::{Date, Edit};
 
 pub(super) struct Plan {
     pub edits: Vec<Edit>,

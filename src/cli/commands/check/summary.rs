@@ -3,9 +3,9 @@
 use super::page::Page;
 use crate::cli::prelude::*;
 
-use crate::promises::{Promises, State};
-use crate::report::check::CheckedBrief;
-use crate::rules::{Counts, Unchecked};
+use crate::app::report::check::CheckedBrief;
+use crate::evaluation::promises::{Promises, State};
+use crate::evaluation::rules::{Counts, Unchecked};
 use crate::text::agree;
 
 /// `unlisted` counts the findings that are not listed, each with the reason.

@@ -5,14 +5,14 @@ use indexmap::{IndexMap, IndexSet};
 use super::page::Page;
 use super::plan::Plan;
 use super::summary;
-use crate::brief::Date;
+use crate::app::report::check::{CheckRun, CheckedBrief};
+use crate::app::report::finding::position;
 use crate::cli::output::clipped;
 use crate::cli::prelude::*;
-use crate::numbers::{Figure, by_distance, changes};
-use crate::report::check::{CheckRun, CheckedBrief};
-use crate::report::finding::position;
-use crate::rules::{Counts, Finding, Fix, Grade, Listed, Touches, UNSTATED, by_rule};
-use crate::system::Certainty;
+use crate::evaluation::numbers::{Figure, by_distance, changes};
+use crate::evaluation::rules::{Counts, Finding, Fix, Grade, Listed, Touches, UNSTATED, by_rule};
+use crate::model::brief::Date;
+use crate::model::system::Certainty;
 use crate::text::some_of;
 
 /// Findings of one rule that the short text prints; the others are counted.
@@ -65,7 +65,7 @@ pub(super) fn page(run: CheckRun<'_>, all: bool, today: Date) -> Page {
         let n = Counts::of(&every);
         let rest = [(n.required, "missing answer"), (run.unreadable.len(), "invalid file")];
         let rest = rest.into_iter().filter(|(n, _)| *n > 0).map(|(n, word)| format!("; {}", count(n, word)));
-        let tally = crate::report::promise::tally(run.briefs.iter().map(|brief| &brief.promises));
+        let tally = crate::app::report::promise::tally(run.briefs.iter().map(|brief| &brief.promises));
         page.say(0, &format!("{}: {}", count(files, "file"), tally.verdict(&n, &rest.collect::<String>())));
     }
     page

@@ -2,11 +2,11 @@
 
 mod text;
 
+use crate::app::report::diagnose::AffectedSystem;
+use crate::app::tasks::diagnosis::{Given, set_answer, suggestion};
 use crate::cli::prelude::*;
-use crate::diagnose::shedding::Load;
-use crate::diagnose::{Answers, Asked, Hypothesis, edits};
-use crate::report::diagnose::AffectedSystem;
-use crate::tasks::diagnosis::{Given, set_answer, suggestion};
+use crate::evaluation::diagnose::shedding::Load;
+use crate::evaluation::diagnose::{Answers, Asked, Hypothesis, edits};
 
 /// Find the cause of an incident, and one safe action
 ///
@@ -81,7 +81,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let to_apply = args.apply.as_deref().map(hypothesis).transpose()?;
     let hint = "`dsbench diagnose` lists the symptoms";
     // Programs that name no brief get the same JSON in every folder.
-    let found = crate::store::only_brief(std::path::Path::new("")).filter(|_| args.file.is_none() && !args.json);
+    let found = crate::app::store::only_brief(std::path::Path::new("")).filter(|_| args.file.is_none() && !args.json);
     let found = found.and_then(|path| path.file_name().map(PathBuf::from));
     if let Some(hypothesis) = to_apply {
         let path = args.file.as_deref().or(found.as_deref());
@@ -148,7 +148,7 @@ fn apply(hypothesis: &Hypothesis, measured: Load, path: &std::path::Path, contex
         return Ok(Verdict::Yes);
     }
     for edit in &edits {
-        if let crate::brief::Edit::Set { path, value: crate::brief::Value::Table(_) } = edit {
+        if let crate::model::brief::Edit::Set { path, value: crate::model::brief::Value::Table(_) } = edit {
             writeln!(context.out, "wrote {}", clean(path))?;
         }
     }

@@ -1,12 +1,12 @@
 //! The text of `dsbench diagnose`: the cause, one action and one question, and below them the ranking behind the cause.
 
+use crate::app::report::diagnose::AffectedSystem;
 use crate::cli::output::wrapped;
 use crate::cli::prelude::*;
-use crate::diagnose::advice::{Action, Advice, Inquiry};
-use crate::diagnose::commands::Command;
-use crate::diagnose::situation::{COMMON, Situation};
-use crate::diagnose::{Evidence, Ranking, Standing, TREES, confirm};
-use crate::report::diagnose::AffectedSystem;
+use crate::evaluation::diagnose::advice::{Action, Advice, Inquiry};
+use crate::evaluation::diagnose::commands::Command;
+use crate::evaluation::diagnose::situation::{COMMON, Situation};
+use crate::evaluation::diagnose::{Evidence, Ranking, Standing, TREES, confirm};
 use crate::text::join;
 
 /// The most numbers of the brief that are printed for one hypothesis.

@@ -7,14 +7,14 @@ use std::time::Duration;
 
 use clap::ValueEnum;
 
-use crate::brief::Span;
+use crate::app::store::export_target::OutDir;
+use crate::app::store::{Dirs, config};
+use crate::app::tasks::escape::escaped_json;
+use crate::app::tasks::handoff::{PreparedPackage, Request, default_folder, write_package};
 use crate::cli::briefs::{Behind, judge};
 use crate::cli::prelude::*;
-use crate::review::handoff::{self, About, CLIENTS, Role};
-use crate::store::export_target::OutDir;
-use crate::store::{Dirs, config};
-use crate::tasks::escape::escaped_json;
-use crate::tasks::handoff::{PreparedPackage, Request, default_folder, write_package};
+use crate::documents::review::handoff::{self, About, CLIENTS, Role};
+use crate::model::brief::Span;
 
 /// Prepare a brief for an external reviewer; with --run, start a read-only client
 ///

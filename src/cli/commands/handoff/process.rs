@@ -6,9 +6,9 @@ use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{Receiver, channel};
 use std::time::{Duration, Instant};
 
-use crate::brief::Span;
+use crate::app::report::handoff::ClientRun;
 use crate::cli::prelude::*;
-use crate::report::handoff::ClientRun;
+use crate::model::brief::Span;
 
 /// The most bytes that are kept of each stream.
 const MOST_BYTES: u64 = 4 << 20;

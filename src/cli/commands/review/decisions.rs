@@ -1,13 +1,13 @@
 //! Turns the flags of `review` into decisions and their edits. All invalid flags are reported at once.
 
 use super::Decisions;
-use crate::assessment::{self, Assessment};
-use crate::brief::{Date, Edit, ReviewNoteVerdict};
+use crate::app::store;
 use crate::cli::prelude::*;
-use crate::review::handoff;
-use crate::review::{Choice, Error, Reviewer, decide, judge, verdict};
-use crate::rules::Finding;
-use crate::store;
+use crate::documents::review::handoff;
+use crate::documents::review::{Choice, Error, Reviewer, decide, judge, verdict};
+use crate::evaluation::assessment::{self, Assessment};
+use crate::evaluation::rules::Finding;
+use crate::model::brief::{Date, Edit, ReviewNoteVerdict};
 
 /// The error of a flag, printed after it.
 type FlagError = Box<dyn std::error::Error>;
@@ -65,7 +65,7 @@ pub(super) fn from_flags(
         Ok((format!("fixed {key}: {}{warn}", fix.text), draft.decide(&Choice::Fix { finding: key, fix })?))
     });
     draft.for_each_finding("--waive", &args.waive, |draft, key, finding| {
-        if finding.waivable == crate::rules::Waivable::Never {
+        if finding.waivable == crate::evaluation::rules::Waivable::Never {
             return Err(format!("{key} cannot be waived: change the design or the promise").into());
         }
         let choice = Choice::Waive { finding: key, why: draft.note, until: args.until };
@@ -135,7 +135,7 @@ impl Draft<'_> {
             [one] => Ok((*one).clone()),
             [] => {
                 let keys: Vec<String> = open.iter().map(Finding::key).collect();
-                let near = crate::brief::reader::did_you_mean(text, keys.iter().map(String::as_str));
+                let near = crate::model::brief::reader::did_you_mean(text, keys.iter().map(String::as_str));
                 Err(near.map_or_else(
                     || "no open finding has this key; `dsbench check` lists them".into(),
                     |n| format!("unknown finding; {n}").into(),
@@ -152,7 +152,9 @@ impl Draft<'_> {
     fn new_errors(&self, edits: &[Edit]) -> Result<Vec<String>, FlagError> {
         let next = self.now.edited(edits).map_err(|f| f.lines.join("; "))?;
         let difference = assessment::difference(&self.facts, &assessment::of(&next.brief, self.who.today));
-        let error = |f: &&crate::assessment::rows::Found| f.severity == crate::assessment::rows::Severity::Error;
+        let error = |f: &&crate::evaluation::assessment::rows::Found| {
+            f.severity == crate::evaluation::assessment::rows::Severity::Error
+        };
         Ok(difference.appear.iter().filter(error).map(|f| f.key.clone()).collect())
     }
 

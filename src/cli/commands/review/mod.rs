@@ -2,16 +2,16 @@
 
 mod decisions;
 
-use crate::assessment;
-use crate::assessment::difference::Difference;
-use crate::brief::Date;
+use crate::app::report::review::ReviewedFile;
+use crate::app::store::source_of;
+use crate::app::tasks::files;
 use crate::cli::briefs::{Behind, document_name, missing_targets};
 use crate::cli::prelude::*;
-use crate::export::wrap;
-use crate::report::review::ReviewedFile;
-use crate::review::{self, Readiness};
-use crate::store::source_of;
-use crate::tasks::files;
+use crate::documents::export::wrap;
+use crate::documents::review::{self, Readiness};
+use crate::evaluation::assessment;
+use crate::evaluation::assessment::difference::Difference;
+use crate::model::brief::Date;
 
 /// Review a brief: show decisions, open findings and readiness
 ///

@@ -2,7 +2,7 @@
 
 use ratatui::text::{Line, Span};
 
-use crate::numbers::charts::{Chart, Limit};
+use crate::evaluation::numbers::charts::{Chart, Limit};
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 use crate::tui::view::wrapped;

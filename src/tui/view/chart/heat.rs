@@ -3,7 +3,7 @@
 use ratatui::style::Modifier;
 use ratatui::text::{Line, Span};
 
-use crate::numbers::charts::{Cell, Chart, Grade, Heat, Here};
+use crate::evaluation::numbers::charts::{Cell, Chart, Grade, Heat, Here};
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 use crate::tui::view::wrapped;

@@ -10,7 +10,7 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use super::{no_match, note, pane, wrapped};
-use crate::numbers::charts::{Chart, Drawn, Picture};
+use crate::evaluation::numbers::charts::{Chart, Drawn, Picture};
 use crate::tui::app::App;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
@@ -125,14 +125,14 @@ fn table(chart: &Chart, p: &Picture, cells: usize, t: &Theme) -> Vec<Line<'stati
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::numbers::charts::{CHARTS, Grade};
-    use crate::system::System;
+    use crate::evaluation::numbers::charts::{CHARTS, Grade};
+    use crate::model::system::System;
     use crate::tui::theme::{Abilities, Palette};
 
     const BRIEFS: [&str; 3] = [
         include_str!("../../../../tests/data/briefs/full.brief.toml"),
         include_str!("../../../../tests/data/briefs/example.brief.toml"),
-        crate::templates::DEMO,
+        crate::model::templates::DEMO,
     ];
 
     fn theme(unicode: bool) -> Theme {
@@ -142,7 +142,7 @@ mod tests {
     /// Every chart of the briefs in this size.
     fn each(cells: usize, rows: usize, t: &Theme, mut f: impl FnMut(&Chart, &Picture, Vec<String>)) {
         for source in BRIEFS {
-            let brief = crate::brief::read(source).unwrap();
+            let brief = crate::model::brief::read(source).unwrap();
             let system = System::new(&brief);
             for chart in CHARTS.iter().filter(|c| !c.slow) {
                 for p in chart.entities(&system).iter().filter_map(|at| chart.draw(&system, at)) {
@@ -163,7 +163,8 @@ mod tests {
                 assert!(over.is_none() || cells < 58, "{} in {cells}: {over:?}", chart.id);
                 assert!(text.len() <= rows || cells < 58, "{}: {} rows: {text:#?}", chart.id, text.len());
                 if let Drawn::Lines(series) = &p.drawn {
-                    let named = |l: &crate::numbers::charts::Line| text.iter().any(|row| row.contains(&l.name));
+                    let named =
+                        |l: &crate::evaluation::numbers::charts::Line| text.iter().any(|row| row.contains(&l.name));
                     assert!(cells < 78 || series.iter().all(named), "{} without names: {text:#?}", chart.id);
                 }
                 assert!(table(chart, p, cells, &t).iter().all(|l| l.to_string().is_ascii()));
@@ -195,7 +196,7 @@ mod tests {
                  [service.c]\ncapacity = \"{capacity}/s\"\n[call.ab]\nfrom = \"a\"\nto = \"b\"\nattempts = 5\n\
                  [call.bc]\nfrom = \"b\"\nto = \"c\"\nattempts = 5\n"
             );
-            let brief = crate::brief::read(&text).unwrap();
+            let brief = crate::model::brief::read(&text).unwrap();
             let system = System::new(&brief);
             let p = CHARTS[0].draw(&system, &system.service("c").unwrap().at).unwrap();
             for rows in 12..22 {

@@ -8,8 +8,8 @@ use ratatui::text::{Line, Span};
 use ratatui::widgets::Widget;
 use ratatui::widgets::canvas::{Canvas, Context, Line as Stroke};
 
-use crate::export::scale::Scale;
-use crate::numbers::charts::{Axis, Chart, Line as Series, Picture};
+use crate::documents::export::scale::Scale;
+use crate::evaluation::numbers::charts::{Axis, Chart, Line as Series, Picture};
 use crate::order::Order;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};

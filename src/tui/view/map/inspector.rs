@@ -5,12 +5,12 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use super::{Section, beside, offered, panel, stacked};
-use crate::assessment;
-use crate::map::{self, Item};
-use crate::numbers::by_distance;
+use crate::app::session::map::{Field, Mode};
+use crate::evaluation::assessment;
+use crate::evaluation::map::{self, Item};
+use crate::evaluation::numbers::by_distance;
+use crate::evaluation::rules::{Grade, Listed};
 use crate::order::Order;
-use crate::rules::{Grade, Listed};
-use crate::session::map::{Field, Mode};
 use crate::text::number::{compact_percent, compact_rate};
 use crate::text::{count, some_of};
 use crate::tui::app::{App, Moves};
@@ -91,7 +91,7 @@ fn field(field: &Field, cells: usize, t: &Theme) -> Line<'static> {
 /// The numbers and findings that the trial values change.
 fn trial_effect(app: &mut App, cells: u16) -> Option<Section> {
     let (trial, t) = (app.session.map.trial.clone()?, app.theme.clone());
-    let lines = |d: &crate::assessment::difference::Difference| {
+    let lines = |d: &crate::evaluation::assessment::difference::Difference| {
         let mut lines = Vec::new();
         for (title, rows) in [("new", &d.appear), ("resolved", &d.go)] {
             for mut line in finding_lines(rows, cells, title, &t) {
@@ -101,7 +101,8 @@ fn trial_effect(app: &mut App, cells: u16) -> Option<Section> {
                 lines.push(line);
             }
         }
-        let numbers = crate::assessment::difference::Difference { numbers: d.numbers.clone(), ..Default::default() };
+        let numbers =
+            crate::evaluation::assessment::difference::Difference { numbers: d.numbers.clone(), ..Default::default() };
         let mut numbers = difference_lines(&numbers, cells, &t);
         // Its last line is about findings, which were left out.
         numbers.truncate(numbers.len() - usize::from(!lines.is_empty()));
@@ -148,7 +149,8 @@ fn numbers(app: &App, item: Item, cells: u16, t: &Theme) -> Vec<Vec<Line<'static
     }
     let replicas = graph.part_at(graph.path_of(item)).and_then(|part| map::replicas(&graph.dataset_of(&w, part)?));
     out.extend(replicas.iter().map(|all| replica_lines(all, cells, t)));
-    let is_own = |f: &&crate::numbers::Figure| f.at.kind == table && f.at.id.is_some_and(|id| id.text() == name);
+    let is_own =
+        |f: &&crate::evaluation::numbers::Figure| f.at.kind == table && f.at.id.is_some_and(|id| id.text() == name);
     let mut figures: Vec<_> = facts.figures.iter().filter(is_own).filter(|f| f.amount.number().is_some()).collect();
     // Without a load, or for a store without its replication, such a number would describe only the defaults.
     let is_described = graph.has_values && (table != "dataset" || replicas.is_some());

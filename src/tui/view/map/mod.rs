@@ -24,13 +24,13 @@ use ratatui::text::{Line, Span};
 use ratatui::widgets::{Block, Widget};
 
 use super::{focused, hanging, note};
-use crate::assessment::rows::Fix;
-use crate::brief::Brief;
-use crate::map::{self, Canvas, Graph, Item, Look, Point, Tone};
-use crate::session::map::{Mode, View};
-use crate::session::overview::Pane;
-use crate::session::view_model::Touches;
-use crate::system::System;
+use crate::app::session::map::{Mode, View};
+use crate::app::session::overview::Pane;
+use crate::app::session::view_model::Touches;
+use crate::evaluation::assessment::rows::Fix;
+use crate::evaluation::map::{self, Canvas, Graph, Item, Look, Point, Tone};
+use crate::model::brief::Brief;
+use crate::model::system::System;
 use crate::text::count;
 use crate::tui::app::{App, Spot};
 use crate::tui::theme::{Role, Theme};
@@ -88,14 +88,14 @@ fn title(app: &App) -> String {
     }
 }
 
-fn is_found(s: &crate::session::Session) -> bool {
+fn is_found(s: &crate::app::session::Session) -> bool {
     s.map_item().is_some()
         || s.facts
             .scene()
             .graph
             .parts
             .iter()
-            .any(|part| crate::session::lists::matches(&s.overview.filter, &[part.name()]))
+            .any(|part| crate::app::session::lists::matches(&s.overview.filter, &[part.name()]))
 }
 
 /// The area below a pane at the top of `area`, with their common border.

@@ -3,9 +3,9 @@
 use ratatui::text::{Line, Span};
 
 use super::Section;
-use crate::assessment;
-use crate::rules::{FindingSummary, Grade, Listed};
-use crate::session::Session;
+use crate::app::session::Session;
+use crate::evaluation::assessment;
+use crate::evaluation::rules::{FindingSummary, Grade, Listed};
 use crate::text::{count, some_of};
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};

@@ -5,10 +5,10 @@ use ratatui::layout::Rect;
 use ratatui::text::Line;
 
 use super::{canvas_lines, is_unicode, panel, under};
-use crate::assessment::losses::outcome;
-use crate::map::sites::{Picture, Scenario, columns, picture};
-use crate::system::System;
-use crate::system::loss::Part;
+use crate::evaluation::assessment::losses::outcome;
+use crate::evaluation::map::sites::{Picture, Scenario, columns, picture};
+use crate::model::system::System;
+use crate::model::system::loss::Part;
 use crate::text::join;
 use crate::tui::app::{App, Spot};
 use crate::tui::theme::{Role, Theme};
@@ -72,7 +72,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
 /// The effect of a loss. For the other side of a partition, the parts that are cut off are lost too.
 fn disturbed(
     w: &System<'_>,
-    figures: &[crate::numbers::Figure],
+    figures: &[crate::evaluation::numbers::Figure],
     scenario: &Scenario,
     cells: u16,
     t: &Theme,
@@ -81,7 +81,7 @@ fn disturbed(
     let names = join(gone.iter().map(Part::id), "and");
     let title =
         if scenario.cut.is_empty() { format!("Without {names}") } else { format!("On the side without {names}") };
-    let line = |c: &crate::assessment::losses::Consequence| {
+    let line = |c: &crate::evaluation::assessment::losses::Consequence| {
         let (mark, role) = if c.harmful { (t.glyphs.error, Role::Danger) } else { (t.glyphs.bullet, Role::Text) };
         hanging(&format!(" {mark} "), &c.text, cells, role, t)
     };

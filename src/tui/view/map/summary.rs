@@ -6,12 +6,12 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use super::{Section, beside, offered, others, stacked};
-use crate::assessment::Assessment;
-use crate::assessment::rows::TO_DO;
-use crate::brief::Brief;
-use crate::numbers::achievable::Verdict;
-use crate::numbers::charts::Chart;
-use crate::session::overview::{Overview, Pane};
+use crate::app::session::overview::{Overview, Pane};
+use crate::evaluation::assessment::Assessment;
+use crate::evaluation::assessment::rows::TO_DO;
+use crate::evaluation::numbers::achievable::Verdict;
+use crate::evaluation::numbers::charts::Chart;
+use crate::model::brief::Brief;
 use crate::text::{agree, count};
 use crate::tui::app::App;
 use crate::tui::text;
@@ -89,7 +89,7 @@ fn focus_in_sight(sections: &mut [Section], rows: usize) {
 
 /// The load of the most endangered service when calls fail, with its title, where there is room for it.
 fn retries(app: &mut App, cells: usize, rows: usize, t: &Theme) -> Option<(String, Vec<Line<'static>>)> {
-    if rows < CHART_ROWS || !crate::map::is_rate_stated(&app.session.facts.system()) {
+    if rows < CHART_ROWS || !crate::evaluation::map::is_rate_stated(&app.session.facts.system()) {
         return None;
     }
     let (of, at) = (Chart::named("amplification")?, app.session.facts.overview().amplified?);
@@ -102,7 +102,7 @@ fn objective_lines(overview: &Overview, here: Option<usize>, cells: u16, whole: 
     if overview.objectives.is_empty() {
         return hanging(" ", "No objectives yet. Press 2 to state them.", cells, Role::Muted, t);
     }
-    let lines = |(i, o): (usize, &crate::session::overview::Objective)| {
+    let lines = |(i, o): (usize, &crate::app::session::overview::Objective)| {
         let (mark, role) = match o.verdict {
             Verdict::Achievable => (t.glyphs.good, Role::Good),
             Verdict::NotAchievable => (t.glyphs.error, Role::Danger),

@@ -2,7 +2,7 @@
 
 use ratatui::text::{Line, Span};
 
-use crate::session::overview::{Cursor, Measured, Overview, Pane, Service};
+use crate::app::session::overview::{Cursor, Measured, Overview, Pane, Service};
 use crate::text::number::whole_percent;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};

@@ -3,8 +3,8 @@
 
 use ratatui::text::{Line, Span};
 
-use crate::session::Session;
-use crate::simulation::Scenario;
+use crate::app::session::Session;
+use crate::evaluation::simulation::Scenario;
 use crate::text::number::{compact_percent, compact_rate};
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};

@@ -9,8 +9,8 @@ use ratatui::text::Line;
 
 use super::map::{Section, beside, fields, fields_width, picture, stacked};
 use super::{WIDE, hanging};
-use crate::session::Session;
-use crate::simulation::{Scenario, Verdict};
+use crate::app::session::Session;
+use crate::evaluation::simulation::{Scenario, Verdict};
 use crate::tui::app::App;
 use crate::tui::theme::{Role, Theme};
 
@@ -95,7 +95,7 @@ fn result(s: &Session, run: &Scenario, (cells, rows): (u16, usize), t: &Theme) -
     if let Some(trial) = &s.map.trial {
         let values = match s.simulation_fix() {
             Some((fix, true)) => fix.words(&s.facts.system()),
-            _ => crate::session::fixes::in_words(s.doc.brief(), &trial.edits),
+            _ => crate::app::session::fixes::in_words(s.doc.brief(), &trial.edits),
         };
         last.extend(match &state.tried {
             Some(tried) => verdict("", &format!("with {values}: {}", tried.outcome), tried, cells, t),

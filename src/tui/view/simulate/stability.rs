@@ -2,8 +2,8 @@
 
 use ratatui::text::{Line, Span};
 
-use crate::numbers::Amount;
-use crate::session::Session;
+use crate::app::session::Session;
+use crate::evaluation::numbers::Amount;
 use crate::text::number::compact_rate;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};

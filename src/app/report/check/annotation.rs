@@ -1,0 +1,58 @@
+//! Findings and read problems as messages at a position, the common form of SARIF, GitLab and JUnit.
+
+use sha2::{Digest, Sha256};
+
+use super::{CheckRun, CheckedBrief, ReadProblem};
+use crate::app::report::finding::position;
+use crate::evaluation::rules::{Finding, Severity};
+
+/// The rule id of a read problem.
+pub(crate) const UNREADABLE: &str = "unreadable";
+
+pub(crate) struct Annotation<'a> {
+    pub file: &'a str,
+    pub line: usize,
+    pub column: usize,
+    pub rule: &'static str,
+    pub key: String,
+    pub severity: Severity,
+    pub text: String,
+}
+
+impl Annotation<'_> {
+    /// An id that stays the same while lines move.
+    pub fn fingerprint(&self) -> String {
+        format!("{:x}", Sha256::digest(format!("{}\0{}", self.file, self.key)))
+    }
+}
+
+/// The read problems, then the new findings.
+pub(crate) fn annotations(run: CheckRun<'_>) -> impl Iterator<Item = Annotation<'_>> {
+    let problems = run.unreadable.iter().flat_map(|file| file.problems.iter().map(|p| from_problem(&file.name, p)));
+    let findings =
+        run.briefs.iter().flat_map(move |brief| run.complete_new_findings(brief).map(move |f| from_finding(brief, &f)));
+    problems.chain(findings)
+}
+
+fn from_problem<'a>(file: &'a str, problem: &ReadProblem) -> Annotation<'a> {
+    let (line, column) = problem.line.zip(problem.column).unwrap_or((1, 1));
+    let key = format!(
+        "{UNREADABLE}/{line}:{column}{}",
+        problem.path.as_ref().map_or_else(String::new, |path| format!("/{path}"))
+    );
+    Annotation { file, line, column, rule: UNREADABLE, key, severity: Severity::Error, text: problem.text.clone() }
+}
+
+fn from_finding<'a>(brief: &CheckedBrief<'a>, finding: &Finding) -> Annotation<'a> {
+    let fix = finding.fixes.first().map_or_else(String::new, |fix| format!("\nFix: {}", fix.says()));
+    let (line, column) = position(finding, &brief.lines).unwrap_or((1, 1));
+    Annotation {
+        file: brief.name,
+        line,
+        column,
+        rule: finding.rule.id,
+        key: finding.key(),
+        severity: finding.severity,
+        text: format!("{}: {}{fix}{}", finding.rule.title, finding.with_condition(), brief.breaks_line(finding)),
+    }
+}

@@ -1,0 +1,158 @@
+//! The report of `check --json`.
+
+use std::borrow::Cow;
+use std::rc::Rc;
+
+use serde::{Serialize, Serializer};
+
+use super::{CheckRun, CheckedBrief, MissingTarget, ReadProblem};
+use crate::app::report::finding::{EditBudget, Finding};
+use crate::app::report::list::{LazyList, strings};
+use crate::app::report::promise::{Promise, tally};
+use crate::evaluation::promises::Tally;
+use crate::evaluation::rules::{self, Counts, Severity};
+
+#[derive(Serialize)]
+pub(crate) struct CheckReport<'a> {
+    schema: &'static str,
+    findings: LazyList<'a, OpenFinding<'a>>,
+    waived: LazyList<'a, WaivedFinding<'a>>,
+    promises: LazyList<'a, InFile<'a, Promise<'a>>>,
+    not_judged: LazyList<'a, InFile<'a, UncheckedRule>>,
+    not_checked: Vec<InFile<'a, UncheckedTopic<'a>>>,
+    missing_targets: Vec<InFile<'a, &'a MissingTarget>>,
+    unreadable: Vec<InFile<'a, &'a ReadProblem>>,
+    counts: Totals,
+}
+
+/// It may own its finding, so the keys, which borrow from that, are built during serialisation.
+struct OpenFinding<'a> {
+    brief: &'a CheckedBrief<'a>,
+    finding: Cow<'a, rules::Finding>,
+    in_baseline: bool,
+    budget: Rc<EditBudget>,
+}
+
+impl Serialize for OpenFinding<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        #[derive(Serialize)]
+        struct Keys<'f> {
+            #[serde(flatten)]
+            finding: Finding<'f>,
+            in_baseline: bool,
+            breaks: Vec<&'f str>,
+        }
+        let finding = Finding::new(&self.finding, self.brief.name, &self.brief.lines).within(&self.budget);
+        let breaks = self.brief.broken_by(&self.finding).map(|promise| promise.id.as_str()).collect();
+        Keys { finding, in_baseline: self.in_baseline, breaks }.serialize(serializer)
+    }
+}
+
+#[derive(Serialize)]
+struct WaivedFinding<'a> {
+    #[serde(flatten)]
+    finding: Finding<'a>,
+    waiver: String,
+}
+
+/// Puts the key `file` in front of the keys of an item.
+#[derive(Serialize)]
+struct InFile<'a, T> {
+    file: &'a str,
+    #[serde(flatten)]
+    item: T,
+}
+
+#[derive(Serialize)]
+struct UncheckedRule {
+    rule: &'static str,
+    entities: Vec<String>,
+    needs: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct UncheckedTopic<'a> {
+    topic: &'static str,
+    needs: &'a [&'static str],
+    partly: bool,
+}
+
+#[derive(Serialize)]
+struct Totals {
+    error: usize,
+    warn: usize,
+    info: usize,
+    waived: usize,
+    groups: Counts,
+    promises: Tally,
+}
+
+pub(crate) fn report(run: CheckRun<'_>) -> CheckReport<'_> {
+    // Findings in the baseline are marked here instead of hidden.
+    let findings = LazyList::new(move || {
+        run.briefs.iter().flat_map(move |brief| {
+            let in_scope = brief.complete_findings().filter(move |f| run.in_scope(f));
+            let budget = Rc::<EditBudget>::default();
+            in_scope.map(move |finding| OpenFinding {
+                brief,
+                in_baseline: run.in_baseline(brief, &finding),
+                finding,
+                budget: Rc::clone(&budget),
+            })
+        })
+    });
+    let waived_findings = LazyList::new(move || {
+        let budget = EditBudget::default();
+        waived(run).map(move |(brief, (f, row))| WaivedFinding {
+            finding: Finding::new(f, brief.name, &brief.lines).within(&budget),
+            waiver: format!("waiver[{row}]"),
+        })
+    });
+    let not_judged = LazyList::new(move || {
+        run.briefs.iter().flat_map(|brief| {
+            brief.report.not_judged.iter().map(|n| InFile {
+                file: brief.name,
+                item: UncheckedRule { rule: n.rule.id, entities: strings(&n.at), needs: strings(&n.needs) },
+            })
+        })
+    });
+    let not_checked = run.briefs.iter().flat_map(|brief| {
+        let topics =
+            brief.unchecked.iter().map(|u| UncheckedTopic { topic: u.topic, needs: &u.needs, partly: u.partly });
+        topics.map(|item| InFile { file: brief.name, item })
+    });
+    let missing_targets =
+        run.briefs.iter().flat_map(|brief| brief.missing_targets.iter().map(|item| InFile { file: brief.name, item }));
+    let unreadable =
+        run.unreadable.iter().flat_map(|file| file.problems.iter().map(|item| InFile { file: &file.name, item }));
+    let open = || run.briefs.iter().flat_map(|brief| &brief.report.open).filter(move |f| run.in_scope(f));
+    let count = |severity: Severity| open().filter(|f| f.severity == severity).count();
+    CheckReport {
+        schema: "dsbench/check/1",
+        findings,
+        waived: waived_findings,
+        promises: LazyList::new(move || {
+            run.briefs.iter().flat_map(|brief| {
+                brief.promises.all().iter().map(|p| InFile { file: brief.name, item: Promise::new(p) })
+            })
+        }),
+        not_judged,
+        not_checked: not_checked.collect(),
+        missing_targets: missing_targets.collect(),
+        unreadable: unreadable.collect(),
+        counts: Totals {
+            error: count(Severity::Error),
+            warn: count(Severity::Warn),
+            info: count(Severity::Info),
+            waived: waived(run).count(),
+            groups: Counts::of(open()),
+            promises: tally(run.briefs.iter().map(|brief| &brief.promises)),
+        },
+    }
+}
+
+/// Each finding comes with the index of its waiver.
+fn waived(run: CheckRun<'_>) -> impl Iterator<Item = (&CheckedBrief<'_>, &(rules::Finding, usize))> {
+    let all = run.briefs.iter().flat_map(|brief| brief.report.waived.iter().map(move |waived| (brief, waived)));
+    all.filter(move |(_, (f, _))| run.in_scope(f))
+}

@@ -1,0 +1,119 @@
+//! The report of `verify`: the verdict on each claim, with its counterexample.
+
+use serde::Serialize;
+
+use super::finding::Finding;
+use super::input::InputList;
+use super::list::strings;
+use crate::evaluation::model_check::claims::Checked;
+use crate::evaluation::model_check::models::Verdict;
+use crate::evaluation::rules;
+use crate::model::brief::Edit;
+use crate::model::brief::read::Lines;
+
+#[derive(Serialize)]
+pub(crate) struct VerifyReport<'a> {
+    schema: &'static str,
+    claims: Vec<Claim<'a>>,
+    findings: Vec<Finding<'a>>,
+    counts: VerdictCounts,
+}
+
+#[derive(Serialize)]
+pub(crate) struct Claim<'a> {
+    pub id: &'a str,
+    entity: String,
+    property: &'static str,
+    pub text: &'a str,
+    pub verdict: ClaimVerdict,
+    model: Option<&'static str>,
+    pub bounds: Option<&'a str>,
+    states: Option<usize>,
+    pub counterexample: Option<&'a [String]>,
+    pub holds_with: Vec<VerifiedFix<'a>>,
+    pub why_not: Option<String>,
+    paths: Vec<String>,
+    #[serde(flatten)]
+    inputs: InputList,
+}
+
+#[derive(Serialize)]
+pub(crate) struct VerifiedFix<'a> {
+    edits: &'a [Edit],
+    states: usize,
+}
+
+#[derive(PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum ClaimVerdict {
+    Held,
+    #[serde(rename = "false")]
+    Violated,
+    Inconclusive,
+    NoModel,
+}
+
+#[derive(Serialize)]
+pub(crate) struct VerdictCounts {
+    pub held: usize,
+    #[serde(rename = "false")]
+    pub violated: usize,
+    pub inconclusive: usize,
+    pub no_model: usize,
+}
+
+impl VerdictCounts {
+    pub fn new(claims: &[Checked]) -> Self {
+        let count = |wanted: ClaimVerdict| claims.iter().filter(|checked| verdict(checked) == wanted).count();
+        Self {
+            held: count(ClaimVerdict::Held),
+            violated: count(ClaimVerdict::Violated),
+            inconclusive: count(ClaimVerdict::Inconclusive),
+            no_model: count(ClaimVerdict::NoModel),
+        }
+    }
+}
+
+/// `text` is the content of `file`, in which the findings are located.
+pub(crate) fn report<'a>(
+    file: &'a str,
+    text: &str,
+    claims: &'a [Checked],
+    findings: &'a [rules::Finding],
+) -> VerifyReport<'a> {
+    let lines = Lines::of(text);
+    VerifyReport {
+        schema: "dsbench/verify/1",
+        claims: claims.iter().map(claim).collect(),
+        findings: findings.iter().map(|finding| Finding::new(finding, file, &lines)).collect(),
+        counts: VerdictCounts::new(claims),
+    }
+}
+
+pub(crate) fn claim(checked: &Checked) -> Claim<'_> {
+    let (claim, case) = (&checked.claim, checked.claim.case.as_ref());
+    Claim {
+        id: &claim.id,
+        entity: claim.at.to_string(),
+        property: claim.property.word(),
+        text: &claim.text,
+        verdict: verdict(checked),
+        model: case.ok().map(|case| case.machine.word()),
+        bounds: case.ok().map(|case| case.bounds.as_str()),
+        states: checked.found.as_ref().map(|(_, states)| *states),
+        counterexample: checked.steps(),
+        holds_with: checked.remedies.iter().map(|fix| VerifiedFix { edits: &fix.edits, states: fix.states }).collect(),
+        why_not: case.err().map(ToString::to_string),
+        paths: strings(&claim.paths),
+        inputs: InputList::new(&claim.trace.inputs),
+    }
+}
+
+pub(crate) fn verdict(checked: &Checked) -> ClaimVerdict {
+    match &checked.found {
+        None => ClaimVerdict::NoModel,
+        Some((Verdict::Held, _)) => ClaimVerdict::Held,
+        Some((Verdict::Broken(_), _)) => ClaimVerdict::Violated,
+        Some((Verdict::Inconclusive, _)) => ClaimVerdict::Inconclusive,
+    }
+}

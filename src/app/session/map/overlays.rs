@@ -1,0 +1,170 @@
+//! Overlays on the values of the map: the path of one kind of request, a loss, or the matches of a filter.
+
+use crate::app::session::{Session, lists};
+use crate::evaluation::assessment::Assessment;
+use crate::evaluation::assessment::losses::{self, Loss, Part};
+use crate::evaluation::map::{self, Graph, Item, Kind, LinkKind, Look, Mark, Row, Tone};
+use crate::model::system::System;
+use crate::model::system::loss::RemainingReplicas;
+use crate::text::number::{compact_percent, compact_rate};
+
+impl Session {
+    /// The look of the whole map, as the session shows it now.
+    pub(crate) fn map_look(&self) -> Look {
+        let facts = self.map_facts();
+        let scene = facts.scene();
+        if let Some(lost) = self.lost() {
+            return after_loss(&facts, &lost);
+        }
+        let mut look = scene.look.clone();
+        if let Some(request) = &self.map.request {
+            light(&facts.system(), &scene.graph, request, &mut look);
+        }
+        for (part, card) in scene.graph.parts.iter().zip(&mut look.cards) {
+            if !lists::matches(&self.overview.filter, &[part.name()]) {
+                card.tone = Some(Tone::Muted);
+            }
+            if self.map.mode == super::Mode::Connect(part.path.clone()) {
+                card.tone = Some(Tone::Accent);
+            }
+        }
+        look
+    }
+}
+
+/// Lights the parts and links that the requests of a workload pass, with the load that they cause.
+fn light(w: &System<'_>, graph: &Graph, request: &str, look: &mut Look) {
+    let Some((at, workload)) = w.workloads().enumerate().find(|(_, x)| x.id.text() == request) else { return };
+    let reach = &w.graph.reach[at];
+    let is_passed = |link: &map::Link| match (link.call().and_then(|id| w.call(id)), &graph.parts[link.to]) {
+        (Some(call), _) => call.made_for(workload.id),
+        (None, to) if to.table() == "dataset" => reach.datasets.iter().any(|d| d.text() == to.name()),
+        (None, _) => reach.services.get(link.to).is_none_or(|reached| *reached),
+    };
+    let mut lit = vec![false; graph.parts.len()];
+    let mut next: Vec<usize> = reach.entry.into_iter().collect();
+    look.labels.iter_mut().for_each(|label| label.tone = Some(Tone::Muted));
+    while let Some(part) = next.pop() {
+        if !std::mem::replace(&mut lit[part], true) {
+            for (i, link) in graph.links.iter().enumerate().filter(|(_, link)| link.from == part && is_passed(link)) {
+                look.labels[i].tone = Some(Tone::Accent);
+                next.push(link.to);
+            }
+        }
+    }
+    for label in &mut look.labels {
+        // Shares count all requests, so they would be misread as those of this kind.
+        label.texts.iter_mut().filter(|text| text.contains('%')).for_each(String::clear);
+        if label.tone == Some(Tone::Muted) {
+            label.texts = Default::default();
+        }
+    }
+    let loads = w.graph.flow_of(at).zip(reach.entry).map_or_else(Vec::new, |(flow, entry)| flow.for_one(entry));
+    let tilde = if workload.rate_peak().stated() { "" } else { "~" };
+    for (i, card) in look.cards.iter_mut().enumerate() {
+        let passes = w.service_at(i).and_then(|s| Some(s.load().admitted? / s.load_peak()?)).unwrap_or(1.0);
+        let load =
+            loads.get(i).filter(|_| lit[i]).map(|each| format!("{tilde}{}", compact_rate(each * reach.rate * passes)));
+        card.rows = load.into_iter().map(|load| Row::text(load, Tone::Plain)).collect();
+        card.tone = Some(if lit[i] { Tone::Accent } else { Tone::Muted });
+    }
+}
+
+/// The map after a loss: the parts that are down, those that fail with them, and those that take their load.
+fn after_loss(facts: &Assessment, lost: &[Loss]) -> Look {
+    let (w, graph) = (facts.system(), &facts.scene().graph);
+    let mut look = facts.scene().look.unmarked();
+    // The load under other failures would be mistaken for an effect of this one.
+    look.cards.iter_mut().for_each(|card| card.rows.retain(|row| row.bar.is_some() || row.value.is_empty()));
+    let parts = losses::parts_of(lost);
+    let mut down = vec![false; graph.parts.len()];
+    for part in lost.iter().filter(|loss| !matches!(loss, Loss::Part(Part::Leader(_)))).filter_map(Loss::path) {
+        if let Some(Item::Part(i)) = graph.item_at(&part) {
+            down[i] = true;
+        }
+    }
+    for (i, s) in w.services().enumerate() {
+        down[i] |= s.growth_after(&parts).is_some_and(f64::is_infinite);
+    }
+    let cold: Vec<usize> = (0..down.len()).filter(|i| down[*i] && graph.parts[*i].table() == "cache").collect();
+    let up: Vec<usize> = (0..graph.parts.len()).filter(|i| !down[*i]).collect();
+    for i in up {
+        let Some(d) = graph.dataset_of(&w, i) else { continue };
+        let (warm, load) = (map::data_load(&w, graph, i, &[]), map::data_load(&w, graph, i, &cold));
+        if let Some((load, row)) = load.filter(|_| load != warm).zip(look.cards[i].rows.first_mut()) {
+            *row = Row::text(format!("~{}", compact_rate(load)), Tone::Warn);
+        }
+        let Some((all, left)) = map::replicas(&d).zip(RemainingReplicas::after(&d, &parts)) else { continue };
+        let is_up = |i: usize| {
+            let is_lost = |part: &Part| match part {
+                Part::Zone(zone) => all.zones.get(i) == Some(zone),
+                Part::Region(id) => all.zones.get(i).is_some_and(|zone| zone.split('/').next() == Some(id.text())),
+                Part::Leader(id) => id == d.id && all.leader == Some(i),
+                _ => false,
+            };
+            !parts.iter().any(is_lost)
+        };
+        if left.left() < left.total() {
+            down[i] = left.left() == 0 || left.stopped(&d).is_some();
+            let state = match (down[i], left.is_leader_lost() && all.leader.is_some()) {
+                (true, _) => "no quorum",
+                (false, true) => "new leader",
+                (false, false) => "has a quorum",
+            };
+            let tone = if down[i] { Tone::Error } else { Tone::Warn };
+            let dots = Row::text(format!("{} {} of {}", all.dots(is_up), left.left(), left.total()), tone);
+            look.cards[i].rows = if left.left() == 0 { Vec::new() } else { vec![dots, Row::text(state, tone)] };
+        }
+    }
+    for (id, now, after) in losses::outcome_of(&w, &facts.figures, lost).load {
+        if let Some(card) = w.graph.index.get(&id).map(|i| &mut look.cards[*i]) {
+            let was = Row::text(format!("was {}", compact_percent(now)), Tone::Muted);
+            card.rows = vec![Row::usage(after, false), was];
+        }
+    }
+    // A box without rows shows the effect by its colour.
+    for card in &mut look.cards {
+        card.tone = card.rows.iter().map(|row| row.tone).max().filter(|tone| *tone >= Tone::Warn);
+    }
+    spread(&w, graph, &down, &mut look);
+    look
+}
+
+/// Marks the parts that are down, and all that wait for them.
+fn spread(w: &System<'_>, graph: &Graph, down: &[bool], look: &mut Look) {
+    // Whether a part fails, and whether it does so for all its requests.
+    let (mut failing, mut wholly) = (down.to_vec(), down.to_vec());
+    let is_always_made = |link: &map::Link| {
+        let call = link.call().and_then(|id| w.call(id));
+        call.and_then(|c| Some(c.load()? >= 0.995 * c.caller()?.load_peak()?)).unwrap_or(true)
+    };
+    let mut next: Vec<usize> = (0..down.len()).filter(|i| down[*i]).collect();
+    for &i in &next {
+        let card = &mut look.cards[i];
+        if card.rows.first().is_none_or(|row| row.tone != Tone::Error) {
+            card.rows = vec![Row::new("", "down", Tone::Error)];
+        }
+        card.mark = Some(Mark::Error);
+    }
+    // Without a cache, requests go to its store.
+    next.retain(|i| graph.parts[*i].table() != "cache");
+    while let Some(part) = next.pop() {
+        for (i, link) in graph.links.iter().enumerate().filter(|(_, link)| link.to == part) {
+            let fails = matches!(link.kind, LinkKind::Call | LinkKind::Data) && wholly[part] && is_always_made(link);
+            let (word, tone) = match link.kind {
+                LinkKind::Message if graph.parts[link.from].kind == Kind::Queue => ("fills", Tone::Warn),
+                LinkKind::Optional | LinkKind::Message => ("degraded", Tone::Warn),
+                LinkKind::Call | LinkKind::Data if fails => ("fails", Tone::Error),
+                LinkKind::Call | LinkKind::Data => ("some fail", Tone::Error),
+            };
+            look.labels[i].tone = Some(tone);
+            if !failing[link.from] || fails && !wholly[link.from] {
+                let card = &mut look.cards[link.from];
+                (card.rows, card.tone) = (vec![Row::new("", word, tone)], Some(tone));
+                card.mark = Some(Mark::Warning);
+                (failing[link.from], wholly[link.from]) = (tone == Tone::Error, fails);
+                next.extend(failing[link.from].then_some(link.from));
+            }
+        }
+    }
+}

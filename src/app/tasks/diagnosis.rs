@@ -1,0 +1,106 @@
+//! Reads the observations of a diagnosis from text and from files of traces.
+
+use std::path::{Path, PathBuf};
+
+use super::failure::Failure;
+use super::progress::Progress;
+use crate::app::store::traces;
+use crate::evaluation::diagnose::shedding::Load;
+use crate::evaluation::diagnose::situation::{Observations, Situation};
+use crate::evaluation::diagnose::table::prompts::PROMPTS;
+use crate::evaluation::diagnose::traced::Traced;
+use crate::evaluation::diagnose::{Answers, TREES, commands, symptoms};
+use crate::model::brief::reader::did_you_mean;
+use crate::model::brief::{Brief, Rate, Symptom};
+
+/// The observations as a command or a tool gets them.
+#[derive(Default)]
+pub(crate) struct Given<'a> {
+    pub symptoms: Vec<String>,
+    pub answers: Answers,
+    /// The rate now, the usual one, and the one that is completed.
+    pub rates: [Option<&'a str>; 3],
+    pub products: Vec<String>,
+    pub traces: Vec<PathBuf>,
+    pub baseline: Vec<PathBuf>,
+    /// A folder that no file may leave.
+    pub border: Option<&'a Path>,
+}
+
+/// Any description is accepted, but a misspelt id is not taken for one.
+fn check_symptom(text: &str, hint: &str) -> Result<(), Failure> {
+    if symptoms::is_id(text) || !symptoms::is_like_an_id(text.trim()) {
+        return Ok(());
+    }
+    let failure = Failure::new(format_args!("unknown symptom \"{text}\"; a description has spaces between its words"));
+    Err(failure.near(text, TREES.iter().map(|t| t.slug).chain(Symptom::ALL.iter().map(|s| s.word())), hint))
+}
+
+fn rate(text: &str) -> Result<f64, Failure> {
+    let plain = text.trim().replace(',', "");
+    let rate = Rate::parse(&plain).or_else(|_| Rate::parse(&format!("{plain}/s"))).ok().map(Rate::get);
+    rate.filter(|rate| rate.is_normal() && *rate > 0.0)
+        .ok_or_else(|| Failure::new(format_args!("found \"{text}\", expected a rate above 0, such as 4200/s")))
+}
+
+/// The findings in some traces, against a baseline if there is one.
+pub(crate) fn traced(
+    now: &[PathBuf],
+    baseline: &[PathBuf],
+    border: Option<&Path>,
+    on: &dyn Fn(f64),
+) -> Result<Traced, Failure> {
+    let parts = if baseline.is_empty() { 1.0 } else { 2.0 };
+    // The usual hint for a broken file is to remove it, which must not be said of the evidence of an incident.
+    let flow = traces::load(now, border, &|share| on(share / parts)).map_err(Failure::new)?;
+    let old = (!baseline.is_empty())
+        .then(|| traces::load(baseline, border, &|share| on((1.0 + share) / parts)))
+        .transpose()
+        .map_err(Failure::new)?;
+    Ok(Traced::new(&flow, old.as_ref()))
+}
+
+impl Given<'_> {
+    /// Without a symptom or traces, the incident of the brief counts. `hint` says how to list the symptoms.
+    pub fn situation(self, brief: Option<&Brief>, hint: &str) -> Result<Situation, Failure> {
+        self.symptoms.iter().try_for_each(|text| check_symptom(text, hint))?;
+        let [now, usual, completes] = self.rates.map(|text| text.map(rate).transpose());
+        let load = Load { rate: now?, usual: usual?, completes: completes?, attempts: None };
+        let product = |name: &String| {
+            let known = commands::products().join(", ");
+            commands::product(name).ok_or_else(|| {
+                Failure::new(format_args!("no commands are known for \"{name}\"")).hint(format!("they are for {known}"))
+            })
+        };
+        let products = self.products.iter().map(product).collect::<Result<_, _>>()?;
+        let progress = Progress::start("reading traces");
+        let traced = (!self.traces.is_empty())
+            .then(|| traced(&self.traces, &self.baseline, self.border, &|share| _ = progress.share(share)));
+        let stored = brief.map(Observations::of).unwrap_or_default();
+        let load = if load == Load::default() { stored.load } else { load };
+        let mut observed = Observations {
+            symptoms: self.symptoms,
+            answers: self.answers,
+            load,
+            traced: traced.transpose()?,
+            products,
+        };
+        if observed.symptoms.is_empty() && observed.traced.is_none() {
+            observed.symptoms = stored.symptoms;
+            observed.answers.keep_earlier(&stored.answers);
+        }
+        Ok(Situation::new(observed, brief))
+    }
+}
+
+/// The error says why the answer or the id of its question is invalid.
+pub(crate) fn set_answer(answers: &mut Answers, id: &str, word: &str) -> Result<(), String> {
+    answers.read(id, word).unwrap_or_else(|| Err(format!("unknown question \"{}\"{}", id.trim(), suggestion(id))))
+}
+
+/// The nearest id of a question or a hypothesis, as the end of a message.
+pub(crate) fn suggestion(id: &str) -> String {
+    let ids = TREES.iter().flat_map(|t| t.questions.iter().map(|q| q.id).chain(t.hypotheses.iter().map(|h| h.id)));
+    did_you_mean(id.trim(), ids.chain(PROMPTS.iter().map(|prompt| prompt.id)))
+        .map_or(String::new(), |hint| format!("; {hint}"))
+}

@@ -1,0 +1,74 @@
+//! Plans from a file or from requirements alone, and writes the design that is chosen.
+
+use std::path::Path;
+
+use super::briefs::{self, WriteLog};
+use super::failure::Failure;
+use super::new::{create, title};
+use crate::evaluation::plan::{self, Plan, Request, requirements};
+use crate::evaluation::questions::skeleton::for_plan;
+use crate::model::brief::{self, Brief, Edit};
+
+/// The file for a design whose requirements name none.
+pub(crate) const NEW_FILE: &str = "design.brief.toml";
+
+impl From<plan::Error> for Failure {
+    fn from(error: plan::Error) -> Self {
+        if error.hint.is_empty() { Self::new(error.message) } else { Self::new(error.message).hint(error.hint) }
+    }
+}
+
+fn invalid(problems: Vec<brief::Problem>) -> Failure {
+    Failure::new(crate::text::join(problems, "and"))
+}
+
+pub(crate) struct Task<'a> {
+    /// The brief; one that does not exist is created when a design is applied.
+    pub file: Option<&'a Path>,
+    /// By name; they replace those of the brief.
+    pub requirements: Vec<(String, String)>,
+    pub request: Request<'a>,
+    /// The number of the design to write.
+    pub apply: Option<usize>,
+}
+
+impl Task<'_> {
+    /// The plan, and the edits if a design is to be written and one exists.
+    fn planned(&self, brief: &Brief) -> Result<(Plan, Vec<Edit>), Failure> {
+        let provider = self.request.provider.map(|name| ("provider".to_owned(), name.to_owned()));
+        let given: Vec<(String, String)> = self.requirements.iter().cloned().chain(provider).collect();
+        let stated = requirements::edits(brief, self.request.dataset, &given)?;
+        let required = crate::evaluation::rules::with_edits(brief, &stated).map_err(invalid)?;
+        let plan = plan::plan(&required, self.request)?;
+        let edits = match self.apply.filter(|_| !plan.designs.is_empty()) {
+            Some(number) => [stated, plan.edits(&required, number)?].concat(),
+            None => Vec::new(),
+        };
+        Ok((plan, edits))
+    }
+
+    /// The plan, and the file if a design was written to it.
+    pub fn run(&self, log: &mut dyn WriteLog) -> Result<(Plan, Option<&Path>), Failure> {
+        let path = self.file.unwrap_or(Path::new(NEW_FILE));
+        let has_clients = self.requirements.iter().any(|(name, _)| name == "clients");
+        let plan = if self.file.is_some_and(|file| file.exists() || file == Path::new("-") || !has_clients) {
+            let loaded = briefs::load(path)?;
+            self.apply.map_or(Ok(()), |_| briefs::not_stdin(path))?;
+            let edited = |loaded: &briefs::Loaded| {
+                let (plan, edits) = self.planned(&loaded.brief)?;
+                Ok((loaded.edited(&edits)?, plan))
+            };
+            briefs::change(loaded, path, log, edited)?.1
+        } else {
+            let text = for_plan(&title(path.file_name()));
+            let blank = brief::read(&text).map_err(invalid)?;
+            let (plan, edits) = self.planned(&blank)?;
+            if !edits.is_empty() {
+                create(path, &brief::rewrite(&text, &edits).map_err(Failure::new)?, false, log)?;
+            }
+            plan
+        };
+        let is_written = self.apply.is_some() && !plan.designs.is_empty();
+        Ok((plan, is_written.then_some(path)))
+    }
+}

@@ -1,0 +1,477 @@
+//! The key decisions of a design with their reasons. A reason is found by trial: each decision is weakened by one step,
+//! and the requirement that is then violated is the reason for it.
+
+use super::case::{Case, tolerance};
+use super::design::{Design, Tried};
+use super::fixes::Fix;
+use super::headlines::{Headline, of_rule, rank};
+use super::prose::{self, capital, count};
+use super::risks::Risk;
+use super::sides::{allowed, needs_quorum, session_limit};
+use super::variants::other_system;
+use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary, Rule, Topic, Touches};
+use crate::model::brief::escape::{code, markdown};
+use crate::model::brief::{
+    AckLevel, CapStance, Edit, FailureMode, IdempotencyMode, NoteSource, RetryOn, Scheme, Stance, TxnProtocol,
+    UnderPartition, Value,
+};
+use crate::model::system::facts::{CallView, DatasetView, OperationView, region_of};
+use crate::model::system::{FieldRef, Provenance, System};
+use crate::order::Order;
+
+/// The most decisions that the opening page names.
+const MOST: usize = 4;
+
+#[derive(Debug, Default)]
+pub struct Choice {
+    /// The decision in one or two sentences.
+    pub text: String,
+    /// The reason that the brief states.
+    pub(crate) stated: Option<String>,
+    /// Ways to weaken it by one step.
+    pub(crate) weaker: Vec<Vec<Edit>>,
+    /// Path prefixes of the fields that state it.
+    pub(crate) fields: Vec<String>,
+    /// Whether the recommended change replaces it.
+    pub(crate) changes: bool,
+    /// The fallback reason, used if weakening it violates no requirement.
+    pub(crate) otherwise: String,
+    /// The requirements that weakening it violates.
+    pub reasons: Vec<String>,
+}
+
+impl Choice {
+    /// "Acknowledged writes must not be lost, and ...".
+    pub fn why(&self) -> String {
+        if self.changes {
+            return "This is the decision to change.".to_owned();
+        }
+        if let Some(stated) = &self.stated {
+            return format!("Reason: \"{}\".", markdown(stated.trim_end_matches('.')));
+        }
+        match self.reasons.as_slice() {
+            [] if self.otherwise.is_empty() => String::new(),
+            [] => format!("{}.", capital(&self.otherwise)),
+            all => format!("{}.", capital(&all.join(", and "))),
+        }
+    }
+}
+
+/// The key decisions: replication and partition behaviour of the main dataset, retries, transactions and locks.
+/// `before` holds the findings of the design; `lead` and `fixes` are the recommended change.
+pub fn choices(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Vec<Choice> {
+    let mut all: Vec<Choice> = Vec::new();
+    if let Some(d) = &design.data {
+        // That a provider replicates its store is no decision, unless the brief gives a reason.
+        all.extend(replicas(d).filter(|choice| !d.is_managed() || choice.stated.is_some()));
+        all.extend(partition(d));
+    }
+    all.extend(retries(design));
+    all.extend(transactions(design.system()));
+    all.extend(deliveries(design.system()));
+    all.truncate(MOST);
+    for choice in &mut all {
+        choice.changes = to_change(choice, lead, fixes);
+    }
+    explain(design, before, &mut all);
+    all
+}
+
+/// The decisions about all datasets, retries, transactions and locks, without the reasons that are found by trial.
+pub(crate) fn every_choice(design: &Design<'_>, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Vec<Choice> {
+    let data = design.system().datasets().flat_map(|d| replicas(&d).into_iter().chain(partition(&d)));
+    let all = data.chain(retries(design)).chain(transactions(design.system()));
+    all.map(|choice| Choice { changes: to_change(&choice, lead, fixes), ..choice }).collect()
+}
+
+/// Whether the recommended change sets one of the fields of a decision.
+fn to_change(choice: &Choice, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> bool {
+    let Some(fix) = fixes.first().filter(|f| f.touches != Touches::Promise) else { return false };
+    let holds = |path: &str| choice.fields.iter().any(|field| path.starts_with(field.as_str()));
+    if fix.edits.is_empty() {
+        let finding = lead.and_then(|l| l.findings.first()).filter(|f| !f.rule.reports_missing());
+        return finding.is_some_and(|f| f.paths.first().is_some_and(|at| holds(&at.to_string())));
+    }
+    fix.edits.iter().any(|edit| holds(edit.path()))
+}
+
+/// Where the replicas are: "three zones", "two regions".
+fn placement_text(d: &DatasetView<'_>) -> Option<String> {
+    let Some(Ok(zones)) = d.replication().zones(&mut Provenance::new()) else { return None };
+    let distinct = |names: Vec<&str>| names.into_iter().collect::<std::collections::BTreeSet<_>>().len() as u64;
+    let (regions, places) =
+        (distinct(zones.iter().map(|z| region_of(z)).collect()), distinct(zones.iter().map(AsRef::as_ref).collect()));
+    Some(if regions > 1 { prose::counted(regions, "region") } else { prose::counted(places, "zone") })
+}
+
+/// Whether the brief says how many replicas a dataset has.
+pub(super) fn is_counted(d: &DatasetView<'_>) -> bool {
+    let listed = |r: &crate::model::brief::Replication| r.placement.iter().flatten().any(|zone| !zone.ends_with('*'));
+    d.stated().replication().as_ref().is_some_and(|r| r.n.or(r.voters).is_some() || listed(r))
+}
+
+/// "`orders` has three replicas in three zones. A write is acknowledged after two of them have it on disk."
+fn replicas(d: &DatasetView<'_>) -> Option<Choice> {
+    let (r, name) = (d.replication(), code(d.id));
+    let (scheme, n, w) = (r.scheme().value?, r.n().value?, r.w().value?);
+    if matches!(scheme, Scheme::ExternalManaged | Scheme::Custom) {
+        let text = format!(
+            "{name} is replicated by {}.",
+            if scheme == Scheme::Custom { "a custom protocol" } else { "its provider" }
+        );
+        return Some(Choice { text, stated: r.stated().custom_reason().clone(), ..Choice::default() });
+    }
+    let fields = vec![d.at.field("replication.").to_string()];
+    let places =
+        placement_text(d).filter(|_| r.stated().placement().is_some()).map_or(String::new(), |p| format!(" in {p}"));
+    let default = if is_counted(d) || n == 1 { "" } else { ", unless another number is stated" };
+    let mut text = format!("{name} has {}{places}{default}.", prose::counted(n, "replica"));
+    let memory = matches!(
+        r.ack_level().value,
+        Some(AckLevel::LeaderMem | AckLevel::KMem | AckLevel::LeaderReceived | AckLevel::KReceived)
+    );
+    let kept = if memory { "in memory" } else { "on disk" };
+    text += &match scheme {
+        _ if n == 1 => String::new(),
+        Scheme::LeaderlessQuorum if r.counts_in_region() => {
+            let near = d.counted_copies().value.unwrap_or(n);
+            format!(" A write is acknowledged by {} of the {} replicas in the client's region.", count(w), count(near))
+        }
+        Scheme::LeaderlessQuorum => format!(" Any {} of them acknowledge a write.", count(w)),
+        Scheme::MultiLeaderLww | Scheme::MultiLeaderVc | Scheme::Crdt => {
+            let to = if n == 2 { "to the other" } else { "to the others" };
+            let site = if r.spans_regions() { "region" } else { "replica" };
+            format!(" Each {site} accepts writes and sends them {to} later.")
+        }
+        Scheme::SingleLeaderSyncall if w < n => {
+            format!(" A write is acknowledged after all in-sync replicas, at least {}, have it {kept}.", count(w))
+        }
+        _ if w == 1 => format!(" A write is acknowledged as soon as the leader has it {kept}."),
+        _ if w == n => format!(" A write is acknowledged after all of them have it {kept}."),
+        _ => format!(" A write is acknowledged after {} of them have it {kept}.", count(w)),
+    };
+    text.extend(super::placement::price(d).map(|price| format!(" {price}")));
+    let stated = r.stated().custom_reason().clone();
+    Some(Choice {
+        text,
+        stated,
+        weaker: weaker_replication(d),
+        fields,
+        otherwise: tolerated_loss(d, n),
+        ..Choice::default()
+    })
+}
+
+/// The failure for which a dataset has several replicas: "the loss of a region must be tolerated".
+fn tolerated_loss(d: &DatasetView<'_>, n: u64) -> String {
+    let places =
+        [(FailureMode::RegionLoss, "region"), (FailureMode::ZoneLoss, "zone"), (FailureMode::NodeLoss, "machine")];
+    let tolerated = |mode: FailureMode| {
+        let stance = d.system().stance_on(mode, &d.at).value;
+        let stated = d.system().failures().any(|f| *f.stated().mode() == Some(mode));
+        stance.filter(|s| stated && matches!(s, Stance::TolerateTransparent | Stance::TolerateDegraded))
+    };
+    let found = places.into_iter().find_map(|(mode, name)| Some((name, tolerated(mode)?)));
+    found
+        .filter(|_| n > 1)
+        .map_or_else(String::new, |(name, stance)| format!("the loss of a {name} must be {}", tolerance(Some(stance))))
+}
+
+/// The design with weaker acknowledgements, and with fewer replicas.
+fn weaker_replication(d: &DatasetView<'_>) -> Vec<Vec<Edit>> {
+    let r = d.replication();
+    let set = |field: &str, value: Value| Edit::set(format!("dataset.{}.replication.{field}", d.id), value);
+    let (Some(scheme), Some(n)) = (r.scheme().value, r.n().value) else { return Vec::new() };
+    let mut all = Vec::new();
+    if scheme.is_consensus() || scheme == Scheme::SingleLeaderSemisync || scheme == Scheme::SingleLeaderSyncall {
+        let fewer = Value::from(i64::try_from(n).unwrap_or(3));
+        let fenced = set("failover.fence_old", Value::from(true));
+        let mut edits = vec![set("scheme", Value::from("single_leader_async")), set("n", fewer), fenced];
+        edits.extend(other_system(d).filter(|_| scheme.is_consensus()));
+        all.push(edits);
+    } else if scheme == Scheme::LeaderlessQuorum {
+        all.push(vec![set("w", Value::from(1)), set("r", Value::from(1))]);
+    }
+    let count = if scheme.is_consensus() { "voters" } else { "n" };
+    let left = if n >= 5 { n - 2 } else { 1 };
+    if n > 1 {
+        let mut edits = vec![set(count, Value::from(i64::try_from(left).unwrap_or(1)))];
+        if let Some(places) = r.stated().placement() {
+            let kept =
+                places.iter().take(usize::try_from(left).unwrap_or(1)).map(|z| Value::from(z.id.text())).collect();
+            edits.push(set("placement", Value::Array(kept)));
+        }
+        all.push(edits);
+    }
+    all
+}
+
+/// The behaviour of both sides of a network partition, from the operations.
+fn partition(d: &DatasetView<'_>) -> Option<Choice> {
+    // The sides of a managed store are its provider's business.
+    if d.is_managed() && !d.replication().spans_regions() {
+        return None;
+    }
+    let (side, both) = ("minority side", "both sides");
+    let several = d.system().datasets().count() > 1;
+    let of = if several { format!(" of {}", code(d.id)) } else { String::new() };
+    let mut groups: Vec<(&'static str, Vec<&'static str>)> = Vec::new();
+    // An operation without a stated behaviour follows the CAP stance of its dataset.
+    let both_accept = d.cap_stance() == Some(CapStance::Ap);
+    for o in d.operations() {
+        let open = !o.under_partition().stated() && both_accept;
+        let by_stance = if o.writes() { UnderPartition::AcceptDiverge } else { UnderPartition::StaleRead };
+        let does = match allowed(&o, if open { by_stance } else { o.under_partition().value? }) {
+            UnderPartition::Fail => "rejects",
+            UnderPartition::StaleRead => "may return old data for",
+            UnderPartition::QueueWrite => "queues",
+            UnderPartition::AcceptDiverge => "accepts",
+        };
+        match groups.iter_mut().find(|(known, _)| *known == does) {
+            Some((_, names)) => names.push(o.id.text()),
+            None => groups.push((does, vec![o.id.text()])),
+        }
+    }
+    let diverges = groups.iter().any(|(does, _)| *does == "accepts");
+    let limit = |does: &str| if does.starts_with("may return") { session_limit(d) } else { "" };
+    let told: Vec<String> =
+        groups.iter().map(|(does, names)| format!("{does} {}{}", prose::names(names, 3), limit(does))).collect();
+    let text = match groups.as_slice() {
+        [] => return None,
+        [("rejects", _)] => format!("During a network partition, the {side}{of} rejects reads and writes."),
+        _ if diverges => {
+            let other = groups.iter().any(|(does, _)| *does == "may return old data for");
+            let old =
+                if other { format!(", and reads may return old data{}", session_limit(d)) } else { String::new() };
+            let to = if several { format!(" to {}", code(d.id)) } else { String::new() };
+            format!("During a network partition, {both} accept writes{to}{old}.")
+        }
+        _ => format!("During a network partition, the {side}{of} {}.", told.join(" and ")),
+    };
+    let mut weaker = vec![Edit::set(d.at.field("cap_on_partition").to_string(), "AP")];
+    for o in d.operations() {
+        let what = if o.writes() { "accept_diverge" } else { "stale_read" };
+        weaker.push(Edit::set(o.at.field("under_partition").to_string(), what));
+    }
+    let (weaker, otherwise) = if diverges { (Vec::new(), String::new()) } else { (vec![weaker], quorum_reason(d)) };
+    let mut fields = vec![d.at.field("cap_on_partition").to_string()];
+    fields.extend(d.operations().map(|o| o.at.field("under_partition").to_string()));
+    Some(Choice { text, weaker, fields, otherwise, ..Choice::default() })
+}
+
+/// Why the minority side rejects writes, where a quorum decides: "a write needs two of the three replicas".
+fn quorum_reason(d: &DatasetView<'_>) -> String {
+    let r = d.replication();
+    let by_quorum = r.scheme().value.is_some_and(|s| s.is_consensus() || s == Scheme::LeaderlessQuorum);
+    match (r.w().value, d.counted_copies().value) {
+        (Some(w), Some(n)) if by_quorum && w > 1 => {
+            let reads = d.operations().any(|o| o.reads() && needs_quorum(&o));
+            let who = if reads { "reads and writes need" } else { "a write needs" };
+            format!("{who} {} of the {} replicas", count(w), count(n))
+        }
+        _ => String::new(),
+    }
+}
+
+/// The retry policy. `None` if a retry can have a second effect, which is listed as a risk instead.
+fn retries(design: &Design<'_>) -> Option<Choice> {
+    let system = design.system();
+    let unsafe_rule = |f: &&Finding| f.rule.topic == Topic::RetriedWrite || f.rule.id.starts_with("IDM-");
+    let at_risk = |c: &CallView<'_>| design.report.open.iter().filter(unsafe_rule).any(|f| f.at.contains(&c.at));
+    // A repeated read does no harm.
+    let writes = |c: &CallView<'_>| c.stated().operations().is_none() || c.carried().iter().any(OperationView::writes);
+    let has_key =
+        |c: &CallView<'_>| c.stated().idempotency().as_ref().and_then(|i| i.mode) == Some(IdempotencyMode::Keyed);
+    // A client can repeat a request even if the call has no retries of its own.
+    let repeats = |c: &CallView<'_>| c.retries() || has_key(c) && c.is_awaited();
+    let repeated: Vec<CallView<'_>> = system.calls().filter(|c| repeats(c) && writes(c)).collect();
+    if repeated.iter().any(at_risk) {
+        return None;
+    }
+    let certain = |c: &CallView<'_>| {
+        let of = c.retry_on().value.unwrap_or_default();
+        of.iter()
+            .all(|r| matches!(r, RetryOn::ConnectFail | RetryOn::Unavailable | RetryOn::Throttled | RetryOn::Conflict))
+    };
+    let with_keys: Vec<&CallView<'_>> = repeated.iter().filter(|c| has_key(c)).collect();
+    if repeated.is_empty() {
+        return None;
+    }
+    let more = |c: &CallView<'_>| {
+        let mut of: Vec<Value> = c.retry_on().value.unwrap_or_default().iter().map(|r| Value::from(r.word())).collect();
+        of.push(Value::from("timeout"));
+        Edit::set(c.at.field("retry_on").to_string(), Value::Array(of))
+    };
+    let text = if !with_keys.is_empty() {
+        let to: Vec<&str> = with_keys.iter().filter_map(|c| Some(c.callee()?.id.text())).collect();
+        format!("Calls to {} carry an idempotency key, so that a repeated call is recognised.", prose::names(&to, 3))
+    } else if repeated.iter().all(|c| c.retry_on().stated() && certain(c)) {
+        "A call is retried only if the first attempt was certainly not executed.".to_owned()
+    } else {
+        return None;
+    };
+    let changed: Vec<&CallView<'_>> = if with_keys.is_empty() { repeated.iter().collect() } else { with_keys.clone() };
+    let mut weaker: Vec<Edit> = changed.iter().map(|c| more(c)).collect();
+    weaker.extend(with_keys.iter().map(|c| {
+        Edit::set(
+            c.at.field("idempotency").to_string(),
+            toml::Table::from_iter([("mode".to_owned(), Value::from("none"))]),
+        )
+    }));
+    let held = if with_keys.is_empty() { "retry_on" } else { "idempotency" };
+    let fields = changed.iter().map(|c| c.at.field(held).to_string()).collect();
+    Some(Choice { text, weaker: vec![weaker], fields, ..Choice::default() })
+}
+
+/// The consumers that recognise a repeated message.
+fn deliveries(system: &System<'_>) -> Option<Choice> {
+    let is_keyed = |mode: Option<IdempotencyMode>| mode == Some(IdempotencyMode::Keyed);
+    let keyed: Vec<_> =
+        system.queues().filter(|q| is_keyed(q.stated().idempotency().as_ref().and_then(|i| i.mode))).collect();
+    let names: Vec<&str> = keyed.iter().map(|q| q.id.text()).collect();
+    (!keyed.is_empty()).then(|| Choice {
+        text: format!("The consumers of {} check the id of each message for duplicates.", prose::names(&names, 3)),
+        fields: keyed.iter().map(|q| q.at.field("idempotency").to_string()).collect(),
+        otherwise: "a message is delivered again if its consumer fails before it acknowledges it".to_owned(),
+        ..Choice::default()
+    })
+}
+
+/// Transactions across services, sagas first, and locks.
+fn transactions(system: &System<'_>) -> Vec<Choice> {
+    let name = |id: &str| code(id.rsplit_once('.').map_or(id, |(_, id)| id));
+    let mut all: Vec<Choice> = Vec::new();
+    let (sagas, others): (Vec<_>, Vec<_>) = system.transactions().partition(crate::evaluation::rules::saga::is_saga);
+    for x in sagas.into_iter().chain(others) {
+        let who: Vec<String> = x.stated().participants().iter().flatten().map(|p| name(p.id.text())).collect();
+        let Some(protocol) = x.stated().protocol().filter(|_| who.len() > 1) else { continue };
+        let how = match protocol {
+            TxnProtocol::SagaOrchestrated | TxnProtocol::Outbox => format!("an {}", protocol.in_prose()),
+            TxnProtocol::SagaChoreo => format!("a {}", protocol.in_prose()),
+            _ => protocol.in_prose(),
+        };
+        let text = format!("{} uses {how} across {}.", code(x.id), prose::list(&who));
+        let weaker = vec![vec![Edit::set(x.at.field("protocol").to_string(), "none")]];
+        let fields = vec![x.at.field("protocol").to_string()];
+        all.push(Choice { text, weaker, stated: justification(system, &x.at), fields, ..Choice::default() });
+    }
+    for l in system.locks() {
+        let Some(token) = l.stated().fencing().as_ref().and_then(|f| f.token) else { continue };
+        if token.word() == "none" {
+            continue;
+        }
+        let text = format!("A fencing token stops former holders of the lock {}.", code(l.id));
+        let weaker = vec![vec![Edit::set(l.at.field("fencing.token").to_string(), "none")]];
+        let fields = vec![l.at.field("fencing").to_string()];
+        all.push(Choice { text, weaker, stated: justification(system, &l.at), fields, ..Choice::default() });
+    }
+    all
+}
+
+/// The justification of a waiver about an entity.
+fn justification(system: &System<'_>, at: &FieldRef) -> Option<String> {
+    let name = at.to_string();
+    let about = |finding: &str| finding.split_once('/').is_some_and(|(_, at)| at.split('+').any(|at| at == name));
+    let row = system.stated().waiver().iter().find(|w| w.finding.as_ref().is_some_and(|f| about(&f.id)))?;
+    row.justification.clone()
+}
+
+/// Weakens each decision and notes which requirements that violates. A decision with few possible reasons chooses
+/// first, so that no reason appears twice.
+fn explain(design: &Design<'_>, before: &FindingSummaries, all: &mut [Choice]) {
+    let possible: Vec<Vec<Vec<String>>> = all
+        .iter()
+        .map(|c| {
+            let weaker = if c.stated.is_some() || c.changes { &[] } else { c.weaker.as_slice() };
+            weaker.iter().map(|edits| requirements(design, before, edits)).collect()
+        })
+        .collect();
+    let mut order: Vec<usize> = (0..all.len()).collect();
+    order.order_by_key(|i| (all[*i].weaker.len() > 1, possible[*i].iter().map(Vec::len).sum::<usize>()));
+    let mut used: Vec<String> = Vec::new();
+    for i in order {
+        for of in &possible[i] {
+            if let Some(reason) = of.iter().find(|r| !used.contains(r)) {
+                used.push(reason.clone());
+                all[i].reasons.push(reason.clone());
+            }
+        }
+    }
+}
+
+/// The requirements that a changed design violates, the most harmful first.
+pub fn requirements(design: &Design<'_>, before: &FindingSummaries, edits: &[Edit]) -> Vec<String> {
+    let Some(brief) = design.after(edits) else { return Vec::new() };
+    let system = design.variant(&brief);
+    let tried = Tried::of(&system, design.today);
+    violated(&system, &tried, before, edits)
+}
+
+/// A rule with the places that one of its findings is about.
+type RuleAt = (&'static Rule, Vec<FieldRef>);
+
+/// The requirements violated by the new findings of a changed brief.
+pub fn violated(system: &System<'_>, tried: &Tried, before: &FindingSummaries, edits: &[Edit]) -> Vec<String> {
+    let mut groups: Vec<(&Headline, Vec<RuleAt>)> = Vec::new();
+    // Values that the change itself sets are not requirements of the brief.
+    let asked = |at: &FieldRef| edits.iter().any(|e| e.path() == at.field("under_partition").to_string());
+    let own = |k: &FindingSummary| k.rule.topic == Topic::NeedsQuorum && k.at.iter().any(asked);
+    let mut new: Vec<&FindingSummary> = tried.new_findings(before).filter(|k| !k.guessed && !own(k)).collect();
+    new.order_by_key(|k| (crate::evaluation::rules::rank(*k), rank(k.rule)));
+    for key in new {
+        let Some(headline) = of_rule(key.rule) else { continue };
+        let found = (key.rule, key.at.to_vec());
+        match groups.iter_mut().find(|(name, _)| name.topics == headline.topics) {
+            Some((_, all)) => all.push(found),
+            None => groups.push((headline, vec![found])),
+        }
+    }
+    let mut all = Vec::new();
+    for (name, found) in groups {
+        let case = Case { system, figures: &tried.figures, found };
+        let words = (name.text)(&case);
+        if let Some(words) = words.filter(|w| !w.requirement.is_empty() && !all.contains(&w.requirement)) {
+            all.push(words.requirement);
+        }
+    }
+    all
+}
+
+/// The decisions of a draft in one paragraph.
+pub fn so_far(design: &Design<'_>) -> Option<String> {
+    let mut said: Vec<String> = Vec::new();
+    let mut paths: Vec<FieldRef> = Vec::new();
+    if let Some(d) = &design.data {
+        let r = d.replication();
+        if r.scheme().stated() && r.n().stated() {
+            paths.push(r.scheme().at);
+            said.extend(replicas(d).map(|choice| choice.text));
+        }
+        said.extend(partition(d).filter(|_| d.cap_on_partition().stated()).map(|c| c.text));
+    }
+    let calls: Vec<CallView<'_>> = design.system().calls().collect();
+    // With more than two calls, details of single calls are noise.
+    let few = if calls.len() > 2 { &[] } else { calls.as_slice() };
+    for c in few.iter().filter(|c| c.attempts().stated()) {
+        let (Some(from), Some(to)) = (c.caller(), c.callee()) else { continue };
+        paths.push(c.attempts().at);
+        let attempts = prose::counted(c.retry().attempts.into(), "attempt");
+        let up_to = if c.retry().attempts > 1 { "up to " } else { "" };
+        said.push(format!("{} makes {up_to}{attempts} to call {}.", code(from.id), code(to.id)));
+    }
+    if said.is_empty() {
+        return None;
+    }
+    let notes = design.system().stated().notes();
+    let proposed = |at: &FieldRef| {
+        notes.get(&at.to_string()).is_some_and(|n| n.source == Some(NoteSource::Preset) && n.text.is_none())
+    };
+    let suggested = |kind: &str| paths.iter().any(|at| at.kind == kind && proposed(at));
+    let unconfirmed =
+        [("dataset", "the replication"), ("call", "the attempts")].into_iter().filter(|(kind, _)| suggested(kind));
+    let unconfirmed: Vec<&str> = unconfirmed.map(|(_, name)| name).collect();
+    if !unconfirmed.is_empty() {
+        said.push(format!("The guide suggested {}; the author has yet to confirm that.", prose::list(&unconfirmed)));
+    }
+    Some(said.join(" "))
+}

@@ -1,0 +1,300 @@
+//! A brief with the results that its opening page is based on.
+
+use std::cell::{Cell, OnceCell};
+
+use crate::evaluation::assessment::Assessment;
+use crate::evaluation::model_check::claims::Checked;
+use crate::evaluation::numbers::{Figure, derive_in};
+use crate::evaluation::promises::Promises;
+use crate::evaluation::rules::required::{Awaited, unanswered};
+use crate::evaluation::rules::{FindingSummaries, FindingSummary, Report, Severity, keys};
+use crate::model::brief::{Brief, CapStance, DataClass, Date, Edit, Sli, apply};
+use crate::model::system::facts::{CallView, DatasetView, ServiceView, SloView, WorkloadView, region_of};
+use crate::model::system::resolved::Simulates;
+use crate::model::system::{FieldRef, Origin, Provenance, System};
+
+#[derive(Debug)]
+pub struct Design<'a> {
+    /// The name of [`Self::system`] in earlier releases.
+    #[doc(hidden)]
+    pub world: &'a System<'a>,
+    pub figures: &'a [Figure],
+    pub report: &'a Report,
+    pub today: Option<Date>,
+    /// The claims that a model can check, with their results.
+    pub checked: &'a [Checked],
+    /// The dataset that matters most.
+    pub data: Option<DatasetView<'a>>,
+    /// The workload with the highest peak.
+    pub workload: Option<WorkloadView<'a>>,
+    /// The calls of the longest path on which that workload depends.
+    pub path: Vec<CallView<'a>>,
+    /// The required answers that are missing.
+    pub missing: Vec<String>,
+    promises: OnceCell<Promises>,
+    variants: Cell<usize>,
+    simulates: OnceCell<Simulates>,
+}
+
+impl<'a> Design<'a> {
+    /// The brief with its defaults.
+    #[inline]
+    pub fn system(&self) -> &'a System<'a> {
+        self.world
+    }
+
+    pub fn new(
+        system: &'a System<'a>,
+        figures: &'a [Figure],
+        report: &'a Report,
+        checked: &'a [Checked],
+        today: Option<Date>,
+    ) -> Self {
+        let workload = system.workloads().reduce(|best, w| if peak(&w) > peak(&best) { w } else { best });
+        Self {
+            world: system,
+            figures,
+            report,
+            today,
+            checked,
+            data: main_dataset(system),
+            path: workload.as_ref().map(|w| main_path(system, w)).unwrap_or_default(),
+            workload,
+            missing: unanswered(system, &awaited(report)).0,
+            promises: OnceCell::new(),
+            variants: Cell::new(0),
+            simulates: OnceCell::new(),
+        }
+    }
+
+    /// The design of an assessment, with the findings that the page may print.
+    pub(crate) fn of(assessment: &'a Assessment, system: &'a System<'a>, report: &'a Report) -> Self {
+        let design = Self::new(system, &assessment.figures, report, assessment.claims(), None);
+        Self { promises: assessment.promises_in(system).clone().into(), ..design }
+    }
+
+    pub(crate) fn promises(&self) -> &Promises {
+        self.promises.get_or_init(|| Promises::of_report(self.system(), self.figures, self.report))
+    }
+
+    /// A calculated number with its inputs.
+    pub fn figure(&self, id: &str, part: &str, at: &FieldRef) -> Option<&'a Figure> {
+        self.figures.iter().find(|f| f.id == id && f.part == part && f.at == *at)
+    }
+
+    /// A calculated number.
+    pub fn number(&self, id: &str, part: &str, at: &FieldRef) -> Option<f64> {
+        self.figure(id, part, at)?.amount.number()
+    }
+
+    /// The entry service of the main workload.
+    pub fn entry(&self) -> Option<ServiceView<'a>> {
+        self.system().service(&self.workload.as_ref()?.stated().entry_service().as_ref()?.id)
+    }
+
+    /// The strictest objective for availability.
+    pub fn objective(&self) -> Option<SloView<'a>> {
+        let stated = self.system().slos().filter(|s| s.sli().value == Some(Sli::Availability));
+        let down = |s: &SloView<'_>| s.stated().objective().map_or(1.0, |o| 1.0 - o.get());
+        stated.filter(|s| s.stated().objective().is_some()).min_by(|a, b| down(a).total_cmp(&down(b)))
+    }
+
+    /// Whether the basic answers about the main dataset are missing.
+    pub fn is_draft(&self) -> bool {
+        let open = |stated: bool, at: FieldRef| !stated && self.system().set_aside(&at) != Some(Origin::NotApplicable);
+        let Some(d) = &self.data else { return true };
+        let r = d.replication();
+        let (class, scheme, n, placed) = (d.class(), r.scheme(), r.n(), r.placement());
+        // A CAP stance on the dataset answers this for all its operations.
+        let stance = matches!(d.stated().cap_on_partition(), Some(CapStance::Cp | CapStance::Ap));
+        let undecided = d.operations().any(|o| {
+            open(o.claimed().stated(), o.at.field("consistency"))
+                || (!stance && open(o.under_partition().stated(), o.at.field("under_partition")))
+        });
+
+        open(class.stated(), class.at)
+            || open(scheme.stated(), scheme.at)
+            || (!d.is_managed() && (open(n.stated(), n.at) || n.value > Some(1) && open(placed.stated(), placed.at)))
+            || d.stated().operation().is_empty()
+            || undecided
+    }
+
+    /// The claims that a model check has violated with stated values.
+    pub(crate) fn violated(&self) -> impl Iterator<Item = &'a Checked> {
+        self.checked.iter().filter(|c| c.steps().is_some() && c.inputs(self.system()).is_proven())
+    }
+
+    /// The same brief after some edits; None where they cannot be applied.
+    pub fn after(&self, edits: &[Edit]) -> Option<Brief> {
+        self.variants.set(self.variants.get() + 1);
+        let mut brief = self.system().written().clone();
+        apply(&mut brief, edits).ok().map(|_| brief)
+    }
+
+    /// Resolves a variant of the brief whose findings are compared with those of the brief.
+    pub(super) fn variant<'v>(&self, brief: &'v Brief) -> System<'v> {
+        let simulates = self
+            .simulates
+            .get_or_init(|| crate::evaluation::rules::for_variants(self.system(), self.figures, self.today));
+        System::new(brief).simulating(*simulates)
+    }
+
+    /// How many variants of the brief have been made.
+    pub fn variants(&self) -> usize {
+        self.variants.get()
+    }
+
+    /// The findings of the brief itself, comparable with those of a changed one.
+    pub fn keys(&self) -> FindingSummaries {
+        keys(self.system(), &derive_in(self.system()), self.today)
+    }
+}
+
+/// Numbers and findings of a changed brief.
+pub struct Tried {
+    pub figures: Vec<Figure>,
+    pub keys: FindingSummaries,
+}
+
+impl Tried {
+    pub fn of(system: &System<'_>, today: Option<Date>) -> Self {
+        let figures = derive_in(system);
+        let keys = keys(system, &figures, today);
+        Self { figures, keys }
+    }
+
+    /// Findings that a change causes.
+    pub fn new_findings<'k>(&'k self, before: &'k FindingSummaries) -> impl Iterator<Item = &'k FindingSummary> + 'k {
+        let appear = crate::evaluation::rules::moved(before, &self.keys).0.into_iter();
+        appear.filter(|k| k.severity >= Severity::Warn && !k.rule.reports_missing())
+    }
+}
+
+/// Looks up a calculated number by code, part and entity.
+pub fn number(figures: &[Figure], id: &str, part: &str, at: &FieldRef) -> Option<f64> {
+    figures.iter().find(|f| f.id == id && f.part == part && f.at == *at).and_then(|f| f.amount.number())
+}
+
+fn peak(w: &WorkloadView<'_>) -> f64 {
+    w.rate_peak().value.map_or(0.0, crate::model::brief::units::Quantity::get)
+}
+
+/// Data classes by the harm of a wrong or lost value, the highest first.
+const CLASSES: [DataClass; 11] = [
+    DataClass::Money,
+    DataClass::Inventory,
+    DataClass::Identity,
+    DataClass::Config,
+    DataClass::Counter,
+    DataClass::UserContent,
+    DataClass::Log,
+    DataClass::Session,
+    DataClass::Index,
+    DataClass::Telemetry,
+    DataClass::Cache,
+];
+
+/// The position of the dataset's class in `CLASSES`; last if the class is not stated.
+pub(crate) fn class_rank(d: &DatasetView<'_>) -> usize {
+    d.stated().class().and_then(|class| CLASSES.iter().position(|c| *c == class)).unwrap_or(CLASSES.len())
+}
+
+fn main_dataset<'a>(system: &'a System<'a>) -> Option<DatasetView<'a>> {
+    let brief = system.stated();
+    let consumers: foldhash::HashSet<_> =
+        brief.call().values().filter(|c| c.queue.is_some()).filter_map(|c| Some(c.to.as_ref()?.id)).collect();
+    let served = brief.service().iter().filter(|(id, _)| !consumers.contains(*id));
+    // Of two alike stores, the one that requests wait for matters more than one behind a queue.
+    let awaited: foldhash::HashSet<_> = served.flat_map(|(_, s)| s.datasets.iter().flatten().map(|d| d.id)).collect();
+    let rank = |d: &DatasetView<'_>| {
+        let size = d.stated().size().map_or(0.0, |s| -s.get());
+        // A coordination service or a broker only supports the other stores.
+        let supports = d.stated().product().is_some_and(crate::model::brief::StoreProduct::coordinates)
+            || system.queue(d.id).is_some();
+        (
+            (supports, class_rank(d)),
+            *d.stated().system_of_record() != Some(true),
+            size,
+            (!awaited.contains(d.id), *d.id),
+        )
+    };
+    system.datasets().min_by(|a, b| {
+        let (a, b) = (rank(a), rank(b));
+        (a.0, a.1).cmp(&(b.0, b.1)).then(a.2.total_cmp(&b.2)).then(a.3.cmp(&b.3))
+    })
+}
+
+/// The longest chain of hard dependencies from the entry service of a workload.
+fn main_path<'a>(system: &'a System<'a>, workload: &WorkloadView<'a>) -> Vec<CallView<'a>> {
+    let graph = &system.graph;
+    let entry = workload.stated().entry_service().as_ref().and_then(|s| graph.index.get(&s.id));
+    let (Some(entry), true) = (entry, graph.cycle.is_empty()) else { return Vec::new() };
+    // Links are in topological order, so the best path to a caller is known before its calls are visited.
+    let mut best: Vec<Option<Vec<usize>>> = vec![None; graph.services.len()];
+    best[*entry] = Some(Vec::new());
+    let name = |way: &[usize]| -> Vec<&str> {
+        way.iter().filter_map(|n| system.call_at(*n)?.stated().to().as_ref().map(|s| s.id.text())).collect()
+    };
+    for link in &graph.links {
+        let (Some(before), Some(call)) = (&best[link.from], system.call_at(link.call)) else { continue };
+        let hard = *call.stated().critical() != Some(false)
+            && *call.stated().r#async() != Some(true)
+            && call.client_avail_dependency().value.is_none_or(|d| d.word() == "hard");
+        if !hard || !call.made_for(workload.id) {
+            continue;
+        }
+        let mut way = before.clone();
+        way.push(link.call);
+        let better =
+            |known: &Vec<usize>| way.len() > known.len() || (way.len() == known.len() && name(&way) < name(known));
+        if best[link.to].as_ref().is_none_or(better) {
+            best[link.to] = Some(way);
+        }
+    }
+    let longest = best.into_iter().flatten().reduce(|a, b| {
+        let longer = b.len() > a.len() || (b.len() == a.len() && name(&b) < name(&a));
+        if longer { b } else { a }
+    });
+    longest.unwrap_or_default().into_iter().filter_map(|n| system.call_at(n)).collect()
+}
+
+/// A region or zone whose loss leaves a dataset without a quorum.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Place {
+    /// "region" or "zone".
+    pub kind: &'static str,
+    pub name: String,
+    /// Replicas in this place; `of` is the total, and `need` the quorum.
+    pub here: u64,
+    pub of: u64,
+    pub need: u64,
+}
+
+/// The regions, then the zones, whose loss leaves too few replicas of a dataset. Several zones of one region count as
+/// one place.
+pub fn decisive_places(d: &DatasetView<'_>) -> Vec<Place> {
+    let mut t = Provenance::new();
+    let r = d.replication();
+    let quorum = d.quorums(&mut t).and_then(|q| q.most()).or_else(|| r.scheme().value.map(|_| 1));
+    let (Some(need), Some(Ok(zones))) = (quorum, r.zones(&mut t)) else { return Vec::new() };
+    let of = zones.len() as u64;
+    let holding = |kind: &'static str, names: Vec<&str>| -> Vec<Place> {
+        let mut seen: Vec<&str> = Vec::new();
+        for name in &names {
+            if !seen.contains(name) {
+                seen.push(name);
+            }
+        }
+        let here = |name: &str| names.iter().filter(|n| **n == name).count() as u64;
+        let all = seen.into_iter().map(|name| Place { kind, name: name.to_owned(), here: here(name), of, need });
+        all.filter(|p| p.of - p.here < p.need).collect()
+    };
+    let mut found = holding("region", zones.iter().map(|z| region_of(z)).collect());
+    found.extend(holding("zone", zones.iter().map(AsRef::as_ref).collect()));
+    found
+}
+
+/// The fields that the open points of a report depend on.
+pub(super) fn awaited(report: &Report) -> Awaited {
+    report.open.iter().flat_map(crate::evaluation::rules::Finding::waits_for).collect()
+}

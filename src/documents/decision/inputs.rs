@@ -1,0 +1,468 @@
+//! Sensitivity of the verdict: each uncertain input is moved to both ends of its plausible range, and the brief is
+//! checked again.
+
+use super::case::Case;
+use super::design::{Design, Tried};
+use super::headlines::of_rule;
+use super::prose::{self, Number, Stated};
+use crate::evaluation::rules::{FindingSummary, Severity, Topic};
+use crate::model::brief::escape::{code, markdown};
+use crate::model::brief::{Confidence, Edit, FailureMode, NoteSource, Value};
+use crate::model::system::resolved::Simulates;
+use crate::model::system::{FieldRef, System};
+use crate::order::Order;
+
+/// The most inputs that the opening page names.
+const SHOWN: usize = 3;
+/// Bisection steps, enough to settle the two printed digits of a turning point.
+const STEPS: usize = 11;
+
+/// The most variants to calculate; fewer for a large brief, because each is a full check.
+fn variant_limit(system: &System<'_>) -> usize {
+    (12_000 / (system.stated().call().len() + system.stated().service().len() + 30)).min(400)
+}
+
+/// How a value is scaled and written.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Unit {
+    Rate,
+    /// The unavailability is scaled, not the availability.
+    Availability,
+    Time,
+}
+
+impl Unit {
+    fn scaled(self, value: f64, factor: f64) -> f64 {
+        match self {
+            Self::Availability => (1.0 - (1.0 - value) * factor).clamp(0.0, 1.0),
+            _ => value * factor,
+        }
+    }
+
+    fn written(self, value: f64) -> Value {
+        Value::from(match self {
+            Self::Rate => format!("{}/s", (value * 1e6).round() / 1e6),
+            Self::Availability => format!("{}%", (value * 1e12).round() / 1e10),
+            Self::Time => format!("{}ms", (value * 1e6).round() / 1e6),
+        })
+    }
+
+    fn number(self, value: f64, down: f64) -> Number {
+        match self {
+            Self::Rate => prose::rate(value, "requests"),
+            Self::Availability => prose::availability(1.0 - value, down),
+            Self::Time => prose::time(value),
+        }
+    }
+}
+
+/// Equal values with the same source, which are varied together.
+struct UncertainValue {
+    /// The name of the quantity: "capacity".
+    what: &'static str,
+    names: Vec<&'static str>,
+    paths: Vec<String>,
+    unit: Unit,
+    value: f64,
+    /// As the brief writes it.
+    shown: Stated,
+    /// The plausible range is the value divided and multiplied by this.
+    factor: f64,
+    source: Source,
+    stated: bool,
+}
+
+/// The source of a value as a verb phrase, in singular and plural.
+type Source = (&'static str, &'static str);
+
+/// An uncertain input and its effect on the verdict.
+#[derive(Debug, Clone)]
+pub struct Input {
+    what: &'static str,
+    names: Vec<&'static str>,
+    shown: Stated,
+    source: Source,
+    /// The ends of the plausible range.
+    pub range: [Number; 2],
+    /// The team that can confirm it.
+    owner: Option<String>,
+    /// Where the verdict changes, if it does.
+    pub turn: Option<TurningPoint>,
+    /// For a capacity: the peak demand with one zone down, if that loss must be tolerated.
+    zone_down: Option<Number>,
+}
+
+/// The value of an input at which the verdict changes.
+#[derive(Debug, Clone)]
+pub struct TurningPoint {
+    /// "Above" or "Below".
+    side: &'static str,
+    at: Number,
+    /// The finding that appears or disappears.
+    headline: String,
+    appears: bool,
+    /// The distance from the present value, from 0 (none) to 1 (the end of the plausible range).
+    margin: f64,
+}
+
+impl Input {
+    /// "capacity of `orders`".
+    pub fn name(&self) -> String {
+        // The guided start names its only workload `main`; the author has never seen that name.
+        if self.names.is_empty() || (self.what == "peak rate" && matches!(self.names[..], ["main" | "traffic"])) {
+            self.what.to_owned()
+        } else {
+            format!("{} of {}", self.what, prose::names(&self.names, 3))
+        }
+    }
+
+    /// The value as the brief writes it.
+    pub fn value(&self) -> &Stated {
+        &self.shown
+    }
+
+    /// "has no stated source".
+    pub fn source(&self) -> &'static str {
+        self.source.0
+    }
+}
+
+impl TurningPoint {
+    /// "Below 900 requests/s, the peak load overloads `orders`."
+    pub fn says(&self, value: &Stated) -> String {
+        let then =
+            if self.appears { self.headline.clone() } else { format!("it is no longer true that {}", self.headline) };
+        format!("{} {}, {then}.", self.side, self.at.beside(value))
+    }
+
+    /// "If it is below 900 requests/s, the peak load overloads `orders`."
+    fn in_a_sentence(&self, subject: &str, value: &Stated) -> String {
+        let says = self.says(value);
+        format!("If {subject} {}{}", self.side.to_lowercase(), says.strip_prefix(self.side).unwrap_or(&says))
+    }
+}
+
+/// The uncertain inputs, each with its plausible range; those that can change the verdict first. `fix` is applied
+/// before.
+pub fn inputs(design: &Design<'_>, fix: &[Edit]) -> Vec<Input> {
+    let system = design.system();
+    // A stated utilisation would hide a change of the capacity.
+    let measured = system.services().filter(|s| s.stated().capacity().is_some() && s.stated().util_peak().is_some());
+    let mut basis: Vec<Edit> = fix.to_vec();
+    basis.extend(measured.map(|s| Edit::unset(s.at.field("util_peak").to_string())));
+    let Some(stated) = verdict(design, &basis) else { return Vec::new() };
+    let mut left = variant_limit(system);
+    let mut found: Vec<Input> = Vec::new();
+    for fact in uncertain_values(design) {
+        if left < STEPS + 3 {
+            break;
+        }
+        // Stating a default can resolve findings by itself, so compare with the default written out.
+        let before = if fact.stated {
+            stated.clone()
+        } else {
+            left -= 1;
+            let value = fact.unit.written(fact.value);
+            let written: Vec<Edit> = fact.paths.iter().map(|path| Edit::set(path, value.clone())).collect();
+            let Some(before) = verdict(design, &[basis.as_slice(), &written].concat()) else { continue };
+            before
+        };
+        let mut turn: Option<TurningPoint> = None;
+        for up in [false, true] {
+            if left < STEPS + 1 {
+                break;
+            }
+            left -= 1;
+            let Some(end) = verdict_change(design, &basis, &fact, up, fact.factor, &before) else { continue };
+            left -= STEPS;
+            let point = turning_point(design, &basis, &fact, up, &before, end);
+            turn = point.into_iter().chain(turn).min_by(|a, b| a.margin.total_cmp(&b.margin));
+        }
+        let end = |factor: f64| fact.unit.number(fact.unit.scaled(fact.value, factor), 1.0 - fact.value);
+        found.push(Input {
+            range: [end(1.0 / fact.factor), end(fact.factor)],
+            owner: fact.paths.first().and_then(|path| owner(design, path)),
+            zone_down: zone_down(design, &fact),
+            what: fact.what,
+            names: fact.names,
+            shown: fact.shown,
+            source: fact.source,
+            turn,
+        });
+    }
+    let margin = |i: &Input| i.turn.as_ref().map_or(f64::INFINITY, |t| t.margin);
+    found.order_by(|a, b| margin(a).total_cmp(&margin(b)));
+    found
+}
+
+fn zone_down(design: &Design<'_>, fact: &UncertainValue) -> Option<Number> {
+    let [name] = fact.names.as_slice() else { return None };
+    let service = design.system().service(name).filter(|_| fact.what == "capacity")?;
+    let needed = service.load().admitted? * design.number("D19", "factor", &service.at)?;
+    design.system().tolerates(FailureMode::ZoneLoss, &service.at).then(|| fact.unit.number(needed, 0.0))
+}
+
+/// The findings that decide the verdict: serious findings in stated and in default values.
+type Verdict = Vec<FindingSummary>;
+
+fn decides(k: &FindingSummary) -> bool {
+    let harm = k.rule.harm();
+    let serious = k.severity == Severity::Error && harm <= 2 || k.severity == Severity::Warn && harm == 1;
+    // A contradiction marks values that cannot be true together, which a changed input always can cause.
+    // The load after a lost zone has its own clause.
+    serious && !k.rule.reports_missing() && !matches!(k.rule.topic, Topic::Contradiction | Topic::Survivors)
+}
+
+/// The turning points of all inputs take hundreds of variants, so both sides are judged without a simulation.
+fn verdict(design: &Design<'_>, edits: &[Edit]) -> Option<Verdict> {
+    let brief = design.after(edits)?;
+    let system = System::new(&brief).simulating(Simulates::Never);
+    Some(Tried::of(&system, design.today).keys.open.into_iter().filter(decides).collect())
+}
+
+/// The finding that a changed input causes or resolves.
+struct VerdictChange {
+    headline: String,
+    appears: bool,
+}
+
+/// The first finding that appears or disappears when an input is changed by a factor.
+fn verdict_change(
+    design: &Design<'_>,
+    basis: &[Edit],
+    input: &UncertainValue,
+    up: bool,
+    factor: f64,
+    before: &Verdict,
+) -> Option<VerdictChange> {
+    let factor = if up { factor } else { 1.0 / factor };
+    let value = input.unit.written(input.unit.scaled(input.value, factor));
+    let mut edits = basis.to_vec();
+    edits.extend(input.paths.iter().map(|path| Edit::set(path, value.clone())));
+    let brief = design.after(&edits)?;
+    let system = System::new(&brief).simulating(Simulates::Never);
+    let tried = Tried::of(&system, design.today);
+    let same = |a: &FindingSummary, b: &FindingSummary| a.rule == b.rule && a.at == b.at;
+    let new = tried.keys.open.iter().find(|k| decides(k) && !before.iter().any(|b| same(b, k)));
+    let gone = before.iter().find(|b| !tried.keys.open.iter().any(|k| same(b, k)));
+    let (key, appears) = new.map(|k| (k, true)).or_else(|| gone.map(|k| (k, false)))?;
+    let words = |system: &System<'_>, figures: &[crate::evaluation::numbers::Figure]| {
+        let case = Case { system, figures, found: vec![(key.rule, key.at.to_vec())] };
+        of_rule(key.rule).and_then(|h| (h.text)(&case)).map(|w| w.headline)
+    };
+    let headline = if appears { words(&system, &tried.figures) } else { words(design.system(), design.figures) };
+    Some(VerdictChange { headline: headline.unwrap_or_else(|| key.rule.title.to_owned()), appears })
+}
+
+fn turning_point(
+    design: &Design<'_>,
+    basis: &[Edit],
+    input: &UncertainValue,
+    up: bool,
+    before: &Verdict,
+    end: VerdictChange,
+) -> Option<TurningPoint> {
+    let (mut low, mut high, mut turn) = (1.0_f64, input.factor, end);
+    for _ in 0..STEPS {
+        let middle = (low * high).sqrt();
+        match verdict_change(design, basis, input, up, middle, before) {
+            Some(found) => (high, turn) = (middle, found),
+            None => low = middle,
+        }
+    }
+    let margin = high.ln() / input.factor.ln();
+    // An availability is better the higher it is, so its unavailability moves the other way.
+    let above = up != (input.unit == Unit::Availability);
+    let at = input.unit.scaled(input.value, if up { high } else { 1.0 / high });
+    (margin < 1.0).then(|| TurningPoint {
+        side: if above { "Above" } else { "Below" },
+        at: input.unit.number(at, 1.0 - input.value),
+        headline: turn.headline,
+        appears: turn.appears,
+        margin,
+    })
+}
+
+/// The team that can confirm a value; for an external service, the owner of the brief.
+fn owner(design: &Design<'_>, path: &str) -> Option<String> {
+    let head = design.system().stated().brief().as_ref().and_then(|h| h.owner.as_deref());
+    let mut steps = path.split('.');
+    let service =
+        if steps.next() == Some("service") { steps.next().and_then(|id| design.system().service(id)) } else { None };
+    let own = service.filter(|s| !s.is_external()).and_then(|s| s.stated().owner().as_deref());
+    own.or(head).map(markdown)
+}
+
+/// The factor of a value's plausible range, and its source.
+fn certainty(design: &Design<'_>, at: &FieldRef, stated: bool) -> (f64, Source) {
+    if !stated {
+        return (5.0, ("is a default", "are defaults"));
+    }
+    let notes = design.system().stated().notes();
+    let Some(note) = notes.get(&at.to_string()) else {
+        return (3.0, ("has no stated source", "have no stated source"));
+    };
+    match (note.source, note.confidence) {
+        (Some(NoteSource::Measured), Some(Confidence::High)) => (1.25, ("was measured", "were measured")),
+        (Some(NoteSource::Measured), Some(Confidence::Med)) => {
+            (2.0, ("was measured with medium confidence", "were measured with medium confidence"))
+        }
+        (Some(NoteSource::Measured), _) => {
+            (3.0, ("was measured with low confidence", "were measured with low confidence"))
+        }
+        (Some(NoteSource::Vendor), Some(Confidence::High)) => {
+            (2.0, ("is promised by the vendor", "are promised by the vendor"))
+        }
+        (Some(NoteSource::Vendor), _) => (3.0, ("is an estimate of the vendor", "are estimates of the vendor")),
+        (Some(NoteSource::Preset), _) => (5.0, ("is a suggested value", "are suggested values")),
+        (Some(NoteSource::Agent), _) => (3.0, ("was suggested by an agent", "were suggested by an agent")),
+        _ => (3.0, ("has no stated source", "have no stated source")),
+    }
+}
+
+/// The most important fields come first, because the limit on variants may cut the list short.
+fn uncertain_values(design: &Design<'_>) -> Vec<UncertainValue> {
+    let system = design.system();
+    let mut inputs: Vec<UncertainValue> = Vec::new();
+    let mut add = |what: &'static str,
+                   name: Option<&'static str>,
+                   at: FieldRef,
+                   unit: Unit,
+                   value: f64,
+                   shown: Stated,
+                   stated: bool| {
+        let (factor, source) = certainty(design, &at, stated);
+        let path = at.to_string();
+        let same =
+            |i: &&mut UncertainValue| i.what == what && i.source == source && i.value.to_bits() == value.to_bits();
+        if let (Some(known), Some(name)) = (inputs.iter_mut().find(same), name) {
+            known.names.push(name);
+            known.paths.push(path);
+            return;
+        }
+        inputs.push(UncertainValue {
+            what,
+            names: name.into_iter().collect(),
+            paths: vec![path],
+            unit,
+            value,
+            shown,
+            factor,
+            source,
+            stated,
+        });
+    };
+    for w in system.workloads() {
+        let peak = w.rate_peak();
+        if let Some(rate) = peak.value.filter(|r| r.get() > 0.0) {
+            add(
+                "peak rate",
+                Some(w.id.text()),
+                peak.at,
+                Unit::Rate,
+                rate.get(),
+                prose::stated_rate(rate, "requests"),
+                peak.stated(),
+            );
+        }
+    }
+    for s in system.services() {
+        if let Some(rate) = s.stated().capacity().filter(|r| r.get() > 0.0) {
+            let at = s.at.field("capacity");
+            add("capacity", Some(s.id.text()), at, Unit::Rate, rate.get(), prose::stated_rate(rate, "requests"), true);
+        }
+    }
+    for s in system.services() {
+        let up = s.availability();
+        if let Some(share) = up.value.filter(|_| !up.absent() || !s.is_external()) {
+            add(
+                "availability",
+                Some(s.id.text()),
+                up.at,
+                Unit::Availability,
+                share.get(),
+                prose::stated_share(share),
+                up.stated(),
+            );
+        }
+    }
+    let clock = system.clock();
+    let skew = clock.skew_bound();
+    if let Some(ms) = skew.value {
+        add("maximum clock skew", None, skew.at, Unit::Time, ms.get(), prose::stated_time(ms), skew.stated());
+    }
+    for f in system.failures() {
+        let lasts = f.duration_p50();
+        if let (Some(ms), true) = (lasts.value, lasts.stated()) {
+            let shown = prose::stated_time(ms);
+            add("typical duration of the failure", Some(f.id.text()), lasts.at, Unit::Time, ms.get(), shown, true);
+        }
+    }
+    inputs
+}
+
+/// The inputs that the page names, those with the same consequence together.
+fn shown<'i>(all: &'i [Input], lead: Option<&str>) -> Vec<Vec<&'i Input>> {
+    let mut groups: Vec<Vec<(&Input, &TurningPoint)>> = Vec::new();
+    for input in all {
+        let Some(turn) = &input.turn else { continue };
+        // A resolved finding changes the verdict only if it is the leading one.
+        if !turn.appears && lead != Some(turn.headline.as_str()) {
+            continue;
+        }
+        // The peak rate and the capacity have the same turning point, so name only one.
+        if groups.iter().flatten().any(|(_, known)| known.headline == turn.headline) {
+            continue;
+        }
+        let same = |(other, known): &(&Input, &TurningPoint)| {
+            (other.what, other.source, known.side) == (input.what, input.source, turn.side)
+                && known.at.same(&turn.at)
+                && general_headline(other, known) == general_headline(input, turn)
+        };
+        match groups.iter_mut().find(|g| g.first().is_some_and(&same)) {
+            Some(group) => group.push((input, turn)),
+            None => groups.push(vec![(input, turn)]),
+        }
+    }
+    groups.truncate(SHOWN);
+    groups.into_iter().map(|g| g.into_iter().map(|(input, _)| input).collect()).collect()
+}
+
+/// The consequence with "it" for the entity of an input.
+fn general_headline(input: &Input, turn: &TurningPoint) -> String {
+    input.names.iter().fold(turn.headline.clone(), |text, name| text.replace(&code(name), "it"))
+}
+
+/// The paragraph "Inputs to confirm" of the opening page.
+pub fn paragraph(all: &[Input], lead: Option<&str>) -> Option<String> {
+    let mut text = prose::Paragraph::default();
+    for group in shown(all, lead) {
+        let [first, others @ ..] = group.as_slice() else { continue };
+        let Some(turn) = &first.turn else { continue };
+        if others.is_empty() {
+            let each = if first.names.len() > 1 { " each" } else { "" };
+            text.say(format!("The {} ({}{each}) {}.", first.name(), first.shown, first.source.0));
+            let sentence = turn.in_a_sentence("it is", &first.shown);
+            text.say(match first.zone_down.as_ref().filter(|_| turn.side == "Below") {
+                Some(needed) => {
+                    let reserve = format!(", or {} with one zone down, ", needed.beside(&first.shown));
+                    sentence.replacen(", ", &reserve, 1)
+                }
+                None => sentence,
+            });
+            continue;
+        }
+        let named: Vec<String> = group.iter().map(|i| format!("{} ({})", prose::names(&i.names, 3), i.shown)).collect();
+        let what = crate::text::plural(first.what);
+        text.say(format!("The {what} of {} {}.", prose::list(&named), first.source.1));
+        let them = general_headline(first, turn).replace(" it", " them");
+        text.say(TurningPoint { headline: them, ..turn.clone() }.in_a_sentence("they are", &first.shown));
+    }
+    (!text.is_empty()).then(|| format!("**Inputs to confirm.** {}", text.end()))
+}
+
+/// Tasks for the owners of the inputs.
+pub fn tasks(all: &[Input], lead: Option<&str>) -> Vec<(Option<String>, String)> {
+    let task = |i: &Input| (i.owner.clone(), format!("measure the {}, or state its source.", i.name()));
+    shown(all, lead).into_iter().flatten().take(1).map(task).collect()
+}

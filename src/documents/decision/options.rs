@@ -1,0 +1,457 @@
+//! The options that a page compares: the design, small variants of how its main dataset is replicated, and options of
+//! the brief.
+
+use std::cmp::Ordering;
+
+use super::choices::violated;
+use super::design::{Design, Tried, number};
+use super::fixes::{Fix, resolves};
+use super::headlines::NO_LOSS;
+use super::prose::{self, OtherRows, count};
+use super::risks::Risk;
+use super::variants::{Side, Variant, label, replaced, variants};
+use crate::evaluation::rules::{FindingSummaries, Touches};
+use crate::model::brief::escape::{code, markdown};
+use crate::model::brief::{CapStance, DesignOption, Edit, OptionVerdict, PromoteRule, Scheme};
+use crate::model::system::System;
+use crate::model::system::facts::DatasetView;
+
+/// The most columns between the name and the assessment.
+const COLUMNS: usize = 3;
+
+/// The assessment of an option that differs in nothing that is calculated.
+const NO_DIFFERENCE: &str = "no calculated difference";
+
+/// The columns in order of importance.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Column {
+    /// The requirement that the worst finding violates.
+    Requirement,
+    Latency,
+    Partition,
+    Lost,
+    Failover,
+    Losses,
+    /// The write latency with one replica down.
+    Degraded,
+    Traffic,
+}
+
+const ALL: [Column; 8] = [
+    Column::Requirement,
+    Column::Latency,
+    Column::Partition,
+    Column::Lost,
+    Column::Failover,
+    Column::Losses,
+    Column::Degraded,
+    Column::Traffic,
+];
+
+/// A value as printed, and its rank for comparison; lower is better.
+#[derive(Debug, Clone, PartialEq)]
+struct Cell {
+    text: String,
+    rank: f64,
+}
+
+#[derive(Debug, Clone)]
+struct Row {
+    name: String,
+    cells: Vec<Option<Cell>>,
+    replicas: u64,
+    assessment: String,
+    edits: Vec<Edit>,
+    /// The rules with new findings.
+    new: Vec<&'static str>,
+    /// Whether the option is stated in the brief.
+    stated: bool,
+}
+
+/// The options that were compared.
+#[derive(Debug, Default)]
+pub struct Options {
+    /// The rows of the opening page, the present design first.
+    shown: Vec<Row>,
+    /// Every variant that was calculated.
+    all: Vec<Row>,
+    /// The head of each column.
+    head: Vec<String>,
+}
+
+impl Row {
+    fn same(&self, other: &Row) -> bool {
+        let texts = |row: &Row| row.cells.iter().map(|c| c.as_ref().map(|c| c.text.clone())).collect::<Vec<_>>();
+        texts(self) == texts(other)
+    }
+}
+
+impl Options {
+    /// The table of the opening page and the options without numbers. `None` if there is nothing to compare.
+    pub fn table(&self, design: &Design<'_>) -> Option<String> {
+        let table = (self.shown.len() > 1).then(|| self.printed()).flatten();
+        let also: Vec<String> = own_options(design).filter(|o| o.set.is_none()).filter_map(also_considered).collect();
+        let parts: Vec<String> = table.into_iter().chain((!also.is_empty()).then(|| also.join(" "))).collect();
+        (!parts.is_empty()).then(|| parts.join("\n\n"))
+    }
+
+    pub(super) fn is_about_a_violation(&self) -> bool {
+        self.shown.first().is_some_and(|row| row.cells[0].is_some())
+    }
+
+    /// The calculated variants with their changes and their assessments.
+    pub fn assessed(&self) -> impl Iterator<Item = (&[Edit], &str)> {
+        let variants = self.all.iter().filter(|r| !r.stated && !r.edits.is_empty());
+        variants.map(|r| (r.edits.as_slice(), r.assessment.as_str()))
+    }
+
+    /// A head row, then every variant with its changes, values, assessment and new findings.
+    pub fn rows(&self) -> Vec<Vec<String>> {
+        if self.all.is_empty() {
+            return Vec::new();
+        }
+        let used: Vec<usize> = (0..ALL.len()).filter(|i| self.all.iter().any(|r| r.cells[*i].is_some())).collect();
+        let row =
+            |first: [String; 2], cells: Vec<String>, last: [String; 2]| [first.to_vec(), cells, last.to_vec()].concat();
+        let head = used.iter().map(|i| self.head[*i].clone()).collect();
+        let told = |r: &Row| {
+            let edits: Vec<String> = r.edits.iter().map(|e| code(&e.to_string())).collect();
+            let cells = used.iter().map(|i| r.cells[*i].as_ref().map_or(String::new(), |c| c.text.clone())).collect();
+            row([r.name.clone(), edits.join(", ")], cells, [r.assessment.clone(), r.new.join(", ")])
+        };
+        let first = row(["Option".into(), "Change".into()], head, ["Assessment".into(), "New findings".into()]);
+        std::iter::once(first).chain(self.all.iter().map(told)).collect()
+    }
+}
+
+/// The options of the brief, unless they are the designs of a placement, which have a table of their own.
+fn own_options<'a>(design: &Design<'a>) -> impl Iterator<Item = &'a DesignOption> {
+    let are_listed = design.data.as_ref().and_then(super::placement::other_designs).is_some();
+    let data = design.data.clone();
+    let is_of_another = move |o: &DesignOption| data.as_ref().is_some_and(|d| super::placement::is_of_another(d, o));
+    design.system().stated().option().iter().filter(move |o| !are_listed && !is_of_another(o))
+}
+
+/// An option without numbers: "Also considered: a second region (rejected: it costs too much)."
+fn also_considered(o: &DesignOption) -> Option<String> {
+    let name = markdown(o.name.as_deref()?);
+    let because = o.because.as_deref().map_or(String::new(), |b| format!(": {}", markdown(b.trim_end_matches('.'))));
+    let verdict = o.verdict.map_or("", OptionVerdict::word);
+    Some(match (verdict, because.as_str()) {
+        ("", "") => format!("Also considered: {name}."),
+        ("", _) => format!("Also considered: {name}{because}."),
+        _ => format!("Also considered: {name} ({verdict}{because})."),
+    })
+}
+
+/// Compares the design of the main dataset with small variants and with the options of the brief.
+pub fn options(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Options {
+    compared(design, before, lead, fixes).unwrap_or_default()
+}
+
+fn compared(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Option<Options> {
+    let data = design.data.as_ref()?;
+    let about = lead.filter(|l| {
+        let named = |at: &crate::model::system::FieldRef| at.kind == "dataset" && at.id.as_ref() == Some(data.id);
+        let claims = l.claims.iter().any(|c| named(&c.claim.at));
+        claims || l.findings.first().is_some_and(|f| f.at.first().is_some_and(named) && !f.rule.reports_missing())
+    });
+    let mut compare = Compare { design, before, lead: about, present: None };
+    let mut own = compare.row(label(data), &[], None)?;
+    let assessment = if about.is_some() { "current design, violates a requirement" } else { "chosen" };
+    assessment.clone_into(&mut own.assessment);
+    compare.present = Some(own.clone());
+    let mut rows = vec![own];
+    let keeps = |f: &&Fix| !f.edits.is_empty() && f.touches != Touches::Promise;
+    let recommended = about.and_then(|_| fixes.first()).filter(keeps);
+    let all = variants(data);
+    let tried: Vec<(&Variant, Row)> =
+        all.iter().filter_map(|v| Some((v, compare.variant(data, Some(v), &v.edits, &v.task)?))).collect();
+    if let Some(fix) = recommended {
+        let condition = match replaced(design.system(), &fix.edits) {
+            Some(product) => format!(", but replaces {product}"),
+            None if fix.touches == Touches::Fact => ", if the application supports it".to_owned(),
+            None => String::new(),
+        };
+        let known = tried.iter().find(|(v, _)| v.edits == fix.edits).map(|(_, row)| row.clone());
+        if let Some(mut row) = known.or_else(|| compare.variant(data, None, &fix.edits, &fix.text)) {
+            row.assessment = format!("recommended{condition}");
+            rows.push(row);
+        }
+    }
+    for option in own_options(design) {
+        rows.extend(compare.of_brief(option));
+    }
+    for side in [Side::Stronger, Side::Weaker] {
+        if side == Side::Weaker && about.is_some() {
+            continue;
+        }
+        let fitting = tried.iter().filter(|(v, _)| v.side == side && recommended.is_none_or(|f| f.edits != v.edits));
+        let found = fitting.map(|(_, row)| row).find(|row| {
+            let solves = about.is_none() || row.cells[0].as_ref().is_none_or(|c| c.rank == 0.0);
+            solves && row.assessment != NO_DIFFERENCE && rows.iter().all(|known| !known.same(row))
+        });
+        rows.extend(found.cloned());
+    }
+    rows.truncate(5);
+    let mut considered = rows.clone();
+    considered.extend(tried.into_iter().map(|(_, row)| row).filter(|row| rows.iter().all(|r| r.edits != row.edits)));
+    Some(Options { shown: rows, all: considered, head: heads(data, about) })
+}
+
+struct Compare<'a> {
+    design: &'a Design<'a>,
+    before: &'a FindingSummaries,
+    lead: Option<&'a Risk<'a>>,
+    /// The row of the unchanged design.
+    present: Option<Row>,
+}
+
+impl Compare<'_> {
+    /// The row of a changed design, assessed against the present one.
+    fn variant(&self, data: &DatasetView<'_>, v: Option<&Variant>, edits: &[Edit], task: &str) -> Option<Row> {
+        let brief = self.design.after(edits)?;
+        let system = System::new(&brief);
+        let changed = system.dataset(data.id)?;
+        let consensus = |d: &DatasetView<'_>| d.replication().scheme().value.is_some_and(Scheme::is_consensus);
+        let name = if consensus(&changed) && !consensus(data) {
+            format!("Consensus with {} replicas", count(changed.replication().n().value?))
+        } else {
+            label(&changed)
+        };
+        let name = match v {
+            _ if name != label(data) => name,
+            Some(v) if !v.with.is_empty() => format!("The same with {}", v.with),
+            _ => prose::capital(task),
+        };
+        self.row(name, edits, Some(data))
+    }
+
+    /// An option of the brief; one that was rejected keeps its reason.
+    fn of_brief(&self, o: &DesignOption) -> Option<Row> {
+        let (name, set) = (markdown(o.name.as_deref()?), o.set.as_ref()?);
+        if o.verdict == Some(OptionVerdict::Chosen) {
+            return None;
+        }
+        let mut row = self.row(name, &set.edits(), self.design.data.as_ref())?;
+        row.stated = true;
+        let because = o.because.as_deref().map(|b| markdown(b.trim_end_matches('.')));
+        match (o.verdict, because) {
+            (Some(OptionVerdict::Rejected), Some(because)) => row.assessment = format!("rejected: {because}"),
+            (Some(OptionVerdict::Rejected), None) => "rejected".clone_into(&mut row.assessment),
+            (_, Some(because)) => row.assessment = format!("{}; {because}", row.assessment),
+            _ => {}
+        }
+        Some(row)
+    }
+
+    /// Numbers of the brief after some edits. `own` is the present dataset, against which a variant is assessed.
+    fn row(&self, name: String, edits: &[Edit], own: Option<&DatasetView<'_>>) -> Option<Row> {
+        let brief = self.design.after(edits)?;
+        let system = self.design.variant(&brief);
+        let tried = Tried::of(&system, self.design.today);
+        let data = system.dataset(self.design.data.as_ref()?.id)?;
+        let cells: Vec<Option<Cell>> = ALL.iter().map(|c| self.cell(*c, &data, &tried, edits)).collect();
+        let replicas = data.replication().n().value.unwrap_or(1);
+        let mut new: Vec<&str> = tried.new_findings(self.before).map(|k| k.rule.id).collect();
+        new.dedup();
+        let mut row =
+            Row { name, cells, replicas, assessment: String::new(), edits: edits.to_vec(), new, stated: false };
+        if let Some(own) = own {
+            row.assessment = self.assessment(&system, &tried, &row, own);
+        }
+        Some(row)
+    }
+
+    fn cell(&self, column: Column, d: &DatasetView<'_>, tried: &Tried, edits: &[Edit]) -> Option<Cell> {
+        let value = |id: &str, part: &str| number(&tried.figures, id, part, &d.at);
+        let cell = |text: String, rank: f64| Some(Cell { text, rank });
+        match column {
+            Column::Requirement => {
+                let lead = self.lead?;
+                let solved = if lead.claims.is_empty() {
+                    let stays = |f: &crate::evaluation::rules::Finding| {
+                        tried.keys.open.iter().any(|k| k.rule == f.rule && *k.at == *f.at)
+                    };
+                    !lead.findings.iter().any(|f| stays(f))
+                } else {
+                    !edits.is_empty() && resolves(self.design, lead, edits)
+                };
+                cell(if solved { "met" } else { "violated" }.to_owned(), if solved { 0.0 } else { 1.0 })
+            }
+            Column::Latency => {
+                let ms = value("D12", "commit")?;
+                cell(prose::time(ms).cell(&OtherRows).to_owned(), ms)
+            }
+            Column::Degraded => {
+                let ms = value("D12", "degraded")?;
+                cell(prose::time(ms).cell(&OtherRows).to_owned(), ms)
+            }
+            Column::Partition => {
+                let side = if d.replication().spans_regions() { "region" } else { "side" };
+                let both = d.cap_stance() == Some(CapStance::Ap) && d.replication().scheme().value?.is_multi_writer();
+                if both {
+                    cell(format!("both {side}s accept writes"), 0.0)
+                } else {
+                    cell(format!("only one {side} accepts writes"), 1.0)
+                }
+            }
+            Column::Lost => {
+                let loses = failover_loses_writes(d)?;
+                cell(if loses { "the most recent" } else { "none" }.to_owned(), if loses { 1.0 } else { 0.0 })
+            }
+            Column::Failover => {
+                // A controller can take minutes to notice a failure, unlike the members of a group.
+                let r = d.replication();
+                (!r.scheme().value?.is_single_leader()
+                    || r.failover_detect().stated()
+                    || r.election_timeout().stated())
+                .then_some(())?;
+                let ms = value("D14", "longest")?;
+                cell(prose::time(ms).cell(&OtherRows).to_owned(), ms)
+            }
+            Column::Losses => {
+                let n = value("D10", "write-losses")?;
+                cell(count(n as u64), -n)
+            }
+            Column::Traffic => {
+                let bytes = value("D56", "egress").filter(|b| *b > 0.0)?;
+                let text = crate::evaluation::numbers::Amount::Bytes(bytes).to_string();
+                cell(format!("{text} in 30 days"), bytes)
+            }
+        }
+    }
+
+    /// The advantage of a variant and its cost.
+    fn assessment(&self, system: &System<'_>, tried: &Tried, row: &Row, own: &DatasetView<'_>) -> String {
+        let broken = violated(system, tried, self.before, &row.edits);
+        let error = tried.keys.errors_since(self.before).next();
+        if let Some(first) = broken.iter().find(|r| *r == NO_LOSS).or(broken.first()) {
+            return format!("{}: {first}", if error.is_some() { "rejected" } else { "insufficient" });
+        }
+        if let Some(error) = error {
+            return format!("rejected: {}", error.rule.title);
+        }
+        let Some(present) = &self.present else { return NO_DIFFERENCE.to_owned() };
+        let mut gain = None;
+        let mut loss = None;
+        for (i, column) in ALL.iter().enumerate() {
+            let (Some(new), Some(old)) = (&row.cells[i], &present.cells[i]) else { continue };
+            if new.text == old.text {
+                continue;
+            }
+            let told = difference(*column, new, old);
+            if new.rank < old.rank { gain = gain.or(told) } else { loss = loss.or(told) }
+        }
+        let n = own.replication().n().value.unwrap_or(1);
+        let replicas = || Some(format!("needs {} replicas instead of {}", count(row.replicas), count(n)));
+        match row.replicas.cmp(&n) {
+            Ordering::Greater if loss.is_none() => loss = replicas(),
+            Ordering::Less if gain.is_none() => gain = replicas(),
+            _ => {}
+        }
+        if gain.is_some() {
+            let scheme = |d: &DatasetView<'_>| d.replication().scheme().value;
+            let migrates = system
+                .dataset(own.id)
+                .is_some_and(|d| scheme(&d).map(Scheme::is_consensus) != scheme(own).map(Scheme::is_consensus));
+            loss = match (replaced(own.system(), &row.edits), loss) {
+                (Some(product), Some(loss)) => Some(format!("replaces {product}, and {loss}")),
+                (Some(product), None) => Some(format!("replaces {product}")),
+                (None, None) if migrates => Some("needs another kind of database".to_owned()),
+                (None, loss) => loss,
+            };
+        }
+        match (gain, loss) {
+            (Some(gain), Some(loss)) => format!("possible: {gain}, but {loss}"),
+            (Some(gain), None) => format!("possible: {gain}; no calculated disadvantage"),
+            (None, Some(loss)) => format!("no advantage: {loss}"),
+            (None, None) => NO_DIFFERENCE.to_owned(),
+        }
+    }
+}
+
+/// A difference in words, with both values.
+fn difference(column: Column, new: &Cell, old: &Cell) -> Option<String> {
+    Some(match column {
+        Column::Requirement if new.rank < old.rank => "meets this requirement".to_owned(),
+        Column::Requirement => return None,
+        Column::Latency => format!("a write takes {} instead of {}", new.text, old.text),
+        Column::Degraded => format!("with one replica down, a write takes {} instead of {}", new.text, old.text),
+        Column::Partition => format!("{} during a partition", new.text),
+        Column::Lost if new.rank > old.rank => "loses the most recent writes in a failover".to_owned(),
+        Column::Lost => "loses no acknowledged writes".to_owned(),
+        Column::Failover => format!("a failover takes {} instead of {}", new.text, old.text),
+        Column::Losses => format!("tolerates the loss of {} machines instead of {}", new.text, old.text)
+            .replace("one machines", "one machine"),
+        Column::Traffic => format!("sends {} between regions instead of {}", new.text, old.text),
+    })
+}
+
+/// Whether a failover can lose writes that were acknowledged.
+fn failover_loses_writes(d: &DatasetView<'_>) -> Option<bool> {
+    let r = d.replication();
+    Some(match r.scheme().value? {
+        Scheme::SingleLeaderAsync | Scheme::MultiLeaderLww | Scheme::MultiLeaderVc | Scheme::Crdt => true,
+        Scheme::SingleLeaderSemisync => {
+            r.failover_fence_old().value != Some(true) || r.failover_promote_rule().value == Some(PromoteRule::AnyAlive)
+        }
+        Scheme::None | Scheme::ExternalManaged | Scheme::Custom => return None,
+        _ => false,
+    })
+}
+
+fn heads(data: &DatasetView<'_>, lead: Option<&Risk<'_>>) -> Vec<String> {
+    let head = |column: &Column| match column {
+        Column::Requirement => {
+            let stated = lead.map(|l| l.words.requirement.as_str()).filter(|words| !words.is_empty());
+            prose::capital(stated.unwrap_or("requirement"))
+        }
+        Column::Latency => "Write latency".to_owned(),
+        Column::Degraded => "Write latency, one replica down".to_owned(),
+        Column::Partition => "During a partition".to_owned(),
+        Column::Lost => "Writes lost in a failover".to_owned(),
+        Column::Failover => {
+            let rto = data.stated().rto().as_ref().and_then(|r| r.value().copied());
+            let (r, name) = (data.replication(), "Maximum failover time");
+            let is_timed = r.failover_detect().stated() || r.election_timeout().stated();
+            let name = if is_timed { name.to_owned() } else { format!("{name}, with default timing") };
+            rto.map_or(name.clone(), |rto| format!("{name} (RTO: {})", prose::stated_time(rto)))
+        }
+        Column::Losses => "Tolerated machine losses".to_owned(),
+        Column::Traffic => "Traffic between regions".to_owned(),
+    };
+    ALL.iter().map(head).collect()
+}
+
+impl Options {
+    /// The table of the page: the first columns in which the options differ. None if it only repeats the decision.
+    fn printed(&self) -> Option<String> {
+        let rows = &self.shown;
+        let differs = |i: &usize| {
+            let mut cells = rows.iter().filter_map(|r| r.cells[*i].as_ref());
+            rows[0].cells[*i].as_ref().is_some_and(|own| cells.any(|cell| cell.text != own.text))
+        };
+        // The first column may already say whether writes are lost.
+        let lost = self.head[0] == prose::capital(NO_LOSS);
+        let columns: Vec<usize> =
+            (0..ALL.len()).filter(|i| differs(i) && !(lost && ALL[*i] == Column::Lost)).take(COLUMNS).collect();
+        if rows.len() == 2 && columns == [0] && !lost {
+            return None;
+        }
+        let heads = columns.iter().map(|i| self.head[*i].clone()).collect();
+        let line = |cells: Vec<String>| format!("| {} |", cells.join(" | "));
+        let mut out = vec![
+            line([vec!["Option".to_owned()], heads, vec!["Assessment".to_owned()]].concat()),
+            format!("|{}", "---|".repeat(columns.len() + 2)),
+        ];
+        let bold = rows.iter().position(|r| ["recommended", "chosen"].iter().any(|a| r.assessment.starts_with(a)));
+        for (i, row) in rows.iter().enumerate() {
+            let name = if Some(i) == bold { format!("**{}**", row.name) } else { row.name.clone() };
+            let text = |cell: &Option<Cell>| cell.as_ref().map_or("not known", |cell| &cell.text).to_owned();
+            let cells = columns.iter().map(|c| text(&row.cells[*c])).collect();
+            out.push(line([vec![name], cells, vec![row.assessment.clone()]].concat()));
+        }
+        Some(out.join("\n"))
+    }
+}

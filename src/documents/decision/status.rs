@@ -1,0 +1,140 @@
+//! The first lines of the opening page: whether the design is ready, its worst problem, and what it still needs.
+
+use super::argument::Argument;
+use super::design::{Design, Tried};
+use super::missing::fields_in_words;
+use super::prose::{self, capital, counted, lower_first};
+use super::risks::{Kind, Risk};
+use crate::evaluation::promises::{Promise, State};
+use crate::evaluation::rules::{Counts, FindingSummaries, FindingSummary, PromiseKind, Severity, UNSTATED};
+use crate::model::brief::escape::markdown;
+use crate::model::brief::{DataClass, InvariantGuard, Sli};
+use crate::model::system::System;
+use crate::text::agree;
+
+/// "22 answers are missing", as `check` counts them.
+fn missing_answers(findings: &FindingSummaries) -> Option<String> {
+    let missing = Counts::of(&findings.open).required;
+    (missing > 0).then(|| format!("{missing} {} missing", agree(missing, "answer is", "answers are")))
+}
+
+/// The conditions of a review that no finding reports, each as the task that meets it.
+pub(super) fn preconditions(design: &Design<'_>) -> Vec<String> {
+    let system = design.system();
+    let mut tasks = Vec::new();
+    for d in system.datasets().filter(|d| *d.stated().class() == Some(DataClass::Money)) {
+        let all = d.stated().invariants().iter().flatten();
+        let all = all.filter(|i| i.kind != Some(crate::model::brief::InvariantKind::None));
+        let unenforced = all.filter(|i| i.guard.is_none_or(|guard| guard == InvariantGuard::None));
+        for text in unenforced.filter_map(|i| i.text.as_deref()) {
+            tasks.push(format!("enforce the invariant {}", prose::quoted(text)));
+        }
+    }
+    let promises = design.promises();
+    let is_accepted = |promise: &Promise| {
+        promise.findings.iter().all(|f| design.report.open.iter().all(|open| f.id() != (open.rule.id, &open.at[..])))
+    };
+    match promises.all().iter().filter(|promise| promise.state == State::Broken && !is_accepted(promise)).count() {
+        0 => {}
+        n => tasks.push(format!("repair {}", counted(n as u64, "broken promise"))),
+    }
+    let stated: Vec<_> =
+        system.slos().filter_map(|slo| Some((promises.of(PromiseKind::Objective, &slo.at)?.state, slo))).collect();
+    if stated.is_empty() {
+        tasks.push("state an objective".to_owned());
+    }
+    for (state, slo) in stated {
+        // Freshness, durability and correctness are measured in operation, not calculated.
+        let sli = slo.sli().value.filter(|sli| matches!(sli, Sli::Availability | Sli::Latency));
+        if let Some(sli) = sli.filter(|_| matches!(state, State::Open | State::NotChecked)) {
+            tasks.push(format!("state the numbers that the {} objective depends on", sli.word()));
+        }
+    }
+    if system.stated().change().is_empty() {
+        tasks.push("write the change list".to_owned());
+    }
+    tasks.dedup();
+    tasks
+}
+
+/// Whether nothing but the decision of the reviewers is missing, given that no error is open.
+pub(super) fn is_complete(design: &Design<'_>, findings: &FindingSummaries) -> bool {
+    design.missing.is_empty() && Counts::of(&findings.open).required == 0 && preconditions(design).is_empty()
+}
+
+/// The status paragraph.
+pub(super) fn status(argument: &Argument<'_>) -> String {
+    let design = argument.design;
+    let approval = design.system().stated().brief().as_ref().and_then(|b| b.approval.as_ref());
+    let approved = approval.and_then(|a| Some((markdown(a.by.as_deref()?), a.on?)));
+    if let Some(lead) = argument.lead().filter(|lead| lead.blocks()) {
+        let approved = approved.map_or(String::new(), |(_, on)| format!(" Approved on {on}, before this error."));
+        return format!("**Not ready: {}.** {}{approved}", lead.words.headline, beyond(argument, lead));
+    }
+    let largest = argument.risks.first().map(|risk| format!(" Largest risk: {}.", risk.in_a_sentence()));
+    let largest = largest.unwrap_or_default();
+    let gaps = Counts::of(&argument.before.open).required;
+    if let Some((by, on)) = approved.filter(|_| design.missing.is_empty() && gaps == 0) {
+        return format!(
+            "**Approved by {by} on {on}.{largest}** {} {}",
+            waivers(design),
+            design.promises().tally().sentence()
+        );
+    }
+    if argument.is_complete {
+        return format!("**Ready for review.{largest}** {} {}", waivers(design), design.promises().tally().sentence());
+    }
+    let needs = match missing_answers(&argument.before) {
+        Some(missing) if gaps <= 3 && gaps == design.missing.len() => {
+            format!("{missing}: {}.", fields_in_words(&design.missing))
+        }
+        Some(missing) => format!("{missing}."),
+        None if design.missing.is_empty() => format!("Before the review, {}.", prose::list(&preconditions(design))),
+        None => format!("Before the review, state {}.", fields_in_words(&design.missing)),
+    };
+    match (largest.is_empty(), design.is_draft()) {
+        (true, true) => format!("**Not ready: too little is stated to name a risk.** {needs}"),
+        _ => format!("**Not ready.{largest}** The stated answers contain no errors. {needs}"),
+    }
+}
+
+fn waivers(design: &Design<'_>) -> String {
+    let waived = &design.report.waived;
+    if waived.is_empty() {
+        return "No errors are open.".to_owned();
+    }
+    let until = waived.iter().filter_map(|(_, row)| design.system().stated().waiver().get(*row)?.expires).min();
+    let until = until.map_or_else(String::new, |date| format!(" until {date}"));
+    format!("{} {} waived{until}.", capital(&counted(waived.len() as u64, "finding")), agree(waived.len(), "is", "are"))
+}
+
+/// The errors and gaps that remain after the first fix, apart from the leading risk.
+fn beyond(argument: &Argument<'_>, lead: &Risk<'_>) -> String {
+    let design = argument.design;
+    let after = argument.fixes.first().filter(|f| !f.edits.is_empty()).and_then(|f| design.after(&f.edits));
+    let tried = after.map(|brief| Tried::of(&System::new(&brief), design.today).keys);
+    let other = |k: &&FindingSummary| {
+        let of_lead = lead.findings.iter().any(|f| f.rule == k.rule && *f.at == *k.at);
+        k.severity == Severity::Error && k.rule.id != UNSTATED && !of_lead
+    };
+    let open = tried.as_ref().unwrap_or(&argument.before).open.iter().filter(other);
+    let errors: Vec<_> = open.filter(|k| !k.rule.reports_missing()).collect();
+    let mut parts = Vec::new();
+    if !errors.is_empty() {
+        let are = agree(errors.len(), "is", "are");
+        parts.push(format!("{} (listed in the record) {are} open", counted(errors.len() as u64, "more error")));
+    }
+    parts.extend(missing_answers(&argument.before));
+    if parts.is_empty() { "One decision is needed.".to_owned() } else { format!("{}.", capital(&parts.join(", and "))) }
+}
+
+impl Risk<'_> {
+    /// The headline for the middle of a sentence; the text of the author is quoted.
+    pub(super) fn in_a_sentence(&self) -> String {
+        if self.kind == Kind::Registered {
+            format!("\"{}\"", self.words.headline)
+        } else {
+            lower_first(&self.words.headline)
+        }
+    }
+}

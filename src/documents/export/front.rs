@@ -1,0 +1,112 @@
+//! The front matter: the format, the source brief, and two hashes that reveal a stale or edited document. It has no
+//! program version and no date, so the same brief always gives the same bytes.
+
+use std::fmt::Write;
+
+use sha2::{Digest, Sha256};
+
+use crate::model::brief::Brief;
+use crate::model::brief::record::record_value;
+
+/// The format of exported documents: 1 is a single text, 2 a document with a record.
+pub const FORMAT: u32 = 2;
+
+/// The first 16 bytes of the SHA-256 hash, in hexadecimal.
+pub fn hash(text: &str) -> String {
+    let digest = Sha256::digest(text.as_bytes());
+    digest.iter().take(16).fold(String::new(), |mut text, byte| {
+        let _ = write!(text, "{byte:02x}");
+        text
+    })
+}
+
+/// The hash of the decisions of a brief: comments and formatting do not count.
+pub fn brief_hash(brief: &Brief) -> String {
+    hash(&record_value(brief).to_string())
+}
+
+/// A single text with its front matter.
+pub fn wrap(brief: &Brief, source: &str, body: &str) -> String {
+    with_front(brief, source, body, 1, "")
+}
+
+/// A file of an export with its front matter; `part` is "document" or "record".
+pub fn of_export(brief: &Brief, source: &str, body: &str, part: &str) -> String {
+    let part = if part == "document" { String::new() } else { format!("part: {part}\n") };
+    with_front(brief, source, body, FORMAT, &part)
+}
+
+fn with_front(brief: &Brief, source: &str, body: &str, format: u32, more: &str) -> String {
+    let (source, brief, hash) = (quoted(source), brief_hash(brief), hash(body));
+    format!("---\ndsbench: {format}\nsource: {source}\nbrief: {brief}\nbody: {hash}\n{more}---\n\n{body}")
+}
+
+/// The format of an exported document; nothing for other texts.
+pub fn format_of(text: &str) -> Option<u32> {
+    let text = text.replace("\r\n", "\n");
+    let (front, _) = text.strip_prefix("---\n")?.split_once("\n---\n")?;
+    value(front, "dsbench:")?.parse().ok()
+}
+
+/// Quotes a text for YAML and JSON, and escapes control characters, line breaks and bidirectional marks.
+fn quoted(text: &str) -> String {
+    let mut out = String::from('"');
+    for c in text.chars() {
+        match c {
+            '"' | '\\' => out.extend(['\\', c]),
+            c if c.is_control()
+                || matches!(c, '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}') =>
+            {
+                let _ = write!(out, "\\u{:04x}", u32::from(c));
+            }
+            _ => out.push(c),
+        }
+    }
+    out + "\""
+}
+
+/// A document without its front matter.
+pub fn unwrapped(document: &str) -> &str {
+    let body = document.strip_prefix("---\n").and_then(|rest| rest.split_once("\n---\n"));
+    body.map_or(document, |(_, body)| body.trim_start_matches('\n'))
+}
+
+/// The origin of an existing file, according to its front matter.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Standing {
+    /// Written by this program and unchanged; holds the hash and the file name of its brief.
+    Ours { brief: String, source: String },
+    /// Written by this program and edited by hand.
+    Edited,
+    /// Not written by this program.
+    Foreign,
+}
+
+/// The file name and the hash of the brief that a document was exported from; `None` for other texts.
+pub fn origin(text: &str) -> Option<(String, String)> {
+    let text = text.replace("\r\n", "\n");
+    let (front, _) = text.strip_prefix("---\n")?.split_once("\n---\n")?;
+    value(front, "dsbench:")?;
+    Some((value(front, "source:").filter(|s| !s.is_empty())?, value(front, "brief:")?))
+}
+
+fn value(front: &str, key: &str) -> Option<String> {
+    let value = front.lines().find_map(|l| l.strip_prefix(key))?.trim();
+    Some(serde_json::from_str(value).unwrap_or_else(|_| value.trim_matches('"').to_owned()))
+}
+
+/// Classifies a document by its front matter.
+pub fn standing(text: &str) -> Standing {
+    let text = text.replace("\r\n", "\n");
+    let Some((front, body)) = text.strip_prefix("---\n").and_then(|t| t.split_once("\n---\n\n")) else {
+        return Standing::Foreign;
+    };
+    let value = |key: &str| value(front, key);
+    match (value("dsbench:"), value("brief:"), value("body:")) {
+        (Some(_), Some(brief), Some(written)) if written == hash(body) => {
+            Standing::Ours { brief, source: value("source:").unwrap_or_default() }
+        }
+        (Some(_), ..) => Standing::Edited,
+        _ => Standing::Foreign,
+    }
+}

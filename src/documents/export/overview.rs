@@ -1,0 +1,186 @@
+//! The diagram of the document in Mermaid: services with their load, and databases, caches and queues with their purpose.
+
+use std::collections::HashMap;
+use std::fmt::Write;
+
+use indexmap::{IndexMap, IndexSet};
+
+use super::call_graph::LONGEST_HORIZONTAL;
+use super::escape::mermaid as label;
+use crate::documents::decision::prose::{OtherRows, plain_rate, stated_plain_rate, stated_rate, stated_share};
+use crate::model::brief::Delivery;
+use crate::model::system::System;
+use crate::model::system::facts::{CacheView, CallView, DatasetView, QueueView, ServiceView};
+
+/// The most calls that stay readable.
+const MOST_CALLS: usize = 12;
+/// Stores are drawn until the diagram has this many nodes.
+const MOST_NODES: usize = 22;
+
+/// Nodes are named by their kind and their position, so that no text of the user becomes syntax.
+#[derive(Default)]
+struct Chart {
+    nodes: IndexMap<(char, &'static str), String>,
+    edges: IndexSet<(usize, String, usize)>,
+}
+
+impl Chart {
+    fn node(&mut self, kind: char, name: &'static str, shape: impl FnOnce() -> String) -> usize {
+        let entry = self.nodes.entry((kind, name));
+        let position = entry.index();
+        entry.or_insert_with(shape);
+        position
+    }
+
+    fn service(&mut self, s: &ServiceView<'_>) -> usize {
+        self.node('s', s.id.text(), || format!("[\"{}\"]", lines(s.id, service_text(s))))
+    }
+
+    fn dataset(&mut self, d: &DatasetView<'_>) -> usize {
+        self.node('d', d.id.text(), || format!("[(\"{}\")]", lines(d.id, Some(dataset_text(d)))))
+    }
+
+    fn cache(&mut self, c: &CacheView<'_>) -> usize {
+        let hits = c.stated().hit_ratio().map_or_else(String::new, |hits| format!(", {} hits", stated_share(hits)));
+        self.node('c', c.id.text(), || format!("{{{{\"{}\"}}}}", lines(c.id, Some(format!("cache{hits}")))))
+    }
+
+    fn queue(&mut self, q: &QueueView<'_>) -> usize {
+        let delivery = q.stated().delivery().map(Delivery::in_prose);
+        let text = delivery.map_or_else(|| "queue".to_owned(), |delivery| format!("queue, {delivery}"));
+        self.node('q', q.id.text(), || format!("[[\"{}\"]]", lines(q.id, Some(text))))
+    }
+
+    fn edge(&mut self, from: usize, arrow: &str, text: &str, to: usize) {
+        let arrow = if text.is_empty() { arrow.to_owned() } else { format!("{arrow}|\"{}\"|", label(text)) };
+        self.edges.insert((from, arrow, to));
+    }
+
+    fn call(&mut self, call: &CallView<'_>) {
+        let (Some(caller), Some(callee)) = (call.caller(), call.callee()) else { return };
+        let from = self.service(&caller);
+        let queue = call.stated().queue().as_ref().and_then(|q| call.system().queue(q)).map(|q| self.queue(&q));
+        let to = self.service(&callee);
+        let attempts = call.stated_retries();
+        let attempts = attempts.map_or_else(String::new, |n| format!("{n} attempts"));
+        let arrow = if call.is_awaited() { "-->" } else { "-.->" };
+        self.edge(from, arrow, &attempts, queue.unwrap_or(to));
+        if let Some(queue) = queue {
+            self.edge(queue, arrow, "", to);
+        }
+    }
+
+    /// The stores of a service, each behind its cache if it has one.
+    fn stores(&mut self, s: &ServiceView<'_>) {
+        let (system, from) = (s.system(), self.service(s));
+        for c in system.caches().filter(|c| c.stated().on().as_ref().is_some_and(|on| on.id == *s.id)) {
+            let cache = self.cache(&c);
+            self.edge(from, "-->", "", cache);
+            if let Some(store) = c.stated().store().as_ref().and_then(|store| system.dataset(store)) {
+                let store = self.dataset(&store);
+                self.edge(cache, "-->", "misses", store);
+            }
+        }
+        for d in s.stated().datasets().iter().flatten().filter_map(|d| system.dataset(d)) {
+            if self.nodes.len() < MOST_NODES || self.nodes.contains_key(&('d', d.id.text())) {
+                let store = self.dataset(&d);
+                let cached = self.edges.iter().any(|(_, arrow, to)| *to == store && arrow.contains("misses"));
+                self.edge(from, "-->", if cached { "writes" } else { "" }, store);
+            }
+        }
+    }
+
+    /// The number of edges on the longest chain; with a cycle, the number of all edges.
+    fn longest_chain(&self) -> usize {
+        let mut depths: HashMap<usize, usize> = HashMap::new();
+        for _ in 0..self.edges.len() {
+            for (from, _, to) in &self.edges {
+                let below = depths.get(from).copied().unwrap_or(0) + 1;
+                let depth = depths.entry(*to).or_insert(0);
+                *depth = (*depth).max(below.min(self.edges.len()));
+            }
+        }
+        depths.into_values().max().unwrap_or(0)
+    }
+
+    fn source(&self) -> String {
+        let name =
+            |at: usize| self.nodes.get_index(at).map_or_else(String::new, |((kind, _), _)| format!("{kind}{at}"));
+        let mut text = format!("flowchart {}\n", if self.longest_chain() > LONGEST_HORIZONTAL { "TD" } else { "LR" });
+        for (at, shape) in self.nodes.values().enumerate() {
+            let _ = writeln!(text, "  {}{shape}", name(at));
+        }
+        for (from, arrow, to) in &self.edges {
+            let _ = writeln!(text, "  {} {arrow} {}", name(*from), name(*to));
+        }
+        text
+    }
+}
+
+fn lines(name: &str, below: Option<String>) -> String {
+    below.map_or_else(|| label(name), |below| format!("{}<br/>{}", label(name), label(&below)))
+}
+
+fn service_text(s: &ServiceView<'_>) -> Option<String> {
+    if s.is_external() {
+        let up = s.stated().availability().map_or_else(String::new, |up| format!(", {}", stated_share(up)));
+        return Some(format!("external{up}"));
+    }
+    let rated = s.system().workloads().all(|x| x.stated().rate_peak().is_some());
+    let load = plain_rate(s.load().admitted.filter(|load| *load > 0.0 && rated)?);
+    let bound = if s.load_is_upper_bound() { "up to " } else { "" };
+    let of = s.stated().capacity().map_or_else(String::new, |most| format!(" of {}", stated_plain_rate(most)));
+    Some(format!("{bound}{}{of}/s", load.beside(&OtherRows)))
+}
+
+/// "money, 3 replicas".
+fn dataset_text(d: &DatasetView<'_>) -> String {
+    let r = d.replication();
+    let holds = d.stated().class().map_or_else(|| "database".to_owned(), crate::model::brief::DataClass::in_prose);
+    let replicas = r.n().value.filter(|_| r.n().stated());
+    replicas.map_or_else(|| holds.clone(), |n| format!("{holds}, {}", crate::text::count(n, "replica")))
+}
+
+/// A fenced Mermaid block. Empty for fewer than three parts, which need no diagram.
+pub(super) fn overview(system: &System<'_>) -> String {
+    let mut chart = Chart::default();
+    for call in drawn_calls(system).into_iter().filter_map(|position| system.call_at(position)) {
+        chart.call(&call);
+    }
+    let few = system.stated().service().len() <= MOST_CALLS;
+    for s in system.services() {
+        if chart.nodes.contains_key(&('s', s.id.text())) || (few && s.stated().datasets().is_some()) {
+            chart.stores(&s);
+        }
+    }
+    if chart.nodes.len() < 3 {
+        return String::new();
+    }
+    let single = system.stated().workload().len() == 1;
+    for x in system.workloads().take(MOST_CALLS) {
+        let entry = x.stated().entry_service().as_ref().and_then(|s| chart.nodes.get_index_of(&('s', s.id.text())));
+        let Some(entry) = entry else { continue };
+        // The generated name of the only workload means nothing to a reader.
+        let name = if single && matches!(x.id.text(), "main" | "traffic") { "clients" } else { x.id.text() };
+        let from = chart.node('w', x.id.text(), || format!("([\"{}\"])", label(name)));
+        let rate = x.stated().rate_peak().map_or_else(String::new, |rate| stated_rate(rate, "requests").to_string());
+        chart.edge(from, "-->", &rate, entry);
+    }
+    format!("```mermaid\n{}```", chart.source())
+}
+
+/// All calls if they fit, otherwise whole paths, the highest retry amplification first.
+fn drawn_calls(system: &System<'_>) -> Vec<usize> {
+    let all = system.stated().call().len();
+    if all <= MOST_CALLS {
+        return (0..all).collect();
+    }
+    let mut chosen = Vec::new();
+    for (mut path, _) in system.graph.worst_paths(5) {
+        path.retain(|call| !chosen.contains(call));
+        if chosen.len() + path.len() <= MOST_CALLS {
+            chosen.extend(path);
+        }
+    }
+    chosen
+}

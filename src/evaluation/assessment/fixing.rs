@@ -1,0 +1,68 @@
+//! Batches of fixes on an assessment; `rules::trial` plans and judges them.
+
+use super::Assessment;
+use crate::evaluation::rules::batch::{Analysis, apply_all, distinct_edits};
+use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary};
+use crate::model::brief::{Brief, Date, Edit};
+
+pub use crate::evaluation::rules::batch::{Made, Which};
+
+impl Analysis for Assessment {
+    fn analyse(brief: Brief, today: Option<Date>) -> Self {
+        super::of_own(brief, today)
+    }
+
+    fn brief(&self) -> &Brief {
+        Assessment::brief(self)
+    }
+
+    fn summaries(&self) -> &FindingSummaries {
+        &self.keys
+    }
+
+    fn findings(&self, summaries: &[&FindingSummary]) -> Vec<Finding> {
+        self.in_full(summaries)
+    }
+}
+
+/// Results of a brief before and after its fixes, and the fixes.
+#[derive(Debug)]
+pub struct Fixed {
+    pub before: Assessment,
+    pub after: Assessment,
+    pub made: Vec<Made>,
+}
+
+/// Edits that remove the source notes of the values that `edits` replace.
+pub fn notes_replaced(brief: &Brief, edits: &[Edit]) -> Vec<Edit> {
+    let noted = edits.iter().map(Edit::path).filter(|path| brief.notes.contains_key(*path));
+    noted.map(|path| Edit::unset(format!("notes.\"{path}\""))).collect()
+}
+
+impl Fixed {
+    /// The edits of all fixes, in order.
+    pub fn edits(&self) -> Vec<Edit> {
+        self.made.iter().flat_map(|made| distinct_edits(made.fixes.iter().flat_map(|(.., edits)| edits))).collect()
+    }
+}
+
+/// Applies every selected fix that works.
+pub fn fixed(before: Assessment, which: Which<'_>, today: Option<Date>) -> Fixed {
+    let mut after = before.clone();
+    let made = apply_all(&mut after, which, today);
+    Fixed { before, after, made }
+}
+
+/// The rules whose first open finding still has a fix with edits.
+pub fn left(known: &Assessment) -> Vec<&'static str> {
+    let keys: Vec<&FindingSummary> = known.keys.open.iter().collect();
+    let first = keys.chunk_by(|a, b| a.rule == b.rule).map(|keys| keys[0]);
+    let mut rules: Vec<&'static str> = known
+        .in_full(&first.collect::<Vec<_>>())
+        .iter()
+        .filter(|f| f.fixes.iter().any(|x| !x.edits.is_empty()))
+        .map(|f| f.rule.id)
+        .collect();
+    rules.dedup();
+    rules
+}

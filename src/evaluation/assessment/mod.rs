@@ -1,0 +1,380 @@
+//! All that is known about a brief: numbers, findings, promises, the effects of losses, counterexamples and simulated faults.
+//!
+//! Shells and the document format an [`Assessment`]. Its expensive parts are calculated on first use.
+
+pub(crate) mod claims;
+mod designs;
+pub mod difference;
+#[cfg(test)]
+mod field_effects;
+pub mod fixing;
+pub(crate) mod lead;
+pub mod losses;
+pub mod rows;
+
+use std::fmt::Write;
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+
+pub(crate) use difference::effect;
+pub use difference::{difference, difference_in_full};
+pub use rows::{found, named, number};
+
+use crate::evaluation::model_check::claims::{Bounded, Checked, bounded};
+use crate::evaluation::numbers::staleness::{self, Question};
+use crate::evaluation::numbers::{self, Figure};
+use crate::evaluation::promises::Promises;
+use crate::evaluation::rules::{self, Finding, FindingSummaries, FindingSummary, Report, UNSTATED};
+use crate::evaluation::simulation::evidence::{Evidence, evidence};
+use crate::model::brief::{Brief, Date};
+use crate::model::system::graph::CallGraph;
+use crate::model::system::memo::{AnyCell, Loads};
+use crate::model::system::product_defaults::Running;
+use crate::model::system::resolved::Simulates;
+use crate::model::system::{Origin, System};
+
+/// The results of one state of a brief. The text of a finding is calculated on demand.
+#[derive(Debug, Clone, Default)]
+pub struct Assessment {
+    pub figures: Vec<Figure>,
+    /// Numbers that need sampling, which is too slow for a keystroke and runs on a worker.
+    pub unsampled: Vec<Question>,
+    /// The findings, without their text.
+    pub keys: FindingSummaries,
+    brief: Arc<Brief>,
+    running: Option<Arc<Running>>,
+    /// Each frame needs it, and copying it is much faster than building it.
+    graph: Option<CallGraph>,
+    today: Option<Date>,
+    report: OnceLock<Report>,
+    /// The finding whose fixes were tried last, with those that work.
+    fixes: Arc<Mutex<(String, Vec<rules::Fix>)>>,
+    counts: OnceLock<Counts>,
+    losses: OnceLock<Vec<(Vec<String>, losses::Consequence)>>,
+    /// The claims, each with the result of the bounded search.
+    claims: Vec<Checked>,
+    /// Whether a search was left to a worker.
+    is_pending: bool,
+    /// Whether a key press waits for it.
+    is_hurried: bool,
+    evidence: Arc<Evidence>,
+    loads: Arc<Loads>,
+    promises: OnceLock<Promises>,
+    plans: Arc<designs::Plans>,
+    pub(crate) views: Arc<Views>,
+}
+
+/// The forms in which the session shows an assessment, kept here because they are valid exactly as long.
+#[derive(Debug, Default)]
+pub(crate) struct Views {
+    pub overview: AnyCell,
+    pub map: AnyCell,
+}
+
+/// Assessments with fewer figures take well under a megabyte.
+const SMALL: usize = 1_000;
+
+/// The counts in the header.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct Counts {
+    /// Numbers based on defaults.
+    pub assumed: usize,
+    /// Required answers that are not stated.
+    pub to_state: usize,
+    /// Other gaps of the review, such as an experiment or an alert.
+    pub absent: usize,
+    /// Gaps of either kind that fail `check`.
+    pub required: usize,
+    pub errors: usize,
+    pub warnings: usize,
+    /// Open points.
+    pub on_defaults: usize,
+}
+
+impl Counts {
+    /// All gaps of the review, required or not.
+    pub fn missing(&self) -> usize {
+        self.to_state + self.absent
+    }
+}
+
+/// Calculates numbers and findings. `today` is for rules that compare dates.
+pub fn of(brief: &Brief, today: Option<Date>) -> Assessment {
+    of_own(brief.clone(), today)
+}
+
+/// Like [`of`], without copying a shared brief.
+pub fn of_shared(brief: Arc<Brief>, today: Option<Date>) -> Assessment {
+    analyse(brief, today, Pace::Both)
+}
+
+/// Like [`of`], without copying an owned brief.
+pub fn of_own(brief: Brief, today: Option<Date>) -> Assessment {
+    analyse(Arc::new(brief), today, Pace::Both)
+}
+
+/// Like [`of_own`], on a single thread, so that a core stays free for the interface.
+pub fn of_beside(brief: Brief, today: Option<Date>) -> Assessment {
+    analyse(Arc::new(brief), today, Pace::Alone)
+}
+
+/// Like [`of_shared`], but without the model checks whose results are not cached, so that no key waits for them.
+pub(crate) fn at_once(brief: Arc<Brief>, today: Option<Date>) -> Assessment {
+    analyse(brief, today, Pace::AtOnce)
+}
+
+/// The resources that an analysis may use.
+#[derive(Clone, Copy, PartialEq)]
+enum Pace {
+    /// Two threads.
+    Both,
+    /// One thread.
+    Alone,
+    /// Two threads, and no new model check.
+    AtOnce,
+}
+
+/// Like [`of_shared`], with the numbers that need sampling; `on` receives the share that is done.
+pub(crate) fn sampled(brief: Arc<Brief>, today: Option<Date>, on: &(dyn Fn(f64) -> bool + Sync)) -> Assessment {
+    analyse_with(brief, today, Pace::Both, |system| (numbers::derive_whole_telling(system, on), Vec::new()))
+}
+
+fn analyse(brief: Arc<Brief>, today: Option<Date>, pace: Pace) -> Assessment {
+    analyse_with(brief, today, pace, staleness::split)
+}
+
+fn analyse_with(
+    brief: Arc<Brief>,
+    today: Option<Date>,
+    pace: Pace,
+    derive: impl FnOnce(&System<'_>) -> (Vec<Figure>, Vec<Question>),
+) -> Assessment {
+    let mut system = System::new(&brief);
+    (system.alone, system.defers_searches) = (pace == Pace::Alone, pace == Pace::AtOnce);
+    system.simulates = if pace == Pace::AtOnce { Simulates::IfCached } else { Simulates::Fully };
+    let (figures, unsampled) = derive(&system);
+    let keys = rules::keys(&system, &figures, today);
+    let Bounded { claims, is_pending } = bounded(&system, &figures);
+    let (claims, is_pending) = (claims.clone(), *is_pending || evidence(&system).is_pending);
+    let (evidence, is_hurried) = (Arc::clone(evidence(&system)), pace == Pace::AtOnce);
+    let (running, graph, loads) = (system.running, Some(system.graph), system.memo.loads);
+    Assessment {
+        figures,
+        unsampled,
+        keys,
+        brief,
+        running,
+        graph,
+        today,
+        claims,
+        is_pending,
+        is_hurried,
+        evidence,
+        loads,
+        ..Assessment::default()
+    }
+}
+
+impl Assessment {
+    pub fn brief(&self) -> &Brief {
+        &self.brief
+    }
+
+    /// The brief, without copying it.
+    pub fn shared(&self) -> Arc<Brief> {
+        Arc::clone(&self.brief)
+    }
+
+    /// The brief with its defaults and its call graph.
+    pub fn system(&self) -> System<'_> {
+        let known = |graph| System::with_graph(&self.brief, self.running.clone(), graph);
+        let mut system = self.graph.clone().map_or_else(|| System::new(&self.brief), known);
+        system.defers_searches = self.is_pending;
+        system.memo.loads = Arc::clone(&self.loads);
+        system.memo.simulated.get_or_init(|| Arc::clone(&self.evidence));
+        system
+    }
+
+    /// Whether the results are small enough to cache for a preview.
+    pub fn is_small(&self) -> bool {
+        self.figures.len() < SMALL
+    }
+
+    /// Every finding with its text, calculated on first use.
+    pub fn report(&self) -> &Report {
+        self.report.get_or_init(|| rules::check(&self.system(), &self.figures, self.today))
+    }
+
+    /// Every finding with the fixes that work on this brief.
+    pub fn offered(&self) -> Report {
+        let mut report = self.report().clone();
+        self.keep_working(&mut report);
+        report
+    }
+
+    /// The fixes of one finding that work on this brief.
+    pub fn fixes(&self, key: &str) -> Vec<rules::Fix> {
+        if let Some(known) = self.tried(key) {
+            return known;
+        }
+        let finding = self.keys.open.iter().find(|k| k.text() == key).and_then(|k| self.in_full(&[k]).pop());
+        let trial = rules::Trial::new(&self.brief, &self.keys, self.today);
+        let fixes = finding.map_or_else(Vec::new, |f| trial.offered(&f));
+        *self.fixes.lock().unwrap_or_else(PoisonError::into_inner) = (key.to_owned(), fixes.clone());
+        fixes
+    }
+
+    /// The first fix of a finding that works on this brief, with the numbers after it.
+    pub fn first_fix<'f>(&self, finding: &'f Finding) -> Option<(&'f rules::Fix, Vec<Figure>)> {
+        rules::Trial::new(&self.brief, &self.keys, self.today).hurried(self.is_hurried).first(finding)
+    }
+
+    /// The same as `fixes`, if this is the finding whose fixes were tried last.
+    pub fn tried(&self, key: &str) -> Option<Vec<rules::Fix>> {
+        let known = self.fixes.lock().unwrap_or_else(PoisonError::into_inner);
+        (known.0 == key).then(|| known.1.clone())
+    }
+
+    /// Every finding, with a text for only the first `most` of each rule. The report is not kept, because that of a large
+    /// brief takes much memory.
+    pub(crate) fn first_of_each_rule(&self, system: &System<'_>, most: usize) -> Report {
+        rules::check_first(system, &self.figures, self.today, &self.keys, most)
+    }
+
+    /// Removes the fixes that do not work on this brief.
+    pub(crate) fn keep_working(&self, report: &mut Report) {
+        rules::keep_working(&self.brief, report, self.today);
+    }
+
+    /// The given findings with their text, in the given order.
+    pub fn in_full(&self, wanted: &[&FindingSummary]) -> Vec<Finding> {
+        if wanted.is_empty() { Vec::new() } else { self.in_full_of(&self.system(), wanted) }
+    }
+
+    /// Like [`Self::in_full`], for a caller that has resolved the brief already.
+    pub(crate) fn in_full_of(&self, system: &System<'_>, wanted: &[&FindingSummary]) -> Vec<Finding> {
+        rules::in_full(system, &self.figures, self.today, &self.keys, wanted)
+    }
+
+    /// The effect of each loss, calculated on first use.
+    pub fn losses(&self) -> &[(Vec<String>, losses::Consequence)] {
+        self.losses.get_or_init(|| losses::summary(self))
+    }
+
+    /// The claims, each with the result of the bounded search.
+    pub(crate) fn claims(&self) -> &[Checked] {
+        &self.claims
+    }
+
+    /// Whether evidence is still missing, so that the promises may change without an edit.
+    pub(crate) fn is_pending(&self) -> bool {
+        self.is_pending
+    }
+
+    /// The promises with their states, calculated on first use.
+    pub(crate) fn promises(&self) -> &Promises {
+        self.promises.get_or_init(|| self.promises_of(&self.system()))
+    }
+
+    fn promises_of(&self, system: &System<'_>) -> Promises {
+        Promises::new(system, &self.figures, &self.keys, &self.claims)
+    }
+
+    /// Like [`Self::promises`], for a caller that has resolved the brief already.
+    pub(crate) fn promises_in(&self, system: &System<'_>) -> &Promises {
+        self.promises.get_or_init(|| self.promises_of(system))
+    }
+
+    /// Whether the design may be shown as sound.
+    pub(crate) fn is_green(&self) -> bool {
+        !self.is_pending && self.promises().tally().is_green(&rules::Counts::of(&self.keys.open))
+    }
+
+    /// The verdict on the design: "1 error. 1 of 8 promises is broken."
+    pub(crate) fn verdict(&self) -> String {
+        self.promises().tally().verdict(&rules::Counts::of(&self.keys.open), "")
+    }
+
+    pub fn counts(&self) -> Counts {
+        *self.counts.get_or_init(|| {
+            let n = rules::Counts::of(&self.keys.open);
+            Counts {
+                assumed: self.figures.iter().filter(|f| f.assumed()).count(),
+                to_state: n.missing_answers,
+                absent: n.other_gaps,
+                required: n.required,
+                errors: n.errors,
+                warnings: n.warnings,
+                on_defaults: n.open_points,
+            }
+        })
+    }
+
+    /// Open findings of a severity, required answers not counted.
+    pub fn count(&self, severity: rules::Severity) -> usize {
+        self.keys.open.iter().filter(|k| k.severity == severity && k.rule.id != UNSTATED).count()
+    }
+
+    /// Required answers that are not stated.
+    pub fn to_state(&self) -> usize {
+        self.counts().to_state
+    }
+
+    /// Formula, inputs, assumptions and source of a number, as markdown.
+    pub fn provenance(&self, figure: &Figure) -> String {
+        let number = number(figure);
+        let mut out = format!("# {} ({})\n\n**{}** for `{}`\n\n", number.name, number.id, figure.shown(), number.place);
+        if let Some(target) = &figure.target {
+            let _ = writeln!(out, "Target: {target}\n");
+        }
+        if let Some(remark) = &figure.remark {
+            let _ = writeln!(out, "{remark}\n");
+        }
+        out.push_str("| input | value | from |\n|---|---|---|\n");
+        for input in &figure.trace.inputs {
+            let tilde = if matches!(input.origin, Origin::Assumed | Origin::Unsure) { "~" } else { "" };
+            let _ = writeln!(out, "| `{}` | {tilde}{} | {} |", input.at, input.shown, input.origin.words());
+        }
+        // Below the inputs, so that they stay in their rows from one number to the next.
+        let _ = writeln!(out, "\n{}", figure.meaning());
+        if let Some(record) = numbers::number(figure.id) {
+            let _ = write!(
+                out,
+                "\nFormula: `{}`\n\nAssumptions: {}.\n\nAccuracy: {}. Source: {}.\n",
+                record.formula,
+                record.assumes.trim_end_matches('.'),
+                record.direction.words(),
+                record.source
+            );
+        }
+        out
+    }
+
+    /// The value behind a number, for conditions of questions.
+    pub fn figure(&self, id: &str, place: &str) -> Option<f64> {
+        crate::evaluation::questions::facts::figure_in(&self.figures)(id, place)
+    }
+
+    /// The page of a number or a rule.
+    pub fn page(id: &str) -> Option<&'static str> {
+        numbers::number(id).map(|n| n.page).or_else(|| rules::rule(id).map(|r| r.page))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A large brief is analysed on two threads.
+    #[test]
+    fn two_threads_find_what_one_finds() {
+        let call = |i: u32| format!("[call.many-{i}]\nfrom = \"gateway\"\nto = \"orders\"\n");
+        let calls = (0..400).map(call).collect::<String>();
+        let text = include_str!("../../../tests/data/briefs/example.brief.toml");
+        let brief = crate::model::brief::read(&format!("{text}\n{calls}")).unwrap();
+        let today = Some(Date::from_days(20_000));
+        let (two, one) = (of(&brief, today), of_beside(brief.clone(), today));
+        assert!(!two.is_small());
+        assert!(two.figures == one.figures, "other figures");
+        assert!(two.keys == one.keys, "other findings");
+    }
+}

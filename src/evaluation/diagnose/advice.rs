@@ -1,0 +1,436 @@
+//! The one result of a diagnosis: its leading cause, one first action with its danger, and the next question.
+
+use serde::Serialize;
+
+use super::answers::{Answer, Asked};
+use super::commands::{self, Command};
+use super::rank::{Ranking, Standing};
+use super::shedding;
+use super::situation::{COMMON, Situation};
+use super::suspects::{CLEAR_FIT, Suspect};
+use super::symptoms;
+use super::table::precautions::{CHANGES, Precaution};
+use super::table::prompts::{Prompt, TRIAGE};
+use super::{Hypothesis, Opened, Tree};
+use crate::order::Order;
+use crate::sources::traces::signs::{Fault, Sign};
+use crate::text::capital;
+use crate::text::number::whole_percent;
+
+/// The hypothesis that a change has caused it.
+const CHANGE: &str = "5.9.h1";
+/// After so many answers without a sign, the result is that no known cause fits.
+const PATIENCE: usize = 6;
+/// The signs of a tree that the symptoms point to come before the rest of the triage, up to this number.
+const CLUES: usize = 2;
+const OTHER_SIGNS: usize = 4;
+const NONE: &str = "None of the known causes is supported so far. Call a second engineer, and ask your provider.";
+const LIKELY: &str = "it is the sign of a likely cause";
+/// The trees by harm: no writes at all, diverged data, then slow or failing requests.
+const URGENCY: [&str; 9] = ["5.6", "5.1", "5.5", "5.9", "5.3", "5.8", "5.7", "5.2", "5.4"];
+
+#[derive(Debug, Clone, Serialize)]
+pub(crate) struct Advice {
+    /// The result in one or two sentences.
+    pub summary: String,
+    /// The id of the leading hypothesis.
+    pub cause: Option<&'static str>,
+    pub evidence: Vec<String>,
+    /// The causes that the answers speak against, while none is supported.
+    pub unlikely: Vec<&'static str>,
+    /// The likeliest of those that nothing has been said about, at the same point.
+    pub unchecked: Vec<&'static str>,
+    pub first: Option<Action>,
+    pub next: Option<Inquiry>,
+    /// While no cause leads: the signs of the next likeliest ones, for those who can see one at a glance.
+    pub other_signs: Vec<Inquiry>,
+}
+
+#[derive(Debug, Clone, Serialize)]
+#[expect(clippy::struct_field_names, reason = "the fields are keys of JSON")]
+pub(crate) struct Action {
+    pub action: String,
+    pub danger: String,
+    pub undo: Option<String>,
+    pub commands: Vec<Command>,
+    /// The prompt that would decide between its forms.
+    #[serde(skip)]
+    condition: Option<&'static Prompt>,
+}
+
+#[derive(Debug, Clone, Serialize)]
+pub(crate) struct Inquiry {
+    pub id: String,
+    pub text: String,
+    pub look: &'static str,
+    pub why: &'static str,
+    pub choices: Vec<Offered>,
+    pub commands: Vec<Command>,
+}
+
+#[derive(Debug, Clone, Copy, Serialize)]
+pub(crate) struct Offered {
+    pub answer: &'static str,
+    pub meaning: &'static str,
+}
+
+fn urgency(tree: &Tree) -> usize {
+    URGENCY.iter().position(|id| *id == tree.id).unwrap_or(URGENCY.len())
+}
+
+fn is_about_data(tree: &Tree) -> bool {
+    urgency(tree) < 3
+}
+
+fn short_name(tree: &Tree) -> String {
+    tree.slug.replace('-', " ")
+}
+
+fn lower(name: &str) -> String {
+    name[..1].to_lowercase() + &name[1..]
+}
+
+impl Situation {
+    pub fn advice(&self) -> Advice {
+        let (lead, sign) = (self.lead(), self.traced.as_ref().and_then(|traced| traced.signs.first()));
+        let first = self.first_action(lead, sign);
+        let suspects = if lead.is_none() && !self.is_named { self.suspects() } else { Vec::new() };
+        let next = self.next(lead, first.as_ref(), &suspects);
+        let is_open = lead.is_none() && sign.is_none() && self.change().is_none();
+        let is_exhausted = is_open && (self.diagnosis.none_fits() || self.asked() >= PATIENCE);
+        let standings = self.diagnosis.trees.iter().flat_map(|opened| &opened.ranking.standings);
+        let asks_for_a_sign = next.as_ref().is_some_and(|next| Prompt::find(&next.id).is_none());
+        let others =
+            suspects.iter().filter(|one| asks_for_a_sign && next.as_ref().is_some_and(|next| next.id != one.sign.id()));
+        Advice {
+            summary: self.summary(lead, sign, is_exhausted),
+            cause: lead.map(|(_, leader)| leader).or(self.change()).map(|leader| leader.hypothesis.id),
+            evidence: self.evidence(lead),
+            unlikely: standings.filter(|s| is_exhausted && s.contradicted).map(|s| s.hypothesis.name).collect(),
+            unchecked: suspects
+                .iter()
+                .filter(|_| is_exhausted)
+                .take(OTHER_SIGNS)
+                .map(|one| one.hypothesis.name)
+                .collect(),
+            other_signs: others.take(OTHER_SIGNS).map(|one| self.question(one.sign, LIKELY)).collect(),
+            next,
+            first,
+        }
+    }
+
+    fn asked(&self) -> usize {
+        self.answers.all().count() + self.answers.choices().count()
+    }
+
+    /// A change that no measurement has cleared.
+    fn change(&self) -> Option<&Standing> {
+        let mut all = self.diagnosis.trees.iter().flat_map(|opened| &opened.ranking.standings);
+        all.find(|s| s.hypothesis.id == CHANGE && s.supported && !s.ruled_out())
+    }
+
+    /// The supported cause with the most evidence. A change is only a suspect until its undoing has helped.
+    fn lead(&self) -> Option<(&Opened, &Standing)> {
+        let leader = |opened: &'_ Opened| {
+            let is_mechanism =
+                |s: &Standing| s.supported && !s.ruled_out() && (s.hypothesis.id != CHANGE || s.number.is_some());
+            // The common causes do not compete for the same signs.
+            let among = if opened.ranking.tree.id == COMMON { usize::MAX } else { 1 };
+            opened.ranking.standings.iter().take(among).position(is_mechanism)
+        };
+        let all =
+            self.diagnosis.trees.iter().filter_map(|opened| Some((opened, &opened.ranking.standings[leader(opened)?])));
+        all.min_by_key(|(opened, s)| (s.number.is_none(), -s.from_answers(), urgency(opened.ranking.tree)))
+    }
+
+    /// The hypothesis that is about as likely as the leader.
+    fn rival<'a>(ranking: &'a Ranking, leader: &Standing) -> Option<&'a Standing> {
+        ranking.second().filter(|s| ranking.close() && ranking.tree.id != COMMON && s.index != leader.index)
+    }
+
+    fn summary(&self, lead: Option<(&Opened, &Standing)>, sign: Option<&Sign>, is_exhausted: bool) -> String {
+        // A cause that only repeats the sign adds nothing.
+        let is_new = |(_, leader): &(&Opened, &Standing)| {
+            leader.number.is_some() || sign.and_then(Self::explained) != Some(leader.hypothesis.id)
+        };
+        let cause = lead.filter(is_new).map(|(opened, leader)| {
+            let (name, tree) = (lower(leader.hypothesis.name), opened.ranking.tree);
+            let of = if is_about_data(tree) { format!(" ({})", short_name(tree)) } else { String::new() };
+            match Self::rival(&opened.ranking, leader) {
+                _ if leader.number == Some(true) => format!("Confirmed: {name}{of}."),
+                Some(rival) => format!("Close: {name}, or {}{of}.", lower(rival.hypothesis.name)),
+                None => format!("Most likely: {name}{of}."),
+            }
+        });
+        let found: Vec<String> =
+            sign.map(|sign| format!("Found in the traces: {}.", sign.title)).into_iter().chain(cause).collect();
+        let is_changed = self.change().is_some_and(|change| change.number.is_none());
+        let points =
+            self.pointed_to().map(|tree| format!(" The symptoms point to {}.", short_name(tree))).unwrap_or_default();
+        match &self.traced {
+            _ if !found.is_empty() => {
+                // A full memory or a quota is often the effect of another problem.
+                let is_effect = lead.is_some_and(|(opened, s)| opened.ranking.tree.id == COMMON && s.number.is_none());
+                let change = if is_changed { " It follows a change, which may be its cause." } else { "" };
+                let other = if is_effect { points.replace("point", "also point") } else { String::new() };
+                format!("{}{change}{other}", found.join(" "))
+            }
+            _ if is_changed => format!("First suspect: the change that came before it.{points}"),
+            _ if is_exhausted => NONE.to_owned(),
+            Some(traced) if traced.are_too_few => "These are too few traces to name a cause.".to_owned(),
+            Some(_) => "The traces show no fault.".to_owned(),
+            None => format!("No cause is likely yet.{points}"),
+        }
+    }
+
+    /// The tree that is named, or that the description clearly fits best.
+    fn pointed_to(&self) -> Option<&'static Tree> {
+        let open = self.diagnosis.trees.iter().map(|opened| opened.ranking.tree);
+        let open = open.filter(|tree| tree.id != COMMON && self.is_open(tree));
+        if self.is_named {
+            return open.min_by_key(|tree| urgency(tree));
+        }
+        let mut fits: Vec<_> = open.map(|tree| (symptoms::fit(tree, &self.description), tree)).collect();
+        fits.order_by_key(|(fit, _)| std::cmp::Reverse(*fit));
+        let second = fits.get(1).map_or(0, |(fit, _)| *fit);
+        fits.first().filter(|(fit, _)| *fit >= CLEAR_FIT && *fit >= second + 2).map(|(_, tree)| *tree)
+    }
+
+    /// Whether the symptoms point to a tree whose likeliest signs have not been asked for yet.
+    fn has_clue(&self, suspects: &[Suspect]) -> bool {
+        let Some(tree) = self.pointed_to() else { return false };
+        let is_own = |asked: &Asked| asked.tree().is_some_and(|own| own.id == tree.id);
+        suspects.first().is_some_and(|one| is_own(&one.sign))
+            && self.answers.all().filter(|(asked, _)| is_own(asked)).count() < CLUES
+    }
+
+    fn is_open(&self, tree: &Tree) -> bool {
+        self.diagnosis.trees.iter().any(|opened| opened.ranking.tree.id == tree.id && !opened.ranking.none_fits())
+    }
+
+    /// The hypothesis that a sign amounts to.
+    fn explained(sign: &Sign) -> Option<&'static str> {
+        match sign.fault {
+            Fault::RetryStorm => Some("5.3.h1"),
+            Fault::FailingInstance | Fault::SlowInstance => Some("5.4.h3"),
+            Fault::MoreCalls => Some("5.4.h4"),
+            _ => None,
+        }
+    }
+
+    fn evidence(&self, lead: Option<(&Opened, &Standing)>) -> Vec<String> {
+        let mut all = Vec::new();
+        for (i, sign) in self.traced.iter().flat_map(|traced| &traced.signs).enumerate() {
+            match sign.evidence.first().filter(|_| i > 0) {
+                Some(first) => all.push(format!("Also: {}. {first}", sign.title)),
+                None => all.extend(sign.evidence.iter().cloned()),
+            }
+            all.extend(
+                sign.is_new_version
+                    .then(|| format!("{} runs a version that the baseline does not have.", sign.service)),
+            );
+        }
+        all.extend(self.load.sentence());
+        if self.load.attempts.is_none()
+            && self.load.answers(false).contains(&("5.3.q2", true))
+            && self.answers.choice("changed") != Some("traffic")
+        {
+            all.push("The rise counts as retries. If users really send more, answer changed=traffic.".to_owned());
+        }
+        all.extend(lead.filter(|_| all.is_empty()).map(|(_, leader)| leader.hypothesis.meaning.to_owned()));
+        all
+    }
+
+    fn action(&self, hypothesis: &Hypothesis) -> Action {
+        let care = Precaution::find(hypothesis.id);
+        let chosen = self.answers.choice(care.condition);
+        let case = care.cases.iter().find(|(word, _)| Some(*word) == chosen).map(|(_, action)| *action);
+        let is_other = case.is_some() && chosen != care.cases.first().map(|(word, _)| *word);
+        let commands =
+            if is_other { Vec::new() } else { commands::find(&format!("{}.first", hypothesis.id), &self.products) };
+        Action {
+            action: capital(case.unwrap_or(hypothesis.first)),
+            commands,
+            condition: Prompt::find(care.condition).filter(|_| chosen.is_none()),
+            undo: Some(capital(care.undo)).filter(|_| !is_other),
+            danger: capital(care.danger),
+        }
+    }
+
+    /// An action whose only harm is the work that it holds back.
+    fn general(id: &str, action: String) -> Action {
+        Action {
+            action,
+            danger: capital(Precaution::find(id).danger),
+            undo: None,
+            commands: Vec::new(),
+            condition: None,
+        }
+    }
+
+    fn first_action(&self, lead: Option<(&Opened, &Standing)>, sign: Option<&Sign>) -> Option<Action> {
+        let clear = lead.filter(|(opened, leader)| Self::rival(&opened.ranking, leader).is_none());
+        let tree = lead.map(|(opened, _)| opened.ranking.tree).or_else(|| self.likely_tree());
+        // A rollback does not stop two leaders from diverging, and restarts the voters that are left.
+        let is_at_stake = lead.is_some_and(|(opened, _)| is_about_data(opened.ranking.tree));
+        if let Some(change) = self.change().filter(|_| !is_at_stake) {
+            let other = CHANGES.iter().find(|(word, _)| self.answers.choice("changed") == Some(word));
+            let undone = |(word, action): &(&str, &str)| Action {
+                undo: Some(capital(Precaution::find(word).undo)),
+                ..Self::general(word, capital(action))
+            };
+            return Some(other.map_or_else(|| self.action(change.hypothesis), undone));
+        }
+        let is_overload =
+            tree.is_some_and(|tree| tree.id == shedding::TREE) || lead.is_none() && self.load.completes.is_some();
+        if let Some(shedding) = self.shedding.as_ref().filter(|_| is_overload) {
+            let undo = Some("Admit more in steps of 10%.".to_owned());
+            return Some(Action { undo, ..Self::general(shedding::TREE, shedding.sentence()) });
+        }
+        let action = clear.map(|(_, leader)| self.action(leader.hypothesis));
+        let is_told = |sign: &&Sign| lead.is_none_or(|(_, leader)| Self::explained(sign) == Some(leader.hypothesis.id));
+        match (sign.filter(is_told), action) {
+            (Some(sign), Some(action)) if sign.fault == Fault::RetryStorm => Some(Action {
+                action: format!("Disable the retries of {} on the way to {}.", sign.part, sign.service),
+                ..action
+            }),
+            (Some(sign), Some(action)) if !sign.part.is_empty() => {
+                Some(Action { action: action.action.replace("the host", &sign.part), ..action })
+            }
+            (_, Some(action)) => Some(action),
+            (Some(Sign { overload: Some(overload), service, .. }), None) => {
+                let share = whole_percent(1.0 - 0.9 / overload);
+                let action = format!(
+                    "Shed {share} of the work that reaches {service}, the lowest priority first, so that its queue drains."
+                );
+                Some(Action {
+                    undo: Some("Admit more in steps of 10%.".to_owned()),
+                    ..Self::general(shedding::TREE, action)
+                })
+            }
+            (Some(sign), None) => {
+                let tree = symptoms::tree(if sign.fault == Fault::HotInstance { "5.2" } else { COMMON })?;
+                Some(Self::general(tree.id, tree.first.to_owned()))
+            }
+            (None, None) => tree.map(|tree| Self::general(tree.id, tree.first.to_owned())),
+        }
+    }
+
+    /// The tree whose general action is safe to take: one that was named, else that of the common causes.
+    fn likely_tree(&self) -> Option<&'static Tree> {
+        let open = self.diagnosis.trees.iter().map(|opened| opened.ranking.tree).filter(|tree| self.is_open(tree));
+        let is_certain = |tree: &&Tree| {
+            self.is_named || is_about_data(tree) && self.pointed_to().is_some_and(|own| own.id == tree.id)
+        };
+        let is_hot = |tree: &&Tree| {
+            let is_described = self.pointed_to().is_some_and(|own| own.id == tree.id);
+            tree.id == "5.2" && self.answers.choice("load").map_or(is_described, |answer| answer == "yes")
+        };
+        let named = open.filter(|tree| is_certain(tree) || is_hot(tree)).min_by_key(|tree| urgency(tree));
+        named.or_else(|| symptoms::tree(COMMON).filter(|_| !self.diagnosis.trees.is_empty()))
+    }
+
+    fn next(
+        &self,
+        lead: Option<(&Opened, &Standing)>,
+        first: Option<&Action>,
+        suspects: &[Suspect],
+    ) -> Option<Inquiry> {
+        if let Some(condition) = first.and_then(|action| action.condition) {
+            return Some(self.prompt(condition, "it decides whether the first action is safe"));
+        }
+        let is_due = |id: &&str| match *id {
+            "changed" => lead.is_none_or(|(_, leader)| leader.number.is_none()) && self.change().is_none(),
+            "load" => lead.is_none() && self.answers.choice("where") == Some("host"),
+            _ if self.has_clue(suspects) => false,
+            // Only an overload can outlast its trigger.
+            "trigger-gone" => {
+                lead.is_none() && suspects.first().is_some_and(|one| one.hypothesis.id.starts_with(shedding::TREE))
+            }
+            _ => lead.is_none(),
+        };
+        let needs_triage = !self.is_named || self.diagnosis.none_fits();
+        let triage = TRIAGE.into_iter().filter(|id| needs_triage && self.answers.choice(id).is_none()).find(is_due);
+        if let Some(prompt) = triage.and_then(Prompt::find) {
+            return Some(self.prompt(prompt, "it chooses where to look"));
+        }
+        let common = lead.filter(|(opened, _)| opened.ranking.tree.id == COMMON).map(|(_, leader)| leader);
+        let to_confirm = common
+            .into_iter()
+            .chain(self.change())
+            .filter_map(|s| Asked::find(s.hypothesis.id))
+            .map(|(asked, _)| asked);
+        let open = to_confirm.into_iter().find(|asked| self.answers.get(asked).is_none());
+        let confirms = open.map(|asked| self.question(asked, super::Why::Confirms.text()));
+        let named = self.diagnosis.trees.iter().filter(|opened| self.is_named && !opened.ranking.none_fits());
+        match lead.map(|(opened, _)| opened).or_else(|| named.min_by_key(|opened| urgency(opened.ranking.tree))) {
+            _ if common.is_some() => confirms,
+            Some(opened) => opened.next.as_ref().map(|next| self.question(next.asked, next.why.text())).or(confirms),
+            None => confirms.or_else(|| {
+                let entry = self.diagnosis.entries.first().map(|entry| (Asked::Entry(entry), "it opens another tree"));
+                suspects.first().map(|one| (one.sign, LIKELY)).or(entry).map(|(asked, why)| self.question(asked, why))
+            }),
+        }
+    }
+
+    pub fn prompt(&self, prompt: &'static Prompt, why: &'static str) -> Inquiry {
+        let choices =
+            prompt.all_choices().map(|choice| Offered { answer: choice.word, meaning: choice.label }).collect();
+        let commands = commands::find(prompt.id, &self.products);
+        Inquiry { id: prompt.id.to_owned(), text: prompt.text.to_owned(), look: prompt.look, why, choices, commands }
+    }
+
+    pub fn question(&self, asked: Asked, why: &'static str) -> Inquiry {
+        let choices = [(Answer::Yes, "Yes"), (Answer::No, "No"), (Answer::Unknown, "Not known")];
+        let choices = choices.map(|(answer, meaning)| Offered { answer: answer.word(), meaning }).to_vec();
+        let commands = commands::find(&asked.id(), &self.products);
+        Inquiry { id: asked.id(), text: asked.text(), look: asked.look(), why, choices, commands }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::evaluation::diagnose::TREES;
+    use crate::evaluation::diagnose::table::precautions::PRECAUTIONS;
+    use crate::evaluation::diagnose::table::prompts::PROMPTS;
+
+    #[test]
+    fn each_action_has_its_danger_on_its_page_and_one_form_for_each_answer() {
+        macro_rules! pages {
+            ($($id:literal)*) => { [$(include_str!(concat!("../../../reference/trees/", $id, ".md"))),*] };
+        }
+        let pages: [&str; TREES.len()] = pages!("5.1" "5.2" "5.3" "5.4" "5.5" "5.6" "5.7" "5.8" "5.9");
+        for (tree, page) in TREES.into_iter().zip(pages) {
+            let page = page.split_whitespace().collect::<Vec<_>>().join(" ");
+            assert_eq!(Precaution::find(tree.id).of, tree.id);
+            for h in tree.hypotheses {
+                let care = Precaution::find(h.id);
+                assert!(
+                    page.contains(&format!("- First: {} - Danger: {} - To undo: {}", h.first, care.danger, care.undo)),
+                    "{}",
+                    h.id
+                );
+            }
+        }
+        for care in PRECAUTIONS.iter().filter(|care| !care.condition.is_empty()) {
+            let words = Prompt::find(care.condition).unwrap().choices.iter().map(|choice| choice.word);
+            assert!(
+                words.len() == care.cases.len()
+                    && words.clone().all(|word| care.cases.iter().any(|case| case.0 == word)),
+                "{}",
+                care.of
+            );
+        }
+    }
+
+    #[test]
+    fn commands_and_choices_name_questions_that_exist() {
+        let of_commands = commands::all().flat_map(|(ids, _)| ids.split(' ')).map(|id| id.trim_end_matches(".first"));
+        let of_choices =
+            PROMPTS.iter().flat_map(|prompt| prompt.choices).flat_map(|choice| choice.implies).map(|(id, _)| *id);
+        for id in of_commands.chain(of_choices) {
+            assert!(Asked::find(id).is_some() || Prompt::find(id).is_some(), "{id}");
+        }
+    }
+}

@@ -1,0 +1,353 @@
+//! Whether the design can meet each objective, with the reason.
+
+use super::availability::needed;
+use super::fact::FieldRef;
+use super::facts::{QueueView, SloView, WorkloadView};
+use super::figure::{Amount, Figure, show_availability, show_ms, show_short};
+use super::latency::objective::{as_percentile, floors, tail};
+use super::needs::dependencies;
+use super::provenance::Provenance;
+use super::resolved::System;
+use crate::formulas::failover::YEAR_MS;
+use crate::model::brief::Sli;
+use crate::model::brief::Span;
+use crate::model::system::Known;
+use crate::model::system::facts::ServiceView;
+
+/// The verdict on an objective.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Verdict {
+    /// The numbers meet it, under their assumptions.
+    Achievable,
+    /// The numbers miss it.
+    NotAchievable,
+    /// A required input is not stated, or no formula applies.
+    Unknown,
+}
+
+impl Verdict {
+    /// The words on screen and in JSON.
+    pub fn words(self) -> &'static str {
+        match self {
+            Self::Achievable => "achievable",
+            Self::NotAchievable => "not reachable",
+            Self::Unknown => "unknown",
+        }
+    }
+}
+
+/// An objective and the design's verdict on it.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Achievable {
+    /// The objective.
+    pub slo: FieldRef,
+    /// The value that the design achieves, if a number applies.
+    pub gives: Option<Given>,
+    /// Whether it is met.
+    pub verdict: Verdict,
+    /// Why, in one line.
+    pub cause: String,
+    /// The inputs of the verdict.
+    pub trace: Provenance,
+}
+
+impl Achievable {
+    /// Whether it is calculated with the default availability of a service, which says nothing about the design.
+    pub(crate) fn lacks_availability(&self) -> bool {
+        self.trace.deciding().iter().any(|input| (input.at.kind, input.at.field) == ("service", "availability"))
+    }
+}
+
+/// The value that a design achieves: "99.79%", "at least 85ms".
+#[derive(Debug, Clone, PartialEq)]
+pub struct Given {
+    /// The prefix of the value.
+    before: &'static str,
+    value: String,
+}
+
+impl Given {
+    fn exactly(value: String) -> Self {
+        Self { before: "", value }
+    }
+
+    /// The value as text, marked `~` if it is based on a default.
+    pub fn words(&self, assumed: bool) -> String {
+        format!("{}{}{}", self.before, if assumed { "~" } else { "" }, self.value)
+    }
+}
+
+/// Every objective of a brief against its numbers.
+pub fn achievable(w: &System<'_>, figures: &[Figure]) -> Vec<Achievable> {
+    // A large brief has thousands of numbers, and each objective needs only a few.
+    let bearing: Vec<&Figure> = figures.iter().filter(|f| BEARING.contains(&f.id)).collect();
+    w.slos()
+        .map(|s| {
+            let mut trace = w.trace();
+            let (verdict, gives, cause) = judge(w, &s, &bearing, &mut trace);
+            Achievable { slo: s.at, gives, verdict, cause, trace }
+        })
+        .collect()
+}
+
+/// The numbers that are relevant to an objective.
+const BEARING: [&str; 5] = ["D03", "D04", "D17", "D30", "D55"];
+
+type Judgement = (Verdict, Option<Given>, String);
+
+fn unknown(why: impl Into<String>) -> Judgement {
+    (Verdict::Unknown, None, why.into())
+}
+
+fn judge(w: &System<'_>, s: &SloView<'_>, figures: &[&Figure], t: &mut Provenance) -> Judgement {
+    let Some(x) = s.stated().workload().as_ref().and_then(|id| w.workload(id)) else {
+        return unknown("its workload is not stated");
+    };
+    let Some(objective) = t.num(s.objective()) else { return unknown("the objective is not stated") };
+    match *s.stated().sli() {
+        None | Some(Sli::Availability) => availability(w, &x, objective, figures, t),
+        Some(Sli::Latency) => latency(w, s, &x, objective, t),
+        Some(Sli::Freshness) => freshness(s, &x, figures, t),
+        Some(Sli::Durability) => durability(&x, objective, figures, t),
+        Some(Sli::QueueAge) => queue_age(w, s, &x, objective, figures, t),
+        Some(Sli::Correctness | Sli::Throughput | Sli::Convergence) => unknown("no formula available: measure it"),
+    }
+}
+
+fn find<'a>(figures: &[&'a Figure], id: &str, part: &str, at: &FieldRef) -> Option<&'a Figure> {
+    figures.iter().copied().find(|f| f.id == id && f.part == part && f.at == *at)
+}
+
+fn availability(
+    w: &System<'_>,
+    x: &WorkloadView<'_>,
+    objective: f64,
+    figures: &[&Figure],
+    t: &mut Provenance,
+) -> Judgement {
+    let Some(f) = find(figures, "D04", "", &x.at) else {
+        return unknown(format!(
+            "the dependencies of {} are not known: state its entry service and the services it calls",
+            x.id
+        ));
+    };
+    let Amount::Availability { up, down } = f.amount else {
+        // The known dependencies alone may already miss the objective.
+        if let Some(most) = find(figures, "D04", "known", &x.at)
+            && let Amount::Availability { up, down } = most.amount
+            && down > (1.0 - objective) * (1.0 + 1e-9)
+        {
+            t.extend(&most.trace);
+            let given = Given { before: "at most ", value: show_availability(up, down) };
+            return (Verdict::NotAchievable, Some(given), format!("based on the known parts; {}", f.amount));
+        }
+        return unknown(f.amount.to_string());
+    };
+    t.extend(&f.trace);
+    let failover = in_failovers(x, &|at| find(figures, "D03", "year", at), t);
+    let allowed = 1.0 - objective;
+    let total = down + failover;
+    let remark = f.remark.as_deref().map(|r| r.split("; ").next().unwrap_or(r)).unwrap_or_default();
+    let has = Some(Given::exactly(show_availability(up, down)));
+    if total > allowed * (1.0 + 1e-9)
+        && let Some(needed) = needed(w, x, objective + failover)
+    {
+        return (Verdict::Unknown, has, needed);
+    }
+    // Tolerate floating-point rounding.
+    if total <= allowed * (1.0 + 1e-9) {
+        let spent = |share: f64| show_short(share / allowed * 100.0);
+        let cause = if is_noticeable(failover, objective) {
+            format!("dependencies use {}% of the budget, and failovers another {}%", spent(down), spent(failover))
+        } else {
+            format!("dependencies and failovers use {}% of the budget", spent(total))
+        };
+        (Verdict::Achievable, has, cause)
+    } else if down <= allowed {
+        let lost = show_ms(failover * YEAR_MS);
+        (Verdict::NotAchievable, has, format!("without failovers, which add {lost} per year"))
+    } else {
+        (Verdict::NotAchievable, has, remark.to_owned())
+    }
+}
+
+/// The latency of an entry service that decides an objective: its level, its name and its value.
+pub(crate) fn percentile_for(entry: &ServiceView<'_>, objective: f64) -> (f64, &'static str, Known<Span>) {
+    if objective <= 0.99 { (0.99, "p99", entry.latency_p99()) } else { (0.999, "p99.9", entry.latency_p999()) }
+}
+
+/// Times from defaults may be this many times as long in practice.
+const PLAUSIBLE: f64 = 5.0;
+
+/// Compares a latency objective with the least time of a request, and then with the sum of its tail latencies.
+fn latency(w: &System<'_>, s: &SloView<'_>, x: &WorkloadView<'_>, objective: f64, t: &mut Provenance) -> Judgement {
+    let Some(threshold) = t.num(s.threshold()) else { return unknown("the threshold is not stated") };
+    let objective = as_percentile(objective);
+    let (Some(needs), Some(floors)) = (dependencies(w, x), floors(s)) else {
+        t.require(x.entry_service());
+        return unknown(format!("the path of {} is not known", x.id));
+    };
+    let at_least = |ms: f64| Some(Given { before: "at least ", value: show_ms(ms) });
+    if floors.proven.time.proven() > threshold {
+        t.extend(&floors.proven.stated);
+        return (Verdict::NotAchievable, at_least(floors.proven.time.ms), floors.proven.cause(w));
+    }
+    // Latency is measured at the caller, so that of the entry service includes its dependencies.
+    for need in needs.services.iter().filter(|need| need.share >= 1.0) {
+        let (level, name, latency) = percentile_for(&need.service, objective);
+        let all = [(0.99, "p99", need.service.latency_p99()), (level, name, latency)];
+        let too_slow = |(level, _, ms): &(f64, &str, Known<Span>)| {
+            objective >= *level && ms.value.is_some_and(|ms| ms.get() > threshold)
+        };
+        if let Some((_, name, latency)) = all.into_iter().find(too_slow) {
+            let ms = t.num(latency).unwrap_or_default();
+            let given = if need.call.is_none() { Some(Given::exactly(show_ms(ms))) } else { at_least(ms) };
+            return (Verdict::NotAchievable, given, format!("the {name} of {}", need.service.id));
+        }
+    }
+    let least = at_least(floors.least.time.ms).filter(|_| floors.least.time.is_stated());
+    let Some(tail) = tail(s).filter(|_| objective <= 0.999) else {
+        return (Verdict::Unknown, least, "no field holds a percentile above p99.9".to_owned());
+    };
+    let entry = &needs.services[0].service;
+    let (_, name, own) = percentile_for(entry, objective);
+    let most = tail.time.proven() + PLAUSIBLE * tail.time.guessed;
+    if !tail.missing.is_proven() || most > threshold {
+        t.extend(&tail.missing);
+        if tail.missing.is_proven() && !own.stated() {
+            t.wait_for(own.at);
+        } else if tail.missing.is_proven() && tail.time.proven() <= threshold {
+            t.extend(&tail.defaults);
+        }
+        let why = if own.stated() {
+            format!("the {name} of {} and the round trip of its clients add up to {}", entry.id, show_ms(tail.time.ms))
+        } else {
+            format!("no {name} is stated for {}", entry.id)
+        };
+        return (Verdict::Unknown, least, why);
+    }
+    t.extend(&tail.stated);
+    let cause = match (own.stated(), tail.region) {
+        (true, Some(region)) if own.value.is_some_and(|ms| tail.time.proven() > ms.get()) => {
+            format!("the {name} of {} with the round trip from {region}", entry.id)
+        }
+        (true, _) => format!("the {name} of {}", entry.id),
+        (false, _) => format!("the sum of the {name} latencies along the path"),
+    };
+    let ms = if own.stated() { tail.time.proven() } else { tail.time.ms };
+    (Verdict::Achievable, Some(Given::exactly(show_ms(ms))), cause)
+}
+
+fn freshness(s: &SloView<'_>, x: &WorkloadView<'_>, figures: &[&Figure], t: &mut Provenance) -> Judgement {
+    let Some(threshold) = t.num(s.threshold()) else { return unknown("the threshold is not stated") };
+    let mut oldest: Option<(f64, String)> = None;
+    for d in x.datasets().value.unwrap_or_default() {
+        let at = FieldRef::entity("dataset", &d.id);
+        let Some(f) = find(figures, "D55", "", &at) else { continue };
+        t.extend(&f.trace);
+        match f.amount {
+            Amount::Ms(ms) if oldest.as_ref().is_none_or(|(most, _)| ms > *most) => {
+                oldest = Some((ms, d.id.to_string()));
+            }
+            Amount::Ms(_) => {}
+            _ => return (Verdict::NotAchievable, None, format!("a follower of {}: {}", d.id, f.amount)),
+        }
+    }
+    match oldest {
+        Some((ms, id)) => {
+            let verdict = if ms > threshold { Verdict::NotAchievable } else { Verdict::Achievable };
+            (verdict, Some(Given::exactly(show_ms(ms))), format!("currently a follower of {id} can lag by"))
+        }
+        None => unknown("the lag of the replica that serves reads is not stated"),
+    }
+}
+
+fn durability(x: &WorkloadView<'_>, objective: f64, figures: &[&Figure], t: &mut Provenance) -> Judgement {
+    let mut worst: Option<(f64, String)> = None;
+    for d in x.datasets().value.unwrap_or_default() {
+        if let Some(f) = find(figures, "D17", "object", &FieldRef::entity("dataset", &d.id))
+            && let Amount::Share(p) = f.amount
+        {
+            t.extend(&f.trace);
+            if worst.as_ref().is_none_or(|(most, _)| p > *most) {
+                worst = Some((p, d.id.to_string()));
+            }
+        }
+    }
+    match worst {
+        None => unknown("no failure mode that loses single replicas is listed"),
+        Some((p, id)) => {
+            let verdict = if p > 1.0 - objective { Verdict::NotAchievable } else { Verdict::Achievable };
+            let lost = format!("{}% lost per year", show_short(p * 100.0));
+            (verdict, Some(Given::exactly(lost)), format!("an object of {id}, if replicas fail independently"))
+        }
+    }
+}
+
+fn queue_age(
+    w: &System<'_>,
+    s: &SloView<'_>,
+    x: &WorkloadView<'_>,
+    objective: f64,
+    figures: &[&Figure],
+    t: &mut Provenance,
+) -> Judgement {
+    let Some(threshold) = t.num(s.threshold()) else { return unknown("the threshold is not stated") };
+    let place = w.stated().workload().get_index_of(x.id).unwrap_or(usize::MAX);
+    let mut longest: Option<(f64, String)> = None;
+    for q in w.queues().filter(|q| q.consumer().is_some_and(|service| w.graph.reaches(place, service.id))) {
+        let (ms, cause) = match find(figures, "D30", "wait", &q.at).map(|f| (f, &f.amount)) {
+            Some((f, Amount::Ms(ms))) => {
+                t.extend(&f.trace);
+                let cause = format!("the wait in {} when it is full", q.id);
+                if *ms > threshold {
+                    return (Verdict::NotAchievable, Some(Given::exactly(show_ms(*ms))), cause);
+                }
+                (*ms, cause)
+            }
+            _ => match wait_at_peak(&q, x, objective, t).filter(|ms| *ms <= threshold) {
+                Some(ms) => (ms, format!("the wait in {} at its peak rate", q.id)),
+                None => return unknown(format!("no bound or spare rate of {} limits its wait to the threshold", q.id)),
+            },
+        };
+        longest = longest.filter(|(most, _)| *most >= ms).or(Some((ms, cause)));
+    }
+    match longest {
+        Some((ms, cause)) => (Verdict::Achievable, Some(Given { before: "at most ", value: show_ms(ms) }), cause),
+        None => unknown("no queue is on its path"),
+    }
+}
+
+/// An upper bound on a percentile of the wait: each consumer as an M/M/1 queue, behind the backlog and a stated burst.
+fn wait_at_peak(q: &QueueView<'_>, x: &WorkloadView<'_>, share: f64, t: &mut Provenance) -> Option<f64> {
+    let (arrive, leave) = q.take_rate_in(t).zip(q.take_rate_out(t)).filter(|(arrive, leave)| arrive < leave)?;
+    let lanes =
+        [q.stated().partitions(), q.stated().consumers()].into_iter().flatten().max().map_or(1.0, |n| *n as f64);
+    let burst =
+        x.stated().burst().as_ref().and_then(|burst| Some((burst.ratio? * arrive - leave) * burst.length?.get()));
+    let queued = q.stated().backlog().unwrap_or(0) as f64 + burst.unwrap_or(0.0).max(0.0) / 1000.0;
+    Some(1000.0 * (queued / leave - lanes * (1.0 - share).ln() / (leave - arrive)))
+}
+
+/// Whether failovers use enough of an error budget to be named beside an availability that leaves them out.
+pub(crate) fn is_noticeable(in_failovers: f64, objective: f64) -> bool {
+    in_failovers >= 0.01 * (1.0 - objective)
+}
+
+/// The share of the time in which a store of a workload fails over; `yearly` finds D03 of a dataset.
+pub(crate) fn in_failovers<'f>(
+    x: &WorkloadView<'_>,
+    yearly: &dyn Fn(&FieldRef) -> Option<&'f Figure>,
+    t: &mut Provenance,
+) -> f64 {
+    let mut share = 0.0;
+    for d in x.datasets().value.unwrap_or_default() {
+        if let Some(c) = yearly(&FieldRef::entity("dataset", &d.id))
+            && let Amount::Ms(ms) = c.amount
+        {
+            t.extend(&c.trace);
+            share += ms / YEAR_MS;
+        }
+    }
+    share
+}

@@ -1,0 +1,77 @@
+//! A dataset as the clients of each region see it: the times of writes and reads, and what a loss does to them.
+
+use super::quorum_commit::{Route, read_ms, write_route};
+use crate::evaluation::numbers::failover::takeover;
+use crate::evaluation::numbers::prelude::*;
+use crate::model::system::loss::{Part, RemainingReplicas};
+use crate::order::Order;
+
+/// The clients of all workloads of a dataset, weighted by their rates; the largest share first.
+pub(crate) fn clients(d: &DatasetView<'_>) -> Vec<(String, f64)> {
+    let mut all: indexmap::IndexMap<String, f64> = indexmap::IndexMap::new();
+    for x in d.workloads() {
+        let rate = x.rate_peak().value.map_or(1.0, Rate::get);
+        for (region, share) in x.clients() {
+            *all.entry(region).or_default() += rate * share;
+        }
+    }
+    let total: f64 = all.values().sum();
+    let mut all: Vec<_> = all.into_iter().filter(|(_, x)| *x > 0.0).map(|(region, x)| (region, x / total)).collect();
+    all.order_by(|a, b| b.1.total_cmp(&a.1));
+    all
+}
+
+/// The median times of the clients of one region, ms.
+#[derive(Debug, Clone, PartialEq, serde::Serialize)]
+pub(crate) struct Times {
+    pub region: String,
+    pub share: f64,
+    pub write_ms: f64,
+    pub read_ms: f64,
+    /// Without the region that their writes go to; `None` if writes then stop.
+    pub write_after_loss_ms: Option<f64>,
+    /// Whether a round trip between regions is an estimate.
+    pub estimated: bool,
+}
+
+/// The writes after a loss, the best first.
+#[derive(Debug, Clone, Copy, PartialEq, PartialOrd)]
+pub(crate) enum Recovery {
+    /// Within this time, ms.
+    Automatic(f64),
+    ByHand,
+    None,
+}
+
+impl Recovery {
+    pub fn after(d: &DatasetView<'_>, lost: &[Part]) -> Self {
+        let (r, t) = (d.replication(), &mut Provenance::new());
+        let Some(left) = RemainingReplicas::after(d, lost).filter(|left| left.left() > 0) else { return Self::None };
+        match takeover(d.system(), d, t) {
+            _ if left.stopped(d).is_some() || r.arbiter_without_majority(lost, t).is_some() => Self::None,
+            _ if !left.is_leader_lost() || !r.scheme().value.is_some_and(Scheme::has_leader) => Self::Automatic(0.0),
+            Some(Ok(time)) => Self::Automatic(time.longest),
+            _ if r.failover_mode().value == Some(FailoverMode::Manual) => Self::ByHand,
+            _ => Self::None,
+        }
+    }
+}
+
+/// The way of a write from a region without some parts; `None` if writes stop.
+pub(crate) fn route(d: &DatasetView<'_>, region: &str, lost: &[Part], t: &mut Provenance) -> Option<Route> {
+    write_route(d.system(), d, Some(region), (None, lost), t)?
+        .ok()
+        .filter(|_| Recovery::after(d, lost) != Recovery::None)
+}
+
+impl Times {
+    pub fn of(d: &DatasetView<'_>, region: &str, share: f64) -> Option<Self> {
+        let mut t = Provenance::new();
+        let now = route(d, region, &[], &mut t)?;
+        let read_ms = read_ms(d, region, &now, &mut t)?;
+        let after = route(d, region, &[Part::Region(region_of(&now.first).into())], &mut t);
+        let estimated = t.assumed().any(|input| input.at.field == "rtt");
+        let (region, write_after_loss_ms) = (region.to_owned(), after.map(|route| route.commit.ms));
+        Some(Self { region, share, write_ms: now.commit.ms, read_ms, write_after_loss_ms, estimated })
+    }
+}

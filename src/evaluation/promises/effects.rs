@@ -1,0 +1,155 @@
+//! Promises about effects: that they happen once, under a lock, or as a whole.
+
+use super::judge::{Evidence, Judge, Subject, is_about};
+use crate::evaluation::model_check::models::Property;
+use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::rules::saga::{compensated, is_saga};
+use crate::evaluation::rules::{FindingSummary, PromiseKind};
+use crate::model::system::hazards::{Repeat, RepeatedEffect, repeated_effects};
+use crate::text::{count, join};
+
+pub(super) fn once(judge: &mut Judge<'_>) {
+    let w = judge.system;
+    let keyed =
+        |idempotency: &Option<Idempotency>| idempotency.as_ref().and_then(|i| i.mode) == Some(IdempotencyMode::Keyed);
+    let calls = w.calls().filter(|c| keyed(c.stated().idempotency()) && !c.is_deduplicated_by_queue()).map(|c| match c
+        .caller()
+        .zip(c.callee())
+    {
+        Some((from, to)) => (c.at, format!("a repeated call from {} to {}", from.id, to.id), None),
+        None => (c.at, format!("a repeated call {}", c.id), None),
+    });
+    let queues = w
+        .queues()
+        .filter(|q| keyed(q.stated().idempotency()) || *q.stated().delivery() == Some(Delivery::EffectivelyOnce));
+    let queues = queues.map(|q| (q.at, format!("a message of {}", q.id), Some(q.idempotency_mode())));
+    let effects = repeated_effects(w.written());
+    for (at, what, mode) in calls.chain(queues) {
+        let evidence = deduplicated(judge, &at).unwrap_or_else(|| match mode.and_then(|mode| mode.value) {
+            Some(IdempotencyMode::Natural) => {
+                Evidence::Shown("a repeated write changes nothing".to_owned(), Provenance::new())
+            }
+            _ => Evidence::needs(at.field("idempotency.mode")),
+        });
+        // IDM-03 reports such keys of a call.
+        let source = at
+            .id
+            .filter(|_| at.kind == "queue")
+            .and_then(|id| w.queue(&id)?.stated().idempotency().as_ref()?.key_source);
+        let evidence = match source.filter(|source| *source != IdempotencyKeySource::ClientIntent) {
+            Some(_) => evidence.and(Evidence::NoMethod("a message that is sent again gets a new key".to_owned())),
+            None => evidence,
+        };
+        // The check of a consumer does not cover what it has a provider do before it fails.
+        let is_own =
+            |effect: &&RepeatedEffect| at.kind == "queue" && Some(effect.cause) == at.id.map(Repeat::Redelivery);
+        let calls: Vec<CallView<'_>> =
+            effects.iter().filter(is_own).filter_map(|effect| w.call(&effect.call)).collect();
+        let evidence =
+            calls.iter().filter(|c| c.is_awaited()).map(|c| at_provider(judge, c)).fold(evidence, Evidence::and);
+        let subject = Subject { kind: PromiseKind::Once, slug: "once", at, text: format!("{what} takes effect once") };
+        let concerns =
+            |finding: &FindingSummary| is_about(finding, &at) || calls.iter().any(|c| is_about(finding, &c.at));
+        judge.add(subject, evidence, &concerns);
+    }
+}
+
+/// The result of the model check of the keys of a call or a queue, with the reason why it holds.
+fn deduplicated(judge: &Judge<'_>, at: &FieldRef) -> Option<Evidence> {
+    let call = at.id.filter(|_| at.kind == "call").and_then(|id| judge.system.call(&id));
+    let why = if call.is_none_or(|c| c.idempotency_atomic_with_effect().value == Some(true)) {
+        "its key is stored together with the effect, and kept until after the last repeat"
+    } else {
+        "nothing in the brief repeats it"
+    };
+    judge.searched(at, |_| true).map(|evidence| match evidence {
+        Evidence::Shown(text, inputs) if !text.is_empty() => Evidence::Shown(why.to_owned(), inputs),
+        other => other,
+    })
+}
+
+/// Whether a call to a provider takes effect once when a redelivery repeats it.
+fn at_provider(judge: &Judge<'_>, c: &CallView<'_>) -> Evidence {
+    match c.stated().idempotency().as_ref().and_then(|i| i.mode) {
+        None => Evidence::needs(c.at.field("idempotency")),
+        Some(IdempotencyMode::None) => Evidence::NoMethod(format!("a redelivery repeats the call {}", c.id)),
+        Some(_) => match judge.searched(&c.at, |_| true) {
+            Some(Evidence::Shown(_, inputs)) => Evidence::pending(inputs),
+            other => other.unwrap_or_else(|| Evidence::pending(Provenance::new())),
+        },
+    }
+}
+
+pub(super) fn locks(judge: &mut Judge<'_>) {
+    for lock in judge.system.locks().filter(|l| *l.stated().purpose() == Some(LockPurpose::Correctness)) {
+        let mut t = Provenance::new();
+        let evidence =
+            match judge.searched(&lock.at, |c| matches!(c.claim.property, Property::Order | Property::Exclusion)) {
+                // With a fencing token, no time decides: only the store that issues it, and the resources that check it.
+                Some(Evidence::Shown(states, _)) if lock.fencing_token().value == Some(FencingToken::Monotonic) => {
+                    let store = lock.stated().store().as_ref().and_then(|id| judge.system.dataset(id));
+                    match store {
+                        Some(d) => _ = t.require(d.replication().scheme()),
+                        None => _ = t.require(lock.provider()),
+                    }
+                    t.require(lock.protects());
+                    let checking = t.require(lock.fencing_checked_by()).unwrap_or_default();
+                    Evidence::Shown(format!("the fencing token is checked by {}; {states}", join(&checking, "and")), t)
+                }
+                Some(searched) => searched,
+                None => Evidence::Shown("the transaction that writes holds it".to_owned(), t),
+            };
+        let text = format!("only the holder of {} writes", lock.id);
+        let subject = Subject { kind: PromiseKind::Exclusion, slug: "one-holder", at: lock.at, text };
+        judge.add(subject, evidence, &|finding| is_about(finding, &lock.at));
+    }
+}
+
+pub(super) fn transactions(judge: &mut Judge<'_>) {
+    use TxnProtocol as P;
+    for x in judge.system.transactions() {
+        let shown = |text: &str| Evidence::Shown(text.to_owned(), Provenance::new());
+        let in_one_store = x.stated().span().is_some_and(|span| span != TxnSpan::CrossService);
+        let evidence = match *x.stated().protocol() {
+            _ if is_saga(&x) => saga(&x),
+            Some(P::Outbox) => shown("its message is stored in the same commit, and relayed from there"),
+            Some(P::ListenToYourself) => shown("it writes one message, from which each store is updated"),
+            Some(P::TwoPcXa | P::TwoPcDbInternal | P::Percolator | P::Calvin) => {
+                shown("all participants follow one commit decision")
+            }
+            Some(P::Cas | P::LocalAcid) | None if in_one_store => shown("one store commits it"),
+            Some(P::Cas | P::LocalAcid) => Evidence::needs(x.at.field("span")),
+            Some(_) => Evidence::NoMethod("no model covers its protocol".to_owned()),
+            None => Evidence::needs(x.at.field("protocol")),
+        };
+        let evidence =
+            judge.searched(&x.at, |c| c.claim.property == Property::TornFree).into_iter().fold(evidence, Evidence::and);
+        let text = match *x.stated().protocol() {
+            _ if is_saga(&x) => format!("{} finishes or is compensated", x.id),
+            Some(P::Outbox) => format!("the write and the message of {} take effect together", x.id),
+            _ => format!("{} takes effect as a whole", x.id),
+        };
+        let subject = Subject { kind: PromiseKind::Atomicity, slug: "atomic", at: x.at, text };
+        judge.add(subject, evidence, &|finding| is_about(finding, &x.at));
+    }
+}
+
+/// Each step that a later failure undoes needs a compensation that is safe to repeat, and that is repeated.
+fn saga(x: &TransactionView<'_>) -> Evidence {
+    let (steps, mut t) = (compensated(x), Provenance::new());
+    if x.stated().steps().is_none() {
+        t.wait_for(x.at.field("steps"));
+    }
+    if steps.iter().any(|(_, step)| step.idempotent.is_none()) {
+        t.wait_for(x.at.field("steps.idempotent"));
+    }
+    if steps.iter().any(|(_, step)| step.on_failure.is_none()) {
+        t.wait_for(x.at.field("steps.on_failure"));
+    }
+    let parked = steps.iter().any(|(_, step)| step.on_failure == Some(OnFailure::Park));
+    let then = if parked { "repeated or handed to a person" } else { "repeated until it succeeds" };
+    match steps.len() {
+        0 => Evidence::Shown("no step comes before its pivot".to_owned(), t),
+        n => Evidence::Shown(format!("the compensation of {} is idempotent, and is {then}", count(n, "step")), t),
+    }
+}

@@ -1,0 +1,178 @@
+//! Promises to tolerate a failure.
+
+use super::judge::{Evidence, Judge, Subject};
+use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::survival::survival;
+use crate::evaluation::rules::{FindingSummary, PromiseKind, STOPPED};
+use crate::text::some_of;
+
+/// The beginning of each promise about a failure.
+pub(super) const TOLERATES: &str = "the system tolerates ";
+
+pub(super) fn failures(judge: &mut Judge<'_>) {
+    let w = judge.system;
+    let tolerated: Vec<FailureView<'_>> = w.failures().filter(FailureView::is_tolerated).collect();
+    let harmed = |failure: &FailureView<'_>, at: &FieldRef| {
+        survival(failure).is_some_and(|s| s.harms.iter().any(|harm| harm.at == *at))
+    };
+    for failure in &tolerated {
+        let Some(mode) = *failure.stated().mode() else { continue };
+        let concerns = |finding: &FindingSummary| {
+            let Some(entity) = finding.at.first().map(|at| FieldRef { sub: None, ..*at }) else { return false };
+            // A rule about several kinds of failure does not say which it means, but the count of each does.
+            let is_specific = finding.rule.breaks.iter().filter(|kind| kind.is_failure()).count() == 1;
+            if PromiseKind::of_failure(mode) == PromiseKind::Disruption {
+                // Retries overload the service that they call.
+                let callee = |at: &FieldRef| w.call(&at.id.filter(|_| at.kind == "call")?)?.callee();
+                return harmed(failure, &entity)
+                    || finding.at.iter().filter_map(callee).any(|s| failure.strikes(&s.at));
+            }
+            failure.strikes(&entity)
+                && (is_specific || harmed(failure, &entity) || !tolerated.iter().any(|other| harmed(other, &entity)))
+        };
+        let names: Vec<&str> = failure
+            .stated()
+            .scope()
+            .iter()
+            .flatten()
+            .map(|name| name.split_once('.').map_or(&**name, |(_, id)| id))
+            .collect();
+        let text = match (mode, some_of(names, 2)) {
+            (_, names) if names.is_empty() => format!("{TOLERATES}{}", failure.event()),
+            (FailureMode::DepDown, names) => format!("{TOLERATES}an outage of {names}"),
+            (FailureMode::DepSlow, names) => format!("{TOLERATES}a slowdown of {names}"),
+            (_, names) => format!("{TOLERATES}{} at {names}", failure.event()),
+        };
+        let subject = Subject { kind: PromiseKind::of_failure(mode), slug: "survives", at: failure.at, text };
+        judge.add(subject, evidence(failure, mode).and(super::recovery::after(failure, mode)), &concerns);
+    }
+}
+
+fn evidence(failure: &FailureView<'_>, mode: FailureMode) -> Evidence {
+    use FailureMode as M;
+    let w = failure.system();
+    match mode {
+        M::OsCrash | M::PowerLoss => counted(failure).with(flushed(failure)),
+        M::ProcessPause | M::ClockStep | M::ClockDrift => without_clocks(failure),
+        M::MsgDup => repeatable(w),
+        M::MsgLoss => repeated(w),
+        M::PartitionPartial => stable_leaders(failure),
+        M::Overload => Evidence::pending(Provenance::new()),
+        _ => counted(failure),
+    }
+}
+
+fn counted(failure: &FailureView<'_>) -> Evidence {
+    let Some(found) = survival(failure) else {
+        return Evidence::NoMethod("no method covers this failure; an experiment can".to_owned());
+    };
+    if let Some(worst) = found.harms.iter().min_by_key(|harm| !harm.trace.is_proven()) {
+        let entities = found.harms.iter().map(|harm| harm.at).collect();
+        return Evidence::Refuted { text: worst.text.clone(), inputs: worst.trace.clone(), rule: &STOPPED, entities };
+    }
+    match &found.uncovered {
+        Some(why) => Evidence::NoMethod(why.clone()),
+        None if found.has_parts() || !found.trace.is_proven() => Evidence::Shown(found.evidence(), found.trace.clone()),
+        None => Evidence::NoMethod("the brief has no part that it affects".to_owned()),
+    }
+}
+
+fn affected<'a>(failure: &FailureView<'a>) -> Vec<DatasetView<'a>> {
+    failure.system().datasets().filter(|d| failure.strikes(&d.at) && !d.is_cache()).collect()
+}
+
+/// The inputs that say whether acknowledged writes are on disk.
+fn flushed(failure: &FailureView<'_>) -> Provenance {
+    let mut t = Provenance::new();
+    let own = affected(failure).into_iter().filter(|d| !d.is_managed());
+    own.for_each(|d| _ = t.take(d.replication().ack_level()));
+    t
+}
+
+/// No lease or order of writes depends on a clock.
+fn without_clocks(failure: &FailureView<'_>) -> Evidence {
+    let mut t = Provenance::new();
+    for d in affected(failure) {
+        let (r, leased) = (d.replication(), |path: Known<ReadPath>| path.value == Some(ReadPath::LeaderLease));
+        let logical = if t.take(r.scheme()).is_some_and(Scheme::is_multi_writer) {
+            t.take(r.version_source())
+        } else {
+            r.version_source().value
+        };
+        let timed = !matches!(
+            logical,
+            Some(VersionSource::LeaderLog | VersionSource::Logical | VersionSource::VectorClock | VersionSource::Tso)
+        );
+        if timed || leased(r.read_path()) || d.operations().any(|o| leased(o.read_path())) {
+            return if t.is_proven() {
+                Evidence::NoMethod(format!("{} depends on its clocks", d.id))
+            } else {
+                Evidence::pending(t)
+            };
+        }
+        if r.scheme().value.is_some_and(Scheme::is_single_leader)
+            && r.failover_mode().value == Some(FailoverMode::Auto)
+            && t.take(r.failover_fence_old()) != Some(true)
+        {
+            return if t.is_proven() {
+                Evidence::NoMethod(format!("a paused leader of {} is not fenced", d.id))
+            } else {
+                Evidence::pending(t)
+            };
+        }
+    }
+    let needs_fence = |l: &LockView<'_>| l.purpose().value == Some(LockPurpose::Correctness) && !l.in_the_transaction();
+    match failure
+        .system()
+        .locks()
+        .filter(needs_fence)
+        .find(|l| l.fencing_token().value != Some(FencingToken::Monotonic))
+    {
+        Some(lock) => Evidence::NoMethod(format!("{} depends on its lease", lock.id)),
+        None => Evidence::Shown("no order of writes and no lock depends on a clock".to_owned(), t),
+    }
+}
+
+/// Every call and queue states how it treats a duplicate.
+fn repeatable(w: &System<'_>) -> Evidence {
+    let modes: Vec<_> =
+        w.calls().map(|c| c.idempotency_mode()).chain(w.queues().map(|q| q.idempotency_mode())).collect();
+    match modes.iter().find(|mode| mode.value == Some(IdempotencyMode::None)) {
+        _ if modes.is_empty() => Evidence::NoMethod("the brief has no call and no queue".to_owned()),
+        Some(mode) if mode.stated() => Evidence::NoMethod(format!("{} applies a duplicate again", mode.at.field(""))),
+        Some(mode) => Evidence::needs(mode.at),
+        None => Evidence::Shown("every call and every consumer is idempotent".to_owned(), Provenance::new()),
+    }
+}
+
+/// Every call notices a lost message, and every queue delivers again.
+fn repeated(w: &System<'_>) -> Evidence {
+    let mut t = Provenance::new();
+    if let Some(q) = w.queues().find(|q| q.delivery().value == Some(Delivery::AtMostOnce)) {
+        return Evidence::NoMethod(format!("{} does not deliver a lost message again", q.id));
+    }
+    for call in w.calls().filter(CallView::is_awaited) {
+        if !matches!(t.take(call.timeout()), Some(Or::A(_))) {
+            t.wait_for(call.at.field("timeout"));
+        }
+    }
+    if w.calls().next().is_none() && w.queues().next().is_none() {
+        return Evidence::NoMethod("the brief has no call and no queue".to_owned());
+    }
+    Evidence::Shown("every call times out, and every queue delivers again".to_owned(), t)
+}
+
+/// A member that reaches only some others neither disrupts nor blocks its group.
+fn stable_leaders(failure: &FailureView<'_>) -> Evidence {
+    let (all, mut t) = (affected(failure), Provenance::new());
+    for r in all.iter().map(DatasetView::replication) {
+        let votes = t.take(r.scheme()).is_some_and(Scheme::is_consensus);
+        if !(votes && t.take(r.prevote()) == Some(true) && t.take(r.check_quorum()) == Some(true)) {
+            return Evidence::NoMethod(format!("no method covers a partial partition of {}", r.id));
+        }
+    }
+    if all.is_empty() {
+        return Evidence::NoMethod("the brief has no part that it affects".to_owned());
+    }
+    Evidence::Shown("each group uses PreVote, and its leader checks its quorum".to_owned(), t)
+}

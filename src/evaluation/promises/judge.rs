@@ -1,0 +1,194 @@
+//! Decides the state of a promise from its evidence and from the findings about it.
+
+use foldhash::HashMap;
+
+use super::{Promise, State};
+use crate::evaluation::model_check::claims::{Checked, NoModel};
+use crate::evaluation::model_check::models::Verdict;
+use crate::evaluation::numbers::Figure;
+use crate::evaluation::rules::{
+    CONTRADICTED, FindingSummaries, FindingSummary, Grade, Listed, PromiseKind, Rule, disproves,
+};
+use crate::model::system::{FieldRef, Provenance, System};
+use crate::text::number::thousands;
+use crate::text::some_of;
+
+/// The result of a method, whatever the findings say.
+#[derive(Debug)]
+pub(super) enum Evidence {
+    /// It shows the promise, if no default among its inputs decides.
+    Shown(String, Provenance),
+    /// It shows the opposite, with the same reservation. The rule reports that for the entities, unless another does.
+    Refuted { text: String, inputs: Provenance, rule: &'static Rule, entities: Vec<FieldRef> },
+    /// The method is missing, for this reason.
+    NoMethod(String),
+}
+
+impl Evidence {
+    /// Evidence that waits for the deciding inputs.
+    pub fn pending(inputs: Provenance) -> Self {
+        Self::Shown(String::new(), inputs)
+    }
+
+    pub fn needs(field: FieldRef) -> Self {
+        let mut inputs = Provenance::new();
+        inputs.wait_for(field);
+        Self::pending(inputs)
+    }
+
+    /// Evidence for a promise that needs both: a refutation first, then a missing method.
+    pub fn and(self, other: Self) -> Self {
+        match (self, other) {
+            (Self::Refuted { inputs, .. }, second @ Self::Refuted { .. }) if !inputs.is_proven() => second,
+            (refuted @ Self::Refuted { .. }, _) | (_, refuted @ Self::Refuted { .. }) => refuted,
+            (none @ Self::NoMethod(_), _) | (_, none @ Self::NoMethod(_)) => none,
+            (Self::Shown(first, mut inputs), Self::Shown(second, more)) => {
+                inputs.extend(&more);
+                let both = !first.is_empty() && !second.is_empty() && first != second;
+                Self::Shown(if both { format!("{first}; {second}") } else { first.max(second) }, inputs)
+            }
+        }
+    }
+
+    /// The same evidence with more inputs.
+    pub fn with(self, inputs: Provenance) -> Self {
+        self.and(Self::pending(inputs))
+    }
+}
+
+/// A promise before it is judged.
+pub(super) struct Subject {
+    pub kind: PromiseKind,
+    /// The first part of its id.
+    pub slug: &'static str,
+    pub at: FieldRef,
+    pub text: String,
+}
+
+/// The fields that an open promise names.
+const NAMED: usize = 2;
+
+pub(super) struct Judge<'a> {
+    pub system: &'a System<'a>,
+    pub figures: &'a [Figure],
+    /// The problems, each with whether it is waived. A waiver accepts a broken promise, but does not keep it.
+    problems: Vec<(&'a FindingSummary, bool)>,
+    /// The positions in `problems` of those that break each kind, or may.
+    by_kind: HashMap<PromiseKind, Vec<usize>>,
+    claims: HashMap<FieldRef, Vec<&'a Checked>>,
+    pub promises: Vec<Promise>,
+}
+
+impl<'a> Judge<'a> {
+    pub fn new(
+        system: &'a System<'a>,
+        figures: &'a [Figure],
+        findings: &'a FindingSummaries,
+        checked: &'a [Checked],
+    ) -> Self {
+        let all = findings.open.iter().map(|f| (f, false)).chain(findings.waived.iter().map(|(f, _)| (f, true)));
+        let problems: Vec<_> = all.filter(|(f, _)| f.grade().is_problem()).collect();
+        let mut by_kind: HashMap<PromiseKind, Vec<usize>> = HashMap::default();
+        for (i, (finding, _)) in
+            problems.iter().enumerate().filter(|(_, (f, _))| disproves(*f) || f.grade() == Grade::Open)
+        {
+            finding.rule.breaks.iter().for_each(|kind| by_kind.entry(*kind).or_default().push(i));
+        }
+        let mut claims: HashMap<FieldRef, Vec<&Checked>> = HashMap::default();
+        for c in checked {
+            claims.entry(c.claim.at).or_default().push(c);
+        }
+        Self { system, figures, problems, by_kind, claims, promises: Vec::new() }
+    }
+
+    /// The result of the model checks on an entity that are `wanted`; `None` if there is none.
+    pub fn searched(&self, at: &FieldRef, wanted: impl Fn(&Checked) -> bool) -> Option<Evidence> {
+        let one = |c: &&Checked| match (&c.found, &c.claim.case) {
+            (Some((Verdict::Held, states)), Ok(case)) => Evidence::Shown(
+                format!("no violation in a model with {} ({} states)", case.bounds, thousands(*states as f64)),
+                c.inputs(self.system),
+            ),
+            (Some((Verdict::Broken(run), _)), _) => Evidence::Refuted {
+                text: run.steps.join("; "),
+                inputs: c.inputs(self.system),
+                rule: &CONTRADICTED,
+                entities: vec![*at],
+            },
+            (_, Err(NoModel::NotStated(_))) if !c.claim.trace.missing.is_empty() => {
+                Evidence::needs(c.claim.trace.missing[0])
+            }
+            (_, Err(why)) => Evidence::NoMethod(why.to_string()),
+            _ => Evidence::NoMethod("its model is too large for the bounded search; run `dsbench verify`".to_owned()),
+        };
+        self.claims.get(at)?.iter().filter(|c| wanted(c)).map(one).reduce(Evidence::and)
+    }
+
+    /// Judges a promise. `concerns` selects, among the findings that break its kind, those that are about it.
+    pub fn add(&mut self, subject: Subject, evidence: Evidence, concerns: &dyn Fn(&FindingSummary) -> bool) {
+        let of_kind = self.by_kind.get(&subject.kind).into_iter().flatten().map(|i| self.problems[*i]);
+        let mut findings: Vec<_> = of_kind.filter(|(finding, _)| concerns(finding)).collect();
+        let is_proven = |findings: &[(&FindingSummary, bool)]| findings.iter().any(|(f, _)| f.grade().is_proven());
+        if let Evidence::Refuted { inputs, rule, entities, .. } = &evidence
+            && (findings.is_empty() || inputs.is_proven() && !is_proven(&findings))
+        {
+            findings.extend(self.reporting(rule, entities, inputs.is_proven()));
+        }
+        let refuted = matches!(&evidence, Evidence::Refuted { inputs, .. } if inputs.is_proven());
+        let mut waits_for = Vec::new();
+        let (state, evidence) = if refuted || is_proven(&findings) {
+            findings.retain(|(f, _)| f.grade().is_proven());
+            match evidence {
+                Evidence::Refuted { text, .. } if refuted => (State::Broken, text),
+                _ => (State::Broken, findings.first().map_or("", |(f, _)| f.rule.title).to_owned()),
+            }
+        } else {
+            waits_for.extend(findings.iter().flat_map(|(f, _)| &f.waits_for));
+            if let Evidence::Shown(_, inputs) | Evidence::Refuted { inputs, .. } = &evidence {
+                waits_for.extend(inputs.deciding().iter().map(|input| input.at));
+            }
+            let mut seen = foldhash::HashSet::default();
+            waits_for.retain(|field| seen.insert(*field));
+            match evidence {
+                Evidence::NoMethod(why) if findings.is_empty() => (State::NotChecked, why),
+                Evidence::Shown(text, _) if waits_for.is_empty() && findings.is_empty() => (State::Kept, text),
+                _ => (State::Open, format!("state {}", some_of(&waits_for, NAMED))),
+            }
+        };
+        let Subject { kind, slug, at, text } = subject;
+        let is_waived = !findings.is_empty() && findings.iter().all(|(_, waived)| *waived);
+        let findings = findings.into_iter().map(|(finding, _)| finding.clone()).collect();
+        self.promises.push(Promise {
+            id: format!("{slug}/{at}"),
+            kind,
+            at,
+            text,
+            state,
+            evidence,
+            findings,
+            waits_for,
+            is_waived,
+        });
+    }
+
+    /// The findings that report a refutation: those of its rule, else those that made this rule redundant.
+    fn reporting(&self, rule: &Rule, entities: &[FieldRef], is_proven: bool) -> Vec<(&'a FindingSummary, bool)> {
+        let about = |finding: &FindingSummary, exactly: bool| {
+            let same = |a: &FieldRef, b: &FieldRef| if exactly { a == b } else { (a.kind, a.id) == (b.kind, b.id) };
+            finding.grade().is_proven() == is_proven
+                && finding.at.iter().any(|at| entities.iter().any(|own| same(at, own)))
+        };
+        let those = |wanted: &dyn Fn(&FindingSummary) -> bool| -> Vec<_> {
+            self.problems.iter().filter(|(f, _)| wanted(f)).copied().collect()
+        };
+        let own = those(&|f| f.rule == rule && about(f, true));
+        if own.is_empty() { those(&|f| !f.rule.breaks.is_empty() && about(f, false)) } else { own }
+    }
+}
+
+/// Whether a finding is about an entity, about the dataset of that operation, or about an operation of that dataset.
+pub(super) fn is_about(finding: &FindingSummary, entity: &FieldRef) -> bool {
+    let same = |at: &FieldRef| {
+        (at.kind, at.id) == (entity.kind, entity.id) && at.sub.zip(entity.sub).is_none_or(|(a, b)| a == b)
+    };
+    finding.at.iter().any(same)
+}

@@ -1,0 +1,150 @@
+//! The promises of a brief, each with its state and its evidence: the one verdict that every output shows.
+//!
+//! A promise is kept only if named evidence shows it from stated values. The absence of a finding keeps none, and neither
+//! does a default that another plausible value would overturn. `reference/verdict.md` lists the evidence for each kind.
+
+mod consistency;
+mod data;
+mod effects;
+mod failures;
+mod judge;
+mod objectives;
+mod recovery;
+mod tally;
+
+pub(crate) use tally::Tally;
+
+use crate::evaluation::model_check::claims::{Checked, bounded};
+use crate::evaluation::numbers::Figure;
+use crate::evaluation::rules::{FindingSummaries, FindingSummary, PromiseKind, Report};
+use crate::model::system::{FieldRef, System};
+use crate::order::Order;
+use judge::Judge;
+
+/// The state of a promise, the worst first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum State {
+    /// A finding proves the opposite.
+    Broken,
+    /// It depends on an answer.
+    Open,
+    /// No method covers this design.
+    NotChecked,
+    /// Named evidence shows it.
+    Kept,
+}
+
+impl State {
+    pub fn words(self) -> &'static str {
+        match self {
+            Self::Broken => "broken",
+            Self::Open => "open",
+            Self::NotChecked => "not checked",
+            Self::Kept => "kept",
+        }
+    }
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct Promise {
+    /// Its kind and its entity: `no-loss/dataset.orders`.
+    pub id: String,
+    pub kind: PromiseKind,
+    pub at: FieldRef,
+    /// As a sentence without a full stop: "orders loses no acknowledged write".
+    pub text: String,
+    pub state: State,
+    /// The reason for its state: the evidence, the harm, the answer to give, or the method that is missing.
+    pub evidence: String,
+    /// The findings that break it or leave it open.
+    pub findings: Vec<FindingSummary>,
+    /// The fields that an open promise waits for.
+    pub waits_for: Vec<FieldRef>,
+    /// Whether waivers accept all findings that break it.
+    pub is_waived: bool,
+}
+
+impl Promise {
+    /// The texts of several promises as one, in which tolerated failures share their beginning.
+    pub fn together(all: &[Self]) -> String {
+        let texts = all.iter().map(|promise| promise.text.as_str());
+        match texts.clone().map(|text| text.strip_prefix(failures::TOLERATES)).collect::<Option<Vec<_>>>() {
+            Some(events) => format!("{}{}", failures::TOLERATES, crate::text::join(&events, "and")),
+            None => texts.collect::<Vec<_>>().join("; "),
+        }
+    }
+
+    /// The evidence, and for a broken promise the rule that reports it.
+    pub fn reason(&self) -> String {
+        match self.findings.first().filter(|_| self.state == State::Broken) {
+            Some(first) => {
+                format!("{} ({}{})", self.evidence, first.rule.id, if self.is_waived { ", waived" } else { "" })
+            }
+            None => self.evidence.clone(),
+        }
+    }
+}
+
+/// The functions that find and judge the promises of each kind, in the order of listing within a state.
+const KINDS: &[fn(&mut Judge<'_>)] = &[
+    data::no_loss,
+    consistency::operations,
+    consistency::staleness,
+    consistency::invariants,
+    effects::once,
+    effects::locks,
+    effects::transactions,
+    data::residency,
+    objectives::objectives,
+    objectives::load,
+    data::recovery,
+    failures::failures,
+];
+
+/// All promises of a brief, the worst state first.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub(crate) struct Promises(Vec<Promise>);
+
+impl Promises {
+    pub fn new(system: &System<'_>, figures: &[Figure], findings: &FindingSummaries, claims: &[Checked]) -> Self {
+        let mut judge = Judge::new(system, figures, findings, claims);
+        for kind in KINDS {
+            kind(&mut judge);
+        }
+        let mut all = judge.promises;
+        all.order_by_key(|promise| promise.state);
+        Self(all)
+    }
+
+    /// Like [`Self::new`], for findings in full.
+    pub fn of_report(system: &System<'_>, figures: &[Figure], report: &Report) -> Self {
+        let waived = report.waived.iter().map(|(finding, row)| (FindingSummary::of(finding), *row)).collect();
+        let findings = FindingSummaries { open: report.open.iter().map(FindingSummary::of).collect(), waived };
+        Self::searched(system, figures, &findings)
+    }
+
+    /// Like [`Self::new`], with the bounded search for its claims.
+    pub fn searched(system: &System<'_>, figures: &[Figure], findings: &FindingSummaries) -> Self {
+        Self::new(system, figures, findings, &bounded(system, figures).claims)
+    }
+
+    pub fn all(&self) -> &[Promise] {
+        &self.0
+    }
+
+    pub fn tally(&self) -> Tally {
+        Tally::new(&self.0)
+    }
+
+    /// The first promise of a kind that an entity makes.
+    pub fn of(&self, kind: PromiseKind, at: &FieldRef) -> Option<&Promise> {
+        self.0.iter().find(|promise| promise.kind == kind && promise.at == *at)
+    }
+
+    /// The promises that a finding breaks, or would break if it is an open point.
+    pub fn broken_by<'a>(&'a self, rule: &'a str, at: &'a [FieldRef]) -> impl Iterator<Item = &'a Promise> {
+        let affected = self.0.iter().take_while(|promise| promise.state <= State::Open);
+        affected.filter(move |promise| promise.findings.iter().any(|finding| finding.id() == (rule, at)))
+    }
+}

@@ -1,0 +1,92 @@
+//! The evidence that the system comes back after a failure that it tolerates.
+
+use super::judge::Evidence;
+use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::rules::NO_RECOVERY;
+use crate::evaluation::simulation::evidence::{Outcome, Tried, evidence};
+use crate::model::system::admitted::exceeds;
+use crate::text::number::{per_s, roughly, whole_percent};
+
+fn waiting_for<'a>(fields: impl IntoIterator<Item = &'a FieldRef>) -> Provenance {
+    let mut t = Provenance::new();
+    for field in fields {
+        t.wait_for(*field);
+    }
+    t
+}
+
+/// `is_subject` says that the promise is about the recovery itself, so that all its inputs have to be stated.
+fn of_fault(w: &System<'_>, tried: &Tried, is_subject: bool) -> Evidence {
+    let lacks = waiting_for(tried.lacks.iter().filter(|_| is_subject));
+    match &tried.outcome {
+        Outcome::Fails(collapse) if !collapse.is_passing => {
+            let calls = collapse.parts.iter().filter_map(|at| at.id).flat_map(|id| w.calls_to(id.text())).map(|c| c.at);
+            let text = format!("if {}, it does not recover", tried.fault.title());
+            let entities = collapse.parts.iter().copied().chain(calls).collect();
+            Evidence::Refuted { text, inputs: Provenance::new(), rule: &NO_RECOVERY, entities }
+        }
+        Outcome::Fails(_) | Outcome::Near(_) => Evidence::NoMethod(
+            "its recovery is too near the limit for a short simulation; run `dsbench simulate`".to_owned(),
+        ),
+        Outcome::Open(fields) if is_subject => Evidence::pending(waiting_for(fields)),
+        Outcome::NotChecked(why) if is_subject => Evidence::NoMethod(why.clone()),
+        Outcome::Recovers(ms, thanks_to) if is_subject => {
+            let time = if *ms > 0.0 { format!("within {}", roughly(*ms)) } else { "at once".to_owned() };
+            let reason = thanks_to.as_ref().map(|words| format!(", only because of {words}")).unwrap_or_default();
+            Evidence::Shown(format!("a simulation recovers {time}{reason}"), lacks)
+        }
+        Outcome::Fits(worst) if is_subject => Evidence::Shown(
+            format!("afterwards retries can raise the utilisation to at most {}", whole_percent(*worst)),
+            lacks,
+        ),
+        _ => Evidence::pending(Provenance::new()),
+    }
+}
+
+/// Without a simulation, retries have to fit the capacity of the services that a failure strikes.
+fn by_arithmetic(failure: &FailureView<'_>) -> Evidence {
+    let w = failure.system();
+    let overloaded = |s: ServiceView<'_>| {
+        let load = s.worst_load(w.graph.loads.as_ref()?.budgeted[w.graph.index[s.id]]);
+        let most = s.load().capacity.filter(|most| exceeds(load, *most) && w.calls_to(s.id).next().is_some())?;
+        let (load, most) = (per_s(load), per_s(most));
+        Some(format!("retries raise the load of {} to {load}, above its {most}; run `dsbench simulate`", s.id))
+    };
+    let mut struck = w.services().filter(|s| failure.stated().scope().is_none() || failure.names(&s.at));
+    struck.find_map(overloaded).map_or_else(|| Evidence::pending(Provenance::new()), Evidence::NoMethod)
+}
+
+/// A transparent overload has to be served while it lasts.
+fn served_meanwhile(failure: &FailureView<'_>, factor: f64) -> Evidence {
+    let is_transparent = *failure.stated().stance() == Some(Stance::TolerateTransparent);
+    let is_full = |s: &ServiceView<'_>| {
+        is_transparent && s.load().known_utilisation().is_some_and(|used| exceeds(used * factor, 1.0))
+    };
+    match failure.system().services().find(is_full) {
+        Some(s) => {
+            Evidence::NoMethod(format!("it exceeds the capacity of {}; no method shows that users do not notice", s.id))
+        }
+        None => Evidence::pending(Provenance::new()),
+    }
+}
+
+/// For an overload, the simulation is the whole evidence. For other failures it can only add to it or refute it.
+pub(super) fn after(failure: &FailureView<'_>, mode: FailureMode) -> Evidence {
+    let (w, is_dependency) = (failure.system(), matches!(mode, FailureMode::DepDown | FailureMode::DepSlow));
+    let one = |tried: &Tried| {
+        let is_measured = is_dependency && tried.lacks.is_empty() && !matches!(tried.outcome, Outcome::Fits(_));
+        let found = of_fault(w, tried, mode == FailureMode::Overload || is_measured);
+        let decides = matches!(tried.outcome, Outcome::Fails(_) | Outcome::Near(_) | Outcome::Recovers(..));
+        match mode {
+            FailureMode::Overload => found.and(served_meanwhile(failure, tried.fault.amount)),
+            _ if is_dependency && !decides && !is_measured => found.and(by_arithmetic(failure)),
+            _ => found,
+        }
+    };
+    let own = evidence(w).faults.iter().filter(|tried| tried.failures.contains(&failure.at));
+    own.map(one).reduce(Evidence::and).unwrap_or_else(|| match mode {
+        FailureMode::Overload => Evidence::NoMethod("it needs a full simulation; run `dsbench simulate`".to_owned()),
+        _ if is_dependency => by_arithmetic(failure),
+        _ => Evidence::pending(Provenance::new()),
+    })
+}

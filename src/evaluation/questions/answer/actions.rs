@@ -1,0 +1,39 @@
+//! The options that write what is calculated, or start something outside the brief.
+
+use super::{Noted, PendingAnswer};
+use crate::evaluation::questions::{Error, facts::Known, record::Choice, step::Step};
+
+pub(super) fn start(
+    known: &Known,
+    step: &Step,
+    option: &'static Choice,
+    work: &mut PendingAnswer,
+) -> Result<(), Vec<Error>> {
+    let Some(action) = option.action else { return Ok(()) };
+    let suggested = match action.split_once(' ') {
+        Some(("fix", rule)) => Some(known.missing.map(|missing| missing.fixes(rule)).unwrap_or_default()),
+        Some(("brokers", how)) => Some(super::brokers::edits(known.brief, how)),
+        _ => (action == "changes").then(|| super::changes::edits(known.brief)),
+    };
+    if let Some(edits) = suggested {
+        for edit in edits {
+            work.notes.push(Noted { path: edit.path().to_owned(), source: "preset", confidence: None });
+            work.apply(edit)?;
+        }
+    } else if let Some(number) = option.design() {
+        let Some(planner) = known.missing else { return Ok(()) };
+        let edits = planner.design(known.brief, &step.names.dataset, number).ok_or_else(|| Error::UnknownOption {
+            question: step.header(),
+            option: option.label.to_owned(),
+            options: step.on_offer(known).iter().map(|offer| offer.choice.label).collect(),
+        })?;
+        edits.into_iter().try_for_each(|edit| work.apply(edit))?;
+    } else {
+        work.out.actions.push(action);
+        if let Some(what) = action.strip_prefix("handoff ") {
+            let about = if what == "planner" { "algorithm" } else { "design (or changes)" };
+            work.out.says.push(format!("{}: dsbench handoff FILE --to clink --about {about}", option.label));
+        }
+    }
+    Ok(())
+}

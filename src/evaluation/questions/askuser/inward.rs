@@ -1,0 +1,182 @@
+//! Reads the output of AskUserQuestion, keyed by question text. Valid answers are applied; the others are reported.
+
+use serde_json::{Map, Value};
+
+use crate::evaluation::questions::{
+    Error,
+    answer::{Answered, remarked},
+    answer_text::{no_answer, understand},
+    facts::Known,
+    fields,
+    flow::{Walk, steps_of},
+    legacy_texts::former,
+    names::Names,
+    record::Scope,
+    step::{State, Step},
+    table::QUESTIONS,
+};
+use crate::model::brief::Edit;
+use crate::order::Order;
+
+/// The result of a set of answers.
+#[derive(Debug, Clone, Default)]
+pub struct Applied {
+    /// All edits in order.
+    pub edits: Vec<Edit>,
+    /// For each answer: the key and header of its step, and its result.
+    pub answered: Vec<(String, &'static str, Answered)>,
+    /// Questions that were shown and not answered, with the reason the client gave.
+    pub unanswered: Vec<String>,
+    /// Answers that were not taken, each with its reason.
+    pub refused: Vec<Error>,
+    /// Messages for the user.
+    pub says: Vec<String>,
+}
+
+/// Reads answers for a brief. An error where the document has another shape, or where there are answers and none is
+/// taken.
+pub fn apply_answers(known: &Known, walk: &Walk, document: &Value) -> Result<Applied, Vec<Error>> {
+    let mut out = Applied::default();
+    let Some(root) = document.as_object() else {
+        return Err(Error::Document("this is not a JSON object").into());
+    };
+    let empty = Map::new();
+    let answers = match root.get("answers") {
+        Some(Value::Object(map)) => map,
+        Some(_) => return Err(Error::Document("`answers` is not an object").into()),
+        None if root.contains_key("response") || root.contains_key("annotations") => &empty,
+        None => return Err(Error::Document("`answers` is missing").into()),
+    };
+    let notes = root.get("annotations").and_then(Value::as_object).unwrap_or(&empty);
+    for text in notes.keys().filter(|text| !answers.contains_key(*text)) {
+        if let Some(why) = unanswered(text, &Value::Null, notes) {
+            out.unanswered.push(why);
+        }
+    }
+    if let Some(said) = root.get("response").and_then(Value::as_str).filter(|s| !s.trim().is_empty()) {
+        out.says.push(format!("the answer contains a reply instead of a choice and was not applied: {}", said.trim()));
+    }
+    let all = every_step(known, walk);
+    let mut work = known.brief.clone();
+    let mut renames: Vec<(String, String)> = Vec::new();
+    for (text, value) in answers {
+        if let Some(why) = unanswered(text, value, notes) {
+            out.unanswered.push(why);
+            continue;
+        }
+        let Some(step) = all.iter().find(|(t, _)| t == text).map(|(_, s)| s) else {
+            out.refused.push(unknown(text, all.iter().map(|(t, _)| t.as_str())));
+            continue;
+        };
+        let Some(said) = answer_text(value) else {
+            out.refused.push(Error::NotText(text.clone()));
+            continue;
+        };
+        let mut step = step.clone();
+        for (from, to) in &renames {
+            renamed(&mut step.names, from, to);
+        }
+        let now = known.with(&work);
+        let step = step.refreshed(&now);
+        let note = annotation(notes, text, "notes").unwrap_or_default();
+        match understand(&step, &said).map_err(Vec::from).and_then(|given| remarked(&now, walk, &step, &given, note)) {
+            Ok((answered, next)) => {
+                work = next;
+                renames.extend(answered.renamed.clone());
+                out.says.extend(answered.says.iter().cloned());
+                out.edits.extend(answered.edits.iter().cloned());
+                out.answered.push((step.key(), step.header(), answered));
+            }
+            Err(why) => out.refused.extend(why),
+        }
+    }
+    if out.answered.is_empty() && !out.refused.is_empty() { Err(out.refused) } else { Ok(out) }
+}
+
+/// The text of an answer; several choices may come as a list.
+fn answer_text(value: &Value) -> Option<String> {
+    match value {
+        Value::String(text) => Some(text.clone()),
+        Value::Array(parts) => Some(parts.iter().map(Value::as_str).collect::<Option<Vec<_>>>()?.join(", ")),
+        _ => None,
+    }
+}
+
+fn annotation<'a>(notes: &'a Map<String, Value>, text: &str, key: &str) -> Option<&'a str> {
+    notes.get(text)?.get(key)?.as_str().map(str::trim).filter(|t| !t.is_empty())
+}
+
+/// Why a question has no answer, with its note. Clients send a placeholder text even then.
+fn unanswered(text: &str, value: &Value, notes: &Map<String, Value>) -> Option<String> {
+    let why = match (annotation(notes, text, "unanswered"), answer_text(value)) {
+        (Some(why), _) => why,
+        (None, Some(said)) if no_answer(&said) => "no preference",
+        (None, Some(said)) if said.trim().is_empty() => "empty",
+        _ => return None,
+    };
+    let note = annotation(notes, text, "notes").map(|n| format!(": {n}")).unwrap_or_default();
+    Some(format!("{text} ({why}){note}"))
+}
+
+/// Every step of every question with its text and the one of the first release, as on the full path and as on the quick
+/// path.
+fn every_step(known: &Known, walk: &Walk) -> Vec<(String, Step)> {
+    let mut steps: Vec<Step> = Vec::new();
+    for question in QUESTIONS {
+        let paths = if question.scope == Scope::Brief { &["full"][..] } else { &["full", "quick"] };
+        for path in paths {
+            let asked = steps_of(known, walk, question, path);
+            // A follow-up may be answered in the same document as its question.
+            for set in question.sets.iter().filter(|s| s.follows() && s.scope.is_none()) {
+                steps.extend(asked.iter().map(|s| Step::follow_up(known, question, set, s.names.clone())));
+            }
+            steps.extend(asked);
+        }
+    }
+    steps.extend(
+        [false, true]
+            .into_iter()
+            .flat_map(|again| [fields::steps(known, again), fields::optional(known, again)].concat()),
+    );
+    steps.extend(crate::evaluation::questions::required::steps(known, walk));
+    // Where two share a text, the one that is open is meant.
+    steps.order_by_key(|s| s.state != State::Open);
+    let before = |s: &Step| {
+        let texts = [former(s.template()).unwrap_or(s.template()), s.template()]
+            .map(|text| text.replace("{chain}", "{former_chain}"));
+        let texts = texts
+            .into_iter()
+            .chain(fields::former_text(s))
+            .filter(|text| text != s.template() && s.names.also.is_empty());
+        texts.map(|text| (s.names.fill(known.brief, &text), s.clone())).collect::<Vec<_>>()
+    };
+    let former: Vec<_> = steps.iter().flat_map(before).collect();
+    steps.into_iter().map(|s| (s.text(known.brief), s)).chain(former).collect()
+}
+
+fn unknown<'a>(text: &str, all: impl Iterator<Item = &'a str>) -> Error {
+    let near = all.map(|t| (strsim::normalized_levenshtein(t, text), t)).max_by(|a, b| a.0.total_cmp(&b.0));
+    Error::UnknownQuestion { text: text.to_owned(), near: near.filter(|(d, _)| *d > 0.6).map(|(_, t)| t.to_owned()) }
+}
+
+fn renamed(names: &mut Names, from: &str, to: &str) {
+    for (table, name) in [("workload", &mut names.workload), ("service", &mut names.service), ("call", &mut names.call)]
+    {
+        if from.strip_prefix(table).and_then(|rest| rest.strip_prefix('.')) == Some(name) {
+            to.clone_into(name);
+            if names.entity == from {
+                names.entity = format!("{table}.{to}");
+            }
+        }
+    }
+    if let Some(id) = from.strip_prefix("dataset.")
+        && names.dataset == id
+    {
+        names.dataset = to.to_string();
+        let scope = if names.entity.contains(".operation.") { Scope::Operation } else { Scope::Dataset };
+        if names.entity.starts_with("dataset.") {
+            let id = if scope == Scope::Operation { names.operation.clone() } else { names.dataset.clone() };
+            *names = names.about(scope, &id);
+        }
+    }
+}

@@ -1,0 +1,135 @@
+//! The kinds of parts: guessed from their names, or written behind them as in `ledger:database`.
+
+use crate::model::brief::{Error, StoreProduct, to_id};
+
+/// Names whose last word is one of these hold data, like those that end in the name of a store in [`StoreProduct`].
+const STORES: &str = "bucket cache cockroach cosmos couchdb database datastore db dynamo elastic influx lake milvus mssql \
+    neon pg pgvector pinecone planetscale qdrant questdb redshift scylla snowflake solr sqlite storage supabase timescale \
+    timescaledb typesense warehouse weaviate yugabyte";
+/// The same for messages.
+const QUEUES: &str = "activemq broker bus eventbridge eventhub eventhubs mq queue redpanda servicebus sns stream topic";
+/// The same for services of other companies.
+const PROVIDERS: &str = "adyen algolia anthropic apns auth0 avalara braintree checkr cognito datadog dhl docusign \
+    easypost external fcm fedex hubspot klarna mailchimp mailgun mapbox mollie okta onfido openai partner paypal plaid \
+    postmark provider psp recaptcha salesforce sendgrid ses shippo shopify slack stripe twilio ups usps vendor vonage \
+    worldpay zendesk";
+/// Stores that are caches whenever they have a store behind them.
+const CACHES: &str = "cache elasticache memcache memcached varnish";
+/// Stores that are caches only if an arrow leads on from them.
+const CACHES_IN_A_CHAIN: &str = "dragonfly hazelcast redis valkey";
+
+/// The kind of a name.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Kind {
+    Service,
+    Queue,
+    Dataset,
+    /// A service that another company runs.
+    External,
+    /// A cache in front of a database or a service.
+    Cache,
+}
+
+/// The kinds with their words, in the order in which a key steps through them.
+const WORDS: [(Kind, &str); 5] = [
+    (Kind::Service, "service"),
+    (Kind::External, "external"),
+    (Kind::Dataset, "database"),
+    (Kind::Cache, "cache"),
+    (Kind::Queue, "queue"),
+];
+
+impl Kind {
+    pub(crate) fn word(self) -> &'static str {
+        WORDS.iter().find(|(kind, _)| *kind == self).map_or("", |(_, word)| word)
+    }
+
+    /// The table of a brief that holds parts of this kind.
+    pub(crate) fn table(self) -> &'static str {
+        match self {
+            Self::Service | Self::External => "service",
+            Self::Queue => "queue",
+            Self::Dataset => "dataset",
+            Self::Cache => "cache",
+        }
+    }
+
+    /// Whether it is a service, of this company or another.
+    pub(crate) fn takes_calls(self) -> bool {
+        matches!(self, Self::Service | Self::External)
+    }
+
+    fn next(self) -> Self {
+        let at = WORDS.iter().position(|(kind, _)| *kind == self).unwrap_or_default();
+        WORDS[(at + 1) % WORDS.len()].0
+    }
+}
+
+fn ends_in(id: &str, words: &str) -> bool {
+    let last = id.rsplit('-').next().unwrap_or(id);
+    let bare = last.trim_end_matches(|c: char| c.is_ascii_digit());
+    words.split(' ').any(|word| word == last || word == bare)
+}
+
+/// The kind of a name by its end: `orders-db`, `mysql8` and `sql-server` hold data.
+pub(super) fn guess(id: &str) -> Kind {
+    let last = id.rsplit('-').next().unwrap_or(id);
+    let bare = last.trim_end_matches(|c: char| c.is_ascii_digit());
+    let product = [&id.replace('-', "_"), last, bare].into_iter().find_map(|name| name.parse::<StoreProduct>().ok());
+    match product {
+        Some(product) if product.carries_messages() => Kind::Queue,
+        Some(_) => Kind::Dataset,
+        None if ends_in(id, STORES) || bare.ends_with("db") || is_cache(id) => Kind::Dataset,
+        None if ends_in(id, QUEUES) => Kind::Queue,
+        None if ends_in(id.strip_suffix("-api").unwrap_or(id), PROVIDERS) => Kind::External,
+        None => Kind::Service,
+    }
+}
+
+/// Whether a store is a cache by its name alone.
+pub(super) fn is_cache(id: &str) -> bool {
+    ends_in(id, CACHES)
+}
+
+/// Whether a store can be a cache.
+pub(super) fn can_cache(id: &str) -> bool {
+    is_cache(id) || ends_in(id, CACHES_IN_A_CHAIN)
+}
+
+/// Splits the kind off a name: `ledger:database`, `payments (external)`.
+pub(super) fn split(text: &str) -> Result<(&str, Option<Kind>), Error> {
+    if let Some(name) = text.strip_suffix("(external)") {
+        return Ok((name.trim_end(), Some(Kind::External)));
+    }
+    let Some((name, word)) = text.rsplit_once(':') else { return Ok((text, None)) };
+    let word = word.trim().to_lowercase();
+    // A word that is still being typed counts once it is unique.
+    let mut fitting =
+        WORDS.iter().filter(|(_, known)| known.starts_with(&word) || word == "db" && *known == "database");
+    match (fitting.next(), fitting.next()) {
+        _ if word.is_empty() => Ok((name.trim_end(), None)),
+        (Some((kind, _)), None) => Ok((name.trim_end(), Some(*kind))),
+        _ => Err(Error::malformed(text, "a kind is service, external, database, cache or queue")),
+    }
+}
+
+/// Gives the name at or before byte `cursor` its next kind; `now` tells the kind that a name has without one written.
+/// Returns the text and the end of that name in it.
+pub(crate) fn next_kind(text: &str, cursor: usize, now: &dyn Fn(&str) -> Kind) -> Option<(String, usize)> {
+    let masked = text.replace("-->", ">>>").replace("->", ">>").replace("=>", ">>");
+    let separates = |c: char| matches!(c, '>' | ',' | ';' | '&' | '+' | '→' | '⇒' | '\n');
+    let before = masked.get(..cursor.min(text.len()))?;
+    let inside = masked[before.len()..].split(separates).next().unwrap_or_default();
+    let end = masked[..before.len() + inside.len()].trim_end_matches(|c: char| separates(c) || c == ' ').len();
+    let name = masked[..end].rsplit(separates).next()?.trim_start();
+    let start = end - name.len();
+    let attempts = name.rsplit_once(' ').filter(|(_, last)| super::attempts_in(last).is_some());
+    let name = attempts.map_or(name, |(name, _)| name);
+    let (bare, written) = split(name).ok()?;
+    let in_brackets = bare.strip_prefix('[').and_then(|bare| bare.strip_suffix(']'));
+    let (bare, written) = in_brackets.map_or((bare, written), |bare| (bare, Some(Kind::Dataset)));
+    let id = Some(to_id(&super::plain(bare))).filter(|id| !id.is_empty())?;
+    let next = written.unwrap_or_else(|| now(&id)).next();
+    let changed = format!("{}{bare}:{}", &text[..start], next.word());
+    Some((format!("{changed}{}", &text[start + name.len()..]), changed.len()))
+}

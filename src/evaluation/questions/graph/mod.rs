@@ -1,0 +1,510 @@
+//! Parses a one-line description of a system: `web -> orders -> payments, postgres`.
+//! `free_text::services` compares the result with a brief.
+
+mod kinds;
+mod sentences;
+mod text;
+
+use std::fmt::Write as _;
+
+use crate::model::brief::{Error, is_id, to_id};
+
+pub use kinds::Kind;
+use kinds::guess as kind;
+pub(crate) use kinds::next_kind;
+
+/// The error for a queue without a consumer.
+const CONSUMER: &str = "no service takes its messages; name one behind an arrow, as in `queue -> worker`";
+
+/// Names of users, who are not part of the system: `users -> web` begins at `web`.
+const PEOPLE: &str = "browser browsers client clients customer customers people user users visitor visitors";
+
+/// A part of the system.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Node {
+    /// Legal as the id of an entity.
+    pub name: String,
+    pub kind: Kind,
+}
+
+/// An arrow between two nodes, by their places in [`Graph::nodes`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Edge {
+    pub from: usize,
+    pub to: usize,
+    /// Attempts of the call, where the text gives them (`web x3 -> api`).
+    pub attempts: Option<i64>,
+}
+
+/// A call between two services, directly or through a queue.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Call<'a> {
+    pub from: &'a str,
+    pub to: &'a str,
+    pub attempts: Option<i64>,
+    pub queue: Option<&'a str>,
+}
+
+/// Everything that a text names, in the order of the text.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Graph {
+    pub nodes: Vec<Node>,
+    pub edges: Vec<Edge>,
+}
+
+/// One name of a text, with the attempts behind it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Name {
+    pub id: String,
+    pub attempts: Option<i64>,
+    /// Written in brackets: `[catalog]` is a dataset, whatever its name.
+    pub data: bool,
+    /// The kind that is written behind it.
+    pub(crate) kind: Option<Kind>,
+}
+
+/// The names of a text: paths, each a list of steps between arrows, each a list of names. Empty entries are left out.
+pub fn names(text: &str) -> Result<Vec<Vec<Vec<Name>>>, Error> {
+    let text = ["-->", "->", "=>", "→", "⇒"].iter().fold(text.to_owned(), |text, arrow| text.replace(arrow, ">"));
+    let mut paths = Vec::new();
+    for path in text.split([';', '\n', '\r']) {
+        let mut steps: Vec<Vec<Name>> = Vec::new();
+        for step in path.split('>') {
+            let names = listed(step).iter().map(|name| self::name(name)).collect::<Result<Vec<_>, _>>()?;
+            if !names.is_empty() {
+                steps.push(names);
+            }
+        }
+        if !steps.is_empty() {
+            paths.push(steps);
+        }
+    }
+    Ok(paths)
+}
+
+/// A text with the stores in parentheses behind their service: `orders (postgres)` means `orders -> postgres`.
+fn unfolded(text: &str) -> String {
+    let (mut out, mut uses, mut rest) = (String::new(), String::new(), text);
+    while let Some((before, (inside, behind))) = rest.split_once('(').and_then(|(b, r)| Some((b, r.split_once(')')?))) {
+        let user = before.rsplit([',', ';', '>', '&', '+', '→', '⇒', '\n']).next().unwrap_or_default().trim();
+        let stores = listed(inside);
+        out.push_str(before);
+        if !user.is_empty() && !stores.is_empty() && stores.iter().all(|s| kind(&to_id(&plain(s))) == Kind::Dataset) {
+            let _ = write!(uses, ";{user} > {inside}");
+        } else {
+            let _ = write!(out, "({inside})");
+        }
+        rest = behind;
+    }
+    out + rest + &uses
+}
+
+/// The parts between commas and the word `and`.
+fn listed(step: &str) -> Vec<String> {
+    let mut out = Vec::new();
+    for part in step.split([',', '&', '+']) {
+        let mut words: Vec<&str> = Vec::new();
+        for word in part.split_whitespace() {
+            if word.eq_ignore_ascii_case("and") {
+                out.push(std::mem::take(&mut words).join(" "));
+            } else {
+                words.push(word);
+            }
+        }
+        out.push(words.join(" "));
+    }
+    out.retain(|name| !name.is_empty());
+    out
+}
+
+/// `Order Service x3`: the id `order-service`, and 3 attempts.
+fn name(text: &str) -> Result<Name, Error> {
+    let (mut name, mut attempts) = (text, None);
+    if let Some((before, last)) = text.rsplit_once(' ')
+        && let Some(number) = attempts_in(last)
+    {
+        let number = number.parse::<i64>().ok().filter(|n| *n >= 1);
+        attempts = Some(number.ok_or_else(|| Error::unexpected(last, "a number of attempts such as x3"))?);
+        name = before.trim_end();
+    }
+    let (name, written) = kinds::split(name)?;
+    let bare = name.strip_prefix('[').and_then(|n| n.strip_suffix(']'));
+    let data = bare.is_some();
+    let name = bare.unwrap_or(name);
+    let id = if is_id(name) { name.to_owned() } else { to_id(&plain(name)) };
+    if id.is_empty() {
+        return Err(Error::Name { name: name.to_owned(), near: id });
+    }
+    Ok(Name { id, attempts, data, kind: written.or(data.then_some(Kind::Dataset)) })
+}
+
+/// An id of a few words for a longer text; `brief` for a text without Latin letters.
+pub fn short_id(text: &str) -> String {
+    const MOST: usize = 40;
+    const SMALL: [&str; 14] =
+        ["a", "an", "and", "at", "by", "for", "from", "in", "of", "on", "or", "the", "to", "with"];
+    // A name is often followed by its explanation.
+    let name = [": ", ", ", ". ", "; ", " - ", " \u{2013} ", " \u{2014} ", " ("]
+        .iter()
+        .filter_map(|mark| text.find(mark))
+        .min();
+    let ids = [&text[..name.unwrap_or(text.len())], text].map(|text| to_id(&plain(text)));
+    let mut id = ids.into_iter().find(|id| !id.is_empty()).unwrap_or_default();
+    if id.len() > MOST {
+        id.truncate(id[..MOST].rfind('-').unwrap_or(MOST));
+        while let Some(end) = id.rfind('-').filter(|end| SMALL.contains(&&id[end + 1..])) {
+            id.truncate(end);
+        }
+    }
+    if id.is_empty() { "brief".into() } else { id }
+}
+
+/// Latin letters without their accents; all other characters stay.
+fn plain(text: &str) -> String {
+    const LETTERS: [(&str, &str); 22] = [
+        ("ß", "ss"),
+        ("æ", "ae"),
+        ("œ", "oe"),
+        ("þ", "th"),
+        ("àáâãäåāăą", "a"),
+        ("çćč", "c"),
+        ("ďđð", "d"),
+        ("èéêëēėęě", "e"),
+        ("ğģ", "g"),
+        ("ìíîïīįı", "i"),
+        ("ķ", "k"),
+        ("ĺľłļ", "l"),
+        ("ñńňņ", "n"),
+        ("òóôõöøōő", "o"),
+        ("ŕř", "r"),
+        ("śşšș", "s"),
+        ("ťţț", "t"),
+        ("ùúûüūůűų", "u"),
+        ("ŵ", "w"),
+        ("ýÿ", "y"),
+        ("źżž", "z"),
+        ("'’", ""),
+    ];
+    let mut out = String::with_capacity(text.len());
+    for c in text.chars().flat_map(char::to_lowercase) {
+        match LETTERS.iter().find(|(letters, _)| letters.contains(c)) {
+            Some((_, plain)) => out.push_str(plain),
+            None => out.push(c),
+        }
+    }
+    out
+}
+
+/// The digits of `x3`.
+fn attempts_in(word: &str) -> Option<&str> {
+    word.strip_prefix(['x', '×']).filter(|number| number.starts_with(|c: char| c.is_ascii_digit()))
+}
+
+impl Graph {
+    /// Reads a text. `known` gives the kind of names that a brief already has.
+    pub fn read(text: &str, known: &dyn Fn(&str) -> Option<Kind>) -> Result<Self, Error> {
+        let mut graph = Self::default();
+        let paths = names(&unfolded(&sentences::as_arrows(text)))?;
+        let named = || paths.iter().flatten().flatten();
+        let callers = |steps: &Vec<Vec<Name>>| {
+            let ends = steps.iter().take(steps.len() - 1).enumerate();
+            ends.flat_map(|(i, step)| step[if i == 0 { 0 } else { step.len() - 1 }..].to_vec()).collect::<Vec<_>>()
+        };
+        let leading_on: Vec<Name> = paths.iter().flat_map(callers).collect();
+        let kind_of = |name: &Name| {
+            // `[orders]` beside the service `orders` is another part; any other written kind holds for the whole text.
+            let written = || named().filter(|other| other.id == name.id && !other.data).find_map(|other| other.kind);
+            name.kind.or_else(written).unwrap_or_else(|| match known(&name.id).unwrap_or_else(|| kind(&name.id)) {
+                Kind::Dataset if kinds::can_cache(&name.id) && leading_on.iter().any(|n| n.id == name.id) => {
+                    Kind::Cache
+                }
+                Kind::Cache if !leading_on.iter().any(|n| n.id == name.id) => Kind::Dataset,
+                kind => kind,
+            })
+        };
+        for steps in &paths {
+            let among =
+                |data: bool| steps[0].iter().filter(|n| data == (n.data || kind(&n.id) == Kind::Dataset)).count();
+            if steps.len() == 1 && among(false) > 1 && among(true) > 0 {
+                let example = steps[0].iter().map(|n| n.id.as_str()).collect::<Vec<_>>().join(" -> ");
+                return Err(Error::malformed(
+                    &steps[0][0].id,
+                    format!("who calls whom? For a chain write `{example}`"),
+                ));
+            }
+            // All names in front of the first arrow call what follows; further on, an arrow starts at the name before
+            // it.
+            let mut callers: Vec<(usize, Option<i64>)> = Vec::new();
+            for (i, step) in steps.iter().enumerate() {
+                let mut next = Vec::new();
+                for name in step {
+                    let node = graph.node(&name.id, kind_of(name));
+                    for (from, attempts) in &callers {
+                        graph.link(*from, node, *attempts)?;
+                    }
+                    if i > 0 {
+                        next.clear();
+                    }
+                    next.push((node, name.attempts));
+                }
+                callers = next;
+            }
+            if let Some((last, _)) = callers.iter().find(|(_, attempts)| attempts.is_some()) {
+                return Err(Error::malformed(&graph.nodes[*last].name, "makes no calls there, so it has no attempts"));
+            }
+        }
+        graph.leave_out_people(known);
+        let decided = |id: &str| known(id) == Some(Kind::Dataset) || named().any(|n| n.id == id && n.kind.is_some());
+        graph.place_caches(&|id| known(id) == Some(Kind::Cache) || kinds::is_cache(id) && !decided(id))?;
+        graph.complete()
+    }
+
+    /// Puts each cache without an arrow in front of the database of its service, and removes the arrows that bypass a
+    /// cache. A store that `is_cache` stays a database if its service has no other.
+    fn place_caches(&mut self, is_cache: &dyn Fn(&str) -> bool) -> Result<(), Error> {
+        for i in 0..self.nodes.len() {
+            let Node { name, kind } = &self.nodes[i];
+            let named = *kind == Kind::Cache;
+            if !(named || *kind == Kind::Dataset && is_cache(name)) || self.edges.iter().any(|e| e.from == i) {
+                continue;
+            }
+            let user = self.edges.iter().find(|e| e.to == i).map(|e| e.from);
+            let beside = |e: &&Edge| Some(e.from) == user && e.to != i;
+            let database =
+                |to: &usize| self.nodes[*to].kind == Kind::Dataset && !kinds::can_cache(&self.nodes[*to].name);
+            match self.edges.iter().filter(beside).map(|e| e.to).find(database) {
+                Some(store) => {
+                    self.nodes[i].kind = Kind::Cache;
+                    self.edges.push(Edge { from: i, to: store, attempts: None });
+                }
+                None if named => {
+                    return Err(Error::malformed(
+                        name,
+                        format!("a cache needs a store behind it, as in `{name} -> db`"),
+                    ));
+                }
+                None => {}
+            }
+        }
+        let into_cache = |e: &&Edge| self.nodes[e.to].kind == Kind::Cache;
+        let bypasses: Vec<_> = self.edges.iter().filter(into_cache).map(|e| (e.from, self.behind(e.to))).collect();
+        self.edges.retain(|e| !bypasses.contains(&(e.from, e.to)));
+        Ok(())
+    }
+
+    /// The store behind a cache; any other part itself.
+    fn behind(&self, node: usize) -> usize {
+        let store = self.edges.iter().find(|e| e.from == node).filter(|_| self.nodes[node].kind == Kind::Cache);
+        store.map_or(node, |e| e.to)
+    }
+
+    /// Each use of a cache: the cache, the service that asks it, and the store behind it.
+    pub(crate) fn caches(&self) -> Vec<[&str; 3]> {
+        let uses = self.edges.iter().filter(|e| self.nodes[e.to].kind == Kind::Cache);
+        uses.map(|e| [e.to, e.from, self.behind(e.to)].map(|i| self.nodes[i].name.as_str())).collect()
+    }
+
+    /// The names in one table of a brief, in the order of the text.
+    pub(crate) fn in_table(&self, table: &str) -> impl Iterator<Item = &str> {
+        self.nodes.iter().filter(move |n| n.kind.table() == table).map(|n| n.name.as_str())
+    }
+
+    /// Leaves out people in front of services, unless the brief has a service of that name or the text gives their
+    /// attempts.
+    fn leave_out_people(&mut self, known: &dyn Fn(&str) -> Option<Kind>) {
+        let people = |graph: &Self, i: usize| {
+            let name = graph.nodes[i].name.as_str();
+            let calls = |e: &Edge| e.to != i && e.attempts.is_none() && graph.nodes[e.to].kind == Kind::Service;
+            PEOPLE.split(' ').any(|word| word == name)
+                && known(name).is_none()
+                && graph.edges.iter().any(|e| e.from == i)
+                && graph.edges.iter().all(|e| if e.from == i { calls(e) } else { e.to != i })
+        };
+        while let Some(gone) = (0..self.nodes.len()).find(|i| people(self, *i)) {
+            self.nodes.remove(gone);
+            self.edges.retain(|e| e.from != gone);
+            for end in self.edges.iter_mut().flat_map(|e| [&mut e.from, &mut e.to]).filter(|end| **end > gone) {
+                *end -= 1;
+            }
+        }
+    }
+
+    fn node(&mut self, name: &str, kind: Kind) -> usize {
+        // "dispatch" is short for the dispatch service.
+        fn short(name: &str) -> &str {
+            name.strip_suffix("-service").or_else(|| name.strip_suffix("-svc")).unwrap_or(name)
+        }
+        let same =
+            |n: &Node| n.name == name || kind == Kind::Service && n.kind == kind && short(&n.name) == short(name);
+        let found = self.nodes.iter().position(|n| same(n) && (n.kind == Kind::Dataset) == (kind == Kind::Dataset));
+        found.unwrap_or_else(|| {
+            self.nodes.push(Node { name: name.to_owned(), kind });
+            self.nodes.len() - 1
+        })
+    }
+
+    fn link(&mut self, from: usize, to: usize, attempts: Option<i64>) -> Result<(), Error> {
+        let (caller, callee) = (&self.nodes[from], &self.nodes[to]);
+        if from == to {
+            return Err(Error::malformed(&caller.name, "a service cannot call itself"));
+        }
+        match (caller.kind, callee.kind) {
+            (Kind::Dataset, _) => {
+                return Err(Error::malformed(&caller.name, "holds data and makes no calls; `;` starts another path"));
+            }
+            (Kind::Cache, Kind::Cache | Kind::Queue) => {
+                return Err(Error::malformed(&caller.name, "a database or a service must follow a cache"));
+            }
+            (Kind::Cache, _) if self.edges.iter().any(|e| e.from == from && e.to != to) => {
+                return Err(Error::malformed(&caller.name, "a cache has one store behind it; name a second cache"));
+            }
+            (Kind::Queue, Kind::Dataset | Kind::Queue | Kind::Cache) => {
+                return Err(Error::malformed(&caller.name, CONSUMER));
+            }
+            _ => {}
+        }
+        match self.edges.iter_mut().find(|e| e.from == from && e.to == to) {
+            Some(edge) => edge.attempts = attempts.or(edge.attempts),
+            None => self.edges.push(Edge { from, to, attempts }),
+        }
+        Ok(())
+    }
+
+    /// Datasets that no service was named for belong to the first one.
+    fn complete(mut self) -> Result<Self, Error> {
+        let Some(first) = self.nodes.iter().position(|n| n.kind == Kind::Service) else {
+            return Err(match self.nodes.first() {
+                Some(node) => {
+                    Error::malformed(&node.name, "no service uses it; put its name in front, as in `api -> db`")
+                }
+                None => Error::Empty("at least one service"),
+            });
+        };
+        for (i, node) in self.nodes.iter().enumerate() {
+            match node.kind {
+                Kind::Dataset | Kind::Cache if !self.edges.iter().any(|e| e.to == i) => {
+                    self.edges.push(Edge { from: first, to: i, attempts: None });
+                }
+                Kind::Queue if !self.edges.iter().any(|e| e.from == i) => {
+                    return Err(Error::malformed(&node.name, CONSUMER));
+                }
+                _ => {}
+            }
+        }
+        Ok(self)
+    }
+
+    /// The names of one kind, in the order of the text.
+    pub fn of(&self, kind: Kind) -> impl Iterator<Item = &str> {
+        self.nodes.iter().filter(move |n| n.kind == kind).map(|n| n.name.as_str())
+    }
+
+    /// The calls between services. A queue connects each of its producers with each of its consumers.
+    pub fn calls(&self) -> Vec<Call<'_>> {
+        let mut out = Vec::new();
+        let name = |i: usize| self.nodes[i].name.as_str();
+        for edge in &self.edges {
+            let to = self.behind(edge.to);
+            match self.nodes[to].kind {
+                _ if !self.nodes[edge.from].kind.takes_calls() => {}
+                Kind::Service | Kind::External => {
+                    let (from, to) = (name(edge.from), name(to));
+                    out.push(Call { from, to, attempts: edge.attempts, queue: None });
+                }
+                Kind::Queue => {
+                    for behind in self.edges.iter().filter(|e| e.from == edge.to) {
+                        let (from, to) = (name(edge.from), name(behind.to));
+                        out.push(Call { from, to, attempts: edge.attempts, queue: Some(name(edge.to)) });
+                    }
+                }
+                _ => {}
+            }
+        }
+        out
+    }
+
+    /// The datasets that a service uses.
+    pub fn datasets_of(&self, service: &str) -> Vec<&str> {
+        let own = |e: &&Edge| self.nodes[e.from].name == service && self.nodes[e.from].kind.takes_calls();
+        let used = self.edges.iter().filter(own).map(|e| &self.nodes[self.behind(e.to)]);
+        let mut names: Vec<&str> = used.filter(|n| n.kind == Kind::Dataset).map(|n| n.name.as_str()).collect();
+        names.dedup();
+        names
+    }
+
+    /// The names that call something of a kind, and those that it calls.
+    pub fn around(&self, name: &str, kind: Kind) -> (Vec<&str>, Vec<&str>) {
+        let here = |i: usize| self.nodes[i].name == name && self.nodes[i].kind.table() == kind.table();
+        let list = |ends: &dyn Fn(&Edge) -> Option<usize>| {
+            let mut names: Vec<&str> =
+                self.edges.iter().filter_map(ends).map(|i| self.nodes[i].name.as_str()).collect();
+            names.sort_unstable();
+            names
+        };
+        (list(&|e| here(e.to).then_some(e.from)), list(&|e| here(e.from).then_some(e.to)))
+    }
+
+    /// The datasets that requests can reach, in the order of the text.
+    pub fn reached(&self) -> Vec<&str> {
+        let mut seen = vec![false; self.nodes.len()];
+        if let Some(entry) = self.entry().and_then(|name| self.nodes.iter().position(|n| n.name == name)) {
+            self.reach(entry, &mut seen);
+        }
+        let nodes = self.nodes.iter().zip(seen).filter(|(n, seen)| *seen && n.kind == Kind::Dataset);
+        nodes.map(|(n, _)| n.name.as_str()).collect()
+    }
+
+    /// The services that take the messages of a queue.
+    pub fn consumers(&self, queue: &str) -> Vec<&str> {
+        let takes = |e: &&Edge| self.nodes[e.from].name == queue && self.nodes[e.from].kind == Kind::Queue;
+        self.edges.iter().filter(takes).map(|e| self.nodes[e.to].name.as_str()).collect()
+    }
+
+    /// Nodes that nothing points to, and the first node of each cycle that none of them reaches.
+    fn roots(&self) -> Vec<usize> {
+        let mut roots: Vec<usize> = (0..self.nodes.len()).filter(|i| !self.edges.iter().any(|e| e.to == *i)).collect();
+        let mut seen = vec![false; self.nodes.len()];
+        for root in &roots {
+            self.reach(*root, &mut seen);
+        }
+        while let Some(left) = seen.iter().position(|seen| !seen) {
+            roots.push(left);
+            self.reach(left, &mut seen);
+        }
+        roots
+    }
+
+    fn reach(&self, from: usize, seen: &mut [bool]) {
+        let mut open = vec![from];
+        while let Some(at) = open.pop() {
+            if !std::mem::replace(&mut seen[at], true) {
+                open.extend(self.edges.iter().filter(|e| e.from == at).map(|e| e.to));
+            }
+        }
+    }
+
+    /// The service where requests enter.
+    pub fn entry(&self) -> Option<&str> {
+        let service = |i: &usize| self.nodes[*i].kind.takes_calls();
+        let first = self.roots().into_iter().find(service);
+        first.map(|i| self.nodes[i].name.as_str()).or_else(|| self.of(Kind::Service).next())
+    }
+
+    /// Whether two graphs have the same names and arrows, in any order.
+    pub fn same(&self, other: &Self) -> bool {
+        fn sorted<T: Ord>(items: impl Iterator<Item = T>) -> Vec<T> {
+            let mut items: Vec<T> = items.collect();
+            items.sort();
+            items
+        }
+        let nodes = |g: &Self| sorted(g.nodes.iter().map(|n| (n.name.clone(), n.kind)));
+        let edges = |g: &Self| {
+            let name = |i: usize| (g.nodes[i].name.clone(), g.nodes[i].kind);
+            sorted(g.edges.iter().map(|e| (name(e.from), name(e.to))))
+        };
+        nodes(self) == nodes(other) && edges(self) == edges(other)
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,9 @@
+//! Rollout and rollback: one file for each question.
+
+pub mod phases;
+pub mod rollback;
+
+use crate::evaluation::questions::record::{Group, Question};
+
+/// The defaults of its questions.
+const PLAIN: Question = Question { group: Group::Rollout, ..Question::PLAIN };

@@ -1,0 +1,39 @@
+//! CHG-05: an open finding is not addressed by any change.
+
+use foldhash::HashSet;
+
+use crate::evaluation::rules::keys::key_text;
+use crate::evaluation::rules::merge::merged_into;
+use crate::evaluation::rules::prelude::*;
+use crate::text::some_of;
+
+rule!(
+    "CHG-05" "finding-without-change" Info Acknowledged Review, "an open finding is not addressed by any change", topic Changes; looks_back
+);
+
+/// Findings that the message names.
+const NAMED: usize = 3;
+
+fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
+    if w.stated().change().is_empty() {
+        return;
+    }
+    let changes = w.stated().change().values().flat_map(|c| c.findings.iter().flatten().map(|f| f.id.as_ref()));
+    let waivers = w.stated().waiver().iter().filter_map(|v| v.finding.as_deref());
+    let addressed: HashSet<&str> = changes.chain(waivers).collect();
+    let before: Vec<_> = out.so_far(rule).collect();
+    let open: Vec<String> = before
+        .iter()
+        .zip(merged_into(&before))
+        .filter(|(f, merged)| merged.is_none() && f.grade().is_proven())
+        .map(|(f, _)| key_text(f.rule(), f.at()))
+        .filter(|key| !addressed.contains(key.as_str()))
+        .collect();
+    if open.is_empty() {
+        return;
+    }
+    out.report(rule, &[&FieldRef::single("change", "")], Provenance::new(), |finding| {
+        let named = some_of(&open, NAMED);
+        finding.says(format!("no change addresses {named}")).advise("list the finding in a change, or waive it")
+    });
+}

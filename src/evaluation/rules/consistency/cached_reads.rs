@@ -1,0 +1,120 @@
+//! CON-19: a cache answers reads that are promised to be fresher than its entries.
+
+use crate::evaluation::rules::prelude::*;
+
+rule!("CON-19" "cache-before-fresh-reads" Error Justified Data, "a cache returns older data than its reads allow", topic Consistency, breaks [Consistency, Staleness]);
+
+/// A stated limit on staleness.
+struct Promise {
+    /// The claim in words: "orders.get claims read-your-writes".
+    words: String,
+    /// The greatest age that it allows, ms.
+    allows: f64,
+    /// An invalidation that races with a fill breaks it, too.
+    strict: bool,
+    at: FieldRef,
+    trace: Provenance,
+}
+
+fn of_dataset(d: &DatasetView<'_>) -> Option<Promise> {
+    let Or::A(bound) = (*d.stated().staleness_bound())? else { return None };
+    let mut trace = Provenance::new();
+    trace.take(d.staleness_bound());
+    let words = format!("reads of {} may be at most {bound} stale", d.id);
+    Some(Promise { words, allows: bound.get(), strict: false, at: d.at.field("staleness_bound"), trace })
+}
+
+fn of_read(o: &OperationView<'_>) -> Option<Promise> {
+    let mut trace = Provenance::new();
+    let claim = o.stated().consistency().as_ref();
+    let allows = match claim {
+        Some(Consistency::Bounded(bound)) => bound.get(),
+        Some(claim) if own_writes(claim) => 0.0,
+        _ => return of_dataset(&o.dataset),
+    };
+    let claim = trace.take(o.claimed())?;
+    let words = format!("{} claims {}", named(o), claim.in_prose());
+    Some(Promise { words, allows, strict: claim.linearizable(), at: o.at.field("consistency"), trace })
+}
+
+/// The tightest freshness objective of the workloads that reach a cache.
+fn of_objective(c: &CacheView<'_>) -> Option<Promise> {
+    let (w, host) = (c.system(), c.system().service_behind(c.stated().on().as_ref()?)?);
+    let fresh = w.slos().filter(|s| *s.stated().sli() == Some(Sli::Freshness)).filter_map(|s| {
+        let place = w.stated().workload().get_index_of(&s.stated().workload().as_ref()?.id)?;
+        let (threshold, mut trace) =
+            (s.stated().threshold().filter(|_| w.graph.reaches(place, host.id))?, Provenance::new());
+        trace.take(s.threshold());
+        let words = format!("{} allows {threshold} of staleness", s.id);
+        Some(Promise { words, allows: threshold.get(), strict: false, at: s.at.field("threshold"), trace })
+    });
+    fresh.min_by(|a, b| a.allows.total_cmp(&b.allows))
+}
+
+fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
+    let mut t = out.trace();
+    let invalidation = t.take(c.invalidation());
+    let jitter = c.stated().ttl_jitter().map_or(0.0, Fraction::get);
+    let age = if let Some(Or::A(ttl)) = *c.stated().ttl() { ttl.get() } else { f64::INFINITY };
+    let broken = |p: &Promise| match invalidation {
+        Some(CacheInvalidation::None) => age > p.allows,
+        Some(CacheInvalidation::OnWrite) => p.strict && age > 0.0,
+        _ => false,
+    };
+    let (all, named_here) = c.operations();
+    let reads: Vec<_> = all.iter().filter(|o| looks(o) && !o.writes()).map(|o| of_read(o).filter(broken)).collect();
+    let undivided = c.backing().and_then(|b| b.dataset).filter(|d| d.operations().next().is_none());
+    let whole = undivided.and_then(|d| of_dataset(&d)).into_iter().chain(of_objective(c)).find(broken);
+    // If some reads tolerate the cache, the others may bypass it.
+    let may_bypass = whole.is_none() && !named_here && reads.iter().any(Option::is_none);
+    let promises = reads.into_iter().flatten().chain(whole);
+    let Some(promise) = promises.min_by(|a, b| a.allows.total_cmp(&b.allows)) else { return };
+    t.extend(&promise.trace);
+    _ = if promise.allows > 0.0 { t.take(c.ttl()) } else { t.mention(c.ttl()) };
+    if may_bypass {
+        t.wait_for(c.at.field("operations"));
+    }
+    // Nothing is known about the entries of a cache that is only named.
+    let only_named = c.stated().ttl().is_none() && c.stated().invalidation().is_none();
+    if only_named {
+        t.wait_for(c.at.field("invalidation"));
+    }
+    let races = invalidation == Some(CacheInvalidation::OnWrite);
+    out.report_at(if races { Severity::Warn } else { Severity::Error }, rule, &[&c.at], t, |finding| {
+        let stale = match *c.stated().ttl() {
+            _ if races => "old entries between a write and its invalidation".to_owned(),
+            Some(Or::A(ttl)) => format!("entries that are up to {ttl} old"),
+            _ if only_named => "old entries".to_owned(),
+            _ => "entries that no write replaces".to_owned(),
+        };
+        let mut finding = finding
+            .says(format!(
+                "{}, but {}{} returns {stale}",
+                promise.words,
+                if c.id.contains("cache") { "" } else { "the cache " },
+                c.id
+            ))
+            .fields(["ttl", "invalidation"])
+            .because(promise.at)
+            .condition(if may_bypass {
+                "the cache answers this read".to_owned()
+            } else if only_named {
+                "writes do not invalidate its entries".to_owned()
+            } else {
+                format!("the TTL is above {}", show_ms(promise.allows))
+            });
+        if promise.allows >= 2.0 {
+            let ttl = round_span(promise.allows / (1.0 + jitter), false);
+            finding = finding.set(0, format!("use a TTL of {ttl}"), "ttl", ttl);
+        }
+        let strict = all.iter().filter_map(of_read).any(|p| p.strict);
+        let (words, value) = if strict {
+            ("check the version of an entry on each read", "versioned")
+        } else {
+            ("replace the entry on each write", "on_write")
+        };
+        finding
+            .set(2, words, "invalidation", value)
+            .advise("send this read to the store, and list the others in `operations`")
+    });
+}

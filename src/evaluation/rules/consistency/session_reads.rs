@@ -1,0 +1,39 @@
+//! CON-06: session guarantees are claimed for reads that can switch replicas.
+
+use super::{latest, read_path_of, tied};
+use crate::evaluation::rules::prelude::*;
+
+rule!("CON-06" "session-across-replicas" Error Never Data, "sessions can read from a replica that is behind", topic OwnWrites, breaks [Consistency]);
+
+fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
+    for o in w.datasets().flat_map(|d| d.operations()).filter(looks) {
+        let mut t = out.trace();
+        let Some(path) = t.take(o.read_path()) else { continue };
+        if !matches!(path, ReadPath::Follower | ReadPath::Nearest) {
+            continue;
+        }
+        let Some(claim) = t.take(o.claimed()) else { continue };
+        let promised = claim.has(Guarantee::Ryw) || claim.has(Guarantee::Mr) || claim.is(Level::Causal);
+        if !promised || tied(&o, &mut t) {
+            continue;
+        }
+        out.report(rule, &[&o.at], t, |finding| {
+            let found = finding
+                .says(format!(
+                    "{} claims {}, but its next read can reach a replica that is behind",
+                    named(&o),
+                    claim.in_prose()
+                ))
+                .because(read_path_of(&o).field("replication.read_path"))
+                .fields(["consistency"]);
+            latest(found, &o).fix(
+                2,
+                "send a session token: a follower that is behind waits or forwards the read",
+                vec![
+                    set(&o.at, "replication.read_path", "follower_session"),
+                    set(&o.at, "replication.session_token", "epoch_index"),
+                ],
+            )
+        });
+    }
+}

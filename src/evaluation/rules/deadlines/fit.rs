@@ -1,0 +1,188 @@
+//! The fixes that make a call fit into the time left for it. DDL-01 and DDL-02 share them, so that they never disagree.
+
+use indexmap::IndexMap;
+
+use super::healthy::{generous, round_trip};
+use super::{callee_p99, checks_remaining, down, meet, source, timeout_ms, waits};
+use crate::evaluation::rules::prelude::*;
+use crate::formulas::deadline::{attempts_that_fit, timeout_that_fits};
+use crate::model::system::wait::{left_for, wait_of};
+
+/// Adds the fixes to a finding about a call with a timeout of `own` ms.
+pub(super) fn with_fixes(finding: Finding, w: &System<'_>, c: &CallView<'_>, own: f64) -> Finding {
+    let (edits, raised) = longer(w, c, own);
+    let fewer = fewer_attempts(w, c, own);
+    let text = match (fewer, raised) {
+        (Some(n), None) => Some((0, format!("attempts = {n}"))),
+        (Some(_), Some(raised)) => Some((1, format!("make one attempt, and {raised}"))),
+        (None, raised) => raised.map(|text| (1, text)),
+    };
+    let mut fixes: Vec<_> = shorter(w, c, own).into_iter().map(|(text, edits)| (0, text, edits)).collect();
+    // Dropping attempts that cannot finish changes least; a longer wait above comes last.
+    let place = if matches!(text, Some((0, _))) { 0 } else { fixes.len() };
+    fixes.splice(place..place, text.map(|(weight, text)| (weight, text, edits)));
+    let finding = fixes.into_iter().fold(finding, |finding, (weight, text, edits)| finding.fix(weight, text, edits));
+    finding.fix(2, "propagate the remaining time, and start no attempt too late", inherited(w, c))
+}
+
+/// Whether the timeout of a call may fall from `from` to `to` ms.
+pub(super) fn may_shorten(w: &System<'_>, c: &CallView<'_>, from: f64, to: f64) -> bool {
+    let (p99, carried) = (callee_p99(c), c.carried());
+    // A caller that answers without the call must not wait longer for it.
+    if c.client_avail_dependency().value == Some(CallClientAvailDependency::Soft) {
+        return to > p99;
+    }
+    if !carried.is_empty() && carried.iter().all(|o| o.stated().kind().is_some() && !o.writes()) {
+        return to > p99 && (p99 > 0.0 || 2.0 * to >= from);
+    }
+    // A write that times out has an unknown outcome, so that must be rare and safe to repeat.
+    let repeatable = c.idempotency_mode().value.is_some_and(|mode| mode != IdempotencyMode::None);
+    repeatable && p99 > 0.0 && to >= generous(w, c).0.get()
+}
+
+/// The attempts of `timeout` ms that fit, at least one; None if all of them do, or if the attempts or the limit are
+/// defaults.
+pub(super) fn fewer_attempts(w: &System<'_>, c: &CallView<'_>, timeout: f64) -> Option<u32> {
+    let mut t = Provenance::new();
+    let (wait, (left, _)) = (wait_of(c, &mut Provenance::new())?, left_for(w, c, &mut t)?);
+    let stated = c.attempts().stated() && !t.any_assumed();
+    let fit = attempts_that_fit(left, timeout, &wait.backoff, wait.attempts).unwrap_or(0).max(1);
+    (stated && fit < wait.attempts && !checks_remaining(c)).then_some(fit)
+}
+
+/// Shorter timeouts that fit: for all attempts, and for one.
+fn shorter(w: &System<'_>, c: &CallView<'_>, own: f64) -> Vec<(String, Vec<Edit>)> {
+    let mut t = Provenance::new();
+    let (Some(wait), Some((left, _))) = (wait_of(c, &mut t), left_for(w, c, &mut t)) else { return Vec::new() };
+    // Without a reserve, a tenth is left for the caller itself.
+    let room = if reserve(c) > 0.0 { left } else { 0.9 * left };
+    let suits = |each: &Span| each.get() < own && may_shorten(w, c, own, each.get());
+    let (mut out, attempts) = (Vec::new(), wait.attempts);
+    if attempts > 1
+        && let Ok(Some(each)) = timeout_that_fits(room, attempts, &wait.backoff)
+        && let Some(each) = down(each).filter(suits)
+    {
+        let edits = vec![set(&c.at, "timeout", each.to_string())];
+        out.push((format!("timeout = {each}, so that all {attempts} attempts fit"), edits));
+    }
+    // The caller gives up before this timeout anyway, so only a callee that is known to be slower rules it out.
+    if let Some(one) = down(room).filter(|one| own >= left && one.get() > healthy(w, c)) {
+        let timeout = set(&c.at, "timeout", one.to_string());
+        out.push(match attempts {
+            1 => (format!("timeout = {one}"), vec![timeout]),
+            _ => (format!("make one attempt of {one}"), vec![set(&c.at, "attempts", 1), timeout]),
+        });
+    }
+    out
+}
+
+/// Keeps the timeout of a call: drops the attempts that do not fit, and raises the limits above until one does. Returns
+/// the edits, and the raised limits in words.
+fn longer(w: &System<'_>, c: &CallView<'_>, own: f64) -> (Vec<Edit>, Option<String>) {
+    let mut edits: IndexMap<FieldRef, Value> = IndexMap::new();
+    let mut open = Vec::from_iter(make_room(w, c, own, &mut edits));
+    let mut needed: foldhash::HashMap<usize, f64> = foldhash::HashMap::default();
+    while let Some((service, ms)) = open.pop() {
+        // Around a cycle, the time would grow without end.
+        if needed.get(&service).is_some_and(|known| *known >= ms || !w.graph.cycle.is_empty()) {
+            continue;
+        }
+        needed.insert(service, ms);
+        let raised = up(1.1 * ms);
+        for (_, x) in w.workloads().enumerate().filter(|(i, _)| w.graph.reach[*i].entry == Some(service)) {
+            if c.made_for(x.id) && x.stated().deadline().is_some_and(|limit| limit.get() <= ms) {
+                edits.insert(x.at.field("deadline"), raised.to_string().into());
+            }
+        }
+        for above in callers(w, service).filter(|above| meet(above, c)) {
+            if above.stated().timeout().is_some() && timeout_ms(&above).is_some_and(|limit| limit <= ms) {
+                edits.insert(above.at.field("timeout"), raised.to_string().into());
+                open.extend(make_room(w, &above, raised.get(), &mut edits));
+                continue;
+            }
+            if fixed(&above).is_some_and(|limit| limit < ms) {
+                edits.insert(above.at.field("deadline.value"), raised.to_string().into());
+            }
+            open.extend(caller(w, &above).map(|service| (service, ms)));
+        }
+    }
+    let mut limits = edits.keys().filter(|at| at.field != "attempts");
+    let words = limits.next().map(|first| {
+        let name = first.id.map_or_else(String::new, |id| id.to_string());
+        let more = if limits.any(|at| at.id != first.id) { " and its callers" } else { "" };
+        match first.field {
+            "timeout" => format!("let {name}{more} wait longer"),
+            _ => format!("extend the deadline of {name}{more}"),
+        }
+    });
+    (edits.into_iter().map(|(at, value)| Edit::set(at.to_string(), value)).collect(), words)
+}
+
+/// Fits the attempts and the deadline of a call to a timeout. Returns its caller, and the time that this one needs, ms.
+fn make_room(
+    w: &System<'_>,
+    c: &CallView<'_>,
+    timeout: f64,
+    edits: &mut IndexMap<FieldRef, Value>,
+) -> Option<(usize, f64)> {
+    if let Some(n) = fewer_attempts(w, c, timeout) {
+        edits.insert(c.at.field("attempts"), i64::from(n).into());
+    }
+    if fixed(c).is_some_and(|limit| limit < timeout) {
+        edits.insert(c.at.field("deadline.value"), up(timeout).to_string().into());
+    }
+    Some((caller(w, c)?, timeout + reserve(c)))
+}
+
+/// Lets a call take its deadline from its callers.
+fn inherited(w: &System<'_>, c: &CallView<'_>) -> Vec<Edit> {
+    let propagate = |c: &CallView<'_>| {
+        let stated = c.stated().deadline().as_ref().and_then(|d| d.propagate);
+        (stated != Some(true)).then(|| set(&c.at, "deadline.propagate", true))
+    };
+    let mut edits = Vec::new();
+    if source(c) != DeadlineSource::Inherit {
+        edits.push(set(&c.at, "deadline.source", "inherit"));
+    }
+    edits.extend(propagate(c));
+    if c.stated().deadline().as_ref().is_none_or(|d| d.min_remaining.is_none()) {
+        edits.push(set(&c.at, "deadline.min_remaining", "5ms"));
+    }
+    let above = caller(w, c).into_iter().flat_map(|service| callers(w, service));
+    edits.extend(above.filter(|above| meet(above, c)).filter_map(|above| propagate(&above)));
+    edits
+}
+
+fn caller(w: &System<'_>, c: &CallView<'_>) -> Option<usize> {
+    w.graph.index.get(&c.stated().from().as_ref()?.id).copied()
+}
+
+/// The calls that wait for a service.
+fn callers<'a>(w: &'a System<'_>, service: usize) -> impl Iterator<Item = CallView<'a>> {
+    w.graph.incoming[service].iter().filter_map(|n| w.call_at(*n)).filter(waits)
+}
+
+/// The stated deadline of a call with all its attempts, ms.
+fn fixed(c: &CallView<'_>) -> Option<f64> {
+    c.stated().deadline().as_ref()?.value.filter(|_| source(c) == DeadlineSource::Fixed).map(Span::get)
+}
+
+/// The stated time that the caller keeps for itself, ms.
+fn reserve(c: &CallView<'_>) -> f64 {
+    c.stated().deadline().as_ref().and_then(|d| d.reserve).map_or(0.0, Span::get)
+}
+
+/// Rounds up to two digits, or to whole milliseconds.
+fn up(ms: f64) -> Span {
+    let step = 10f64.powf((ms.max(1.0).log10().floor() - 1.0).max(0.0));
+    let ms = (ms / step - 1e-9).ceil() * step;
+    if ms % 1000.0 == 0.0 { Span::natural(ms) } else { Span::base(ms) }
+}
+
+/// The longest stated time that a healthy callee needs, ms; 0 if none is stated.
+fn healthy(w: &System<'_>, c: &CallView<'_>) -> f64 {
+    let Some(callee) = c.callee() else { return 0.0 };
+    let times = [callee.latency_p50(), callee.latency_p99(), callee.service_time_mean(), callee.service_time_p99()];
+    let stated = times.into_iter().filter(Known::stated).filter_map(|time| time.value).map(Span::get);
+    stated.reduce(f64::max).map_or(0.0, |ms| ms + round_trip(w, c.caller().as_ref(), &callee, &mut Provenance::new()))
+}

@@ -1,0 +1,67 @@
+//! Timeouts and deadlines along calls (DDL).
+
+mod attempts_too_long;
+mod callee_works_on;
+mod expired_messages;
+mod fit;
+mod healthy;
+mod not_propagated;
+mod outlives_caller;
+mod short_timeout;
+mod timestamps;
+mod without_timeout;
+
+use super::Rule;
+use crate::evaluation::rules::prelude::*;
+
+/// In the order in which findings are listed.
+pub(super) const RULES: &[&Rule] = &[
+    &outlives_caller::RULE,
+    &attempts_too_long::RULE,
+    &without_timeout::RULE,
+    &short_timeout::RULE,
+    &not_propagated::RULE,
+    &expired_messages::RULE,
+    &timestamps::RULE,
+    &callee_works_on::RULE,
+];
+
+/// Whether the caller waits for the response.
+fn waits(c: &CallView<'_>) -> bool {
+    *c.stated().r#async() != Some(true)
+}
+
+/// Where the deadline of a call comes from; nowhere if it is not stated.
+fn source(c: &CallView<'_>) -> DeadlineSource {
+    c.stated().deadline().as_ref().and_then(|d| d.source).unwrap_or(DeadlineSource::None)
+}
+
+/// Whether the client starts no attempt that cannot finish in the remaining time.
+fn checks_remaining(c: &CallView<'_>) -> bool {
+    source(c) == DeadlineSource::Inherit && c.stated().deadline().as_ref().is_some_and(|d| d.min_remaining.is_some())
+}
+
+/// Whether a request can involve both calls.
+fn meet(above: &CallView<'_>, c: &CallView<'_>) -> bool {
+    c.stated().workloads().as_ref().is_none_or(|mine| mine.iter().any(|x| above.made_for(&x.id)))
+}
+
+/// The timeout of one attempt, ms: stated or default; None for "none".
+fn timeout_ms(c: &CallView<'_>) -> Option<f64> {
+    match c.timeout().value {
+        Some(Or::A(span)) => Some(span.get()),
+        _ => None,
+    }
+}
+
+/// The stated p99 of the callee, ms; 0 if it is not stated.
+fn callee_p99(c: &CallView<'_>) -> f64 {
+    c.callee().and_then(|s| s.stated().latency().as_ref()?.p99).map_or(0.0, Span::get)
+}
+
+/// Rounds down to whole milliseconds; None below one.
+fn down(ms: f64) -> Option<Span> {
+    let whole = (ms + 1e-9).floor();
+    (whole >= 1.0)
+        .then(|| if whole < 1000.0 || whole % 1000.0 != 0.0 { Span::base(whole) } else { Span::natural(whole) })
+}

@@ -1,0 +1,92 @@
+//! DUR-08: acknowledged writes are lost with one zone or region.
+
+use crate::evaluation::numbers::failover::lag_of;
+use crate::evaluation::numbers::latency::commit_of;
+use crate::evaluation::numbers::survival::{ExposedWrites, exposed_writes};
+use crate::evaluation::rules::prelude::*;
+use crate::evaluation::rules::quorum::place::{regions, round_robin};
+use crate::evaluation::rules::with_edits;
+use crate::model::system::loss::{Part, is_zone_up};
+use crate::order::Order;
+use crate::text::{agree, join};
+
+rule!(
+    "DUR-08" "writes-lost-with-one-place" Error Justified Data, "acknowledged writes are lost with one zone or region",
+    suppressed_by ["FLV-02", "SLO-15", "CON-15", "DUR-04", "QUO-03", "QUO-04"], topic Replication, breaks [NoLoss]
+);
+
+fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
+    let Some(Or::A(rpo)) = *d.stated().rpo() else { return };
+    let Some(found) = exposed_writes(d, &mut Provenance::new()) else { return };
+    let mut t = found.trace.clone();
+    // Replicas elsewhere receive the writes later, which a larger RPO can allow.
+    if rpo.get() > 0.0 && lag_of(d, &mut t).is_none_or(|(lag, _)| lag <= rpo.get()) {
+        return;
+    }
+    t.take(d.rpo());
+    t.take(found.failure.stance());
+    out.report(rule, &[&d.at], t, |finding| {
+        let (place, exposure) = (join(found.lost.iter().map(Part::id), "and"), found.exposure);
+        let (needed, there) = (exposure.acknowledging.min(exposure.lost), exposure.lost);
+        let text = format!(
+            "a write is acknowledged by {}, and {there} {} in {place}; it can be lost with {place}, but the RPO is {rpo}",
+            crate::text::count(needed, "replica"),
+            agree(there, "is", "are"),
+        );
+        let finding = finding
+            .about(text)
+            .fields(["replication.placement", "rpo"])
+            .because(found.failure.at.field("stance"))
+            .condition(format!("the leader and {} are in {place}", crate::text::count(there.saturating_sub(1), "other replica")));
+        let lost = if matches!(found.lost[..], [Part::Region(_), ..]) { "region" } else { "zone" };
+        repairs(d, &found)
+            .into_iter()
+            .fold(finding, |finding, (weight, words, edits)| finding.fix(weight, format!("{words}{}", price(d, &edits)), edits))
+            .advise(format!("wait for a replica in another {lost} before a write is acknowledged"))
+            .set(1, "accept the loss with an RPO of 1min", "rpo", "1min")
+    });
+}
+
+/// More acknowledgements, or fewer replicas beside the leader.
+fn repairs(d: &DatasetView<'_>, found: &ExposedWrites<'_>) -> Vec<(u8, String, Vec<Edit>)> {
+    let (r, mut all) = (d.replication(), Vec::new());
+    let Some(Ok(mut zones)) = r.zones(&mut Provenance::new()) else { return all };
+    let (needed, there) = (found.exposure.acknowledging, found.exposure.lost);
+    // The replicas that remain have to acknowledge writes too.
+    if r.scheme().value == Some(Scheme::SingleLeaderSemisync) && 2 * there < zones.len() as u64 {
+        all.push((1, format!("wait for {there} standbys"), vec![set(&d.at, "replication.k", whole(there))]));
+    }
+    let Some(home) = r.leader_home().value.filter(|home| needed > 1 && !is_zone_up(home, &found.lost)) else {
+        return all;
+    };
+    let mut others = regions(d.system());
+    for zones in &mut others {
+        zones.retain(|zone| is_zone_up(zone, &found.lost));
+    }
+    let mut free = round_robin(&others, 2 * zones.len());
+    free.order_by_key(|zone| zones.iter().any(|used| **used == **zone));
+    let leader = zones.iter().position(|zone| *zone == home.id);
+    let beside = zones.iter_mut().enumerate().filter(|(i, zone)| Some(*i) != leader && !is_zone_up(zone, &found.lost));
+    let surplus = beside.skip(usize::try_from(needed - 2).unwrap_or(0));
+    let moved: Vec<String> = surplus
+        .zip(free)
+        .map(|((_, zone), to)| format!("from {} to {to}", std::mem::replace(zone, to.as_str().into())))
+        .collect();
+    if !moved.is_empty() {
+        let placement = Value::Array(zones.iter().map(|zone| zone.text().into()).collect());
+        let edits =
+            vec![set(&d.at, "replication.placement", placement), set(&d.at, "replication.leader_home", home.id.text())];
+        all.push((3, format!("move a replica {}", join(moved, "and")), edits));
+    }
+    all
+}
+
+/// "; a write then takes 26ms instead of 3ms".
+fn price(d: &DatasetView<'_>, edits: &[Edit]) -> String {
+    let commit = |w: &System<'_>| Some(commit_of(w, &w.dataset(d.id)?, &mut Provenance::new())?.ok()?.ms);
+    let after = with_edits(d.system().written(), edits).ok().and_then(|brief| commit(&System::new(&brief)));
+    let slower = after.zip(commit(d.system())).filter(|(after, before)| after > before);
+    slower.map_or_else(String::new, |(after, before)| {
+        format!("; a write then takes {} instead of {}", show_ms(after), show_ms(before))
+    })
+}

@@ -1,0 +1,58 @@
+//! The way of a write through a queue: the datasets that its consumers write, and where a message can be lost.
+
+use crate::evaluation::rules::prelude::*;
+
+/// The datasets that the messages of a queue are written to.
+pub(crate) fn destinations<'a>(q: &QueueView<'a>, t: &mut Provenance) -> Vec<DatasetView<'a>> {
+    let mut operations = q.carried();
+    operations.extend(q.senders().iter().filter(|c| c.stated().operations().is_some()).flat_map(CallView::carried));
+    let mut all: Vec<DatasetView<'a>> = if operations.is_empty() {
+        // A consumer may only read its datasets.
+        t.wait_for(q.at.field("operations"));
+        let used = q.consumer().into_iter().flat_map(|s| s.stated().datasets().iter().flatten());
+        used.filter_map(|d| q.system().dataset(d)).collect()
+    } else {
+        t.mention(q.operations());
+        operations.into_iter().filter(OperationView::writes).map(|o| o.dataset).collect()
+    };
+    let (topic, mut seen) = (q.topic().map(|d| d.at), foldhash::HashSet::default());
+    all.retain(|d| Some(d.at) != topic && seen.insert(d.at));
+    all
+}
+
+/// A way in which a message is lost after its sender has gone on.
+pub(crate) struct Leak {
+    pub why: String,
+    pub field: FieldRef,
+}
+
+/// `None` if every accepted message reaches its consumer; `t` then has the inputs that show it.
+pub(crate) fn leak(q: &QueueView<'_>, t: &mut Provenance) -> Option<Leak> {
+    // A caller that waits learns of the loss.
+    if q.is_awaited() && q.stated().kind().is_some() {
+        return None;
+    }
+    if t.take(q.delivery()) == Some(Delivery::AtMostOnce) {
+        let why = "delivers at most once, so a crash of its consumer loses the message in hand".to_owned();
+        return Some(Leak { why, field: q.at.field("delivery") });
+    }
+    if *q.stated().kind() == Some(QueueKind::InMemory) {
+        t.take(q.kind());
+        return Some(Leak { why: "is in memory, so a crash loses its messages".to_owned(), field: q.at.field("kind") });
+    }
+    if let (Some(false), Some(Or::A(most))) = (*q.stated().dlq(), *q.stated().max_receives()) {
+        t.take(q.dlq());
+        let why = format!(
+            "has no dead-letter queue, so a message is lost after {}",
+            crate::text::count(most, "failed delivery")
+        );
+        return Some(Leak { why, field: q.at.field("dlq") });
+    }
+    let (topic, mut replicas) = (q.topic()?, Provenance::new());
+    let alone = topic.acknowledging_replicas(&mut replicas) == Some(1) && replicas.is_proven();
+    alone.then(|| {
+        t.extend(&replicas);
+        let why = format!("is acknowledged by one replica of {}, so the loss of its machine loses messages", topic.id);
+        Leak { why, field: topic.at.field("replication.scheme") }
+    })
+}

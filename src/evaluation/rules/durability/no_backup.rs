@@ -1,0 +1,49 @@
+//! DUR-03: the system of record has no backup.
+
+use crate::evaluation::rules::prelude::*;
+
+rule!("DUR-03" "no-backup" Error Justified Data, "the system of record has no backup", topic Backup, scan IN_FILES);
+
+const IN_FILES: InFiles = InFiles {
+    one: "the backups of {} are turned off",
+    many: "the backups of {} stores are turned off",
+    detail: false,
+    swaps: &[("retention", "0", "7"), ("enabled", "false", "true"), ("recovery", "false", "true")],
+    elsewhere: "turn on backups, unless another store can rebuild the data",
+    ..InFiles::new(40, Proof::Likely)
+};
+
+fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
+    let mut t = out.trace();
+    // Neither a cache nor a broker is a system of record unless it is stated to be one.
+    let derived = *d.stated().class() == Some(DataClass::Cache) && d.stated().system_of_record().is_none();
+    if derived || d.is_broker() || t.take(d.system_of_record()) != Some(true) {
+        return;
+    }
+    let kind = d.backup_kind();
+    let untested = d.stated().backup().as_ref().is_some_and(|b| b.restore_tested == Some(Or::B(false)));
+    if untested && kind.value.is_some_and(|k| k != BackupKind::None) {
+        let field = d.at.field("backup.restore_tested");
+        t.note(field, Origin::Stated, Shown::Word("false"));
+        out.report_as((Severity::Warn, rule.waivable), rule, &[&d.at], t, |finding| {
+            finding
+                .about("the backup has never been restored, so it may not work")
+                .because(field)
+                .advise("restore it in a separate environment, and record the duration and the date")
+        });
+        return;
+    }
+    if !kind.absent() && kind.value != Some(BackupKind::None) || kind.origin == Origin::NotApplicable {
+        return;
+    }
+    // MET-02 asks for a backup that is not stated.
+    out.report_at(if kind.absent() { Severity::Info } else { Severity::Error }, rule, &[&d.at], t, |finding| {
+        let missing = if kind.absent() { "no backup is stated" } else { "there is no backup" };
+        let edits = vec![set(&d.at, "backup.kind", "pitr"), set(&d.at, "backup.interval", "5min")];
+        finding
+            .about(format!("{missing}; accidentally deleted or corrupted data would be lost"))
+            .fields(["backup.kind", "system_of_record"])
+            .fix(1, "archive the log and take base backups; test a restore every quarter", edits)
+            .set(1, "set system_of_record to false, if another store can rebuild the data", "system_of_record", false)
+    });
+}

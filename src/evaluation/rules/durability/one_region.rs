@@ -1,0 +1,68 @@
+//! DUR-07: a multi-region design keeps all replicas in one region.
+
+use foldhash::HashSet;
+
+use crate::evaluation::rules::prelude::*;
+
+rule!("DUR-07" "all-replicas-in-one-region" Error Justified Data, "a multi-region design keeps all replicas in one region", topic Replication, breaks [NoLoss]);
+
+/// Whether the design is for several regions: by its trigger, or because a service that uses the dataset runs in
+/// several.
+fn several_regions(w: &System<'_>, d: &DatasetView<'_>, t: &mut Provenance) -> bool {
+    if *w.head().stated().trigger() == Some(Trigger::MultiRegion) {
+        t.take(w.head().trigger());
+        return true;
+    }
+    let users = w.services().filter(|s| s.stated().datasets().iter().flatten().any(|x| x.id == *d.id));
+    for s in users.filter(|s| s.stated().placement().is_some()) {
+        let zones = s.zones(&mut Provenance::new()).unwrap_or_default();
+        if zones.iter().any(|z| region_of(z) != region_of(&zones[0])) {
+            t.take(s.placement());
+            return true;
+        }
+    }
+    false
+}
+
+/// Whether backups are frequent enough for the RPO.
+fn backed_up(d: &DatasetView<'_>, rpo: Span) -> bool {
+    let backup = d.stated().backup().as_ref().filter(|b| b.kind.is_some_and(|kind| kind != BackupKind::None));
+    backup.and_then(|b| b.interval).is_some_and(|interval| interval.get() <= rpo.get())
+}
+
+fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
+    // QUO-03 compares a stated loss of a region with the quorums.
+    if w.stated().region().len() < 2 || w.failures().any(|f| *f.stated().mode() == Some(FailureMode::RegionLoss)) {
+        return;
+    }
+    for d in w.datasets() {
+        let (Some(Or::A(rpo)), Some(r)) = (*d.stated().rpo(), d.stated().replication()) else { continue };
+        let Some(placement) = &r.placement else { continue };
+        let elsewhere =
+            matches!(r.scheme, Some(Scheme::ExternalManaged | Scheme::Custom)) || r.learners.is_some_and(|n| n > 0);
+        if elsewhere || backed_up(&d, rpo) {
+            continue;
+        }
+        let zones = w.zones_of(placement);
+        let regions: HashSet<&str> = zones.iter().map(|z| region_of(z)).collect();
+        let mut t = out.trace();
+        let Some(region) = regions.iter().next().filter(|_| regions.len() == 1) else { continue };
+        if !several_regions(w, &d, &mut t) {
+            continue;
+        }
+        t.take(d.replication().placement());
+        t.note(d.at.field("rpo"), Origin::Stated, Shown::Ms(rpo.get()));
+        out.report(rule, &[&d.at], t, |finding| {
+            let text = format!("all replicas are in {region}; losing this region loses all data, but the RPO is {rpo}");
+            let mut finding = finding.about(text).fields(["replication.placement", "rpo"]);
+            if !w.stated().failure().contains_key("region-loss") {
+                let row = table([("mode", "region_loss"), ("stance", "out_of_scope")]);
+                let edits = vec![Edit::set("failure.region-loss", row)];
+                finding = finding.fix(0, "state that the design does not cover the loss of a region", edits);
+            }
+            finding
+                .set(1, "accept the loss: rpo = unbounded", "rpo", "unbounded")
+                .advise("place replicas in other regions; with an RPO of 0, each write waits for one of them")
+        });
+    }
+}

@@ -1,0 +1,197 @@
+//! FLV-02: acknowledged writes can be lost although the RPO is 0.
+
+use super::safe_promotion;
+use crate::evaluation::numbers::failover::lag_of;
+use crate::evaluation::rules::prelude::*;
+use crate::text::agree;
+
+rule!("FLV-02" "zero-rpo-not-kept" Error Never Data, "acknowledged writes can be lost although the RPO is 0", topic LostInFailover, breaks [NoLoss]);
+
+/// How many nodes may be lost at the same time, as far as that is tolerated; at least one.
+fn losses(w: &System<'_>, d: &DatasetView<'_>, t: &mut Provenance) -> u64 {
+    let name = d.at.to_string();
+    let mut most = 1;
+    for f in w.failures().filter(|f| *f.stated().mode() == Some(FailureMode::NodeLoss)) {
+        let here = f.stated().scope().as_ref().is_none_or(|s| s.iter().any(|x| **x == *name));
+        if here && w.tolerates(FailureMode::NodeLoss, &d.at) && f.stated().concurrent_max().is_some_and(|n| n > most) {
+            most = t.take(f.concurrent_max()).unwrap_or(most);
+        }
+    }
+    most
+}
+
+/// Why acknowledged writes can be lost.
+enum Gap {
+    /// Only the leader may have a write when it is acknowledged: the reason, and the field that allows it.
+    LeaderOnly(&'static str, &'static str),
+    /// The promotion can choose a replica without the write: the reason.
+    Missed(String),
+}
+
+/// Why a failover can lose acknowledged writes. None if the replicas that have a write and those that the promotion
+/// contacts overlap among the `n - 1` that are left.
+fn gap(w: &System<'_>, d: &DatasetView<'_>, n: u64, t: &mut Provenance) -> Option<Gap> {
+    let r = d.replication();
+    let scheme = r.scheme().value?;
+    let mode = t.take(r.failover_mode())?;
+    let dynamic = r.in_sync_set().value == Some(InSyncSet::Dynamic);
+    let mut inner = Provenance::new();
+    if scheme.is_single_leader() {
+        let acked = r.w().value?;
+        if r.w().stated() {
+            inner.take(r.w());
+        }
+        let empty = match scheme {
+            Scheme::SingleLeaderAsync if acked < 2 => {
+                Some(("writes are acknowledged before they are replicated", "replication.scheme"))
+            }
+            _ if inner.take(r.sync_degrade()) == Some(true) => Some((
+                "replication falls back to asynchronous when standbys are unavailable",
+                "replication.sync_degrade",
+            )),
+            Scheme::SingleLeaderSyncall if dynamic && matches!(r.acks().value, Some(Or::A(_))) && acked < 2 => {
+                inner.take(r.acks());
+                Some(("writes wait only for the leader", "replication.acks"))
+            }
+            _ if dynamic && inner.take(r.in_sync_min()).is_none_or(|min| min < 2) => {
+                inner.take(r.in_sync_set());
+                Some(("the in-sync set can shrink to the leader alone", "replication.in_sync.min"))
+            }
+            _ if acked < 2 => Some(("writes wait only for the leader", "replication.w")),
+            _ => None,
+        };
+        // Without failover, the leader comes back with its data, unless its disk is lost.
+        let gone = [FailureMode::NodeLoss, FailureMode::DiskLoss, FailureMode::ZoneLoss];
+        let comes_back = mode == FailoverMode::None && !gone.iter().any(|m| w.tolerates(*m, &d.at));
+        if let Some((why, field)) = empty.filter(|_| !comes_back) {
+            t.extend(&inner);
+            return Some(Gap::LeaderOnly(why, field));
+        }
+        if mode == FailoverMode::None || empty.is_some() {
+            return None;
+        }
+    } else if mode == FailoverMode::None {
+        return None;
+    }
+    let chosen = t.take(r.failover_promote_rule())?;
+    t.extend(&inner);
+    let any = matches!(chosen, PromoteRule::AnyAlive | PromoteRule::AnyAfterFence);
+    if dynamic {
+        // Every member of the set has the write.
+        let why = "a replica outside the in-sync set can become leader";
+        return (chosen == PromoteRule::AnyAlive).then(|| Gap::Missed(why.to_owned()));
+    }
+    let with = t.take(r.w())?.saturating_sub(1);
+    let asked = match chosen {
+        PromoteRule::AnyAlive | PromoteRule::AnyAfterFence => 1,
+        PromoteRule::MajorityElection => majority(n),
+        PromoteRule::MostAdvancedAfterFence => n.saturating_sub(losses(w, d, t)),
+    };
+    // Without an in-sync replica there is no new leader, so nothing is lost.
+    let in_sync_only = r.promotes_in_sync() && !any;
+    if with + asked > n - 1 || in_sync_only || (scheme.is_consensus() && !any) {
+        return None;
+    }
+    let (left, have) = (n - 1, agree(with, "has", "have"));
+    let reach = match chosen {
+        PromoteRule::MajorityElection => format!("{asked} votes are enough to win the election"),
+        PromoteRule::MostAdvancedAfterFence => format!("the promotion may reach only {asked}"),
+        _ => "any of them can become leader".to_owned(),
+    };
+    Some(Gap::Missed(format!("only {with} of {left} followers {have} the write, and {reach}")))
+}
+
+/// How many writes can be lost: rate times lag, if both are known.
+fn at_risk(d: &DatasetView<'_>, t: &mut Provenance) -> Option<String> {
+    let mut inner = Provenance::new();
+    let (lag, _) = lag_of(d, &mut inner)?;
+    let mut rate = 0.0;
+    for x in d.workloads() {
+        if let (Some(peak), Some(share)) = (inner.num(x.rate_peak()), inner.num(x.mix_writes())) {
+            rate += peak * share;
+        }
+    }
+    t.mention_all(&inner);
+    let lost = (rate * lag / 1000.0).ceil();
+    let (rate, lag) = (Amount::PerSecond(rate), show_ms(lag));
+    (lost >= 1.0).then(|| format!("; up to {} writes can be lost ({rate} x {lag} of lag)", Amount::Count(lost)))
+}
+
+fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
+    let mut t = out.trace();
+    let r = d.replication();
+    let Some(scheme) = t.take(r.scheme()) else { return };
+    if !scheme.is_single_leader() && !scheme.is_consensus() || !zero_rpo(d, &mut t) {
+        return;
+    }
+    let mut replicas = out.trace();
+    let Some(n) = replicas.take(r.n()).filter(|n| *n > 1) else { return };
+    let Some(gap) = gap(d.system(), d, n, &mut t) else { return };
+    t.include(&replicas, matches!(gap, Gap::Missed(_)) && r.in_sync_set().value != Some(InSyncSet::Dynamic));
+    let (why, field) = match gap {
+        Gap::LeaderOnly(why, field) => (format!("{why}{}", at_risk(d, &mut t).unwrap_or_default()), field),
+        Gap::Missed(why) => (why, "replication.failover.promote_rule"),
+    };
+    out.report(rule, &[&d.at], t, |finding| {
+        let mut finding = finding.about(format!("the RPO is 0, but {why}")).fields([field, "rpo"]);
+        if field.ends_with("promote_rule") && !r.failover_promote_rule().stated() {
+            finding = finding.condition("a failover can promote a follower that is behind");
+        }
+        let lag = lag_of(d, &mut Provenance::new()).map_or(2500.0, |(lag, _)| lag);
+        let accepted = Span::natural((2.0 * lag).max(1000.0));
+        let accept = vec![set(&d.at, "rpo", accepted.to_string())];
+        with_fix(finding, d.system(), d, n).fix(1, format!("accept the loss: rpo = {accepted}"), accept)
+    });
+}
+
+/// Adds the edits that let every new leader have all acknowledged writes.
+fn with_fix(finding: Finding, w: &System<'_>, d: &DatasetView<'_>, n: u64) -> Finding {
+    let r = d.replication();
+    let scheme = r.scheme().value;
+    if scheme.is_some_and(Scheme::is_consensus) {
+        let edits = vec![set(&d.at, "replication.failover.promote_rule", "majority_election")];
+        return finding.fix(1, "promote by majority election", edits);
+    }
+    let f = losses(w, d, &mut Provenance::new());
+    let mut edits = safe_promotion(d);
+    let dynamic = r.in_sync_set().value == Some(InSyncSet::Dynamic);
+    if r.sync_degrade().value == Some(true) {
+        edits.push(set(&d.at, "replication.sync_degrade", false));
+    }
+    if r.stated().w().is_some() {
+        edits.push(Edit::unset(d.at.field("replication.w").to_string()));
+    }
+    if dynamic {
+        edits.push(set(&d.at, "replication.in_sync.min", 2));
+        if scheme == Some(Scheme::SingleLeaderSyncall) {
+            edits.push(set(&d.at, "replication.acks", "all"));
+        }
+        return finding.fix(
+            1,
+            "acknowledge after two in-sync replicas, fence the old leader and promote the most up-to-date one",
+            edits,
+        );
+    }
+    if f >= n {
+        return finding.advise(format!("add replicas: {n} cannot tolerate {f} failures"));
+    }
+    let mut words = "fence the old leader and promote the most up-to-date replica".to_owned();
+    let asynchronous = scheme == Some(Scheme::SingleLeaderAsync);
+    if asynchronous
+        && matches!(
+            d.stated().product(),
+            Some(StoreProduct::Redis | StoreProduct::RedisSentinel | StoreProduct::Valkey)
+        )
+    {
+        return finding.advise("keep the data in a store that confirms writes on several replicas; this one cannot");
+    }
+    if asynchronous {
+        edits.push(set(&d.at, "replication.scheme", "single_leader_semisync"));
+        let followers = if f == 1 { "one follower".to_owned() } else { format!("{f} followers") };
+        words = format!("wait for {followers} before acknowledging, {words}");
+    }
+    if asynchronous || scheme == Some(Scheme::SingleLeaderSemisync) && r.k().value.is_none_or(|k| k < f) {
+        edits.push(set(&d.at, "replication.k", whole(f)));
+    }
+    finding.fix(1, words, edits)
+}

@@ -1,0 +1,111 @@
+//! FLV-06: failover takes longer than the RTO.
+
+use crate::evaluation::numbers::failover::takeover;
+use crate::evaluation::rules::prelude::*;
+use crate::text::number::seconds;
+
+rule!("FLV-06" "failover-longer-than-rto" Error Justified Outage, "failover takes longer than the RTO", topic SlowFailover, breaks [Recovery]);
+
+/// How long clients take to find a new leader, ms; 0 if traffic steering is not stated: drivers know the members.
+fn rediscovery(w: &System<'_>, t: &mut Provenance) -> f64 {
+    let steering = w.stated().topology().as_ref().and_then(|x| x.traffic_steering.as_ref());
+    if steering.is_none() {
+        return 0.0;
+    }
+    let topology = w.topology();
+    match t.take(topology.traffic_steering_kind()) {
+        Some(TrafficSteeringKind::Client) => 0.0,
+        Some(TrafficSteeringKind::Dns) => t.num(topology.traffic_steering_ttl()).unwrap_or(0.0),
+        _ if steering.is_some_and(|s| s.ttl.is_some()) => t.num(topology.traffic_steering_ttl()).unwrap_or(0.0),
+        _ => 0.0,
+    }
+}
+
+/// The longest time without a leader, ms; None if there is no failover.
+fn leaderless(w: &System<'_>, d: &DatasetView<'_>, t: &mut Provenance) -> Option<f64> {
+    let r = d.replication();
+    let scheme = t.take(r.scheme())?;
+    if !scheme.has_leader() || t.mention(r.n())? < 2 {
+        return None;
+    }
+    let mode = t.take(r.failover_mode())?;
+    if mode == FailoverMode::None {
+        return None;
+    }
+    let mut exact = Provenance::new();
+    if mode == FailoverMode::Auto
+        && let Some(Ok(found)) = takeover(w, d, &mut exact)
+    {
+        t.extend_except(&exact, &["replication.voters"]);
+        return Some(found.longest);
+    }
+    let stated = r.stated().failover().as_ref().is_some_and(|f| f.detect.is_some());
+    if mode == FailoverMode::Manual && !stated {
+        t.missing.push(d.at.field("replication.failover.detect"));
+        return None;
+    }
+    // Followers add a random part of up to one more timeout; a manual decision does not.
+    let drawn = if mode == FailoverMode::Auto && scheme.is_consensus() { t.num(r.election_timeout())? } else { 0.0 };
+    let detect = drawn + t.num(if stated { r.failover_detect() } else { r.election_timeout() })?;
+    Some(detect.max(t.num(r.leader_lease()).unwrap_or(0.0)) + t.num(r.failover_catch_up())?)
+}
+
+fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
+    let mut t = out.trace();
+    let (found, rto) = (leaderless(d.system(), d, &mut t), t.take(d.rto()));
+    let (Some(elected), Some(rto)) = (found, rto) else {
+        if d.replication().scheme().value.is_some_and(Scheme::has_leader) {
+            out.unjudged(rule, std::slice::from_ref(&d.at), &t);
+        }
+        return;
+    };
+    let Or::A(rto) = rto else { return };
+    let mut steering = out.trace();
+    let steered = rediscovery(d.system(), &mut steering);
+    t.include(&steering, elected <= rto.get());
+    if let Some(least) = stated_part(d, rto.get() - if steering.is_proven() { steered } else { 0.0 }) {
+        let all = std::mem::replace(&mut t, least);
+        t.mention_all(&all);
+    }
+    let total = elected + steered;
+    if rto.get() >= total {
+        return;
+    }
+    out.report(rule, &[&d.at], t, |finding| {
+        let (part, cause) = if steered > 0.0 {
+            let part = format!(" ({} of it until clients find the new leader)", seconds(steered));
+            (part, FieldRef::single("topology", "traffic_steering.ttl"))
+        } else {
+            (String::new(), d.at.field("replication.failover.detect"))
+        };
+        let mut finding = finding
+            .about(format!("failover takes up to {}{part}, but the RTO is {rto}", seconds(total)))
+            .because(cause)
+            .fields(["rto"])
+            .condition(format!("detection, election and rediscovery together take longer than {rto}"));
+        let room = rto.get() - elected;
+        if steered > 0.0 && room >= 1.0 {
+            let topology = FieldRef::single("topology", "");
+            let ttl = Span::natural(room.min(5000.0).floor());
+            let shorter = vec![set(&topology, "traffic_steering.ttl", ttl.to_string())];
+            let client = vec![set(&topology, "traffic_steering.kind", "client")];
+            finding = finding.fix(0, format!("traffic steering with a TTL of {ttl}"), shorter).fix(
+                1,
+                "give clients the full member list, and let them follow the leader",
+                client,
+            );
+        }
+        let realistic = rounded_up(total);
+        finding.set(1, format!("rto = {realistic}"), "rto", realistic.to_string())
+    });
+}
+
+/// The stated times, if they alone exceed the part of the RTO that is left for them.
+fn stated_part(d: &DatasetView<'_>, rto: f64) -> Option<Provenance> {
+    let (r, mut t) = (d.replication(), Provenance::new());
+    let ms = |known: Known<Span>| known.stated().then(|| t.num(known)).flatten().unwrap_or(0.0);
+    let [detect, election, catch_up] = [r.failover_detect(), r.election_timeout(), r.failover_catch_up()].map(ms);
+    t.take(d.rto());
+    t.take(r.scheme());
+    (if detect > 0.0 { detect } else { election } + catch_up >= rto).then_some(t)
+}

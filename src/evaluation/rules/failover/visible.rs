@@ -1,0 +1,37 @@
+//! FLV-13: the loss of a machine must be invisible, but a failover takes longer than a request waits.
+
+use crate::evaluation::rules::prelude::*;
+
+rule!("FLV-13" "visible-failover" Warn Justified Outage, "users notice a failover that must be invisible", topic Failover, breaks [MachineLoss]);
+
+/// Clients hide a shorter failover by retrying, where no deadline is stated.
+const NOTICED_MS: f64 = 10_000.0;
+
+fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
+    let (w, r) = (d.system(), d.replication());
+    let (stance, detect) = (w.stance_on(FailureMode::NodeLoss, &d.at), r.failover_detect());
+    // An RTO states which interruption is accepted; FLV-06 compares it.
+    let promised = stance.stated() && stance.value == Some(Stance::TolerateTransparent);
+    if !promised || !detect.stated() || d.stated().rto().is_some() {
+        return;
+    }
+    let mut t = out.trace();
+    let leader = t.take(r.scheme()).is_some_and(Scheme::is_single_leader);
+    let fails_over = t.mention(r.failover_mode()).is_some_and(|mode| mode != FailoverMode::None);
+    let deadlines = w.workloads().filter_map(|x| x.stated().deadline().map(Span::get));
+    let waits = deadlines.fold(NOTICED_MS, f64::max);
+    let Some(detect) = t.num(detect).filter(|ms| leader && fails_over && *ms > waits) else { return };
+    let failure = stance.at;
+    t.take(stance);
+    out.report(rule, &[&d.at], t, |finding| {
+        let rto = rounded_up(2.0 * detect);
+        finding
+            .about(format!(
+                "writes stop for at least {} in a failover, but the loss of a machine must be invisible",
+                show_ms(detect)
+            ))
+            .fields(["replication.failover.detect"])
+            .because(failure)
+            .set(1, format!("accept the interruption with an RTO of {rto}"), "rto", rto.to_string())
+    });
+}

@@ -1,0 +1,226 @@
+//! Suggested fixes and their order. A fix changes the design, a stated fact or a promise. Fixes are listed in that
+//! order, smallest first, so that keeping a promise comes before weakening it.
+
+use crate::model::brief::{Brief, Edit, StoreProduct};
+use crate::model::system::{System, Unavailable};
+use crate::order::Order;
+
+/// One way to resolve a finding, as edits of the brief.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Fix {
+    /// Its description: "retry only at call.gateway-orders".
+    pub text: String,
+    /// The edits.
+    pub edits: Vec<Edit>,
+    /// How hard to revert: 0 a number or a flag, 1 configuration, 2 code, 3 topology.
+    pub weight: u8,
+    /// The kind of change; set when the fixes of the finding are ordered.
+    pub touches: Touches,
+}
+
+/// The kind of change that a fix makes, the most harmless first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
+pub enum Touches {
+    /// A change to how the system is built.
+    #[default]
+    Design,
+    /// A change to an observed fact, which has to be verified.
+    Fact,
+    /// A weaker promise, which needs the owner's agreement.
+    Promise,
+}
+
+/// Fields that state promises, by entity kind and path below its name; `*` matches one segment.
+const PROMISES: &[(&str, &str)] = &[
+    ("dataset", "cap_on_partition"),
+    ("dataset", "pacelc_else"),
+    ("dataset", "degraded_mode"),
+    ("dataset", "durability.target_annual_loss"),
+    ("dataset", "operation.*.consistency"),
+    ("dataset", "operation.*.under_partition"),
+    ("dataset", "rpo"),
+    ("dataset", "rto"),
+    ("dataset", "staleness_bound"),
+    ("dataset", "system_of_record"),
+    ("failure", "stance"),
+    ("lock", "purpose"),
+    ("queue", "delivery"),
+    ("service", "tier"),
+    ("slo", "measured_at"),
+    ("slo", "objective"),
+    ("slo", "sla_external"),
+    ("slo", "threshold"),
+    ("workload", "deadline"),
+];
+
+/// Fields that state facts.
+const FACTS: &[(&str, &str)] = &[
+    ("cache", "cold_tested"),
+    ("call", "hidden_retries"),
+    ("clock", "skew_bound"),
+    ("dataset", "concurrent_writers"),
+    ("dataset", "replication.failover.fence_old"),
+    ("failure", "repair"),
+    ("limit", "limit"),
+    ("phase", "backup_taken"),
+    ("phase", "rollback.time"),
+    ("queue", "rate_out"),
+    ("service", "capacity"),
+    ("service", "latency.p50"),
+    ("service", "latency.p99"),
+    ("service", "latency.p999"),
+    ("service", "util_peak"),
+    ("transaction", "lock_hold_p99"),
+    ("workload", "mix"),
+    ("workload", "rate_peak"),
+];
+
+impl Touches {
+    /// The word in JSON.
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Design => "design",
+            Self::Fact => "fact",
+            Self::Promise => "promise",
+        }
+    }
+
+    /// A suffix that marks a fix as not changing the design; empty for design changes.
+    pub fn says(self) -> &'static str {
+        match self {
+            Self::Design => "",
+            Self::Fact => " (state it once it is true)",
+            Self::Promise => " (weakens a requirement)",
+        }
+    }
+}
+
+impl Fix {
+    /// The description with the kind of change.
+    pub fn says(&self) -> String {
+        format!("{}{}", self.text, self.touches.says())
+    }
+
+    /// The most serious thing that it changes in a brief. A promise that is not stated yet is a decision for its owner.
+    fn most_serious(&self, brief: &Brief) -> Touches {
+        let one = |edit: &Edit| {
+            let path = edit.path();
+            let stops = matches!(edit, Edit::Set { value, .. } if value.as_str() == Some("none") || value.as_str() == Some("manual"));
+            match () {
+                () if is_among(PROMISES, path) && brief.has(path) => Touches::Promise,
+                // A new failure, or its first stance, accepts a loss.
+                () if path.starts_with("failure.")
+                    && !is_among(FACTS, path)
+                    && path.rsplit('.').next() != Some("mode") =>
+                {
+                    Touches::Promise
+                }
+                () if stops && path.ends_with(".failover.mode") => Touches::Promise,
+                () if is_among(FACTS, path) || is_among(PROMISES, path) => Touches::Fact,
+                () => Touches::Design,
+            }
+        };
+        self.edits.iter().map(one).max().unwrap_or(Touches::Design)
+    }
+}
+
+/// Drops the fixes that the product or the provider does not allow, and puts the others in order: edits, then repairs
+/// that no edit can make, then lower promises.
+pub(super) fn order(fixes: &mut Vec<Fix>, system: &System<'_>) {
+    let obstacle = |fix: &Fix| {
+        let replaces_product =
+            fix.edits.iter().any(|edit| matches!(edit, Edit::Unset { path } if path.ends_with(".product")));
+        fix.edits.iter().find_map(|edit| system.unavailable(edit)).filter(|_| !replaces_product)
+    };
+    let dropped = fixes.iter().find_map(obstacle);
+    fixes.retain(|fix| obstacle(fix).is_none());
+    for fix in fixes.iter_mut() {
+        fix.touches = fix.most_serious(system.written());
+        fix.text += &product_settings(&fix.edits, system);
+    }
+    if let Some(obstacle) = dropped.filter(|_| fixes.iter().all(|fix| fix.touches == Touches::Promise)) {
+        let text = match obstacle {
+            Unavailable::Product(product) => {
+                format!("no setting of {} prevents this; keep the data in a store that does", title(product))
+            }
+            Unavailable::Provider(name) => format!("{name} is run by its provider; limit or queue the calls to it"),
+        };
+        fixes.push(Fix { text, edits: Vec::new(), weight: 3, touches: Touches::Design });
+    }
+    fixes.order_by_key(|f| (f.touches == Touches::Promise, f.edits.is_empty(), f.touches, f.weight));
+}
+
+fn title(product: StoreProduct) -> &'static str {
+    crate::formulas::datastore::datastore(product.word()).map_or(product.word(), |store| store.title)
+}
+
+/// " (settings: acks, min.insync.replicas)": the settings of the named product that some edits stand for.
+fn product_settings(edits: &[Edit], system: &System<'_>) -> String {
+    let setting = |edit: &Edit| {
+        let Edit::Set { path, value } = edit else { return None };
+        let product = (*system.dataset(path.strip_prefix("dataset.")?.split('.').next()?)?.stated().product())?;
+        crate::evaluation::reference::terms::setting_of(title(product), path, value.as_str())
+    };
+    let names: indexmap::IndexSet<&str> = edits.iter().filter_map(setting).collect();
+    if names.is_empty() { String::new() } else { format!(" (settings: {})", Vec::from_iter(names).join(", ")) }
+}
+
+fn is_among(fields: &[(&str, &str)], path: &str) -> bool {
+    let mut steps = path.splitn(3, '.');
+    let (kind, id, field) = (steps.next(), steps.next(), steps.next());
+    let (Some(kind), Some(id)) = (kind, id) else { return false };
+    // Singleton tables have no name segment.
+    let is = |(of, pattern): &(&str, &str)| *of == kind && (field.is_some_and(|f| fits(pattern, f)) || *pattern == id);
+    fields.iter().any(is)
+}
+
+fn fits(pattern: &str, field: &str) -> bool {
+    let (mut pattern, mut field) = (pattern.split('.'), field.split('.'));
+    loop {
+        match (pattern.next(), field.next()) {
+            (None, None) => return true,
+            (Some(p), Some(f)) if p == "*" || p == f => {}
+            _ => return false,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::brief::path::field_at;
+
+    #[test]
+    fn every_field_of_the_lists_exists() {
+        for (kind, field) in PROMISES.iter().chain(FACTS) {
+            let path = match *kind {
+                "clock" => format!("{kind}.{field}"),
+                _ => format!("{kind}.x.{}", field.replace('*', "x")),
+            };
+            assert!(field_at(&path).is_some(), "{path} is no field");
+            assert!(is_among(&[(kind, field)], &path), "{path} is not recognised");
+        }
+    }
+
+    #[test]
+    fn a_design_comes_before_a_fact_and_a_fact_before_a_promise() {
+        let brief = crate::model::brief::read("schema = 1\n[slo.main]\nobjective = \"99.9%\"\n").unwrap();
+        let fix = |weight, path: &str, value: &str| Fix {
+            text: path.to_owned(),
+            edits: vec![Edit::set(path, value)],
+            weight,
+            touches: Touches::Design,
+        };
+        let mut fixes = vec![
+            fix(0, "slo.main.objective", "99%"),
+            fix(1, "service.a.capacity", "9/s"),
+            fix(3, "dataset.d.replication.scheme", "crdt"),
+            fix(0, "slo.other.objective", "99%"),
+        ];
+        order(&mut fixes, &System::new(&brief));
+        let paths: Vec<&str> = fixes.iter().map(|f| f.text.as_str()).collect();
+        let expected =
+            ["dataset.d.replication.scheme", "slo.other.objective", "service.a.capacity", "slo.main.objective"];
+        assert_eq!(paths, expected);
+    }
+}

@@ -1,0 +1,63 @@
+//! IDM-05: redelivered messages are applied again.
+
+use crate::evaluation::rules::prelude::*;
+use crate::evaluation::rules::retries::{harmful, key_store};
+
+rule!("IDM-05" "redelivery-not-idempotent" Error Never Data, "redelivered messages are applied again", topic AppliedTwice, breaks [Once]; looks_back);
+
+/// Whether RTY-01 already reports the call that fills a queue.
+fn found_on_call(rule: &Rule, w: &System<'_>, q: &QueueView<'_>, grade: Grade, out: &Out<'_>) -> bool {
+    let calls = out.so_far(rule).filter(|f| f.rule().id == "RTY-01" && f.grade() <= grade);
+    calls.filter_map(|f| f.at().first()).any(|at| {
+        let Some(call) = at.id.as_ref().and_then(|id| w.stated().call().get(id.as_ref())) else { return false };
+        call.queue.as_ref().is_some_and(|name| **name == **q.id)
+            || q.stated().on().as_ref().is_some_and(|on| Some(&on.id) == at.id.as_ref())
+    })
+}
+
+fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
+    let mut t = out.trace();
+    // A queue in memory delivers once unless stated otherwise.
+    let once = *q.stated().kind() == Some(QueueKind::InMemory) && !q.delivery().stated();
+    if once || t.take(q.delivery()) != Some(Delivery::AtLeastOnce) {
+        return;
+    }
+    if out.needed(t.take(q.operations()), rule, &q.at, &t).is_none() {
+        return;
+    }
+    if t.take(q.idempotency_mode()) != Some(IdempotencyMode::None) {
+        return;
+    }
+    let harmed = harmful(q.carried());
+    if harmed.is_empty() {
+        out.unjudged(rule, std::slice::from_ref(&q.at), &t);
+        return;
+    }
+
+    crate::evaluation::rules::retries::take_harm(&harmed, q.idempotency_mode().stated(), &mut t);
+    if found_on_call(rule, q.system(), q, if t.is_proven() { Grade::Error } else { Grade::Open }, out) {
+        return;
+    }
+    // A repeated measurement or log line skews a count, which teams often accept.
+    let is_mild =
+        harmed.iter().all(|o| matches!(o.dataset.stated().class(), Some(DataClass::Telemetry | DataClass::Log)));
+    out.report_at(if is_mild { Severity::Warn } else { Severity::Error }, rule, &[&q.at], t, |finding| {
+        let names: Vec<String> = harmed.iter().map(named).collect();
+        let mut edits =
+            vec![set(&q.at, "idempotency.mode", "keyed"), set(&q.at, "idempotency.atomic_with_effect", true)];
+        if let Some(store) = key_store(&harmed) {
+            edits.push(set(&q.at, "idempotency.store", store));
+        }
+        finding
+            .about(format!("a redelivered message applies {} again", names.join(", ")))
+            .fields(["idempotency.mode", "delivery"])
+            .condition("the write is not idempotent and nothing recognises the message")
+            .set(
+                1,
+                "use at-most-once delivery, which can lose messages but never repeats them",
+                "delivery",
+                "at_most_once",
+            )
+            .fix(2, "store the message id in the same transaction as the effect", edits)
+    });
+}

@@ -1,0 +1,147 @@
+//! Rules: problems of a design with their arithmetic and the smallest fix, and gaps of its review. One record per rule.
+//!
+//! A rule `take`s the inputs that decide its finding and `mention`s the others. A deciding default makes the finding an
+//! open point. An input with neither value nor default leaves the rule unchecked on that entity: listed as such, never
+//! passed.
+
+mod breaks;
+mod changes;
+mod claims;
+mod clocks;
+mod consistency;
+mod deadlines;
+mod durability;
+mod essential;
+mod experiments;
+mod failover;
+mod fix;
+mod grouped;
+mod idempotency;
+pub(crate) mod in_files;
+mod keys;
+mod lifecycle;
+mod locks;
+mod losses;
+mod merge;
+mod meta;
+mod objectives;
+mod observability;
+mod out;
+mod overload;
+mod partitioning;
+mod paths;
+mod promises;
+mod quorum;
+pub mod required;
+mod retries;
+mod rollout;
+mod rule;
+mod run;
+mod topic;
+mod transactions;
+mod trial;
+mod unchecked;
+mod verdict;
+
+pub use breaks::PromiseKind;
+pub(crate) use breaks::disproves;
+pub(crate) use consistency::isolation;
+pub(crate) use durability::{LOST_WITH_PLACE, messages};
+pub use experiments::{CONTRADICTED, counterexamples, injection, remedies};
+pub use fix::{Fix, Touches};
+pub(crate) use promises::{MISSED, STOPPED};
+pub(crate) use transactions::saga;
+
+pub use grouped::{Answer, Answers, Group, Listed, answers, by_rule, worst};
+pub(crate) use keys::Ids;
+pub use keys::{FindingSummaries, FindingSummary, Places, check_first, in_full, keys, moved};
+pub(crate) use merge::reporting;
+pub use out::{Detail, Finding, NotJudged, Out};
+pub use rule::{Rule, Severity, UNPLANNED, UNSTATED, Waivable};
+pub(crate) use run::check_only;
+pub use run::{MAX_WAIVER_DAYS, MIN_JUSTIFICATION, Report, check, check_brief, difference, unmerged, waiver_defects};
+pub use topic::Topic;
+pub use trial::{Trial, best_fix, keep_working, new_errors};
+pub(crate) use trial::{batch, with_edits};
+pub(crate) use unchecked::{Unchecked, unchecked};
+pub use verdict::{Concern, Grade};
+pub(crate) use verdict::{Counts, rank};
+
+// Names that most rules use.
+use crate::evaluation::numbers::count;
+use crate::rule;
+pub(crate) use claims::forks;
+use claims::{
+    by_clock, can_lose, from_copy, looks, merge_rule, named, needs_contact, objective_text, own_writes, set, table,
+    whole, zero_rpo,
+};
+use out::{round_span, rounded_up};
+
+/// Imports that all rules share.
+mod prelude {
+    pub use super::*;
+    pub use crate::evaluation::numbers::*;
+    pub use crate::model::brief::*;
+    pub use crate::model::system::{FieldRef, Known, Origin, Provenance, System};
+
+    pub(crate) use super::in_files::{InFiles, Parts, Proof};
+    // Resolves names that several layers define.
+    pub use crate::model::brief::{Change, Touches};
+    pub(crate) use crate::text::number::{per_s, per_s_at_least, percent};
+}
+
+pub(crate) use keys::for_variants;
+pub(crate) use overload::NO_RECOVERY;
+
+/// The rules by family, in the order in which findings are listed within a severity.
+const FAMILIES: &[&[&Rule]] = &[
+    objectives::RULES,
+    consistency::RULES,
+    quorum::RULES,
+    failover::RULES,
+    retries::RULES,
+    deadlines::RULES,
+    lifecycle::RULES,
+    idempotency::RULES,
+    transactions::RULES,
+    locks::RULES,
+    clocks::RULES,
+    partitioning::RULES,
+    overload::RULES,
+    durability::RULES,
+    promises::RULES,
+    observability::RULES,
+    experiments::RULES,
+    rollout::RULES,
+    changes::RULES,
+    meta::RULES,
+];
+
+/// Every rule.
+pub static RULES: &[&Rule] = &ALL;
+
+static ALL: [&Rule; count(FAMILIES)] = join(FAMILIES);
+
+const fn join<const N: usize>(families: &[&[&'static Rule]]) -> [&'static Rule; N] {
+    let mut all = [families[0][0]; N];
+    let (mut n, mut i) = (0, 0);
+    while i < families.len() {
+        let mut k = 0;
+        while k < families[i].len() {
+            all[n] = families[i][k];
+            n += 1;
+            k += 1;
+        }
+        i += 1;
+    }
+    all
+}
+
+/// The record of a rule by id or slug.
+pub fn rule(name: &str) -> Option<&'static Rule> {
+    RULES.iter().copied().find(|r| r.id.eq_ignore_ascii_case(name) || r.slug == name)
+}
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use keys::{FindingSummaries as Keys, FindingSummary as Key};

@@ -1,0 +1,65 @@
+//! OVL-16: a stated burst exceeds the capacity, the bound of a queue or a deadline.
+
+use super::slow_consumers::speed_up;
+use crate::evaluation::rules::prelude::*;
+
+rule!(
+    "OVL-16" "burst-not-absorbed" Error Justified Overload,
+    "a burst exceeds what a service or queue absorbs", suppressed_by ["OVL-02"], reads ["D59"], topic Protection
+);
+
+/// The value and the target of a number that misses it.
+fn missed(f: &Figure) -> Option<(f64, f64)> {
+    Some((f.amount.number()?, f.target.as_ref()?.number()?)).filter(|(value, target)| value > target)
+}
+
+fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
+    let of =
+        |part| out.figures_of(rule, "D59", part).map(|f| (f.at, f)).collect::<foldhash::HashMap<FieldRef, &Figure>>();
+    let (rates, waits) = (of("rate"), of("wait"));
+    for backlog in out.figures_of(rule, "D59", "backlog").collect::<Vec<_>>() {
+        let at = backlog.at;
+        let (rate, wait) = (rates.get(&at).and_then(|f| missed(f)), waits.get(&at));
+        let start = rate.map_or_else(
+            || format!("a burst leaves {} messages", backlog.amount),
+            |(rate, capacity)| format!("a burst brings {} to a capacity of {}", per_s(rate), per_s(capacity)),
+        );
+        let late = wait.and_then(|f| missed(f));
+        let (severity, text) = match (missed(backlog), late, wait) {
+            (Some((_, bound)), ..) => {
+                (Severity::Error, format!("{start}, but the queue holds only {}", Amount::Count(bound)))
+            }
+            (_, Some((ms, limit)), _) => (
+                Severity::Error,
+                format!("{start}. The last one waits {}, but the limit is {}", show_ms(ms), show_ms(limit)),
+            ),
+            _ if rate.is_none() => continue,
+            (.., Some(wait)) if wait.target.is_none() => {
+                (Severity::Warn, format!("{start}, so requests wait up to {}", wait.amount))
+            }
+            (.., Some(wait)) => (Severity::Info, format!("{start}, so requests wait up to {}", wait.amount)),
+            (.., None) => (Severity::Info, format!("{start}, so the excess is rejected")),
+        };
+        let mut t = backlog.trace.clone();
+        if let Some(f) = wait.filter(|_| late.is_some()) {
+            t.extend(&f.trace);
+        }
+        out.report_at(severity, rule, &[&at], t, |finding| {
+            let finding = finding.about(text).condition(format!("the burst leaves a backlog of {}", backlog.amount));
+            if let Some((rate, _)) = rate {
+                let words = format!("provide capacity for the burst: {}", per_s_at_least(rate));
+                let finding = finding.fields(["capacity"]).advise("shed the lowest priority during a burst");
+                let stated = at.id.and_then(|id| w.service(&id)).is_some_and(|s| s.stated().util_peak().is_some());
+                return if stated {
+                    finding.advise(words)
+                } else {
+                    finding.set(1, words, "capacity", per_s_at_least(rate))
+                };
+            }
+            let finding = finding.fields([if missed(backlog).is_some() { "bound" } else { "max_age" }]);
+            let Some(q) = at.id.and_then(|id| w.queue(&id)) else { return finding };
+            let ratio = w.workloads().filter(|x| x.stated().burst().is_some()).filter_map(|x| x.burst_ratio().value);
+            speed_up(finding, &q, q.rate_in().value.map_or(0.0, Rate::get) * ratio.fold(1.0, f64::max))
+        });
+    }
+}

@@ -1,0 +1,288 @@
+//! OVL-09: the use of a resource exceeds its limit, or is about to.
+
+use super::{PLANNED, counted, error_if};
+use crate::evaluation::rules::prelude::*;
+use crate::model::system::admitted::exceeds;
+use crate::model::system::gates::{Copies, Gate};
+
+rule!("OVL-09" "resource-near-its-limit" Error Justified Overload, "a resource exceeds its limit or is about to", topic Protection, scan IN_FILES, breaks [Load]);
+
+const IN_FILES: InFiles = InFiles {
+    one: "clients can open more connections than {} accepts",
+    many: "clients can open more connections than {} databases accept",
+    or: ", or a connection pooler",
+    ..InFiles::new(10, Proof::Files)
+};
+
+/// The smallest ratio of limit to use that leaves enough room.
+const HEADROOM: f64 = 1.5;
+
+/// One way in which a resource runs out.
+struct Shortage {
+    severity: Severity,
+    /// The limit that would be used up.
+    need: f64,
+    text: String,
+    condition: String,
+    /// A change that needs no higher limit.
+    repair: Option<(String, Vec<Edit>)>,
+    trace: Provenance,
+}
+
+/// A stated limit.
+struct Resource<'a> {
+    l: &'a LimitView<'a>,
+    limit: f64,
+    is_rate: bool,
+    copies: Copies,
+    trace: Provenance,
+}
+
+impl Resource<'_> {
+    fn show(&self, amount: f64) -> String {
+        if self.is_rate { per_s(amount) } else { show_short(amount) }
+    }
+
+    fn shortage(&self, severity: Severity, need: f64, text: String, inputs: &Provenance) -> Shortage {
+        let mut trace = self.trace.clone();
+        trace.extend(inputs);
+        let condition = format!("the peak use is above {}", self.show(self.limit));
+        Shortage { severity, need, text, condition, repair: None, trace }
+    }
+
+    /// The limit of all instances that an amount exceeds; an open point where their number or the scope decides.
+    fn exceeded_by(&self, amount: f64, t: &mut Provenance) -> Option<f64> {
+        let (least, most) = (self.limit * self.copies.least, self.limit * self.copies.most);
+        if exceeds(amount, most) {
+            return Some(most);
+        }
+        t.wait_for(self.copies.open.filter(|_| exceeds(amount, least))?);
+        Some(least)
+    }
+
+    fn peak_use(&self) -> Option<f64> {
+        match (*self.l.stated().peak_use())? {
+            Or::A(count) => (!self.is_rate).then_some(count as f64),
+            Or::B(rate) => self.is_rate.then(|| rate.get()),
+        }
+    }
+
+    fn measured(&self) -> Option<Shortage> {
+        let used = self.peak_use().filter(|used| self.limit < HEADROOM * used)?;
+        let mut t = Provenance::new();
+        t.take(self.l.peak_use());
+        // A measured count cannot pass its limit, so one that reaches it has been cut off.
+        let full = exceeds(used, self.limit) || !self.is_rate && used >= self.limit;
+        let text = format!("{} of {} are in use at the peak", self.show(used), self.show(self.limit));
+        Some(self.shortage(error_if(full), used, text, &t))
+    }
+
+    /// The use of each instance times the most instances.
+    fn fleet(&self) -> Option<Shortage> {
+        let (stated, peers) = (self.l.stated(), self.l.peers());
+        let mut t = peers.trace;
+        let implied =
+            stated.grows_with().is_none() && (stated.per_peer_use().is_some() || stated.planned_fleet().is_some());
+        let growth = if implied { Some(ResourceLimitGrowsWith::Fleet) } else { t.take(self.l.grows_with()) };
+        let most = peers.most.filter(|_| growth == Some(ResourceLimitGrowsWith::Fleet))?;
+        let each = match (*stated.per_peer_use(), self.peak_use()) {
+            (Some(each), _) => {
+                t.note(self.l.at.field("per_peer_use"), Origin::Stated, Shown::Number(each));
+                each
+            }
+            (None, Some(used)) => {
+                t.take(self.l.peak_use());
+                used / peers.now.filter(|now| *now < most)?
+            }
+            (None, None) if !self.is_rate && stated.grows_with().is_some() => 1.0,
+            _ => return None,
+        };
+        let all = Some(each * most).filter(|all| *all > 0.0 && !exceeds(self.limit, *all))?;
+        let limit = self.show(self.limit);
+        let text = match self.peak_use() {
+            Some(used) => {
+                format!(
+                    "{} of {limit} are in use at the peak, and {most} instances need {}",
+                    self.show(used),
+                    self.show(all)
+                )
+            }
+            None => format!(
+                "{} x {} need {}, but the limit is {limit}",
+                counted(most, "instance"),
+                self.show(each),
+                self.show(all)
+            ),
+        };
+        let mut found = self.shortage(error_if(exceeds(all, self.limit)), all, text, &t);
+        found.condition =
+            format!("the use grows with the fleet, to more than {}", counted((self.limit / each).floor(), "instance"));
+        Some(found)
+    }
+
+    /// The pools of all callers, which fill up at the latest when the callee slows down.
+    fn pools(&self) -> Option<Shortage> {
+        let mut t = Provenance::new();
+        let pools = self.l.pools(&mut t);
+        let all: f64 = pools.iter().map(|p| p.size * p.instances.least).sum();
+        // A deployment usually rolls out all callers together.
+        let rolling = all + pools.iter().map(|p| p.size * p.surge.0).sum::<f64>();
+        let always = self.exceeded_by(all, &mut t);
+        let Some(limit) = always.or_else(|| self.exceeded_by(rolling, &mut t)) else {
+            let unknown = pools.iter().find(|p| p.instances.open.is_some())?;
+            t.wait_for(unknown.instances.open?);
+            let fit = counted(((self.limit * self.copies.least - all) / unknown.size).floor() + 1.0, "instance");
+            let text = format!("{} connections suffice for {fit} with a pool of {}", self.limit, unknown.size);
+            let condition = format!("more than {fit} of the caller run");
+            return Some(Shortage { condition, ..self.shortage(Severity::Warn, self.limit, text, &t) });
+        };
+        let sum = match pools.as_slice() {
+            [one] => format!("{} with a pool of {}", counted(one.instances.least, "instance"), one.size),
+            several => format!("the pools of {} calls", several.len()),
+        };
+        let text = if always.is_none() {
+            for p in &pools {
+                t.extend(&p.surge.1);
+            }
+            format!("{sum} can open {all} connections, and {rolling} during a rollout, but the limit is {limit}")
+        } else if rolling > all {
+            format!("{sum} can open {all} connections, but the limit is {limit}; during a rollout {rolling}")
+        } else {
+            format!("{sum} can open {all} connections, but the limit is {limit}")
+        };
+        // A measured use below the limit shows that the pools are not full today.
+        let grows = self.l.peers().most > self.l.peers().now;
+        let severity = error_if(always.is_some() && (self.peak_use().is_none() || grows));
+        let mut found = self.shortage(severity, rolling * self.limit / limit, text, &t);
+        let smaller = |size: f64| (size * limit / rolling * 0.9).floor();
+        found.repair = pools.iter().all(|p| smaller(p.size) >= 1.0).then(|| {
+            let sizes: Vec<_> = pools.iter().map(|p| smaller(p.size).to_string()).collect();
+            let edits = pools.iter().map(|p| set(&p.at, p.at.field, smaller(p.size) as i64));
+            (format!("limit the pool of each instance to {}", sizes.join(", ")), edits.collect())
+        });
+        Some(found)
+    }
+
+    /// The rate against a quota, or rate times time against a count.
+    fn load(&self) -> Option<Shortage> {
+        let (load, held) = self.l.requests().filter(|_| self.l.stated().peak_use().is_none())?;
+        let mut t = Provenance::new();
+        let held = if self.is_rate { None } else { Some(held.filter(|_| self.l.is_held_by_requests())?) };
+        let seconds = held.as_ref().map_or(1.0, |held| held.ms / 1000.0);
+        if let Some(held) = &held {
+            t.extend(&held.trace);
+        }
+        let exceeded = self.exceeded_by(load.peak * seconds, &mut t);
+        let limit = exceeded.unwrap_or(self.limit * self.copies.most);
+        let room = if exceeded.is_some() || load.limited { 1.0 } else { HEADROOM };
+        let rate = load.beyond(limit / seconds / room, &mut t)?;
+        let used = match &held {
+            Some(held) => format!("{} x {} are {} in use", per_s(rate), show_ms(held.ms), show_short(rate * seconds)),
+            None => format!("{} arrive", per_s(rate)),
+        };
+        let but = if exceeded.is_some() { "but" } else { "and" };
+        let text = format!("{used} at the peak, {but} the limit is {}", self.show(limit));
+        let mut found = self.shortage(error_if(exceeded.is_some()), rate * seconds * self.limit / limit, text, &t);
+        found.condition = match found.trace.deciding().first() {
+            Some(input) if input.at.field == "scope" && input.at.kind == "limit" => {
+                "all instances share the limit".into()
+            }
+            _ => format!("more than {} arrive at the peak", per_s(limit / seconds / room)),
+        };
+        found.repair = exceeded.and_then(|limit| self.shared_limiter(limit));
+        Some(found)
+    }
+
+    /// The limiters of the calls that count against a quota, each with the rate of all its instances.
+    fn limiters(&self) -> Vec<(Gate, f64)> {
+        let calls = if self.is_rate { self.l.calls() } else { Vec::new() };
+        let gates = calls.iter().flat_map(|c| c.system().limiters_on(c.id)).filter_map(|l| l.gate());
+        gates.filter(|g| g.held_ms.is_none()).map(|g| (g.clone(), g.limit * g.copies.least)).collect()
+    }
+
+    fn shared_limiter(&self, limit: f64) -> Option<(String, Vec<Edit>)> {
+        let (gate, _) = self.limiters().pop().filter(|_| self.l.calls().len() == 1)?;
+        let rate = Rate::base(limit).to_string();
+        let edits = vec![set(&gate.at, "scope", "fleet"), set(&gate.at, "limit", rate.clone())];
+        Some((format!("share one limit of {rate} between all instances"), edits))
+    }
+
+    /// Limiters that together let more through than the quota, whatever the load is today.
+    fn allowance(&self) -> Option<Shortage> {
+        let (limiters, mut t) = (self.limiters(), Provenance::new());
+        let all: f64 = limiters.iter().map(|(_, rate)| rate).sum();
+        let limit = self.exceeded_by(all, &mut t)?;
+        for (gate, _) in &limiters {
+            t.extend(&gate.trace);
+        }
+        if self.peak_use().is_none() && self.l.requests().is_none_or(|(load, _)| load.proven <= 0.0) {
+            t.wait_for(self.l.at.field("peak_use"));
+        }
+        let text = format!("the limiters of all instances allow {}, but the limit is {}", per_s(all), per_s(limit));
+        Some(Shortage { repair: self.shared_limiter(limit), ..self.shortage(Severity::Warn, all, text, &t) })
+    }
+
+    /// Threads that wait for a slow callee.
+    fn stalled(&self) -> Option<Shortage> {
+        self.l.stalled(self.limit).into_iter().filter(|_| !self.is_rate).find_map(|stall| {
+            let (mut t, seconds) = (stall.held.trace, stall.held.ms / 1000.0);
+            let limit = self.exceeded_by(stall.load.peak * seconds, &mut t)?;
+            let rate = stall.load.beyond(limit / seconds, &mut t)?;
+            let text = format!(
+                "while {} is slow, {} x {} hold {} threads, but the limit is {limit}",
+                stall.call.callee()?.id,
+                per_s(rate),
+                show_ms(stall.held.ms),
+                show_short(rate * seconds)
+            );
+            let mut found = self.shortage(error_if(stall.isolated), rate * seconds * self.limit / limit, text, &t);
+            let bulkhead = (self.limit / 2.0).floor().max(1.0) as i64;
+            let edit = set(&stall.call.at, "max_concurrency", bulkhead);
+            found.repair = Some((format!("limit {} to {bulkhead} calls in flight", stall.call.id), vec![edit]));
+            Some(found)
+        })
+    }
+}
+
+fn check(rule: &'static Rule, l: &LimitView<'_>, out: &mut Out<'_>) {
+    let mut trace = out.trace();
+    let Some(limit) = out.needed(trace.take(l.limit()), rule, &l.at, &trace) else { return };
+    let (limit, is_rate) = match limit {
+        Or::A(count) => (count as f64, false),
+        Or::B(rate) => (rate.get(), true),
+    };
+    let copies = l.copies(&mut trace);
+    let r = Resource { l, limit, is_rate, copies: copies.unwrap_or(Copies::ONE), trace };
+    let mut all: Vec<_> = [r.fleet(), r.measured()].into_iter().flatten().collect();
+    if copies.is_some() {
+        all.extend([r.pools().filter(|_| !is_rate), r.load(), r.stalled(), r.allowance()].into_iter().flatten());
+    }
+    let need = all.iter().map(|found| found.need).fold(limit, f64::max);
+    let alone = all.iter().all(|found| found.repair.is_some());
+    let Some(worst) = all.into_iter().min_by_key(|x| (x.trace.certainty(), std::cmp::Reverse(x.severity))) else {
+        let loaded = l.requests().is_some_and(|(load, held)| load.proven > 0.0 && (is_rate || held.is_some()));
+        let known = l.stated().peak_use().is_some() || l.stated().per_peer_use().is_some();
+        if !loaded && !known && l.pools(&mut Provenance::new()).is_empty() {
+            out.unjudged(rule, &[l.at], &Provenance { missing: vec![l.at.field("peak_use")], ..Provenance::new() });
+        }
+        return;
+    };
+    out.report_at(worst.severity, rule, &[&l.at], worst.trace, |finding| {
+        let mut finding = finding.about(worst.text).fields(["limit"]).condition(worst.condition);
+        if l.stated().peak_use().is_some() {
+            finding = finding.fields(["peak_use"]);
+        }
+        if let Some(instances) = finding.waits_for().into_iter().find(|at| at.field == "replicas") {
+            return finding.advise(format!("state {instances}"));
+        }
+        match worst.repair {
+            Some((words, edits)) if alone => finding = finding.fix(1, words, edits),
+            Some((words, _)) => finding = finding.advise(words),
+            None => {}
+        }
+        let need = (need * HEADROOM).ceil();
+        let value = if is_rate { Rate::base(need).to_string().into() } else { Value::from(need as i64) };
+        let words = format!("raise the limit to {}, and alert at {}", r.show(need), Amount::Share(PLANNED));
+        finding.set(1, words, "limit", value).advise("split the fleet into cells, each with its own limit")
+    });
+}

@@ -1,0 +1,115 @@
+//! OVL-02: peak load exceeds the capacity.
+
+use super::{PLANNED, slow_consumers};
+use crate::evaluation::numbers::capacity::{UtilisationCheck, beside, busiest_first};
+use crate::evaluation::rules::partitioning::highest_safe_utilisation;
+use crate::evaluation::rules::prelude::*;
+
+rule!("OVL-02" "utilisation-of-one" Error Never Overload, "peak load exceeds the capacity", topic OverCapacity, breaks [Load]);
+
+/// The utilisation that a fix plans for a service, with the reason where it is lower than usual.
+fn planned(w: &System<'_>, s: &ServiceView<'_>) -> (f64, &'static str) {
+    let most = highest_safe_utilisation(w, s).map_or(PLANNED, |most| most.min(PLANNED));
+    let reserve = if most < PLANNED { ", to survive the tolerated failures" } else { "" };
+    (most, reserve)
+}
+
+fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
+    for s in busiest_first(w) {
+        let mut t = out.trace();
+        if let Some(rates) = beside(&s, &mut t).filter(|x| x.stated < 1.0 && x.by_rates() >= 1.0) {
+            w.calls_to(s.id).filter_map(|c| c.uncounted_cache()).for_each(|field| t.wait_for(field));
+            out.report(rule, &[&s.at], t, |finding| contradicted(w, &s, &rates, finding));
+        } else {
+            service(rule, w, &s, out);
+        }
+    }
+    w.queues().for_each(|q| slow_consumers::check(rule, &q, out));
+}
+
+/// A stated utilisation decides; otherwise the admitted load over the capacity, if both are stated.
+fn service(rule: &'static Rule, w: &System<'_>, s: &ServiceView<'_>, out: &mut Out<'_>) {
+    let mut t = out.trace();
+    let (util, rates) = match (*s.stated().util_peak(), *s.stated().capacity()) {
+        (Some(_), _) => (t.take(s.util_peak()), None),
+        (None, Some(capacity)) => {
+            let Some(load) = s.admitted().filter(|_| s.load_peak().is_some()) else { return };
+            t.take(s.capacity());
+            // A limiter may fill the capacity exactly.
+            let full = if load.limited { capacity.get() } else { capacity.get() * (1.0 - 1e-6) };
+            let load = if load.proven > 0.0 {
+                load.beyond(full, &mut t)
+            } else {
+                t.extend(&load.trace);
+                Some(load.peak).filter(|peak| *peak > full)
+            };
+            let Some(load) = load else { return };
+            (Some((load / capacity.get()).max(1.0)), Some((load, capacity)))
+        }
+        _ => return,
+    };
+    let Some(util) = util.filter(|u| *u >= 1.0) else { return };
+    out.report(rule, &[&s.at], t, |finding| {
+        let (most, why) = planned(w, s);
+        let percent = show_short(most * 100.0);
+        let finding = if let Some((load, capacity)) = rates {
+            let need = per_s_at_least(load / most);
+            let sheds = w.shed_on(s.id).is_some();
+            let effect = if sheds {
+                format!("{}% of its requests are rejected", show_short((1.0 - capacity.get() / load) * 100.0))
+            } else {
+                "its queue grows until requests fail".to_owned()
+            };
+            finding
+                .says(format!(
+                    "{} receives {}/s at the peak with a capacity of {capacity}, so {effect}",
+                    s.id,
+                    show_short(load)
+                ))
+                .fields(["capacity"])
+                .condition(format!("{} or more reach it at the peak", per_s(capacity.get())))
+                .set(1, format!("provide capacity for {percent}% utilisation{why}: {need}"), "capacity", need)
+        } else {
+            finding
+                .says(format!(
+                    "{} has a peak utilisation of {}%, so its queue grows until requests fail",
+                    s.id,
+                    show_short(util * 100.0)
+                ))
+                .fields(["util_peak"])
+                .set(1, format!("add capacity until peak utilisation is {percent}%{why}"), "util_peak", most)
+        };
+        finding.advise("shed the lowest priority first")
+    });
+}
+
+/// A stated utilisation that is too low for the stated rates.
+fn contradicted(w: &System<'_>, s: &ServiceView<'_>, rates: &UtilisationCheck, finding: Finding) -> Finding {
+    let (arrive, capacity) = (show_short(rates.arrivals), show_short(rates.capacity));
+    let (most, why) = planned(w, s);
+    let (need, percent) = (per_s_at_least(rates.arrivals / most), show_short(most * 100.0));
+    let mut finding = finding
+        .says(format!(
+            "{}: peak utilisation is stated as {}%, but {arrive}/s with a capacity of {capacity}/s are {}%",
+            s.id,
+            show_short(rates.stated * 100.0),
+            show_short(rates.by_rates() * 100.0)
+        ))
+        .condition(format!("{capacity}/s or more reach it at the peak"))
+        .because(s.at.field("util_peak"))
+        .because(s.at.field("capacity"))
+        .fix(
+            1,
+            format!("remove util_peak, and provide capacity for {percent}% utilisation{why}: {need}"),
+            vec![Edit::unset(s.at.field("util_peak").to_string()), set(&s.at, "capacity", need)],
+        );
+    if rates.stated > 0.0 {
+        let meant = per_s_at_least(rates.arrivals / rates.stated);
+        finding = finding.fix(
+            1,
+            format!("if the utilisation was measured at {arrive}/s, state a capacity of {meant}"),
+            vec![set(&s.at, "capacity", meant)],
+        );
+    }
+    finding.advise("remove util_peak if the rates are correct; otherwise correct the rates")
+}

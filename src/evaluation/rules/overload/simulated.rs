@@ -1,0 +1,46 @@
+//! The finding of a failed simulation, for the rules that report one.
+
+use crate::evaluation::rules::merge::Located;
+use crate::evaluation::rules::prelude::*;
+use crate::evaluation::simulation::Fault;
+use crate::evaluation::simulation::evidence::Collapse;
+
+/// Whether an earlier rule on load or timeouts has reported one of the parts of a collapse, with this grade or worse.
+pub(super) fn is_explained(rule: &Rule, w: &System<'_>, out: &Out<'_>, collapse: &Collapse, grade: Grade) -> bool {
+    // A service stands for its calls, queues, limits and caches.
+    let service = |at: &FieldRef| {
+        let id = at.id?;
+        match at.kind {
+            "service" => w.service(&id),
+            "call" => w.call(&id)?.callee(),
+            "queue" => w.queue(&id)?.consumer(),
+            "cache" => w.cache(&id)?.backing()?.service,
+            "limiter" => w.service_behind(w.limiter(&id)?.stated().on().as_ref()?),
+            "limit" => w
+                .limit(&id)?
+                .calls()
+                .first()?
+                .callee()
+                .or_else(|| w.service(w.limit(&id)?.stated().service().as_ref()?)),
+            _ => None,
+        }
+    };
+    let entity = |at: &FieldRef| service(at).map_or(FieldRef { sub: None, ..at.field("") }, |s| s.at);
+    let store = |at: &FieldRef| Some(w.cache(&at.id.filter(|_| at.kind == "cache")?)?.backing()?.dataset?.at);
+    let parts: Vec<FieldRef> = collapse.parts.iter().map(entity).collect();
+    let is_cause = |other: &Rule| other.breaks.contains(&PromiseKind::Load) || other.topic.is_simulated();
+    let is_about = |at: &FieldRef| parts.contains(&entity(at)) || store(at).is_some_and(|d| parts.contains(&d));
+    // A limiter rejects requests deliberately, so its warning stays one.
+    let is_enough = |f: &dyn Located| {
+        f.grade() <= grade || f.grade() == Grade::Warning && f.at().iter().any(|at| at.kind == "limiter")
+    };
+    out.so_far(rule).any(|f| is_enough(f) && is_cause(f.rule()) && f.at().iter().any(is_about))
+}
+
+/// Adds the cause to a sentence on the result, and the changes that may help.
+pub(super) fn worded(finding: Finding, w: &System<'_>, result: &str, fault: &Fault, collapse: &Collapse) -> Finding {
+    let finding = finding.says(format!("{result}. {}", collapse.cause.trim_end_matches('.')));
+    let changes = collapse.changes(w, fault).into_iter();
+    let finding = changes.fold(finding, |finding, (weight, words, edits)| finding.fix(weight, words, edits));
+    finding.advise("run `dsbench simulate` for the highest load that works, and for other changes")
+}

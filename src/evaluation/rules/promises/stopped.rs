@@ -1,0 +1,67 @@
+//! PRM-01: a part does not survive a failure that the brief tolerates.
+
+use crate::evaluation::numbers::survival::{Harm, survival};
+use crate::evaluation::rules::prelude::*;
+use crate::order::Order;
+
+rule!("PRM-01" "tolerated-failure-stops-requests" Error Justified Outage, "a tolerated failure stops requests", topic Failover; looks_back);
+
+fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
+    let mut harms: Vec<(FailureView<'_>, &Harm)> = Vec::new();
+    for failure in w.failures() {
+        harms.extend(survival(&failure).iter().flat_map(|found| &found.harms).map(|harm| (failure.clone(), harm)));
+    }
+    // One finding for each part: that of its most certain harm.
+    harms.order_by_key(|(_, harm)| (!harm.trace.is_proven(), !harm.is_outage));
+    let mut reported = foldhash::HashSet::default();
+    for (failure, harm) in harms {
+        let Some(kind) = failure.stated().mode().map(PromiseKind::of_failure) else { continue };
+        let grade = if harm.trace.is_proven() { Grade::Warning } else { Grade::Open };
+        // A part that one lost machine stops does not survive a larger loss either, and one that is overloaded, none.
+        let causes = [kind, PromiseKind::MachineLoss, PromiseKind::Load];
+        if out.has_reported(rule, &causes, grade, &|at| *at == harm.at) || !reported.insert(harm.at) {
+            continue;
+        }
+        let mut t = harm.trace.clone();
+        t.take(failure.stance());
+        let severity = if harm.is_outage { Severity::Error } else { Severity::Warn };
+        out.report_at(severity, rule, &[&harm.at], t, |finding| {
+            let mode = failure.event();
+            let finding = finding.says(format!("{}, but {mode} must be tolerated", harm.text));
+            let finding = finding.because(harm.field).because(failure.at.field("stance"));
+            let finding = match harm.field.field {
+                "placement" | "replication.placement" => placed(finding, w, harm, kind),
+                "replication.failover.mode" => {
+                    finding.set(3, "fail over automatically", "replication.failover.mode", "auto")
+                }
+                "capacity" => finding.advise("add capacity for the load that the lost instances leave"),
+                "fallback" => finding.set(2, "respond without the callee while it is down", "fallback", "degrade"),
+                "max_age" | "bound" | "retention" => finding.advise("keep messages for longer than the outage"),
+                _ => finding.advise("add replicas, so that enough remain"),
+            };
+            finding.fix(
+                0,
+                format!("accept that requests fail after {mode}"),
+                vec![set(&failure.at, "stance", "fail_stop")],
+            )
+        });
+    }
+}
+
+/// Adds the fix that spreads a part over the zones or regions of the brief.
+fn placed(finding: Finding, w: &System<'_>, harm: &Harm, kind: PromiseKind) -> Finding {
+    let regions = crate::evaluation::rules::quorum::place::regions(w);
+    let (places, name) = match kind {
+        PromiseKind::ZoneLoss => (regions.into_iter().flatten().map(|zone| vec![zone]).collect(), "zones"),
+        _ => (regions, "regions"),
+    };
+    let replicas =
+        harm.at.id.filter(|_| harm.at.kind == "dataset").and_then(|id| w.dataset(&id)?.replication().n().value);
+    let n = replicas.map_or(places.len(), |n| usize::try_from(n).unwrap_or(0));
+    let zones = crate::evaluation::rules::quorum::place::round_robin(&places, n);
+    if places.len() < 2 || n < 2 {
+        return finding.advise(format!("run it in several {name}"));
+    }
+    let words = format!("place it in several {name}: {}", zones.join(", "));
+    finding.set(3, words, harm.field.field, Value::Array(zones.into_iter().map(Value::from).collect()))
+}

@@ -1,0 +1,47 @@
+//! RTY-01: a retry can apply a write more than once.
+
+use super::{key_store, repeated, without};
+use crate::evaluation::rules::prelude::*;
+
+rule!("RTY-01" "retry-without-idempotency" Error Never Data, "a retry can apply a write more than once", topic RetriedWrite, breaks [Once]);
+
+/// After these errors the request may have been executed.
+const UNSURE: [RetryOn; 2] = [RetryOn::Timeout, RetryOn::UnavailableAfterSend];
+
+fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
+    for c in w.calls().filter(CallView::retries) {
+        // The default retries only requests that were certainly not executed.
+        let on = c.retry_on();
+        let stated = if on.stated() { on.value.clone().unwrap_or_default() } else { continue };
+        let risky: Vec<&str> = stated.iter().filter(|r| UNSURE.contains(r)).map(|r| r.word()).collect();
+        // Configured retries may include writes; the default of such a product does not.
+        let spared = on.origin != Origin::Stated && c.client().is_some_and(|p| p.setting.writes_once);
+        if risky.is_empty() || spared {
+            continue;
+        }
+        let mut t = out.trace();
+        let attempts = c.take_attempts(&mut t);
+        t.take(on);
+        let Some(what) = out.needed(repeated(&c, &mut t), rule, &c.at, &t) else { continue };
+        out.report(rule, &[&c.at], t, |finding| {
+            let mut keyed = vec![
+                set(&c.at, "idempotency.mode", "keyed"),
+                set(&c.at, "idempotency.key_source", "client_intent"),
+                set(&c.at, "idempotency.atomic_with_effect", true),
+            ];
+            if let Some(store) = key_store(&c.carried()) {
+                keyed.push(set(&c.at, "idempotency.store", store));
+            }
+            finding
+                .says(format!(
+                    "{} can apply {what} up to {attempts} times: it retries on {} without an idempotency key",
+                    c.id,
+                    risky.join(" and ")
+                ))
+                .fields(["retry_on", "idempotency.mode"])
+                .set(0, "retry only requests that were certainly not executed", "retry_on", without(&stated, &UNSURE))
+                .set(0, "attempts = 1", "attempts", 1)
+                .fix(2, "add an idempotency key, created once per user action and stored with the effect", keyed)
+        });
+    }
+}

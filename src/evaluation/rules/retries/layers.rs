@@ -1,0 +1,206 @@
+//! RTY-02: retries multiply across layers.
+
+use indexmap::IndexSet;
+
+use super::storm;
+use crate::evaluation::rules::prelude::*;
+
+rule!("RTY-02" "retries-multiply" Error Justified Overload, "retries multiply across layers", topic MultipliedRetries, scan IN_FILES, breaks [Disruption]);
+
+const IN_FILES: InFiles = InFiles::new(190, Proof::Stated);
+
+/// The most amplified paths that are looked at; of a large system, one for each eight calls.
+const PATHS: usize = 16;
+
+/// A layer of a path that retries.
+struct Layer {
+    /// The field with the number of attempts.
+    at: FieldRef,
+    factor: u64,
+    /// Turns its retries off; nothing for the deliveries of a queue, without which one crash would lose a message.
+    off: Option<Edit>,
+    name: String,
+    /// Whether its attempts are stated, or those of a named product.
+    stated: bool,
+}
+
+/// The layers of one call: its attempts, its hedged requests, the products behind it, and the deliveries of its queue.
+fn layers(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Vec<Layer> {
+    let mut found = Vec::new();
+    let attempts = c.take_attempts(t);
+    if c.retries() {
+        let at = c.at.field("attempts");
+        found.push(Layer {
+            factor: attempts.into(),
+            off: Some(set(&c.at, "attempts", 1)),
+            name: c.id.to_string(),
+            at,
+            stated: c.attempts().stated(),
+        });
+    }
+    if c.stated().hedge().is_some()
+        && let Some(extra) = t.take(c.hedge_max())
+    {
+        let off = Edit::unset(c.at.field("hedge").to_string());
+        let name = format!("the hedging of {}", c.id);
+        found.push(Layer { factor: 1 + extra, off: Some(off), name, at: c.at.field("hedge.max"), stated: true });
+    }
+    for (product, attempts) in c.repeating_behind() {
+        t.take(c.via());
+        let left: Vec<Value> = c
+            .stated()
+            .via()
+            .iter()
+            .flatten()
+            .filter(|p| p.word() != product.name)
+            .map(|p| Value::from(p.word()))
+            .collect();
+        let off = Edit::set(c.at.field("via").to_string(), Value::Array(left));
+        let name = format!("{} on {}", product.title, c.id);
+        found.push(Layer { factor: attempts.into(), off: Some(off), name, at: c.at.field("via"), stated: true });
+    }
+    // Only a stated number of deliveries counts; otherwise every queue would be a layer.
+    let queue = c.stated().queue().as_ref().and_then(|q| w.queue(q));
+    if let Some(q) = queue.filter(|q| q.delivery().value == Some(Delivery::AtLeastOnce))
+        && let Some(Or::A(receives)) = q.stated().max_receives().filter(|r| *r != Or::A(1))
+    {
+        t.take(q.max_receives());
+        let at = q.at.field("max_receives");
+        found.push(Layer { factor: receives, off: None, name: q.id.to_string(), at, stated: true });
+    }
+    found
+}
+
+/// The layers of one call with their inputs. Paths share most of their calls, so each call is read once.
+struct CallLayers {
+    layers: Vec<Layer>,
+    /// The calls and queues that the layers belong to, by their index in the set of all such entities.
+    entities: Vec<usize>,
+    inputs: Provenance,
+}
+
+impl CallLayers {
+    fn new(w: &System<'_>, call: usize, entities: &mut IndexSet<FieldRef>) -> Self {
+        let mut inputs = Provenance::new();
+        let layers = w.call_at(call).map_or_else(Vec::new, |c| layers(w, &c, &mut inputs));
+        let entities = layers.iter().map(|layer| entities.insert_full(layer.at.field("")).0).collect();
+        Self { layers, entities, inputs }
+    }
+}
+
+/// The reported paths, indexed by entity so that a new path is compared with few of them.
+struct ReportedPaths {
+    /// For each entity, the ranks of the reported paths that contain it, ascending.
+    by_entity: Vec<Vec<usize>>,
+}
+
+impl ReportedPaths {
+    /// Whether one reported path contains all these entities.
+    fn covers(&self, entities: &[usize]) -> bool {
+        let lists = || entities.iter().map(|entity| &self.by_entity[*entity]);
+        let Some(shortest) = lists().min_by_key(|ranks| ranks.len()) else { return false };
+        shortest.iter().any(|rank| lists().rev().all(|ranks| ranks.binary_search(rank).is_ok()))
+    }
+
+    /// Adds a path and returns its entities without duplicates.
+    fn insert(&mut self, rank: usize, mut entities: Vec<usize>) -> Vec<usize> {
+        entities.retain(|entity| {
+            let ranks = &mut self.by_entity[*entity];
+            let new = ranks.last() != Some(&rank);
+            if new {
+                ranks.push(rank);
+            }
+            new
+        });
+        entities
+    }
+}
+
+fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
+    let call_count = w.stated().call().len();
+    let paths = w.graph.worst_paths(PATHS.max(call_count / 8));
+    let mut entities = IndexSet::new();
+    let mut by_call: Vec<Option<CallLayers>> = (0..call_count).map(|_| None).collect();
+    for call in paths.iter().flat_map(|(calls, _)| calls) {
+        by_call[*call].get_or_insert_with(|| CallLayers::new(w, *call, &mut entities));
+    }
+    let mut reported = ReportedPaths { by_entity: vec![Vec::new(); entities.len()] };
+    for (rank, (calls, _)) in paths.iter().enumerate() {
+        let path = || calls.iter().filter_map(|call| by_call[*call].as_ref());
+        let found: Vec<&Layer> = path().flat_map(|call| &call.layers).collect();
+        let product = times(found.iter().copied());
+        if found.len() < 2 || product <= 3.0 {
+            continue;
+        }
+        let on_path: Vec<usize> = path().flat_map(|call| &call.entities).copied().collect();
+        // A worse path with the same layers has already been reported.
+        if reported.covers(&on_path) {
+            continue;
+        }
+        let at: Vec<&FieldRef> = reported.insert(rank, on_path).into_iter().map(|entity| &entities[entity]).collect();
+        let mut inputs = out.trace();
+        path().for_each(|call| inputs.extend(&call.inputs));
+        let stated: Vec<&Layer> = found.iter().copied().filter(|l| l.stated).collect();
+        let proven = stated.len() > 1 && times(stated.iter().copied()) > 3.0;
+        let mut t = out.trace();
+        t.include(&inputs, !proven);
+        let callee = calls.last().and_then(|call| w.call_at(*call)?.callee());
+        let peak = storm::stated_peak(callee.as_ref(), &mut t);
+        // Redeliveries are spread over time, and budgets cap the attempts.
+        let at_once = times(found.iter().copied().filter(|l| l.off.is_some() && (l.stated || !proven)));
+        let factor =
+            callee.as_ref().and_then(|s| w.graph.budgeted_at(s.id)).map_or(at_once, |budgeted| budgeted.min(at_once));
+        let severity = match storm::persists(factor, peak) {
+            Some(true) if factor > 3.0 => Severity::Error,
+            None if factor > 3.0 => Severity::Warn,
+            // Budgets are kept by each client, so clients that have just started can still make every attempt.
+            _ if peak.is_some_and(|peak| peak * at_once >= 1.0) && at_once > 3.0 => Severity::Warn,
+            _ => Severity::Info,
+        };
+        let simulated = storm::Simulated::of(w, callee.as_ref());
+        // So many attempts stay a risk for the next change, even where a protection holds today.
+        let severity = simulated.severity(severity, factor > 3.0).max(severity.min(Severity::Warn));
+        out.report_at(severity, rule, &at, t, |finding| {
+            let finding = finding.condition("more than one of these calls retries");
+            let factors: Vec<String> = found.iter().map(|l| l.factor.to_string()).collect();
+            let mut text = format!(
+                "{}: one request can cause up to {product:.0} calls ({})",
+                w.graph.path_text(calls),
+                factors.join(" x ")
+            );
+            let views = calls.iter().filter_map(|call| w.call_at(*call));
+            let fan: f64 = views.filter_map(|c| *c.stated().per_request()).filter(|n| *n > 1.0).product();
+            if fan > 1.0 {
+                text = format!("{text}, multiplied by a fan-out of {}", show_short(fan));
+            }
+            match callee {
+                Some(callee) if factor > 3.0 => text = format!("{text}; {}", simulated.clause(callee.id, factor, peak)),
+                _ if factor < at_once => text = format!("{text}; only retry budgets keep it at {}", show_short(factor)),
+                _ => {}
+            }
+            let only = |keep: usize| -> Option<Vec<Edit>> {
+                found.iter().enumerate().filter(|(i, _)| *i != keep).map(|(_, l)| l.off.clone()).collect()
+            };
+            let last = found.len() - 1;
+            let mut finding = found.iter().fold(finding.says(text), |finding, layer| finding.because(layer.at));
+            // The layer closest to the failure knows best whether a retry helps; the edge knows how long the user
+            // waits.
+            for (keep, place) in [(last, "closest to the failing service"), (0, "at the edge")] {
+                if let Some(edits) = only(keep) {
+                    finding = finding.fix(0, format!("retry only at {}, {place}", found[keep].name), edits);
+                }
+            }
+            let Some(queue) = found.iter().position(|l| l.off.is_none()).filter(|i| *i > 0 && *i < last) else {
+                return finding;
+            };
+            match only(queue) {
+                Some(edits) => finding.fix(0, format!("let only {} deliver again", found[queue].name), edits),
+                None => finding,
+            }
+        });
+    }
+}
+
+fn times<'a>(layers: impl Iterator<Item = &'a Layer>) -> f64 {
+    layers.map(|l| l.factor as f64).product()
+}

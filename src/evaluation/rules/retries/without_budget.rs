@@ -1,0 +1,75 @@
+//! RTY-04: retries have no budget.
+
+use super::over_capacity::least_min_rate;
+use super::storm;
+use crate::evaluation::rules::prelude::*;
+use crate::formulas::retry::product::Product;
+
+rule!("RTY-04" "retries-without-budget" Error Justified Overload, "retries have no budget", topic RetryLoad, breaks [Disruption]);
+
+fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
+    for c in w.calls().filter(|c| c.retries() && c.retry().budget.is_none()) {
+        // A client that retries until a time is up has no number of attempts and no budget to set.
+        let by_time = |p: &Product| p.defaults.attempts.is_none() && p.defaults.deadline_ms.is_some();
+        if c.attempts().origin != Origin::Stated && c.client().is_some_and(by_time) {
+            continue;
+        }
+        let mut t = out.trace();
+        let own = f64::from(c.take_attempts(&mut t));
+        // A budget that does not apply is a decision.
+        if t.take(c.retry_budget_kind()).is_none() {
+            continue;
+        }
+        let callee = c.callee();
+        // Retries of all layers above reach the callee, not only those of this call.
+        let factor = callee.as_ref().and_then(|callee| w.graph.budgeted_at(callee.id)).unwrap_or(own).max(own);
+        let peak = storm::stated_peak(callee.as_ref(), &mut t);
+        // RTY-02 reports the harm of several layers together.
+        let layered = factor > own && factor > 3.0;
+        let ours = callee.as_ref().filter(|callee| !callee.is_external());
+        let severity = match (storm::persists(if layered { own } else { factor }, peak), ours) {
+            (Some(true), _) if c.retry_budget_kind().stated() && peak.is_some() => Severity::Error,
+            (Some(true), Some(callee)) if peak.is_some() && must_recover(w, &callee.at) => Severity::Error,
+            (Some(true), _) if !layered => Severity::Warn,
+            (None, Some(callee)) if !layered && t.is_proven() => {
+                t.wait_for(callee.at.field("capacity"));
+                Severity::Warn
+            }
+            _ => Severity::Info,
+        };
+        let simulated = storm::Simulated::of(w, callee.as_ref());
+        let severity = simulated.severity(severity, !layered && storm::persists(factor, peak) == Some(true));
+        out.report_at(severity, rule, &[&c.at], t, |finding| {
+            let (name, load) =
+                callee.map_or(("the callee", None), |callee| (callee.id.as_ref(), callee.load().admitted));
+            let text = format!(
+                "{}: retries multiply the load by {} in an outage, and {}",
+                c.id,
+                show_short(factor),
+                simulated.clause(name, factor, peak)
+            );
+            let finding = finding.condition(match (peak, load.filter(|load| *load > 0.0)) {
+                (Some(peak), _) => format!("the call makes {} attempts or more", (1.0 / peak).ceil().max(2.0)),
+                (None, Some(load)) => format!("the capacity of {name} is below {}", Amount::PerSecond(load * factor)),
+                (None, None) => format!("{name} runs above {}% at the peak", show_short(100.0 / factor)),
+            });
+            let budget = vec![set(&c.at, "retry_budget.kind", "ratio"), set(&c.at, "retry_budget.fraction", 0.1)];
+            let finding = finding.says(text).fields(["retry_budget.kind", "attempts"]);
+            let finding = match least_min_rate(&c).filter(|_| simulated == storm::Simulated::StaysOverloaded) {
+                Some(least) => {
+                    let words = format!("set a retry budget of 10% of first attempts, plus {least} for each client");
+                    finding.fix(0, words, [budget, vec![set(&c.at, "retry_budget.min_rate", least)]].concat())
+                }
+                None => finding.fix(0, "set a retry budget of 10% of first attempts", budget),
+            };
+            finding.set(0, "attempts = 1", "attempts", 1)
+        });
+    }
+}
+
+/// Whether the brief promises that a service comes back from an outage or an overload.
+fn must_recover(w: &System<'_>, service: &FieldRef) -> bool {
+    [FailureMode::DepDown, FailureMode::DepSlow, FailureMode::Overload]
+        .into_iter()
+        .any(|mode| w.tolerates(mode, service))
+}

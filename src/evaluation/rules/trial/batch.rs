@@ -1,0 +1,206 @@
+//! Trying many fixes at once: those of one rule form a batch, which is split until its parts cause no new error.
+
+use std::collections::{HashMap, HashSet, VecDeque};
+
+use super::{new_errors, with_edits};
+use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary, Fix, Ids, Rule, Touches, UNSTATED};
+use crate::model::brief::{Brief, Date, Edit, misfits};
+use crate::model::system::FieldRef;
+
+/// The heaviest fix applied by default: a number, a flag or configuration. Heavier fixes, and those that change a fact
+/// or weaken a requirement, need `--rule`.
+const MAX_AUTOMATIC_WEIGHT: u8 = 1;
+
+/// Limits the checks of one batch, because fixes that undo one another never settle.
+const MAX_CHECKS: usize = 12;
+
+/// A finding with the fix to try.
+type Planned = (FindingSummary, Fix);
+
+/// A brief with its findings. The caller chooses the type, so that it can keep the results of the last check.
+pub(crate) trait Analysis {
+    fn analyse(brief: Brief, today: Option<Date>) -> Self;
+    fn brief(&self) -> &Brief;
+    fn summaries(&self) -> &FindingSummaries;
+    fn findings(&self, summaries: &[&FindingSummary]) -> Vec<Finding>;
+}
+
+/// Fixes that were applied together.
+#[derive(Debug)]
+pub struct Made {
+    /// The key of each finding, with the text and the edits of its fix.
+    pub fixes: Vec<(String, String, Vec<Edit>)>,
+}
+
+/// Selects the fixes to apply.
+#[derive(Debug, Clone, Copy)]
+pub enum Which<'a> {
+    /// Light changes of the design, of all rules.
+    Harmless,
+    /// All fixes of a rule.
+    Rule(&'a str),
+    /// Those of a rule that change one kind of thing.
+    Only(&'a str, Touches),
+}
+
+impl<'a> Which<'a> {
+    fn rule(self) -> Option<&'a str> {
+        match self {
+            Self::Harmless => None,
+            Self::Rule(id) | Self::Only(id, _) => Some(id),
+        }
+    }
+
+    fn takes(self, fix: &Fix) -> bool {
+        match self {
+            Self::Harmless => harmless(fix),
+            Self::Rule(_) => true,
+            Self::Only(_, touches) => fix.touches == touches,
+        }
+    }
+}
+
+/// Applies every selected fix that works. `current` ends as the analysis of the fixed brief.
+pub(crate) fn apply_all(current: &mut impl Analysis, which: Which<'_>, today: Option<Date>) -> Vec<Made> {
+    let (mut made, mut tried) = (Vec::new(), HashSet::new());
+    while let Some(batch) = next_batch(current, which, &tried) {
+        tried.extend(batch.iter().map(|(key, fix)| attempt_key(key, fix, which)));
+        apply_batch(current, &mut made, batch, today);
+    }
+    made
+}
+
+/// Applies the fixes of a batch, or the subset that works.
+fn apply_batch<A: Analysis>(current: &mut A, made: &mut Vec<Made>, batch: Vec<Planned>, today: Option<Date>) {
+    let mut waiting = VecDeque::from([batch]);
+    for _ in 0..MAX_CHECKS {
+        let Some(mut batch) = waiting.pop_front() else { return };
+        let edits = distinct_edits(batch.iter().flat_map(|(_, fix)| &fix.edits));
+        let valid = with_edits(current.brief(), &edits).ok().filter(|brief| misfits(brief, &edits).is_empty());
+        let after = valid.map(|brief| A::analyse(brief, today));
+        let caused = after.as_ref().map(|after| caused_errors(&*current, after, batch[0].0.rule, &edits));
+        let Some(after) = after.filter(|_| caused.as_ref().is_some_and(Vec::is_empty)) else {
+            waiting.extend(
+                split_by_errors(batch, &caused.unwrap_or_default()).into_iter().filter(|rest| !rest.is_empty()),
+            );
+            continue;
+        };
+        let open: Ids<'_> = after.summaries().open.iter().map(FindingSummary::id).collect();
+        let all = batch.len();
+        batch.retain(|(key, _)| !open.contains(&key.id()));
+        if batch.len() < all {
+            waiting.extend((!batch.is_empty()).then_some(batch));
+        } else {
+            let fixes: Vec<_> = batch.into_iter().map(|(key, fix)| (key.text(), fix.text, fix.edits)).collect();
+            made.push(Made { fixes });
+            *current = after;
+        }
+    }
+}
+
+/// Drops repeated edits, which fixes of one batch can share.
+pub(crate) fn distinct_edits<'e>(edits: impl Iterator<Item = &'e Edit>) -> Vec<Edit> {
+    let mut last = HashMap::new();
+    edits.filter(|edit| last.insert(edit.path(), *edit) != Some(*edit)).cloned().collect()
+}
+
+/// For each new error, the paths of its entities and inputs.
+fn caused_errors<A: Analysis>(before: &A, after: &A, rule: &Rule, edits: &[Edit]) -> Vec<HashSet<String>> {
+    let new = new_errors(before.summaries(), after.summaries(), rule, edits);
+    let paths = |f: Finding| -> HashSet<String> {
+        let inputs = f.trace.inputs.iter().map(|input| &input.at);
+        f.at.iter().chain(&f.paths).chain(inputs).map(ToString::to_string).collect()
+    };
+    after.findings(&new).into_iter().map(paths).collect()
+}
+
+/// Splits fixes that together cause errors into groups in which no two are inputs of the same error. A fix that causes
+/// an error alone is left out.
+fn split_by_errors(batch: Vec<Planned>, caused: &[HashSet<String>]) -> Vec<Vec<Planned>> {
+    let mut errors_on: HashMap<&str, Vec<usize>> = HashMap::new();
+    for (error, paths) in caused.iter().enumerate() {
+        for path in paths {
+            errors_on.entry(path).or_default().push(error);
+        }
+    }
+    let blamed = |fix: &Fix| -> HashSet<usize> {
+        fix.edits.iter().flat_map(Edit::paths).filter_map(|path| errors_on.get(path)).flatten().copied().collect()
+    };
+    let (suspects, unrelated): (Vec<_>, Vec<_>) =
+        batch.into_iter().map(|planned| (blamed(&planned.1), planned)).partition(|(errors, _)| !errors.is_empty());
+    let mut unrelated: Vec<Planned> = unrelated.into_iter().map(|(_, planned)| planned).collect();
+    if suspects.is_empty() {
+        // No edit is an input of an error, so bisect.
+        let rest = unrelated.split_off(unrelated.len() / 2);
+        return if unrelated.is_empty() { Vec::new() } else { vec![unrelated, rest] };
+    }
+    let mut shared = vec![0; caused.len()];
+    suspects.iter().flat_map(|(errors, _)| errors).for_each(|error| shared[*error] += 1);
+    let mut groups: Vec<(HashSet<usize>, Vec<Planned>)> = vec![(HashSet::new(), unrelated)];
+    for (errors, planned) in suspects.into_iter().filter(|(errors, _)| errors.iter().all(|e| shared[*e] > 1)) {
+        let apart = groups.iter().position(|(met, _)| errors.iter().all(|e| !met.contains(e)));
+        let group = apart.unwrap_or_else(|| {
+            groups.push((HashSet::new(), Vec::new()));
+            groups.len() - 1
+        });
+        groups[group].0.extend(errors);
+        groups[group].1.push(planned);
+    }
+    groups.into_iter().map(|(_, group)| group).collect()
+}
+
+/// Whether a fix is safe to apply without confirmation.
+fn harmless(fix: &Fix) -> bool {
+    fix.weight <= MAX_AUTOMATIC_WEIGHT && fix.touches == Touches::Design
+}
+
+/// Identifies a tried fix. With a single rule selected, each fix of a finding gets its turn; otherwise only the first.
+fn attempt_key(key: &FindingSummary, fix: &Fix, which: Which<'_>) -> String {
+    if which.rule().is_some() { format!("{} {}", key.text(), fix.text) } else { key.text() }
+}
+
+/// Fixes that can be made together.
+#[derive(Default)]
+struct Batch {
+    planned: Vec<Planned>,
+    /// The edits so far, by each entity of a planned finding.
+    edits: HashMap<FieldRef, Vec<Edit>>,
+    fields: HashMap<String, Edit>,
+}
+
+impl Batch {
+    /// Adds a fix if it agrees with the others on every entity and field that they share. Otherwise it waits for the
+    /// next batch, because the others may settle its finding.
+    fn add(&mut self, key: FindingSummary, fix: &Fix) {
+        let edits_at =
+            |at: &FieldRef| fix.edits.iter().filter(|e| e.paths().any(|path| at.reads(path))).cloned().collect();
+        let own: Vec<(FieldRef, Vec<Edit>)> = key.at.iter().map(|at| (*at, edits_at(at))).collect();
+        let agrees = own.iter().all(|(at, edits)| self.edits.get(at).is_none_or(|planned| planned == edits))
+            && fix.edits.iter().all(|e| self.fields.get(e.path()).is_none_or(|planned| planned == e));
+        if agrees && fix.edits.iter().any(|e| !self.fields.contains_key(e.path())) {
+            self.edits.extend(own);
+            self.fields.extend(fix.edits.iter().map(|e| (e.path().to_owned(), e.clone())));
+            self.planned.push((key, fix.clone()));
+        }
+    }
+}
+
+/// The findings of the first rule with fixes that were not tried yet.
+fn next_batch(current: &impl Analysis, which: Which<'_>, tried: &HashSet<String>) -> Option<Vec<Planned>> {
+    let rules = current.summaries().open.chunk_by(|a, b| a.rule == b.rule);
+    let selected = |id: &str| which.rule().map_or(id != UNSTATED, |only| id == only);
+    rules.filter(|keys| selected(keys[0].rule.id)).find_map(|keys| {
+        let left: Vec<&FindingSummary> = keys.iter().filter(|k| !tried.contains(&k.text())).collect();
+        let mut batch = Batch::default();
+        for finding in current.findings(&left) {
+            let key = FindingSummary::of(&finding);
+            let fits = |fix: &&Fix| {
+                !fix.edits.is_empty() && which.takes(fix) && !tried.contains(&attempt_key(&key, fix, which))
+            };
+            if let Some(fix) = finding.fixes.iter().find(fits) {
+                batch.add(key, fix);
+            }
+        }
+        (!batch.planned.is_empty()).then_some(batch.planned)
+    })
+}

@@ -1,0 +1,219 @@
+//! Trying a fix: applies its edits to a copy of the brief, and judges whether the finding is settled without a new
+//! error.
+
+pub(crate) mod batch;
+
+use std::sync::OnceLock;
+
+use super::keys::{FindingSummaries, FindingSummary, Ids, errors_and, keys};
+use super::out::Finding;
+use super::rule::Rule;
+use super::{CONTRADICTED, Fix, Grade, Listed, Report, Touches, disproves};
+use crate::evaluation::numbers::{Figure, derive_in, staleness};
+use crate::evaluation::simulation::evidence::evidence;
+use crate::model::brief::{Brief, Date, Edit, Problem, apply};
+use crate::model::system::System;
+use crate::model::system::resolved::Simulates;
+use crate::order::Order;
+
+/// The events of the runs for one fix of each problem.
+const SIMULATED_EVENTS: u64 = 2_000_000;
+
+/// Limits the findings whose fixes are tried for a report, because each trial checks the whole brief.
+fn max_tried_findings(brief: &Brief) -> usize {
+    10_000 / (brief.call.len() + brief.service.len() + 50)
+}
+
+/// A brief on which fixes are tried.
+#[derive(Debug)]
+pub struct Trial<'a> {
+    brief: &'a Brief,
+    today: Option<Date>,
+    before: &'a FindingSummaries,
+    /// Whether a key press waits, so that no simulation may run.
+    is_hurried: bool,
+    /// The number of problems whose fixes are simulated.
+    simulated: OnceLock<usize>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+enum Outcome {
+    /// The finding is gone; the rule, if any, then reports that another promise is broken.
+    Settles(Option<&'static Rule>),
+    /// The finding stays, and nothing gets worse.
+    Remains,
+    /// The edits cannot be applied, or cause an error.
+    Harms,
+}
+
+/// A copy of the brief with the edits applied.
+pub(crate) fn with_edits(brief: &Brief, edits: &[Edit]) -> Result<Brief, Vec<Problem>> {
+    let mut after = brief.clone();
+    apply(&mut after, edits)?;
+    Ok(after)
+}
+
+/// The errors that fixes of a rule cause.
+pub fn new_errors<'k>(
+    before: &FindingSummaries,
+    after: &'k FindingSummaries,
+    rule: &Rule,
+    edits: &[Edit],
+) -> Vec<&'k FindingSummary> {
+    let known: Ids<'_> = before.contradictions().map(FindingSummary::id).collect();
+    let edited: foldhash::HashSet<&str> = edits.iter().flat_map(Edit::paths).collect();
+    // A rule that lists only the worst cases shows the next one when one of them is gone.
+    let next = |k: &FindingSummary| k.rule == rule && !k.at.iter().any(|at| edited.contains(at.to_string().as_str()));
+    let merged = |k: &FindingSummary| before.contradictions().any(|old| k.is_merged_into(old));
+    after.contradictions().filter(|k| !known.contains(&k.id()) && !next(k) && !merged(k)).collect()
+}
+
+impl<'a> Trial<'a> {
+    /// `before` holds the findings of the unchanged brief.
+    pub fn new(brief: &'a Brief, before: &'a FindingSummaries, today: Option<Date>) -> Self {
+        Self { brief, today, before, is_hurried: false, simulated: OnceLock::new() }
+    }
+
+    pub(crate) fn hurried(self, is_hurried: bool) -> Self {
+        Self { is_hurried, ..self }
+    }
+
+    /// The fixes of the worst problems are simulated, those on overload first; the longer the runs, the fewer.
+    fn runs_for(&self, finding: &FindingSummary) -> Simulates {
+        if self.is_hurried {
+            return Simulates::IfCached;
+        }
+        let problems = |on_overload: bool| {
+            let is_wanted = move |k: &&FindingSummary| k.rule.topic.is_simulated() == on_overload;
+            self.before.open.iter().filter(|k| matches!(k.grade(), Grade::Error | Grade::Warning)).filter(is_wanted)
+        };
+        let Some(place) = problems(true).chain(problems(false)).position(|k| k.id() == finding.id()) else {
+            return Simulates::Never;
+        };
+        let most = self.simulated.get_or_init(|| {
+            let events = evidence(&System::new(self.brief).simulating(Simulates::WithoutReasons)).events;
+            (SIMULATED_EVENTS / events.max(1)).clamp(1, 10) as usize
+        });
+        if place < *most { Simulates::WithoutReasons } else { Simulates::Never }
+    }
+
+    /// Tries edits: their outcome, and the numbers after them.
+    fn outcome(&self, finding: &FindingSummary, edits: &[Edit], with_promises: bool) -> (Outcome, Vec<Figure>) {
+        let Ok(after) = with_edits(self.brief, edits) else { return (Outcome::Harms, Vec::new()) };
+        let system = System::new(&after).simulating(self.runs_for(finding));
+        let figures = staleness::split(&system).0;
+        let mut after = errors_and(finding.rule, with_promises, &system, &figures, self.today);
+        if evidence(&system).is_pending {
+            // Arithmetic alone would bring back the errors that the simulation has refuted.
+            after.open.retain(|k| !k.rule.topic.is_simulated() || k.id() == finding.id());
+        }
+        let outcome = if !new_errors(self.before, &after, finding.rule, edits).is_empty() {
+            Outcome::Harms
+        } else if after
+            .open
+            .iter()
+            // A proven finding is settled once only a default keeps it open.
+            .filter(|k| k.grade() != Grade::Open || finding.grade() == Grade::Open)
+            .any(|k| k.id() == finding.id() || k.grade() == finding.grade() && k.is_merged_into(finding))
+        {
+            Outcome::Remains
+        } else {
+            let known: Ids<'_> = self.before.open.iter().map(FindingSummary::id).collect();
+            let breaks = |k: &&FindingSummary| disproves(*k) && (!k.rule.breaks.is_empty() || k.rule == &CONTRADICTED);
+            Outcome::Settles(
+                after
+                    .open
+                    .iter()
+                    .filter(breaks)
+                    .find(|k| !known.contains(&k.id()) && k.rule != finding.rule)
+                    .map(|k| k.rule),
+            )
+        };
+        (outcome, figures)
+    }
+
+    /// The findings of a redesigned brief, or `None` if it has a new error.
+    ///
+    /// A redesign can affect any rule, so this runs all of them on all numbers.
+    fn findings_if_harmless(&self, after: &Brief) -> Option<FindingSummaries> {
+        let system = System::new(after).simulating(Simulates::WithoutReasons);
+        let findings = keys(&system, &derive_in(&system), self.today);
+        let harmless = findings.errors_since(self.before).next().is_none();
+        harmless.then_some(findings)
+    }
+
+    /// Whether a redesigned brief has no new error.
+    pub(crate) fn is_harmless(&self, after: &Brief) -> bool {
+        self.findings_if_harmless(after).is_some()
+    }
+
+    /// Whether a redesigned brief has no new error and no error of this rule.
+    pub(crate) fn clears_rule(&self, rule: &Rule, after: &Brief) -> bool {
+        self.findings_if_harmless(after).is_some_and(|findings| findings.contradictions().all(|k| k.rule != rule))
+    }
+
+    /// The first fix that settles a finding, with the numbers after it.
+    pub fn first<'f>(&self, finding: &'f Finding) -> Option<(&'f Fix, Vec<Figure>)> {
+        let key = FindingSummary::of(finding);
+        finding.fixes.iter().filter(|fix| !fix.edits.is_empty()).find_map(|fix| {
+            let (outcome, figures) = self.outcome(&key, &fix.edits, false);
+            (outcome == Outcome::Settles(None)).then_some((fix, figures))
+        })
+    }
+
+    /// The usable fixes of a finding: those that settle it, then partial ones without edits, then those that weaken a
+    /// requirement.
+    pub fn offered(&self, finding: &Finding) -> Vec<Fix> {
+        self.up_to(usize::MAX, finding)
+    }
+
+    /// Stops trying once `most` fixes have settled the finding.
+    fn up_to(&self, most: usize, finding: &Finding) -> Vec<Fix> {
+        let key = FindingSummary::of(finding);
+        let (mut working, mut advice) = (Vec::new(), Vec::new());
+        for fix in &finding.fixes {
+            if working.len() == most {
+                break;
+            }
+            if fix.edits.is_empty() {
+                advice.push(fix.clone());
+                continue;
+            }
+            match self.outcome(&key, &fix.edits, true).0 {
+                Outcome::Settles(None) => working.push(fix.clone()),
+                Outcome::Settles(Some(rule)) => {
+                    let text = format!("{}; this breaks another promise: {}", fix.text, rule.title);
+                    working.push(Fix { text, touches: Touches::Promise, ..fix.clone() });
+                }
+                Outcome::Remains => {
+                    let text = format!("{}; this alone is not enough", fix.text);
+                    advice.push(Fix { text, edits: Vec::new(), ..fix.clone() });
+                }
+                Outcome::Harms => {}
+            }
+        }
+        working.extend(advice);
+        working.order_by_key(|fix| fix.touches == Touches::Promise);
+        working
+    }
+}
+
+fn summaries(report: &Report) -> FindingSummaries {
+    FindingSummaries { open: report.open.iter().map(FindingSummary::of).collect(), waived: Vec::new() }
+}
+
+/// The first fix that can be offered for a finding of a report.
+pub fn best_fix(brief: &Brief, report: &Report, finding: &Finding, today: Option<Date>) -> Option<Fix> {
+    Trial::new(brief, &summaries(report), today).up_to(1, finding).into_iter().next()
+}
+
+/// Removes fixes that do not work from a report; in a large report, only from the first findings.
+pub fn keep_working(brief: &Brief, report: &mut Report, today: Option<Date>) {
+    let before = summaries(report);
+    let trial = Trial::new(brief, &before, today);
+    for finding in
+        report.open.iter_mut().filter(|f| f.fixes.iter().any(|x| !x.edits.is_empty())).take(max_tried_findings(brief))
+    {
+        finding.fixes = trial.offered(finding);
+    }
+}

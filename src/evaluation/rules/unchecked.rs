@@ -1,0 +1,89 @@
+//! The topics that a verdict does not cover, so that "no problems" is not overstated.
+
+use indexmap::{IndexMap, IndexSet};
+
+use super::out::NotJudged;
+use crate::model::system::System;
+use crate::text::join;
+
+/// A topic that could not be checked, or only in part.
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
+pub(crate) struct Unchecked {
+    pub topic: &'static str,
+    /// The missing inputs: "request rate", or the names of fields.
+    pub needs: Vec<&'static str>,
+    /// Whether other checks of the topic ran.
+    pub partly: bool,
+}
+
+/// A topic that cannot be checked at all without one thing.
+struct Basis {
+    topic: &'static str,
+    needs: &'static str,
+    stated: fn(&System<'_>) -> bool,
+}
+
+const BASES: [Basis; 4] = [
+    Basis { topic: "overload", needs: "request rate", stated: |w| w.workloads().any(|x| x.rate_peak().stated()) },
+    Basis { topic: "objectives", needs: "objective", stated: |w| w.slos().next().is_some() },
+    Basis { topic: "calls", needs: "call", stated: |w| w.calls().next().is_some() },
+    Basis { topic: "replication", needs: "dataset", stated: |w| w.datasets().next().is_some() },
+];
+
+/// The topic of a family of rules.
+fn topic(rule: &str) -> &'static str {
+    match &rule[..3] {
+        "SLO" => "objectives",
+        "RTY" => "retries",
+        "DDL" => "timeouts",
+        "OVL" | "PRT" => "overload",
+        "IDM" => "duplicates",
+        "TXN" => "transactions",
+        "LCK" => "locks",
+        "CLK" => "clocks",
+        "LIF" => "restarts",
+        "CON" | "QUO" | "FLV" | "DUR" => "replication",
+        _ => "rollouts",
+    }
+}
+
+/// The topics of the design that lack an input: first those that were not checked at all.
+pub(crate) fn unchecked(w: &System<'_>, not_judged: &[NotJudged]) -> Vec<Unchecked> {
+    let lacking = BASES.iter().filter(|basis| !(basis.stated)(w));
+    let mut all: Vec<Unchecked> =
+        lacking.map(|b| Unchecked { topic: b.topic, needs: vec![b.needs], partly: false }).collect();
+    let mut fields: IndexMap<&str, IndexSet<&str>> = IndexMap::new();
+    for n in not_judged.iter().filter(|n| !n.rule.reports_missing()) {
+        fields.entry(topic(n.rule.id)).or_default().extend(n.needs.iter().map(|at| at.field));
+    }
+    fields.retain(|topic, _| all.iter().all(|whole| whole.topic != *topic));
+    all.extend(fields.into_iter().map(|(topic, needs)| Unchecked {
+        topic,
+        needs: Vec::from_iter(needs),
+        partly: true,
+    }));
+    all
+}
+
+/// Fields that are named for a topic that was checked in part.
+const FIELDS: usize = 2;
+
+impl Unchecked {
+    /// "Not checked: overload, because no request rate is stated."; empty if everything was checked.
+    pub fn sentences(all: &[Self]) -> String {
+        let (partly, whole): (Vec<_>, Vec<_>) = all.iter().partition(|u| u.partly);
+        let mut sentences = Vec::new();
+        if !whole.is_empty() {
+            let topics = join(whole.iter().map(|u| u.topic), "and");
+            sentences.push(format!(
+                "Not checked: {topics}, because no {} is stated.",
+                join(whole.iter().map(|u| u.needs[0]), "or")
+            ));
+        }
+        if !partly.is_empty() {
+            let one = |u: &&Self| format!("{} (no {})", u.topic, join(u.needs.iter().copied().take(FIELDS), "or"));
+            sentences.push(format!("Partly checked: {}.", partly.iter().map(one).collect::<Vec<_>>().join(", ")));
+        }
+        sentences.join(" ")
+    }
+}

@@ -1,0 +1,97 @@
+//! The shards of datasets with a stated capacity, as stations behind the services that use them.
+
+use dsbench_core::simulation::engine::model::{Balancing, Call, Model, Station, Use};
+
+use super::scale::resize;
+use super::stations::small;
+use super::{Design, Flow, StationPart};
+use crate::evaluation::numbers::partitioning::hottest_share;
+use crate::model::brief::HotKey;
+use crate::model::system::backing::dataset_capacity;
+use crate::model::system::facts::{DatasetView, WorkloadView};
+use crate::model::system::{Known, System};
+
+/// Most stores answer within this time, ms; a shard that does fewer than 200 requests/s takes longer.
+const SERVICE_MS: f64 = 5.0;
+
+/// The share of the requests of some workloads that are for the most popular key. Only a stated skew counts.
+pub(super) fn hot_share<'a>(w: &System<'_>, workloads: impl Iterator<Item = (WorkloadView<'a>, f64)>) -> f64 {
+    let (mut hottest, mut all) = (0.0_f64, 0.0);
+    for (x, per_s) in workloads {
+        let share = x.stated().skew().as_ref().and_then(|_| hottest_share(&x, &mut w.trace())?.ok());
+        (hottest, all) = (hottest.max(per_s * share.unwrap_or(0.0)), all + per_s);
+    }
+    if all > 0.0 { hottest / all } else { 0.0 }
+}
+
+/// Each kind of operation that has a limit, with the rate that all shards can do.
+fn capacities(d: &DatasetView<'_>, shards: f64) -> Vec<(&'static str, f64)> {
+    let writes = Some(d.partitioning().shard_cap_rps_w()).filter(Known::stated).and_then(|cap| cap.value);
+    let both =
+        [("reads", dataset_capacity(d).map(|found| found.per_s)), ("writes", writes.map(|each| each.get() * shards))];
+    both.into_iter().filter_map(|(operations, per_s)| Some((operations, per_s.filter(|x| *x > 0.0)?))).collect()
+}
+
+impl Design {
+    /// The services that read and write a dataset: those that list it and call no other that does.
+    fn holders(&self, w: &System<'_>, d: &DatasetView<'_>) -> Vec<usize> {
+        let holds = |i: usize| {
+            let s = self.stations[i].service.and_then(|id| w.service(&id));
+            s.is_some_and(|s| s.stated().datasets().iter().flatten().any(|held| held.id == *d.id))
+        };
+        let passes_on = |i: usize| self.model.stations[i].calls.iter().any(|call| holds(self.model.calls[*call].to));
+        (0..self.stations.len()).filter(|i| holds(*i) && !passes_on(*i)).collect()
+    }
+
+    /// As for the rules, each request of a workload is one read or one write of each of its datasets.
+    pub(super) fn add_datasets(&mut self, w: &System<'_>) {
+        for d in w.datasets() {
+            let (p, shards) = (d.partitioning(), d.partitioning().stated().shards().unwrap_or(1));
+            let limited = capacities(&d, shards as f64);
+            let holders = if limited.is_empty() { Vec::new() } else { self.holders(w, &d) };
+            // For each workload that uses the dataset, the requests at its holders for one request.
+            let visits = |(id, workload): (&crate::model::brief::Id, &_)| {
+                let place = w.stated().workload().get_index_of(id).filter(|_| !holders.is_empty())?;
+                let x = w.workload(id).filter(|_| w.graph.reach[place].datasets.contains(d.id))?;
+                let alone = Model { workloads: vec![Clone::clone(workload)], ..self.model.clone() };
+                let rates = Flow::new(&alone).normal;
+                let visits = holders.iter().map(|i| rates[*i]).sum::<f64>() / alone.workloads[0].per_s;
+                (visits > 0.0).then_some((x, visits.max(1.0)))
+            };
+            let users: Vec<_> = self.workloads.iter().zip(&self.model.workloads).map(visits).collect();
+            for (operations, per_s) in limited.into_iter().filter(|_| users.iter().any(Option::is_some)) {
+                let share = |x: &WorkloadView<'_>| {
+                    let writes = w.trace().num(x.mix_writes()).unwrap_or(0.0);
+                    if operations == "writes" { writes } else { 1.0 - writes }
+                };
+                let rates = users
+                    .iter()
+                    .zip(&self.model.workloads)
+                    .filter_map(|(user, workload)| user.as_ref().map(|(x, _)| (x.clone(), workload.per_s * share(x))));
+                let is_salted = operations == "writes" && *p.stated().hot_key() == Some(HotKey::Salt);
+                let is_cached = operations == "reads" && *p.stated().hot_key() == Some(HotKey::Cache);
+                let salts = p.salts().value.filter(|_| is_salted).unwrap_or(1).max(1);
+                let hot = if is_cached { 0.0 } else { hot_share(w, rates) / salts as f64 };
+                let mut station =
+                    Station { replicas: small(shards), balancing: Balancing::Hash, hot, ..Station::default() };
+                resize(
+                    &mut station,
+                    Some((per_s, SERVICE_MS.max(1000.0 * shards as f64 / per_s))),
+                    1.0,
+                    (f64::INFINITY, f64::INFINITY),
+                );
+                let call = self.model.calls.len();
+                self.model.calls.push(Call { selector: call as u32, ..Call::to(self.stations.len()) });
+                for holder in &holders {
+                    self.model.stations[*holder].calls.push(call);
+                }
+                for (user, workload) in users.iter().zip(&mut self.model.workloads) {
+                    let per_request = user.as_ref().map_or(0.0, |(x, visits)| share(x) / visits);
+                    workload.uses.push(Use { per_request, cacheable: 0.0 });
+                }
+                self.model.stations.push(station);
+                self.stations.push(StationPart { dataset: Some((*d.id, operations)), ..StationPart::default() });
+            }
+        }
+    }
+}

@@ -1,0 +1,179 @@
+//! The effects of a fault on the parts of a model.
+
+use dsbench_core::simulation::engine::model::{Dependency, Disturbance, Effect, Failure, Harm, time};
+
+use super::build::Design;
+use super::fault::{Fault, Kind, Target, failover_ms};
+use super::options::Error;
+use crate::model::brief::{FailureMode, Id, Span};
+use crate::model::system::System;
+use crate::model::system::loss::{Part, RemainingReplicas};
+
+/// The time until callers avoid a lost instance, if no failure of the brief states it, ms.
+const DETECTION: f64 = 10_000.0;
+
+/// The disturbances of a fault; an error if it touches nothing that receives requests.
+pub(super) fn disturbances(w: &System<'_>, design: &Design, fault: &Fault) -> Result<Vec<Disturbance>, Error> {
+    let mut out = Effects { design, fault, all: Vec::new() };
+    let (on, x) = (fault.part().0, fault.amount);
+    let is_named = |id: &Id| fault.on.is_none() || id.text() == on;
+    match fault.kind {
+        Kind::Capacity => out.harm_named(Harm::Capacity(x)),
+        Kind::Slow => out.harm_named(Harm::Slow(x)),
+        Kind::Refuses => out.harm_named(Harm::Fails(1.0, Failure::ConnectFail)),
+        Kind::Errors => out.harm_named(Harm::Fails(x, Failure::Unavailable)),
+        Kind::Silent => out.harm_named(Harm::Silent(x)),
+        Kind::Load if fault.reconnecting().is_some() => out.reconnect(on),
+        Kind::Load => {
+            for (i, _) in design.workloads.iter().enumerate().filter(|(_, id)| is_named(id)) {
+                out.add(Effect::Load(i, x), 0.0, fault.length_ms);
+            }
+        }
+        Kind::Cold => {
+            for (i, _) in design.caches.iter().enumerate().filter(|(_, id)| is_named(id)) {
+                out.add(Effect::Cold(i, x), 0.0, 0.0);
+            }
+        }
+        Kind::Instance => {
+            let s = w.service(on);
+            let modes = [FailureMode::NodeLoss, FailureMode::ProcessCrash];
+            let detect = s.as_ref().and_then(|s| *w.failure_of(&modes, &s.at)?.stated().detect());
+            out.lose(on, (x.round() / s.and_then(|s| s.replicas().value).unwrap_or(1) as f64).min(1.0), detect);
+        }
+        Kind::Zone => out.lose_place(w, Part::Zone(on.to_owned())),
+        Kind::Region => out.lose_place(w, Part::Region(on.into())),
+        Kind::Leader => out.stall_users(w, on, fault.length_ms),
+    }
+    if !out.all.is_empty() {
+        return Ok(out.all);
+    }
+    let (message, hint) = match fault.target() {
+        Target::Call => {
+            (format!("no workload makes the call {on} and waits for it"), "state a workload that leads to its caller")
+        }
+        Target::Service => (format!("no workload reaches {on}"), "state a workload or a call that leads to it"),
+        Target::Workload => (format!("workload {on} has no entry service"), "state its entry_service"),
+        Target::Cache => {
+            ("no call passes through that cache".to_owned(), "put the cache on a call, or state a service as its store")
+        }
+        Target::Zone | Target::Region => {
+            (format!("no service that receives requests runs in {on}"), "state the placement of the services")
+        }
+        Target::Dataset => {
+            (format!("no service that receives requests uses dataset {on}"), "list it in the datasets of a service")
+        }
+    };
+    Err(Error::input(message, hint))
+}
+
+struct Effects<'a> {
+    design: &'a Design,
+    fault: &'a Fault,
+    all: Vec<Disturbance>,
+}
+
+impl Effects<'_> {
+    /// Adds an effect between two times from the start of the fault, ms.
+    fn add(&mut self, effect: Effect, from: f64, until: f64) {
+        let start = self.fault.from_ms;
+        self.all.push(Disturbance { from: time(start + from), until: time(start + until), effect });
+    }
+
+    fn harm_named(&mut self, harm: Harm) {
+        let (name, share) = self.fault.part();
+        for station in self.design.stations_named(name) {
+            let (model, part) = (&self.design.model.stations[station], &self.design.stations[station]);
+            let is_queue = part.service.is_none_or(|id| id.text() != name);
+            // Consumers that cannot be reached leave their messages in the broker, and a broker that is down takes none.
+            let harm = match (harm, model.broker) {
+                (Harm::Fails(_, Failure::ConnectFail), Some(_)) => {
+                    if is_queue {
+                        self.add(Effect::Station(station, Harm::Closed), 0.0, self.fault.length_ms);
+                    }
+                    Harm::Capacity(0.0)
+                }
+                (Harm::Silent(share), Some(_)) => Harm::Capacity(1.0 - share),
+                _ => harm,
+            };
+            let struck = (share * f64::from(model.replicas)).round().max(1.0) as u32;
+            // The servers of a single replica share one queue, so a part of them is a part of its capacity.
+            let harm = match harm {
+                Harm::Slow(factor) if share < 1.0 && model.replicas == 1 => {
+                    Harm::Capacity(1.0 - share + share / factor)
+                }
+                Harm::Capacity(left) if share < 1.0 && model.replicas == 1 => {
+                    Harm::Capacity(1.0 - share + share * left)
+                }
+                _ => harm,
+            };
+            self.add(Effect::Station(station, harm), 0.0, self.fault.length_ms);
+            if share < 1.0 {
+                self.add(Effect::Station(station, Harm::Only(struck)), 0.0, self.fault.length_ms);
+            }
+        }
+    }
+
+    fn reconnect(&mut self, id: &str) {
+        let model = &self.design.model;
+        let call = self.design.calls.iter().position(|call| call.text() == id);
+        let Some(call) = call.filter(|call| model.calls[*call].dependency != Dependency::Message) else { return };
+        if let Some(workload) = model.workloads.iter().position(|x| x.uses[call].per_request > 0.0) {
+            let clients = (self.fault.amount / self.design.scale).ceil() as u32;
+            self.add(Effect::Herd { call, workload, clients }, 0.0, self.fault.length_ms);
+        }
+    }
+
+    /// A share of the instances of a service is lost, and is avoided once that is detected.
+    fn lose(&mut self, service: &str, share: f64, detect: Option<Span>) {
+        let (length, detect) = (self.fault.length_ms, detect.map_or(DETECTION, Span::get));
+        for station in self.design.stations_named(service) {
+            let model = &self.design.model.stations[station];
+            let replicas = f64::from(model.replicas);
+            let lost = match () {
+                () if model.broker.is_some() => 0.0,
+                () if share >= 1.0 => replicas,
+                () => (share * replicas + 1e-9).floor(),
+            };
+            self.add(Effect::Station(station, Harm::Lost(lost as u32)), 0.0, length);
+            if detect < length {
+                self.add(Effect::Station(station, Harm::Avoided(lost as u32)), detect, length);
+            }
+            // The model may have fewer replicas than the service, so the others make up the difference.
+            if lost < replicas {
+                let left = (1.0 - share) * replicas / (replicas - lost);
+                self.add(Effect::Station(station, Harm::Capacity(left)), 0.0, length);
+                if model.broker.is_none() && left < 1.0 - 1e-9 {
+                    self.add(Effect::Station(station, Harm::Silent(1.0 - left)), 0.0, detect.min(length));
+                }
+            }
+        }
+    }
+
+    fn lose_place(&mut self, w: &System<'_>, place: Part) {
+        let detect = place.failure(w).and_then(|failure| *failure.stated().detect());
+        let (lost, length) = ([place], self.fault.length_ms);
+        for s in w.services().filter(|s| s.role().value != Some(crate::model::brief::ServiceRole::Client)) {
+            if let Some(growth) = s.growth_after(&lost) {
+                self.lose(s.id, 1.0 - 1.0 / growth, detect);
+            }
+        }
+        for d in w.datasets() {
+            let Some(left) = RemainingReplicas::after(&d, &lost) else { continue };
+            let has_leader = d.replication().scheme().value.is_some_and(crate::model::brief::Scheme::has_leader);
+            if left.stopped(&d).is_some() {
+                self.stall_users(w, d.id, length);
+            } else if has_leader && left.is_leader_lost() {
+                self.stall_users(w, d.id, failover_ms(w, d.id).map_or(length, |ms| ms.min(length)));
+            }
+        }
+    }
+
+    /// The services that use a dataset begin no work.
+    fn stall_users(&mut self, w: &System<'_>, dataset: &str, ms: f64) {
+        for s in w.services().filter(|s| s.datasets().value.iter().flatten().any(|d| d.id.text() == dataset)) {
+            for station in self.design.stations_named(s.id) {
+                self.add(Effect::Station(station, Harm::Capacity(0.0)), 0.0, ms);
+            }
+        }
+    }
+}

@@ -1,0 +1,210 @@
+//! The runs that decide one fault for a verdict. Their results are cached, because most edits change no model.
+
+use std::sync::{Arc, Mutex, PoisonError};
+
+use dsbench_core::simulation::engine::Log;
+
+use super::plan::Planned;
+use super::{Collapse, Outcome};
+use crate::evaluation::simulation::build::{Assumed, Design, UnstatedKind as K};
+use crate::evaluation::simulation::cause::{Culprit, cause};
+use crate::evaluation::simulation::experiment::{Experiment, MARGIN, Size, struck};
+use crate::evaluation::simulation::fault::Fault;
+use crate::evaluation::simulation::measured::recovery_ms;
+use crate::evaluation::simulation::options::{Control, Options};
+use crate::evaluation::simulation::protections::protections;
+use crate::evaluation::simulation::risk::worst_utilisation;
+use crate::evaluation::simulation::timeline::Timeline;
+use crate::model::system::resolved::Simulates;
+use crate::model::system::{FieldRef, System};
+
+/// The events of all runs of one fault.
+pub(super) const EVENTS_OF_A_FAULT: u64 = 2_000_000;
+/// The most faults whose results are cached; the oldest is dropped first.
+const CACHED: usize = 256;
+/// The runs near the limit of a design.
+const NEAR_SEEDS: u64 = 2;
+const OPTIONS: Options =
+    Options { load: None, duration_ms: None, seeds: 1, seed: 1, watch: None, threads: 1, budget: 600_000.0 };
+/// The values that are tried at both ends. A capacity that is not stated is an open answer of its own.
+const VARIED: [K; 3] = [K::RetryOn, K::ProbeTimeout, K::ServiceTime];
+
+/// A design, and the same with unfavourable values for those that are not stated.
+pub(super) struct Subject {
+    pub design: Arc<Design>,
+    harsh: Option<Arc<Design>>,
+}
+
+/// The result of a fault, with everything that it depends on.
+struct Cached {
+    subject: Subject,
+    plan: Planned,
+    has_reasons: bool,
+    result: (Option<Outcome>, u64),
+}
+
+static CACHE: Mutex<Vec<Cached>> = Mutex::new(Vec::new());
+
+impl Subject {
+    pub fn new(w: &System<'_>, design: Design) -> Self {
+        let harsh = VARIED.into_iter().fold(Assumed::MILD, |all, kind| all.with(kind, 1.0));
+        let is_open = design.unstated.iter().any(|one| VARIED.contains(&one.kind));
+        let harsh =
+            is_open.then(|| Design::assuming(w, harsh).ok()).flatten().filter(|other| other.model != design.model);
+        Self { design: Arc::new(design), harsh: harsh.map(Arc::new) }
+    }
+
+    pub fn harshest(&self) -> &Design {
+        self.harsh.as_ref().unwrap_or(&self.design)
+    }
+
+    /// The outcome of a fault unless it is beyond the bound, and the events that it took. None if it may not be run now.
+    pub fn simulated(&self, w: &System<'_>, plan: &Planned) -> Option<(Option<Outcome>, u64)> {
+        if w.simulates == Simulates::Never {
+            return None;
+        }
+        let cache = || CACHE.lock().unwrap_or_else(PoisonError::into_inner);
+        // The results within a key press are shown, and so need their reasons.
+        let needs_reasons = w.simulates == Simulates::Fully || w.defers_searches;
+        let fits = |known: &&Cached| {
+            let is_same =
+                known.plan == *plan && known.subject.design == self.design && known.subject.harsh == self.harsh;
+            is_same && (known.has_reasons || !needs_reasons)
+        };
+        let known = cache().iter().rfind(fits).map(|known| known.result.clone());
+        if known.is_some() || w.simulates == Simulates::IfCached {
+            return known;
+        }
+        let mut runner = Runner { w, fault: &plan.fault, events: 0 };
+        let mut outcome = runner.outcome(self, plan);
+        let (events, mut has_reasons) = (runner.events, true);
+        if let Some(Outcome::Recovers(_, thanks_to)) = &mut outcome {
+            *thanks_to =
+                needs_reasons.then(|| Runner { events: 0, ..runner }.decisive_protection(&self.design, plan)).flatten();
+            has_reasons = needs_reasons;
+        }
+        let subject = Self { design: Arc::clone(&self.design), harsh: self.harsh.clone() };
+        let mut cache = cache();
+        if cache.len() == CACHED {
+            cache.remove(0);
+        }
+        cache.push(Cached { subject, plan: plan.clone(), has_reasons, result: (outcome.clone(), events) });
+        Some((outcome, events))
+    }
+}
+
+struct Runner<'a> {
+    w: &'a System<'a>,
+    fault: &'a Fault,
+    /// The events so far.
+    events: u64,
+}
+
+struct Run {
+    experiment: Experiment,
+    log: Log,
+    fault: Fault,
+    recovers: bool,
+}
+
+impl Runner<'_> {
+    /// One run at a multiple of the peak load; None beyond the bound.
+    fn run(&mut self, design: &Design, load: f64, size: Size, seed: u64) -> Option<Run> {
+        // Queues reach their usual length within a few seconds.
+        let fault = Fault { from_ms: 6000.0, ..self.fault.clone() };
+        let options = Options { load: Some(design.load() * load), ..OPTIONS };
+        let mut experiment = Experiment::sized(self.w, design, &fault, &options, size).ok()?;
+        let most = EVENTS_OF_A_FAULT.saturating_sub(self.events);
+        let least = experiment.design.flow.normal.iter().sum::<f64>() * f64::from(experiment.plan.may_end_from?) * 2.0;
+        if least > most as f64 {
+            return None;
+        }
+        experiment.plan.max_events = most;
+        let log = experiment.run(seed, &Control::NONE).ok();
+        self.events += log.as_ref().map_or(most, |log| log.events);
+        let log = log?;
+        let recovers = experiment.recovers(&log) && experiment.design.overloaded().is_none();
+        Some(Run { experiment, log, fault, recovers })
+    }
+
+    fn small(&mut self, design: &Design, load: f64) -> Option<Run> {
+        self.run(design, load, Size::Smallest, 1)
+    }
+
+    fn outcome(&mut self, subject: &Subject, plan: &Planned) -> Option<Outcome> {
+        let design = &*subject.design;
+        let recovered = |run: &Run| Outcome::Recovers(recovery_ms(&run.experiment.plan, &run.log), None);
+        // Where it probably recovers, one run above the peak settles that.
+        let is_likely = plan.at_risk.iter().all(|i| worst_utilisation(design, *i) < 1.0);
+        let early = if is_likely { Some(self.small(design, MARGIN)?) } else { None };
+        let outcome = match early {
+            Some(above) if above.recovers => recovered(&above),
+            above => {
+                let present = self.small(design, 1.0)?;
+                if present.recovers {
+                    let above = above.or_else(|| self.small(design, MARGIN))?;
+                    if above.recovers { recovered(&present) } else { self.near(design, &above) }
+                } else if self.small(design, 1.0 / MARGIN)?.recovers {
+                    self.near(design, &present)
+                } else {
+                    Outcome::Fails(present.collapse())
+                }
+            }
+        };
+        let fails = matches!(outcome, Outcome::Fails(_));
+        if let Some(harsh) = subject.harsh.as_ref().filter(|_| design.overloaded().is_none())
+            && self.small(harsh, 1.0)?.recovers == fails
+        {
+            let kinds: &[K] = if fails { &[K::ServiceTime] } else { &VARIED };
+            let open = design.unstated.iter().filter(|x| kinds.contains(&x.kind) && plan.involved[x.station]);
+            return Some(Outcome::Open(open.map(|x| x.at).collect()));
+        }
+        Some(outcome)
+    }
+
+    /// Larger runs decide near the limit. `failed` is a small one that did not recover.
+    fn near(&mut self, design: &Design, failed: &Run) -> Outcome {
+        let mut last = None;
+        for seed in 1..=NEAR_SEEDS {
+            last = self.run(design, 1.0, Size::Largest, seed).filter(|run| !run.recovers);
+            if last.is_none() {
+                break;
+            }
+        }
+        last.map_or_else(|| Outcome::Near(failed.collapse()), |run| Outcome::Fails(run.collapse()))
+    }
+
+    /// The first protection of a struck station without which the system does not recover.
+    fn decisive_protection(&mut self, design: &Design, plan: &Planned) -> Option<String> {
+        let station = *struck(design, &plan.disturbances).first()?;
+        let is_needed = design.share_of_capacity(station, design.flow.worst[station]) > 1.0;
+        let mut all = protections(design, station).into_iter().filter(|_| is_needed);
+        all.find_map(|(words, without)| (!self.small(&without, 1.0)?.recovers).then_some(words))
+    }
+}
+
+impl Run {
+    fn timeline(&self) -> Timeline {
+        Timeline::new(&self.experiment.design, &self.fault, &self.log)
+    }
+
+    fn collapse(&self) -> Collapse {
+        let Experiment { design, plan } = &self.experiment;
+        let found = cause(design, plan, &self.log);
+        let parts = match &found.culprit {
+            Culprit::Breaker(call) | Culprit::Timeout(call) | Culprit::Pool(call) => {
+                vec![FieldRef::entity("call", call)]
+            }
+            Culprit::None => design.model.workloads.iter().take(1).map(|x| design.stations[x.entry].at()).collect(),
+            other => other.stations().iter().map(|i| design.stations[*i].at()).collect(),
+        };
+        let is_passing = found.culprit.is_passing();
+        Collapse { parts, cause: found.text, is_passing, timeline: self.timeline(), culprit: found.culprit }
+    }
+}
+
+/// One small run of a fault, and whether it recovers.
+pub(crate) fn rehearse(w: &System<'_>, fault: &Fault) -> Option<(Timeline, bool)> {
+    let run = Runner { w, fault, events: 0 }.small(&Design::new(w).ok()?, 1.0)?;
+    Some((run.timeline(), run.recovers))
+}

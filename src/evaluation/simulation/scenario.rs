@@ -1,0 +1,359 @@
+//! The runs of one fault, and their verdict in words.
+
+use dsbench_core::simulation::engine::Log;
+
+use super::build::{Design, StationPart, UnstatedKind, bottlenecks, defaults, not_modelled};
+use super::cause::{Culprit, cause};
+use super::dependence::{Dependence, Question};
+use super::experiment::{Experiment, Size, struck};
+use super::fault::{Fault, Kind, Target};
+use super::measured::{Measured, WORKING, recovery_ms};
+use super::options::{Control, Error, Options};
+use super::timeline::Timeline;
+use crate::model::system::System;
+use crate::order::Order;
+use crate::text::number::{amount, roughly, whole_percent};
+use crate::text::{agree, count, some_of};
+
+/// The worst first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Verdict {
+    FailsWithoutFault,
+    DoesNotRecover,
+    /// Some runs recover and some do not.
+    Sometimes,
+    /// It depends on a value that is not stated, or on a stated limit that is not modelled.
+    Undecided,
+    Recovers,
+}
+
+impl Verdict {
+    /// Whether a run did not recover.
+    pub fn fails(self) -> bool {
+        self <= Self::Sometimes
+    }
+
+    /// The word in JSON.
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::FailsWithoutFault => "fails_without_fault",
+            Self::DoesNotRecover => "does_not_recover",
+            Self::Sometimes => "sometimes",
+            Self::Undecided => "undecided",
+            Self::Recovers => "recovers",
+        }
+    }
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Scenario {
+    pub fault: Fault,
+    /// Requests per second.
+    pub load: f64,
+    pub verdict: Verdict,
+    /// The fault, the load and the outcome in one line.
+    pub headline: String,
+    /// "does not recover", "recovers within 2s".
+    pub outcome: String,
+    /// The reason in a few sentences; empty if the system recovers at once.
+    pub cause: String,
+    /// The measured part: `service.ID` or `queue.ID`.
+    pub watch: String,
+    pub runs: Vec<Measured>,
+    /// The median over the runs, if all recover.
+    pub recovery_ms: Option<f64>,
+    /// The first run that does not recover, else the one with the median recovery time.
+    pub timeline: Timeline,
+    /// The real system is this many times larger than the simulated one.
+    pub scale: f64,
+    /// The capacities and service times that are not stated.
+    pub missing: Vec<String>,
+    /// Defaults that can decide the result, as `path = value`.
+    pub defaults: Vec<String>,
+    /// The paths of stated settings that have no effect.
+    pub not_modelled: Vec<String>,
+    /// The last four in sentences.
+    pub notes: Vec<String>,
+    pub(super) culprit: Culprit,
+    /// Of an undecided scenario: the share of the plausible values with which the system recovers.
+    room: f64,
+    /// Whether a part has no limit in the model.
+    lacks_capacity: bool,
+}
+
+impl Scenario {
+    /// The number of runs that recover.
+    pub fn recovered(&self) -> usize {
+        self.runs.iter().filter(|run| run.recovers).count()
+    }
+
+    /// The share of the requests that fail or wait while instances are lost, if the others do not take over.
+    pub(crate) fn unserved(&self) -> Option<f64> {
+        let lasts = self.late(&self.timeline.good) - self.piled_up() < WORKING * self.late(&self.timeline.requests);
+        (self.is_loss() && lasts && self.verdict == Verdict::Recovers)
+            .then(|| (self.failed_in_fault() + self.waiting_share()).min(1.0))
+    }
+
+    fn is_loss(&self) -> bool {
+        matches!(self.fault.kind, Kind::Instance | Kind::Zone | Kind::Region)
+    }
+
+    /// The seconds of the second half of the fault, which lies behind its detection.
+    fn second_half(&self) -> std::ops::Range<usize> {
+        let (from, until) = (self.fault.from_ms / 1000.0, self.fault.end_ms() / 1000.0);
+        f64::midpoint(from, until) as usize..until as usize
+    }
+
+    fn late(&self, seconds: &[f64]) -> f64 {
+        seconds.get(self.second_half()).map_or(0.0, |late| late.iter().sum())
+    }
+
+    /// The requests that a service accepts in the second half of the fault, and does not answer before its end.
+    fn piled_up(&self) -> f64 {
+        let late = self.second_half();
+        let growth =
+            |queue: &[f64]| Some(queue.get(late.end.checked_sub(1)?)? - queue.get(late.start.checked_sub(1)?)?);
+        let services = self.timeline.parts.iter().filter(|part| part.part.starts_with("service."));
+        services.filter_map(|part| growth(&part.queue)).fold(0.0, f64::max)
+    }
+
+    /// The share of the requests that succeed only because no deadline ends their wait.
+    fn waiting_share(&self) -> f64 {
+        self.piled_up().min(self.late(&self.timeline.good)) / self.late(&self.timeline.requests).max(1.0)
+    }
+
+    /// Whether a highest load can be found. Without a capacity, a part takes any load.
+    pub(crate) fn has_limit(&self) -> bool {
+        self.verdict.fails() || self.verdict == Verdict::Recovers && !self.lacks_capacity
+    }
+
+    /// Orders scenarios, the worst first.
+    pub(crate) fn rank(&self) -> impl Ord + use<> {
+        let failed =
+            self.runs.iter().map(|run| run.failed / run.requests.max(1.0)).sum::<f64>() / self.runs.len() as f64;
+        let harm = (self.unserved().is_some(), self.recovery_ms.map(|ms| ms as u64), (failed * 1e6) as u64);
+        // Of several ways to overload a part, its own fault is the plainest.
+        let is_indirect = self.verdict.fails() && self.watch.split('.').nth(1) != Some(self.fault.part().0);
+        (self.verdict, (self.room * 1000.0) as u64, is_indirect, std::cmp::Reverse(harm))
+    }
+
+    fn failed_in_fault(&self) -> f64 {
+        1.0 - self.runs.iter().map(|run| run.fault_success).sum::<f64>() / self.runs.len() as f64
+    }
+}
+
+/// "recovers within 2s".
+pub(super) fn recovery_words(ms: f64) -> String {
+    match () {
+        () if ms <= 0.0 => "recovers at once".to_owned(),
+        () if ms <= 10_000.0 => format!("recovers within {}", roughly(ms)),
+        () => format!("recovers in about {}", roughly(ms)),
+    }
+}
+
+/// The run with the median recovery time.
+pub(super) fn median<'a>(experiment: &Experiment, logs: &'a [Log]) -> (&'a Log, f64) {
+    let mut all: Vec<_> = logs.iter().map(|log| (log, recovery_ms(&experiment.plan, log))).collect();
+    all.order_by(|a, b| a.1.total_cmp(&b.1));
+    all[all.len() / 2]
+}
+
+fn watched(w: &System<'_>, design: &Design, name: &str) -> Result<usize, Error> {
+    let bare = ["service.", "queue."].iter().find_map(|table| name.strip_prefix(table)).unwrap_or(name);
+    let names = Target::Service.names(w);
+    if !names.iter().any(|known| known == bare) {
+        return Err(Error::unknown("service", name, &names));
+    }
+    let busiest =
+        design.stations_named(bare).into_iter().max_by(|a, b| design.flow.worst[*a].total_cmp(&design.flow.worst[*b]));
+    busiest.ok_or_else(|| Error::input(format!("no workload reaches {bare}"), "watch a service that receives requests"))
+}
+
+/// The verdict of some runs, with the log that shows its cause.
+fn verdict_of(
+    experiment: &Experiment,
+    logs: &[Log],
+    seed: u64,
+    control: &Control<'_>,
+) -> Result<(Verdict, Log), Error> {
+    let failed = logs.iter().find(|log| !experiment.recovers(log));
+    let is_overloaded = experiment.design.overloaded().is_some();
+    let undisturbed = (failed.is_some() || is_overloaded).then(|| experiment.undisturbed().run(seed, control));
+    let unhealthy = undisturbed.transpose()?.filter(|log| is_overloaded || !experiment.recovers(log));
+    Ok(match (unhealthy, failed) {
+        (Some(log), _) => (Verdict::FailsWithoutFault, log),
+        (None, Some(log)) if logs.iter().any(|log| experiment.recovers(log)) => (Verdict::Sometimes, log.clone()),
+        (None, Some(log)) => (Verdict::DoesNotRecover, log.clone()),
+        (None, None) => (Verdict::Recovers, median(experiment, logs).0.clone()),
+    })
+}
+
+/// Simulates a fault once for each seed.
+pub fn simulate(w: &System<'_>, fault: &Fault, options: &Options, control: &Control<'_>) -> Result<Scenario, Error> {
+    let whole = Design::new(w)?;
+    let watch = options.watch.as_deref().map(|name| watched(w, &whole, name)).transpose()?;
+    let (experiment, logs) = Experiment::decide(w, &whole, fault, options, control)?;
+    let Experiment { design, plan } = &experiment;
+    let (verdict, telling) = verdict_of(&experiment, &logs, options.seed, control)?;
+    let (middle, recovery) = median(&experiment, &logs);
+    let found = cause(design, plan, &telling);
+    let busiest = |among: &mut dyn Iterator<Item = usize>| {
+        among.max_by(|a, b| design.utilisation(*a).total_cmp(&design.utilisation(*b)))
+    };
+    let station = (watch.or(found.culprit.stations().first().copied()))
+        .or_else(|| busiest(&mut struck(design, &plan.disturbances).into_iter()))
+        .or_else(|| busiest(&mut design.reached()))
+        .unwrap_or(0);
+    let outcome = match verdict {
+        Verdict::FailsWithoutFault => "fails even without the fault".to_owned(),
+        Verdict::DoesNotRecover if found.culprit.is_passing() => {
+            format!("does not recover within {}", roughly(f64::from(plan.seconds) * 1000.0 - fault.end_ms()))
+        }
+        Verdict::DoesNotRecover => "does not recover".to_owned(),
+        Verdict::Sometimes => "does not always recover".to_owned(),
+        Verdict::Undecided | Verdict::Recovers => recovery_words(recovery),
+    };
+    let is_size = |kind| matches!(kind, UnstatedKind::Capacity | UnstatedKind::ServiceTime);
+    let seeded = logs.iter().zip(0..);
+    let mut scenario = Scenario {
+        fault: fault.clone(),
+        load: options.load.unwrap_or_else(|| whole.load()),
+        verdict,
+        headline: String::new(),
+        outcome,
+        cause: found.text,
+        watch: design.stations[station].path(),
+        runs: seeded.map(|(log, i)| Measured::new(design, plan, log, station, options.seed.wrapping_add(i))).collect(),
+        recovery_ms: (verdict == Verdict::Recovers).then_some(recovery),
+        timeline: Timeline::new(design, fault, logs.iter().find(|log| !experiment.recovers(log)).unwrap_or(middle)),
+        scale: design.scale,
+        missing: design.unstated.iter().filter(|one| is_size(one.kind)).map(|one| one.at.to_string()).collect(),
+        defaults: defaults(w, design),
+        not_modelled: not_modelled(w, design),
+        notes: Vec::new(),
+        culprit: found.culprit,
+        room: 1.0,
+        lacks_capacity: design.unstated.iter().any(|one| one.kind == UnstatedKind::Capacity),
+    };
+    if verdict != Verdict::Sometimes && design.overloaded().is_none() {
+        let question = Question { w, fault, options, control: &control.quiet() };
+        scenario.qualify(w, &whole, question.dependence(&whole, verdict == Verdict::Recovers)?, watch.is_some());
+    }
+    scenario.put_into_words(design, options.load.is_some());
+    Ok(scenario)
+}
+
+impl Scenario {
+    /// Replaces the chart, and the numbers of the cause of a failure, by those of one larger run with the same verdict.
+    pub(crate) fn sharpened(mut self, w: &System<'_>, options: &Options, control: &Control<'_>) -> Result<Self, Error> {
+        let larger = Experiment::sized(w, &Design::new(w)?, &self.fault, options, Size::Shown)?;
+        if larger.design.scale >= self.scale || !matches!(self.verdict, Verdict::DoesNotRecover | Verdict::Recovers) {
+            return Ok(self);
+        }
+        let log = match larger.run(options.seed, control) {
+            Err(Error::TooLarge { .. }) => return Ok(self),
+            log => log?,
+        };
+        let found = cause(&larger.design, &larger.plan, &log);
+        if larger.recovers(&log) != self.verdict.fails() && found.culprit == self.culprit {
+            self.timeline = Timeline::new(&larger.design, &self.fault, &log);
+            if self.verdict.fails() {
+                self.cause = found.text;
+            }
+        }
+        Ok(self)
+    }
+
+    /// Takes account of the values that are not stated, and of the stated limits that are not modelled.
+    fn qualify(&mut self, w: &System<'_>, design: &Design, dependence: Dependence, keeps_watch: bool) {
+        match (dependence, self.recovery_ms) {
+            (Dependence::On(condition), _) => {
+                let (Experiment { design, plan }, log) = (&condition.failing.experiment, &condition.failing.log);
+                let (found, fields) = (cause(design, plan, log), some_of(&condition.fields, 2));
+                (self.verdict, self.room, self.recovery_ms) = (Verdict::Undecided, condition.room, None);
+                self.outcome = format!("recovers only if {}", condition.text);
+                self.cause = format!("The chart assumes {}. {} State {fields}.", condition.assumption, found.text);
+                self.timeline = Timeline::new(design, &self.fault, log);
+                if let Some(station) = found.culprit.stations().first().filter(|_| !keeps_watch) {
+                    self.watch = design.stations[*station].path();
+                }
+                return;
+            }
+            (Dependence::None(slowest), Some(ms)) if slowest > 1.2 * ms + 4000.0 => {
+                (self.outcome, self.recovery_ms) = (format!("recovers within {}", roughly(slowest)), Some(slowest));
+                "Of the values that are not stated, the chart takes the best and the time to recover the worst."
+                    .clone_into(&mut self.cause);
+            }
+            (Dependence::None(_), _) => {}
+        }
+        let left_out = bottlenecks(w, design);
+        if self.verdict == Verdict::Recovers && !left_out.is_empty() {
+            let names = some_of(&left_out, 2);
+            (self.verdict, self.outcome) = (Verdict::Undecided, "is not checked".to_owned());
+            self.cause =
+                format!("The simulation leaves out {names}, which can decide the result. Without that, no run fails.");
+        }
+    }
+
+    fn put_into_words(&mut self, design: &Design, is_load_given: bool) {
+        let is_default = !is_load_given && self.defaults.iter().any(|default| default.contains(".rate_peak"));
+        let load = format!("{}{}", if is_default { "~" } else { "" }, amount(self.load));
+        let (fault, outcome) = (self.fault.title(), &self.outcome);
+        let harm = if self.waiting_share() >= 0.05 { "fail or wait" } else { "fail" };
+        let tally = format!("{} of {}", self.recovered(), count(self.runs.len(), "run"));
+        let (unserved, failed) = (self.unserved(), self.failed_in_fault());
+        self.headline = match (self.verdict, unserved.map(whole_percent)) {
+            (Verdict::FailsWithoutFault, _) => format!("at {load} requests/s the system {outcome} ({fault})"),
+            (Verdict::Undecided, _) => format!("{fault} at {load} requests/s: the system {outcome}"),
+            (_, Some(share)) => {
+                format!(
+                    "{fault} at {load} requests/s: {share} of the requests {harm} meanwhile, then the system {outcome}"
+                )
+            }
+            _ => format!("{fault} at {load} requests/s: the system {outcome} ({tally})"),
+        };
+        if let Some(share) = unserved {
+            self.outcome = format!("{} {harm} meanwhile", whole_percent(share));
+        } else if self.verdict == Verdict::Recovers && failed >= 0.01 {
+            let is_over = self.late(&self.timeline.good) >= 0.99 * self.late(&self.timeline.requests);
+            let when =
+                if self.is_loss() && is_over { ", before the loss is detected and others take over" } else { "" };
+            let during = format!("During the fault, {} of the requests fail{when}.", whole_percent(failed));
+            self.cause = if self.cause.is_empty() { during } else { format!("{during} {}", self.cause) };
+        }
+        self.notes = notes(self, design);
+    }
+}
+
+fn notes(s: &Scenario, design: &Design) -> Vec<String> {
+    let mut notes = Vec::new();
+    if !s.missing.is_empty() {
+        let (both, names) = (agree(s.missing.len(), "It is", "They are"), some_of(&s.missing, 4));
+        let range = if s.lacks_capacity { ", a capacity up to a peak utilisation of 80%" } else { "" };
+        notes.push(format!("Not stated: {names}. {both} tried at both ends of the plausible range{range}."));
+    }
+    if s.scale > 1.0 {
+        notes.push(format!(
+            "Simulated at 1/{} of its size, with the same utilisation and timeouts; counts are scaled back.",
+            s.scale
+        ));
+    }
+    let buffers: Vec<_> = design.stations.iter().filter(|part| part.levels_peaks).map(StationPart::name).collect();
+    if !buffers.is_empty() {
+        notes.push(format!(
+            "The backlog of {} grows during the peak and drains after it; it does not count.",
+            some_of(buffers, 4)
+        ));
+    }
+    if !design.unscaled.is_empty() {
+        let names = design.unscaled.iter().map(|i| design.stations[*i].name());
+        notes.push(format!("Too small for that scale, and simulated without a limit: {}.", some_of(names, 4)));
+    }
+    if !s.defaults.is_empty() {
+        notes.push(format!("Defaults in use: {}.", some_of(&s.defaults, 3)));
+    }
+    if !s.not_modelled.is_empty() {
+        notes.push(format!("Stated, but not modelled: {}.", some_of(&s.not_modelled, 4)));
+    }
+    notes
+}

@@ -1,0 +1,136 @@
+//! The data model of a brief: one typed record per table of the file. Decisions only, no derived value.
+
+mod call;
+mod dataset;
+mod failure;
+mod head;
+mod lock;
+mod meta;
+mod option;
+mod overload;
+mod partitioning;
+mod products;
+mod replication;
+mod rollout;
+mod service;
+mod special;
+mod topology;
+mod transaction;
+mod validation;
+mod words;
+mod workload;
+
+/// Imports that all declaration files share.
+mod prelude {
+    pub use super::special::{AllWord, Consistency, MemoryWord, NoneWord, Percentile, QuorumText, UnboundedWord};
+    pub use super::words::*;
+    pub use super::{call::*, failure::*, partitioning::*, products::*, replication::*, workload::*};
+    pub use crate::model::brief::map::{Map, Notes, Rows};
+    pub use crate::model::brief::refs::*;
+    pub use crate::model::brief::scalars::{Changes, Date, Or, Shares};
+    pub use crate::model::brief::units::{Bandwidth, Drift, Fraction, Growth, Money, Rate, Size, Span};
+    pub use crate::record;
+}
+
+use prelude::*;
+
+pub use call::*;
+pub use dataset::*;
+pub use failure::*;
+pub use head::*;
+pub use lock::*;
+pub use meta::*;
+pub use option::*;
+pub use overload::*;
+pub use partitioning::*;
+pub use products::*;
+pub use replication::*;
+pub use rollout::*;
+pub use service::*;
+pub use special::*;
+pub use topology::*;
+pub use transaction::*;
+pub use validation::*;
+pub use words::*;
+pub use workload::*;
+
+record! {
+    /// A whole brief.
+    Brief {
+        /// Version of this file format: the oldest one that its values fit, from 1 to 4.
+        schema: u64 = H range (1.0, 4.0) was (1.0, 1.0);
+        /// Title, owner and purpose of the brief.
+        brief: Head = H;
+        /// What is assumed of clocks, pauses and delays.
+        clock: Clock = D;
+        /// Distances, node availability, what zones share.
+        topology: Topology = D;
+        /// Prices, as stated by you.
+        cost: Cost = O;
+        /// Tracing of the whole system.
+        validation: Validation = D;
+    } tables {
+        /// Goals, each with a measure.
+        goal: Map<Goal>;
+        /// Workloads and their entry services.
+        workload: Map<Workload>;
+        /// Service level objectives.
+        slo: Map<Slo>;
+        /// Failure modes and the expected behaviour.
+        failure: Map<Failure>;
+        /// Regions and their zones.
+        region: Map<Region>;
+        /// Datasets and their operations.
+        dataset: Map<Dataset>;
+        /// Services that make up the system.
+        service: Map<Service>;
+        /// Calls between services.
+        call: Map<Call>;
+        /// Queues in which work waits.
+        queue: Map<Queue>;
+        /// Caches in front of data.
+        cache: Map<Cache>;
+        /// Concurrency and rate limits.
+        limiter: Map<Limiter>;
+        /// Order in which requests are rejected under overload.
+        shed: Map<Shed>;
+        /// Finite resources and their limits.
+        limit: Map<ResourceLimit>;
+        /// Locks, leases and leadership.
+        lock: Map<Lock>;
+        /// Transactions that span several items.
+        transaction: Map<Transaction>;
+        /// Experiments that inject a failure.
+        experiment: Map<Experiment>;
+        /// Claims to verify with a bounded model.
+        model_check: Map<ModelCheck>;
+        /// Load tests and their results.
+        load_test: Map<LoadTest>;
+        /// Metrics that show failures and objectives.
+        metric: Map<Metric>;
+        /// Alerts and who receives them.
+        alert: Map<Alert>;
+        /// Phases of the rollout.
+        phase: Map<Phase>;
+        /// Changes, in order.
+        change: Map<Change>;
+        /// Deployment paths to production.
+        change_path: Map<ChangePath>;
+        /// Risks that are known and accepted.
+        risk: Map<Risk>;
+        /// Designs that were considered, and why they were chosen or rejected.
+        option: Rows<DesignOption> = since 2;
+        /// Questions that still need an answer.
+        open_question: Rows<OpenQuestion>;
+        /// Deliberately skipped fields.
+        skipped: Rows<Skipped>;
+        /// Findings that are accepted with a reason.
+        waiver: Rows<Waiver>;
+        /// Reviews by other tools.
+        review_note: Rows<ReviewNote>;
+        /// Reviews by people.
+        review: Rows<Review>;
+        /// Where stated values come from.
+        notes: Notes;
+    }
+}

@@ -1,0 +1,273 @@
+//! The share of a caller's requests that makes each call. Only stated values make a load smaller: the operations that a call
+//! carries with their shares, the mix of a workload, the hit ratio of a cache, calls per request.
+
+use foldhash::HashMap;
+
+use super::fact::{Origin, Shown};
+use super::facts::{CacheView, CallView};
+use super::flow::Calls;
+use super::graph::made_for;
+use super::provenance::Provenance;
+use crate::model::brief::units::Quantity;
+use crate::model::brief::{Brief, Call, Fraction, Id, OperationKind, Workload};
+
+/// An operation with a stated share that some call names.
+struct TrackedOperation {
+    share: f64,
+    /// Its dataset, by place in the file.
+    dataset: usize,
+    /// Whether the shares of its dataset's operations add up to at most one, so that a request performs only one.
+    exclusive: bool,
+}
+
+/// The stated properties of a call that decide which requests make it.
+struct CallTraffic<'a> {
+    call: &'a Call,
+    /// Its operations among the tracked ones; None unless each of them has a share.
+    operations: Option<Vec<usize>>,
+    /// Whether it carries only writes.
+    writes: bool,
+    /// Whether it carries only reads.
+    reads: bool,
+    /// Share of its reads that a cache answers.
+    hits: f64,
+}
+
+/// The division of requests among the calls of a brief.
+pub(super) struct CallShares<'a> {
+    brief: &'a Brief,
+    tracked: Vec<TrackedOperation>,
+    /// By the place of the call in the file.
+    made: Vec<CallTraffic<'a>>,
+    plain: bool,
+}
+
+/// Requests at a service for one request of a workload.
+#[derive(Clone)]
+struct Arriving {
+    all: f64,
+    /// Those that may write.
+    writes: f64,
+    /// Those that may read.
+    reads: f64,
+    /// Those that do each tracked operation.
+    of: Vec<f64>,
+}
+
+impl<'a> CallShares<'a> {
+    pub fn new(brief: &'a Brief) -> Self {
+        let mut shares = Self { brief, tracked: Vec::new(), made: Vec::new(), plain: true };
+        let mut known: HashMap<&Id, Option<usize>> = HashMap::default();
+        let caches = caches(brief);
+        for (id, call) in &brief.call {
+            let hits = hits(brief, &caches, *id, call);
+            let mut made = CallTraffic { call, operations: None, writes: false, reads: false, hits };
+            if let Some(named) = call.operations.as_ref().filter(|named| !named.is_empty()) {
+                let kinds: Vec<_> = named.iter().map(|o| operation(brief, &o.id).and_then(|(_, o)| o.kind)).collect();
+                made.writes = kinds.iter().all(|kind| kind.is_some_and(writes));
+                made.reads = kinds.iter().all(|kind| kind.is_some_and(|kind| !writes(kind)));
+                let places = named.iter().map(|o| *known.entry(&o.id).or_insert_with(|| shares.track(&o.id)));
+                made.operations = places.collect();
+            }
+            let mixed = made.writes || made.reads;
+            shares.plain &= call.workloads.is_none() && made.operations.is_none() && !mixed && made.hits <= 0.0;
+            shares.made.push(made);
+        }
+        shares
+    }
+
+    fn track(&mut self, name: &str) -> Option<usize> {
+        let (dataset, operation) = operation(self.brief, name)?;
+        let share = operation.share?.get();
+        let all = self.brief.dataset.get_index(dataset)?.1.operation.values();
+        let sum: f64 = all.map(|o| o.share.map_or(1.0, Quantity::get)).sum();
+        self.tracked.push(TrackedOperation { share, dataset, exclusive: sum <= 1.0 + 1e-9 });
+        Some(self.tracked.len() - 1)
+    }
+
+    /// Whether each request of a caller makes all of its calls, as far as is stated.
+    pub fn is_plain(&self) -> bool {
+        self.plain
+    }
+
+    /// Calls for one request of the caller where nothing else divides them.
+    pub fn undivided(&self) -> Calls {
+        let made: Vec<f64> = self.made.iter().map(|m| m.call.per_request.unwrap_or(1.0)).collect();
+        Calls { cold: made.clone(), made }
+    }
+
+    /// For each call, how many are made for one request of its caller that belongs to a workload, and how many there would be
+    /// if the caches before the callee were empty. `ordered` are the calls with their ends, callers first.
+    pub fn calls(&self, id: Id, workload: &Workload, entry: usize, ordered: &[(usize, (usize, usize))]) -> Calls {
+        let Calls { made: mut calls, mut cold } = self.undivided();
+        let services = self.brief.service.len();
+        let nothing = Arriving { all: 0.0, writes: 0.0, reads: 0.0, of: vec![0.0; self.tracked.len()] };
+        let mut at = vec![nothing; services];
+        at[entry] = self.entering(workload);
+        let mixed = workload.mix.is_some();
+        for (call, (from, to)) in ordered {
+            let made = &self.made[*call];
+            if !made_for(made.call, &id) {
+                (calls[*call], cold[*call]) = (0.0, 0.0);
+                continue;
+            }
+            if at[*from].all <= 0.0 {
+                continue;
+            }
+            let here = at[*from].clone();
+            let doing = made.operations.as_ref().map(|of| of.iter().map(|o| here.of[*o]).sum::<f64>());
+            let kind = match () {
+                () if made.writes => here.writes,
+                () if made.reads => here.reads,
+                () => f64::MAX,
+            };
+            let making = here.all.min(doing.unwrap_or(f64::MAX)).min(kind);
+            let (load, unaided) = match made.call.per_request {
+                // Fewer than one is an average over all requests of the caller, so nothing else divides it.
+                Some(each) if each < 1.0 => (here.all * each, here.all * each),
+                each => {
+                    let writing = match () {
+                        () if made.writes => making,
+                        () if made.reads || !mixed => 0.0,
+                        () => here.writes.min(making),
+                    };
+                    let each = each.unwrap_or(1.0);
+                    ((making - (making - writing) * made.hits) * each, making * each)
+                }
+            };
+            (calls[*call], cold[*call]) = (load / here.all, unaided / here.all);
+            self.pass_on(&here, &mut at[*to], made, load);
+        }
+        Calls { made: calls, cold }
+    }
+
+    fn entering(&self, workload: &Workload) -> Arriving {
+        let sum = |shares: &[Option<Fraction>]| shares.iter().flatten().map(|f| f.get()).sum();
+        let (writes, reads) = workload
+            .mix
+            .as_ref()
+            .map_or((1.0, 1.0), |m| (sum(&[m.write, m.cas, m.delete]), sum(&[m.read, m.scan, m.cas])));
+        let uses = |dataset: usize| {
+            let (id, _) = self.brief.dataset.get_index(dataset).unzip();
+            workload.datasets.as_ref().is_none_or(|list| list.iter().any(|d| Some(&d.id) == id))
+        };
+        let of = self.tracked.iter().map(|o| if uses(o.dataset) { o.share } else { 1.0 }).collect();
+        Arriving { all: 1.0, writes, reads, of }
+    }
+
+    /// Adds the requests of a call to those of its callee.
+    fn pass_on(&self, from: &Arriving, to: &mut Arriving, made: &CallTraffic<'_>, load: f64) {
+        let each = made.call.per_request.unwrap_or(1.0).max(1.0);
+        to.all += load;
+        to.writes += if made.writes { load } else { load.min(from.writes * each) };
+        to.reads += if made.reads { load } else { load.min(from.reads * each) };
+        let carried = made.operations.as_deref().unwrap_or_default();
+        let sum: f64 = carried.iter().map(|o| from.of[*o]).sum();
+        for (o, tracked) in self.tracked.iter().enumerate() {
+            let of_others = || carried.iter().all(|c| self.tracked[*c].dataset == tracked.dataset) && tracked.exclusive;
+            to.of[o] += if carried.contains(&o) {
+                if sum > 0.0 { load * from.of[o] / sum } else { load }
+            } else if !carried.is_empty() && of_others() {
+                0.0
+            } else {
+                load.min(from.of[o] * each)
+            };
+        }
+    }
+}
+
+fn writes(kind: OperationKind) -> bool {
+    use OperationKind::{Cas, Delete, MultiWrite, Rmw, Write};
+    matches!(kind, Write | Cas | Rmw | MultiWrite | Delete)
+}
+
+/// The operation named DATASET.OPERATION, with the place of its dataset.
+fn operation<'a>(brief: &'a Brief, name: &str) -> Option<(usize, &'a crate::model::brief::Operation)> {
+    let (dataset, operation) = name.split_once('.')?;
+    let (place, _, dataset) = brief.dataset.get_full(dataset)?;
+    Some((place, dataset.operation.get(operation)?))
+}
+
+/// The location, store and hit ratio of each cache that states a hit ratio.
+type Caches<'a> = Vec<(&'a Id, Option<&'a Id>, f64)>;
+
+fn caches(brief: &Brief) -> Caches<'_> {
+    let stated = |c: &'_ crate::model::brief::Cache| Some(c.hit_ratio?.get());
+    let all = brief.cache.values();
+    all.filter_map(|c| Some((&c.on.as_ref()?.id, c.store.as_ref().map(|s| &s.id), stated(c)?))).collect()
+}
+
+/// The share of a call's reads that caches answer: those at the call, and those at the caller that are backed by the callee.
+fn hits(brief: &Brief, caches: &Caches<'_>, id: Id, call: &Call) -> f64 {
+    let (Some(from), Some(to)) = (&call.from, &call.to) else { return 0.0 };
+    let holds = |store: &Id| {
+        let datasets = brief.service.get(&to.id).and_then(|s| s.datasets.as_ref());
+        *store == to.id || datasets.is_some_and(|all| all.iter().any(|d| d.id == *store))
+    };
+    let before = |(on, store, _): &&(&Id, Option<&Id>, f64)| **on == id || **on == from.id && store.is_some_and(&holds);
+    1.0 - caches.iter().filter(before).map(|(.., hits)| 1.0 - hits).product::<f64>()
+}
+
+impl CallView<'_> {
+    /// Requests per second that it carries at the peak, first attempts only; None where the calls form a cycle.
+    pub fn load(&self) -> Option<f64> {
+        self.system().graph.load_of(self.system().brief.call.get_index_of(self.id)?)
+    }
+
+    /// Notes the inputs that decide how many of its caller's requests make it.
+    pub fn take_share(&self, t: &mut Provenance) {
+        if let Some(each) = self.raw.per_request {
+            t.take(self.per_request());
+            if each < 1.0 {
+                return;
+            }
+        }
+        let named = self.raw.operations.as_deref().unwrap_or_default();
+        let carried: Vec<_> = named.iter().filter_map(|o| self.system().operation(o)).collect();
+        let shared = !carried.is_empty() && carried.iter().all(|o| o.raw.share.is_some());
+        for o in carried.iter().filter(|_| shared) {
+            let share = o.raw.share.map_or(Shown::None, |s| Shown::Share(s.get()));
+            t.note(o.at.field("share"), Origin::Stated, share);
+        }
+        let writing = carried.iter().filter(|o| o.writes()).count();
+        if !carried.is_empty() && !shared && (writing == 0 || writing == carried.len()) {
+            for x in self.system().workloads().filter(|x| x.raw.mix.is_some()) {
+                t.take(x.mix_writes());
+            }
+        }
+        let at = |on: &Id| *on == *self.id || self.raw.from.as_ref().is_some_and(|from| from.id == *on);
+        for c in self.system().caches().filter(|c| c.raw.hit_ratio.is_some()) {
+            if c.raw.on.as_ref().is_some_and(|on| at(&on.id)) {
+                t.take(c.hit_ratio());
+            }
+        }
+    }
+}
+
+impl CacheView<'_> {
+    /// The share of its requests that reach the store while it is warm: the misses, and the stated writes.
+    pub(crate) fn passing_share(&self) -> f64 {
+        let (w, hits) = (self.system(), self.raw.hit_ratio.map_or(0.0, crate::model::brief::Fraction::get));
+        let host = self.raw.on.as_ref().and_then(|on| w.service(on).or_else(|| w.call(on)?.caller()));
+        let host = host.and_then(|host| w.graph.index.get(host.id).copied());
+        let load = |(i, x): (usize, super::facts::WorkloadView<'_>)| {
+            let reach = &w.graph.reach[i];
+            let load = w.graph.flow_of(i)?.for_one(reach.entry?).get(host?)? * reach.rate;
+            let writes =
+                x.mix_writes().value.filter(|_| x.raw.mix.is_some()).map_or(0.0, crate::model::brief::Fraction::get);
+            Some((load, load * writes))
+        };
+        let (all, writes) = w.workloads().enumerate().filter_map(load).fold((0.0, 0.0), |a, b| (a.0 + b.0, a.1 + b.1));
+        1.0 - hits * (1.0 - if all > 0.0 { writes / all } else { 0.0 })
+    }
+
+    /// Lookups per second at the peak: the load of its service, or that of its call without the cache.
+    pub fn asked(&self) -> Option<f64> {
+        let on = self.raw.on.as_ref()?;
+        if let Some(service) = self.system().service(on) {
+            return service.load_peak();
+        }
+        let call = self.system().brief.call.get_index_of(on.id.as_ref())?;
+        self.system().graph.cold_load_of(call).filter(|load| *load > 0.0)
+    }
+}

@@ -1,0 +1,197 @@
+//! The consumers of a queue and the rate that they reach together.
+
+use super::fact::{FieldRef, Known};
+use super::facts::{CallView, DatasetView, QueueView, ServiceView};
+use super::provenance::Provenance;
+use crate::model::brief::{
+    DataClass, Or, QueueKind, QueueOrdering, Rate, ResourceLimitKind, Semantics, SkewKind, StoreProduct,
+};
+
+/// The limit on the number of concurrent consumers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Bottleneck {
+    Consumers,
+    Partitions,
+    TotalOrder,
+    /// Messages are ordered by key, and there are few keys.
+    Keys,
+}
+
+/// Consumers that work at the same time.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Active {
+    pub count: u64,
+    pub by: Bottleneck,
+    /// Time for one message, ms.
+    pub ms: f64,
+}
+
+/// Messages per second that all consumers process.
+#[derive(Debug, Clone)]
+pub(crate) struct Throughput {
+    pub per_s: f64,
+    /// The field that limits it.
+    pub at: FieldRef,
+    /// None where a stated rate or capacity is the limit.
+    pub active: Option<Active>,
+    pub trace: Provenance,
+}
+
+impl<'a> QueueView<'a> {
+    /// The service that consumes its messages; None if the service that it belongs to only produces them.
+    pub(crate) fn consumer(&self) -> Option<ServiceView<'a>> {
+        if let Some(callee) = self.senders().first().and_then(CallView::callee) {
+            return Some(callee);
+        }
+        let service = self.system().service(self.raw.on.as_ref()?)?;
+        (self.works_on_data_of(&service) != Some(false)).then_some(service)
+    }
+
+    /// Whether its operations are on the datasets of a service; None unless both are stated.
+    fn works_on_data_of(&self, s: &ServiceView<'_>) -> Option<bool> {
+        let operations = self.raw.operations.as_ref().filter(|all| !all.is_empty())?;
+        let datasets = s.raw.datasets.as_ref()?;
+        let own = |o: &str| datasets.iter().any(|d| o.split_once('.').is_some_and(|(dataset, _)| **d == *dataset));
+        Some(operations.iter().any(|o| own(o)))
+    }
+
+    /// The consumer, unless its times may be those of other requests: a service that answers callers also sends to brokers.
+    pub(crate) fn worker(&self) -> Option<ServiceView<'a>> {
+        let (w, s) = (self.system(), self.consumer()?);
+        if !self.senders().is_empty() || self.raw.kind == Some(QueueKind::InMemory) {
+            return Some(s);
+        }
+        let answers = self.raw.kind.is_some() && w.calls_to(s.id).any(|c| c.is_awaited());
+        let sends = w.calls_from(s.id).any(|c| !c.is_awaited() && c.buffer().is_none());
+        let produces = self.raw.kind == Some(QueueKind::DbOutbox) || answers || sends;
+        (!produces).then_some(s)
+    }
+
+    /// Whether a caller waits until its messages are processed.
+    pub(crate) fn is_awaited(&self) -> bool {
+        let senders = self.senders();
+        match self.raw.kind {
+            Some(QueueKind::BrokerLog | QueueKind::DbOutbox) => false,
+            Some(QueueKind::BrokerQueue) => senders.iter().any(CallView::is_awaited),
+            _ => senders.is_empty() || senders.iter().any(CallView::is_awaited),
+        }
+    }
+
+    /// The times that its bound exists: each instance of a service has its own queue of requests.
+    pub(crate) fn copies(&self, t: &mut Provenance) -> f64 {
+        let is_own = self.is_awaited() && self.raw.kind != Some(QueueKind::BrokerQueue);
+        let host = self.raw.on.as_ref().filter(|_| is_own).and_then(|on| self.system().service_behind(on));
+        host.filter(|s| s.raw.replicas > Some(1)).and_then(|s| t.take(s.replicas())).map_or(1.0, |n| n as f64)
+    }
+
+    /// The dataset that stores its messages: a log of the same name, else the only log that its consumer reads.
+    pub(crate) fn topic(&self) -> Option<DatasetView<'a>> {
+        let w = self.system();
+        let is_log = |d: &DatasetView<'_>| match d.raw.product {
+            Some(product) => {
+                product.carries_messages()
+                    || d.raw.class == Some(DataClass::Log) && d.raw.semantics == Some(Semantics::AppendLog)
+            }
+            None => {
+                d.raw.class == Some(DataClass::Log)
+                    || matches!(d.raw.semantics, Some(Semantics::AppendLog | Semantics::Queue))
+            }
+        };
+        if let Some(namesake) = w.dataset(self.id).filter(is_log) {
+            return Some(namesake);
+        }
+        let effects = self.carried();
+        let read = |d: &DatasetView<'_>| !effects.iter().any(|o| o.dataset.id == d.id && o.writes());
+        let datasets = self.consumer()?.raw.datasets.iter().flatten().filter_map(|d| w.dataset(d));
+        let mut logs = datasets.filter(is_log).filter(read).filter(|d| w.queue(d.id).is_none());
+        logs.next().filter(|_| logs.next().is_none() && self.raw.kind != Some(QueueKind::InMemory))
+    }
+
+    /// Its partitions: stated, else the shards of its topic, else a partition limit of its consumer.
+    fn partitions_read(&self, worker: &ServiceView<'_>) -> Option<Known<u64>> {
+        if self.raw.partitions.is_some() {
+            return Some(self.partitions());
+        }
+        let topic = self.topic();
+        let partitioned = |d: &DatasetView<'_>| {
+            matches!(d.raw.product, Some(StoreProduct::Kafka | StoreProduct::Redpanda | StoreProduct::Kinesis))
+        };
+        // The consumers of other brokers share a queue.
+        if !self.raw.kind.map_or(topic.as_ref().is_some_and(partitioned), |kind| kind == QueueKind::BrokerLog) {
+            return None;
+        }
+        let of_limit = || {
+            let mut all = self.system().limits_of(worker.id);
+            let limit = all.find(|l| l.raw.kind == Some(ResourceLimitKind::Partition) && l.raw.peak_use.is_none())?;
+            let Or::A(count) = limit.raw.limit? else { return None };
+            Some(limit.limit().map(|_| count))
+        };
+        topic.map(|d| d.partitioning().shards()).filter(Known::stated).or_else(of_limit)
+    }
+
+    /// The keys of the only workload that reaches its consumer, if messages are stated to be ordered by key.
+    fn keys(&self, worker: &ServiceView<'_>) -> Option<Known<u64>> {
+        self.raw.ordering.filter(|order| *order == QueueOrdering::PerKey)?;
+        let w = self.system();
+        let mut reaching = w.workloads().enumerate().filter(|(place, _)| w.graph.reaches(*place, worker.id));
+        let (_, only) = reaching.next().filter(|_| reaching.next().is_none())?;
+        let single = only.skew_kind().value == Some(SkewKind::SingleKey);
+        Some(if single { only.skew_kind().map(|_| 1) } else { only.key_count() })
+    }
+
+    /// The stated limits on the consumers that work at the same time.
+    pub(crate) fn parallelism(&self) -> Vec<(Bottleneck, Known<u64>)> {
+        let Some(worker) = self.worker() else { return Vec::new() };
+        let total = (self.raw.ordering == Some(QueueOrdering::Total)).then(|| self.ordering().map(|_| 1));
+        // On a tie the first wins, because more consumers cannot raise it.
+        let counts = [
+            (Bottleneck::TotalOrder, total),
+            (Bottleneck::Keys, self.keys(&worker)),
+            (Bottleneck::Partitions, self.partitions_read(&worker)),
+            (Bottleneck::Consumers, Some(self.consumers())),
+        ];
+        counts.into_iter().filter_map(|(by, count)| Some((by, count.filter(Known::stated)?))).collect()
+    }
+
+    /// The fewest of consumers, partitions and ordered streams, over the service time.
+    pub(crate) fn calculated(&self) -> Option<Throughput> {
+        let (by, count) = self.parallelism().into_iter().min_by_key(|(_, count)| count.value)?;
+        let worker = self.worker()?;
+        // A consumer waits for its calls, unless a stated rate says that it does more than that allows.
+        let is_measured = self.raw.rate_out.is_some() || worker.raw.capacity.is_some() || worker.raw.latency.is_some();
+        let held = worker.busy_time().filter(|_| is_measured).or_else(|| worker.held())?;
+        let (at, mut trace) = (count.at, held.trace);
+        let count = trace.take(count)?;
+        let batch = self.raw.batch.and_then(|_| trace.take(self.batch())).unwrap_or(1);
+        let active = Active { count, by, ms: held.ms / batch as f64 };
+        Some(Throughput { per_s: count as f64 * 1000.0 / active.ms, at, active: Some(active), trace })
+    }
+
+    /// The lower of the stated rate and the rate that its consumers can reach.
+    pub(crate) fn throughput(&self) -> Option<Throughput> {
+        let stated = |known: Known<Rate>| {
+            let (at, mut trace) = (known.at, Provenance::new());
+            trace.num(known).map(|per_s| Throughput { per_s, at, active: None, trace })
+        };
+        // The capacity of a service that workloads reach is compared with them instead.
+        let capacity = self.worker().filter(|s| s.load_peak().is_none()).and_then(|s| stated(s.capacity()));
+        let all = [stated(self.claimed_rate_out()), self.calculated(), capacity];
+        all.into_iter().flatten().reduce(|a, b| if super::admitted::exceeds(a.per_s, b.per_s) { b } else { a })
+    }
+
+    /// `rate_out`: the stated rate, but at most the rate that its consumers can reach.
+    pub fn rate_out(&self) -> Known<Rate> {
+        let claimed = self.claimed_rate_out();
+        match self.throughput() {
+            Some(found) if found.at != claimed.at => Known::derived(Rate::base(found.per_s), claimed.at),
+            _ => claimed,
+        }
+    }
+
+    /// The processing rate, with its inputs.
+    pub(crate) fn take_rate_out(&self, t: &mut Provenance) -> Option<f64> {
+        let Some(found) = self.throughput() else { return t.num(self.claimed_rate_out()) };
+        t.extend(&found.trace);
+        Some(found.per_s)
+    }
+}

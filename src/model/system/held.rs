@@ -1,0 +1,87 @@
+//! The time for which a request is in flight at a service or on a call. Only stated times count, so it is a lower bound.
+
+use super::facts::{CallView, ServiceView};
+use super::provenance::Provenance;
+use super::resolved::System;
+use crate::model::brief::Or;
+
+/// A mean time in flight with its inputs.
+#[derive(Debug, Clone)]
+pub(crate) struct Held {
+    pub ms: f64,
+    pub trace: Provenance,
+}
+
+fn longer(a: Option<Held>, b: Option<Held>) -> Option<Held> {
+    a.into_iter().chain(b).max_by(|a, b| a.ms.total_cmp(&b.ms))
+}
+
+fn times_in_flight(w: &System<'_>) -> Vec<Option<Held>> {
+    let mut all: Vec<_> = w.services().map(|s| longer(s.busy_time(), s.median_latency())).collect();
+    if !w.graph.cycle.is_empty() {
+        return all;
+    }
+    for link in w.graph.callees_first() {
+        let Some(call) = w.call_at(link.call).filter(CallView::is_awaited) else { continue };
+        // A stated latency already includes the calls of a service.
+        if call.caller().is_none_or(|s| s.latency_p50().stated()) {
+            continue;
+        }
+        let Some(mut waited) = all[link.to].clone().map(|held| call.until_timeout(held)) else { continue };
+        // Several calls for one request may run in parallel.
+        waited.ms *= call.share().min(1.0);
+        all[link.from] = longer(all[link.from].take(), Some(waited).filter(|held| held.ms > 0.0));
+    }
+    all
+}
+
+impl ServiceView<'_> {
+    /// Its service time, as stated for it or for a workload that enters here.
+    pub(crate) fn busy_time(&self) -> Option<Held> {
+        let mut known = self.service_time_mean();
+        if !known.stated() {
+            known.value?;
+            let entering =
+                self.system().workloads().find(|x| x.raw.entry_service.as_ref().is_some_and(|s| s.id == *self.id));
+            known = entering?.service_time_mean();
+        }
+        let mut trace = Provenance::new();
+        trace.num(known).filter(|ms| *ms > 0.0).map(|ms| Held { ms, trace })
+    }
+
+    fn median_latency(&self) -> Option<Held> {
+        self.raw.latency.as_ref()?;
+        let mut trace = Provenance::new();
+        trace.num(self.latency_p50()).filter(|ms| *ms > 0.0).map(|ms| Held { ms, trace })
+    }
+
+    /// Its latency or service time, or else the time for which it waits for its slowest call.
+    pub(crate) fn held(&self) -> Option<Held> {
+        let place = *self.system().graph.index.get(self.id)?;
+        self.system().memo.held.get_or_init(|| times_in_flight(self.system()))[place].clone()
+    }
+}
+
+impl CallView<'_> {
+    /// Calls for one request of the caller.
+    pub(crate) fn share(&self) -> f64 {
+        let of_load = || Some(self.load()? / self.caller()?.load_peak()?);
+        of_load().or(self.raw.per_request).unwrap_or(1.0)
+    }
+
+    /// The time for which one attempt is in flight.
+    pub(crate) fn held(&self) -> Option<Held> {
+        Some(self.until_timeout(self.callee()?.held()?))
+    }
+
+    /// Caps a time of the callee at the stated timeout.
+    pub(super) fn until_timeout(&self, mut held: Held) -> Held {
+        if let Some(Or::A(timeout)) = self.raw.timeout
+            && timeout.get() < held.ms
+        {
+            held.trace.take(self.timeout());
+            held.ms = timeout.get();
+        }
+        held
+    }
+}

@@ -1,0 +1,128 @@
+//! How loaded each part is at the peak. Rules, numbers, the map, the document and the simulation all read it here.
+//!
+//! `flow` gives the demand, which no limit lowers, and `admitted` passes it through limiters, pools and queues.
+
+use super::admitted::{Load, exceeds};
+use super::fact::Origin;
+use super::facts::{CacheView, CallView, ServiceView};
+use super::provenance::Provenance;
+use crate::model::brief::{Fraction, Rate};
+
+/// The load of a service against its capacity, in requests per second and for first attempts only.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct ServiceLoad {
+    /// Before its own limiters; `None` if no workload reaches it.
+    pub offered: Option<f64>,
+    /// The part of that which it has to process.
+    pub admitted: Option<f64>,
+    /// Stated, else the one that follows from the stated utilisation.
+    pub capacity: Option<f64>,
+    /// Stated, else the admitted load over the capacity, else the default.
+    pub utilisation: Option<(f64, Origin)>,
+    /// Whether stated values give the utilisation; otherwise it is a guess.
+    pub is_known: bool,
+    /// The inputs of the rates.
+    pub sources: Provenance,
+    /// The inputs of the utilisation.
+    pub inputs: Provenance,
+}
+
+/// The load if it is not the demand: a limit has lowered it, or a queue with a stated `rate_in` adds to it.
+fn other_than(demand: f64, load: Option<&Load>) -> Option<&Load> {
+    load.filter(|load| load.limited || exceeds(load.peak, demand))
+}
+
+fn limited(demand: f64, load: Option<&Load>) -> f64 {
+    other_than(demand, load).map_or(demand, |load| load.peak)
+}
+
+impl ServiceLoad {
+    fn new(s: &ServiceView<'_>) -> Self {
+        let (w, demand) = (s.system(), s.load_peak());
+        let (offered, admitted) = (demand.map(|all| limited(all, s.offered())), s.admitted_peak());
+        let mut sources = Provenance::new();
+        let place = w.graph.index.get(s.id).filter(|_| demand.is_some());
+        for (x, _) in w.workloads().zip(&w.graph.reach).filter(|(_, reach)| place.is_some_and(|v| reach.services[*v])) {
+            sources.take(x.rate_peak());
+        }
+        if let Some(load) = demand.and_then(|all| other_than(all, s.admitted())) {
+            sources.extend(&load.trace);
+        }
+        let (stated, used) =
+            (s.raw.capacity.map(Rate::get).filter(|most| *most > 0.0), s.raw.util_peak.map(Fraction::get));
+        let capacity = stated.or_else(|| Some(admitted? / used.filter(|used| *used > 0.0)?));
+        let by_rates = admitted.zip(stated).filter(|_| used.is_none()).map(|(load, most)| load / most);
+        let mut inputs = Provenance::new();
+        let utilisation = if let Some(share) = by_rates {
+            inputs.take(s.capacity());
+            inputs.extend(&sources);
+            Some((share, Origin::Derived))
+        } else {
+            let known = s.util_peak();
+            let origin = known.origin;
+            inputs.take(known.map(Fraction::base)).map(|share| (share.get(), origin))
+        };
+        let is_known = used.is_some() || by_rates.is_some();
+        Self { offered, admitted, capacity, utilisation, is_known, sources, inputs }
+    }
+
+    /// The utilisation, unless it is a guess.
+    pub fn known_utilisation(&self) -> Option<f64> {
+        self.utilisation.filter(|_| self.is_known).map(|(share, _)| share)
+    }
+}
+
+impl<'a> ServiceView<'a> {
+    /// Whether a review asks for its capacity. That of a provider is a quota, and clients have none.
+    pub(crate) fn needs_capacity(&self) -> bool {
+        !self.is_external()
+            && *self.stated().role() != Some(crate::model::brief::ServiceRole::Client)
+            && self.system().set_aside(&self.at.field("capacity")) != Some(super::Origin::NotApplicable)
+    }
+
+    pub(crate) fn load(&self) -> &'a ServiceLoad {
+        let w = self.system();
+        &w.memo.loads.of_services.get_or_init(|| w.services().map(|s| ServiceLoad::new(&s)).collect())
+            [w.graph.index[self.id]]
+    }
+
+    /// `load().admitted`, for the defaults that `load` itself needs.
+    pub(super) fn admitted_peak(&self) -> Option<f64> {
+        Some(limited(self.load_peak()?, self.admitted()))
+    }
+
+    /// The peak utilisation with its origin, and its inputs.
+    pub(crate) fn take_utilisation(&self, t: &mut Provenance) -> Option<(f64, Origin)> {
+        t.extend(&self.load().inputs);
+        self.load().utilisation
+    }
+
+    /// The admitted requests per second, and their inputs.
+    pub(crate) fn take_admitted(&self, t: &mut Provenance) -> Option<f64> {
+        t.extend(&self.load().sources);
+        self.load().admitted
+    }
+
+    /// The load when every attempt fails, from that which no limit lowers.
+    pub(crate) fn worst_load(&self, unlimited: f64) -> f64 {
+        let Some(demand) = self.load_peak() else { return unlimited };
+        other_than(demand, self.admitted())
+            .map_or(unlimited, |load| load.worst.min(unlimited * (load.peak / demand).max(1.0)))
+    }
+}
+
+impl CallView<'_> {
+    /// The requests per second that leave the caller.
+    pub(crate) fn admitted_peak(&self) -> Option<f64> {
+        Some(limited(self.load()?, self.admitted()))
+    }
+}
+
+impl CacheView<'_> {
+    /// The lookups per second behind the limits of its service.
+    pub(crate) fn admitted_peak(&self) -> Option<f64> {
+        let (w, on) = (self.system(), self.raw.on.as_ref()?);
+        let host = w.service(on).or_else(|| w.call(on)?.caller())?;
+        Some(self.asked()? * (host.admitted_peak()? / host.load_peak()?))
+    }
+}

@@ -1,0 +1,72 @@
+//! Intermediate results that several numbers share, calculated on first use.
+//! A `System` never changes, so they need no invalidation.
+
+use std::any::Any;
+use std::sync::{Arc, OnceLock};
+
+use foldhash::HashMap;
+
+use super::fact::Known;
+use super::provenance::Provenance;
+use super::wait::{Wait, Waiting};
+use crate::model::brief::refs::{Ref, ToZone};
+use crate::model::brief::{Fraction, Id};
+
+/// A cell for a result of a higher layer, whose type this layer cannot name.
+#[derive(Debug, Default)]
+pub(crate) struct AnyCell(OnceLock<Box<dyn Any + Send + Sync>>);
+
+impl AnyCell {
+    pub fn is_set(&self) -> bool {
+        self.0.get().is_some()
+    }
+
+    /// The result, calculated on first use. All callers must use the same type.
+    pub fn get_or_init<T: Any + Send + Sync>(&self, make: impl FnOnce() -> T) -> &T {
+        let value = self.0.get_or_init(|| Box::new(make()));
+        value.downcast_ref().unwrap_or_else(|| unreachable!("another type is kept here"))
+    }
+}
+
+/// The loads of a brief. Each frame resolves the brief again, and in a large one they take longer than a frame.
+#[derive(Debug, Default)]
+pub(crate) struct Loads {
+    /// Those behind limiters, pools and queues.
+    pub admitted: OnceLock<super::admitted::Admitted>,
+    /// That of each service against its capacity.
+    pub of_services: OnceLock<Vec<super::load::ServiceLoad>>,
+}
+
+/// The shared results of one `System`. Lists follow the order of the file.
+#[derive(Debug, Default)]
+pub(crate) struct Memo {
+    /// The replicas of each dataset.
+    pub copies: AnyCell,
+    /// The shortest wait above each service.
+    pub waiting: OnceLock<Waiting>,
+    /// The hard dependencies of each workload.
+    pub dependencies: AnyCell,
+    /// The result of each tolerated failure.
+    pub survival: AnyCell,
+    /// The least time of a request, for each latency objective.
+    pub request_times: AnyCell,
+    /// The claims with the results of their model checks.
+    pub claims: AnyCell,
+    /// The results of the simulated faults.
+    pub simulated: AnyCell,
+    /// The maximum duration of each call, with its inputs.
+    pub waits: OnceLock<Vec<Option<(Wait, Provenance)>>>,
+    /// The queues, limiters and caches at each service and call.
+    pub attached: OnceLock<super::attached::Attached>,
+    /// The time in flight of a request at each service.
+    pub held: OnceLock<Vec<Option<super::held::Held>>>,
+    pub loads: Arc<Loads>,
+    /// For each workload, the requests that each service gets per user request; None where the calls form a cycle.
+    pub calls_of_one: OnceLock<Option<Vec<Vec<f64>>>>,
+    /// The availability of each zone, by its name.
+    pub zones: OnceLock<HashMap<Id, Known<Fraction>>>,
+    /// The name of every zone, `eu/a`, in the order of the file.
+    pub zone_names: OnceLock<Vec<Id>>,
+    /// The zones of the first region, which are the default placement of a service.
+    pub home: OnceLock<Option<Vec<Ref<ToZone>>>>,
+}

@@ -1,0 +1,306 @@
+//! The defaults of the products that a brief names. They are in effect, so they count as stated.
+
+use foldhash::{HashMap, HashSet};
+
+use super::fact::FieldRef;
+use super::facts::{CallView, majority, region_of};
+use crate::formulas::backoff::{Backoff, Growth, Jitter};
+use crate::formulas::datastore::{DATASTORES, Datastore, datastore};
+use crate::formulas::retry::product::{Budget, PRODUCTS, Product, product};
+use crate::model::brief::{
+    self, BackoffKind, Brief, Call, Deadline, DeadlineSource, Edit, Id, Isolation, Or, QuorumScope, RetryBudget,
+    RetryBudgetKind, Span, StoreProduct, Value, apply,
+};
+
+/// A product whose default is used, by its place in its table.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Maker {
+    /// A client library or a proxy.
+    Client(u8),
+    /// A product that stores data.
+    Store(u8),
+}
+
+/// The index of a record in its table, which has fewer than 256 rows.
+fn place<T>(table: &[T], wanted: impl Fn(&T) -> bool) -> u8 {
+    table.iter().position(wanted).and_then(|i| u8::try_from(i).ok()).unwrap_or_default()
+}
+
+impl Maker {
+    fn of_client(product: &Product) -> Self {
+        Self::Client(place(PRODUCTS, |p| p.name == product.name))
+    }
+
+    pub(super) fn of_store(store: &Datastore) -> Self {
+        Self::Store(place(DATASTORES, |d| d.name == store.name))
+    }
+
+    /// Its name and the releases that have this default: `Istio 1.24 and later`.
+    pub fn name(self) -> String {
+        let (title, version) = match self {
+            Self::Client(i) => (PRODUCTS[usize::from(i)].title, PRODUCTS[usize::from(i)].version),
+            Self::Store(i) => (DATASTORES[usize::from(i)].title, DATASTORES[usize::from(i)].version),
+        };
+        format!("{title} {version}")
+    }
+
+    /// The source of its defaults.
+    pub fn source(self) -> &'static str {
+        match self {
+            Self::Client(i) => PRODUCTS[usize::from(i)].source,
+            Self::Store(i) => DATASTORES[usize::from(i)].source,
+        }
+    }
+}
+
+/// A brief with the defaults of its products filled in.
+#[derive(Debug)]
+pub struct Running {
+    pub brief: Brief,
+    pub(super) filled: HashMap<FieldRef, Maker>,
+    /// Attempts that the products behind the first one make for each of its requests.
+    behind: HashMap<Id, u32>,
+}
+
+impl Running {
+    /// None where no product is named.
+    pub fn new(brief: &Brief) -> Option<Self> {
+        let named = |call: &Call| call.via.as_ref().is_some_and(|via| !via.is_empty());
+        let plain =
+            |d: &brief::Dataset| d.product.is_none() && d.replication.as_ref().is_none_or(|r| r.quorum.is_none());
+        if !brief.call.values().any(named) && brief.dataset.values().all(plain) {
+            return None;
+        }
+        let mut running = Self { brief: brief.clone(), filled: HashMap::default(), behind: HashMap::default() };
+        for (id, call) in brief.call.iter().filter(|(_, call)| named(call)) {
+            let via: Vec<&Product> = call.via.iter().flatten().filter_map(|p| product(p.word())).collect();
+            let Some((first, others)) = via.split_first() else { continue };
+            let servers = call.to.as_ref().and_then(|to| brief.service.get(&to.id)?.replicas);
+            if let Some(call) = running.brief.call.get_mut(id) {
+                let mut fill = Fill { id, filled: &mut running.filled };
+                fill.call(call, first, servers);
+                // A proxy's deadline for the whole call ends one attempt of the caller.
+                let shortest = others.iter().filter(|p| p.defaults.deadline_ms.is_some());
+                let shortest = shortest.min_by(|a, b| {
+                    a.defaults.deadline_ms.partial_cmp(&b.defaults.deadline_ms).unwrap_or(std::cmp::Ordering::Equal)
+                });
+                if let Some(p) = shortest {
+                    fill.set(&mut call.timeout, p.defaults.deadline_ms.map(|ms| Or::A(Span::base(ms))), "timeout", p);
+                }
+            }
+            let behind = others.iter().map(|p| attempts(p, servers)).fold(1, u32::saturating_mul);
+            running.behind.insert(*id, behind);
+        }
+        for (id, dataset) in &brief.dataset {
+            if let Some((product, store)) = dataset.product.and_then(|p| Some((p, datastore(p.word())?))) {
+                running.store(brief, *id, store);
+                running.failover(brief, *id, product, Maker::of_store(store));
+                running.partitioned(brief, *id, product);
+            }
+        }
+        running.resolve_consistency_levels(brief);
+        running.resolve_isolation_levels(brief);
+        Some(running)
+    }
+
+    /// Resolves consistency levels such as `QUORUM` that are stated in place of a quorum expression.
+    fn resolve_consistency_levels(&mut self, brief: &Brief) {
+        for dataset in self.brief.dataset.values_mut() {
+            let Some(r) = &mut dataset.replication else { continue };
+            let regions: HashSet<&str> = r.placement.iter().flatten().map(|z| region_of(&z.id)).collect();
+            let regions = if regions.is_empty() { brief.region.len() } else { regions.len() }.max(1) as u64;
+            let Some((n, pair)) = r.n.zip(r.quorum.as_ref()) else { continue };
+            let found = [&pair.reads, &pair.writes].map(|text| level(&text.as_ref()?.0, n, n.div_ceil(regions)));
+            if let [Some((reads, near)), Some((writes, also))] = found {
+                (r.r, r.w, r.quorum) = (Some(reads), Some(writes), None);
+                r.quorum_scope = Some(if near || also { QuorumScope::Local } else { QuorumScope::Global });
+            }
+        }
+    }
+
+    /// Resolves isolation levels by their behaviour, because products use one name for different levels.
+    fn resolve_isolation_levels(&mut self, brief: &Brief) {
+        use StoreProduct as P;
+        for transaction in self.brief.transaction.values_mut() {
+            let datasets = transaction.operations.iter().flatten().filter_map(|o| o.id.split_once('.'));
+            let mut products = datasets.map(|(dataset, _)| brief.dataset.get(dataset).and_then(|d| d.product));
+            let Some(Some(product)) = products.next().filter(|first| products.all(|other| other == *first)) else {
+                continue;
+            };
+            transaction.isolation = match (product, transaction.isolation) {
+                (
+                    P::Postgresql | P::Postgres | P::Patroni | P::CloudnativePg | P::Cnpg,
+                    Some(Isolation::RepeatableRead),
+                )
+                | (P::Oracle, Some(Isolation::Serializable)) => Some(Isolation::Snapshot),
+                (P::Mysql | P::Mariadb, Some(Isolation::RepeatableRead)) => Some(Isolation::MysqlRr),
+                (_, stated) => stated,
+            };
+        }
+    }
+
+    /// Writes the defaults of a datastore where nothing is stated.
+    fn store(&mut self, brief: &Brief, id: Id, store: &'static Datastore) {
+        let maker = Maker::of_store(store);
+        let scheme = brief.dataset.get(&id).and_then(|d| d.replication.as_ref()?.scheme);
+        let usual = store.default_of("replication.scheme");
+        let changed = scheme.is_some_and(|scheme| usual.is_some_and(|usual| usual != scheme.word()));
+        let still_holds = |field: &str| match field {
+            // With another scheme, other replicas acknowledge a write.
+            "replication.ack_level" => !changed,
+            // A consensus group elects its leader by itself.
+            "replication.failover.mode" => !(changed && scheme.is_some_and(crate::model::brief::Scheme::is_consensus)),
+            _ => true,
+        };
+        for (field, default) in store.defaults.iter().filter(|(field, _)| still_holds(field)) {
+            let path = format!("dataset.{id}.{field}");
+            let value = match (default.parse::<bool>(), default.parse::<i64>()) {
+                (Ok(yes), _) => Value::from(yes),
+                (_, Ok(number)) => Value::from(number),
+                _ => Value::from(*default),
+            };
+            if !brief.has(&path) && apply(&mut self.brief, &[Edit::set(path, value)]).is_ok() {
+                self.filled.insert(FieldRef::entity("dataset", &id).field(field), maker);
+            }
+        }
+    }
+
+    /// The product whose default is used for a field.
+    pub fn maker(&self, at: &FieldRef) -> Option<Maker> {
+        self.filled.get(at).copied()
+    }
+
+    /// Attempts that the products behind the first one make for each request of a call.
+    pub fn behind(&self, call: &Id) -> u32 {
+        self.behind.get(call).copied().unwrap_or(1)
+    }
+}
+
+impl CallView<'_> {
+    /// The caller's own library or proxy.
+    pub fn client(&self) -> Option<&'static Product> {
+        self.raw.via.as_ref()?.first().and_then(|p| product(p.word()))
+    }
+
+    /// The proxies that retry the caller's requests, each with its attempts.
+    pub fn repeating_behind(&self) -> Vec<(&'static Product, u32)> {
+        let servers = self.callee().and_then(|s| s.raw.replicas);
+        let others = self.raw.via.iter().flatten().skip(1).filter_map(|p| product(p.word()));
+        others.map(|p| (p, attempts(p, servers))).filter(|(_, attempts)| *attempts > 1).collect()
+    }
+}
+
+/// The replicas that a consistency level of Cassandra asks for, and whether they are those of one region.
+fn level(word: &str, n: u64, in_region: u64) -> Option<(u64, bool)> {
+    Some(match word.trim().to_ascii_uppercase().as_str() {
+        "ONE" => (1, false),
+        "LOCAL_ONE" => (1, true),
+        "TWO" => (2, false),
+        "THREE" => (3, false),
+        "QUORUM" => (majority(n), false),
+        "LOCAL_QUORUM" => (majority(in_region), true),
+        "ALL" => (n, false),
+        _ => return None,
+    })
+}
+
+/// The attempts of a product that is not configured.
+pub fn attempts(p: &Product, servers: Option<u64>) -> u32 {
+    let tried = |servers: u64| u32::try_from(servers.max(1)).unwrap_or(u32::MAX);
+    match (p.defaults.attempts, p.defaults.deadline_ms, p.defaults.timeout_ms) {
+        (Some(attempts), ..) => attempts,
+        (None, Some(deadline), Some(timeout)) => (deadline / timeout).ceil().max(1.0) as u32,
+        // Each server is tried once.
+        _ => servers.map_or(1, tried),
+    }
+}
+
+/// Writes defaults into a call where nothing is stated.
+struct Fill<'a> {
+    id: &'a Id,
+    filled: &'a mut HashMap<FieldRef, Maker>,
+}
+
+impl Fill<'_> {
+    fn set<T>(&mut self, slot: &mut Option<T>, value: Option<T>, field: &'static str, by: &Product) {
+        if slot.is_none() && value.is_some() {
+            *slot = value;
+            self.filled.insert(FieldRef::entity("call", self.id).field(field), Maker::of_client(by));
+        }
+    }
+
+    fn call(&mut self, call: &mut Call, p: &Product, servers: Option<u64>) {
+        let defaults = &p.defaults;
+        if p.setting.other_server {
+            self.set(&mut call.peers, servers, "peers", p);
+        }
+        // The product's ceiling on attempts overrides the configuration.
+        if let (Some(attempts), Some(most)) = (call.attempts, p.setting.ceiling)
+            && attempts > u64::from(most)
+        {
+            call.attempts = None;
+            self.set(&mut call.attempts, Some(most.into()), "attempts", p);
+        }
+        // A stated backoff or retry condition implies that retries are enabled.
+        let on = call.backoff.is_some() || call.retry_on.is_some() || call.retry_budget.is_some();
+        let usual = if on { defaults.once_enabled.or(defaults.attempts) } else { defaults.attempts };
+        let usual = usual.unwrap_or_else(|| attempts(p, servers));
+        self.set(&mut call.attempts, Some(usual.into()), "attempts", p);
+        let words = defaults.retry_on.iter().filter_map(|word| word.parse().ok()).collect::<Vec<_>>();
+        self.set(&mut call.retry_on, Some(words).filter(|words| !words.is_empty()), "retry_on", p);
+        let span = |ms: Option<f64>| ms.filter(|ms| ms.is_finite()).map(Span::base);
+        self.set(&mut call.timeout, span(defaults.timeout_ms).map(Or::A), "timeout", p);
+        if let Some(value) = span(defaults.deadline_ms)
+            && call.deadline.as_ref().is_none_or(|d| d.source.is_none())
+        {
+            let deadline = call.deadline.get_or_insert_with(Deadline::default);
+            self.set(&mut deadline.source, Some(DeadlineSource::Fixed), "deadline.source", p);
+            self.set(&mut deadline.value, Some(value), "deadline.value", p);
+        }
+        self.backoff(call, &defaults.backoff, p);
+        self.budget(call, defaults.budget, p);
+    }
+
+    fn backoff(&mut self, call: &mut Call, default: &Backoff, p: &Product) {
+        // The product's delays do not apply to a stated kind of backoff.
+        if call.backoff.as_ref().is_some_and(|b| b.kind.is_some()) {
+            return;
+        }
+        let kind = match default.growth {
+            Growth::Fixed if default.base_ms <= 0.0 => BackoffKind::None,
+            Growth::Fixed => BackoffKind::Fixed,
+            Growth::Exponential | Growth::Envoy => BackoffKind::Exponential,
+        };
+        let jitter = match default.jitter {
+            Jitter::None => brief::Jitter::None,
+            Jitter::Equal => brief::Jitter::Equal,
+            Jitter::Full => brief::Jitter::Full,
+            Jitter::Decorrelated => brief::Jitter::Decorrelated,
+            Jitter::PlusMinus(_) => brief::Jitter::Pm20,
+        };
+        let cap = Some(default.cap_ms).filter(|ms| ms.is_finite()).map(Span::base);
+        let backoff = call.backoff.get_or_insert_with(brief::Backoff::default);
+        self.set(&mut backoff.kind, Some(kind), "backoff.kind", p);
+        self.set(&mut backoff.base, Some(Span::base(default.base_ms)), "backoff.base", p);
+        self.set(&mut backoff.factor, Some(default.factor), "backoff.factor", p);
+        self.set(&mut backoff.cap, cap, "backoff.cap", p);
+        self.set(&mut backoff.jitter, Some(jitter), "backoff.jitter", p);
+    }
+
+    fn budget(&mut self, call: &mut Call, default: Budget, p: &Product) {
+        if call.retry_budget.as_ref().is_some_and(|b| b.kind.is_some()) {
+            return;
+        }
+        if let Budget::AtOnce(most) = default {
+            self.set(&mut call.max_retries, Some(most.into()), "max_retries", p);
+        }
+        let budget = call.retry_budget.get_or_insert_with(RetryBudget::default);
+        if let Budget::Tokens { tokens, cost } = default {
+            self.set(&mut budget.kind, Some(RetryBudgetKind::TokenBucket), "retry_budget.kind", p);
+            self.set(&mut budget.tokens, Some(tokens.into()), "retry_budget.tokens", p);
+            self.set(&mut budget.cost, Some(cost.into()), "retry_budget.cost", p);
+        } else {
+            self.set(&mut budget.kind, Some(RetryBudgetKind::None), "retry_budget.kind", p);
+        }
+    }
+}

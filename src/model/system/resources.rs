@@ -1,0 +1,209 @@
+//! The use of a limited resource that follows from load, latency, pools and instances.
+
+use super::admitted::Load;
+use super::backing::only;
+use super::fact::{FieldRef, Origin, Shown};
+use super::facts::{CallView, FailureView, LimitView, ServiceView, answers_without};
+use super::gates::Copies;
+use super::held::Held;
+use super::provenance::Provenance;
+use crate::model::brief::{BreakerKind, FailureMode, LimitScope, Or, ResourceLimitKind as Kind, ServiceState, Stance};
+use crate::order::Order;
+
+/// Connections that the instances of one caller can open.
+pub(crate) struct Pool {
+    /// The field that states its size.
+    pub at: FieldRef,
+    pub size: f64,
+    pub instances: Copies,
+    /// The instances that a rollout adds, and the inputs of that number.
+    pub surge: (f64, Provenance),
+}
+
+/// The instances that share a resource.
+pub(crate) struct Peers {
+    pub now: Option<f64>,
+    pub most: Option<f64>,
+    pub trace: Provenance,
+}
+
+/// Requests that wait for a callee during a stated slowdown.
+pub(crate) struct Stalled<'a> {
+    pub call: CallView<'a>,
+    pub load: &'a Load,
+    pub held: Held,
+    /// Whether other requests must succeed meanwhile.
+    pub isolated: bool,
+}
+
+fn is_store(s: &ServiceView<'_>) -> bool {
+    s.raw.state == Some(ServiceState::Stateful) || s.raw.datasets.as_ref().is_some_and(|all| !all.is_empty())
+}
+
+fn is_leaf(s: &ServiceView<'_>) -> bool {
+    s.system().calls_from(s.id).next().is_none()
+}
+
+impl<'a> LimitView<'a> {
+    fn holder(&self) -> Option<ServiceView<'a>> {
+        self.system().service(self.raw.service.as_ref()?)
+    }
+
+    /// Whether each request in flight takes one unit.
+    pub(crate) fn is_held_by_requests(&self) -> bool {
+        matches!(self.raw.kind, Some(Kind::Threads | Kind::Pool | Kind::Connections | Kind::Descriptors | Kind::Quota))
+    }
+
+    /// How many times the limit exists; None if it counts for each client.
+    pub(crate) fn copies(&self, t: &mut Provenance) -> Option<Copies> {
+        let s = self.holder()?;
+        if self.raw.scope.is_some() {
+            t.take(self.scope());
+        }
+        match (self.raw.scope, self.raw.kind) {
+            (Some(LimitScope::Client), _) => None,
+            (Some(LimitScope::Instance), _) => Some(Copies::each_of(&s, t)),
+            // The callers of a store connect to its leader, however many replicas it has.
+            (None, Some(Kind::Connections)) if is_leaf(&s) || is_store(&s) => Some(Copies::ONE),
+            (None, Some(Kind::Threads | Kind::Pool | Kind::Descriptors | Kind::Connections)) => {
+                Some(Copies::either(&s, self.at.field("scope"), t))
+            }
+            _ => Some(Copies::ONE),
+        }
+    }
+
+    /// The call that uses the resource, where a service states the quota of its provider or its pool for a store.
+    pub(crate) fn used_by(&self) -> Option<CallView<'a>> {
+        let s = self.holder().filter(|s| !s.is_external())?;
+        let to = |wanted: fn(&ServiceView<'a>) -> bool| {
+            only(self.system().calls_from(s.id).filter(move |c| c.callee().as_ref().is_some_and(wanted)))
+        };
+        match self.raw.kind? {
+            Kind::Quota => to(ServiceView::is_external),
+            Kind::Pool => to(is_store).or_else(|| to(|_| true)),
+            _ => None,
+        }
+    }
+
+    /// The requests that use it, and the time for which each does.
+    pub(crate) fn requests(&self) -> Option<(&'a Load, Option<Held>)> {
+        let s = self.holder().filter(|_| self.raw.kind != Some(Kind::Partition))?;
+        match self.used_by() {
+            Some(call) => Some((call.admitted()?, call.held())),
+            // A pool of a service with several callees belongs to an unknown one of them.
+            None if self.raw.kind == Some(Kind::Pool) && !is_leaf(&s) => None,
+            None => Some((s.admitted()?, s.held())),
+        }
+    }
+
+    /// The calls that count against it.
+    pub(crate) fn calls(&self) -> Vec<CallView<'a>> {
+        let incoming = || self.raw.service.iter().flat_map(|s| self.system().calls_to(s)).collect();
+        self.used_by().map_or_else(incoming, |call| vec![call])
+    }
+
+    /// The stated pools that count against a limit on connections.
+    pub(crate) fn pools(&self, t: &mut Provenance) -> Vec<Pool> {
+        let Some(s) = self.holder().filter(|_| self.raw.kind == Some(Kind::Connections)) else { return Vec::new() };
+        let size = |c: &CallView<'a>| {
+            let own = |l: &Self| l.raw.kind == Some(Kind::Pool) && l.used_by().is_some_and(|call| call.id == c.id);
+            let of_limit = || {
+                let pool = self.system().limits_of(&c.raw.from.as_ref()?.id).find(own)?;
+                let (Or::A(size), None | Some(LimitScope::Instance)) = (pool.raw.limit?, pool.raw.scope) else {
+                    return None;
+                };
+                Some(pool.limit().map(|_| size))
+            };
+            c.raw.max_concurrency.map(|_| c.max_concurrency()).or_else(of_limit)
+        };
+        let pooled = |c: &CallView<'a>| size(c).is_some();
+        let mut calls: Vec<_> = self.system().calls_to(s.id).filter(pooled).collect();
+        if calls.is_empty() {
+            // A caller may state the limit of its database as its own.
+            let to_store = |c: &CallView<'_>| {
+                let unlimited = |db: &ServiceView<'_>| self.system().limits_of(db.id).next().is_none();
+                c.callee().is_some_and(|db| (is_store(&db) || self.raw.grows_with.is_some()) && unlimited(&db))
+            };
+            calls.extend(only(self.system().calls_from(s.id).filter(pooled).filter(to_store)));
+        }
+        let pool = |c: &CallView<'a>| {
+            let size = size(c)?;
+            let (at, size, instances) = (size.at, t.take(size)? as f64, Copies::of_callers(c, t)?);
+            let mut inputs = Provenance::new();
+            let surge = c.caller()?.surge(instances.least as u64, &mut inputs).unwrap_or(0);
+            Some(Pool { at, size, instances, surge: (surge as f64, inputs) })
+        };
+        calls.iter().filter_map(pool).collect()
+    }
+
+    /// The instances of its service, or those of the callers of a store or provider if they are more.
+    pub(crate) fn peers(&self) -> Peers {
+        let count = |services: &[ServiceView<'_>]| {
+            let sum = |of: fn(&ServiceView<'_>) -> Option<u64>| {
+                services.iter().filter_map(of).map(|n| n as f64).reduce(|a, b| a + b)
+            };
+            let mut trace = Provenance::new();
+            for s in services {
+                trace.mention(s.max_replicas());
+            }
+            Peers { now: sum(|s| s.raw.replicas), most: sum(|s| s.max_replicas().value), trace }
+        };
+        let holder = self.holder();
+        let own = count(holder.as_slice());
+        let shared = matches!(self.raw.kind, Some(Kind::Connections | Kind::Quota | Kind::Pool));
+        let called = holder.filter(|s| shared && is_leaf(s));
+        let mut callers: Vec<_> =
+            called.iter().flat_map(|s| self.system().calls_to(s.id)).filter_map(|c| c.caller()).collect();
+        callers.order_by_key(|s| s.id.text());
+        callers.dedup_by_key(|s| *s.id);
+        let callers = count(&callers);
+        let mut peers = if callers.most > own.most { callers } else { own };
+        if let Some(planned) = self.raw.planned_fleet {
+            peers.trace.note(self.at.field("planned_fleet"), Origin::Stated, Shown::Count(planned));
+            peers.most = Some(planned as f64);
+        }
+        peers
+    }
+
+    /// The calls that hold its threads while a callee is slow and that neither a breaker nor a bulkhead limits.
+    pub(crate) fn stalled(&self, threads: f64) -> Vec<Stalled<'a>> {
+        let Some(s) = self.holder().filter(|_| matches!(self.raw.kind, Some(Kind::Threads))) else { return Vec::new() };
+        let unguarded = |c: &CallView<'_>| {
+            let bulkhead = c.raw.max_concurrency.is_some_and(|most| (most as f64) < threads);
+            let breaker = c.breaker_kind().value.is_some_and(|kind| kind != BreakerKind::None);
+            c.is_awaited() && !bulkhead && !breaker && self.system().limiters_on(c.id).next().is_none()
+        };
+        let calls: Vec<_> = self.system().calls_from(s.id).filter(unguarded).collect();
+        let slow = self.system().failures().filter(|f| f.raw.mode == Some(FailureMode::DepSlow));
+        slow.flat_map(|f| calls.iter().filter_map(|c| stall(&f, c)).collect::<Vec<_>>()).collect()
+    }
+}
+
+fn stall<'a>(f: &FailureView<'_>, c: &CallView<'a>) -> Option<Stalled<'a>> {
+    let tolerated = f.raw.stance != Some(Stance::FailStop);
+    c.callee().filter(|callee| tolerated && f.is_expected_of(&callee.at))?;
+    let mut trace = Provenance::new();
+    trace.note(f.at.field("mode"), Origin::Stated, Shown::Word(FailureMode::DepSlow.word()));
+    // Without a stated magnitude, the callee may be slower than any timeout.
+    let ms = match f.raw.magnitude {
+        Some(Or::A(delay)) => delay.get(),
+        Some(Or::B(Or::B(Or::B(factor)))) => factor * c.callee()?.held()?.ms,
+        _ => f64::INFINITY,
+    };
+    let held = Some(c.until_timeout(Held { ms, trace })).filter(|held| held.ms.is_finite())?;
+    let isolated = f.raw.stance == Some(Stance::TolerateTransparent) || answers_without(c.raw) || c.share() < 1.0;
+    Some(Stalled { call: c.clone(), load: c.admitted()?, held, isolated })
+}
+
+impl CallView<'_> {
+    /// Its time in flight during the worst slowdown that has a stated magnitude and must be invisible to users.
+    pub(super) fn slowed(&self) -> Option<Held> {
+        let invisible = |f: &FailureView<'_>| {
+            f.raw.mode == Some(FailureMode::DepSlow)
+                && f.raw.stance == Some(Stance::TolerateTransparent)
+                && f.raw.magnitude.is_some()
+        };
+        let times = self.system().failures().filter(invisible).filter_map(|f| Some(stall(&f, self)?.held));
+        times.filter(|held| held.ms > 0.0).max_by(|a, b| a.ms.total_cmp(&b.ms))
+    }
+}

@@ -1,0 +1,190 @@
+//! CloudFormation, SAM and the Serverless Framework. Each template that no other one nests is a project.
+
+mod sam;
+mod serverless;
+mod template;
+
+use std::collections::{HashMap, HashSet};
+
+use self::template::{Expansion, declared, is_stack, nested};
+use super::cloud::{self, Stack, Tool, Val};
+use super::{Format, Project, ProjectReader};
+use crate::order::Order;
+use crate::sources::import::File;
+use crate::sources::import::doc::{Doc, Node};
+use crate::sources::import::resources::{Remark, RemarkKind};
+use crate::sources::import::source::Place;
+use crate::sources::import::text::{folder_of, has_ending};
+
+pub const FORMAT: Format = super::in_projects("CloudFormation and SAM", super::nothing_more);
+
+pub(super) const READER: ProjectReader = ProjectReader { owns, read };
+
+fn owns(name: &str) -> bool {
+    // `default.conf.template` is a template of another format.
+    let plain =
+        name.rsplit('/').next().and_then(|name| name.strip_suffix(".template")).is_some_and(|stem| !stem.contains('.'));
+    plain || name.ends_with("samconfig.toml")
+}
+
+fn read(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
+    let (mut docs, mut projects) = (Vec::new(), Vec::new());
+    let has_resources = |text: &str| {
+        text.contains("AWS::") && (text.contains("\"Resources\"") || text.lines().any(|l| l.starts_with("Resources:")))
+    };
+    let is_document = |name: &str| has_ending(name, &[".yaml", ".yml", ".json", ".template", "stdin"]);
+    for file in files
+        .iter()
+        .filter(|file| is_document(&file.name) && has_resources(file.text) && !serverless::is_service(&file.name))
+    {
+        match Doc::parse(&file.name, 1, file.text) {
+            Ok(doc) => docs.push(doc),
+            // Other files are reported as YAML.
+            Err(why) if owns(&file.name) => {
+                projects.push(Project::broken(&file.name, why));
+            }
+            Err(_) => {}
+        }
+    }
+    let templates: Vec<Node<'_>> = docs.iter().map(Doc::root).collect();
+    let stacks = templates.iter().flat_map(|root| declared(*root)).filter(|(_, node)| is_stack(*node));
+    let inner: HashSet<&str> = stacks.filter_map(|(_, stack)| nested(&templates, stack)).map(Node::file).collect();
+    let sets = if templates.is_empty() { Vec::new() } else { files.iter().flat_map(parameter_sets).collect() };
+    for root in templates.iter().filter(|root| !inner.contains(root.file())) {
+        let mut project = Project::new(&root.place().file);
+        let inputs = inputs(*root, &sets, environment, &mut project);
+        let expansion = Expansion::new(&templates, *root, inputs, environment);
+        project.files.extend(expansion.files());
+        let stack = Stack::new(Tool::CloudFormation, expansion.resources, Vec::new());
+        let space = Some(folder_of(root.file())).filter(|_| root.file().contains("/template."));
+        project.found =
+            cloud::read(&stack, space.unwrap_or_else(|| root.file().rsplit_once('.').map_or("", |(stem, _)| stem)));
+        projects.push(project);
+    }
+    let services = files.iter().filter(|file| serverless::is_service(&file.name));
+    without_variants(projects).into_iter().chain(services.filter_map(|file| service(file, environment))).collect()
+}
+
+/// A file that cannot be parsed is reported as YAML.
+fn service(file: &File<'_>, environment: Option<&str>) -> Option<Project> {
+    let doc = Doc::parse(&file.name, 1, file.text).ok()?;
+    let (resources, elsewhere) = serverless::resources(doc.root(), environment);
+    let mut project = Project::new(&file.name);
+    project.found = cloud::read(&Stack::new(Tool::CloudFormation, resources, Vec::new()), folder_of(&file.name));
+    project.found.remarks.extend(elsewhere.first().map(|place| Remark {
+        kind: RemarkKind::NotRead,
+        what: place.to_string(),
+        text: "other files hold this part. Run: serverless package, then dsbench scan .serverless".to_owned(),
+        question: None,
+    }));
+    Some(project)
+}
+
+fn is_sam_config(file: &str) -> bool {
+    has_ending(file, &["samconfig.toml", "samconfig.yaml", "samconfig.yml"])
+}
+
+/// A part of a YAML document as TOML.
+fn as_toml(node: Node<'_>) -> toml::Value {
+    match node.text() {
+        Some(text) => text.into(),
+        None if node.is_list() => toml::Value::Array(node.items().map(as_toml).collect()),
+        None => toml::Value::Table(
+            node.entries().into_iter().map(|(key, value)| (key.to_owned(), as_toml(value))).collect(),
+        ),
+    }
+}
+
+/// Of root templates that nest mostly the same templates, one is deployed: the largest.
+fn without_variants(mut all: Vec<Project>) -> Vec<Project> {
+    all.order_by_key(|project| std::cmp::Reverse(project.files.len()));
+    let mut kept: Vec<Project> = Vec::new();
+    for project in all {
+        let shared = |other: &Project| project.files.iter().filter(|file| other.files.contains(file)).count();
+        match kept.iter_mut().find(|other| shared(other) > 2 && 2 * shared(other) > project.files.len()) {
+            Some(other) => other.found.remarks.push(Remark {
+                kind: RemarkKind::LeftOut,
+                what: project.place.file.to_string(),
+                text: format!("{} nests the same templates, and was read instead", other.place.file),
+                question: None,
+            }),
+            None => kept.push(project),
+        }
+    }
+    kept
+}
+
+/// Values of parameters for one deployment.
+struct Parameters {
+    file: std::sync::Arc<str>,
+    /// The file, or the environment of `samconfig.toml`.
+    label: String,
+    values: Vec<(String, Val)>,
+}
+
+/// The parameters in a file for the AWS CLI, for CodePipeline or for the SAM CLI.
+fn parameter_sets(file: &File<'_>) -> Vec<Parameters> {
+    let set = |label: &str, values| Parameters { file: file.name.clone(), label: label.to_owned(), values };
+    if is_sam_config(&file.name) {
+        let from_yaml = || as_toml(Doc::parse(&file.name, 1, file.text).ok()?.root()).as_table().cloned();
+        let Some(config) = file.text.parse::<toml::Table>().ok().or_else(from_yaml) else { return Vec::new() };
+        let overrides = |(label, commands): (&String, &toml::Value)| {
+            let all = ["deploy", "global"]
+                .iter()
+                .find_map(|command| commands.get(command)?.get("parameters")?.get("parameter_overrides"))?;
+            let texts =
+                all.as_array().map_or(std::slice::from_ref(all), Vec::as_slice).iter().filter_map(toml::Value::as_str);
+            let after = file
+                .text
+                .find(&format!("[{label}."))
+                .or_else(|| file.text.find(&format!("\n{label}:")))
+                .unwrap_or_default();
+            let pair = |(name, value): (&str, &str)| {
+                let at = file.text[after..].find(&format!("{name}=")).map_or(after, |at| after + at);
+                let line = u32::try_from(file.text[..at].matches('\n').count() + 1).unwrap_or(1);
+                (name.to_owned(), Val::text(value.trim_matches(['"', '\'']), Place { file: file.name.clone(), line }))
+            };
+            Some(set(
+                label,
+                texts.flat_map(str::split_whitespace).filter_map(|word| word.split_once('=')).map(pair).collect(),
+            ))
+        };
+        return config.iter().filter_map(overrides).collect();
+    }
+    let named =
+        file.text.contains("ParameterKey") || file.text.contains("\"Parameters\"") && !file.text.contains("AWS::");
+    let Some(doc) = named.then(|| Doc::parse(&file.name, 1, file.text).ok()).flatten() else { return Vec::new() };
+    let root = Val::from_node(doc.root());
+    let all = root.get("Parameters").unwrap_or(&root);
+    let listed = all
+        .items()
+        .iter()
+        .filter_map(|one| Some((one.get("ParameterKey")?.scalar()?, one.get("ParameterValue")?.clone())));
+    vec![set(&file.name, listed.chain(all.entries().iter().cloned()).collect())]
+}
+
+/// The parameters of a root stack. One that only other environments set is unknown.
+fn inputs(root: Node<'_>, sets: &[Parameters], wanted: Option<&str>, project: &mut Project) -> HashMap<String, Val> {
+    let declares = |name: &str| root.get("Parameters").is_some_and(|all| all.get(name).is_some());
+    // CloudFormation rejects a set with a parameter that the template lacks; the SAM CLI drops that parameter.
+    let fits = |set: &&Parameters| {
+        let mut declared = set.values.iter().map(|(name, _)| declares(name));
+        if is_sam_config(&set.file) {
+            return folder_of(&set.file) == folder_of(root.file()) && declared.any(|is| is);
+        }
+        !set.values.is_empty() && declared.all(|is| is)
+    };
+    let sets: Vec<&Parameters> = sets.iter().filter(fits).collect();
+    let labels: Vec<&str> = sets.iter().map(|set| set.label.as_str()).collect();
+    let chosen = cloud::choose(&labels, wanted);
+    project.environment = chosen.and(wanted).map(ToOwned::to_owned);
+    let only = (sets.len() == 1 && crate::sources::import::environment::named(labels[0]).is_none()).then_some(0);
+    if let Some(set) = chosen.or(only).map(|i| sets[i]) {
+        project.files.push(set.file.clone());
+        return set.values.iter().cloned().collect();
+    }
+    let open = |(name, value): &(String, Val)| {
+        (name.clone(), Val::unknown(format!("{name} depends on the environment"), value.place.clone()))
+    };
+    sets.iter().flat_map(|set| &set.values).map(open).collect()
+}

@@ -1,0 +1,130 @@
+//! Measured round trips between regions, as a CSV matrix in milliseconds: the first row and column name the regions.
+
+use std::borrow::Cow;
+
+use indexmap::{IndexMap, IndexSet};
+
+use super::{Format, nothing_more};
+use crate::geography;
+use crate::model::brief::{Brief, Confidence, Value, to_id};
+use crate::sources::import::doc::Node;
+use crate::sources::import::resources::{About, Fact, Rank, Remark, RemarkKind, Resources};
+use crate::sources::import::source::Source;
+use crate::sources::import::units::span;
+use crate::text::number::rounded;
+use crate::text::some_of;
+
+pub const FORMAT: Format = Format { name: "matrices of round trips", kinds: &[], fits, read, values: nothing_more };
+
+pub(crate) const PATH: &str = "topology.rtt";
+
+/// Stands between the two regions in the name of a cell.
+const TO: &str = " -> ";
+
+/// Whether a file of a folder may hold such a matrix, by its name.
+pub(crate) fn is_likely(name: &str) -> bool {
+    crate::sources::import::text::has_ending(name, &[".csv"])
+        && ["rtt", "latenc", "ping", "round"].iter().any(|word| name.contains(word))
+}
+
+/// The id of a region; of "Europe (Ireland) eu-west-1", its last word.
+fn id(name: &str) -> String {
+    let region = geography::region(name).or_else(|| name.split([' ', '(', ')']).rev().find_map(geography::region));
+    region
+        .map(|region| region.name)
+        .or(geography::place(name).map(|place| place.id))
+        .map_or_else(|| to_id(name), Into::into)
+}
+
+/// The cells of a matrix by their two regions. A row counts if its region also has a column, or is a known place.
+pub(crate) fn cells<'t>(text: &str) -> Vec<(u32, Cow<'t, str>, Cow<'t, str>)> {
+    let delimiter = [b',', b';', b'\t'].into_iter().max_by_key(|mark| text.bytes().filter(|byte| byte == mark).count());
+    let mut reader = csv::ReaderBuilder::new();
+    reader.has_headers(false).flexible(true).trim(csv::Trim::All).delimiter(delimiter.unwrap_or(b','));
+    let mut rows = reader.from_reader(text.trim_start_matches('\u{feff}').as_bytes()).into_records().flatten();
+    // A title above the matrix fills one cell.
+    let Some(head) = rows.find(|row| row.iter().skip(1).filter(|cell| !cell.is_empty()).count() > 1) else {
+        return Vec::new();
+    };
+    let (columns, mut all): (Vec<String>, _) = (head.iter().skip(1).map(id).collect(), Vec::new());
+    for row in rows {
+        let (from, line) = (id(&row[0]), row.position().map_or(0, |at| u32::try_from(at.line()).unwrap_or(0)));
+        let is_region = |id: &String| geography::place(id).is_some();
+        if columns.contains(&from) || is_region(&from) && columns.iter().any(is_region) {
+            let filled = columns.iter().zip(row.iter().skip(1)).filter(|(to, cell)| **to != from && !cell.is_empty());
+            all.extend(filled.map(|(to, cell)| (line, format!("{from}{TO}{to}").into(), cell.to_owned().into())));
+        }
+    }
+    all
+}
+
+fn fits(node: Node<'_>) -> bool {
+    crate::sources::import::text::has_ending(node.file(), &[".csv"]) && !node.entries().is_empty()
+}
+
+fn read(node: Node<'_>, out: &mut Resources) {
+    let mut pairs: IndexMap<[&str; 2], Vec<f64>> = IndexMap::new();
+    let mut unclear = Vec::new();
+    for (name, cell) in node.entries() {
+        let Some((a, b)) = name.split_once(TO) else { continue };
+        let text = cell.text().unwrap_or_default().trim_end_matches("ms").trim().replace(',', ".");
+        match text.parse::<f64>().ok().filter(|ms| (0.0..10_000.0).contains(ms)) {
+            Some(ms) => pairs.entry([a.min(b), a.max(b)]).or_default().push(ms),
+            None if matches!(text.to_lowercase().as_str(), "-" | "n/a" | "na" | "x") => {}
+            None => unclear.push(cell.place()),
+        }
+    }
+    let mut remark = |kind, what, text| out.remarks.push(Remark { kind, what, text, question: None });
+    if !unclear.is_empty() {
+        unclear.dedup();
+        let text = "expected a round trip in milliseconds, so these cells are not used".to_owned();
+        remark(RemarkKind::Unclear, Source::Files(unclear).to_string(), text);
+    }
+    let unknown: IndexSet<&str> = pairs.keys().flatten().copied().filter(|id| geography::place(id).is_none()).collect();
+    if !unknown.is_empty() {
+        let text = format!(
+            "no known regions: {}. They count only if the brief has regions of these names",
+            some_of(unknown, 6)
+        );
+        remark(RemarkKind::Unclear, node.file().to_owned(), text);
+    }
+    // The two directions of a round trip are the same way, so their mean is the better measurement.
+    let row = |(regions, times): (&[&str; 2], &Vec<f64>)| {
+        let between = Value::from(regions.map(|id| format!("{id}/*")).to_vec());
+        let mean = span(rounded(times.iter().sum::<f64>() / times.len() as f64, 4));
+        let fields = [("between", between), ("p50", mean.into()), ("measured", true.into())];
+        Value::Table(fields.into_iter().map(|(key, value)| (key.to_owned(), value)).collect())
+    };
+    out.facts.extend((!pairs.is_empty()).then(|| Fact {
+        about: About::Entity("topology".to_owned()),
+        field: "rtt".into(),
+        value: Value::Array(pairs.iter().map(row).collect()),
+        source: Source::Measured(node.place()),
+        confidence: Confidence::High,
+        rank: Rank::Service,
+    }));
+}
+
+/// The rows with the ids of a brief. With several regions, it gets only those among them and their clients.
+pub(crate) fn for_brief(brief: &Brief, rows: &[Value]) -> Vec<Value> {
+    let is_client = |name: &str| {
+        brief.workload.values().filter_map(|x| x.client_regions.as_ref()).any(|shares| shares.0.contains_key(name))
+    };
+    let own = |zones: &Value| {
+        let name = zones.as_str()?.strip_suffix("/*")?;
+        let declared =
+            brief.region.iter().find(|(own, r)| ***own == *name || r.name.as_deref().map(id).as_deref() == Some(name));
+        let is_wanted = (brief.region.len() < 2 || is_client(name)) && geography::place(name).is_some();
+        declared
+            .map(|(own, _)| own.text())
+            .or(Some(name).filter(|_| is_wanted))
+            .map(|id| Value::from(format!("{id}/*")))
+    };
+    let renamed = |row: &Value| {
+        let mut row = row.as_table()?.clone();
+        let between = row.get("between")?.as_array()?.iter().map(own).collect::<Option<Vec<_>>>()?;
+        row.insert("between".to_owned(), between.into());
+        Some(Value::Table(row))
+    };
+    rows.iter().filter_map(renamed).collect()
+}
