@@ -19,6 +19,7 @@ mod checking;
 mod cli;
 mod cli_brief;
 mod cli_support;
+mod comments;
 mod contributing;
 mod coverage;
 mod deadlines;

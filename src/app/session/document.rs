@@ -238,7 +238,7 @@ mod tests {
         assert!(doc.apply("removal", &[Edit::unset("dataset.main")]).unwrap());
         assert!(doc.apply("title", &[Edit::set("brief.title", "B")]).unwrap());
         let text = doc.text().unwrap();
-        assert!(text.contains("title = \"B\" # three") && !text.contains("four"), "{text}");
+        assert!(text.contains("title = \"B\" # three") && text.contains("# was: [dataset.main] # four"), "{text}");
         doc.mark_saved();
         doc.undo();
         doc.undo();

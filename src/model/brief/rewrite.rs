@@ -1,5 +1,5 @@
 //! Applies edits to the text of a brief. Comments, order and formatting outside the edits are kept byte for byte,
-//! except that short forms are written out.
+//! except that short forms are written out. No edit removes a comment.
 
 use toml_edit::{Array, ArrayOfTables, DocumentMut, InlineTable, Item, Table, TableLike};
 
@@ -7,7 +7,7 @@ use super::edit::Edit;
 use super::format::needed;
 use super::path::{Named, Path, Step, named};
 use super::record::Ty;
-use super::{Error, Value, links};
+use super::{Error, Value, comments, links};
 
 /// The text with some edits applied. An error is a text that cannot be parsed, or an edit that fits nowhere in it.
 pub fn rewrite(text: &str, edits: &[Edit]) -> Result<String, Error> {
@@ -15,7 +15,9 @@ pub fn rewrite(text: &str, edits: &[Edit]) -> Result<String, Error> {
         return Ok(text.to_owned());
     }
     let expanded = super::short_forms::expand(text).filter(|_| !super::read::long_form_problems(text).is_empty());
-    let mut doc: DocumentMut = expanded.as_ref().map_or(text, |full| &full.text).parse().map_err(|e| syntax(&e))?;
+    let expanded = expanded.map(|full| comments::restore(text, full.text.clone(), &|path| full.moved(path)));
+    let text = expanded.as_deref().unwrap_or(text);
+    let mut doc: DocumentMut = text.parse().map_err(|e| syntax(&e))?;
     for edit in edits {
         let older = older(&doc, needed(edit)).then(|| doc.to_string());
         match edit {
@@ -30,7 +32,21 @@ pub fn rewrite(text: &str, edits: &[Edit]) -> Result<String, Error> {
         }
     }
     super::order::settle(&mut doc);
-    Ok(doc.to_string())
+    Ok(comments::restore(text, doc.to_string(), &|path| renamed(path, edits)))
+}
+
+/// A path after the renames among some edits.
+fn renamed(path: &str, edits: &[Edit]) -> String {
+    let mut path = path.to_owned();
+    for edit in edits {
+        if let Edit::Rename { path: from, to } = edit
+            && let Some(rest) = super::short_forms::below(&path, from)
+            && let Some((kind, _)) = from.rsplit_once('.')
+        {
+            path = format!("{kind}.{to}{rest}");
+        }
+    }
+    path
 }
 
 /// Whether the text has an older version of the file format than some value needs.
@@ -273,7 +289,7 @@ fn append(doc: &mut DocumentMut, path: &str, value: &Value) -> Result<(), Error>
         Some(Item::Value(toml_edit::Value::Array(list))) => {
             let new = value_of(value)?;
             if !list.iter().any(|v| v.to_string().trim() == new.to_string().trim()) {
-                list.push(new);
+                push(list, new);
             }
         }
         Some(Item::Value(single)) => {
@@ -300,6 +316,35 @@ fn append(doc: &mut DocumentMut, path: &str, value: &Value) -> Result<(), Error>
     Ok(())
 }
 
+/// The text between an element of a list and the comma before it, which holds the comment of the previous line.
+fn gap_before(list: &Array, index: usize) -> String {
+    let gap = list.get(index).map_or(Some(list.trailing()), |element| element.decor().prefix());
+    gap.and_then(toml_edit::RawString::as_str).unwrap_or_default().to_owned()
+}
+
+/// Adds an element, in a new line if the last one has a comment.
+fn push(list: &mut Array, new: toml_edit::Value) {
+    let gap = gap_before(list, list.len());
+    if gap.contains('#') {
+        list.push_formatted(new.decorated(format!("{gap}  "), ""));
+        list.set_trailing("\n");
+    } else {
+        list.push(new);
+    }
+}
+
+/// Removes an element without moving its comment to the line above.
+fn remove(list: &mut Array, index: usize) {
+    let (own, next) = (gap_before(list, index), gap_before(list, index + 1));
+    list.remove(index);
+    let (Some((line_above, _)), Some((_, rest))) = (own.split_once('\n'), next.split_once('\n')) else { return };
+    let gap = format!("{line_above}\n{rest}");
+    match list.get_mut(index) {
+        Some(element) => element.decor_mut().set_prefix(gap),
+        None => list.set_trailing(gap),
+    }
+}
+
 pub(super) fn unset(table: &mut dyn TableLike, steps: &[Step]) {
     match steps {
         [Step::Key(key)] => {
@@ -312,7 +357,7 @@ pub(super) fn unset(table: &mut dyn TableLike, steps: &[Step]) {
                     rows.is_empty()
                 }
                 Some(Item::Value(toml_edit::Value::Array(list))) if *i < list.len() => {
-                    list.remove(*i);
+                    remove(list, *i);
                     list.is_empty()
                 }
                 _ => false,

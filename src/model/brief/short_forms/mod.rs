@@ -6,7 +6,7 @@ mod parts;
 mod table;
 mod values;
 
-use toml_edit::{DocumentMut, Item, TableLike};
+use toml_edit::{DocumentMut, TableLike};
 
 use super::path::{Path, Step};
 use super::record::{Field, Record, Ty};
@@ -45,6 +45,17 @@ pub(super) struct Expanded {
 }
 
 impl Expanded {
+    /// The path in the expanded text of a value that the author wrote.
+    pub(super) fn moved(&self, path: &str) -> String {
+        let mut path = path.to_owned();
+        for one in &self.done {
+            if let (Some(rest), Some((to, _))) = (below(&path, &one.from), one.to.first()) {
+                path = format!("{to}{rest}");
+            }
+        }
+        path
+    }
+
     /// The path at which the author wrote a value of the expanded text.
     pub(super) fn written(&self, path: &str) -> String {
         self.written_before(self.done.len(), path)
@@ -60,7 +71,7 @@ impl Expanded {
 }
 
 /// The rest of a path that is `above` or lies below it.
-fn below<'p>(path: &'p str, above: &str) -> Option<&'p str> {
+pub(super) fn below<'p>(path: &'p str, above: &str) -> Option<&'p str> {
     path.strip_prefix(above).filter(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
 }
 
@@ -170,7 +181,7 @@ impl Found<'_> {
     }
 }
 
-/// Writes one expansion, and keeps the comments of what it replaces.
+/// Writes one expansion.
 fn apply(document: &mut DocumentMut, one: &Expansion, old: Option<&Value>) -> Option<()> {
     let from = Path::parse(&one.from).ok()?;
     let stays = one.to.iter().any(|(path, _)| *path == one.from);
@@ -180,18 +191,11 @@ fn apply(document: &mut DocumentMut, one: &Expansion, old: Option<&Value>) -> Op
     {
         return Some(());
     }
-    let mut comments = String::new();
-    if !stays && let Some((holder, key)) = holder(document, &from) {
-        comments_of(holder, key, &mut comments);
-    }
     if !stays {
         unset(document.as_table_mut(), &from.0);
     }
     for (path, value) in &one.to {
         set(document, path, value).ok()?;
-    }
-    if !comments.is_empty() {
-        keep_comments(document, one.to.first().map_or(&one.from, |(path, _)| path), &comments);
     }
     Some(())
 }
@@ -217,36 +221,4 @@ fn rename(document: &mut DocumentMut, from: &Path, to: &Path) -> Option<()> {
         table.entry_format(&key).or_insert(item);
     }
     Some(())
-}
-
-/// Collects the comments around a key and inside its table, one on each line.
-fn comments_of(table: &dyn TableLike, name: &str, out: &mut String) {
-    let Some((key, item)) = table.get_key_value(name) else { return };
-    let own = item.as_value().map(toml_edit::Value::decor).or(item.as_table().map(toml_edit::Table::decor));
-    for decor in [Some(key.leaf_decor()), own].into_iter().flatten() {
-        let texts = [decor.prefix(), decor.suffix()].into_iter().flatten().filter_map(|raw| raw.as_str());
-        for line in texts.flat_map(str::lines).map(str::trim).filter(|line| line.starts_with('#')) {
-            out.extend([line, "\n"]);
-        }
-    }
-    if let Some(inner) = item.as_table() {
-        inner.iter().for_each(|(key, _)| comments_of(inner, key, out));
-    }
-}
-
-/// Puts comments above the line that states a path, or else at the end of the file.
-fn keep_comments(document: &mut DocumentMut, path: &str, comments: &str) {
-    let mut table = document.as_table_mut();
-    for key in path.split(['.', '[']) {
-        if table.get(key).is_some_and(Item::is_value) {
-            let Some(mut key) = table.key_mut(key) else { break };
-            let before = key.leaf_decor().prefix().and_then(|raw| raw.as_str()).unwrap_or_default();
-            let prefix = format!("{before}{comments}");
-            return key.leaf_decor_mut().set_prefix(prefix);
-        }
-        let Some(inner) = table.get_mut(key).and_then(Item::as_table_mut) else { break };
-        table = inner;
-    }
-    let trailing = format!("{}{comments}", document.trailing().as_str().unwrap_or_default());
-    document.set_trailing(trailing);
 }
