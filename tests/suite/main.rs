@@ -82,6 +82,7 @@ mod pictures;
 #[cfg(feature = "tui")]
 mod plain;
 mod plan;
+mod planted_secrets;
 mod preset_documents;
 mod presets;
 mod products;

@@ -4,7 +4,7 @@
 use std::ops::Range;
 
 use super::quote::is_plain;
-use crate::sources::import::secrets::names_a_secret;
+use crate::sources::secrets::names_a_secret;
 
 /// Last words of keys whose value names a thing or a choice, and is no credential.
 const NAMES: [&str; 32] = [

@@ -19,6 +19,7 @@ use crate::model::brief::{Brief, Confidence, Edit, Value, apply};
 use crate::order::Order;
 use crate::sources::import::render::Texts;
 use crate::sources::import::{Choices, Found, Imported, Place, RemarkKind, Source, merge};
+use crate::sources::secrets::Masked;
 use crate::text::{agree, count, some_of};
 use reach::Reach;
 
@@ -44,12 +45,12 @@ pub(crate) struct Scan {
 pub(crate) struct Unread {
     pub place: Place,
     /// Its name, the reason and the way out.
-    pub text: String,
+    pub text: Masked,
 }
 
 impl Unread {
     /// At the first file or folder that its text names.
-    fn new(text: String, found: &Found, texts: &Texts) -> Self {
+    fn new(text: &str, found: &Found, texts: &Texts) -> Self {
         let named = |word: &str| {
             let mut parts = word.trim_end_matches([':', ',', ';', '.']).split(':');
             let (path, line) = (parts.next()?, parts.next().and_then(|line| line.parse().ok()).unwrap_or(1));
@@ -60,7 +61,7 @@ impl Unread {
         let first = || Place { file: found.files.first().cloned().unwrap_or_else(|| ".".into()), line: 1 };
         Self {
             place: text.split(' ').filter(|word| word.contains(['/', '.'])).find_map(named).unwrap_or_else(first),
-            text,
+            text: Masked::message(text),
         }
     }
 
@@ -262,7 +263,7 @@ impl Scan {
             others,
             brief,
             findings,
-            not_read: not_read.chain(local).map(|text| Unread::new(text, found, texts)).collect(),
+            not_read: not_read.chain(local).map(|text| Unread::new(&text, found, texts)).collect(),
             notes: notes(found, &reach),
         }
     }

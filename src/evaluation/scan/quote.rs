@@ -5,8 +5,8 @@ use std::ops::Range;
 use super::Evidence;
 use crate::model::brief::{Span, Value};
 use crate::sources::import::render::Texts;
-use crate::sources::import::secrets::names_a_secret;
 use crate::sources::import::{Imported, Place, Source};
+use crate::sources::secrets::names_a_secret;
 
 /// Values that are no numbers and can be no secret.
 const WORDS: [&str; 7] = ["true", "false", "Recreate", "RollingUpdate", "ReadWriteOnce", "ReadWriteOncePod", "off"];

@@ -95,6 +95,6 @@ impl Survey {
     }
 
     pub(crate) fn unread(&self) -> Vec<String> {
-        self.not_read.iter().map(|one| one.text.clone()).collect()
+        self.not_read.iter().map(|one| one.text.to_string()).collect()
     }
 }

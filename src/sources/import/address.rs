@@ -1,6 +1,6 @@
 //! Addresses in texts: `orders:8080`, `http://orders/api`, `postgres://user:password@db/shop`, `Host=db;Username=...`.
 
-use super::secrets::names_a_secret;
+use crate::sources::secrets::{Masked, names_a_secret};
 
 /// A host that a text names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -83,6 +83,24 @@ fn emit<'t>(host: &'t str, port: Option<u16>, sure: bool, found: &mut impl FnMut
     if !host.is_empty() && host.chars().all(legal) && host.contains(|c: char| c.is_ascii_alphabetic()) {
         found(Address { host, port, sure });
     }
+}
+
+/// The longest text that counts as a list of addresses, in bytes.
+const LONGEST_LIST: usize = 4096;
+
+/// Whether a host is in a position where no password can be: in the address list that starts a text, or after a key
+/// such as `Server=`. This is an allow-list because the end of a password is often unknown.
+pub(super) fn public(text: &str, host: &str) -> bool {
+    if text.len() > LONGEST_LIST {
+        return false;
+    }
+    let (text, host) = (text.trim().replace(", ", ",").to_ascii_lowercase(), format!("{host}:").to_ascii_lowercase());
+    let (head, rest) = text.split_at(text.find(|c: char| c == '=' || c.is_whitespace()).unwrap_or(text.len()));
+    let list = head.rsplit('@').next().unwrap_or(head);
+    let plain = |c: char| c.is_ascii_alphanumeric() || ".-_:/,+${}()".contains(c);
+    let listed = !rest.contains('@') && list[..list.find(|c| !plain(c)).unwrap_or(list.len())].contains(&host);
+    let left = Masked::text(&text);
+    listed && left.contains(&host) || HOST_KEYS.iter().any(|key| left.contains(&format!("{key}={host}")))
 }
 
 #[cfg(test)]

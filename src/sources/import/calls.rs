@@ -3,14 +3,15 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::address::addresses;
+use super::address::public;
 use super::ids::unused;
 use super::join::{Call, System};
 use super::products;
 use super::resources::{Link, Name, Resources, Text};
-use super::secrets::{names_a_secret, public, without_users};
 use super::source::Place;
 use super::variables::Sets;
 use crate::model::brief::{Confidence, to_id};
+use crate::sources::secrets::{names_a_secret, without_users};
 
 /// Variables that hold the address of a host without a port.
 pub(super) fn names_a_host(variable: &str) -> bool {

@@ -6,13 +6,13 @@ use super::File;
 use super::address::addresses;
 use super::join::{Service, System};
 use super::resources::{About, Fact, Name, Rank, Resources, Text, Workload};
-use super::secrets::without_users;
 use super::source::{Place, Source};
 use super::units::{count, letters, whole};
 use super::variables::{Seen, Sets, numbers_after};
 use crate::formulas::datastore::datastore;
 use crate::model::brief::{Confidence, StoreProduct, Value};
 use crate::order::Order;
+use crate::sources::secrets::without_users;
 
 /// The default of `max_connections`.
 const DEFAULTS: [(StoreProduct, u64); 5] = [

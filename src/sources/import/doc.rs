@@ -25,8 +25,7 @@ const EXPANDED: u64 = 1_000_000;
 /// Why a document with more values is not read.
 pub const TOO_MANY_ALIASES: &str = "its aliases stand for more than 1,000,000 values";
 
-/// Replaces a template expression such as `{{ .Values.port }}`, whose value no file states.
-pub const UNKNOWN: char = '\u{fffc}';
+pub use crate::sources::secrets::UNKNOWN;
 
 /// Merge keys that are followed at most, which bounds the depth of the search.
 const MERGES: usize = 1_000;

@@ -19,9 +19,9 @@ use serde::Deserialize;
 use super::doc::Node;
 use super::ids::draft;
 use super::resources::{About, Fact, Link, Name, Party, Rank, Resources};
-use super::secrets::names_a_secret;
 use super::units::number;
 use crate::model::brief::{Confidence, Value, to_id};
+use crate::sources::secrets::names_a_secret;
 
 /// A whole file of rows.
 #[derive(Debug, Clone, Default, Deserialize)]

@@ -14,7 +14,7 @@
 //! - `tests/data/import/NAME/files/` holds small files, and `brief.toml` beside it the brief that they give.
 //!
 //! Texts of the files may hold passwords. Only names, numbers, units and words of the formats may become a value or a
-//! remark; `secrets` masks what free text remains. An id is made with `ids::draft`, and a number is read with
+//! remark; `masking` treats all that leaves. An id is made with `ids::draft`, and a number is read with
 //! `Node::number`, `whole` or `parsed`, which report a text that is none.
 
 pub mod address;
@@ -29,6 +29,7 @@ mod ids;
 pub mod join;
 mod lists;
 pub mod map;
+mod masking;
 pub mod merge;
 pub mod missing;
 mod owners;
@@ -39,7 +40,6 @@ pub(crate) mod render;
 pub mod report;
 pub mod resources;
 mod roles;
-pub(crate) mod secrets;
 mod select;
 mod settings;
 mod settle;
@@ -68,6 +68,7 @@ use doc::{Doubt, Unreadable};
 
 use crate::order::Order;
 use crate::parallel::{self, PAIR};
+use crate::sources::secrets::Masked;
 use crate::sources::traces::{Flow, Traces, is_traces};
 
 /// A file to import.
@@ -267,7 +268,8 @@ pub(crate) fn import_rendered(
     patches.leave_open(&mut out.values);
     missing::missing(&out.values, &mut out.remarks);
     readable::keep(&mut out);
-    out.title = most(&found.titles).map(|title| secrets::masked(&title));
+    out.title = most(&found.titles).map(|title| Masked::text(&title).into());
+    out.remarks.iter_mut().for_each(masking::remark);
     out
 }
 

@@ -14,7 +14,7 @@ pub fn settle(system: &System, facts: Vec<Fact>, remarks: &mut Vec<Remark>) -> V
     let mut places: HashMap<String, usize> = HashMap::new();
     let mut all: Vec<(String, Vec<Fact>)> = Vec::new();
     for mut fact in facts {
-        super::secrets::mask(&mut fact.value);
+        super::masking::value(&mut fact.value);
         for entity in system.paths(&fact.about) {
             let path = if fact.field.is_empty() { entity } else { format!("{entity}.{}", fact.field) };
             let at = *places.entry(path.clone()).or_insert_with(|| {

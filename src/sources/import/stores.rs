@@ -3,11 +3,12 @@
 use std::collections::HashSet;
 
 use super::address::addresses;
+use super::address::public;
 use super::products;
 use super::resources::{Behind, Host, Name, Resources, Workload};
-use super::secrets::{names_a_secret, public, without_users};
 use super::variables::Sets;
 use crate::model::brief::StoreProduct;
+use crate::sources::secrets::{names_a_secret, without_users};
 
 /// Names for the role of a server that only follows another.
 const FOLLOWS: [&str; 8] = ["slave", "slaves", "replica", "replicas", "secondary", "follower", "standby", "read"];

@@ -23,7 +23,9 @@ impl Found {
     /// Notes a file or folder that could not be read.
     pub(crate) fn missed(&mut self, name: String, why: String) {
         self.unread.push(name.as_str().into());
-        self.remarks.push(Remark { kind: RemarkKind::NotRead, what: name, text: why, question: None });
+        let mut remark = super::stock::not_read(name, why);
+        super::masking::remark(&mut remark);
+        self.remarks.push(remark);
     }
 
     /// Notes documents that could not be read, one remark for each reason. `documents` counts those of a file.

@@ -3,7 +3,9 @@
 use std::hash::{BuildHasher, Hash};
 
 use super::formats::Scalar;
+use super::names::service_of;
 use super::{Kind, Name, Span, Traces, UNNAMED};
+use crate::sources::secrets::host_of;
 
 pub(super) fn hash(value: impl Hash) -> u64 {
     foldhash::quality::FixedState::default().hash_one(value)
@@ -54,7 +56,7 @@ impl Process {
                 }
             }
         }
-        Self { service: traces.name(service), instance: traces.name(instance.1), version }
+        Self { service: traces.service(service), instance: traces.name(instance.1), version }
     }
 
     pub fn span(self) -> Span {
@@ -74,47 +76,7 @@ pub(super) fn kind(word: &str) -> Kind {
     all.into_iter().find(|(own, _)| own.eq_ignore_ascii_case(word)).map_or(Kind::Unstated, |(_, kind)| kind)
 }
 
-/// The service behind a host: `orders` of `orders.shop.svc`, `stripe` of `api.stripe.com`. An address has none.
-fn service_of(host: &str) -> &str {
-    let host = host.rsplit('@').next().unwrap_or(host).split(':').next().unwrap_or(host);
-    let is_inside =
-        !host.contains('.') || [".svc", ".internal", ".local", ".consul"].iter().any(|end| host.contains(end));
-    let name = if is_inside { host.split('.').next() } else { host.rsplit('.').nth(1) }.unwrap_or_default();
-    let is_name = name.starts_with(|c: char| c.is_ascii_alphabetic()) && name != "localhost";
-    if is_name { name } else { "" }
-}
-
-/// Whether a word of a name may be a value: a number, a hash, an address or something quoted.
-fn is_value(word: &str) -> bool {
-    let digits = word.bytes().filter(u8::is_ascii_digit).count();
-    digits > 1 || digits == word.len() || word.contains(['@', '=', '\'', '"', '%', '(', ','])
-}
-
-/// The label of an operation. Only a route is known to be a template, so a path without one keeps its first part.
-fn label(name: &str, is_route: bool) -> String {
-    let words =
-        |text: &str| text.split_whitespace().take_while(|word| !is_value(word)).take(3).collect::<Vec<_>>().join(" ");
-    let Some((method, path)) = name.split_once('/').filter(|_| !is_route) else {
-        return if is_route { name.to_owned() } else { words(name) };
-    };
-    let parts = path.split('/').take_while(|part| !is_value(part) && !part.contains(' '));
-    // The name of a method of gRPC follows that of its package and service.
-    let kept = if path.split('/').next().is_some_and(|first| first.contains('.')) { 2 } else { 1 };
-    format!("{} /{}", words(method), parts.take(kept).collect::<Vec<_>>().join("/")).trim().to_owned()
-}
-
 impl Traces {
-    /// The same for all names that differ only in their values.
-    fn operation(&mut self, name: &str, is_route: bool) -> u32 {
-        let name = name.split('?').next().unwrap_or(name);
-        let parts = name.split(['/', ' ']).filter(|part| !is_value(part));
-        let key = parts.fold(0, |before, part| hash((before, part)));
-        *self.operations.entry(key).or_insert_with(|| {
-            self.labels.push(crate::text::clip::head(&label(name, is_route), 80).into());
-            self.labels.len() as u32 - 1
-        })
-    }
-
     /// Completes a span from its name and its attributes.
     pub(super) fn describe<'a>(
         &mut self,
@@ -133,10 +95,10 @@ impl Traces {
                 "http.status_code" | "http.response.status_code" => status = value.whole().unwrap_or(0),
                 "http.resend_count" | "http.request.resend_count" => span.is_resent = value.whole() > Some(0),
                 "http.route" => route = Some(text).filter(|route| !route.is_empty()),
-                "http.method" | "http.request.method" => method = text,
-                "peer.service" | "service.peer.name" => span.peer = self.name(text),
+                "http.method" | "http.request.method" if text.bytes().all(|c| c.is_ascii_alphabetic()) => method = text,
+                "peer.service" | "service.peer.name" => span.peer = self.service(text),
                 "db.system" | "db.system.name" | "messaging.system" => system = text,
-                "server.address" | "net.peer.name" | "peer.hostname" => host = text,
+                "server.address" | "net.peer.name" | "peer.hostname" => host = host_of(text).unwrap_or_default(),
                 "server.port" | "net.peer.port" | "peer.port" => port = value.whole().unwrap_or(0),
                 "sampler.type" => is_random = text == "probabilistic",
                 "sampler.param" => share = value.number().unwrap_or(1.0),
@@ -145,7 +107,7 @@ impl Traces {
                     let rest = text
                         .split_once("://")
                         .map(|(_, rest)| rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len())));
-                    host = rest.map_or(host, |(own, _)| own);
+                    host = rest.and(host_of(text)).unwrap_or(host);
                     arguments = arguments.wrapping_add(hash(rest.map_or(text, |(_, path)| path)));
                 }
                 _ if VARYING.iter().any(|part| key.contains(part)) => {}
@@ -163,7 +125,7 @@ impl Traces {
             span.address = if host.is_empty() { 0 } else { hash((host, port)) as u32 };
             span.host = self.name(service_of(host));
             if span.peer == UNNAMED && !system.is_empty() {
-                span.peer = if host.contains('.') || span.host == UNNAMED { self.name(system) } else { span.host };
+                span.peer = if host.contains('.') || span.host == UNNAMED { self.service(system) } else { span.host };
             }
         }
         self.keeps(if is_random { share } else { 1.0 });

@@ -5,14 +5,15 @@
 //!          split       formats    flow                   edges                   signs
 //! ```
 //!
-//! Attributes hold ids, addresses and queries of users. `attributes` reduces them to hashes, and to the names of
-//! services, instances and routes; nothing else leaves it.
+//! Attributes hold ids, addresses and queries of users. `attributes` reduces them to hashes, and `names` to the masked
+//! names of services, instances and routes; nothing else is kept.
 
 mod attributes;
 mod critical_path;
 pub(crate) mod edges;
 mod flow;
 mod formats;
+mod names;
 mod samples;
 pub(crate) mod signs;
 mod split;
@@ -26,6 +27,7 @@ use indexmap::IndexSet;
 pub(crate) use flow::Flow;
 pub(crate) use formats::{HEAD, is_traces};
 
+use crate::sources::secrets::Masked;
 use crate::text::count;
 
 /// A service or an instance, by its position among the names.
@@ -93,10 +95,12 @@ struct LeftOut {
 #[derive(Debug, Clone)]
 pub(crate) struct Traces {
     spans: Vec<Span>,
-    names: IndexSet<Box<str>, foldhash::fast::FixedState>,
+    names: IndexSet<Masked, foldhash::fast::FixedState>,
+    /// The names that stand for texts which cannot be shown, by the hash of each text.
+    stand_ins: HashMap<u64, Name>,
     /// The operations by the hash of their names, and a label for each that is safe to show.
     operations: HashMap<u64, u32>,
-    labels: Vec<Box<str>>,
+    labels: Vec<Masked>,
     pub files: Vec<Arc<str>>,
     /// The start of the first span, in nanoseconds.
     epoch: Option<u64>,
@@ -109,7 +113,8 @@ impl Default for Traces {
     fn default() -> Self {
         Self {
             spans: Vec::new(),
-            names: [Box::from("")].into_iter().collect(),
+            names: [Masked::default()].into_iter().collect(),
+            stand_ins: HashMap::default(),
             operations: HashMap::default(),
             labels: Vec::new(),
             files: Vec::new(),
@@ -140,12 +145,6 @@ impl Traces {
 
     pub fn is_empty(&self) -> bool {
         self.spans.is_empty()
-    }
-
-    fn name(&mut self, text: &str) -> Name {
-        let text = crate::text::clip::head(text.trim(), 80);
-        let known = self.names.get_index_of(text);
-        known.unwrap_or_else(|| self.names.insert_full(text.into()).0) as Name
     }
 
     /// Sets the times of a span from nanoseconds.

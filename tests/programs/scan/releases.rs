@@ -41,6 +41,40 @@ fn a_release_gives_its_chart_the_values_of_production() {
     assert_eq!(single_pods(&[("helmfile.yaml.gotmpl", helmfile), sizes[0]]), ["sizes/prod.yaml:1 replicas: 1"]);
 }
 
+#[test]
+fn remote_values_are_named_without_their_credentials() {
+    let releases = [
+        ("helmfile.yaml", "releases:\n- { name: web, chart: ./web, values: ['ADDRESS'] }\n"),
+        (
+            "argo.yaml",
+            "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: { name: web }\n\
+                       spec: { source: { path: web, helm: { valueFiles: ['ADDRESS'] } } }\n",
+        ),
+        (
+            "flux.yaml",
+            "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: { name: web }\n\
+                       spec: { chart: { spec: { chart: ./web, valuesFiles: ['ADDRESS'] } } }\n",
+        ),
+    ];
+    let addresses = [
+        "git::https://ci:okapi-secret@git.invalid/config.git@values.yaml?ref=main",
+        "https://files.invalid/values.yaml?private_token=okapi",
+        "https://files.invalid/okapi/values.yaml",
+    ];
+    for (name, release) in releases {
+        for address in addresses {
+            let folder = folder(&[
+                ("web/Chart.yaml", "apiVersion: v2\nname: web\nversion: 1.0.0\n"),
+                ("web/values.yaml", "replicas: 3\n"),
+                ("web/templates/web.yaml", WEB),
+                (name, &release.replace("ADDRESS", address)),
+            ]);
+            let all = scan(folder.path(), &[]).to_string();
+            assert!(all.contains("values of the release web") && !all.contains("okapi"), "{all}");
+        }
+    }
+}
+
 fn git(folder: &Path, args: &str) {
     let identity = ["-c", "user.name=test", "-c", "user.email=test@example.com"];
     assert!(

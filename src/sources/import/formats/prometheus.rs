@@ -7,9 +7,9 @@ use crate::model::brief::{Sli, Span, Value};
 use crate::sources::import::doc::Node;
 use crate::sources::import::ids::draft;
 use crate::sources::import::resources::{About, Fact, Rank, Remark, RemarkKind, Resources};
-use crate::sources::import::secrets::masked;
 use crate::sources::import::source::Place;
 use crate::sources::import::units::{go_duration, kebab, per_cent, span, table};
+use crate::sources::secrets::Masked;
 use crate::text::{agree, count};
 
 pub const FORMAT: Format = Format {
@@ -53,7 +53,7 @@ fn read(node: Node<'_>, out: &mut Resources) {
         }
         let id = draft(&words);
         alert(&id, rule, out);
-        out.severities.extend(severity.map(|node| (masked(word), id, node.place())));
+        out.severities.extend(severity.map(|node| (Masked::text(word).into(), id, node.place())));
     }
 }
 

@@ -11,6 +11,7 @@ use crate::sources::import::doc::{Doc, Node, documents};
 use crate::sources::import::environment::{PRODUCTION, Standing, named};
 use crate::sources::import::source::Place;
 use crate::sources::import::text::{below, folder_of};
+use crate::sources::secrets::Masked;
 
 /// The most applications that one ApplicationSet generates.
 const MOST_GENERATED: usize = 500;
@@ -27,7 +28,7 @@ pub(crate) struct Release {
     /// Later ones override.
     pub values: Vec<Values>,
     /// The values that could not be read.
-    pub gaps: Vec<String>,
+    pub gaps: Vec<Masked>,
     /// The names of its files of values, also of those that are absent.
     stated: String,
 }
@@ -78,9 +79,10 @@ impl Release {
 
     fn add_file(&mut self, path: &str, found: Option<Values>) {
         self.stated += &format!("/{path}");
+        let file = Masked::text(path.split('?').next().unwrap_or(path));
         // Secrets are kept elsewhere, and set no replicas or timeouts.
-        let is_secret = ["secret", "private", "sops"].iter().any(|word| path.contains(word));
-        self.gaps.extend((found.is_none() && !is_secret).then(|| path.replace(UNKNOWN_VALUE, "*")));
+        let is_secret = ["secret", "private", "sops"].iter().any(|word| file.contains(word));
+        self.gaps.extend((found.is_none() && !is_secret).then(|| Masked::location(&path.replace(UNKNOWN_VALUE, "*"))));
         self.values.extend(found);
     }
 
@@ -251,7 +253,9 @@ impl Repository<'_> {
             release.add_file(path, self.file(None, path));
         }
         let maps = node.list("spec.valuesFrom").filter(|from| from.text_at("kind") == Some("ConfigMap"));
-        release.gaps.extend(maps.filter_map(|map| Some(format!("the ConfigMap {}", map.text_at("name")?))));
+        release
+            .gaps
+            .extend(maps.filter_map(|map| Some(Masked::message(&format!("the ConfigMap {}", map.text_at("name")?)))));
         release.values.extend(node.at("spec.values").map(Values::of));
         Some(release)
     }

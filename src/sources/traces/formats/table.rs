@@ -43,14 +43,14 @@ pub(in crate::sources::traces) fn read(traces: &mut Traces, file: u32, bytes: im
         }
         let [trace, own, parent, service, pod, name, start, end] =
             columns.map(|i| i.and_then(|i| row.get(i)).unwrap_or(""));
-        // A Deployment adds two parts to the names of its pods.
-        let service = if service.is_empty() { pod.rsplitn(3, '-').last().unwrap_or(pod) } else { service };
+        let instance = traces.name(pod);
+        let service = if service.is_empty() { traces.deployment_of(instance) } else { traces.service(service) };
         let mut span = Span {
             trace: id(trace),
             id: id(own),
             parent: if parent == "root" { 0 } else { id(parent) },
-            service: traces.name(service),
-            instance: traces.name(pod),
+            service,
+            instance,
             line: (file, row.position().map_or(0, |at| at.line() as u32)),
             ..Span::default()
         };

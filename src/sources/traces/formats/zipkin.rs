@@ -38,10 +38,10 @@ pub(super) fn add(traces: &mut Traces, record: &Record<'_>, line: Line) {
         id: record.id.id(),
         parent: record.parent_id.id(),
         kind: kind(record.kind.word()),
-        service: traces.name(local.map_or("", |own| own.service_name.word())),
+        service: traces.service(local.map_or("", |own| own.service_name.word())),
         // The remote address of a server is that of a user, and is never read.
         instance: traces.name(local.map_or("", |own| own.ipv4.word())),
-        peer: traces.name(remote.map_or("", |other| other.service_name.word())),
+        peer: traces.service(remote.map_or("", |other| other.service_name.word())),
         line,
         ..Span::default()
     };

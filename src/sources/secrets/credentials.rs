@@ -1,16 +1,13 @@
-//! Credentials in texts. Free text reaches a brief in two ways only: as a value, which is [`masked`], and as the name
-//! of a host that no file starts, which must be [`public`].
+//! Finds credentials in addresses, connection strings and command lines.
 
 use std::ops::Range;
 
-use super::address::HOST_KEYS;
-use crate::model::brief::Value;
 use crate::order::Order;
 
-const MASK: &str = "***";
+pub(super) const MASK: &str = "***";
 
-/// The longest text that counts as a list of addresses, in bytes.
-const LONGEST: usize = 4096;
+/// Replaces a template expression such as `{{ .Values.port }}`, whose value no file states.
+pub const UNKNOWN: char = '\u{fffc}';
 
 /// Endings of names whose value is a credential, without separators.
 const ENDINGS: [&str; 16] = [
@@ -35,6 +32,9 @@ const ENDINGS: [&str; 16] = [
 /// The same for words that also end harmless ones, such as `bypass`.
 const LAST_WORDS: [&str; 5] = ["pass", "pw", "sig", "requirepass", "masterauth"];
 
+/// Parameters of an address that hold a credential, although these words are harmless elsewhere.
+const PARAMETERS: [&str; 7] = ["key", "key_id", "keyid", "auth", "code", "jwt", "sas"];
+
 /// Programs that take a password after `-p`, `-P`, `-a` or `-w`.
 const CLIENTS: [&str; 9] =
     ["mysql", "mariadb", "mongo", "redis-cli", "valkey-cli", "sqlcmd", "sshpass", "cqlsh", "ldapsearch"];
@@ -47,33 +47,8 @@ pub(crate) fn names_a_secret(name: &str) -> bool {
     ENDINGS.iter().any(|end| letters.ends_with(end)) || LAST_WORDS.contains(&last)
 }
 
-/// Whether a host is in a position where no password can be: in the address list that starts a text, or after a key
-/// such as `Server=`. This is an allow-list because the end of a password is often unknown.
-pub(super) fn public(text: &str, host: &str) -> bool {
-    if text.len() > LONGEST {
-        return false;
-    }
-    let (text, host) = (text.trim().replace(", ", ",").to_ascii_lowercase(), format!("{host}:").to_ascii_lowercase());
-    let (head, rest) = text.split_at(text.find(|c: char| c == '=' || c.is_whitespace()).unwrap_or(text.len()));
-    let list = head.rsplit('@').next().unwrap_or(head);
-    let plain = |c: char| c.is_ascii_alphanumeric() || ".-_:/,+${}()".contains(c);
-    let listed = !rest.contains('@') && list[..list.find(|c| !plain(c)).unwrap_or(list.len())].contains(&host);
-    let left = masked(&text);
-    listed && left.contains(&host) || HOST_KEYS.iter().any(|key| left.contains(&format!("{key}={host}")))
-}
-
-/// Masks every text in a value.
-pub(super) fn mask(value: &mut Value) {
-    match value {
-        Value::String(text) => *text = masked(text),
-        Value::Array(items) => items.iter_mut().for_each(mask),
-        Value::Table(table) => table.iter_mut().for_each(|(_, inner)| mask(inner)),
-        _ => {}
-    }
-}
-
 /// A text with `***` for each credential. Where its end is in doubt, more is masked.
-pub(crate) fn masked(text: &str) -> String {
+pub(super) fn masked(text: &str) -> String {
     let mut secrets = in_urls(text, true);
     secrets.extend(before_hosts(text));
     secrets.extend(after_keys(text));
@@ -82,7 +57,7 @@ pub(crate) fn masked(text: &str) -> String {
 }
 
 /// Removes user names and passwords that could be mistaken for a host or hide one. In doubt, hosts are kept.
-pub(super) fn without_users(text: &str) -> String {
+pub(crate) fn without_users(text: &str) -> String {
     let mut users = in_urls(text, false);
     users.extend(before_hosts(text));
     replaced(text, users)
@@ -104,7 +79,7 @@ fn replaced(text: &str, mut parts: Vec<Range<usize>>) -> String {
 fn starts_with_port(text: &str) -> bool {
     let ends = |c: &char| "/?#;,&\"')".contains(*c) || c.is_whitespace();
     let port: String = text.chars().take(64).take_while(|c| !ends(c)).collect();
-    port.parse::<u16>().is_ok() || port.starts_with(['$', super::doc::UNKNOWN]) && !port.contains('@')
+    port.parse::<u16>().is_ok() || port.starts_with(['$', UNKNOWN]) && !port.contains('@')
 }
 
 /// `scheme://user:password@host`, where the password may contain any character.
@@ -174,7 +149,9 @@ fn after_keys(text: &str) -> Vec<Range<usize>> {
         let compares = rest.starts_with("==") || rest.starts_with('!') && !value.is_some_and(|v| v.starts_with('"'));
         let host = rest.strip_prefix(':').is_some_and(starts_with_port) && text[..at].ends_with(['/', '@']);
         let open = out.last().is_none_or(|last| last.end <= at);
-        if let Some(value) = value.filter(|_| open && !compares && !host && names_a_secret(name)) {
+        let in_query =
+            text[..at].ends_with(['?', '&']) && PARAMETERS.iter().any(|end| name.to_ascii_lowercase().ends_with(end));
+        if let Some(value) = value.filter(|_| open && !compares && !host && (in_query || names_a_secret(name))) {
             out.push(value_at(text, text.len() - value.trim_start().len()));
         }
     }
