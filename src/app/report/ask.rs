@@ -30,8 +30,7 @@ fn preview(
 ) -> Option<String> {
     let given = Given::labels(&[choice.label]);
     let edits = answer(known, walk, step, &given).ok()?.edits;
-    let mut next = known.brief.clone();
-    crate::model::brief::apply(&mut next, &edits).ok()?;
+    let next = crate::model::brief::with_edits(known.brief, &edits).ok()?;
     let difference = assessment::difference(facts, &assessment::of(&next, Some(today)));
     let lines = if difference.tree.is_empty() { summary(&difference) } else { difference.tree };
     (!lines.is_empty()).then(|| lines.join("\n"))

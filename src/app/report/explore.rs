@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::difference::{Difference, FindingChanges, NumberChange};
 use crate::evaluation::assessment;
 use crate::evaluation::whatif::{self, Plan, Point, cost};
-use crate::model::brief::{Brief, Date, apply};
+use crate::model::brief::{Brief, Date, with_edits};
 
 /// A finished sweep of one brief.
 pub(crate) struct Sweep<'a> {
@@ -20,8 +20,7 @@ pub(crate) struct Sweep<'a> {
 impl Sweep<'_> {
     /// The effect of a combination on the brief, or `None` if the combination is invalid.
     pub fn difference(&self, point: &Point) -> Option<crate::evaluation::assessment::difference::Difference> {
-        let mut changed = self.brief.clone();
-        apply(&mut changed, &point.edits(&self.plan.axes)).ok()?;
+        let changed = with_edits(self.brief, &point.edits(&self.plan.axes)).ok()?;
         Some(assessment::difference(&assessment::of(self.brief, self.today), &assessment::of(&changed, self.today)))
     }
 }

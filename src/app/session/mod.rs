@@ -313,7 +313,7 @@ impl Session {
 
     /// The effect of these edits on numbers and findings.
     pub(crate) fn difference_of(&self, edits: &[Edit]) -> Result<Difference, Error> {
-        let next = crate::evaluation::rules::with_edits(self.facts.brief(), edits)?;
+        let next = crate::model::brief::with_edits(self.facts.brief(), edits)?;
         Ok(assessment::difference(&self.facts, &self.assess(Arc::new(next))))
     }
 
@@ -403,7 +403,7 @@ pub(crate) struct Trial {
 impl Trial {
     /// The effect of the edits, or why they are invalid; `beside` keeps a core free for the interface.
     pub(crate) fn run(&self, beside: bool) -> Result<Difference, Error> {
-        let next = crate::evaluation::rules::with_edits(self.facts.brief(), &self.edits)?;
+        let next = crate::model::brief::with_edits(self.facts.brief(), &self.edits)?;
         let follow = if beside { assessment::of_beside } else { assessment::of_own };
         Ok(assessment::difference(&self.facts, &follow(next, self.today)))
     }

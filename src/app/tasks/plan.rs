@@ -38,7 +38,7 @@ impl Task<'_> {
         let provider = self.request.provider.map(|name| ("provider".to_owned(), name.to_owned()));
         let given: Vec<(String, String)> = self.requirements.iter().cloned().chain(provider).collect();
         let stated = requirements::edits(brief, self.request.dataset, &given)?;
-        let required = crate::evaluation::rules::with_edits(brief, &stated).map_err(invalid)?;
+        let required = crate::model::brief::with_edits(brief, &stated).map_err(invalid)?;
         let plan = plan::plan(&required, self.request)?;
         let edits = match self.apply.filter(|_| !plan.designs.is_empty()) {
             Some(number) => [stated, plan.edits(&required, number)?].concat(),

@@ -2,13 +2,14 @@
 //! and the requirement that is then violated is the reason for it.
 
 use super::case::{Case, tolerance};
-use super::design::{Design, Tried};
+use super::design::Design;
 use super::fixes::Fix;
 use super::headlines::{Headline, of_rule, rank};
 use super::prose::{self, capital, count};
 use super::risks::Risk;
 use super::sides::{allowed, needs_quorum, session_limit};
 use super::variants::other_system;
+use crate::evaluation::rules::Judged;
 use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary, Rule, Topic, Touches};
 use crate::model::brief::escape::{code, markdown};
 use crate::model::brief::{
@@ -401,22 +402,20 @@ fn explain(design: &Design<'_>, before: &FindingSummaries, all: &mut [Choice]) {
 
 /// The requirements that a changed design violates, the most harmful first.
 pub fn requirements(design: &Design<'_>, before: &FindingSummaries, edits: &[Edit]) -> Vec<String> {
-    let Some(brief) = design.after(edits) else { return Vec::new() };
-    let system = design.variant(&brief);
-    let tried = Tried::of(&system, design.today);
-    violated(&system, &tried, before, edits)
+    design.try_change(edits, design.comparable_runs(), |tried| violated(&tried, before, edits)).unwrap_or_default()
 }
 
 /// A rule with the places that one of its findings is about.
 type RuleAt = (&'static Rule, Vec<FieldRef>);
 
 /// The requirements violated by the new findings of a changed brief.
-pub fn violated(system: &System<'_>, tried: &Tried, before: &FindingSummaries, edits: &[Edit]) -> Vec<String> {
+pub(crate) fn violated(tried: &Judged<'_>, before: &FindingSummaries, edits: &[Edit]) -> Vec<String> {
+    let system = &tried.system;
     let mut groups: Vec<(&Headline, Vec<RuleAt>)> = Vec::new();
     // Values that the change itself sets are not requirements of the brief.
     let asked = |at: &FieldRef| edits.iter().any(|e| e.path() == at.field("under_partition").to_string());
     let own = |k: &FindingSummary| k.rule.topic == Topic::NeedsQuorum && k.at.iter().any(asked);
-    let mut new: Vec<&FindingSummary> = tried.new_findings(before).filter(|k| !k.guessed && !own(k)).collect();
+    let mut new: Vec<&FindingSummary> = tried.new_problems(before).filter(|k| !k.guessed && !own(k)).collect();
     new.order_by_key(|k| (crate::evaluation::rules::rank(*k), rank(k.rule)));
     for key in new {
         let Some(headline) = of_rule(key.rule) else { continue };
@@ -428,7 +427,7 @@ pub fn violated(system: &System<'_>, tried: &Tried, before: &FindingSummaries, e
     }
     let mut all = Vec::new();
     for (name, found) in groups {
-        let case = Case { system, figures: &tried.figures, found };
+        let case = Case { system, figures: tried.figures(), found };
         let words = (name.text)(&case);
         if let Some(words) = words.filter(|w| !w.requirement.is_empty() && !all.contains(&w.requirement)) {
             all.push(words.requirement);

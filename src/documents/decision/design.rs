@@ -4,11 +4,11 @@ use std::cell::{Cell, OnceCell};
 
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::model_check::claims::Checked;
-use crate::evaluation::numbers::{Figure, derive_in};
+use crate::evaluation::numbers::Figure;
 use crate::evaluation::promises::Promises;
 use crate::evaluation::rules::required::{Awaited, unanswered};
-use crate::evaluation::rules::{FindingSummaries, FindingSummary, Report, Severity, keys};
-use crate::model::brief::{Brief, CapStance, DataClass, Date, Edit, Sli, apply};
+use crate::evaluation::rules::{FindingSummaries, Judged, Method, Report, for_variants, try_change};
+use crate::model::brief::{Brief, CapStance, DataClass, Date, Edit, Sli, with_edits};
 use crate::model::system::facts::{CallView, DatasetView, ServiceView, SloView, WorkloadView, region_of};
 use crate::model::system::resolved::Simulates;
 use crate::model::system::{FieldRef, Origin, Provenance, System};
@@ -31,6 +31,8 @@ pub struct Design<'a> {
     pub path: Vec<CallView<'a>>,
     /// The required answers that are missing.
     pub missing: Vec<String>,
+    /// Those of the assessment, unless a client of the library has made the design without one.
+    findings: Option<&'a FindingSummaries>,
     promises: OnceCell<Promises>,
     variants: Cell<usize>,
     simulates: OnceCell<Simulates>,
@@ -61,6 +63,7 @@ impl<'a> Design<'a> {
             path: workload.as_ref().map(|w| main_path(system, w)).unwrap_or_default(),
             workload,
             missing: unanswered(system, &awaited(report)).0,
+            findings: None,
             promises: OnceCell::new(),
             variants: Cell::new(0),
             simulates: OnceCell::new(),
@@ -70,7 +73,7 @@ impl<'a> Design<'a> {
     /// The design of an assessment, with the findings that the page may print.
     pub(crate) fn of(assessment: &'a Assessment, system: &'a System<'a>, report: &'a Report) -> Self {
         let design = Self::new(system, &assessment.figures, report, assessment.claims(), None);
-        Self { promises: assessment.promises_in(system).clone().into(), ..design }
+        Self { findings: Some(&assessment.keys), promises: assessment.promises_in(system).clone().into(), ..design }
     }
 
     pub(crate) fn promises(&self) -> &Promises {
@@ -127,16 +130,23 @@ impl<'a> Design<'a> {
     /// The same brief after some edits; None where they cannot be applied.
     pub fn after(&self, edits: &[Edit]) -> Option<Brief> {
         self.variants.set(self.variants.get() + 1);
-        let mut brief = self.system().written().clone();
-        apply(&mut brief, edits).ok().map(|_| brief)
+        with_edits(self.system().written(), edits).ok()
     }
 
-    /// Resolves a variant of the brief whose findings are compared with those of the brief.
-    pub(super) fn variant<'v>(&self, brief: &'v Brief) -> System<'v> {
-        let simulates = self
-            .simulates
-            .get_or_init(|| crate::evaluation::rules::for_variants(self.system(), self.figures, self.today));
-        System::new(brief).simulating(*simulates)
+    /// Reads the results of the brief after some edits; `None` where they cannot be applied.
+    pub(crate) fn try_change<T>(
+        &self,
+        edits: &[Edit],
+        simulates: Simulates,
+        read: impl FnOnce(Judged<'_>) -> T,
+    ) -> Option<T> {
+        self.variants.set(self.variants.get() + 1);
+        try_change(self.system().written(), edits, Method::new(self.today, simulates), read).ok()
+    }
+
+    /// The fewest runs with which the findings of a variant can be compared with those of the brief.
+    pub(super) fn comparable_runs(&self) -> Simulates {
+        *self.simulates.get_or_init(|| for_variants(self.system(), self.figures, self.today))
     }
 
     /// How many variants of the brief have been made.
@@ -146,27 +156,10 @@ impl<'a> Design<'a> {
 
     /// The findings of the brief itself, comparable with those of a changed one.
     pub fn keys(&self) -> FindingSummaries {
-        keys(self.system(), &derive_in(self.system()), self.today)
-    }
-}
-
-/// Numbers and findings of a changed brief.
-pub struct Tried {
-    pub figures: Vec<Figure>,
-    pub keys: FindingSummaries,
-}
-
-impl Tried {
-    pub fn of(system: &System<'_>, today: Option<Date>) -> Self {
-        let figures = derive_in(system);
-        let keys = keys(system, &figures, today);
-        Self { figures, keys }
-    }
-
-    /// Findings that a change causes.
-    pub fn new_findings<'k>(&'k self, before: &'k FindingSummaries) -> impl Iterator<Item = &'k FindingSummary> + 'k {
-        let appear = crate::evaluation::rules::moved(before, &self.keys).0.into_iter();
-        appear.filter(|k| k.severity >= Severity::Warn && !k.rule.reports_missing())
+        let judged = || {
+            Judged::new(self.system().written(), Method::new(self.today, self.system().simulates)).findings().clone()
+        };
+        self.findings.map_or_else(judged, Clone::clone)
     }
 }
 

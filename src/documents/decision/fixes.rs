@@ -9,10 +9,12 @@ use super::variants::{Side, everywhere, replaced, variants};
 use crate::evaluation::model_check::claims::all_hold;
 use crate::evaluation::model_check::models::Property;
 use crate::evaluation::numbers::Figure;
+use crate::evaluation::rules::Rule;
 use crate::evaluation::rules::{Finding, FindingSummaries, Topic, Touches, Trial};
 use crate::model::brief::escape::{code, markdown};
 use crate::model::brief::{Changes, Edit, OptionVerdict, Span, Value};
 use crate::model::system::facts::ServiceView;
+use crate::model::system::resolved::Simulates;
 use crate::model::system::{FieldRef, System};
 use crate::order::Order;
 
@@ -153,6 +155,10 @@ pub fn resolves(design: &Design<'_>, risk: &Risk<'_>, edits: &[Edit]) -> bool {
     all_hold(&after, &risk.claims)
 }
 
+fn is_harmless(design: &Design<'_>, trial: &Trial<'_>, edits: &[Edit], cleared: Option<&Rule>) -> bool {
+    design.try_change(edits, Simulates::WithoutReasons, |tried| trial.is_harmless(&tried, cleared)) == Some(true)
+}
+
 /// The fix that weakens the claim to eventual consistency.
 fn weaker_claim(risk: &Risk<'_>) -> Option<Fix> {
     let operations: Vec<_> = risk.claims.iter().map(|c| c.claim.at).filter(|at| at.sub.is_some()).collect();
@@ -173,9 +179,7 @@ fn weaker_claim(risk: &Risk<'_>) -> Option<Fix> {
 fn redesigns_for_claims(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>) -> Vec<Fix> {
     let Some(id) = risk.claims.first().and_then(|c| c.claim.at.id) else { return Vec::new() };
     let Some(data) = design.system().dataset(&id) else { return Vec::new() };
-    let works = |edits: &[Edit]| {
-        resolves(design, risk, edits) && design.after(edits).is_some_and(|after| trial.is_harmless(&after))
-    };
+    let works = |edits: &[Edit]| resolves(design, risk, edits) && is_harmless(design, trial, edits, None);
     let fitting = variants(&data).into_iter().filter(|v| !is_rejected(design, &v.edits) && works(&v.edits));
     let fix = |v: super::variants::Variant| Fix { text: v.task, edits: v.edits, touches: v.touches, effect: v.price };
     let mut all: Vec<Fix> = fitting.map(fix).collect();
@@ -190,7 +194,7 @@ fn same_product(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>) -> Opti
     let data = design.system().dataset(&finding.at.first()?.id?)?;
     let works = |edits: &[Edit]| {
         let keeps = replaced(design.system(), edits).is_none() && !is_rejected(design, edits);
-        keeps && design.after(edits).is_some_and(|after| trial.is_harmless(&after))
+        keeps && is_harmless(design, trial, edits, None)
     };
     let v = variants(&data)
         .into_iter()
@@ -207,8 +211,7 @@ fn spread_replicas(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>) -> O
     let kind = if finding.rule.id == "QUO-03" { "region" } else { "zone" };
     let text = format!("place the replicas in three {kind}s, so that none holds a majority");
     let edits: Vec<Edit> = everywhere(&data).into_iter().collect();
-    let works =
-        design.after(&edits).filter(|_| !edits.is_empty()).is_some_and(|after| trial.clears_rule(finding.rule, &after));
+    let works = !edits.is_empty() && is_harmless(design, trial, &edits, Some(finding.rule));
     let edits = if works { edits } else { Vec::new() };
     Some((Fix { text, edits, touches: Touches::Design, effect: String::new() }, code(data.id)))
 }
@@ -250,8 +253,7 @@ fn retry_last_call_only(design: &Design<'_>, trial: &Trial<'_>, risk: &Risk<'_>)
                 edits.push(edit);
             }
         }
-        let after = design.after(&edits).filter(|_| !edits.is_empty())?;
-        let works = trial.clears_rule(rule, &after);
+        let works = !edits.is_empty() && is_harmless(design, trial, &edits, Some(rule));
         let text = "on each path, retry only the last call, closest to the failing service".to_owned();
         works.then(|| Fix { text, edits, touches: Touches::Design, effect: String::new() })
     })
@@ -348,9 +350,10 @@ fn prose_value(text: &str) -> String {
 
 /// The effect of a fix, with the value before or its limit beside it.
 fn effect(design: &Design<'_>, risk: &Risk<'_>, fix: &Fix) -> Option<String> {
-    let brief = design.after(&fix.edits).filter(|_| !fix.edits.is_empty())?;
-    let system = System::new(&brief);
-    let figures = crate::evaluation::numbers::derive_in(&system);
+    if fix.edits.is_empty() {
+        return None;
+    }
+    let figures = design.try_change(&fix.edits, Simulates::Fully, |tried| tried.figures().to_vec())?;
     let at = risk
         .findings
         .first()

@@ -2,9 +2,10 @@
 //! checked again.
 
 use super::case::Case;
-use super::design::{Design, Tried};
+use super::design::Design;
 use super::headlines::of_rule;
 use super::prose::{self, Number, Stated};
+use crate::evaluation::rules::Judged;
 use crate::evaluation::rules::{FindingSummary, Severity, Topic};
 use crate::model::brief::escape::{code, markdown};
 use crate::model::brief::{Confidence, Edit, FailureMode, NoteSource, Value};
@@ -215,9 +216,9 @@ fn decides(k: &FindingSummary) -> bool {
 
 /// The turning points of all inputs take hundreds of variants, so both sides are judged without a simulation.
 fn verdict(design: &Design<'_>, edits: &[Edit]) -> Option<Verdict> {
-    let brief = design.after(edits)?;
-    let system = System::new(&brief).simulating(Simulates::Never);
-    Some(Tried::of(&system, design.today).keys.open.into_iter().filter(decides).collect())
+    design.try_change(edits, Simulates::Never, |tried| {
+        tried.findings().open.iter().filter(|key| decides(key)).cloned().collect()
+    })
 }
 
 /// The finding that a changed input causes or resolves.
@@ -239,18 +240,19 @@ fn verdict_change(
     let value = input.unit.written(input.unit.scaled(input.value, factor));
     let mut edits = basis.to_vec();
     edits.extend(input.paths.iter().map(|path| Edit::set(path, value.clone())));
-    let brief = design.after(&edits)?;
-    let system = System::new(&brief).simulating(Simulates::Never);
-    let tried = Tried::of(&system, design.today);
+    design.try_change(&edits, Simulates::Never, |tried| first_difference(design, before, &tried))?
+}
+
+fn first_difference(design: &Design<'_>, before: &Verdict, tried: &Judged<'_>) -> Option<VerdictChange> {
     let same = |a: &FindingSummary, b: &FindingSummary| a.rule == b.rule && a.at == b.at;
-    let new = tried.keys.open.iter().find(|k| decides(k) && !before.iter().any(|b| same(b, k)));
-    let gone = before.iter().find(|b| !tried.keys.open.iter().any(|k| same(b, k)));
+    let new = tried.findings().open.iter().find(|k| decides(k) && !before.iter().any(|b| same(b, k)));
+    let gone = before.iter().find(|b| !tried.findings().open.iter().any(|k| same(b, k)));
     let (key, appears) = new.map(|k| (k, true)).or_else(|| gone.map(|k| (k, false)))?;
     let words = |system: &System<'_>, figures: &[crate::evaluation::numbers::Figure]| {
         let case = Case { system, figures, found: vec![(key.rule, key.at.to_vec())] };
         of_rule(key.rule).and_then(|h| (h.text)(&case)).map(|w| w.headline)
     };
-    let headline = if appears { words(&system, &tried.figures) } else { words(design.system(), design.figures) };
+    let headline = if appears { words(&tried.system, tried.figures()) } else { words(design.system(), design.figures) };
     Some(VerdictChange { headline: headline.unwrap_or_else(|| key.rule.title.to_owned()), appears })
 }
 

@@ -25,7 +25,7 @@ mod variants;
 pub use argument::Argument;
 pub(crate) use choices::{Choice, every_choice, violated};
 pub use design::Design;
-pub(crate) use design::{Tried, class_rank};
+pub(crate) use design::class_rank;
 pub(crate) use missing::fields_in_words;
 pub use missing::{Wanted, most_important};
 pub(crate) use options::options;

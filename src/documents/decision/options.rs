@@ -4,12 +4,13 @@
 use std::cmp::Ordering;
 
 use super::choices::violated;
-use super::design::{Design, Tried, number};
+use super::design::{Design, number};
 use super::fixes::{Fix, resolves};
 use super::headlines::NO_LOSS;
 use super::prose::{self, OtherRows, count};
 use super::risks::Risk;
 use super::variants::{Side, Variant, label, replaced, variants};
+use crate::evaluation::rules::Judged;
 use crate::evaluation::rules::{FindingSummaries, Touches};
 use crate::model::brief::escape::{code, markdown};
 use crate::model::brief::{CapStance, DesignOption, Edit, OptionVerdict, PromoteRule, Scheme};
@@ -247,31 +248,32 @@ impl Compare<'_> {
 
     /// Numbers of the brief after some edits. `own` is the present dataset, against which a variant is assessed.
     fn row(&self, name: String, edits: &[Edit], own: Option<&DatasetView<'_>>) -> Option<Row> {
-        let brief = self.design.after(edits)?;
-        let system = self.design.variant(&brief);
-        let tried = Tried::of(&system, self.design.today);
-        let data = system.dataset(self.design.data.as_ref()?.id)?;
-        let cells: Vec<Option<Cell>> = ALL.iter().map(|c| self.cell(*c, &data, &tried, edits)).collect();
+        self.design.try_change(edits, self.design.comparable_runs(), |tried| self.row_of(&tried, name, edits, own))?
+    }
+
+    fn row_of(&self, tried: &Judged<'_>, name: String, edits: &[Edit], own: Option<&DatasetView<'_>>) -> Option<Row> {
+        let data = tried.system.dataset(self.design.data.as_ref()?.id)?;
+        let cells: Vec<Option<Cell>> = ALL.iter().map(|c| self.cell(*c, &data, tried, edits)).collect();
         let replicas = data.replication().n().value.unwrap_or(1);
-        let mut new: Vec<&str> = tried.new_findings(self.before).map(|k| k.rule.id).collect();
+        let mut new: Vec<&str> = tried.new_problems(self.before).map(|k| k.rule.id).collect();
         new.dedup();
         let mut row =
             Row { name, cells, replicas, assessment: String::new(), edits: edits.to_vec(), new, stated: false };
         if let Some(own) = own {
-            row.assessment = self.assessment(&system, &tried, &row, own);
+            row.assessment = self.assessment(tried, &row, own);
         }
         Some(row)
     }
 
-    fn cell(&self, column: Column, d: &DatasetView<'_>, tried: &Tried, edits: &[Edit]) -> Option<Cell> {
-        let value = |id: &str, part: &str| number(&tried.figures, id, part, &d.at);
+    fn cell(&self, column: Column, d: &DatasetView<'_>, tried: &Judged<'_>, edits: &[Edit]) -> Option<Cell> {
+        let value = |id: &str, part: &str| number(tried.figures(), id, part, &d.at);
         let cell = |text: String, rank: f64| Some(Cell { text, rank });
         match column {
             Column::Requirement => {
                 let lead = self.lead?;
                 let solved = if lead.claims.is_empty() {
                     let stays = |f: &crate::evaluation::rules::Finding| {
-                        tried.keys.open.iter().any(|k| k.rule == f.rule && *k.at == *f.at)
+                        tried.findings().open.iter().any(|k| k.rule == f.rule && *k.at == *f.at)
                     };
                     !lead.findings.iter().any(|f| stays(f))
                 } else {
@@ -323,9 +325,10 @@ impl Compare<'_> {
     }
 
     /// The advantage of a variant and its cost.
-    fn assessment(&self, system: &System<'_>, tried: &Tried, row: &Row, own: &DatasetView<'_>) -> String {
-        let broken = violated(system, tried, self.before, &row.edits);
-        let error = tried.keys.errors_since(self.before).next();
+    fn assessment(&self, tried: &Judged<'_>, row: &Row, own: &DatasetView<'_>) -> String {
+        let system = &tried.system;
+        let broken = violated(tried, self.before, &row.edits);
+        let error = tried.findings().errors_since(self.before).next();
         if let Some(first) = broken.iter().find(|r| *r == NO_LOSS).or(broken.first()) {
             return format!("{}: {first}", if error.is_some() { "rejected" } else { "insufficient" });
         }

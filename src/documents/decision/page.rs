@@ -2,7 +2,7 @@
 
 use super::argument::Argument;
 use super::choices::{choices, so_far};
-use super::design::{Design, Tried};
+use super::design::Design;
 use super::fixes::{Fix, resolves};
 use super::prose::{self, capital, count};
 use super::risks::Risk;
@@ -11,7 +11,7 @@ use super::{inputs, missing, system_summary};
 use crate::evaluation::rules::{Topic, Touches};
 use crate::model::brief::escape::{code, markdown};
 use crate::model::brief::{CapStance, Scheme};
-use crate::model::system::System;
+use crate::model::system::resolved::Simulates;
 
 /// The most risks that the opening page names.
 const RISKS: usize = 3;
@@ -164,8 +164,8 @@ fn decision(argument: &Argument<'_>) -> Option<String> {
 fn remaining_risks<'r, 'a>(argument: &'r Argument<'a>) -> Vec<&'r Risk<'a>> {
     let (design, lead) = (argument.design, argument.lead());
     let fix = argument.fixes.first().filter(|fix| !fix.edits.is_empty() && fix.touches != Touches::Promise);
-    let after = fix.and_then(|fix| Some((fix, design.after(&fix.edits)?)));
-    let keys = after.map(|(fix, brief)| (fix, Tried::of(&System::new(&brief), design.today).keys));
+    let keys =
+        fix.and_then(|fix| design.try_change(&fix.edits, Simulates::Fully, |tried| (fix, tried.findings().clone())));
     let settled = |r: &Risk<'_>| {
         let Some((fix, keys)) = keys.as_ref().filter(|_| r.open() && !is_lead(lead, r)) else { return false };
         let stays =

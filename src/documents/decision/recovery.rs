@@ -7,6 +7,7 @@ use crate::evaluation::simulation::bars::{bars, bracket, means, peak};
 use crate::evaluation::simulation::evidence::{Collapse, evidence, rehearse};
 use crate::evaluation::simulation::{Fault, Kind, Timeline};
 use crate::model::brief::escape::code;
+use crate::model::system::resolved::Simulates;
 use crate::model::system::{FieldRef, System};
 
 /// The most seconds of a chart, and those of each bar.
@@ -73,7 +74,8 @@ pub(super) fn add_to(
     let is_same = |risk: &Risk<'_>| risk.findings.iter().any(|f| reports(design.system(), f, fault, collapse));
     let fix = argument.fixes.first().filter(|fix| !fix.edits.is_empty() && fix.touches != Touches::Promise);
     let fix = fix.filter(|_| argument.lead().is_some_and(is_same));
-    let changed = fix.and_then(|fix| rehearse(&System::new(&design.after(&fix.edits)?), fault));
+    let changed =
+        fix.and_then(|fix| design.try_change(&fix.edits, Simulates::Fully, |tried| rehearse(&tried.system, fault))?);
     let others =
         format!("{} lists changes with which the system recovers.", code(&format!("dsbench simulate {source}")));
     let advice = match changed {

@@ -1,7 +1,7 @@
 //! The first lines of the opening page: whether the design is ready, its worst problem, and what it still needs.
 
 use super::argument::Argument;
-use super::design::{Design, Tried};
+use super::design::Design;
 use super::missing::fields_in_words;
 use super::prose::{self, capital, counted, lower_first};
 use super::risks::{Kind, Risk};
@@ -9,7 +9,7 @@ use crate::evaluation::promises::{Promise, State};
 use crate::evaluation::rules::{Counts, FindingSummaries, FindingSummary, PromiseKind, Severity, UNSTATED};
 use crate::model::brief::escape::markdown;
 use crate::model::brief::{DataClass, InvariantGuard, Sli};
-use crate::model::system::System;
+use crate::model::system::resolved::Simulates;
 use crate::text::agree;
 
 /// "22 answers are missing", as `check` counts them.
@@ -111,8 +111,8 @@ fn waivers(design: &Design<'_>) -> String {
 /// The errors and gaps that remain after the first fix, apart from the leading risk.
 fn beyond(argument: &Argument<'_>, lead: &Risk<'_>) -> String {
     let design = argument.design;
-    let after = argument.fixes.first().filter(|f| !f.edits.is_empty()).and_then(|f| design.after(&f.edits));
-    let tried = after.map(|brief| Tried::of(&System::new(&brief), design.today).keys);
+    let fix = argument.fixes.first().filter(|fix| !fix.edits.is_empty());
+    let tried = fix.and_then(|fix| design.try_change(&fix.edits, Simulates::Fully, |tried| tried.findings().clone()));
     let other = |k: &&FindingSummary| {
         let of_lead = lead.findings.iter().any(|f| f.rule == k.rule && *f.at == *k.at);
         k.severity == Severity::Error && k.rule.id != UNSTATED && !of_lead

@@ -6,7 +6,7 @@ use super::figure::{Amount, Figure};
 use super::registry::{Figures, number};
 use super::resolved::System;
 use crate::model::brief::units::split_number;
-use crate::model::brief::{Brief, Edit, Value, apply};
+use crate::model::brief::{Brief, Edit, Value, with_edits};
 use crate::order::Order;
 
 /// How strongly one input moves a number.
@@ -85,8 +85,7 @@ pub fn deciding(brief: &Brief, figures: &[Figure]) -> Vec<Deciding> {
 fn influence(brief: &Brief, figure: &Figure, input: &Input) -> Option<Influence> {
     let side = |factor: f64| -> Option<(f64, Figure)> {
         let (path, value, moved) = nudged(brief, input, factor)?;
-        let mut changed = brief.clone();
-        apply(&mut changed, &[Edit::Set { path, value }]).ok()?;
+        let changed = with_edits(brief, &[Edit::Set { path, value }]).ok()?;
         Some((moved, again(&changed, figure)?))
     };
     let (low, high) = (side(0.9), side(1.1));

@@ -14,8 +14,9 @@ use crate::evaluation::numbers::prelude::{DatasetView, region_of};
 use crate::evaluation::numbers::{self, Figure};
 use crate::evaluation::promises::{Promises, State};
 use crate::evaluation::rules::{
-    self, Concern, FindingSummaries, FindingSummary, Grade, Listed, PromiseKind, Severity, with_edits,
+    self, Concern, FindingSummaries, FindingSummary, Grade, Judged, Listed, Method, PromiseKind, Severity,
 };
+use crate::model::brief::with_edits;
 use crate::model::brief::{Brief, Date, Edit, Id, InvariantScope};
 use crate::model::system::loss::Part;
 use crate::model::system::resolved::Simulates;
@@ -112,8 +113,8 @@ pub(super) struct Passed {
 
 impl<'a> Judge<'a> {
     pub fn new(brief: &'a Brief, problem: &'a Problem, today: Option<Date>) -> Self {
-        let w = System::new(brief).simulating(Simulates::WithoutReasons);
-        Self { brief, problem, today, before: rules::keys(&w, &numbers::staleness::split(&w).0, today) }
+        let present = Judged::new(brief, Method::new(today, Simulates::WithoutReasons).with_samples());
+        Self { brief, problem, today, before: present.findings().clone() }
     }
 
     /// The verdict of `check` on a brief, as far as the placement of some datasets decides it.
@@ -124,9 +125,7 @@ impl<'a> Judge<'a> {
         datasets: &[Id],
         simulates: Simulates,
     ) -> Result<Passed, Box<Rejected>> {
-        let w = System::new(brief).simulating(simulates);
-        let figures = numbers::staleness::split(&w).0;
-        let keys = rules::keys(&w, &figures, self.today);
+        let judged = Judged::new(brief, Method::new(self.today, simulates).with_samples());
         let is_ours = |at: &crate::model::system::FieldRef| {
             at.kind == "dataset" && at.id.is_some_and(|id| datasets.contains(&id))
         };
@@ -140,11 +139,11 @@ impl<'a> Judge<'a> {
         let is_missed =
             |key: &FindingSummary| key.rule.concern == Concern::Latency && key.rule.severity == Severity::Error;
         let rejects = |key: &&FindingSummary| key.grade() == Grade::Error || is_missed(key) && is_estimated(key);
-        let related = || keys.open.iter().filter(is_related);
+        let related = || judged.findings().open.iter().filter(is_related);
         if let Some(key) =
             related().filter(rejects).min_by_key(|key| (key.rule.concern == Concern::Latency, rules::rank(*key)))
         {
-            let text = rules::in_full(&w, &figures, self.today, &keys, &[key]).pop().map(|finding| finding.text);
+            let text = judged.in_full(key).map(|finding| finding.text);
             let text = text.unwrap_or_else(|| key.rule.title.to_owned());
             let (line, subject) = (text.lines().next().unwrap_or_default(), key.at.first().and_then(|at| at.id));
             let reason = subject.and_then(|id| line.strip_prefix(&format!("{id}: "))).unwrap_or(line).to_owned();
@@ -158,13 +157,13 @@ impl<'a> Judge<'a> {
         let warnings = related().filter(|key| key.grade() == Grade::Warning);
         let mut caveats: IndexSet<String> =
             warnings.map(|key| format!("{} ({})", key.rule.title, key.rule.id)).collect();
-        for promise in Promises::searched(&w, &figures, &keys).all().iter().filter(|promise| is_ours(&promise.at)) {
+        for promise in Promises::of_variant(&judged).all().iter().filter(|promise| is_ours(&promise.at)) {
             if promise.state == State::NotChecked && matches!(promise.kind, PromiseKind::NoLoss | PromiseKind::Recovery)
             {
                 caveats.insert(promise.evidence.clone());
             }
         }
-        Ok(Passed { figures, caveats: caveats.into_iter().collect() })
+        Ok(Passed { figures: judged.into_figures(), caveats: caveats.into_iter().collect() })
     }
 
     /// The best placements of a shape, judged.

@@ -3,7 +3,7 @@
 use super::problem::{Problem, objectives};
 use super::{Candidate, Request, tried};
 use crate::evaluation::numbers::show_ms;
-use crate::evaluation::rules::with_edits;
+use crate::model::brief::with_edits;
 use crate::model::brief::{Brief, Edit, FailureMode, Sli};
 use crate::model::system::System;
 use crate::text::join;

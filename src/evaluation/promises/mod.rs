@@ -16,7 +16,7 @@ pub(crate) use tally::Tally;
 
 use crate::evaluation::model_check::claims::{Checked, bounded};
 use crate::evaluation::numbers::Figure;
-use crate::evaluation::rules::{FindingSummaries, FindingSummary, PromiseKind, Report};
+use crate::evaluation::rules::{FindingSummaries, FindingSummary, Judged, PromiseKind, Report};
 use crate::model::system::{FieldRef, System};
 use crate::order::Order;
 use judge::Judge;
@@ -122,6 +122,10 @@ impl Promises {
         let waived = report.waived.iter().map(|(finding, row)| (FindingSummary::of(finding), *row)).collect();
         let findings = FindingSummaries { open: report.open.iter().map(FindingSummary::of).collect(), waived };
         Self::searched(system, figures, &findings)
+    }
+
+    pub fn of_variant(judged: &Judged<'_>) -> Self {
+        Self::searched(&judged.system, judged.figures(), judged.findings())
     }
 
     /// Like [`Self::new`], with the bounded search for its claims.

@@ -52,10 +52,9 @@ fn recovery_with(
     options: &Options,
     control: &Control<'_>,
 ) -> Result<Option<f64>, Error> {
-    let mut changed = w.written().clone();
-    if brief::apply(&mut changed, edits).is_err() || changed == *w.written() {
+    let Some(changed) = brief::with_edits(w.written(), edits).ok().filter(|changed| changed != w.written()) else {
         return Ok(None);
-    }
+    };
     let spread = |w: &System<'_>| fault.reconnecting().map(|call| Fault::reconnect(w, call).length_ms);
     let (before, w) = (spread(w), System::new(&changed));
     // The spread of a herd is the length of its fault.

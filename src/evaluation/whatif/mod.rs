@@ -19,9 +19,9 @@ pub use goal::{Goal, Met};
 pub use sweep::{Outcome, Point, run};
 
 use crate::evaluation::numbers::{self, Figure};
-use crate::evaluation::rules::{self, Report};
+use crate::evaluation::rules::{self, Judged, Method, Report};
 use crate::model::brief::{Brief, Date};
-use crate::model::system::System;
+use crate::model::system::resolved::Simulates;
 
 /// The default limit on combinations.
 pub const LIMIT: usize = 2_000;
@@ -36,13 +36,11 @@ pub struct State {
 impl State {
     /// Calculates the numbers and checks the rules.
     pub fn of(brief: &Brief, today: Option<Date>) -> State {
-        State::of_system(&System::new(brief), today)
+        State::of_variant(Judged::new(brief, Method::new(today, Simulates::Fully).with_samples()))
     }
 
-    fn of_system(system: &System<'_>, today: Option<Date>) -> State {
-        let figures = numbers::derive_known(system);
-        let report = rules::check(system, &figures, today);
-        State { figures, report }
+    fn of_variant(judged: Judged<'_>) -> State {
+        State { report: judged.report(), figures: judged.into_figures() }
     }
 
     /// Counts the open findings of a severity, except missing answers, which a sweep cannot supply.

@@ -6,9 +6,8 @@ use std::ops::ControlFlow;
 use super::steps::size;
 use super::{Axis, Cost, Met, Plan, State, search};
 use crate::evaluation::numbers::Figure;
-use crate::evaluation::rules::Severity;
-use crate::model::brief::{self, Brief, Date, Edit, Value, apply};
-use crate::model::system::System;
+use crate::evaluation::rules::{Judged, Method, Severity, for_variants, try_change};
+use crate::model::brief::{self, Brief, Date, Edit, Value};
 use crate::model::system::resolved::Simulates;
 use crate::order::Order;
 
@@ -118,9 +117,9 @@ pub(super) struct Sweep<'a> {
 
 impl<'a> Sweep<'a> {
     pub(super) fn new(brief: &'a Brief, plan: &'a Plan, today: Option<Date>) -> Sweep<'a> {
-        let system = System::new(brief);
-        let now = State::of_system(&system, today);
-        let simulates = crate::evaluation::rules::for_variants(&system, &now.figures, today);
+        let judged = Judged::new(brief, Method::new(today, Simulates::Fully).with_samples());
+        let simulates = for_variants(&judged.system, judged.figures(), today);
+        let now = State::of_variant(judged);
         let columns = if plan.search { Vec::new() } else { columns(brief, plan, &now, today) };
         Sweep { brief, plan, today, now, simulates, outcome: Outcome { points: Vec::new(), columns } }
     }
@@ -162,15 +161,11 @@ fn try_out(
     values: &[Option<Value>],
     (today, simulates): (Option<Date>, Simulates),
 ) -> Result<State, brief::Error> {
-    let mut changed = brief.clone();
     let edits = edits(axes, values);
-    apply(&mut changed, &edits)?;
-    let dangling = brief::unresolved(&changed, &edits);
-    if dangling.is_empty() {
-        Ok(State::of_system(&System::new(&changed).simulating(simulates), today))
-    } else {
-        Err(dangling.into())
-    }
+    try_change(brief, &edits, Method::new(today, simulates).with_samples(), |changed| {
+        let dangling = brief::unresolved(changed.system.written(), &edits);
+        if dangling.is_empty() { Ok(State::of_variant(changed)) } else { Err(dangling.into()) }
+    })?
 }
 
 fn result(plan: &Plan, now: &State, state: &State, columns: &[(String, String)]) -> Came {

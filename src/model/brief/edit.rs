@@ -98,6 +98,13 @@ pub fn apply(brief: &mut Brief, edits: &[Edit]) -> Result<Vec<Edit>, Vec<Problem
     Ok(undo)
 }
 
+/// A copy of the brief with the edits applied.
+pub(crate) fn with_edits(brief: &Brief, edits: &[Edit]) -> Result<Brief, Vec<Problem>> {
+    let mut after = brief.clone();
+    apply(&mut after, edits)?;
+    Ok(after)
+}
+
 /// Dangling references in the values of `edits`, which would make the saved file unreadable. `brief` has the edits
 /// applied already.
 pub fn unresolved(brief: &Brief, edits: &[Edit]) -> Vec<Problem> {

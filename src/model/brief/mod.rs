@@ -33,6 +33,7 @@ pub mod validate_edits;
 pub mod words;
 
 pub use differences::{Difference, differences};
+pub(crate) use edit::with_edits;
 pub use edit::{Edit, apply, unresolved};
 pub use error::Error;
 pub use map::{Map, Notes, Rows, id, is_id, to_id};

@@ -109,7 +109,7 @@ impl Session {
         if let Some(unread) = unread {
             hint += &format!(" {unread}");
         }
-        importing.preview = crate::evaluation::rules::with_edits(brief, &merged.edits).ok();
+        importing.preview = crate::model::brief::with_edits(brief, &merged.edits).ok();
         importing.rows = all.iter().map(|line| line.row.clone()).collect();
         self.dialogs.push(Dialog::Pick(Pick {
             title: "Import".into(),

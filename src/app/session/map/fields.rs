@@ -185,7 +185,7 @@ impl Session {
 
     /// Replaces all trial values.
     pub(in crate::app::session) fn map_try(&mut self, edits: Vec<Edit>) -> Result<(), Error> {
-        let next = crate::evaluation::rules::with_edits(self.doc.brief(), &edits)?;
+        let next = crate::model::brief::with_edits(self.doc.brief(), &edits)?;
         let facts = (!self.works_beside()).then(|| Arc::new(self.assess(Arc::new(next))));
         self.map.trial = (!edits.is_empty()).then_some(Trial { edits, facts });
         Ok(())

@@ -120,7 +120,7 @@ impl Session {
     /// The brief with the trial values, also while a worker calculates their results.
     pub(crate) fn sites_brief(&self) -> std::sync::Arc<crate::model::brief::Brief> {
         let waiting = self.map.trial.as_ref().filter(|trial| trial.facts.is_none());
-        let tried = waiting.and_then(|trial| crate::evaluation::rules::with_edits(self.doc.brief(), &trial.edits).ok());
+        let tried = waiting.and_then(|trial| crate::model::brief::with_edits(self.doc.brief(), &trial.edits).ok());
         tried.map_or_else(|| self.map_facts().shared(), std::sync::Arc::new)
     }
 

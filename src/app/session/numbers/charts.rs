@@ -115,7 +115,7 @@ impl Session {
             return;
         }
         let Some(fix) = self.facts.overview().first.as_ref().and_then(|f| f.fix.as_ref()) else { return };
-        if let Ok(fixed) = crate::evaluation::rules::with_edits(self.doc.brief(), &fix.edits)
+        if let Ok(fixed) = crate::model::brief::with_edits(self.doc.brief(), &fix.edits)
             && let Some(mut then) = chart.draw(&System::new(&fixed), &picture.at)
         {
             // The last line of retries is the one with all budgets; another would compare unlike with unlike.

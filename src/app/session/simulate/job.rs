@@ -59,8 +59,7 @@ impl Job {
             send(Step::Run(scenario.clone()));
             scenario
         };
-        let changed =
-            crate::evaluation::rules::with_edits(&self.brief, &self.trial).ok().filter(|_| !self.trial.is_empty());
+        let changed = crate::model::brief::with_edits(&self.brief, &self.trial).ok().filter(|_| !self.trial.is_empty());
         let changed = changed.as_ref().map(System::new);
         if let Some(changed) = &changed {
             let tried = simulation::simulate(changed, &scenario.fault, &options, control)?;

@@ -2,12 +2,13 @@
 
 use indexmap::{IndexMap, IndexSet};
 
-use crate::documents::decision::{Argument, Tried, violated};
+use crate::documents::decision::{Argument, violated};
 use crate::evaluation::numbers::{Amount, Figure, changes};
 use crate::evaluation::rules::{FindingSummaries, FindingSummary, Severity, moved};
 use crate::model::brief::Edit;
 use crate::model::brief::escape::{code, markdown};
-use crate::model::system::{FieldRef, System};
+use crate::model::system::FieldRef;
+use crate::model::system::resolved::Simulates;
 use crate::order::Order;
 
 /// The most numbers in the table, and the most points for or against an option.
@@ -49,12 +50,12 @@ impl Considered {
 
     /// The design after some edits; `None` if they do not fit the brief.
     pub(super) fn tried(argument: &Argument<'_>, name: String, edits: &[Edit], remark: Option<String>) -> Option<Self> {
-        let brief = argument.design.after(edits)?;
-        let system = System::new(&brief);
-        let tried = Tried::of(&system, None);
-        let violates = violated(&system, &tried, &argument.before, edits);
-        let results = Some((tried.figures, tried.keys));
-        Some(Self { edits: edits.to_vec(), violates, results, ..Self::in_words(name, remark) })
+        argument.design.try_change(edits, Simulates::Fully, |tried| {
+            let violates = violated(&tried, &argument.before, edits);
+            let findings = tried.findings().clone();
+            let results = Some((tried.into_figures(), findings));
+            Self { edits: edits.to_vec(), violates, results, ..Self::in_words(name, remark) }
+        })
     }
 }
 

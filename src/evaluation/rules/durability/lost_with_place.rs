@@ -5,7 +5,7 @@ use crate::evaluation::numbers::latency::commit_of;
 use crate::evaluation::numbers::survival::{ExposedWrites, exposed_writes};
 use crate::evaluation::rules::prelude::*;
 use crate::evaluation::rules::quorum::place::{regions, round_robin};
-use crate::evaluation::rules::with_edits;
+use crate::model::brief::with_edits;
 use crate::model::system::loss::{Part, is_zone_up};
 use crate::order::Order;
 use crate::text::{agree, join};

@@ -5,8 +5,8 @@ use crate::evaluation::model_check::claims::remedy::STATES;
 use crate::evaluation::model_check::claims::{Checked, Remedy, Size, check, sized};
 use crate::evaluation::model_check::models::Verdict;
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::rules::{FindingSummaries, keys};
-use crate::model::brief::apply;
+use crate::evaluation::rules::{Judged, Method, try_change};
+use crate::model::system::resolved::Simulates;
 
 /// How many changes are suggested for one claim.
 const MOST: usize = 3;
@@ -71,14 +71,13 @@ pub fn remedies(brief: &Brief, checked: &mut [Checked], cancelled: &dyn Fn() -> 
 pub(super) fn remedies_of_size(brief: &Brief, checked: &mut [Checked], size: Size, cancelled: &dyn Fn() -> bool) {
     let places: Vec<FieldRef> = checked.iter().filter(|c| c.steps().is_some()).map(|c| c.claim.at).collect();
     let mut done: Vec<FieldRef> = Vec::new();
-    let mut before: Option<FindingSummaries> = None;
+    let before = Judged::new(brief, method());
     let mut left = SearchBudget { tries: tries(brief), states: STATES_PER_BRIEF, size };
     for at in places {
         if done.contains(&at) || cancelled() {
             continue;
         }
-        let before = before.get_or_insert_with(|| found(brief));
-        let all = of_entity(brief, checked, &at, before, &mut left, cancelled);
+        let all = of_entity(brief, checked, &at, &before, &mut left, cancelled);
         for c in checked.iter_mut().filter(|c| c.claim.at == at && c.steps().is_some()) {
             c.remedies.clone_from(&all);
         }
@@ -86,16 +85,15 @@ pub(super) fn remedies_of_size(brief: &Brief, checked: &mut [Checked], size: Siz
     }
 }
 
-fn found(brief: &Brief) -> FindingSummaries {
-    let system = System::new(brief);
-    keys(&system, &derive_in(&system), None)
+fn method() -> Method {
+    Method::new(None, Simulates::Fully)
 }
 
 fn of_entity(
     brief: &Brief,
     checked: &[Checked],
     at: &FieldRef,
-    before: &FindingSummaries,
+    before: &Judged<'_>,
     left: &mut SearchBudget,
     cancelled: &dyn Fn() -> bool,
 ) -> Vec<Remedy> {
@@ -116,14 +114,14 @@ fn of_entity(
         if out.iter().any(|r| r.edits[0].path() == edits[0].path()) {
             continue;
         }
-        let mut after = brief.clone();
-        if apply(&mut after, &edits).is_err() {
-            continue;
-        }
-        let (holds, states) = holds(&after, at, &broken, left.size, cancelled);
+        let tried = try_change(brief, &edits, method(), |after| {
+            let (holds, states) = holds(&after, at, &broken, left.size, cancelled);
+            (holds && !brings_up_an_error(before, &after) && !stops_at_once(&before.system, &after.system, at), states)
+        });
+        let Ok((works, states)) = tried else { continue };
         searched += states;
         *left = SearchBudget { tries: left.tries - 1, states: left.states.saturating_sub(states), ..*left };
-        if holds && !brings_up_an_error(before, &after) && !stops_at_once(brief, &after, at) {
+        if works {
             out.push(Remedy { edits, states });
         }
     }
@@ -176,9 +174,14 @@ fn written(system: &System<'_>, at: &FieldRef, value: &str) -> Option<Value> {
 
 /// Whether all claims of an entity hold in a brief, and the number of states searched. A claim that disappears or loses
 /// its model does not count as fixed, except that fencing turns a lock's exclusion claim into an order claim.
-fn holds(brief: &Brief, at: &FieldRef, broken: &[&Checked], size: Size, cancelled: &dyn Fn() -> bool) -> (bool, usize) {
-    let system = System::new(brief);
-    let about: Vec<_> = sized(&system, &derive_in(&system), size).into_iter().filter(|c| c.at == *at).collect();
+fn holds(
+    changed: &Judged<'_>,
+    at: &FieldRef,
+    broken: &[&Checked],
+    size: Size,
+    cancelled: &dyn Fn() -> bool,
+) -> (bool, usize) {
+    let about: Vec<_> = sized(&changed.system, changed.figures(), size).into_iter().filter(|c| c.at == *at).collect();
     let gone = |c: &&Checked| at.kind != "lock" && !about.iter().any(|x| x.id == c.claim.id);
     if about.is_empty() || about.iter().any(|c| c.case.is_err()) || broken.iter().any(gone) {
         return (false, 0);
@@ -190,16 +193,14 @@ fn holds(brief: &Brief, at: &FieldRef, broken: &[&Checked], size: Size, cancelle
 
 /// Whether a dataset that tolerated a failure would now stop at the first one, avoiding data loss only by being
 /// unavailable.
-fn stops_at_once(before: &Brief, after: &Brief, at: &FieldRef) -> bool {
-    let survives = |brief: &Brief| {
-        let system = System::new(brief);
+fn stops_at_once(before: &System<'_>, after: &System<'_>, at: &FieldRef) -> bool {
+    let survives = |system: &System<'_>| {
         let dataset = at.id.as_ref().filter(|_| at.kind == "dataset").and_then(|id| system.dataset(id));
         dataset.and_then(|d| d.quorums(&mut Provenance::new())).is_none_or(|q| q.tolerance() > 0)
     };
     survives(before) && !survives(after)
 }
 
-fn brings_up_an_error(before: &FindingSummaries, after: &Brief) -> bool {
-    let after = found(after);
-    after.contradictions().any(|k| !before.contradictions().any(|known| known == k))
+fn brings_up_an_error(before: &Judged<'_>, after: &Judged<'_>) -> bool {
+    after.findings().contradictions().any(|key| !before.findings().contradictions().any(|known| known == key))
 }

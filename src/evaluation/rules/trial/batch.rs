@@ -2,9 +2,9 @@
 
 use std::collections::{HashMap, HashSet, VecDeque};
 
-use super::{new_errors, with_edits};
+use super::new_errors;
 use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary, Fix, Ids, Rule, Touches, UNSTATED};
-use crate::model::brief::{Brief, Date, Edit, misfits};
+use crate::model::brief::{Brief, Date, Edit, misfits, with_edits};
 use crate::model::system::FieldRef;
 
 /// The heaviest fix applied by default: a number, a flag or configuration. Heavier fixes, and those that change a fact

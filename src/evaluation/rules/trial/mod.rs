@@ -2,19 +2,21 @@
 //! error.
 
 pub(crate) mod batch;
+pub(super) mod variant;
 
 use std::sync::OnceLock;
 
-use super::keys::{FindingSummaries, FindingSummary, Ids, errors_and, keys};
+use super::keys::{FindingSummaries, FindingSummary, Ids};
 use super::out::Finding;
 use super::rule::Rule;
 use super::{CONTRADICTED, Fix, Grade, Listed, Report, Touches, disproves};
-use crate::evaluation::numbers::{Figure, derive_in, staleness};
+use crate::evaluation::numbers::Figure;
 use crate::evaluation::simulation::evidence::evidence;
-use crate::model::brief::{Brief, Date, Edit, Problem, apply};
+use crate::model::brief::{Brief, Date, Edit};
 use crate::model::system::System;
 use crate::model::system::resolved::Simulates;
 use crate::order::Order;
+use variant::{Judged, Method, try_change};
 
 /// The events of the runs for one fix of each problem.
 const SIMULATED_EVENTS: u64 = 2_000_000;
@@ -44,13 +46,6 @@ enum Outcome {
     Remains,
     /// The edits cannot be applied, or cause an error.
     Harms,
-}
-
-/// A copy of the brief with the edits applied.
-pub(crate) fn with_edits(brief: &Brief, edits: &[Edit]) -> Result<Brief, Vec<Problem>> {
-    let mut after = brief.clone();
-    apply(&mut after, edits)?;
-    Ok(after)
 }
 
 /// The errors that fixes of a rule cause.
@@ -99,15 +94,20 @@ impl<'a> Trial<'a> {
 
     /// Tries edits: their outcome, and the numbers after them.
     fn outcome(&self, finding: &FindingSummary, edits: &[Edit], with_promises: bool) -> (Outcome, Vec<Figure>) {
-        let Ok(after) = with_edits(self.brief, edits) else { return (Outcome::Harms, Vec::new()) };
-        let system = System::new(&after).simulating(self.runs_for(finding));
-        let figures = staleness::split(&system).0;
-        let mut after = errors_and(finding.rule, with_promises, &system, &figures, self.today);
-        if evidence(&system).is_pending {
+        let method = Method::new(self.today, self.runs_for(finding)).with_samples();
+        let tried = try_change(self.brief, edits, method, |changed| {
+            (self.judge(finding, edits, with_promises, &changed), changed.into_figures())
+        });
+        tried.unwrap_or((Outcome::Harms, Vec::new()))
+    }
+
+    fn judge(&self, finding: &FindingSummary, edits: &[Edit], with_promises: bool, changed: &Judged<'_>) -> Outcome {
+        let mut after = changed.errors_and(finding.rule, with_promises);
+        if evidence(&changed.system).is_pending {
             // Arithmetic alone would bring back the errors that the simulation has refuted.
             after.open.retain(|k| !k.rule.topic.is_simulated() || k.id() == finding.id());
         }
-        let outcome = if !new_errors(self.before, &after, finding.rule, edits).is_empty() {
+        if !new_errors(self.before, &after, finding.rule, edits).is_empty() {
             Outcome::Harms
         } else if after
             .open
@@ -128,28 +128,14 @@ impl<'a> Trial<'a> {
                     .find(|k| !known.contains(&k.id()) && k.rule != finding.rule)
                     .map(|k| k.rule),
             )
-        };
-        (outcome, figures)
+        }
     }
 
-    /// The findings of a redesigned brief, or `None` if it has a new error.
-    ///
-    /// A redesign can affect any rule, so this runs all of them on all numbers.
-    fn findings_if_harmless(&self, after: &Brief) -> Option<FindingSummaries> {
-        let system = System::new(after).simulating(Simulates::WithoutReasons);
-        let findings = keys(&system, &derive_in(&system), self.today);
-        let harmless = findings.errors_since(self.before).next().is_none();
-        harmless.then_some(findings)
-    }
-
-    /// Whether a redesigned brief has no new error.
-    pub(crate) fn is_harmless(&self, after: &Brief) -> bool {
-        self.findings_if_harmless(after).is_some()
-    }
-
-    /// Whether a redesigned brief has no new error and no error of this rule.
-    pub(crate) fn clears_rule(&self, rule: &Rule, after: &Brief) -> bool {
-        self.findings_if_harmless(after).is_some_and(|findings| findings.contradictions().all(|k| k.rule != rule))
+    /// Whether a redesign causes no error, and leaves none of the rule `cleared`. It can affect any rule, so all of them run.
+    pub(crate) fn is_harmless(&self, redesigned: &Judged<'_>, cleared: Option<&Rule>) -> bool {
+        let findings = redesigned.findings();
+        findings.errors_since(self.before).next().is_none()
+            && findings.contradictions().all(|key| Some(key.rule) != cleared)
     }
 
     /// The first fix that settles a finding, with the numbers after it.
