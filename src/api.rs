@@ -17,6 +17,7 @@ pub use crate::{
     evaluation::model_check::claims::{Checked, Claim},
     evaluation::model_check::models::Verdict,
     evaluation::numbers::{Amount, Figure},
+    evaluation::promises::State as PromiseState,
     evaluation::rules::{Finding, Fix, Report, Severity},
     model::brief::{Brief, Date, Error, Problem},
     sources::import::Remark,
@@ -84,7 +85,52 @@ pub fn derive(brief: &Brief) -> Vec<Figure> {
 /// # Ok::<(), api::Error>(())
 /// ```
 pub fn check(brief: &Brief, today: Option<Date>) -> Report {
-    rules::check_brief(brief, today)
+    assessment::of(brief, today).report().clone()
+}
+
+/// One promise from [`promises`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Promise {
+    /// Its kind and its entity: `no-loss/dataset.orders`.
+    pub id: String,
+    /// A sentence without a full stop.
+    pub text: String,
+    pub state: PromiseState,
+    /// The reason for its state.
+    pub evidence: String,
+    /// The keys of the findings that break it or leave it open.
+    pub findings: Vec<String>,
+    /// The fields that an open promise waits for.
+    pub waits_for: Vec<String>,
+}
+
+/// Judges every promise of a brief. The list is that of `dsbench check` and of the record, the worst state first.
+///
+/// ```
+/// use dsbench::api::{self, PromiseState};
+///
+/// let brief = api::read(r#"
+///     schema = 4
+///     [dataset.orders]
+///     rpo = "0s"
+///     replication = { scheme = "single_leader_async", n = 2, failover = { mode = "auto" } }
+/// "#)?;
+/// let worst = &api::promises(&brief, None)[0];
+/// assert_eq!((worst.text.as_str(), worst.state), ("orders loses no acknowledged write", PromiseState::Broken));
+/// # Ok::<(), api::Error>(())
+/// ```
+pub fn promises(brief: &Brief, today: Option<Date>) -> Vec<Promise> {
+    let assessed = assessment::of(brief, today);
+    let public = assessed.promises().all().iter().map(|promise| Promise {
+        id: promise.id.clone(),
+        text: promise.text.clone(),
+        state: promise.state,
+        evidence: promise.reason(),
+        findings: promise.findings.iter().map(rules::FindingSummary::text).collect(),
+        waits_for: promise.waits_for.iter().map(ToString::to_string).collect(),
+    });
+    public.collect()
 }
 
 /// A new brief from [`import()`].

@@ -9,6 +9,7 @@
 //! | [`api::import`] | the text of a brief from the configuration files of a system |
 //! | [`api::derive`] | the numbers, each with its inputs |
 //! | [`api::check`] | the findings, each with its suggested fixes |
+//! | [`api::promises`] | the promises, each with its state and its evidence |
 //! | [`api::verify`] | the claims, each with the result of a bounded search |
 //! | [`api::export`] | the document and its record, as Markdown |
 //!

@@ -1,4 +1,4 @@
-//! What follows from a brief, and what must be asked?
+//! The results of a brief, and the questions that it leaves.
 //!
 //! ```text
 //! numbers, simulation, model_check -> rules -> promises, coverage -> assessment
@@ -9,7 +9,7 @@
 //! pages that explain each result.
 
 pub(crate) mod assessment;
-pub mod coverage;
+pub(crate) mod coverage;
 pub mod diagnose;
 pub mod map;
 pub mod model_check;

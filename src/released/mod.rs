@@ -1,13 +1,15 @@
 //! The paths of earlier releases, for their clients and for the tests. The program itself uses none of them, except in
 //! exported macros, which must expand to public paths.
 
+pub mod coverage;
+
 pub use crate::app::{session, store};
 pub use crate::documents::review::handoff;
 pub use crate::documents::{decision, export, review};
 pub use crate::evaluation::model_check::{claims as machines, models as verify};
 pub use crate::evaluation::{
-    coverage, diagnose, map, model_check, numbers, questions, reference, rules, rules as findings, scan, simulation,
-    whatif, whatif as explore,
+    diagnose, map, model_check, numbers, questions, reference, rules, rules as findings, scan, simulation, whatif,
+    whatif as explore,
 };
 pub use crate::formulas as analysis;
 pub use crate::model::{brief, system, templates};

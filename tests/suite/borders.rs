@@ -106,3 +106,17 @@ fn every_file_says_what_lives_there() {
         .collect();
     assert!(silent.is_empty(), "no first paragraph:\n{}", silent.join("\n"));
 }
+
+#[test]
+fn only_an_assessment_or_a_tried_change_runs_the_rules() {
+    // `export::report` is released, and the program does not call it.
+    let owners = ["evaluation/rules", "evaluation/assessment", "documents/export/mod.rs"];
+    let runners = ["check", "check_brief", "check_first", "check_only", "keys", "in_full", "keep_working", "unmerged"];
+    for (path, text) in program().iter().filter(|(path, _)| !owners.iter().any(|owner| path.starts_with(owner))) {
+        for rest in code(text).split("rules::").skip(1) {
+            let named = rest.split(['(', ';', '}', ')', '>', '=']).next().unwrap();
+            let named = named.strip_prefix('{').unwrap_or_else(|| named.split(',').next().unwrap());
+            assert!(!named.split(',').any(|name| runners.contains(&name.trim())), "{}: {named}", path.display());
+        }
+    }
+}

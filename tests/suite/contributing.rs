@@ -97,7 +97,7 @@ fn the_tables_of_what_can_be_added_name_records_that_exist() {
         ("NUMBERS", "src/evaluation/numbers/mod.rs"),
         ("PARTS", "src/documents/export/record/mod.rs"),
         ("ITEMS", "src/documents/review/checklist.rs"),
-        ("KINDS", "src/evaluation/coverage/kinds.rs"),
+        ("LATER_KINDS", "src/evaluation/coverage/kinds.rs"),
         ("CLIENTS", "src/documents/review/handoff/clients.rs"),
         ("TREES", "src/evaluation/diagnose/table/mod.rs"),
     ] {

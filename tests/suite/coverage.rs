@@ -117,3 +117,22 @@ fn every_kind_names_entries_of_the_catalogues() {
     ids.dedup();
     assert_eq!(ids.len(), all, "two claims have one id");
 }
+
+#[test]
+fn check_the_record_and_the_library_list_the_same_promises() {
+    let folder = crate::cli_support::Sandbox::new();
+    folder.write("demo.brief.toml", dsbench::templates::DEMO);
+    let checked: serde_json::Value = serde_json::from_str(&folder.run(&["check", "--json"]).no()).unwrap();
+    let want: Vec<&str> =
+        checked["promises"].as_array().unwrap().iter().map(|one| one["text"].as_str().unwrap()).collect();
+    assert_eq!(want.len(), 15);
+    let brief = dsbench::api::read(dsbench::templates::DEMO).unwrap();
+    assert!(dsbench::api::promises(&brief, None).iter().map(|promise| &promise.text).eq(&want));
+    let record = dsbench::api::export(&brief, "demo").unwrap().remove(1).text;
+    let first_column = |heading: &str| -> Vec<&str> {
+        let section = record.split_once(heading).unwrap().1.split("\n#").next().unwrap();
+        section.lines().filter_map(|row| Some(row.strip_prefix('|')?.split('|').next()?.trim())).skip(2).collect()
+    };
+    assert_eq!(first_column("### Promises\n").len(), want.len());
+    assert_eq!(first_column("### Claims and their evidence\n"), first_column("### Promises\n"));
+}

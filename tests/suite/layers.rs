@@ -29,7 +29,7 @@ const LAYERS: &[(&str, &str)] = &[
     ("plan", "brief geography system numbers rules promises"),
     ("questions", "brief geography system numbers"),
     ("diagnose", "brief system numbers traces"),
-    ("coverage", "brief system rules"),
+    ("coverage", "brief system rules promises"),
     ("whatif", "templates brief system numbers rules"),
     ("assessment", "templates brief system numbers simulation rules promises plan questions model_check/claims"),
     ("scan", "brief system rules secrets import assessment"),
@@ -43,8 +43,8 @@ const LAYERS: &[(&str, &str)] = &[
          model_check/claims assessment decision map",
     ),
     ("generate", "brief formulas model_check/models system numbers rules assessment decision export"),
-    ("review/handoff", "brief model_check/models system numbers rules coverage model_check/claims"),
-    ("review", "brief system numbers rules promises export review/handoff"),
+    ("review/handoff", "brief model_check/models system numbers rules promises coverage model_check/claims"),
+    ("review", "brief system numbers rules promises assessment export review/handoff"),
     ("store", "brief import traces"),
     (
         "report",
@@ -76,7 +76,7 @@ const LAYERS: &[(&str, &str)] = &[
         "templates brief formulas model_check/models system numbers reference rules promises questions diagnose import whatif \
          model_check/claims assessment export review/handoff review store report tui scan simulation generate tasks mcp geography plan",
     ),
-    ("api", "brief model_check/models system numbers rules import model_check/claims assessment export"),
+    ("api", "brief model_check/models system numbers rules promises import model_check/claims assessment export"),
 ];
 
 /// The wings from the bottom up.

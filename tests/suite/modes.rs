@@ -311,7 +311,7 @@ fn the_coverage_of_claims_opens_over_any_screen() {
     press(&mut app, "C");
     let text = shown(&mut app, 80, 24);
     assert!(text.contains("Promises and their evidence") && text.contains("promises is broken"), "{text}");
-    assert!(shown(&mut app, 80, 90).contains("claims are fully covered"));
+    assert!(shown(&mut app, 80, 90).contains("promises are fully covered"));
     press(&mut app, "<esc>");
     assert!(app.session.dialogs.is_empty());
 }

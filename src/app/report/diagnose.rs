@@ -3,12 +3,12 @@
 use serde::Serialize;
 
 use super::figure::Figure;
+use crate::evaluation::assessment;
 use crate::evaluation::diagnose::advice::Advice;
 use crate::evaluation::diagnose::shedding::{self, Shedding};
 use crate::evaluation::diagnose::situation::Situation;
 use crate::evaluation::diagnose::{self, Asked, Next, Opened, Standing, TREES, confirm, edits};
-use crate::evaluation::numbers::{self, derive};
-use crate::evaluation::rules::check_brief;
+use crate::evaluation::numbers::{self};
 use crate::model::brief::{Brief, Date, Edit};
 
 /// The brief of the system with the incident, with its numbers and findings.
@@ -21,9 +21,9 @@ pub(crate) struct AffectedSystem {
 
 impl AffectedSystem {
     pub fn analyse(brief: Brief, today: Date) -> Self {
-        let findings = check_brief(&brief, Some(today)).open.iter().map(|f| (f.rule.id, f.key())).collect();
-        let figures = derive(&brief);
-        Self { brief, figures, findings }
+        let assessed = assessment::of(&brief, Some(today));
+        let findings = assessed.keys.open.iter().map(|key| (key.rule.id, key.text())).collect();
+        Self { brief, figures: assessed.figures, findings }
     }
 
     /// The keys of the findings whose rule is related to a hypothesis.

@@ -6,14 +6,12 @@ use super::briefs::{Loaded, WriteLog, document_name, judge};
 use super::escape::escaped_json;
 use super::failure::Failure;
 use super::package_owner;
-use crate::app::report::check::{CheckRun, CheckedBrief, json};
+use crate::app::report::check::{CheckRun, CheckedBrief, Detail, json};
 use crate::app::store::error::shown;
 use crate::app::store::export_target::OutDir;
 use crate::documents::review::handoff::{About, Input, Package, Role, package};
-use crate::evaluation::numbers::derive_in;
-use crate::evaluation::rules;
 use crate::model::brief::Date;
-use crate::model::system::System;
+use crate::model::brief::read::Lines;
 
 /// The review to ask for, and the folder of its package.
 pub(crate) struct Request<'a> {
@@ -60,18 +58,15 @@ pub(crate) fn write_package(
 
 fn prepare(loaded: &Loaded, path: &Path, request: Request<'_>) -> Result<PreparedPackage, Failure> {
     let Request { about, role, cli, folder, today, .. } = request;
-    let system = System::new(&loaded.brief);
-    let figures = derive_in(&system);
-    let report = rules::check(&system, &figures, Some(today));
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     // The findings leave this machine, so they name the file without its folder.
-    let checked = [CheckedBrief::from_report(&name, &loaded.brief, &loaded.text.body, report.clone())];
+    let checked = [CheckedBrief::check(&name, loaded.brief.clone(), Lines::of(&loaded.text.body), today, Detail::Full)];
     let findings = serde_json::to_string_pretty(&json::report(CheckRun::unfiltered(&checked)))? + "\n";
     let absolute = std::path::absolute(&folder).map_err(|e| Failure::new(format_args!("{}: {e}", shown(&folder))))?;
     let input = Input {
         brief: &loaded.brief,
-        figures: &figures,
-        report: &report,
+        figures: &checked[0].facts.figures,
+        report: &checked[0].report,
         name: &name,
         text: &loaded.text.body,
         findings: &findings,

@@ -9,5 +9,6 @@ mod status;
 
 pub use checklist::{ITEMS, Item, item};
 pub use decide::{Choice, Error, Reviewer, decide, judge, verdict, waiver};
+pub(crate) use report::markdown_of;
 pub use report::{file_name, markdown, missing_files};
 pub use status::{Decision, Entry, Point, Readiness, Review, State, Ticked, review};

@@ -3,6 +3,8 @@
 use std::fmt::Write;
 
 use crate::documents::export::{escape_code as code, escape_markdown as text};
+use crate::evaluation::assessment::Assessment;
+use crate::evaluation::promises::Promises;
 use crate::evaluation::rules::{Finding, Listed};
 use crate::model::brief::{Brief, Date, Decision as Word, ReviewNoteVerdict};
 
@@ -16,9 +18,18 @@ pub fn file_name(document: &str) -> String {
 
 /// The body of the report. `changed` is a warning that the brief differs from its exported document.
 pub fn markdown(brief: &Brief, review: &Review<'_>, changed: Option<&str>) -> String {
+    let (promises, verdict) = review.verdict(brief);
+    body(brief, review, &promises, &verdict, changed)
+}
+
+/// Like [`markdown`], for an assessment.
+pub(crate) fn markdown_of(assessment: &Assessment, review: &Review<'_>, changed: Option<&str>) -> String {
+    body(assessment.brief(), review, assessment.promises(), &assessment.verdict(), changed)
+}
+
+fn body(brief: &Brief, review: &Review<'_>, promises: &Promises, verdict: &str, changed: Option<&str>) -> String {
     let title = brief.brief.as_ref().and_then(|b| b.title.as_deref()).unwrap_or("Untitled");
     let mut out = format!("# Review of {}\n\n", text(title));
-    let (promises, verdict) = review.verdict(brief);
     let _ = writeln!(out, "The brief is **{}**. Design: {verdict}", review.readiness().word());
     if let Some(note) = changed {
         let _ = writeln!(out, "\n> {}", text(note));
@@ -30,7 +41,7 @@ pub fn markdown(brief: &Brief, review: &Review<'_>, changed: Option<&str>) -> St
         let _ = writeln!(
             out,
             "\n## Promises\n\n{}",
-            crate::documents::export::promises::markdown_table(&promises).trim_end()
+            crate::documents::export::promises::markdown_table(promises).trim_end()
         );
     }
     decisions(review, &mut out);

@@ -240,6 +240,11 @@ impl Assessment {
         rules::check_first(system, &self.figures, self.today, &self.keys, most)
     }
 
+    /// The findings of the rules that a scan words itself. They run alone, so that no other rule absorbs a finding.
+    pub(crate) fn worded_for_files(&self) -> Vec<Finding> {
+        rules::check_only(&self.system(), rules::RULES.iter().copied().filter(|rule| rule.in_files.is_some()))
+    }
+
     /// Removes the fixes that do not work on this brief.
     pub(crate) fn keep_working(&self, report: &mut Report) {
         rules::keep_working(&self.brief, report, self.today);

@@ -1,8 +1,9 @@
 //! Matches each claim with the failure modes, tests, metrics, alerts and owners that cover it.
 
+use crate::evaluation::promises::Promises;
 use crate::model::brief::{Brief, FailureMode, Or, Stance};
 
-use super::kinds::{Claim, KINDS};
+use super::kinds::{Claim, Kind};
 
 /// A claim with its evidence, as paths in the brief.
 #[derive(Debug, Clone, PartialEq)]
@@ -59,12 +60,17 @@ fn suggested_entries(entries: &[&str]) -> String {
     if entries.is_empty() { String::new() } else { format!(" ({} would)", entries.join(", ")) }
 }
 
-/// Every claim of a brief with its evidence.
-pub fn coverage(brief: &Brief) -> Vec<Row> {
-    KINDS.iter().flat_map(|kind| kind.claims(brief)).map(|claim| row(brief, claim)).collect()
+/// One row for each promise, in their order.
+pub(crate) fn coverage(brief: &Brief, promises: &Promises) -> Vec<Row> {
+    let mut rows = Vec::new();
+    for promise in promises.all() {
+        let claim = Kind::named(promise.slug).claim(brief, promise.at.to_string(), promise.text.clone());
+        rows.push(row(brief, claim));
+    }
+    rows
 }
 
-fn row(brief: &Brief, claim: Claim) -> Row {
+pub(crate) fn row(brief: &Brief, claim: Claim) -> Row {
     let failures = failures(brief, &claim);
     let proofs = proofs(brief, &claim, &failures);
     let metrics = metrics(brief, &claim, &failures);
@@ -85,6 +91,15 @@ fn row(brief: &Brief, claim: Claim) -> Row {
 fn entity(claim: &Claim) -> (&str, &str) {
     let mut steps = claim.at.split('.');
     (steps.next().unwrap_or_default(), steps.next().unwrap_or_default())
+}
+
+/// The workload of an objective or of a peak load.
+fn workload_of<'a>(brief: &'a Brief, claim: &'a Claim) -> Option<&'a str> {
+    match entity(claim) {
+        ("slo", id) => brief.slo.get(id)?.workload.as_deref(),
+        ("workload", id) => Some(id),
+        _ => None,
+    }
 }
 
 fn failures(brief: &Brief, claim: &Claim) -> Vec<String> {
@@ -122,8 +137,12 @@ fn concerns(brief: &Brief, claim: &Claim, kind: &str, id: &str) -> bool {
         ("lock", "dataset") => brief.lock.get(name).is_some_and(|l| {
             l.store.as_deref() == Some(id) || l.protects.iter().flatten().any(|p| p.id.as_ref() == id)
         }),
+        ("transaction", _) => {
+            let participants = brief.transaction.get(name).and_then(|transaction| transaction.participants.as_ref());
+            participants.into_iter().flatten().any(|one| one.id.rsplit('.').next() == Some(id))
+        }
         // An objective is about a whole path through the system.
-        ("slo" | "failure", _) => true,
+        ("slo" | "workload" | "failure", _) => true,
         _ => false,
     }
 }
@@ -148,10 +167,9 @@ fn proofs(brief: &Brief, claim: &Claim, failures: &[String]) -> Vec<String> {
             out.push(format!("experiment.{id}"));
         }
     }
-    if let ("slo", id) = entity(claim) {
-        let workload = brief.slo.get(id).and_then(|s| s.workload.as_ref());
-        let tried = |t: &crate::model::brief::LoadTest| t.workload.is_some() && t.workload.as_ref() == workload;
-        out.extend(brief.load_test.iter().filter(|(_, t)| tried(t)).map(|(id, _)| format!("load_test.{id}")));
+    if let Some(workload) = workload_of(brief, claim) {
+        let tests = brief.load_test.iter().filter(|(_, test)| test.workload.as_deref() == Some(workload));
+        out.extend(tests.map(|(id, _)| format!("load_test.{id}")));
     }
     for (id, m) in &brief.model_check {
         let about = m.dataset.as_ref().map(|d| ("dataset", d.id.as_ref()));
@@ -171,8 +189,13 @@ fn metrics(brief: &Brief, claim: &Claim, failures: &[String]) -> Vec<String> {
         let on = m.on.as_ref().map(|on| on.id.as_ref());
         let detects = m.detects.iter().flatten().any(|f| failures.iter().any(|x| *x == *f.id));
         let watches = m.catalogue.as_deref().is_some_and(|c| claim.kind.metrics.contains(&c));
+        // A transaction is measured at its participants.
+        let is_participant = |on: &&str| {
+            of == "transaction" && on.split_once('.').is_some_and(|(kind, id)| concerns(brief, claim, kind, id))
+        };
+        let on = on.filter(|on| !is_participant(on));
         // A metric on another entity counts only if it detects a relevant failure and the claim is system-wide.
-        (detects && (of == "failure" || of == "slo" || on.is_none_or(|on| on == here)))
+        (detects && (matches!(of, "failure" | "slo" | "workload") || on.is_none_or(|on| on == here)))
             || (watches && on.is_none_or(|on| on == here))
     };
     brief.metric.iter().filter(|(_, m)| shows(m)).map(|(id, _)| id.to_string()).collect()
@@ -213,9 +236,8 @@ fn owners(brief: &Brief, claim: &Claim) -> Vec<String> {
             let protects = lock.and_then(|l| l.protects.as_ref()).into_iter().flatten();
             protects.flat_map(|p| service(&p.id).map_or_else(|| holding(&p.id), |o| vec![o])).collect()
         }
-        "slo" => {
-            let workload =
-                brief.slo.get(name).and_then(|s| s.workload.as_ref()).and_then(|w| brief.workload.get(&w.id));
+        "slo" | "workload" => {
+            let workload = workload_of(brief, claim).and_then(|id| brief.workload.get(id));
             workload.and_then(|w| w.entry_service.as_ref()).and_then(|s| service(&s.id)).into_iter().collect()
         }
         _ => Vec::new(),

@@ -1,10 +1,9 @@
-//! Evidence for the claims of a brief: failure modes, tests, metrics, alerts and owners. Missing evidence is reported,
-//! never guessed.
-//!
-//! Each kind of claim is one record in [`KINDS`]; `evidence` matches claims with the rest of the brief.
+//! The safeguards of each promise in operation: failure modes, tests, metrics, alerts and owners. A gap is reported, never
+//! guessed.
 
 mod evidence;
 mod kinds;
 
-pub use evidence::{Row, coverage};
+pub use evidence::Row;
+pub(crate) use evidence::{coverage, row};
 pub use kinds::{Claim, KINDS, Kind};

@@ -159,6 +159,7 @@ impl<'a> Judge<'a> {
         let findings = findings.into_iter().map(|(finding, _)| finding.clone()).collect();
         self.promises.push(Promise {
             id: format!("{slug}/{at}"),
+            slug,
             kind,
             at,
             text,

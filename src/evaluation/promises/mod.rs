@@ -24,7 +24,8 @@ use judge::Judge;
 /// The state of a promise, the worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum State {
+#[non_exhaustive]
+pub enum State {
     /// A finding proves the opposite.
     Broken,
     /// It depends on an answer.
@@ -36,7 +37,7 @@ pub(crate) enum State {
 }
 
 impl State {
-    pub fn words(self) -> &'static str {
+    pub(crate) fn words(self) -> &'static str {
         match self {
             Self::Broken => "broken",
             Self::Open => "open",
@@ -50,6 +51,8 @@ impl State {
 pub(crate) struct Promise {
     /// Its kind and its entity: `no-loss/dataset.orders`.
     pub id: String,
+    /// The first part of its id.
+    pub slug: &'static str,
     pub kind: PromiseKind,
     pub at: FieldRef,
     /// As a sentence without a full stop: "orders loses no acknowledged write".

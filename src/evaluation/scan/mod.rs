@@ -154,11 +154,9 @@ impl<'f> Files<'f> {
     /// The findings of a brief that the files decide, each with its check and its grade.
     fn judge(&self, brief: &Brief, reach: &Reach) -> Vec<(&'static InFiles, Grade, rules::Finding)> {
         let assessment = assessment::of(brief, None);
-        let system = assessment.system();
-        // Other rules must not absorb the findings of those that are worded for files.
-        let mut findings = rules::check_only(&system, RULES.iter().copied().filter(|rule| rule.in_files.is_some()));
+        let mut findings = assessment.worded_for_files();
         let errors = assessment.keys.open.iter().filter(|k| k.rule.in_files.is_none() && k.grade() == Grade::Error);
-        findings.extend(assessment.in_full_of(&system, &errors.collect::<Vec<_>>()));
+        findings.extend(assessment.in_full(&errors.collect::<Vec<_>>()));
         let one_host: HashSet<&str> = self.found.scope.on_one_host.iter().map(|(id, _)| id.as_str()).collect();
         let graded = |finding: rules::Finding| {
             let check = finding.rule.in_files();

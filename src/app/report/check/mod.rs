@@ -31,7 +31,7 @@ pub(crate) struct CheckedBrief<'t> {
     /// Filled in by the shell, because it takes a file system.
     pub missing_targets: Vec<MissingTarget>,
     /// The index from which open findings are built on demand, and the date of the check.
-    deferred: Option<(usize, Date)>,
+    deferred: Option<usize>,
 }
 
 /// Messages and tried fixes take most of the time of a check, so a summary can do without them.
@@ -53,8 +53,8 @@ impl<'t> CheckedBrief<'t> {
         let report = match detail {
             Detail::FirstOfEachRule(n) => facts.first_of_each_rule(&system, n),
             Detail::Streamed if facts.keys.open.len() > batches::batch_size(&facts) => {
-                let (report, complete) = batches::head(&facts, &system, today);
-                deferred = Some((complete, today));
+                let (report, complete) = batches::head(&facts, &system);
+                deferred = Some(complete);
                 report
             }
             Detail::Full | Detail::Streamed => facts.offered(),

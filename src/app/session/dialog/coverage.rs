@@ -11,7 +11,7 @@ use crate::model::brief::escape::markdown;
 
 impl Session {
     pub(in crate::app::session) fn open_coverage(&mut self) {
-        let text = promises(self.facts.promises()) + &page(&coverage(self.doc.brief()));
+        let text = promises(self.facts.promises()) + &page(&coverage(self.facts.brief(), self.facts.promises()));
         self.dialogs.push(Dialog::Pager(Pager { title: "Promises and their evidence".into(), text }));
     }
 }
@@ -34,32 +34,27 @@ const COLUMNS: [&str; 5] = ["failure", "experiment", "metric", "alert", "owner"]
 
 fn page(rows: &[Row]) -> String {
     if rows.is_empty() {
-        return "No claims yet. Objectives, tolerated failures, consistency guarantees, RPO and RTO are claims.\n"
+        return "No promises yet. Objectives, tolerated failures, consistency guarantees, RPO and RTO are promises.\n"
             .to_owned();
     }
     let whole = rows.iter().filter(|r| r.gaps().is_empty()).count();
-    let mut out = format!("{whole} of {} claims are fully covered.\n\n", rows.len());
-    let _ = writeln!(out, "| Claim | Failure mode | Test | Metric | Alert | Owner |\n|---|---|---|---|---|---|");
+    let mut out = format!("{whole} of {} promises are fully covered.\n\n", rows.len());
+    let _ = writeln!(out, "| Promise | Failure mode | Test | Metric | Alert | Owner |\n|---|---|---|---|---|---|");
     for row in rows {
         let gaps = row.gaps();
         let mark = |column: &str| if gaps.iter().any(|(g, _)| *g == column) { "no" } else { "yes" };
         let marks: Vec<&str> = COLUMNS.iter().map(|c| mark(c)).collect();
-        let _ = writeln!(out, "| {} {} | {} |", entity_name(&row.claim.at), row.claim.text, marks.join(" | "));
+        let _ = writeln!(out, "| {} | {} |", markdown(&row.claim.text), marks.join(" | "));
     }
     let orphans: Vec<&Row> = rows.iter().filter(|r| !r.gaps().is_empty()).collect();
     if !orphans.is_empty() {
         out.push_str("\n## Missing evidence\n");
     }
     for row in orphans {
-        let _ = writeln!(out, "\n**{} {}**\n", entity_name(&row.claim.at), row.claim.text);
+        let _ = writeln!(out, "\n**{}**\n", markdown(&row.claim.text));
         for (column, words) in row.gaps() {
             let _ = writeln!(out, "- {column}: {words}");
         }
     }
     out
-}
-
-/// The path of an entity without its kind.
-fn entity_name(at: &str) -> String {
-    at.split('.').skip(1).filter(|s| *s != "operation").collect::<Vec<_>>().join(".")
 }

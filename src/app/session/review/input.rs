@@ -243,7 +243,7 @@ impl Session {
     fn review_report(&mut self) -> Vec<Effect> {
         let report = self.facts.offered();
         let review = review::review(self.doc.brief(), &report, self.today);
-        let mut body = review::markdown(self.doc.brief(), &review, None);
+        let mut body = review::markdown_of(&self.facts, &review, None);
         body.push_str(&review::missing_files(&self.missing_files));
         let text = crate::documents::export::wrap(self.doc.brief(), self.source(), &body);
         vec![Effect::Write { name: review::file_name(&crate::documents::export::document_name(&self.name)), text }]

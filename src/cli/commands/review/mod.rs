@@ -133,7 +133,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
             ReviewedFile { name: &now.name, migrated_from, changed: behind.changed(&now.brief), missing_targets };
         context.out.json(&report::review::report(file, &review, facts.promises()))?;
     } else if made.is_empty() || args.out.is_some() {
-        let mut body = review::markdown(&now.brief, &review, behind.changed(&now.brief));
+        let mut body = review::markdown_of(&facts, &review, behind.changed(&now.brief));
         let files: Vec<(String, String)> = missing_targets.into_iter().map(|m| (m.change, m.target)).collect();
         body.push_str(&review::missing_files(&files));
         write_markdown(args, &now, path, &body, context)?;

@@ -1,19 +1,20 @@
-//! Every claim of the brief with its evidence and its gaps.
+//! Every promise of the brief with its evidence and its gaps.
 
 use super::Source;
+use crate::documents::decision::prose::typeset;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::coverage::coverage;
 
-/// The coverage matrix, followed by the claims with missing evidence.
+/// The coverage matrix, followed by the promises with missing evidence.
 pub fn claims(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let rows = coverage(s.system.written());
+    let rows = coverage(s.system.written(), s.promises());
     if rows.is_empty() {
-        block.text("No claims: the brief has no objectives, tolerated failures, consistency guarantees, RPO or RTO.");
+        block.text("No promises: the brief has no objectives, tolerated failures, consistency guarantees, RPO or RTO.");
         return block;
     }
-    let mut table = Table::new(&["Claim", "Failure modes", "Tests", "Metrics", "Alerts", "Owner"]);
+    let mut table = Table::new(&["Promise", "Failure modes", "Tests", "Metrics", "Alerts", "Owner"]);
     let mut orphans: Vec<String> = Vec::new();
     for row in &rows {
         let list = |ids: &[String]| match ids {
@@ -25,7 +26,7 @@ pub fn claims(s: &Source<'_>) -> Block {
             owners => owners.iter().map(|o| markdown(o)).collect::<Vec<_>>().join(", "),
         };
         table.row(vec![
-            format!("{} {}", code(&row.claim.at), markdown(&row.claim.text)),
+            typeset(&row.claim.text),
             list(&row.failures),
             list(&row.proofs),
             list(&row.metrics),
@@ -35,19 +36,14 @@ pub fn claims(s: &Source<'_>) -> Block {
         let gaps = row.gaps();
         if !gaps.is_empty() {
             let words: Vec<&str> = gaps.iter().map(|(_, words)| words.as_str()).collect();
-            orphans.push(format!(
-                "{} {}: {}",
-                code(&row.claim.at),
-                markdown(&row.claim.text),
-                markdown(&words.join("; "))
-            ));
+            orphans.push(format!("{}: {}", typeset(&row.claim.text), markdown(&words.join("; "))));
         }
     }
     block.table(&table);
     if orphans.is_empty() {
-        block.text("Every claim has a failure mode, a test, a metric, an alert and an owner.");
+        block.text("Every promise has a failure mode, a test, a metric, an alert and an owner.");
     } else {
-        block.text(format!("Claims with missing evidence ({} of {}):", orphans.len(), rows.len()));
+        block.text(format!("Promises with missing evidence ({} of {}):", orphans.len(), rows.len()));
         block.list(&orphans);
     }
     block

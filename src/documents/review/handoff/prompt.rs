@@ -7,6 +7,7 @@ use crate::evaluation::coverage::coverage;
 use crate::evaluation::model_check::claims;
 use crate::evaluation::model_check::models::Verdict;
 use crate::evaluation::numbers::Figure;
+use crate::evaluation::promises::Promises;
 use crate::evaluation::rules::{Finding, Listed, Report};
 use crate::model::brief::Brief;
 use crate::model::system::System;
@@ -137,7 +138,7 @@ pub fn prompt(input: &Input<'_>) -> String {
         let _ = writeln!(out, "- {task}");
     }
     let mut room = ROOM;
-    section("Claims, as the brief makes them", claims(input.brief), &mut room, &mut out);
+    section("Claims, as the brief makes them", claims(input), &mut room, &mut out);
     section("Calculated numbers (~ based on defaults)", numbers(input), &mut room, &mut out);
     if input.about == About::Algorithm {
         let heading = "Results of bounded model checks (not proofs)";
@@ -169,8 +170,9 @@ fn section(heading: &str, lines: Vec<String>, room: &mut usize, out: &mut String
     }
 }
 
-fn claims(brief: &Brief) -> Vec<String> {
-    coverage(brief)
+fn claims(input: &Input<'_>) -> Vec<String> {
+    let promises = Promises::of_report(&System::new(input.brief), input.figures, input.report);
+    coverage(input.brief, &promises)
         .into_iter()
         .map(|row| {
             let gaps: Vec<&str> = row.gaps().iter().map(|(what, _)| *what).collect();
