@@ -102,6 +102,9 @@ fn layer(path: &[&str]) -> String {
         [first, ..] if wing_of(first).is_some() => return format!("released::{first}"),
         _ => path,
     };
+    if let ["model_check", "scene" | "lifelines", ..] = path {
+        return "model_check/models".to_owned();
+    }
     let nested = path[..path.len().min(2)].join("/");
     if LAYERS.iter().any(|(name, _)| *name == nested) {
         return nested;

@@ -1,3 +1,5 @@
 //! The part of model checking that needs no brief.
 
+pub mod lifelines;
 pub mod models;
+pub mod scene;

@@ -3,3 +3,4 @@
 pub mod claims;
 
 pub use dsbench_core::model_check::models;
+pub(crate) use dsbench_core::model_check::{lifelines, scene};

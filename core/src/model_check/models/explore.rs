@@ -1,6 +1,7 @@
 //! The search: breadth first, every state once, so that the first counterexample found is a shortest one.
 
 use super::{Model, Properties, Property};
+use crate::model_check::scene::{Describe, Scene};
 use indexmap::IndexMap;
 use std::collections::VecDeque;
 
@@ -66,6 +67,17 @@ impl Outcome {
 /// Searches `model` until every property in `asked` is violated, all states are visited, `cap` is reached or
 /// `cancelled` returns true. Cancellation is polled about every thousand states and makes the run inconclusive.
 pub fn explore<M: Model>(model: &M, asked: Properties, cap: usize, cancelled: &dyn Fn() -> bool) -> Outcome {
+    let (search, whole) = searched(model, asked, cap, cancelled);
+    search.outcome(asked, whole)
+}
+
+/// The finished search, and whether it has visited all that it had to.
+fn searched<'a, M: Model>(
+    model: &'a M,
+    asked: Properties,
+    cap: usize,
+    cancelled: &dyn Fn() -> bool,
+) -> (Search<'a, M>, bool) {
     let mut search = Search::new(model, asked);
     let mut visited = 0;
     let mut whole = true;
@@ -78,7 +90,7 @@ pub fn explore<M: Model>(model: &M, asked: Properties, cap: usize, cancelled: &d
         search.expand(visited as u32, &state);
         visited += 1;
     }
-    search.outcome(asked, whole)
+    (search, whole)
 }
 
 /// Explores several models of a kind (one for each script, say) and takes the worst verdict on each property: violated
@@ -91,13 +103,42 @@ pub fn worst<'a, M: Model + 'a>(
     cap: usize,
     cancelled: &dyn Fn() -> bool,
 ) -> Outcome {
+    worst_with(models, asked, cap, cancelled, &mut |_, _| {})
+}
+
+/// Like [`worst`], also with the scenes of each counterexample.
+pub(super) fn worst_described<'a, M: Describe + 'a>(
+    models: impl IntoIterator<Item = &'a M>,
+    asked: Properties,
+    cap: usize,
+    cancelled: &dyn Fn() -> bool,
+) -> (Outcome, Vec<(Property, Vec<Scene>)>) {
+    let mut described = Vec::new();
+    let outcome = worst_with(models, asked, cap, cancelled, &mut |search, property| {
+        let Some(Replay { steps, last }) = search.replay(property) else { return };
+        described.retain(|(known, _)| *known != property);
+        described.push((property, search.model.describe_run(property, &steps, &last)));
+    });
+    (outcome, described)
+}
+
+/// `on_worse` receives each search that gives a property its worst verdict so far.
+fn worst_with<'a, M: Model + 'a>(
+    models: impl IntoIterator<Item = &'a M>,
+    asked: Properties,
+    cap: usize,
+    cancelled: &dyn Fn() -> bool,
+    on_worse: &mut dyn FnMut(&Search<'a, M>, Property),
+) -> Outcome {
     let mut all = Outcome { states: 0, verdicts: asked.each().map(|p| (p, Verdict::Held)).collect() };
     for model in models {
-        let one = explore(model, asked, cap, cancelled);
+        let (search, whole) = searched(model, asked, cap, cancelled);
+        let one = search.outcome(asked, whole);
         all.states += one.states;
-        for ((_, so_far), (_, verdict)) in all.verdicts.iter_mut().zip(one.verdicts) {
+        for ((_, so_far), (property, verdict)) in all.verdicts.iter_mut().zip(one.verdicts) {
             if verdict.weight() < so_far.weight() {
                 *so_far = verdict;
+                on_worse(&search, property);
             }
         }
     }
@@ -117,6 +158,12 @@ impl Verdict {
 
 /// The index of the parent state and of the step taken there; `None` for the initial state.
 type Predecessor = Option<(u32, u32)>;
+
+/// Each step with the state before it, and the state at the end.
+struct Replay<M: Model> {
+    steps: Vec<(M::State, M::Step)>,
+    last: M::State,
+}
 
 struct Search<'a, M: Model> {
     model: &'a M,
@@ -160,8 +207,9 @@ impl<'a, M: Model> Search<'a, M> {
         self.found = found;
     }
 
-    /// Builds the counterexample for a state by replaying the recorded steps from the start.
-    fn counterexample(&self, property: Property, mut at: usize) -> Counterexample {
+    /// Replays the recorded steps from the start to the first state that violates a property.
+    fn replay(&self, property: Property) -> Option<Replay<M>> {
+        let mut at = self.broken.iter().find(|(broken, _)| *broken == property)?.1;
         let mut taken = Vec::new();
         while let Some((_, Some((before, nth)))) = self.known.get_index(at) {
             at = *before as usize;
@@ -175,12 +223,12 @@ impl<'a, M: Model> Search<'a, M> {
             run.push((std::mem::replace(&mut state, next), step));
         }
         debug_assert!(self.model.broken(&state).has(property), "the same steps must lead to the same state");
-        Counterexample { steps: self.model.tell_run(property, &run, &state) }
+        Some(Replay { steps: run, last: state })
     }
 
     fn outcome(&self, asked: Properties, whole: bool) -> Outcome {
-        let verdict = |p: Property| match self.broken.iter().find(|(broken, _)| *broken == p) {
-            Some((_, at)) => Verdict::Broken(self.counterexample(p, *at)),
+        let verdict = |p: Property| match self.replay(p) {
+            Some(run) => Verdict::Broken(Counterexample { steps: self.model.tell_run(p, &run.steps, &run.last) }),
             None if whole => Verdict::Held,
             None => Verdict::Inconclusive,
         };

@@ -1,5 +1,6 @@
 //! The kinds of model, the properties that each checks, and how it is searched.
 
+use super::explore::worst_described;
 use super::leader::Leader;
 use super::leader::chain::Chain;
 use super::lease::{self, Lease};
@@ -7,7 +8,8 @@ use super::merge::{Counter, counter, register as sites};
 use super::once::{self, Once};
 use super::register::{self, Register};
 use super::transactions::{Transactions, clocks::Clocks, markers::Markers};
-use super::{Outcome, Properties, Property, worst};
+use super::{Outcome, Properties, Property};
+use crate::model_check::scene::Scene;
 
 /// The kinds of model. Scripted kinds have one model per script, and the worst verdict counts.
 #[derive(Debug, Clone, PartialEq)]
@@ -87,17 +89,27 @@ impl Machine {
 
     /// Visits all its states, or as many as `cap` for each script.
     pub fn search(&self, asked: Properties, cap: usize, cancelled: &dyn Fn() -> bool) -> Outcome {
+        self.search_described(asked, cap, cancelled).0
+    }
+
+    /// The same with the scenes of each counterexample.
+    pub fn search_described(
+        &self,
+        asked: Properties,
+        cap: usize,
+        cancelled: &dyn Fn() -> bool,
+    ) -> (Outcome, Vec<(Property, Vec<Scene>)>) {
         match self {
-            Self::Leader(all) => worst(all, asked, cap, cancelled),
-            Self::Chain(all) => worst(all, asked, cap, cancelled),
-            Self::Register(all) => worst(all, asked, cap, cancelled),
-            Self::Sites(all) => worst(all, asked, cap, cancelled),
-            Self::Counter(one) => worst([one], asked, cap, cancelled),
-            Self::Lease(one) => worst([one], asked, cap, cancelled),
-            Self::Once(one) => worst([one], asked, cap, cancelled),
-            Self::Transactions(all) => worst(all, asked, cap, cancelled),
-            Self::Markers(one) => worst([one], asked, cap, cancelled),
-            Self::Clocks(one) => worst([one], asked, cap, cancelled),
+            Self::Leader(all) => worst_described(all, asked, cap, cancelled),
+            Self::Chain(all) => worst_described(all, asked, cap, cancelled),
+            Self::Register(all) => worst_described(all, asked, cap, cancelled),
+            Self::Sites(all) => worst_described(all, asked, cap, cancelled),
+            Self::Counter(one) => worst_described([one], asked, cap, cancelled),
+            Self::Lease(one) => worst_described([one], asked, cap, cancelled),
+            Self::Once(one) => worst_described([one], asked, cap, cancelled),
+            Self::Transactions(all) => worst_described(all, asked, cap, cancelled),
+            Self::Markers(one) => worst_described([one], asked, cap, cancelled),
+            Self::Clocks(one) => worst_described([one], asked, cap, cancelled),
         }
     }
 }

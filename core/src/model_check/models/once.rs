@@ -5,6 +5,7 @@
 //! A message has no effect until it arrives, so sending is not a separate step. One that never arrives is lost.
 
 use super::{Model, Properties, Property};
+use crate::model_check::scene::{Describe, Role, Scene, tell_from_scenes};
 
 /// The properties that this model checks; any other would hold vacuously.
 pub const JUDGES: [Property; 1] = [Property::Once];
@@ -110,9 +111,13 @@ impl Model for Once {
         Properties::NONE.with_if(state.effects > 1, Property::Once)
     }
 
-    fn tell(&self, from: &State, step: Step) -> String {
+    tell_from_scenes!();
+}
+
+impl Describe for Once {
+    fn describe(&self, from: &State, step: Step) -> Scene {
         let again = if from.effects > 0 { " again" } else { "" };
-        match step {
+        let sentence = match step {
             Step::Arrive => {
                 let what = match from.arrived + 1 {
                     nth if nth <= self.attempts => format!("attempt {nth} arrives"),
@@ -131,16 +136,19 @@ impl Model for Once {
             Step::Effect => format!("the request takes effect{again}"),
             Step::Record => "its key is recorded".into(),
             Step::Tick => "1 unit of time passes".into(),
-        }
+        };
+        Scene::remark(&sentence, &[Role::Receiver.only()])
     }
 
-    fn tell_run(&self, _: Property, run: &[(State, Step)], _: &State) -> Vec<String> {
-        let same = run.chunk_by(|(_, one), (_, next)| *one == Step::Tick && *next == Step::Tick);
-        let words = same.map(|same| match same {
-            [(from, step)] => self.tell(from, *step),
-            ticks => format!("{} units of time pass", ticks.len()),
-        });
-        words.collect()
+    fn describe_run(&self, _: Property, run: &[(State, Step)], _: &State) -> Vec<Scene> {
+        let mut scenes = Vec::new();
+        for same in run.chunk_by(|(_, one), (_, next)| *one == Step::Tick && *next == Step::Tick) {
+            scenes.push(match same {
+                [(from, step)] => self.describe(from, *step),
+                ticks => Scene::remark(&format!("{} units of time pass", ticks.len()), &[]),
+            });
+        }
+        scenes
     }
 }
 

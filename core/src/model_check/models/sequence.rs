@@ -1,30 +1,18 @@
-//! Draws a counterexample as a text sequence diagram, with one lifeline per actor and one row per step. Actors are
-//! parsed from the step descriptions, which use a small vocabulary.
+//! The released functions that draw a counterexample from its sentences. The program draws from [`Scene`]s instead.
 
-use std::fmt::Write;
+use crate::model_check::lifelines;
+use crate::model_check::scene::{Actor, Role, Scene};
 
-/// A participant in a run: `client 1`, `node 0`, `coordinator`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Actor {
-    /// Index into `KINDS`, which puts callers to the left of callees.
-    kind: usize,
-    number: Option<u32>,
-}
-
-/// Kinds of actor, from left to right.
-const KINDS: [&str; 8] = ["client", "transaction", "coordinator", "participant", "node", "replica", "site", "relay"];
-
-impl Actor {
-    fn name(self, short: bool) -> String {
-        let kind = KINDS[self.kind];
-        match self.number {
-            Some(number) if short => format!("{}{number}", &kind[..1]),
-            Some(number) => format!("{kind} {number}"),
-            None if short => kind[..1].to_owned(),
-            None => kind.to_owned(),
-        }
-    }
-}
+const ROLES: [Role; 8] = [
+    Role::Client,
+    Role::Transaction,
+    Role::Coordinator,
+    Role::Participant,
+    Role::Node,
+    Role::Replica,
+    Role::Site,
+    Role::Relay,
+];
 
 /// The actors that a step names, in order: "replicas 0 and 1" are two.
 fn actors(step: &str) -> Vec<Actor> {
@@ -38,7 +26,7 @@ fn actors(step: &str) -> Vec<Actor> {
     for word in step.split_whitespace() {
         let bare = word.trim_matches(|c: char| !c.is_alphanumeric());
         if let (Some(of), Ok(number)) = (kind, bare.parse()) {
-            add(Actor { kind: of, number: Some(number) });
+            add(Actor { role: of, number: Some(number) });
             // A comma continues a list; other punctuation ends it.
             if !word.ends_with(',') && !word.ends_with(bare) {
                 kind = None;
@@ -48,9 +36,9 @@ fn actors(step: &str) -> Vec<Actor> {
         if bare == "and" && kind.is_some() {
             continue;
         }
-        kind = KINDS.iter().position(|k| bare == *k || bare.strip_suffix('s') == Some(k));
-        if let Some(of) = kind.filter(|of| matches!(KINDS[*of], "coordinator" | "relay")) {
-            add(Actor { kind: of, number: None });
+        kind = ROLES.into_iter().find(|role| bare.strip_suffix('s').unwrap_or(bare) == role.word());
+        if let Some(of) = kind.filter(|of| matches!(of, Role::Coordinator | Role::Relay)) {
+            add(Actor { role: of, number: None });
         }
     }
     out
@@ -58,62 +46,13 @@ fn actors(step: &str) -> Vec<Actor> {
 
 /// The numbers of the nodes, replicas or sites that a step names.
 pub fn replicas(step: &str) -> Vec<u32> {
-    let is_replica = |actor: &Actor| matches!(KINDS[actor.kind], "node" | "replica" | "site");
-    actors(step).into_iter().filter(is_replica).filter_map(|actor| actor.number).collect()
+    Scene::remark(step, &actors(step)).replicas()
 }
 
 /// The diagram of a run; `None` if it exceeds `width` or no step connects two actors.
 pub fn diagram(steps: &[String], width: usize) -> Option<String> {
-    let told: Vec<Vec<Actor>> = steps.iter().map(|step| actors(step)).collect();
-    let mut all: Vec<Actor> = told.iter().flatten().copied().collect();
-    all.sort_unstable();
-    all.dedup();
-    if told.iter().all(|actors| actors.len() < 2) {
-        return None;
-    }
-    let lead = steps.len().to_string().len() + 2;
-    [false, true].into_iter().find_map(|short| {
-        let names: Vec<String> = all.iter().map(|a| a.name(short)).collect();
-        // Lifelines are centred under their names.
-        let mut ends = lead;
-        let columns: Vec<usize> = names
-            .iter()
-            .map(|name| {
-                let middle = ends + name.len() / 2;
-                ends += name.len() + 3;
-                middle
-            })
-            .collect();
-        (ends.saturating_sub(3) <= width).then(|| draw(&all, &told, &names, &columns, lead))
-    })
-}
-
-fn draw(all: &[Actor], told: &[Vec<Actor>], names: &[String], columns: &[usize], lead: usize) -> String {
-    let mut out = format!("{}{}\n", " ".repeat(lead), names.join("   "));
-    let width = columns.last().map_or(0, |last| last + 1);
-    for (i, step) in told.iter().enumerate() {
-        let mut row: Vec<char> = vec![' '; width];
-        for at in columns {
-            row[*at] = '|';
-        }
-        let places: Vec<usize> =
-            step.iter().filter_map(|actor| all.iter().position(|a| a == actor)).map(|n| columns[n]).collect();
-        if let Some((from, to)) = places.split_first() {
-            for end in to {
-                let (left, right) = (*from.min(end), *from.max(end));
-                for cell in row[left + 1..right].iter_mut().filter(|c| **c == ' ') {
-                    *cell = '-';
-                }
-            }
-            for end in to {
-                row[*end] = if end > from { '>' } else { '<' };
-            }
-            row[*from] = 'o';
-        }
-        let row: String = row.into_iter().collect();
-        let _ = writeln!(out, "{:>width$}  {}", i + 1, row[lead..].trim_end(), width = lead - 2);
-    }
-    out
+    let scenes: Vec<Scene> = steps.iter().map(|step| Scene::remark(step, &actors(step))).collect();
+    lifelines::diagram(&scenes, width)
 }
 
 #[cfg(test)]
@@ -126,7 +65,7 @@ mod tests {
 
     #[test]
     fn who_takes_part_is_read_from_the_words() {
-        let names = |step: &str| actors(step).iter().map(|a| a.name(false)).collect::<Vec<_>>();
+        let names = |step: &str| actors(step).iter().map(ToString::to_string).collect::<Vec<_>>();
         assert_eq!(names("client 1 writes value 1 at node 0, which acknowledges it at once"), ["client 1", "node 0"]);
         assert_eq!(
             names("client 2 reads value 1 from replicas 0, 1 and 2"),

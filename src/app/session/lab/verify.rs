@@ -8,7 +8,8 @@ use crate::app::session::msg::Effect;
 use crate::app::session::status::Status;
 use crate::documents::export::escape_markdown;
 use crate::evaluation::model_check::claims::Checked;
-use crate::evaluation::model_check::models::{Verdict, sequence};
+use crate::evaluation::model_check::lifelines;
+use crate::evaluation::model_check::models::Verdict;
 use crate::text::count;
 
 /// A search for counterexamples, and its results.
@@ -121,7 +122,7 @@ fn page(found: &[Checked]) -> String {
         for (n, step) in steps.iter().enumerate() {
             let _ = writeln!(out, "{}. {}", n + 1, escape_markdown(step));
         }
-        if let Some(diagram) = sequence::diagram(steps, MOST_WIDE) {
+        if let Some(diagram) = of[0].scenes().and_then(|scenes| lifelines::diagram(&scenes, MOST_WIDE)) {
             let _ = write!(out, "\n```\n{diagram}```\n");
         }
         let mut paths: Vec<String> = of.iter().flat_map(|c| &c.claim.paths).map(|p| format!("`{p}`")).collect();

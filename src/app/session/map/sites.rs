@@ -4,7 +4,7 @@ use crate::app::session::dialog::{Dialog, Pick, Purpose};
 use crate::app::session::status::Status;
 use crate::app::session::{Action, Effect, Error, Screen, Session, lists};
 use crate::evaluation::map::sites::{Member, Role, Scenario, columns, members};
-use crate::evaluation::model_check::models::sequence;
+use crate::evaluation::model_check::scene::Scene;
 use crate::evaluation::numbers::prelude::DatasetView;
 use crate::evaluation::plan::Candidate;
 use crate::evaluation::questions::Missing as _;
@@ -171,10 +171,10 @@ impl Session {
     }
 
     /// The first violated claim about the dataset on screen, with its steps.
-    pub(crate) fn sites_counterexample(&self) -> Option<(String, Vec<String>)> {
+    pub(crate) fn sites_counterexample(&self) -> Option<(String, Vec<Scene>)> {
         let (facts, id) = (self.map_facts(), self.map.sites.as_ref()?.dataset);
         let own = facts.claims().iter().filter(|one| (one.claim.at.kind, one.claim.at.id) == ("dataset", Some(id)));
-        own.into_iter().find_map(|one| Some((one.claim.text.clone(), one.steps()?.to_vec())))
+        own.into_iter().find_map(|one| Some((one.claim.text.clone(), one.scenes()?)))
     }
 
     pub(super) fn sites_on(&mut self, action: Action) -> Vec<Effect> {
@@ -246,7 +246,7 @@ impl Session {
                 let by = if action == Action::Later { 1 } else { -1 };
                 sites.step = Some(sites.step.map_or(0, |step| lists::moved(step, by, steps.len())))
                     .filter(|_| !steps.is_empty());
-                sites.scenario.acting = sites.step.map(|step| sequence::replicas(&steps[step]));
+                sites.scenario.acting = sites.step.map(|step| steps[step].replicas());
                 Err(if steps.is_empty() { "No claim about this dataset has a counterexample." } else { "" })
             }
             (Action::Lead, _) => match here(&[Role::Replica]).zip(all.iter().position(|m| m.role == Role::Leader)) {

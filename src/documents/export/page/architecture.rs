@@ -271,7 +271,7 @@ fn searched(p: &Page<'_>, out: &mut Paragraph) -> String {
         } else {
             format!("The steps below violate the claim that {claim}.")
         });
-        return first.steps().map_or_else(String::new, sequence);
+        return first.scenes().as_deref().map_or_else(String::new, sequence);
     }
     let by_promotion = |c: &&Checked| {
         let data = c.claim.at.id.and_then(|id| p.system().dataset(&id));

@@ -48,7 +48,7 @@ fn undecided(asked: Properties) -> Outcome {
 }
 
 fn searched(machine: &Machine, asked: Properties) -> Outcome {
-    let outcome = machine.search(asked, STATES, &|| false);
+    let outcome = super::scenes::search(machine, asked, STATES, &|| false);
     let mut cache = CACHE.lock().unwrap_or_else(PoisonError::into_inner);
     if cache.len() == CACHED {
         cache.remove(0);

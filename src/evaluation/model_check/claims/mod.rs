@@ -13,6 +13,7 @@ mod leaderless;
 mod locks;
 mod once;
 pub(crate) mod remedy;
+mod scenes;
 mod scope;
 mod settings;
 mod transactions;
@@ -76,7 +77,7 @@ pub fn check(
 ) -> Vec<Checked> {
     check_with(claims, &mut |machine, asked, (done, all)| {
         told(done, all);
-        let outcome = machine.search(asked, cap, cancelled);
+        let outcome = scenes::search(machine, asked, cap, cancelled);
         if done + 1 == all {
             told(all, all);
         }

@@ -41,7 +41,8 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
             let told =
                 steps.iter().enumerate().take(step + 1).rev().take(usize::from(below.height.saturating_sub(2))).rev();
             let role = |i: usize| if i == step { Role::Text } else { Role::Muted };
-            let lines = told.flat_map(|(i, text)| hanging(&format!(" {}. ", i + 1), text, room, role(i), &t));
+            let lines =
+                told.flat_map(|(i, scene)| hanging(&format!(" {}. ", i + 1), &scene.sentence, room, role(i), &t));
             (format!("Step {} of {} against: {claim}", step + 1, steps.len()), lines.collect())
         }
         _ if !sites.scenario.lost.is_empty() || !sites.scenario.cut.is_empty() => {

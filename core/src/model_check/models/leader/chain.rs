@@ -7,6 +7,7 @@ use super::super::{Model, Properties, Property, value_name};
 use super::history::Linearizations;
 use super::node::Log;
 use super::state::{CLIENTS, Client};
+use crate::model_check::scene::{Describe, Role, Scene, tell_from_scenes};
 
 /// The most nodes that a state can hold.
 const NODES: usize = 5;
@@ -223,26 +224,29 @@ impl Model for Chain {
         state.broken.with_if(lost, Property::NoLoss).with_if(heads().count() > 1, Property::OneLeader)
     }
 
-    fn tell(&self, from: &State, step: Step) -> String {
-        let told = match step {
+    tell_from_scenes!();
+}
+
+impl Describe for Chain {
+    fn describe(&self, from: &State, step: Step) -> Scene {
+        let (at, who) = (|node: u8| Role::Node.numbered(node), |client: u8| Role::Client.numbered(client + 1));
+        let scene = match step {
             Step::Write { client, node } => {
-                format!("client {} writes value {} at node {node}", client + 1, from.begun + 1)
+                Scene::message(who(client), &format!("writes value {}", from.begun + 1), "at", &[at(node)])
             }
-            Step::Pass { from: giver, to } => format!("node {giver} passes its log to node {to}"),
+            Step::Pass { from: giver, to } => Scene::message(at(giver), "passes its log", "to", &[at(to)]),
             Step::Read { client, node } => {
                 let value = from.nodes[usize::from(node)].log.value();
-                format!("client {} reads {} at node {node}", client + 1, value_name(value))
+                Scene::message(who(client), &format!("reads {}", value_name(value)), "at", &[at(node)])
             }
-            Step::TakeOut { node } => format!("node {node} crashes and is taken out of the chain"),
-            Step::Suspect { node, other } => format!("node {node} suspects node {other}"),
+            Step::TakeOut { node } => Scene::action(at(node), "crashes and is taken out of the chain"),
+            Step::Suspect { node, other } => Scene::message(at(node), "suspects", "", &[at(other)]),
         };
         let to = Self::after(from, step);
         let acked = to.acked & !from.acked;
         let tail = (0..self.count()).find(|at| to.is_tail(*at) && to.nodes[*at].log.writes() & acked != 0);
-        match tail {
-            Some(tail) => format!("{told}, and node {tail} acknowledges value {}", acked.trailing_zeros()),
-            None => told,
-        }
+        let Some(tail) = tail.map(|tail| Role::Node.numbered(tail)) else { return scene };
+        scene.then(&format!(", and {tail} "), tail, &format!("acknowledges value {}", acked.trailing_zeros()))
     }
 }
 

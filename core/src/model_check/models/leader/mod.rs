@@ -24,6 +24,7 @@ pub use steps::Step;
 
 use super::script::Script;
 use super::{Model, Properties, Property};
+use crate::model_check::scene::{Describe, Scene, tell_from_scenes};
 use node::{LEADS, NEWEST, UP};
 
 /// The replicas that must hold a write before the leader acknowledges it.
@@ -230,7 +231,11 @@ impl Model for Leader {
             .with_if(nodes.iter().filter(|n| n.is(UP | LEADS)).count() > 1, Property::OneLeader)
     }
 
-    fn tell(&self, from: &State, step: Step) -> String {
-        tell::tell(self, from, step)
+    tell_from_scenes!();
+}
+
+impl Describe for Leader {
+    fn describe(&self, from: &State, step: Step) -> Scene {
+        tell::describe(self, from, step)
     }
 }

@@ -10,6 +10,7 @@
 mod tests;
 
 use super::{Model, Properties, Property};
+use crate::model_check::scene::{Describe, Role, Scene, tell_from_scenes};
 
 /// The properties that this model checks; any other would hold vacuously.
 pub const JUDGES: [Property; 3] = [Property::Order, Property::Exclusion, Property::OneHolder];
@@ -199,61 +200,7 @@ impl Model for Lease {
         state.broken.with_if(self.believes(state, 0) && self.believes(state, 1), Property::OneHolder)
     }
 
-    fn tell(&self, from: &State, step: Step) -> String {
-        match step {
-            Step::Tick => "1 unit of time passes".into(),
-            Step::Acquire(client) => {
-                let token = from.sides[self.side(usize::from(client))].tokens + 1;
-                let what = match (self.expires, from.grants > 0 && !self.split) {
-                    (true, false) => "acquires the lease",
-                    (true, true) => "acquires the lease, which has expired,",
-                    (false, _) => "acquires the lock",
-                };
-                let side = if self.split && from.grants > 0 { " on the other side of the split" } else { "" };
-                let token = if self.fencing { format!(" with token {token}") } else { String::new() };
-                format!("client {} {what}{side}{token}", client + 1).trim_end_matches(',').into()
-            }
-            Step::Check(client) => {
-                let (who, passed) = (client + 1, self.elapsed(from, usize::from(client)));
-                if self.expires {
-                    format!(
-                        "client {who} checks its clock: {passed} of {} units have passed, so it continues",
-                        self.ttl
-                    )
-                } else {
-                    format!("client {who} checks that it holds the lock")
-                }
-            }
-            Step::Write(client) => {
-                let Client { grant, token, .. } = from.clients[usize::from(client)];
-                let after = if grant < from.grants { " after another client has acquired the lease" } else { "" };
-                let after = if self.split { "" } else { after };
-                if self.accepts(from, usize::from(client)) {
-                    format!("client {} writes{after}, and that is accepted", client + 1)
-                } else {
-                    format!("client {} writes{after}, but token {token} is refused", client + 1)
-                }
-            }
-        }
-    }
-
-    fn tell_run(&self, property: Property, run: &[(State, Step)], last: &State) -> Vec<String> {
-        let mut told = Vec::new();
-        for same in run.chunk_by(|(_, one), (_, next)| *one == Step::Tick && *next == Step::Tick) {
-            match same {
-                [(from, step)] => told.push(self.tell(from, *step)),
-                ticks => told.push(format!("{} units of time pass", ticks.len())),
-            }
-        }
-        if property == Property::OneHolder {
-            let holds = |client: usize| match last.clients[client].checked {
-                Some(_) => format!("client {} prepares a write", client + 1),
-                None => format!("client {} assumes that it holds the lock", client + 1),
-            };
-            told.push(format!("{}, {}", holds(0), holds(1)));
-        }
-        told
-    }
+    tell_from_scenes!();
 
     /// Clients are interchangeable.
     fn canonical(&self, state: &State) -> State {
@@ -263,5 +210,61 @@ impl Model for Lease {
             swapped.sides.swap(0, 1);
         }
         swapped.min(*state)
+    }
+}
+
+impl Describe for Lease {
+    fn describe(&self, from: &State, step: Step) -> Scene {
+        let who = |client: u8| Role::Client.numbered(client + 1);
+        match step {
+            Step::Tick => Scene::remark("1 unit of time passes", &[]),
+            Step::Acquire(client) => {
+                let token = from.sides[self.side(usize::from(client))].tokens + 1;
+                let what = match (self.expires, from.grants > 0 && !self.split) {
+                    (true, false) => "acquires the lease",
+                    (true, true) => "acquires the lease, which has expired,",
+                    (false, _) => "acquires the lock",
+                };
+                let side = if self.split && from.grants > 0 { " on the other side of the split" } else { "" };
+                let token = if self.fencing { format!(" with token {token}") } else { String::new() };
+                Scene::action(who(client), format!("{what}{side}{token}").trim_end_matches(','))
+            }
+            Step::Check(client) if self.expires => {
+                let (passed, ttl) = (self.elapsed(from, usize::from(client)), self.ttl);
+                let does = format!("checks its clock: {passed} of {ttl} units have passed, so it continues");
+                Scene::action(who(client), &does)
+            }
+            Step::Check(client) => Scene::action(who(client), "checks that it holds the lock"),
+            Step::Write(client) => {
+                let Client { grant, token, .. } = from.clients[usize::from(client)];
+                let is_late = grant < from.grants && !self.split;
+                let after = if is_late { " after another client has acquired the lease" } else { "" };
+                let write = Scene::action(who(client), &format!("writes{after}"));
+                if self.accepts(from, usize::from(client)) {
+                    write.then(", and ", who(client), "that is accepted")
+                } else {
+                    write.then(", but ", who(client), &format!("token {token} is refused"))
+                }
+            }
+        }
+    }
+
+    fn describe_run(&self, property: Property, run: &[(State, Step)], last: &State) -> Vec<Scene> {
+        let mut scenes = Vec::new();
+        for same in run.chunk_by(|(_, one), (_, next)| *one == Step::Tick && *next == Step::Tick) {
+            scenes.push(match same {
+                [(from, step)] => self.describe(from, *step),
+                ticks => Scene::remark(&format!("{} units of time pass", ticks.len()), &[]),
+            });
+        }
+        if property == Property::OneHolder {
+            let holds = |client: usize| match last.clients[client].checked {
+                Some(_) => "prepares a write",
+                None => "assumes that it holds the lock",
+            };
+            let [first, second] = [1_u8, 2].map(|number| Role::Client.numbered(number));
+            scenes.push(Scene::action(first, holds(0)).then(&format!(", {second} "), second, holds(1)));
+        }
+        scenes
     }
 }

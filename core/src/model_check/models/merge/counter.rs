@@ -1,6 +1,7 @@
 //! A counter that sites update independently. Checks that every update counts and that the value stays non-negative.
 
 use super::super::{Model, Properties, Property};
+use crate::model_check::scene::{Describe, Role, Scene, tell_from_scenes};
 
 /// Two sites suffice to show every violation.
 const SITES: usize = 2;
@@ -167,39 +168,7 @@ impl Model for Counter {
             .with_if(made < 0 || views.iter().any(|view| *view < 0), Property::NonNegative)
     }
 
-    fn tell(&self, from: &State, step: Step) -> String {
-        match step {
-            Step::Add(site) => format!("site {site} adds 1"),
-            Step::Take(site) => {
-                let share = if matches!(self.counting, Counting::Escrow(_)) { "its share of " } else { "" };
-                format!("site {site} subtracts 1 from {share}{}", self.available(from, usize::from(site)))
-            }
-            Step::Learn(site) => {
-                let sees = self.view(&self.learn(from, usize::from(site)), usize::from(site));
-                format!("site {site} receives the changes of site {} and reads {sees}", 1 - site)
-            }
-        }
-    }
-
-    fn tell_run(&self, property: Property, run: &[(State, Step)], last: &State) -> Vec<String> {
-        let mut told: Vec<String> = run.iter().map(|(from, step)| self.tell(from, *step)).collect();
-        let made = self.sum(Self::made(last));
-        let views = [self.view(last, 0), self.view(last, 1)];
-        match property {
-            Property::NonNegative => told.push(format!("the sum of all changes is {made}")),
-            Property::NoLostUpdate => {
-                told.push(format!(
-                    "both sites have all changes and read {}, but the sum of all changes is {made}",
-                    views[0]
-                ));
-            }
-            Property::Convergence => {
-                told.push(format!("both sites have all changes, but read {} and {}", views[0], views[1]));
-            }
-            _ => {}
-        }
-        told
-    }
+    tell_from_scenes!();
 
     /// Sites are interchangeable unless their shares differ, or numbers are ordered by site.
     fn canonical(&self, state: &State) -> State {
@@ -213,6 +182,39 @@ impl Model for Counter {
         swapped.known.swap(0, 1);
         swapped.known.iter_mut().for_each(|known| known.swap(0, 1));
         if alike && order(&swapped) < order(state) { swapped } else { *state }
+    }
+}
+
+impl Describe for Counter {
+    fn describe(&self, from: &State, step: Step) -> Scene {
+        let at = |site: u8| Role::Site.numbered(site);
+        match step {
+            Step::Add(site) => Scene::action(at(site), "adds 1"),
+            Step::Take(site) => {
+                let share = if matches!(self.counting, Counting::Escrow(_)) { "its share of " } else { "" };
+                Scene::action(at(site), &format!("subtracts 1 from {share}{}", self.available(from, usize::from(site))))
+            }
+            Step::Learn(site) => {
+                let sees = self.view(&self.learn(from, usize::from(site)), usize::from(site));
+                let receives = Scene::message(at(site), "receives the changes", "of", &[at(1 - site)]);
+                receives.then(" and ", at(site), &format!("reads {sees}"))
+            }
+        }
+    }
+
+    fn describe_run(&self, property: Property, run: &[(State, Step)], last: &State) -> Vec<Scene> {
+        let mut scenes: Vec<Scene> = run.iter().map(|(from, step)| self.describe(from, *step)).collect();
+        let (made, first, second) = (self.sum(Self::made(last)), self.view(last, 0), self.view(last, 1));
+        let violation = match property {
+            Property::NonNegative => format!("the sum of all changes is {made}"),
+            Property::NoLostUpdate => {
+                format!("both sites have all changes and read {first}, but the sum of all changes is {made}")
+            }
+            Property::Convergence => format!("both sites have all changes, but read {first} and {second}"),
+            _ => return scenes,
+        };
+        scenes.push(Scene::remark(&violation, &[]));
+        scenes
     }
 }
 

@@ -3,6 +3,7 @@
 use super::super::history::{Action, History, Op};
 use super::super::script::{self, Script};
 use super::super::{Model, Properties, Property, value_name};
+use crate::model_check::scene::{Describe, Role, Scene, tell_from_scenes};
 
 /// The most sites: each client of a script has one.
 const SITES: usize = 3;
@@ -221,16 +222,20 @@ impl Model for Register {
             .with_if(self.lost(state).is_some(), Property::NoLostUpdate)
     }
 
-    fn tell(&self, from: &State, step: Step) -> String {
+    tell_from_scenes!();
+}
+
+impl Describe for Register {
+    fn describe(&self, from: &State, step: Step) -> Scene {
         match step {
             Step::Local { op } => {
                 let Op { client, action } = self.plan[usize::from(op)];
-                let (who, site) = (client + 1, client);
+                let (who, site) = (Role::Client.numbered(client + 1), Role::Site.numbered(client));
                 match action {
-                    Action::Write(value) => format!("client {who} writes value {value} at site {site}"),
+                    Action::Write(value) => Scene::message(who, &format!("writes value {value}"), "at", &[site]),
                     Action::Read => {
-                        let held = from.held[usize::from(site)];
-                        format!("client {who} reads from site {site} and gets {}", self.names(held))
+                        let gets = format!("gets {}", self.names(from.held[usize::from(client)]));
+                        Scene::message(who, "reads", "from", &[site]).then(" and ", who, &gets)
                     }
                 }
             }
@@ -239,27 +244,27 @@ impl Model for Register {
                 self.learn(&mut to, usize::from(site), value);
                 let held = to.held[usize::from(site)];
                 let keeps = if held == from.held[usize::from(site)] { "keeps" } else { "holds" };
-                format!("the write of value {value} reaches site {site}, which {keeps} {}", self.names(held))
+                let site = Role::Site.numbered(site);
+                let arrival = Scene::remark(&format!("the write of value {value} reaches {site}"), &[site]);
+                arrival.then(", which ", site, &format!("{keeps} {}", self.names(held)))
             }
         }
     }
 
-    fn tell_run(&self, property: Property, run: &[(State, Step)], last: &State) -> Vec<String> {
-        let mut told: Vec<String> = run.iter().map(|(from, step)| self.tell(from, *step)).collect();
-        match (property, self.lost(last)) {
+    fn describe_run(&self, property: Property, run: &[(State, Step)], last: &State) -> Vec<Scene> {
+        let mut scenes: Vec<Scene> = run.iter().map(|(from, step)| self.describe(from, *step)).collect();
+        let violation = match (property, self.lost(last)) {
             (Property::NoLostUpdate, Some((value, _))) => {
-                told.push(format!(
-                    "all sites have all writes, but value {value} is lost although no other write had seen it"
-                ));
+                format!("value {value} is lost although no other write had seen it")
             }
             (Property::Convergence, _) => {
                 let holds = |site: usize| format!("site {site} holds {}", self.names(last.held[site]));
-                let sites: Vec<String> = (0..self.sites).map(holds).collect();
-                told.push(format!("all sites have all writes, but {}", sites.join(", ")));
+                (0..self.sites).map(holds).collect::<Vec<_>>().join(", ")
             }
-            _ => {}
-        }
-        told
+            _ => return scenes,
+        };
+        scenes.push(Scene::remark(&format!("all sites have all writes, but {violation}"), &[]));
+        scenes
     }
 }
 

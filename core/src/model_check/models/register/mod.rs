@@ -24,6 +24,7 @@ pub use setup::{CLIENTS, NODES, Setup, Versions, WRITES};
 use super::history::{Action, History, Op};
 use super::script::{self, Script};
 use super::{Model, Properties, Property};
+use crate::model_check::scene::{Describe, Scene, sentences, tell_from_scenes};
 
 /// The properties that this model checks; any other would hold vacuously.
 pub const JUDGES: [Property; 4] =
@@ -350,15 +351,7 @@ impl Model for Register {
         state.broken.with_if(self.missed(state).is_some(), Property::NoLoss)
     }
 
-    fn tell(&self, from: &State, step: Step) -> String {
-        self.describe_steps(&[(*from, step)]).join("; ")
-    }
-
-    fn tell_run(&self, property: Property, run: &[(State, Step)], last: &State) -> Vec<String> {
-        let mut told = self.describe_steps(run);
-        told.extend(self.describe_violation(property, last));
-        told
-    }
+    tell_from_scenes!();
 
     /// Nodes are interchangeable: they are put in the order of what they hold and whom they have answered.
     fn canonical(&self, state: &State) -> State {
@@ -372,5 +365,19 @@ impl Model for Register {
             }
         }
         sorted
+    }
+}
+
+impl Describe for Register {
+    fn describe(&self, from: &State, step: Step) -> Scene {
+        let scenes = self.describe_steps(&[(*from, step)]);
+        let whole = Scene::remark(&sentences(&scenes).join("; "), &[]);
+        scenes.iter().fold(whole, |whole, scene| whole.involving(&scene.actors))
+    }
+
+    fn describe_run(&self, property: Property, run: &[(State, Step)], last: &State) -> Vec<Scene> {
+        let mut scenes = self.describe_steps(run);
+        scenes.extend(self.describe_violation(property, last));
+        scenes
     }
 }

@@ -3,10 +3,11 @@
 use super::super::history::Action;
 use super::super::value_name;
 use super::{Event, Register, State, Step, Versions};
+use crate::model_check::scene::{Actor, Role, Scene, names};
 
 impl Register {
     /// Describes the steps, merging consecutive stores of one value.
-    pub(super) fn describe_steps(&self, run: &[(State, Step)]) -> Vec<String> {
+    pub(super) fn describe_steps(&self, run: &[(State, Step)]) -> Vec<Scene> {
         let mut lines = Vec::new();
         let mut at = 0;
         while let Some(&(ref from, step)) = run.get(at) {
@@ -34,7 +35,7 @@ impl Register {
                     returns &= !(1 << writer);
                     self.stored(from, step, value, nodes, acknowledged)
                 }
-                Event::Forget { node } => format!("{} loses its data", self.nodes(1 << node)),
+                Event::Forget { node } => Scene::action(self.node(node), "loses its data"),
             };
             lines.push(line);
             lines.extend(self.clients_in(returns).map(|client| self.returned(from, client)));
@@ -43,9 +44,10 @@ impl Register {
     }
 
     /// Describes the violation if the last step does not show it.
-    pub(super) fn describe_violation(&self, property: super::Property, last: &State) -> Option<String> {
+    pub(super) fn describe_violation(&self, property: super::Property, last: &State) -> Option<Scene> {
         let (_, got, nodes) = self.missed(last).filter(|_| property == super::Property::NoLoss)?;
-        Some(format!("a read from {} would get {}", self.nodes(nodes), value_name(got)))
+        let nodes = self.nodes(nodes);
+        Some(Scene::remark(&format!("a read from {} would get {}", names(&nodes), value_name(got)), &nodes))
     }
 
     fn clients_in(&self, set: u8) -> impl Iterator<Item = usize> {
@@ -53,62 +55,62 @@ impl Register {
     }
 
     /// A node answers early.
-    fn answered(&self, from: &State, step: Step, client: usize) -> String {
-        let nodes = target(step);
-        let held = from.held[nodes.trailing_zeros() as usize];
-        let (who, node) = (client + 1, self.nodes(nodes));
+    fn answered(&self, from: &State, step: Step, client: usize) -> Scene {
+        let held = value_name(from.held[target(step).trailing_zeros() as usize]);
+        let (who, node) = (client_name(client), self.nodes(target(step)));
         let op = self.next(from, client);
         let also = if op.is_some_and(|op| from.history.is_invoked(op)) { "also " } else { "" };
-        match op.map(|op| self.plan[op].action) {
-            Some(Action::Write(_)) => format!("client {who} {also}asks {node} for its version"),
-            _ => format!("client {who} {also}reads {} from {node} and waits for more answers", value_name(held)),
+        if let Some(Action::Write(_)) = op.map(|op| self.plan[op].action) {
+            let sentence = format!("{who} {also}asks {} for its version", names(&node));
+            return Scene { sentence, ..Scene::message(who, "asks for its version", "", &node) };
         }
+        Scene::message(who, &format!("{also}reads {held}"), "from", &node).then(" and ", who, "waits for more answers")
     }
 
-    fn read(&self, from: &State, client: usize, asked: u8, value: u8, returns: bool) -> String {
-        let also = if from.nodes[client] == 0 { "" } else { "also " };
-        let end = if returns { "gets" } else { "must write back first" };
-        format!("client {} {also}reads from {} and {end} {}", client + 1, self.nodes(asked), value_name(value))
+    fn read(&self, from: &State, client: usize, asked: u8, value: u8, returns: bool) -> Scene {
+        let reads = if from.nodes[client] == 0 { "reads" } else { "also reads" };
+        let end = format!("{} {}", if returns { "gets" } else { "must write back first" }, value_name(value));
+        let who = client_name(client);
+        Scene::message(who, reads, "from", &self.nodes(asked)).then(" and ", who, &end)
     }
 
     /// A value is stored at some nodes.
-    fn stored(&self, from: &State, step: Step, value: u8, nodes: u8, acknowledged: bool) -> String {
-        let writer = self.writer(value);
-        let end = if acknowledged { " and is acknowledged" } else { "" };
+    fn stored(&self, from: &State, step: Step, value: u8, nodes: u8, acknowledged: bool) -> Scene {
+        let (writer, nodes) = (self.writer(value), self.nodes(nodes));
+        let (who, mut writes, mut queried) = (client_name(writer), format!("writes value {value}"), Vec::new());
         if let Event::Write { client, asked, .. } = step.what {
-            let who = usize::from(client) + 1;
-            let how = match self.setup.versions {
-                Versions::Clocks(clocks) => {
-                    format!("client {who} writes value {value} with timestamp {}", clocks[writer])
-                }
+            match self.setup.versions {
+                Versions::Clocks(clocks) => writes += &format!(" with timestamp {}", clocks[writer]),
                 Versions::Query if self.values > 1 => {
-                    let also = if from.nodes[writer] == 0 { "" } else { "also " };
+                    let also = if from.nodes[usize::from(client)] == 0 { "" } else { "also " };
                     let join = if acknowledged { "," } else { " and" };
-                    format!("client {who} {also}asks {} for versions{join} writes value {value}", self.nodes(asked))
+                    queried = self.nodes(asked);
+                    writes = format!("{also}asks {} for versions{join} {writes}", names(&queried));
                 }
-                Versions::Query => format!("client {who} writes value {value}"),
-            };
-            if nodes == 0 {
-                return format!("{how} and is acknowledged, but the nodes keep a value that they consider newer");
+                Versions::Query => {}
             }
-            return format!("{how} at {}{end}", self.nodes(nodes));
+            if nodes.is_empty() {
+                let end = "is acknowledged, but the nodes keep a value that they consider newer";
+                return Scene::action(who, &writes).then(" and ", who, end).involving(&queried);
+            }
+        } else if from.storing[writer] != value {
+            return match (0..self.clients).find(|client| from.storing[*client] == value) {
+                Some(reader) => Scene::message(client_name(reader), &format!("{writes} back"), "at", &nodes),
+                None => Scene::remark(&format!("the write of value {value} reaches {} late", names(&nodes)), &nodes),
+            };
         }
-        let running = |client: &usize| from.storing[*client] == value;
-        if running(&writer) {
-            return format!("client {} writes value {value} at {}{end}", writer + 1, self.nodes(nodes));
-        }
-        match (0..self.clients).find(running) {
-            Some(reader) => format!("client {} writes value {value} back at {}", reader + 1, self.nodes(nodes)),
-            None => format!("the write of value {value} reaches {} late", self.nodes(nodes)),
-        }
+        let write = Scene::message(who, &writes, "at", &nodes).involving(&queried);
+        if acknowledged { write.then(" and ", who, "is acknowledged") } else { write }
     }
 
     /// Describes an operation that returns because of another client's step, or after its write-back.
-    fn returned(&self, from: &State, client: usize) -> String {
-        let who = client + 1;
+    fn returned(&self, from: &State, client: usize) -> Scene {
+        let who = client_name(client);
         match self.next(from, client).map(|op| self.plan[op].action) {
-            Some(Action::Write(value)) => format!("the write of value {value} by client {who} is acknowledged"),
-            _ => format!("client {who} gets {}", value_name(from.storing[client])),
+            Some(Action::Write(value)) => {
+                Scene::remark(&format!("the write of value {value} by {who} is acknowledged"), &[who])
+            }
+            _ => Scene::action(who, &format!("gets {}", value_name(from.storing[client]))),
         }
     }
 
@@ -117,19 +119,15 @@ impl Register {
         op.map_or(0, |op| usize::from(op.client))
     }
 
-    /// `replica 0`, `replicas 0 and 2`, `replicas 0, 1 and 2`, `replica 0 and fallback node 1`.
-    fn nodes(&self, set: u8) -> String {
-        let replicas = set & ((1 << self.setup.replicas) - 1);
-        let names = |word: &str, set: u8, first: u8| {
-            let names: Vec<String> = (0..8).filter(|i| set >> i & 1 == 1).map(|i| (i - first).to_string()).collect();
-            match names.split_last() {
-                None => None,
-                Some((only, [])) => Some(format!("{word} {only}")),
-                Some((last, others)) => Some(format!("{word}s {} and {last}", others.join(", "))),
-            }
-        };
-        let named = [names("replica", replicas, 0), names("fallback node", set & !replicas, self.setup.replicas)];
-        named.into_iter().flatten().collect::<Vec<_>>().join(" and ")
+    fn node(&self, index: u8) -> Actor {
+        match index.checked_sub(self.setup.replicas) {
+            Some(beyond) => Role::FallbackNode.numbered(beyond),
+            None => Role::Replica.numbered(index),
+        }
+    }
+
+    fn nodes(&self, set: u8) -> Vec<Actor> {
+        (0..8).filter(|index| set >> index & 1 == 1).map(|index| self.node(index)).collect()
     }
 }
 
@@ -140,4 +138,8 @@ fn target(step: Step) -> u8 {
         Event::Store { node, .. } | Event::Forget { node } => 1 << node,
         Event::Read { .. } => 0,
     }
+}
+
+fn client_name(client: usize) -> Actor {
+    Role::Client.numbered(client + 1)
 }

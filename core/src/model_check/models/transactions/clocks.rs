@@ -6,6 +6,7 @@
 //! its key. A reader that finds a timestamp above its own, but within the stated clock bound, restarts at that one.
 
 use super::super::{Model, Properties, Property};
+use crate::model_check::scene::{Describe, Role, Scene, tell_from_scenes};
 
 /// The model of commit timestamps. Times are in ticks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -141,23 +142,30 @@ impl Model for Clocks {
         Properties::NONE.with_if(stale, Property::Linearizable).with_if(stale || reversed, Property::StrictSerializable)
     }
 
-    fn tell(&self, from: &State, step: Step) -> String {
+    tell_from_scenes!();
+}
+
+impl Describe for Clocks {
+    fn describe(&self, from: &State, step: Step) -> Scene {
         let to = self.after(from, step);
         let key = |k: u8| if k == 0 { 'x' } else { 'y' };
+        let who = |place: u8| Role::Transaction.numbered(place + 1);
         match step {
-            Step::Tick => "a tick passes".to_owned(),
+            Step::Tick => Scene::remark("a tick passes", &[]),
             Step::Write { writer } => {
                 let at = to.writers[usize::from(writer)].at.unwrap_or(0);
                 let then = if self.commit_wait { "" } else { " and returns" };
-                format!("transaction {} writes {} with timestamp {at}{then}", writer + 1, key(writer))
+                Scene::action(who(writer), &format!("writes {} with timestamp {at}{then}", key(writer)))
             }
-            Step::Return { writer } => format!("transaction {} returns", writer + 1),
+            Step::Return { writer } => Scene::action(who(writer), "returns"),
             Step::Read { key: k } => {
-                let at = to.reads_at.map_or(0, |(at, _)| at);
+                let (at, reader, writer, key) = (to.reads_at.map_or(0, |(at, _)| at), who(2), who(k), key(k));
                 match to.read[usize::from(k)] {
-                    Some(true) => format!("transaction 3 reads {} at {at} as transaction {} wrote it", key(k), k + 1),
-                    Some(false) => format!("transaction 3 reads {} at {at} as it was at first", key(k)),
-                    None => format!("transaction 3 meets a later {} and begins again at {at}", key(k)),
+                    Some(true) => {
+                        Scene::action(reader, &format!("reads {key} at {at} as {writer} wrote it")).involving(&[writer])
+                    }
+                    Some(false) => Scene::action(reader, &format!("reads {key} at {at} as it was at first")),
+                    None => Scene::action(reader, &format!("meets a later {key} and begins again at {at}")),
                 }
             }
         }

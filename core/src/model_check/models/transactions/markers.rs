@@ -5,6 +5,7 @@
 //! is open where it arrives.
 
 use super::super::{Model, Properties, Property};
+use crate::model_check::scene::{Describe, Role, Scene, tell_from_scenes};
 
 /// The model of transaction markers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -149,9 +150,13 @@ impl Model for Markers {
             .with_if(rolled_back && state.second_read, Property::AbortedReadFree)
     }
 
-    fn tell(&self, from: &State, step: Step) -> String {
+    tell_from_scenes!();
+}
+
+impl Describe for Markers {
+    fn describe(&self, from: &State, step: Step) -> Scene {
         let name = |partition: u8| NAMES[usize::from(partition)];
-        match step {
+        let sentence = match step {
             Step::Write => format!("the producer writes to x and y in transaction {}", from.current),
             Step::Decide if from.current == 1 => "the producer commits transaction 1".to_owned(),
             Step::Decide => "the producer rolls transaction 2 back".to_owned(),
@@ -167,7 +172,11 @@ impl Model for Markers {
                 format!("{} takes the late copy of the commit marker{then}", name(partition))
             }
             Step::Read { partition } => format!("a reader reads {} as transaction 2 wrote it", name(partition)),
-        }
+        };
+        Scene::remark(
+            &sentence,
+            &[if matches!(step, Step::Write | Step::Decide) { Role::Producer } else { Role::Receiver }.only()],
+        )
     }
 }
 

@@ -23,6 +23,7 @@ pub use script::{Action, End, Key, Script, Site, Transaction};
 pub use state::State;
 
 use super::{Model, Properties};
+use crate::model_check::scene::{Describe, Scene, tell_from_scenes};
 
 /// The isolation mechanism.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -88,7 +89,11 @@ impl Model for Transactions {
         state.broken
     }
 
-    fn tell(&self, from: &State, step: Step) -> String {
-        tell::tell(self, from, step)
+    tell_from_scenes!();
+}
+
+impl Describe for Transactions {
+    fn describe(&self, from: &State, step: Step) -> Scene {
+        tell::describe(self, from, step)
     }
 }

@@ -4,9 +4,10 @@ use super::Transactions;
 use super::apply::Step;
 use super::script::{Action, End, Key};
 use super::state::{Phase, State};
+use crate::model_check::scene::{Role, Scene};
 
-pub(super) fn tell(machine: &Transactions, from: &State, step: Step) -> String {
-    let name = |place: u8| format!("transaction {}", place + 1);
+pub(super) fn describe(machine: &Transactions, from: &State, step: Step) -> Scene {
+    let name = |place: u8| Role::Transaction.numbered(place + 1);
     match step {
         Step::Act { transaction } => act(machine, from, transaction),
         Step::Finish { transaction } => {
@@ -18,33 +19,37 @@ pub(super) fn tell(machine: &Transactions, from: &State, step: Step) -> String {
                 Phase::Aborted => "is aborted because data that it read has changed",
                 Phase::Waiting | Phase::Active => "is rejected, and its writes are sent again without new reads",
             };
-            format!("{} {what}", name(transaction))
+            Scene::action(name(transaction), what)
         }
         Step::Victim { transaction } => {
             let to = machine.after(from, step);
             let again = to.all[usize::from(transaction)].is(Phase::Active);
             let then = if again { ", and its writes are sent again without new reads" } else { "" };
-            format!("{} waits for a lock and is aborted{then}", name(transaction))
+            Scene::action(name(transaction), &format!("waits for a lock and is aborted{then}"))
         }
-        Step::Show { transaction } => format!("the replica shows {}", name(transaction)),
+        Step::Show { transaction } => {
+            Scene::remark(&format!("the replica shows {}", name(transaction)), &[name(transaction)])
+        }
     }
 }
 
-fn act(machine: &Transactions, from: &State, transaction: u8) -> String {
+fn act(machine: &Transactions, from: &State, transaction: u8) -> Scene {
     let place = usize::from(transaction);
-    let name = transaction + 1;
+    let who = Role::Transaction.numbered(transaction + 1);
     match machine.next(place, &from.all[place]) {
-        Some(Action::Write(key)) => format!("transaction {name} writes {}", letter(key)),
+        Some(Action::Write(key)) => Scene::action(who, &format!("writes {}", letter(key))),
         Some(Action::Read(key)) => {
-            let to = machine.after(from, Step::Act { transaction });
-            let of = match to.all[place].read[key as usize] {
-                None => "as it wrote it itself".to_owned(),
-                Some(0) => "as it was at first".to_owned(),
-                Some(writer) => format!("as transaction {writer} wrote it"),
-            };
-            format!("transaction {name} reads {} {of}", letter(key))
+            let reads = |version: &str| Scene::action(who, &format!("reads {} as {version}", letter(key)));
+            match machine.after(from, Step::Act { transaction }).all[place].read[key as usize] {
+                None => reads("it wrote it itself"),
+                Some(0) => reads("it was at first"),
+                Some(writer) => {
+                    let writer = Role::Transaction.numbered(writer);
+                    reads(&format!("{writer} wrote it")).involving(&[writer])
+                }
+            }
         }
-        None => format!("transaction {name} does nothing"),
+        None => Scene::action(who, "does nothing"),
     }
 }
 
