@@ -216,32 +216,34 @@ fn partition(d: &DatasetView<'_>) -> Option<Choice> {
     let (side, both) = ("minority side", "both sides");
     let several = d.system().datasets().count() > 1;
     let of = if several { format!(" of {}", code(d.id)) } else { String::new() };
-    let mut groups: Vec<(&'static str, Vec<&'static str>)> = Vec::new();
+    let mut groups: Vec<(UnderPartition, Vec<&'static str>)> = Vec::new();
     // An operation without a stated behaviour follows the CAP stance of its dataset.
     let both_accept = d.cap_stance() == Some(CapStance::Ap);
     for o in d.operations() {
         let open = !o.under_partition().stated() && both_accept;
         let by_stance = if o.writes() { UnderPartition::AcceptDiverge } else { UnderPartition::StaleRead };
-        let does = match allowed(&o, if open { by_stance } else { o.under_partition().value? }) {
-            UnderPartition::Fail => "rejects",
-            UnderPartition::StaleRead => "may return old data for",
-            UnderPartition::QueueWrite => "queues",
-            UnderPartition::AcceptDiverge => "accepts",
-        };
+        let does = allowed(&o, if open { by_stance } else { o.under_partition().value? });
         match groups.iter_mut().find(|(known, _)| *known == does) {
             Some((_, names)) => names.push(o.id.text()),
             None => groups.push((does, vec![o.id.text()])),
         }
     }
-    let diverges = groups.iter().any(|(does, _)| *does == "accepts");
-    let limit = |does: &str| if does.starts_with("may return") { session_limit(d) } else { "" };
-    let told: Vec<String> =
-        groups.iter().map(|(does, names)| format!("{does} {}{}", prose::names(names, 3), limit(does))).collect();
+    let diverges = groups.iter().any(|(does, _)| *does == UnderPartition::AcceptDiverge);
+    let mut told = Vec::new();
+    for (does, names) in &groups {
+        let names = prose::names(names, 3);
+        told.push(match does {
+            UnderPartition::Fail => format!("rejects {names}"),
+            UnderPartition::StaleRead => format!("may return old data for {names}{}", session_limit(d)),
+            UnderPartition::QueueWrite => format!("queues {names}"),
+            UnderPartition::AcceptDiverge => format!("accepts {names}"),
+        });
+    }
     let text = match groups.as_slice() {
         [] => return None,
-        [("rejects", _)] => format!("During a network partition, the {side}{of} rejects reads and writes."),
+        [(UnderPartition::Fail, _)] => format!("During a network partition, the {side}{of} rejects reads and writes."),
         _ if diverges => {
-            let other = groups.iter().any(|(does, _)| *does == "may return old data for");
+            let other = groups.iter().any(|(does, _)| *does == UnderPartition::StaleRead);
             let old =
                 if other { format!(", and reads may return old data{}", session_limit(d)) } else { String::new() };
             let to = if several { format!(" to {}", code(d.id)) } else { String::new() };

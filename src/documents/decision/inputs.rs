@@ -128,18 +128,25 @@ impl Input {
     }
 }
 
+/// The sides of a turning point.
+const ABOVE: &str = "Above";
+const BELOW: &str = "Below";
+
 impl TurningPoint {
     /// "Below 900 requests/s, the peak load overloads `orders`."
     pub fn says(&self, value: &Stated) -> String {
-        let then =
-            if self.appears { self.headline.clone() } else { format!("it is no longer true that {}", self.headline) };
-        format!("{} {}, {then}.", self.side, self.at.beside(value))
+        format!("{} {}, {}.", self.side, self.at.beside(value), self.consequence())
+    }
+
+    fn consequence(&self) -> String {
+        if self.appears { self.headline.clone() } else { format!("it is no longer true that {}", self.headline) }
     }
 
     /// "If it is below 900 requests/s, the peak load overloads `orders`."
-    fn in_a_sentence(&self, subject: &str, value: &Stated) -> String {
-        let says = self.says(value);
-        format!("If {subject} {}{}", self.side.to_lowercase(), says.strip_prefix(self.side).unwrap_or(&says))
+    fn in_a_sentence(&self, subject: &str, value: &Stated, zone_down: Option<&Number>) -> String {
+        let reserve =
+            zone_down.map_or_else(String::new, |needed| format!(", or {} with one zone down", needed.beside(value)));
+        format!("If {subject} {} {}{reserve}, {}.", self.side.to_lowercase(), self.at.beside(value), self.consequence())
     }
 }
 
@@ -277,7 +284,7 @@ fn turning_point(
     let above = up != (input.unit == Unit::Availability);
     let at = input.unit.scaled(input.value, if up { high } else { 1.0 / high });
     (margin < 1.0).then(|| TurningPoint {
-        side: if above { "Above" } else { "Below" },
+        side: if above { ABOVE } else { BELOW },
         at: input.unit.number(at, 1.0 - input.value),
         headline: turn.headline,
         appears: turn.appears,
@@ -419,7 +426,7 @@ fn shown<'i>(all: &'i [Input], lead: Option<&str>) -> Vec<Vec<&'i Input>> {
         let same = |(other, known): &(&Input, &TurningPoint)| {
             (other.what, other.source, known.side) == (input.what, input.source, turn.side)
                 && known.at.same(&turn.at)
-                && general_headline(other, known) == general_headline(input, turn)
+                && general_headline(other, known, "it") == general_headline(input, turn, "it")
         };
         match groups.iter_mut().find(|g| g.first().is_some_and(&same)) {
             Some(group) => group.push((input, turn)),
@@ -430,9 +437,9 @@ fn shown<'i>(all: &'i [Input], lead: Option<&str>) -> Vec<Vec<&'i Input>> {
     groups.into_iter().map(|g| g.into_iter().map(|(input, _)| input).collect()).collect()
 }
 
-/// The consequence with "it" for the entity of an input.
-fn general_headline(input: &Input, turn: &TurningPoint) -> String {
-    input.names.iter().fold(turn.headline.clone(), |text, name| text.replace(&code(name), "it"))
+/// The consequence with a pronoun for the entity of an input.
+fn general_headline(input: &Input, turn: &TurningPoint, pronoun: &str) -> String {
+    input.names.iter().fold(turn.headline.clone(), |text, name| text.replace(&code(name), pronoun))
 }
 
 /// The paragraph "Inputs to confirm" of the opening page.
@@ -444,21 +451,15 @@ pub fn paragraph(all: &[Input], lead: Option<&str>) -> Option<String> {
         if others.is_empty() {
             let each = if first.names.len() > 1 { " each" } else { "" };
             text.say(format!("The {} ({}{each}) {}.", first.name(), first.shown, first.source.0));
-            let sentence = turn.in_a_sentence("it is", &first.shown);
-            text.say(match first.zone_down.as_ref().filter(|_| turn.side == "Below") {
-                Some(needed) => {
-                    let reserve = format!(", or {} with one zone down, ", needed.beside(&first.shown));
-                    sentence.replacen(", ", &reserve, 1)
-                }
-                None => sentence,
-            });
+            let zone_down = first.zone_down.as_ref().filter(|_| turn.side == BELOW);
+            text.say(turn.in_a_sentence("it is", &first.shown, zone_down));
             continue;
         }
         let named: Vec<String> = group.iter().map(|i| format!("{} ({})", prose::names(&i.names, 3), i.shown)).collect();
         let what = crate::text::plural(first.what);
         text.say(format!("The {what} of {} {}.", prose::list(&named), first.source.1));
-        let them = general_headline(first, turn).replace(" it", " them");
-        text.say(TurningPoint { headline: them, ..turn.clone() }.in_a_sentence("they are", &first.shown));
+        let them = general_headline(first, turn, "them");
+        text.say(TurningPoint { headline: them, ..turn.clone() }.in_a_sentence("they are", &first.shown, None));
     }
     (!text.is_empty()).then(|| format!("**Inputs to confirm.** {}", text.end()))
 }

@@ -14,11 +14,11 @@ use std::collections::{HashMap, HashSet};
 
 use crate::evaluation::assessment;
 use crate::evaluation::rules::in_files::{InFiles, Proof};
-use crate::evaluation::rules::{self, Grade, Listed, RULES, Rule, Severity};
+use crate::evaluation::rules::{self, Grade, Listed, Rule, Severity};
 use crate::model::brief::{Brief, Confidence, Edit, Value, apply};
 use crate::order::Order;
 use crate::sources::import::render::Texts;
-use crate::sources::import::{Choices, Found, Imported, Place, RemarkKind, Source, merge};
+use crate::sources::import::{Choices, Found, Imported, Place, Source, merge};
 use crate::sources::secrets::Masked;
 use crate::text::{agree, count, some_of};
 use reach::Reach;
@@ -28,6 +28,8 @@ use reach::Reach;
 pub(crate) struct Scan {
     /// The place, the format and the size of the system, in one line.
     pub system: String,
+    /// The folder or the files of the system.
+    pub place: String,
     /// The commands that rendered it.
     pub commands: Vec<String>,
     /// Folders and files with other systems or environments.
@@ -257,6 +259,7 @@ impl Scan {
             });
         Self {
             system: headline(found, &reach),
+            place: place_of(found),
             commands: found.scope.commands.clone(),
             others,
             brief,
@@ -267,12 +270,9 @@ impl Scan {
     }
 }
 
-fn headline(found: &Found, reach: &Reach) -> String {
+fn place_of(found: &Found) -> String {
     let parts = &found.scope.parts;
-    let mut formats: Vec<&str> = parts.iter().map(|(_, format)| *format).collect();
-    formats.sort_unstable();
-    formats.dedup();
-    let place = match parts.as_slice() {
+    match parts.as_slice() {
         [] => some_of(&found.files, 1),
         [(path, _)] => path.clone(),
         [(first, _), rest @ ..] => {
@@ -285,7 +285,15 @@ fn headline(found: &Found, reach: &Reach) -> String {
                 std::iter::once(first.as_str()).chain(first.rmatch_indices('/').map(|(i, _)| &first[..i]));
             folders.find(shared).map_or_else(|| some_of(parts.iter().map(|(path, _)| path), 1), ToOwned::to_owned)
         }
-    };
+    }
+}
+
+fn headline(found: &Found, reach: &Reach) -> String {
+    let parts = &found.scope.parts;
+    let mut formats: Vec<&str> = parts.iter().map(|(_, format)| *format).collect();
+    formats.sort_unstable();
+    formats.dedup();
+    let place = place_of(found);
     let of_kind = |kind: &str| {
         found.values.iter().filter_map(|v| v.path.strip_prefix(kind)?.split('.').next()).collect::<HashSet<_>>()
     };
@@ -322,12 +330,9 @@ fn notes(found: &Found, reach: &Reach) -> Vec<String> {
         out.push(format!("every request needs the one host that compose runs on{data}"));
     }
     let is_chart = found.scope.parts.iter().any(|(_, format)| *format == "Helm");
-    if is_chart && found.scope.commands.iter().any(|command| command.starts_with("helm ") && !command.contains(" -f "))
-    {
+    if is_chart && found.scope.has_chart_without_values {
         out.push("the chart's default values were used; give yours with --values".to_owned());
     }
-    let choices =
-        found.remarks.iter().filter(|remark| remark.kind == RemarkKind::Unclear && remark.what.starts_with("--env"));
-    out.extend(choices.map(|remark| format!("{}: {}", remark.what, remark.text)));
+    out.extend(found.scope.unknown_environment.iter().map(ToString::to_string));
     out
 }

@@ -72,9 +72,7 @@ impl Survey {
     pub(crate) fn since(&mut self, old: &Self) -> usize {
         // Which system counts as the main one can change.
         let name = |finding: &Finding| finding.key.split('@').next().unwrap_or_default().to_owned();
-        let place = |survey: &Self, finding: &Finding| {
-            survey.systems[finding.system].system.split(" (").next().map(ToOwned::to_owned)
-        };
+        let place = |survey: &Self, finding: &Finding| survey.systems[finding.system].place.clone();
         let is_one = old.systems.len() == 1 && self.systems.len() == 1;
         let mut by_name = std::collections::HashMap::<_, Vec<_>>::new();
         for was in &old.findings {

@@ -6,6 +6,7 @@ use super::Part;
 use super::doc::Node;
 use super::report::listed;
 use super::resources::{Remark, RemarkKind};
+use crate::sources::secrets::Masked;
 
 /// The environment that a document is for.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -152,7 +153,7 @@ impl Standing {
 }
 
 /// Keeps the parts of one environment, and those that hold for all.
-pub(super) fn choose(parts: &mut Vec<Part>, wanted: Option<&str>, remarks: &mut Vec<Remark>) {
+pub(super) fn choose(parts: &mut Vec<Part>, wanted: Option<&str>, scope: &mut super::Scope, remarks: &mut Vec<Remark>) {
     let known: BTreeSet<&Environment> = parts.iter().filter_map(|p| p.environment.as_ref()).collect();
     let mut unclear = |what: String, text: String| {
         remarks.push(Remark { kind: RemarkKind::Unclear, what, text, question: None });
@@ -162,7 +163,9 @@ pub(super) fn choose(parts: &mut Vec<Part>, wanted: Option<&str>, remarks: &mut 
             let names: BTreeSet<&str> = known.iter().map(|e| e.name.as_str()).collect();
             let names: Vec<&str> = names.into_iter().collect();
             let those = if names.is_empty() { "none".to_owned() } else { listed(&names) };
-            unclear(format!("--env {wanted}"), format!("no file is for this environment; the files name {those}"));
+            let text = format!("no file is for this environment; the files name {those}");
+            scope.unknown_environment = Some(Masked::message(&format!("--env {wanted}: {text}")));
+            unclear(format!("--env {wanted}"), text);
         }
         parts.retain(|p| p.environment.as_ref().is_none_or(|e| e.name == wanted));
         return;

@@ -123,6 +123,10 @@ pub(crate) struct Scope {
     pub others: Vec<String>,
     /// The commands that rendered it.
     pub commands: Vec<String>,
+    /// Whether a chart was rendered without a file of values.
+    pub has_chart_without_values: bool,
+    /// Says that no file is for the wanted environment.
+    pub unknown_environment: Option<Masked>,
     /// The services that run as pods.
     pub pods: HashSet<String>,
     /// The services that compose starts on one host, each with its place.
@@ -220,7 +224,7 @@ pub(crate) fn import_rendered(
     }
     formats::compose::inherit(&mut parts);
     formats::compose::join_layers(&mut parts);
-    environment::choose(&mut parts, wanted, &mut out.remarks);
+    environment::choose(&mut parts, wanted, &mut out.scope, &mut out.remarks);
     owners::fold(&mut parts);
     let named = |f: &&File<'_>| f.given || wanted.is_some() && environment::named(&f.name) == wanted;
     let given: HashSet<&str> = files.iter().filter(named).map(|f| &*f.name).collect();

@@ -88,6 +88,10 @@ impl Rendering {
     pub(crate) fn relocate(&self, found: &mut Found, texts: &Texts) {
         let used = |one: &&Rendered| found.files.contains(&one.input.output_name());
         found.scope.commands = self.outputs.iter().filter(used).map(|one| one.command.clone()).collect();
+        found.scope.has_chart_without_values = self.outputs.iter().filter(used).any(|one| match &one.input {
+            Input::Chart(chart) => chart.values.iter().all(|values| values.file().is_none()),
+            Input::Overlay(_) => false,
+        });
         let mut origins: HashMap<Arc<str>, origin::Origins<'_>> =
             self.outputs.iter().map(|one| (one.input.output_name(), origin::Origins::new(one, texts))).collect();
         let mut files = Vec::new();
