@@ -8,9 +8,12 @@
 mod client;
 mod commands;
 mod formulas;
+mod fourth;
 mod records;
 mod stored;
 mod support;
 mod third;
+#[cfg(feature = "mcp")]
+mod tools;
 mod types;
 mod variants;

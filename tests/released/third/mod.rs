@@ -3,8 +3,6 @@
 
 mod api;
 mod engine;
-#[cfg(feature = "mcp")]
-mod tools;
 
 use std::fs;
 

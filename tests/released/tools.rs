@@ -3,13 +3,22 @@
 use serde_json::{Map, Value, json};
 
 use crate::commands::has;
+use crate::support::Folder;
 
-fn released() -> Map<String, Value> {
-    serde_json::from_str(include_str!("tools.json")).unwrap()
+/// The tools of each release, with the folder of its files.
+fn released() -> Vec<(&'static str, String, Value)> {
+    let mut all = Vec::new();
+    for (files, text) in
+        [("third/files", include_str!("third/tools.json")), ("fourth/files", include_str!("fourth/tools.json"))]
+    {
+        let tools: Map<String, Value> = serde_json::from_str(text).unwrap();
+        all.extend(tools.into_iter().map(|(name, tool)| (files, name, tool)));
+    }
+    all
 }
 
 /// The result of one request to a new server.
-fn request(method: &str, params: &Value) -> Value {
+fn request(files: &str, method: &str, params: &Value) -> Value {
     let client = json!({ "protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": { "name": "test", "version": "1" } });
     let input = format!(
         "{}\n{}\n{}\n",
@@ -17,7 +26,7 @@ fn request(method: &str, params: &Value) -> Value {
         json!({ "jsonrpc": "2.0", "method": "notifications/initialized" }),
         json!({ "jsonrpc": "2.0", "id": 2, "method": method, "params": params }),
     );
-    let out = String::from_utf8(super::folder().run(&["mcp".to_owned()], &input).stdout).unwrap();
+    let out = String::from_utf8(Folder::with(files).run(&["mcp".to_owned()], &input).stdout).unwrap();
     let mut replies = out.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
     replies.find(|reply| reply["id"] == 2).unwrap()["result"].take()
 }
@@ -28,8 +37,8 @@ fn list(value: &Value) -> &[Value] {
 
 #[test]
 fn tools_keep_their_arguments_and_require_no_new_ones() {
-    let tools = request("tools/list", &json!({}));
-    for (name, old) in released() {
+    let tools = request("third/files", "tools/list", &json!({}));
+    for (_, name, old) in released() {
         let tool = list(&tools["tools"]).iter().find(|tool| tool["name"] == name);
         let schema = &tool.unwrap_or_else(|| panic!("no tool {name}"))["inputSchema"];
         assert!(list(&schema["required"]).iter().all(|key| list(&old["required"]).contains(key)), "{name}");
@@ -43,8 +52,8 @@ fn tools_keep_their_arguments_and_require_no_new_ones() {
 
 #[test]
 fn results_keep_their_keys() {
-    for (name, old) in released() {
-        let result = request("tools/call", &json!({ "name": name, "arguments": old["call"] }));
+    for (files, name, old) in released() {
+        let result = request(files, "tools/call", &json!({ "name": name, "arguments": old["call"] }));
         for key in list(&old["keys"]) {
             assert!(has(&result["structuredContent"], key.as_str().unwrap()), "{name}: no {key} in {result}");
         }
