@@ -1,4 +1,4 @@
-# A tag such as v0.1.0 builds the program for three systems and attaches it to a draft release.
+# A tag such as v0.1.0 builds the program for three systems and attaches archives and wheels to a draft release.
 name: Release
 
 on:
@@ -21,11 +21,12 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          # musl, so that the program does not need the glibc version of the runner.
-          - { os: ubuntu-latest, target: x86_64-unknown-linux-musl, program: dsbench }
+          # musl, so that the program does not need the glibc version of the runner. It is static, so one wheel fits any Linux.
+          - { os: ubuntu-latest, target: x86_64-unknown-linux-musl, program: dsbench, tags: manylinux_2_17 musllinux_1_1 }
           - { os: macos-latest, target: aarch64-apple-darwin, program: dsbench }
           - { os: windows-latest, target: x86_64-pc-windows-msvc, program: dsbench.exe }
     env:
+      TAGS: ${{ matrix.tags }}
       TARGET: ${{ matrix.target }}
       PROGRAM: target/${{ matrix.target }}/dist/${{ matrix.program }}
     steps:
@@ -38,7 +39,15 @@ jobs:
         run: |
           rustup toolchain install stable --profile minimal --target "$TARGET" --no-self-update
           rustup default stable
-      - run: cargo build --locked --profile dist --target "$TARGET"
+      - uses: actions/setup-python@v5
+        with:
+          python-version: '3.12'
+      - name: Build the program and its wheel
+        run: |
+          python3 -m pip install maturin==1.17.1
+          # shellcheck disable=SC2086 # Each tag is an argument.
+          maturin build --profile dist --target "$TARGET" --out archives ${TAGS:+--compatibility $TAGS}
+          .ci/wheel archives/*.whl
       - name: Check that the program runs and has the version of the tag
         run: |
           test "$("$PROGRAM" --version)" = "dsbench ${GITHUB_REF_NAME#v}"
@@ -46,7 +55,7 @@ jobs:
       - name: Pack
         run: |
           name="dsbench-$GITHUB_REF_NAME-$TARGET"
-          mkdir "$name" archives
+          mkdir "$name"
           cp "$PROGRAM" README.md CHANGELOG.md LICENSE "$name"
           if [ "$RUNNER_OS" = Windows ]; then
             7z a "archives/$name.zip" "$name"
