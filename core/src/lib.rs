@@ -1,6 +1,6 @@
 //! The inner loops of `dsbench`: formulas, state models and the event simulation, all on plain arguments.
 //!
-//! They are a crate of their own so that tests run them optimised. It has no stable interface; `dsbench` exports each
+//! They are a crate of their own so that every build optimises them. It has no stable interface; `dsbench` exports each
 //! module at the same path.
 
 pub mod formulas;
