@@ -33,7 +33,7 @@ const ENDINGS: [&str; 16] = [
 const LAST_WORDS: [&str; 5] = ["pass", "pw", "sig", "requirepass", "masterauth"];
 
 /// Parameters of an address that hold a credential, although these words are harmless elsewhere.
-const PARAMETERS: [&str; 7] = ["key", "key_id", "keyid", "auth", "code", "jwt", "sas"];
+const PARAMETERS: [&str; 8] = ["appid", "key", "key_id", "keyid", "auth", "code", "jwt", "sas"];
 
 /// Programs that take a password after `-p`, `-P`, `-a` or `-w`.
 const CLIENTS: [&str; 9] =
@@ -53,6 +53,7 @@ pub(super) fn masked(text: &str) -> String {
     secrets.extend(before_hosts(text));
     secrets.extend(after_keys(text));
     secrets.extend(after_flags(text));
+    secrets.extend(in_labels(text));
     replaced(text, secrets)
 }
 
@@ -133,6 +134,35 @@ fn before_hosts(text: &str) -> Vec<Range<usize>> {
         (!host_first).then(|| at + colon + 1..at + word[..stop].rfind('@').unwrap_or(first))
     };
     words_with_offsets(text, |c| c.is_whitespace() || c == '"').filter_map(password).collect()
+}
+
+/// The runs of random letters and digits in a text with a path, such as the token of a webhook.
+pub(super) fn random_parts(text: &str) -> Vec<Range<usize>> {
+    let mut out = Vec::new();
+    for (at, word) in words_with_offsets(text, |c| !c.is_ascii_alphanumeric()) {
+        if word.len() >= 16 && word.contains(|c: char| c.is_ascii_digit()) && text[..at].contains('/') {
+            out.push(at..at + word.len());
+        }
+    }
+    out
+}
+
+/// `instance="https://host/TOKEN"` and `dsn="user/password@host"`. Outside a label, a random path is a link to a page.
+fn in_labels(text: &str) -> Vec<Range<usize>> {
+    let mut out = Vec::new();
+    for (at, value) in words_with_offsets(text, |c| c == '"') {
+        if !text[..at].ends_with("=\"") && !text[..at].ends_with("~\"") {
+            continue;
+        }
+        out.extend(random_parts(value).into_iter().map(|part| at + part.start..at + part.end));
+        if let (Some(slash), Some(host)) = (value.find('/'), value.rfind('@'))
+            && slash > 0
+            && !value[..slash].contains(':')
+        {
+            out.push(at + slash + 1..at + host);
+        }
+    }
+    out
 }
 
 fn in_name(c: char) -> bool {
@@ -220,6 +250,12 @@ mod tests {
             ("Server=db;Pwd={a;b=}}c};User=sa", "Server=db;Pwd={***};User=sa"),
             ("mysql -uroot -pa:b -h db", "mysql -uroot -p*** -h db"),
             ("tool --db-password 'a b' now", "tool --db-password '***' now"),
+            (
+                "up{instance=\"https://hooks/T1/Zq7Kx9mPw2Lr8Tv4Bn6Y\"} == 0",
+                "up{instance=\"https://hooks/T1/***\"} == 0",
+            ),
+            ("up{dsn=\"app/ab@db\"} == 0", "up{dsn=\"app/***@db\"} == 0"),
+            ("https://weather/?appid=ab&city=x", "https://weather/?appid=***&city=x"),
             ("curl -u ops:ab -s wiki", "curl -u *** -s wiki"),
         ] {
             assert_eq!(masked(text), want);
@@ -231,6 +267,7 @@ mod tests {
         for text in [
             "https://wiki/@team/reset-password#step:2",
             "http://token:8080/page",
+            "https://wiki/d/Zq7Kx9mPw2Lr8Tv4Bn6Y",
             "mailto:ops@example.org",
             "vault_token == 0 or vault_token != 1",
             "job:errors:rate5m{instance=\"http://a:80\",owner=\"a@b\"} @ end() > 1",

@@ -7,7 +7,7 @@ use std::fmt;
 use std::ops::Deref;
 
 pub use credentials::UNKNOWN;
-use credentials::{MASK, masked};
+use credentials::{MASK, masked, random_parts};
 pub(crate) use credentials::{names_a_secret, without_users};
 
 /// A text without credentials. Every constructor masks, and the original is not kept.
@@ -39,9 +39,17 @@ impl Masked {
     /// The name of a service or an instance; `None` if it may hold a credential or a mail address.
     pub(crate) fn name(text: &str) -> Option<Self> {
         // A package of npm starts with `@`, and often names its service.
-        let has_value = text.strip_prefix('@').unwrap_or(text).contains(['@', '=', '?', '%']) || text.contains("://");
+        let name = text.strip_prefix('@').unwrap_or(text);
+        let name = name.rsplit_once('@').filter(|(_, suffix)| is_qualifier(suffix)).map_or(name, |(name, _)| name);
+        let has_value = name.contains(['@', '=', '?', '%']) || name.contains("://") || !random_parts(name).is_empty();
         (!has_value && masked(text) == text).then(|| Self(text.to_owned()))
     }
+}
+
+/// Whether the text after the `@` of a name is a version or a provider of Traefik, and so no host.
+fn is_qualifier(suffix: &str) -> bool {
+    let is_version = suffix.split('.').count() <= 3 && suffix.split('.').all(|part| part.parse::<u16>().is_ok());
+    is_version || ["docker", "file", "internal", "kubernetes", "kubernetescrd"].contains(&suffix)
 }
 
 /// The host of an address with its port; `None` where it could be a part of a credential.
@@ -106,7 +114,16 @@ mod tests {
 
     #[test]
     fn usual_names_and_messages_stay() {
-        for name in ["auth-token", "@shop/orders", "unknown_service:java", "db:5432", "Order API", "Bücher"] {
+        for name in [
+            "auth-token",
+            "@shop/orders",
+            "orders@1.2.3",
+            "api@docker",
+            "unknown_service:java",
+            "db:5432",
+            "Order API",
+            "Bücher",
+        ] {
             assert_eq!(Masked::name(name).as_deref(), Some(name));
         }
         let message = "auth-token: it runs once, see secret.yaml:3";
