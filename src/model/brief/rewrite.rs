@@ -397,6 +397,8 @@ fn rename(doc: &mut DocumentMut, path: &str, to: &str) -> Result<(), Error> {
     let brief = super::read(&doc.to_string())
         .map_err(|p| Error::Syntax(p.first().map_or_else(String::new, ToString::to_string)))?;
     let follow = links::following(&brief, path, to)?;
+    // A new table has no position yet, and would move behind its siblings.
+    super::order::settle(doc);
     let keys = keys_of(&Path::parse(path)?.0);
     let (parent, last) = holder(doc.as_table_mut(), &keys)?;
     let item = parent.remove(last).ok_or_else(|| Error::Missing(path.to_owned()))?;
