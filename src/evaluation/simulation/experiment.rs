@@ -63,7 +63,9 @@ pub(super) fn struck(design: &Design, disturbances: &[Disturbance]) -> Vec<usize
 /// The seconds after which all timeouts and budgets act on a backlog; None if something slower can still end it.
 fn settling(design: &Design) -> Option<f64> {
     let model = &design.model;
+    // Redeliveries keep a backlog growing long after the fault, although it drains in the end.
     if design.stations.iter().any(|part| part.levels_peaks)
+        || model.stations.iter().any(|station| station.broker.is_some())
         || model.calls.iter().any(|call| call.guards.throttle.is_some())
         || model.stations.iter().any(|s| s.instances.is_some())
     {
