@@ -223,13 +223,13 @@ pub struct ExportedFile {
 /// let brief = api::read("schema = 2\nbrief.title = 'Checkout'")?;
 /// let files = api::export(&brief, "checkout")?;
 /// assert_eq!([&files[0].path, &files[1].path], ["checkout.md", "checkout/record.md"]);
-/// assert!(files[0].text.contains("# Checkout\n\n**Not ready"));
+/// assert!(files[0].text.contains("<!-- dsbench: status -->\n\n**Not ready"));
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 pub fn export(brief: &Brief, name: &str) -> Result<Vec<ExportedFile>, TemplateError> {
     let whole = assessment::sampled(brief.clone().into(), None, &|_| true);
-    let extras = export::Extras { pictures: false, links: &[] };
+    let extras = export::Extras::default();
     let (source, document) = (format!("{name}.brief.toml"), format!("{name}.md"));
-    let files = export::files_of(&whole, &whole.system(), &source, &export::Overrides::new(), &document, extras)?;
+    let files = export::files_of(&whole, &whole.system(), &source, &export::Overrides::new(), &document, extras)?.files;
     Ok(files.into_iter().map(|(path, text)| ExportedFile { path, text }).collect())
 }

@@ -72,6 +72,11 @@ impl briefs::WriteLog for Context {
     fn wrote(&mut self, path: &Path) {
         Self::wrote(self, path);
     }
+
+    fn backed_up(&mut self, copy: &Path) {
+        let name = copy.file_name().unwrap_or_default().to_string_lossy();
+        self.say(&format!("note: the former text is kept beside the document, as {name}"));
+    }
 }
 
 /// Runs the program on its arguments, the program's name first.

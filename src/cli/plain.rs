@@ -60,7 +60,7 @@ pub fn run(path: &Path, name: Option<PathName>, context: &mut Context) -> Outcom
         };
         // A run that has answered what a review needs ends there.
         if name.is_none() && was_required && route.topics_left().is_none() {
-            let left = crate::evaluation::questions::left_for_review(p.facts.counts().required);
+            let left = crate::documents::decision::left_for_review(&p.facts);
             writeln!(context.out, "{left} `dsbench export` writes the document.")?;
             break;
         }

@@ -2,10 +2,11 @@
 //! exported macros, which must expand to public paths.
 
 pub mod coverage;
+pub mod decision;
 
 pub use crate::app::{session, store};
 pub use crate::documents::review::handoff;
-pub use crate::documents::{decision, export, review};
+pub use crate::documents::{export, review};
 pub use crate::evaluation::model_check::{claims as machines, models as verify};
 pub use crate::evaluation::{
     diagnose, map, model_check, numbers, questions, reference, rules, rules as findings, scan, simulation, whatif,

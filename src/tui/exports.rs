@@ -5,7 +5,9 @@ use std::path::Path;
 use crate::app::report::files::FileState;
 use crate::app::session::exporting::{self, Target, There, Written};
 use crate::app::session::{Msg, export_plan};
-use crate::app::store::{Error, listing, source_of};
+use crate::app::store::{listing, source_of};
+use crate::app::tasks::authored;
+use crate::app::tasks::failure::Failure;
 use crate::app::tasks::files::{self, Compared, NotWritten, Planned};
 use crate::documents::generate::{self, KINDS, Kind, Output, stamp};
 use crate::text::diff::difference;
@@ -24,6 +26,33 @@ pub enum Task {
 
 /// Runs a task for the brief at this path.
 pub fn run(sheet: &export_plan::Sheet, brief: &Path, task: Task) -> Msg {
+    let done = match &sheet.into {
+        Some(file) => into_file(sheet, brief, file, task),
+        None => to_folder(sheet, brief, task),
+    };
+    done.unwrap_or_else(|failure| match task {
+        // The panel still opens, because it is the place to choose another file.
+        Task::Look => {
+            let path = sheet.into.clone().unwrap_or_else(|| Path::new(OUT).join(&sheet.file)).display().to_string();
+            Msg::ExportSeen(vec![Target {
+                path,
+                there: There::Unreadable(in_a_line(&failure)),
+                difference: [failure.lines, failure.hints].concat().join("\n"),
+            }])
+        }
+        Task::Write { .. } => Msg::Trouble(in_a_line(&failure)),
+    })
+}
+
+fn into_file(sheet: &export_plan::Sheet, brief: &Path, file: &Path, task: Task) -> Result<Msg, Failure> {
+    let (folder, planned) = authored::plan_into(brief, file, &sheet.assessed())?;
+    Ok(match task {
+        Task::Look => Msg::ExportSeen(look(vec![planned])),
+        Task::Write { force } => write(&[planned], &folder, 0, force),
+    })
+}
+
+fn to_folder(sheet: &export_plan::Sheet, brief: &Path, task: Task) -> Result<Msg, Failure> {
     let generated = KINDS.map(|kind| {
         let folder = sheet.folder(kind);
         let path = Path::new(OUT).join(&folder);
@@ -31,26 +60,24 @@ pub fn run(sheet: &export_plan::Sheet, brief: &Path, task: Task) -> Msg {
     });
     let mut linked = listing::generated(Path::new(OUT), listing::BELOW_DOCUMENT, brief, stamp::origin);
     linked.extend(generated.iter().flat_map(|g| g.files().into_iter().map(|(name, _)| (g.kind.name.to_owned(), name))));
-    let mut files = sheet.files_with(&generate::links(&linked));
-    match task {
+    let old = authored::read(Path::new(OUT), &sheet.file);
+    let export = sheet.export(&generate::links(&linked), old.as_deref()).map_err(Failure::new)?;
+    let mut files = authored::plan(brief, Path::new(OUT), old, export)?;
+    Ok(match task {
         Task::Look => {
-            let mut targets = look(files, brief);
+            let mut targets = look(files);
             for of in &generated {
                 targets.push(exporting::folder(format!("{OUT}/{}/", of.folder), of.kind, of.output.as_ref()));
-                targets.extend(look(of.files(), brief));
+                targets.extend(look(files::plan(brief, of.files())));
             }
             Msg::ExportSeen(targets)
         }
         Task::Write { force } => {
             let diagrams = files.len().saturating_sub(2);
-            files.extend(generated.iter().flat_map(Generated::files));
-            match write(files, diagrams, brief, force) {
-                Ok(written) => Msg::Exported(written),
-                Err(NotWritten::Protected(all)) => Msg::ExportBlocked(all[0].to_string()),
-                Err(NotWritten::Failed(error)) => failed(&error),
-            }
+            files.extend(files::plan(brief, generated.iter().flat_map(Generated::files)));
+            write(&files, Path::new(OUT), diagrams, force)
         }
-    }
+    })
 }
 
 /// A kind of generated files in its folder.
@@ -72,14 +99,13 @@ impl Generated {
 
 /// Writes one file to the export folder, unless the existing file was edited by hand.
 pub fn one(brief: &Path, name: &str, text: &str) -> Msg {
-    match write(vec![(name.to_owned(), text.to_owned())], 0, brief, false) {
-        Ok(written) => Msg::Exported(written),
-        Err(NotWritten::Protected(all)) => failed(&all[0]),
-        Err(NotWritten::Failed(error)) => failed(&error),
+    match write(&files::plan(brief, [(name.to_owned(), text.to_owned())]), Path::new(OUT), 0, false) {
+        Msg::ExportBlocked(why) => Msg::Trouble(format!("{why}; move it away, then try again")),
+        other => other,
     }
 }
 
-fn look(files: Vec<(String, String)>, brief: &Path) -> Vec<Target> {
+fn look(files: Vec<Planned<'_>>) -> Vec<Target> {
     let target = |file: Planned<'_>| {
         let (there, old) = match file.compare(Path::new(OUT)) {
             Ok(Compared { state, old, other_brief, .. }) => {
@@ -96,19 +122,28 @@ fn look(files: Vec<(String, String)>, brief: &Path) -> Vec<Target> {
             Err(error) => (There::Unreadable(error.to_string()), file.text.clone()),
         };
         Target {
-            path: Path::new(OUT).join(&file.name).display().to_string(),
+            path: file.path(Path::new(OUT)).display().to_string(),
             there,
             difference: difference(&old, &file.text),
         }
     };
-    files::plan(brief, files).into_iter().map(target).collect()
+    files.into_iter().map(target).collect()
 }
 
-fn write(files: Vec<(String, String)>, diagrams: usize, brief: &Path, force: bool) -> Result<Written, NotWritten> {
-    let written = files::write(&files::plan(brief, files), Path::new(OUT), force, &mut Vec::<String>::new())?;
-    Ok(Written { path: written.into_iter().next().map(|(path, _)| path).unwrap_or_default(), beside: diagrams })
+fn write(files: &[Planned<'_>], folder: &Path, diagrams: usize, force: bool) -> Msg {
+    match files::write(files, folder, force, &mut Vec::<String>::new()) {
+        Ok(written) => Msg::Exported(Written {
+            path: written.into_iter().next().map(|(path, _)| path).unwrap_or_default(),
+            beside: diagrams,
+        }),
+        Err(NotWritten::Protected(all)) => Msg::ExportBlocked(all[0].to_string()),
+        Err(NotWritten::EditedBlocks(failure)) => Msg::ExportBlocked(in_a_line(&failure)),
+        Err(other) => Msg::Trouble(in_a_line(&other.into())),
+    }
 }
 
-fn failed(error: &Error) -> Msg {
-    Msg::Trouble(format!("{error}; {}", error.hint()))
+/// The first problem with its repair, for the status line.
+fn in_a_line(failure: &Failure) -> String {
+    let problem = failure.lines.first().map(|line| line.trim_start_matches("error: "));
+    problem.into_iter().chain(failure.hints.first().map(String::as_str)).collect::<Vec<_>>().join("; ")
 }

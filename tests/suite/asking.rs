@@ -186,6 +186,7 @@ fn recommendations_fit_an_object_store_and_a_store_without_a_leader() {
 
 #[test]
 fn eleven_parts_reach_the_change_list_within_40_answers_and_meet_no_field_name() {
+    const OWN_WORDS: [&str; 3] = ["Problem", "Alternatives", "Your risks"];
     let w = crate::cli_support::Sandbox::new();
     w.run(&["new", "rides.brief.toml"]).ok();
     let services = "gateway -> auth; gateway -> rides -> pricing, drivers, postgres; gateway -> search -> redis; rides -> kafka -> billing -> ledger";
@@ -207,8 +208,9 @@ fn eleven_parts_reach_the_change_list_within_40_answers_and_meet_no_field_name()
         let answers = serde_json::json!({ "answers": { question["question"].as_str().unwrap(): answer } });
         w.run_with(&["answer", "rides.brief.toml", "-"], &answers.to_string()).ok();
         asked.push(header);
-        assert!(asked.len() <= 40, "{asked:?}");
+        assert!(asked.len() <= 40 + OWN_WORDS.len(), "{asked:?}");
     }
+    assert_eq!(asked[asked.len() - OWN_WORDS.len()..], OWN_WORDS);
 
     let report: Value = serde_json::from_str(&w.run(&["check", "rides.brief.toml", "--json"]).out).unwrap();
     assert_eq!(report["counts"]["groups"]["required"], 0, "{asked:?}");

@@ -278,6 +278,7 @@ const CASES: &[Case] = &[
     ("export-panel.toggle", On::Example, "<f5>p", |s| {
         s.before.lab.2 != s.after.lab.2 && s.asks_for(&Effect::LookExport)
     }),
+    ("export-panel.other", On::Example, "<f5>p", |s| s.after.dialogs.last().is_some_and(entry)),
     ("export-panel.page-down", On::Example, "<f5>p", |s| s.before.dialogs != s.after.dialogs && s.effects.is_empty()),
     ("pick.accept", On::Example, ":dataset.cart.class<cr><cr>G", |s| s.journalled() && s.after.dialogs.is_empty()),
     ("pick.toggle", On::Example, ":call.gateway-orders.retry_on<cr><cr>", |s| {

@@ -231,12 +231,13 @@ fn export_refuses_what_was_edited_and_checks_what_stands_there() {
     assert_eq!(w.run(&["export", "a.brief.toml", "--check"]).ok(), "docs/a.md: up to date\n");
     assert_eq!(w.run(&["export", "a.brief.toml"]).ok(), "unchanged docs/a.md\n");
     let exported = w.read("docs/a.md");
-    w.write("docs/a.md", &format!("{exported}mine\n"));
+    let edited = exported.replace("**Goals.**", "**My goals.**");
+    w.write("docs/a.md", &edited);
     assert!(w.run(&["export", "a.brief.toml", "--check"]).no().contains("edited by hand"));
     let err = w.run(&["export", "a.brief.toml"]).wrong();
     assert!(err.contains("edited by hand") && err.contains("--force"), "{err}");
-    assert!(w.read("docs/a.md").ends_with("mine\n"));
-    w.run(&["export", "a.brief.toml", "--force"]).ok();
+    assert_eq!(w.read("docs/a.md"), edited);
+    assert!(w.run(&["export", "a.brief.toml", "--force"]).err.contains("a.md.bak"));
     assert_eq!(w.read("docs/a.md"), exported);
     w.write("a.brief.toml", &EXAMPLE.replace("99.95%", "99.9%"));
     assert!(w.run(&["export", "a.brief.toml", "--check"]).no().contains("out of date"));

@@ -132,6 +132,8 @@ fn times_and_rates_are_those_of_derive() {
                 let zone_down = s.load_peak().zip(design.number("D19", "factor", &s.at));
                 known.extend(zone_down.map(|(load, factor)| prose::rate(load * factor, "requests").text().to_owned()));
             }
+            // The 1% of a canary burn a budget of 0.1% ten times too fast; the alert needs six times over six hours.
+            known.insert(prose::time(6.0 * 3_600_000.0 * 6.0 / 10.0).text().to_owned());
             // A risk may quote the message of its finding.
             known.extend(design.report.open.iter().flat_map(|finding| stated(&finding.text)));
             // The delay before the second retry.
@@ -151,7 +153,7 @@ fn times_and_rates_are_those_of_derive() {
         for line in prose_of(&e.document).lines().filter(|l| !l.starts_with(['#', '|'])) {
             // The times of a write from other regions are those of the plan, which has its own tests.
             let line = line.split_once(" ms from `").map_or(line.to_owned(), |(first, others)| {
-                format!("{first} ms {}", others.split_once(".**").map_or("", |(_, rest)| rest))
+                format!("{first} ms {}", others.split_once("`.").map_or("", |(_, rest)| rest))
             });
             for number in measured(&line).into_iter().filter(|n| !n.ends_with('%')) {
                 let found = stated.contains(&number) || known.contains(&number) || record.contains(&number);
@@ -273,7 +275,7 @@ fn waivers_stand_where_they_apply() {
         let why = "Reason: \"the load test of May has shown that it holds";
         assert!(of_topic.contains(why), "{finding}: {of_topic}");
         if finding.starts_with("RTY-02") {
-            let risks = text.split("**Main risks**").nth(1).unwrap();
+            let risks = text.split("**Largest calculated risks**").nth(1).unwrap();
             assert!(risks.starts_with("\n\n1. **In an outage, retries overload `payments`.**"), "{risks}");
         }
     }
@@ -348,11 +350,10 @@ fn a_change_of_the_brief_changes_the_lines_that_depend_on_it() {
     let demo = read(DEMO);
     let before = document(&demo);
     for (edit, places) in [
-        (Edit::set("call.gateway-orders.attempts", 2), &["**Decision needed.**", "1. **In an outage"][..]),
-        (Edit::set("dataset.orders.rto", "90s"), &["| Option |", "- platform: decide"]),
-        (Edit::set("risk.double-charge.mitigation", "a unique index"), &["2. **A card is charged twice"]),
-        (Edit::set("service.orders.capacity", "3100/s"), &["**Decision needed.**", "**Inputs to confirm.**"]),
-        (Edit::set("failure.node.stance", "tolerate_transparent"), &["- **`orders` has three replicas"]),
+        (Edit::set("call.gateway-orders.attempts", 2), &["**Worst problem", "**Fixes.**"][..]),
+        (Edit::set("risk.double-charge.mitigation", "a unique index"), &["- A card is charged twice"]),
+        (Edit::set("service.orders.capacity", "3100/s"), &["**Fixes.**", "**Inputs to confirm.**"]),
+        (Edit::set("brief.problem", "Customers pay twice."), &["**Problem.**"]),
     ] {
         // The chart of the simulation follows every capacity.
         let page = prose_of(&document(&changed(&demo, std::slice::from_ref(&edit))));
@@ -389,7 +390,9 @@ fn every_brief_in_the_repository_gives_a_document() {
         let (report, checked) = (export::report(&world, &figures, None), export::searched(&world, &figures));
         let text =
             export::document(&world, &figures, &report, &checked, "x.brief.toml", &Overrides::new(), "x.md").unwrap();
-        assert!(text.starts_with(page.trim_end()), "{}", folder.display());
+        for paragraph in page.trim_end().split("\n\n").filter(|paragraph| !paragraph.starts_with('|')) {
+            assert!(text.contains(paragraph), "{}: {paragraph}", folder.display());
+        }
         for line in prose_of(&text).lines().filter(|l| !l.starts_with('|')) {
             let own: String = line.split(['"', '`']).step_by(2).collect::<Vec<_>>().join("x");
             for wrong in ["  ", "..", " .", " ,", "()", " = ", "~", "one replicas", "one calls"] {
@@ -416,5 +419,5 @@ fn an_option_that_the_product_lacks_says_so() {
     let redis = read(dsbench::templates::preset("redis-sentinel").unwrap().text);
     assert!(document(&redis).contains("Redis does not do this in its usual setup."), "{}", document(&redis));
     let postgres = document(&changed(&redis, &[Edit::set("dataset.sessions.product", "patroni")]));
-    assert!(postgres.contains("| recommended |"), "{postgres}");
+    assert!(postgres.contains("Recommended: acknowledge a write") && !postgres.contains("usual setup"), "{postgres}");
 }

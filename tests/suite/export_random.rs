@@ -63,6 +63,8 @@ fn structure(document: &str) -> Vec<(String, String)> {
         let mut push = |what: String| out.push((what, source.clone()));
         match event {
             Event::Start(Tag::Emphasis | Tag::Strong | Tag::Strikethrough) => {}
+            // The words in the description of an incident select the diagnosis trees.
+            Event::Start(Tag::Paragraph) if source.ends_with(": no questions answered yet.\n") => {}
             Event::Start(Tag::CodeBlock(kind)) => {
                 code = true;
                 push(format!("code {kind:?}"));

@@ -74,7 +74,7 @@ const LAYERS: &[(&str, &str)] = &[
     (
         "cli",
         "templates brief formulas model_check/models system numbers reference rules promises questions diagnose import whatif \
-         model_check/claims assessment export review/handoff review store report tui scan simulation generate tasks mcp geography plan",
+         model_check/claims assessment decision export review/handoff review store report tui scan simulation generate tasks mcp geography plan",
     ),
     ("api", "brief model_check/models system numbers rules promises import model_check/claims assessment export"),
 ];

@@ -9,6 +9,7 @@ mod answers;
 mod asking;
 #[cfg(feature = "tui")]
 mod bindings;
+mod blocks;
 mod borders;
 mod brief;
 mod by_hand;

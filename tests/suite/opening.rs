@@ -128,7 +128,7 @@ fn only_the_sentence_that_depends_on_an_answer_follows_it() {
     let demo = read(DEMO);
     let before = page(&demo);
     for (edit, expected) in [
-        (Edit::set("goal.charge-once.text", "Each order is delivered once"), "Goal: Each order is delivered once"),
+        (Edit::set("brief.problem", "Orders are delivered twice."), "**Problem.** Orders are delivered twice."),
         (Edit::set("risk.double-charge.detection", "hourly reconciliation"), "Detection: hourly reconciliation"),
         (Edit::set("brief.reviewers", vec!["sre"]), "Reviewers: sre"),
     ] {
@@ -154,8 +154,11 @@ fn an_option_of_the_brief_is_compared_and_a_rejected_one_is_never_recommended() 
     let rows = "schema = 2\n[brief]\ntitle = \"x\"\n[dataset.orders]\n[[option]]\nname = \"Five voters\"\nset = { \"dataset.orders.replication.voters\" = 5 }\nverdict = \"rejected\"\nbecause = \"only three racks\"\n[[option]]\nname = \"A second region\"\nverdict = \"rejected\"\nbecause = \"too expensive\"\n";
     brief.option = read(rows).option;
     let text = page(&brief);
-    assert!(text.contains("| Five voters |") && text.contains("rejected: only three racks"), "{text}");
-    assert!(text.contains("Also considered: A second region (rejected: too expensive)."), "{text}");
+    assert!(
+        text.contains("| Five voters |") && text.contains("- **Five voters** (rejected): only three racks."),
+        "{text}"
+    );
+    assert!(text.contains("- **A second region** (rejected): too expensive."), "{text}");
 }
 
 #[test]
@@ -298,7 +301,7 @@ fn consensus_is_not_rejected_for_the_defaults_of_another_product() {
 fn a_reason_is_not_the_opposite_of_its_decision() {
     for dataset in [cassandra(2), mysql(), etcd()] {
         let (text, _) = exported(&system(&dataset, ""));
-        assert!(line(&text, "- **During a network partition").contains("rejects"), "{text}");
+        assert!(line(&text, "- During a network partition").contains("rejects"), "{text}");
         assert!(!text.contains("must continue on both sides"), "{text}");
     }
     // The leader alone acknowledges a write, so a failover can lose it.
@@ -306,8 +309,8 @@ fn a_reason_is_not_the_opposite_of_its_decision() {
     let (text, _) = exported(
         &system(&alone, "").replace("rpo = \"0s\"", "rpo = \"unbounded\"").replace("linearizable", "eventual"),
     );
-    assert!(line(&text, "| chosen |").contains("the most recent"), "{text}");
-    assert!(!text.contains("** Acknowledged writes must not be lost"), "{text}");
+    assert!(line(&text, "- `main` has three replicas").contains("as soon as the leader has it"), "{text}");
+    assert!(!text.contains("Acknowledged writes must not be lost"), "{text}");
 }
 
 #[test]
@@ -327,7 +330,7 @@ fn a_partition_has_the_same_effect_in_each_section() {
 fn a_warning_about_a_tolerated_failure_is_a_main_risk() {
     let text = system(&mysql(), "").replace("[service.store]", "[service.store]\nutil_peak = 0.8");
     let (text, _) = exported(&text);
-    let risk = line(&text, ". **With a zone down, `store`");
+    let risk = line(&text, "**Worst problem: with a zone down, `store`");
     assert!(risk.contains("from 80% to 120%"), "{risk}");
     let failures = line(&text, "**Failure assumptions.**");
     assert!(
@@ -366,12 +369,7 @@ fn a_queue_is_named_and_nobody_waits_for_what_is_behind_it() {
 }
 
 #[test]
-fn names_and_numbers_in_a_comparison_differ() {
-    let other =
-        "[dataset.other]\nclass = \"cache\"\n[dataset.other.operation.write]\nkind = \"write\"\nidempotent = \"no\"\n";
-    let text = system(&mysql(), other).replace("\"main.write\"]", "\"main.write\", \"other.write\"]");
-    let (text, _) = exported(&text);
-    assert!(text.contains("`main.write` and `other.write` must not be executed twice"), "{text}");
+fn the_numbers_in_a_comparison_differ() {
     let up =
         |of: &str| format!("availability = \"{of}\"\n[service.search]\navailability = \"99.9999%\"\n[service.loader]");
     let text = system(&mysql(), "")

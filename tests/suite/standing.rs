@@ -338,3 +338,21 @@ fn line_prompts_say_what_stands_and_enter_keeps_it() {
     let out = w.run_with(&["ask", "a.brief.toml"], "b\nb\nb\nb\nb\nq\n").ok();
     assert!(out.contains("This is the first question."), "{out}");
 }
+
+#[test]
+fn back_reaches_each_question_of_a_review_and_takes_another_answer() {
+    let mut app = fresh();
+    to_the_end(&mut app);
+    press(&mut app, "<f2><cr>");
+    to_the_end(&mut app);
+    press(&mut app, "<f2>");
+    for stop in app.session.guide.steps.clone().iter().rev() {
+        press(&mut app, "<left>");
+        assert_eq!(app.session.guide.step().map(|step| &step.key), Some(&stop.key));
+        if stop.key == "brief.owner/brief" {
+            press(&mut app, "storage<cr>");
+            break;
+        }
+    }
+    assert_eq!(app.session.doc.brief().get("brief.owner"), Some("storage".into()));
+}

@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::files::FileState;
+use crate::documents::export::blocks::ChangedBlock;
 
 #[derive(Serialize)]
 pub(crate) struct ExportReport<'a> {
@@ -15,6 +16,10 @@ pub(crate) struct ExportedFile {
     pub brief: String,
     pub file: String,
     pub state: FileState,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub blocks: Vec<ChangedBlock>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub notes: Vec<String>,
 }
 
 pub(crate) fn report<'a>(files: impl Iterator<Item = &'a ExportedFile>) -> ExportReport<'a> {

@@ -127,6 +127,8 @@ pub struct Session {
     pub charts: charts::Charts,
     /// Whether an export writes pictures beside the document.
     pub pictures: bool,
+    /// The file of the team that exports go into, in place of `docs/`.
+    pub(crate) export_into: Option<std::path::PathBuf>,
     /// The kinds of generated files that an export includes.
     generated: Vec<&'static str>,
     /// The last key was Ctrl-C; a second one quits.

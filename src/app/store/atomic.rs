@@ -25,11 +25,19 @@ pub fn write_atomic(path: &Path, bytes: &[u8]) -> Result<(), Error> {
 
 /// `target` is free of links; `path` is what the user calls it.
 pub(crate) fn replace(target: &Path, path: &Path, bytes: &[u8]) -> Result<(), Error> {
+    publish(prepared(target, path, bytes)?, target, path)
+}
+
+/// The temporary file that can replace `target`.
+pub(super) fn prepared(target: &Path, path: &Path, bytes: &[u8]) -> Result<NamedTempFile, Error> {
     let old = there("save", target, path)?;
     if let Some(m) = &old {
         may_be_replaced(target, path, m)?;
     }
-    let temp = filled(target, path, bytes, old.as_ref())?;
+    filled(target, path, bytes, old.as_ref())
+}
+
+pub(super) fn publish(temp: NamedTempFile, target: &Path, path: &Path) -> Result<(), Error> {
     temp.persist(target).map_err(|e| Error::in_folder("save", path, folder(target), e.error))?;
     sync_folder(folder(target)).map_err(|e| Error::io("save", path, e))
 }

@@ -35,6 +35,7 @@ pub mod recovery;
 pub(crate) mod render;
 pub mod source_link;
 pub mod sources;
+pub(crate) mod staged;
 mod state_file;
 mod syncer;
 pub mod targets;

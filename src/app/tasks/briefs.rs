@@ -15,6 +15,9 @@ use crate::model::brief::{self, Brief, Edit, Migrated, Problem};
 /// Receives the files that a task writes, so that a later failure can name them.
 pub trait WriteLog {
     fn wrote(&mut self, path: &Path);
+
+    /// Receives the copy of a file that is about to be overwritten.
+    fn backed_up(&mut self, _copy: &Path) {}
 }
 
 impl WriteLog for Vec<String> {

@@ -3,8 +3,10 @@
 use std::path::Path;
 use std::sync::Arc;
 
+use super::authored;
 use super::briefs::{Loaded, document_name};
 use super::failure::Failure;
+use super::files::Planned;
 use super::progress::Progress;
 use crate::app::store::export_target::OutDir;
 use crate::app::store::{listing, source_of};
@@ -12,25 +14,28 @@ use crate::documents::export::{self, Extras, Overrides};
 use crate::documents::generate;
 use crate::evaluation::assessment;
 
-/// The files of an export by name, the document first. No date goes in, so that the same brief always gives the same
-/// bytes.
-pub(crate) fn render(
+/// The files of an export, the document first. No date goes in, so that the same brief always gives the same bytes.
+pub(crate) fn render<'a>(
     loaded: &Loaded,
-    path: &Path,
+    path: &'a Path,
     folder: &Path,
     overrides: &Overrides,
     pictures: bool,
-) -> Result<Vec<(String, String)>, Failure> {
-    let whole = {
-        let progress = Progress::start("sampling");
-        assessment::sampled(Arc::new(loaded.brief.clone()), None, &|done| progress.share(done))
-    };
+) -> Result<Vec<Planned<'a>>, Failure> {
+    let whole = assessed(loaded);
     let _progress = Progress::start("exporting");
-    let source = source_of(folder, path);
-    let name = document_name(path);
+    let (source, name) = (source_of(folder, path), document_name(path));
     let links = &generate::links(&listing::generated(folder, listing::BELOW_DOCUMENT, path, generate::stamp::origin));
-    export::files_of(&whole, &whole.system(), &source, overrides, &name, Extras { pictures, links })
-        .map_err(Failure::new)
+    let old = authored::read(folder, &name);
+    let extras = Extras { pictures, links, authored: old.as_deref() };
+    let export = export::files_of(&whole, &whole.system(), &source, overrides, &name, extras).map_err(Failure::new)?;
+    authored::plan(path, folder, old, export)
+}
+
+/// The results of a brief with its sampled numbers.
+pub(crate) fn assessed(loaded: &Loaded) -> assessment::Assessment {
+    let progress = Progress::start("sampling");
+    assessment::sampled(Arc::new(loaded.brief.clone()), None, &|done| progress.share(done))
 }
 
 /// Whether the record of a brief in this folder was exported with pictures.

@@ -2,6 +2,7 @@
 //! with a [`failure::Failure`]. Results are values; printing them is the job of a shell.
 
 pub mod asking;
+pub(crate) mod authored;
 pub mod briefs;
 pub(crate) mod calc;
 pub(crate) mod diagnosis;

@@ -5,7 +5,6 @@ use crate::app::store::create_new;
 use crate::app::store::export_target::OutDir;
 use crate::app::tasks::files;
 use crate::cli::asking::known;
-use crate::cli::commands::export::files;
 use crate::cli::prelude::*;
 use crate::evaluation::assessment::{self, Assessment};
 use crate::evaluation::questions::{Route, State, Walk};
@@ -40,7 +39,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     numbers(&before, out)?;
     findings(&before, out)?;
     the_fix(&loaded, &before, today, out)?;
-    let planned = files::plan(&path, files(&loaded, &path, &dir.path, false)?);
+    let planned = super::export::planned(&loaded, &path, &dir.path, false)?;
     let written = files::write(&planned, &dir.path, true, &mut Vec::<String>::new())?;
     heading("5. The exported document", out)?;
     for (file, _) in &written {

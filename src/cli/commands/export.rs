@@ -2,15 +2,18 @@
 
 use crate::app::report::export::ExportedFile;
 use crate::app::report::files::FileState;
-use crate::app::tasks::export::{has_pictures, render};
+use crate::app::tasks::authored::plan_into;
+use crate::app::tasks::export::{assessed, has_pictures, render};
 use crate::app::tasks::files::{self, Planned};
 use crate::cli::briefs::{all_read, document_name};
 use crate::cli::prelude::*;
 use crate::documents::export::RECORD;
+use crate::text::diff::{Line, compare};
 
 /// Export briefs as Markdown documents
 ///
-/// Writes two files for each brief: NAME.md for a design review, and NAME/record.md with all values, formulas and findings. Files
+/// Writes two files for each brief: NAME.md for a design review, and NAME/record.md with all values, formulas and findings.
+/// Write your own text anywhere in NAME.md: an export replaces only the blocks between its markers (dsbench explain blocks). Files
 /// in the folder `templates` of your configuration replace the built-in templates of the same name, for example
 /// page-5-changes.md.j2.
 #[derive(Debug, clap::Args)]
@@ -23,6 +26,10 @@ pub struct Args {
     #[arg(long, value_name = "DIR", default_value = "docs")]
     pub out: PathBuf,
 
+    /// Update only the blocks of this Markdown file, such as an RFC of your team.
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["out", "with"])]
+    pub into: Option<PathBuf>,
+
     /// Additional formats, separated by commas; `svg` adds diagrams of the topology, the calls and the charts.
     #[arg(long, value_name = "LIST", value_enum, value_delimiter = ',')]
     pub with: Vec<With>,
@@ -31,7 +38,7 @@ pub struct Args {
     #[arg(long)]
     pub check: bool,
 
-    /// Also overwrite documents that were edited by hand or not created by dsbench.
+    /// Also overwrite edited blocks, and documents without markers; keeps a backup.
     #[arg(long, conflicts_with = "check")]
     pub force: bool,
 
@@ -48,15 +55,18 @@ pub enum With {
 }
 
 pub fn run(args: &Args, context: &mut Context) -> Outcome {
+    if let Some(file) = &args.into {
+        return export_into(file, args, context);
+    }
     reject_name_clashes(&args.files)?;
     let (loaded, unread) = load_each(&args.files);
     let (mut rendered, pictures) = (Vec::new(), args.with.contains(&With::Svg));
     let only_compares = args.check || !unread.is_empty();
     for (path, brief) in &loaded {
         // A record with pictures is compared with one that has them too, even if the pictures are not asked about.
-        let mut all = files(brief, path, &args.out, pictures || only_compares && has_pictures(path, &args.out))?;
+        let mut all = planned(brief, path, &args.out, pictures || only_compares && has_pictures(path, &args.out))?;
         all.truncate(if pictures { usize::MAX } else { 2 });
-        rendered.extend(files::plan(path, all));
+        rendered.extend(all);
     }
     if only_compares {
         // Writing is all or nothing, so with an unreadable brief only the states of the others are printed.
@@ -73,6 +83,25 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     Ok(Verdict::Yes)
 }
 
+fn export_into(file: &Path, args: &Args, context: &mut Context) -> Outcome {
+    let (loaded, unread) = load_each(&args.files);
+    all_read(unread)?;
+    let [(path, brief)] = &loaded[..] else {
+        return Err(
+            Failure::new("--into takes one brief").hint(format_args!("name the brief that {} describes", shown(file)))
+        );
+    };
+    let (folder, planned) = plan_into(path, file, &assessed(brief))?;
+    let statuses = if args.check {
+        check(&[planned], &folder, context)?
+    } else {
+        write(&[planned], &folder, args.force, context)?
+    };
+    print(&statuses, args.json, context)?;
+    let is_stale = args.check && statuses.iter().any(|status| status.file.state != FileState::UpToDate);
+    Ok(if is_stale { Verdict::No } else { Verdict::Yes })
+}
+
 /// An exported file with its line of the text output.
 struct StatusLine {
     file: ExportedFile,
@@ -85,11 +114,48 @@ fn print(files: &[StatusLine], json: bool, context: &mut Context) -> io::Result<
     if json {
         return context.out.json(&report::export::report(files.iter().map(|status| &status.file)));
     }
-    files.iter().filter(|file| !file.hidden).try_for_each(|file| writeln!(context.out, "{}", clean(&file.line)))
+    for StatusLine { file, line, .. } in files.iter().filter(|file| !file.hidden) {
+        writeln!(context.out, "{}", clean(line))?;
+        if matches!(file.state, FileState::OutOfDate | FileState::Edited) {
+            print_blocks(file, &mut context.out)?;
+        }
+        file.notes.iter().for_each(|note| context.say(&format!("note: {note}")));
+    }
+    Ok(())
+}
+
+/// The old and the new lines of each block that differs.
+fn print_blocks(file: &ExportedFile, out: &mut Out) -> io::Result<()> {
+    for block in &file.blocks {
+        let state = if block.edited { FileState::Edited } else { FileState::OutOfDate };
+        writeln!(out, "{}", clean(&format!("{}:{}: `{}` is {}", file.file, block.line, block.name, state.words())))?;
+        // The padding of a table changes with its widest cell, and with a formatter.
+        let [old, new] = [&block.old, &block.new].map(|text| {
+            let rows = text.lines().filter(|line| !line.chars().all(|c| "|-: ".contains(c)));
+            rows.fold(String::new(), |all, row| all + &row.split_whitespace().collect::<Vec<_>>().join(" ") + "\n")
+        });
+        for line in compare(&old, &new) {
+            match line {
+                Line::Gone(text) => writeln!(out, "  - {}", clean(text))?,
+                Line::New(text) => writeln!(out, "  + {}", clean(text))?,
+                Line::Same(_) => {}
+            }
+        }
+    }
+    Ok(())
 }
 
 /// The files of an export by name, the document first, with the templates of the user.
 pub fn files(loaded: &Loaded, path: &Path, folder: &Path, pictures: bool) -> Result<Vec<(String, String)>, Failure> {
+    Ok(planned(loaded, path, folder, pictures)?.into_iter().map(|file| (file.name, file.text)).collect())
+}
+
+pub(super) fn planned<'a>(
+    loaded: &Loaded,
+    path: &'a Path,
+    folder: &Path,
+    pictures: bool,
+) -> Result<Vec<Planned<'a>>, Failure> {
     let overrides = crate::app::store::templates::read(&crate::app::store::Dirs::from_env()?)?;
     render(loaded, path, folder, &overrides, pictures)
 }
@@ -109,7 +175,7 @@ fn check(rendered: &[Planned<'_>], out: &Path, context: &mut Context) -> Result<
     let mut statuses: Vec<StatusLine> = Vec::new();
     let mut single = None;
     for planned in rendered {
-        let (found, file) = (planned.compare(out)?, shown(&out.join(&planned.name)));
+        let (found, file) = (planned.compare(out)?, shown(&planned.path(out)));
         let state = found.state;
         // A document of format 1 holds everything, so it has no record.
         if state == FileState::Missing && is_record(&planned.name) && single == Some(planned.brief) {
@@ -134,7 +200,7 @@ fn check(rendered: &[Planned<'_>], out: &Path, context: &mut Context) -> Result<
             .map_or_else(|| state.words().to_owned(), |brief| format!("exported from {}", shown(&brief)));
         let hidden = is_record(&planned.name) && statuses.last().is_some_and(|document| document.file.state == state);
         let line = format!("{file}: {label}");
-        statuses.push(StatusLine { line, file: ExportedFile { brief: shown(planned.brief), file, state }, hidden });
+        statuses.push(StatusLine { line, file: planned.reported(file, state), hidden });
     }
     Ok(statuses)
 }
@@ -145,7 +211,7 @@ fn write(rendered: &[Planned<'_>], out: &Path, force: bool, context: &mut Contex
         let is_alike =
             |document: &StatusLine| (document.file.state == FileState::Unchanged) == (state == FileState::Unchanged);
         let hidden = is_record(&planned.name) && all.last().is_some_and(is_alike);
-        let file = ExportedFile { brief: shown(planned.brief), file: shown(&path), state };
+        let file = planned.reported(shown(&path), state);
         all.push(StatusLine { line: format!("{} {}", state.words(), file.file), file, hidden });
     }
     Ok(all)

@@ -20,9 +20,6 @@ use crate::model::system::facts::{CallView, DatasetView, OperationView, region_o
 use crate::model::system::{FieldRef, Provenance, System};
 use crate::order::Order;
 
-/// The most decisions that the opening page names.
-const MOST: usize = 4;
-
 #[derive(Debug, Default)]
 pub struct Choice {
     /// The decision in one or two sentences.
@@ -59,8 +56,7 @@ impl Choice {
 }
 
 /// The key decisions: replication and partition behaviour of the main dataset, retries, transactions and locks.
-/// `before` holds the findings of the design; `lead` and `fixes` are the recommended change.
-pub fn choices(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Vec<Choice> {
+pub fn choices(design: &Design<'_>) -> Vec<Choice> {
     let mut all: Vec<Choice> = Vec::new();
     if let Some(d) = &design.data {
         // That a provider replicates its store is no decision, unless the brief gives a reason.
@@ -70,11 +66,6 @@ pub fn choices(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Ris
     all.extend(retries(design));
     all.extend(transactions(design.system()));
     all.extend(deliveries(design.system()));
-    all.truncate(MOST);
-    for choice in &mut all {
-        choice.changes = to_change(choice, lead, fixes);
-    }
-    explain(design, before, &mut all);
     all
 }
 
@@ -377,34 +368,6 @@ fn justification(system: &System<'_>, at: &FieldRef) -> Option<String> {
     let about = |finding: &str| finding.split_once('/').is_some_and(|(_, at)| at.split('+').any(|at| at == name));
     let row = system.stated().waiver().iter().find(|w| w.finding.as_ref().is_some_and(|f| about(&f.id)))?;
     row.justification.clone()
-}
-
-/// Weakens each decision and notes which requirements that violates. A decision with few possible reasons chooses
-/// first, so that no reason appears twice.
-fn explain(design: &Design<'_>, before: &FindingSummaries, all: &mut [Choice]) {
-    let possible: Vec<Vec<Vec<String>>> = all
-        .iter()
-        .map(|c| {
-            let weaker = if c.stated.is_some() || c.changes { &[] } else { c.weaker.as_slice() };
-            weaker.iter().map(|edits| requirements(design, before, edits)).collect()
-        })
-        .collect();
-    let mut order: Vec<usize> = (0..all.len()).collect();
-    order.order_by_key(|i| (all[*i].weaker.len() > 1, possible[*i].iter().map(Vec::len).sum::<usize>()));
-    let mut used: Vec<String> = Vec::new();
-    for i in order {
-        for of in &possible[i] {
-            if let Some(reason) = of.iter().find(|r| !used.contains(r)) {
-                used.push(reason.clone());
-                all[i].reasons.push(reason.clone());
-            }
-        }
-    }
-}
-
-/// The requirements that a changed design violates, the most harmful first.
-pub fn requirements(design: &Design<'_>, before: &FindingSummaries, edits: &[Edit]) -> Vec<String> {
-    design.try_change(edits, design.comparable_runs(), |tried| violated(&tried, before, edits)).unwrap_or_default()
 }
 
 /// A rule with the places that one of its findings is about.

@@ -369,7 +369,8 @@ fn effect(design: &Design<'_>, risk: &Risk<'_>, fix: &Fix) -> Option<String> {
             let (longest, rto) = (prose::time(then("D14", "longest", &at)?), prose::stated_time(rto));
             Some(format!("A failover then takes up to {} (RTO: {rto}).", longest.beside(&rto)))
         }
-        "DDL" => {
+        // With attempts that are not stated, the total would be that of a default.
+        "DDL" if design.system().call(&at.id?)?.attempts().stated() => {
             let (worst, deadline) = (prose::time(then("D24", "worst", &at)?), prose::time(then("D25", "", &at)?));
             Some(format!(
                 "All attempts then take up to {}; the caller waits {}.",

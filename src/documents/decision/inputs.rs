@@ -7,7 +7,7 @@ use super::headlines::of_rule;
 use super::prose::{self, Number, Stated};
 use crate::evaluation::rules::Judged;
 use crate::evaluation::rules::{FindingSummary, Severity, Topic};
-use crate::model::brief::escape::{code, markdown};
+use crate::model::brief::escape::code;
 use crate::model::brief::{Confidence, Edit, FailureMode, NoteSource, Value};
 use crate::model::system::resolved::Simulates;
 use crate::model::system::{FieldRef, System};
@@ -85,8 +85,6 @@ pub struct Input {
     source: Source,
     /// The ends of the plausible range.
     pub range: [Number; 2],
-    /// The team that can confirm it.
-    owner: Option<String>,
     /// Where the verdict changes, if it does.
     pub turn: Option<TurningPoint>,
     /// For a capacity: the peak demand with one zone down, if that loss must be tolerated.
@@ -189,7 +187,6 @@ pub fn inputs(design: &Design<'_>, fix: &[Edit]) -> Vec<Input> {
         let end = |factor: f64| fact.unit.number(fact.unit.scaled(fact.value, factor), 1.0 - fact.value);
         found.push(Input {
             range: [end(1.0 / fact.factor), end(fact.factor)],
-            owner: fact.paths.first().and_then(|path| owner(design, path)),
             zone_down: zone_down(design, &fact),
             what: fact.what,
             names: fact.names,
@@ -290,16 +287,6 @@ fn turning_point(
         appears: turn.appears,
         margin,
     })
-}
-
-/// The team that can confirm a value; for an external service, the owner of the brief.
-fn owner(design: &Design<'_>, path: &str) -> Option<String> {
-    let head = design.system().stated().brief().as_ref().and_then(|h| h.owner.as_deref());
-    let mut steps = path.split('.');
-    let service =
-        if steps.next() == Some("service") { steps.next().and_then(|id| design.system().service(id)) } else { None };
-    let own = service.filter(|s| !s.is_external()).and_then(|s| s.stated().owner().as_deref());
-    own.or(head).map(markdown)
 }
 
 /// The factor of a value's plausible range, and its source.
@@ -462,10 +449,4 @@ pub fn paragraph(all: &[Input], lead: Option<&str>) -> Option<String> {
         text.say(TurningPoint { headline: them, ..turn.clone() }.in_a_sentence("they are", &first.shown, None));
     }
     (!text.is_empty()).then(|| format!("**Inputs to confirm.** {}", text.end()))
-}
-
-/// Tasks for the owners of the inputs.
-pub fn tasks(all: &[Input], lead: Option<&str>) -> Vec<(Option<String>, String)> {
-    let task = |i: &Input| (i.owner.clone(), format!("measure the {}, or state its source.", i.name()));
-    shown(all, lead).into_iter().flatten().take(1).map(task).collect()
 }

@@ -152,29 +152,6 @@ pub fn most_important(design: &Design<'_>, most: usize) -> Vec<Wanted> {
     groups.iter().take(most).map(item).collect()
 }
 
-/// The most important missing answers of a finished design, in a phrase: "the peak rate, the RPO and the RTO".
-pub fn in_short(design: &Design<'_>) -> Option<String> {
-    const FIELDS: &[(&str, &str)] = &[
-        ("workload.rate_peak", "the peak rate"),
-        ("slo.objective", "the objective"),
-        ("dataset.rpo", "the RPO"),
-        ("dataset.rto", "the RTO"),
-        ("call.attempts", "the attempts of all calls"),
-        ("service.capacity", "the capacity of the services"),
-        ("service.availability", "the availability of the services"),
-        ("dataset.invariants", "the invariants of the data"),
-        ("call.idempotency", "how repeated calls are recognised"),
-        ("clock.skew_bound", "the clock skew"),
-    ];
-    let open = |field: &str| design.missing.iter().any(|path| belongs(path, &[field]));
-    let all: Vec<&str> = FIELDS.iter().filter(|(field, _)| open(field)).map(|(_, name)| *name).take(4).collect();
-    match all[..] {
-        [] if design.missing.is_empty() => None,
-        [] => Some(fields_in_words(&design.missing)),
-        _ => Some(prose::list(&all)),
-    }
-}
-
 /// The name of a field whose own words do not read as prose.
 pub(super) fn usual_name(field: &str) -> Option<&'static str> {
     const NAMES: [(&str, &str); 27] = [

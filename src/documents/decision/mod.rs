@@ -1,5 +1,5 @@
-//! The opening page of a document, in Markdown: the verdict, the decision needed, the design and its reasons, the main
-//! risks and the action items. Everything is calculated from the brief.
+//! The calculated core of a document, in Markdown: the verdict, the worst problem with its fixes, the decisions and the
+//! largest risks.
 
 mod argument;
 mod case;
@@ -11,7 +11,7 @@ mod headlines;
 mod inputs;
 mod missing;
 mod options;
-mod page;
+pub(crate) mod page;
 mod placement;
 pub mod prose;
 mod recovery;
@@ -19,7 +19,7 @@ mod risks;
 mod rollout_budget;
 mod sides;
 mod status;
-mod system_summary;
+pub(crate) mod system_summary;
 mod variants;
 
 pub use argument::Argument;
@@ -29,10 +29,10 @@ pub(crate) use design::class_rank;
 pub(crate) use missing::fields_in_words;
 pub use missing::{Wanted, most_important};
 pub(crate) use options::options;
-pub use page::opening;
 pub(crate) use risks::largest_risk;
 pub use risks::{by_pause, lost_at_once, warns};
 pub use rollout_budget::{PhaseCost, alerts, of_phase};
 pub use sides::in_partition;
 pub(crate) use sides::session_limit;
+pub(crate) use status::left_for_review;
 pub(crate) use system_summary::paragraph as system_summary;

@@ -88,16 +88,9 @@ impl Row {
 }
 
 impl Options {
-    /// The table of the opening page and the options without numbers. `None` if there is nothing to compare.
-    pub fn table(&self, design: &Design<'_>) -> Option<String> {
-        let table = (self.shown.len() > 1).then(|| self.printed()).flatten();
-        let also: Vec<String> = own_options(design).filter(|o| o.set.is_none()).filter_map(also_considered).collect();
-        let parts: Vec<String> = table.into_iter().chain((!also.is_empty()).then(|| also.join(" "))).collect();
-        (!parts.is_empty()).then(|| parts.join("\n\n"))
-    }
-
-    pub(super) fn is_about_a_violation(&self) -> bool {
-        self.shown.first().is_some_and(|row| row.cells[0].is_some())
+    /// The numbers of the stated options beside those of the design. `None` if they do not differ.
+    pub fn table(&self) -> Option<String> {
+        (self.shown.len() > 1).then(|| self.printed()).flatten()
     }
 
     /// The calculated variants with their changes and their assessments.
@@ -125,24 +118,12 @@ impl Options {
     }
 }
 
-/// The options of the brief, unless they are the designs of a placement, which have a table of their own.
+/// The options of the brief, unless they are the designs of a placement, whose reasons hold their numbers.
 fn own_options<'a>(design: &Design<'a>) -> impl Iterator<Item = &'a DesignOption> {
-    let are_listed = design.data.as_ref().and_then(super::placement::other_designs).is_some();
+    let are_listed = design.data.as_ref().is_some_and(super::placement::is_planned);
     let data = design.data.clone();
     let is_of_another = move |o: &DesignOption| data.as_ref().is_some_and(|d| super::placement::is_of_another(d, o));
     design.system().stated().option().iter().filter(move |o| !are_listed && !is_of_another(o))
-}
-
-/// An option without numbers: "Also considered: a second region (rejected: it costs too much)."
-fn also_considered(o: &DesignOption) -> Option<String> {
-    let name = markdown(o.name.as_deref()?);
-    let because = o.because.as_deref().map_or(String::new(), |b| format!(": {}", markdown(b.trim_end_matches('.'))));
-    let verdict = o.verdict.map_or("", OptionVerdict::word);
-    Some(match (verdict, because.as_str()) {
-        ("", "") => format!("Also considered: {name}."),
-        ("", _) => format!("Also considered: {name}{because}."),
-        _ => format!("Also considered: {name} ({verdict}{because})."),
-    })
 }
 
 /// Compares the design of the main dataset with small variants and with the options of the brief.
@@ -194,8 +175,9 @@ fn compared(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Risk<'
         });
         rows.extend(found.cloned());
     }
-    rows.truncate(5);
     let mut considered = rows.clone();
+    // Variants that only dsbench has considered belong to the record.
+    rows.retain(|row| row.stated || row.edits.is_empty());
     considered.extend(tried.into_iter().map(|(_, row)| row).filter(|row| rows.iter().all(|r| r.edits != row.edits)));
     Some(Options { shown: rows, all: considered, head: heads(data, about) })
 }
@@ -439,21 +421,18 @@ impl Options {
         let lost = self.head[0] == prose::capital(NO_LOSS);
         let columns: Vec<usize> =
             (0..ALL.len()).filter(|i| differs(i) && !(lost && ALL[*i] == Column::Lost)).take(COLUMNS).collect();
-        if rows.len() == 2 && columns == [0] && !lost {
+        if columns.is_empty() {
             return None;
         }
         let heads = columns.iter().map(|i| self.head[*i].clone()).collect();
         let line = |cells: Vec<String>| format!("| {} |", cells.join(" | "));
-        let mut out = vec![
-            line([vec!["Option".to_owned()], heads, vec!["Assessment".to_owned()]].concat()),
-            format!("|{}", "---|".repeat(columns.len() + 2)),
-        ];
-        let bold = rows.iter().position(|r| ["recommended", "chosen"].iter().any(|a| r.assessment.starts_with(a)));
+        let mut out =
+            vec![line([vec!["Option".to_owned()], heads].concat()), format!("|{}", "---|".repeat(columns.len() + 1))];
         for (i, row) in rows.iter().enumerate() {
-            let name = if Some(i) == bold { format!("**{}**", row.name) } else { row.name.clone() };
+            let name = if i == 0 { "**This design**".to_owned() } else { row.name.clone() };
             let text = |cell: &Option<Cell>| cell.as_ref().map_or("not known", |cell| &cell.text).to_owned();
             let cells = columns.iter().map(|c| text(&row.cells[*c])).collect();
-            out.push(line([vec![name], cells, vec![row.assessment.clone()]].concat()));
+            out.push(line([vec![name], cells].concat()));
         }
         Some(out.join("\n"))
     }

@@ -1,15 +1,13 @@
-//! The case for a placement in several regions: its price for the clients, and the designs that lost against it.
+//! The case for a placement in several regions: its price for the clients.
 
-use super::prose::{self, capital};
+use super::prose;
 use crate::evaluation::numbers::latency::access::{Times, clients};
-use crate::model::brief::escape::{code, markdown};
+use crate::model::brief::escape::code;
 use crate::model::brief::{DesignOption, OptionVerdict};
 use crate::model::system::facts::DatasetView;
 
 /// The most regions of clients in a sentence.
 const CLIENTS: usize = 3;
-/// The most designs of each verdict in the table.
-const ROWS: usize = 3;
 
 fn is_placed(d: &DatasetView<'_>) -> bool {
     d.replication().stated().placement().is_some() && d.replication().spans_regions()
@@ -46,20 +44,13 @@ pub(super) fn is_of_another(d: &DatasetView<'_>, option: &DesignOption) -> bool 
     owner.is_some_and(|(id, _)| d.system().dataset(id).is_some() && id != d.id.text())
 }
 
-/// The options that were recorded beside a chosen one, with their reasons.
-pub(super) fn other_designs(d: &DatasetView<'_>) -> Option<String> {
-    let (w, own) = (d.system(), format!("{}: ", d.id));
-    let with = |verdict| w.stated().option().iter().filter(move |o| o.verdict == Some(verdict) && !is_of_another(d, o));
-    let has_a_choice = d.replication().stated().placement().is_some() && w.stated().region().len() > 1;
-    with(OptionVerdict::Chosen).next().filter(|_| has_a_choice)?;
-    let row = |o: &DesignOption| {
-        let (name, because) = (o.name.as_deref()?, o.because.as_deref()?.trim_end_matches('.'));
-        let name = capital(&markdown(name.strip_prefix(&own).unwrap_or(name)));
-        Some(format!("| {name} | {}: {} |", o.verdict?.word(), prose::typeset(because)))
-    };
-    let rows =
-        [OptionVerdict::Possible, OptionVerdict::Rejected].map(|verdict| with(verdict).filter_map(row).take(ROWS));
-    let rows: Vec<String> = rows.into_iter().flatten().collect();
-    (!rows.is_empty())
-        .then(|| format!("| Other designs for {} | Assessment |\n|---|---|\n{}", code(d.id), rows.join("\n")))
+/// Whether the options of the brief are the designs of a placement.
+pub(super) fn is_planned(d: &DatasetView<'_>) -> bool {
+    let stated = d.system().stated();
+    let has_a_choice = d.replication().stated().placement().is_some() && stated.region().len() > 1;
+    has_a_choice
+        && stated
+            .option()
+            .iter()
+            .any(|option| option.verdict == Some(OptionVerdict::Chosen) && !is_of_another(d, option))
 }

@@ -25,6 +25,13 @@ fn reports(w: &System<'_>, finding: &Finding, fault: &Fault, collapse: &Collapse
     finding.rule.topic.is_simulated() && finding.at.iter().any(is_same)
 }
 
+/// Whether the simulated fault shows this risk.
+pub(super) fn explains(argument: &Argument<'_>, risk: &Risk<'_>) -> bool {
+    let system = argument.design.system();
+    let Some((fault, collapse)) = evidence(system).collapse() else { return false };
+    risk.findings.iter().any(|finding| reports(system, finding, fault, collapse))
+}
+
 /// The fault as a clause.
 fn story(fault: &Fault) -> String {
     let name = fault.part().0;
@@ -71,7 +78,7 @@ pub(super) fn add_to(
 ) -> Option<String> {
     let design = argument.design;
     let (fault, collapse) = evidence(design.system()).collapse()?;
-    let is_same = |risk: &Risk<'_>| risk.findings.iter().any(|f| reports(design.system(), f, fault, collapse));
+    let is_same = |risk: &Risk<'_>| explains(argument, risk);
     let fix = argument.fixes.first().filter(|fix| !fix.edits.is_empty() && fix.touches != Touches::Promise);
     let fix = fix.filter(|_| argument.lead().is_some_and(is_same));
     let changed =

@@ -418,7 +418,7 @@ fn registered<'a>(design: &'a Design<'a>) -> Vec<Risk<'a>> {
         };
         let parts: Vec<String> =
             [part("Mitigation", &r.mitigation), part("Detection", &r.detection)].into_iter().flatten().collect();
-        let headline = markdown(r.text.as_deref()?.trim_end_matches('.'));
+        let headline = markdown(r.text.as_deref()?.trim().split("\n\n").next()?.trim_end_matches('.'));
         let class = match r.kind {
             Some(RiskKind::DataLoss | RiskKind::SplitBrain | RiskKind::Security) => 1,
             _ => 2,

@@ -5,11 +5,12 @@ use super::design::Design;
 use super::missing::fields_in_words;
 use super::prose::{self, capital, counted, lower_first};
 use super::risks::{Kind, Risk};
-use crate::evaluation::promises::{Promise, State};
-use crate::evaluation::rules::{Counts, FindingSummaries, FindingSummary, PromiseKind, Severity, UNSTATED};
+use crate::evaluation::assessment::Assessment;
+use crate::evaluation::promises::{Promise, Promises, State};
+use crate::evaluation::rules::{Counts, FindingSummaries, PromiseKind};
 use crate::model::brief::escape::markdown;
 use crate::model::brief::{DataClass, InvariantGuard, Sli};
-use crate::model::system::resolved::Simulates;
+use crate::model::system::System;
 use crate::text::agree;
 
 /// "22 answers are missing", as `check` counts them.
@@ -19,8 +20,7 @@ fn missing_answers(findings: &FindingSummaries) -> Option<String> {
 }
 
 /// The conditions of a review that no finding reports, each as the task that meets it.
-pub(super) fn preconditions(design: &Design<'_>) -> Vec<String> {
-    let system = design.system();
+fn preconditions(system: &System<'_>, promises: &Promises) -> Vec<String> {
     let mut tasks = Vec::new();
     for d in system.datasets().filter(|d| *d.stated().class() == Some(DataClass::Money)) {
         let all = d.stated().invariants().iter().flatten();
@@ -30,13 +30,10 @@ pub(super) fn preconditions(design: &Design<'_>) -> Vec<String> {
             tasks.push(format!("enforce the invariant {}", prose::quoted(text)));
         }
     }
-    let promises = design.promises();
-    let is_accepted = |promise: &Promise| {
-        promise.findings.iter().all(|f| design.report.open.iter().all(|open| f.id() != (open.rule.id, &open.at[..])))
-    };
+    let is_accepted = |promise: &Promise| promise.is_waived || promise.findings.is_empty();
     match promises.all().iter().filter(|promise| promise.state == State::Broken && !is_accepted(promise)).count() {
         0 => {}
-        n => tasks.push(format!("repair {}", counted(n as u64, "broken promise"))),
+        n => tasks.push(format!("keep or withdraw the broken {}", agree(n, "promise", "promises"))),
     }
     let stated: Vec<_> =
         system.slos().filter_map(|slo| Some((promises.of(PromiseKind::Objective, &slo.at)?.state, slo))).collect();
@@ -59,17 +56,37 @@ pub(super) fn preconditions(design: &Design<'_>) -> Vec<String> {
 
 /// Whether nothing but the decision of the reviewers is missing, given that no error is open.
 pub(super) fn is_complete(design: &Design<'_>, findings: &FindingSummaries) -> bool {
-    design.missing.is_empty() && Counts::of(&findings.open).required == 0 && preconditions(design).is_empty()
+    design.missing.is_empty()
+        && Counts::of(&findings.open).required == 0
+        && preconditions(design.system(), design.promises()).is_empty()
+}
+
+/// The message at the end of the guide, which agrees with the status of the document.
+pub(crate) fn left_for_review(assessment: &Assessment) -> String {
+    let counts = assessment.counts();
+    if counts.required > 0 {
+        return format!("A review still needs {} that you left open.", crate::text::count(counts.required, "answer"));
+    }
+    let tasks = match counts.errors {
+        0 => preconditions(&assessment.system(), assessment.promises()),
+        errors => vec![format!("fix {}", crate::text::count(errors, "error"))],
+    };
+    if tasks.is_empty() {
+        "A review needs no more answers.".to_owned()
+    } else {
+        format!("Before the review, {}.", prose::list(&tasks))
+    }
 }
 
 /// The status paragraph.
-pub(super) fn status(argument: &Argument<'_>) -> String {
+pub(crate) fn status(argument: &Argument<'_>) -> String {
     let design = argument.design;
     let approval = design.system().stated().brief().as_ref().and_then(|b| b.approval.as_ref());
     let approved = approval.and_then(|a| Some((markdown(a.by.as_deref()?), a.on?)));
     if let Some(lead) = argument.lead().filter(|lead| lead.blocks()) {
         let approved = approved.map_or(String::new(), |(_, on)| format!(" Approved on {on}, before this error."));
-        return format!("**Not ready: {}.** {}{approved}", lead.words.headline, beyond(argument, lead));
+        let missing = missing_answers(&argument.before).map_or_else(String::new, |missing| format!(" {missing}."));
+        return format!("**Not ready: {}.**{missing}{approved}", lead.words.headline);
     }
     let largest = argument.risks.first().map(|risk| format!(" Largest risk: {}.", risk.in_a_sentence()));
     let largest = largest.unwrap_or_default();
@@ -89,7 +106,9 @@ pub(super) fn status(argument: &Argument<'_>) -> String {
             format!("{missing}: {}.", fields_in_words(&design.missing))
         }
         Some(missing) => format!("{missing}."),
-        None if design.missing.is_empty() => format!("Before the review, {}.", prose::list(&preconditions(design))),
+        None if design.missing.is_empty() => {
+            format!("Before the review, {}.", prose::list(&preconditions(design.system(), design.promises())))
+        }
         None => format!("Before the review, state {}.", fields_in_words(&design.missing)),
     };
     match (largest.is_empty(), design.is_draft()) {
@@ -106,26 +125,6 @@ fn waivers(design: &Design<'_>) -> String {
     let until = waived.iter().filter_map(|(_, row)| design.system().stated().waiver().get(*row)?.expires).min();
     let until = until.map_or_else(String::new, |date| format!(" until {date}"));
     format!("{} {} waived{until}.", capital(&counted(waived.len() as u64, "finding")), agree(waived.len(), "is", "are"))
-}
-
-/// The errors and gaps that remain after the first fix, apart from the leading risk.
-fn beyond(argument: &Argument<'_>, lead: &Risk<'_>) -> String {
-    let design = argument.design;
-    let fix = argument.fixes.first().filter(|fix| !fix.edits.is_empty());
-    let tried = fix.and_then(|fix| design.try_change(&fix.edits, Simulates::Fully, |tried| tried.findings().clone()));
-    let other = |k: &&FindingSummary| {
-        let of_lead = lead.findings.iter().any(|f| f.rule == k.rule && *f.at == *k.at);
-        k.severity == Severity::Error && k.rule.id != UNSTATED && !of_lead
-    };
-    let open = tried.as_ref().unwrap_or(&argument.before).open.iter().filter(other);
-    let errors: Vec<_> = open.filter(|k| !k.rule.reports_missing()).collect();
-    let mut parts = Vec::new();
-    if !errors.is_empty() {
-        let are = agree(errors.len(), "is", "are");
-        parts.push(format!("{} (listed in the record) {are} open", counted(errors.len() as u64, "more error")));
-    }
-    parts.extend(missing_answers(&argument.before));
-    if parts.is_empty() { "One decision is needed.".to_owned() } else { format!("{}.", capital(&parts.join(", and "))) }
 }
 
 impl Risk<'_> {

@@ -26,6 +26,19 @@ pub fn paragraph(design: &Design<'_>) -> String {
     if let Some(purpose) = purpose.filter(|purpose| !repeats(purpose, title)) {
         said.push(format!("{}.", markdown(purpose.trim_end_matches('.'))));
     }
+    said.push(calculated(design));
+    let goal = design.system().stated().goal().values().find(|g| matches!(g.priority, None | Some(GoalPriority::Must)));
+    // A goal whose measure has no target is only a heading.
+    let goal = goal.filter(|g| g.measure.is_none() || g.target.is_some()).and_then(|g| g.text.as_deref());
+    if let Some(text) = goal.filter(|goal| !repeats(goal, title) && !repeats(goal, purpose)) {
+        said.push(format!("Goal: {}.", markdown(text.trim_end_matches('.'))));
+    }
+    said.join(" ")
+}
+
+/// The same without the purpose and the goal, which the document has in other places.
+pub(crate) fn calculated(design: &Design<'_>) -> String {
+    let mut said: Vec<String> = Vec::new();
     said.extend(change(design));
     said.extend(traffic(design));
     said.extend(kinds_of_request(design));
@@ -39,12 +52,6 @@ pub fn paragraph(design: &Design<'_>) -> String {
         (user.id != d.id).then(|| format!("{} keeps its data in {}{class}.", code(user.id), code(d.id)))
     }));
     said.extend(other_stores(design));
-    let goal = design.system().stated().goal().values().find(|g| matches!(g.priority, None | Some(GoalPriority::Must)));
-    // A goal whose measure has no target is only a heading.
-    let goal = goal.filter(|g| g.measure.is_none() || g.target.is_some()).and_then(|g| g.text.as_deref());
-    if let Some(text) = goal.filter(|goal| !repeats(goal, title) && !repeats(goal, purpose)) {
-        said.push(format!("Goal: {}.", markdown(text.trim_end_matches('.'))));
-    }
     let stated = design.system().stated();
     let peak = design.workload.as_ref().is_some_and(|w| w.stated().rate_peak().is_some());
     said.extend(match (peak, !stated.goal().is_empty() || !stated.slo().is_empty()) {
@@ -155,7 +162,9 @@ fn kinds_of_request(design: &Design<'_>) -> Option<String> {
         let own: Vec<&str> = own.filter_map(|c| Some(c.callee()?.id.text())).collect();
         let path = (!own.is_empty()).then(|| format!("through {}", prose::names(&own, 3)));
         let rate = x.stated().rate_peak().map(|rate| prose::stated_rate(rate, "requests").to_string());
-        let about: Vec<String> = rate.into_iter().chain(path).collect();
+        let entry = x.stated().entry_service().as_ref().filter(|own| design.entry().is_some_and(|e| *e.id != own.id));
+        let entry = entry.map(|own| format!("enters at {}", code(own)));
+        let about: Vec<String> = rate.into_iter().chain(entry).chain(path).collect();
         if about.is_empty() { code(x.id) } else { format!("{} ({})", code(x.id), about.join(", ")) }
     };
     let kinds: Vec<String> = all.iter().map(kind).collect();

@@ -5,6 +5,7 @@ use std::fmt::Write;
 
 use sha2::{Digest, Sha256};
 
+use super::blocks::checksum;
 use crate::model::brief::Brief;
 use crate::model::brief::record::record_value;
 
@@ -32,13 +33,21 @@ pub fn wrap(brief: &Brief, source: &str, body: &str) -> String {
 
 /// A file of an export with its front matter; `part` is "document" or "record".
 pub fn of_export(brief: &Brief, source: &str, body: &str, part: &str) -> String {
-    let part = if part == "document" { String::new() } else { format!("part: {part}\n") };
+    // A record has no blocks, so the checksum that ignores formatting covers all of it.
+    let part = if part == "document" { String::new() } else { format!("content: {}\npart: {part}\n", checksum(body)) };
     with_front(brief, source, body, FORMAT, &part)
 }
 
 fn with_front(brief: &Brief, source: &str, body: &str, format: u32, more: &str) -> String {
     let (source, brief, hash) = (quoted(source), brief_hash(brief), hash(body));
     format!("---\ndsbench: {format}\nsource: {source}\nbrief: {brief}\nbody: {hash}\n{more}---\n\n{body}")
+}
+
+/// An edited export whose front matter names the present brief. Its `body` stays, which marks the file as edited.
+pub(super) fn renewed(text: &str, brief: &Brief, source: &str) -> String {
+    let Some((old_source, old_hash)) = origin(text) else { return text.to_owned() };
+    let text = text.replacen(&format!("\nbrief: {old_hash}"), &format!("\nbrief: {}", brief_hash(brief)), 1);
+    text.replacen(&format!("\nsource: {}", quoted(&old_source)), &format!("\nsource: {}", quoted(source)), 1)
 }
 
 /// The format of an exported document; nothing for other texts.
@@ -84,7 +93,7 @@ pub enum Standing {
 
 /// The file name and the hash of the brief that a document was exported from; `None` for other texts.
 pub fn origin(text: &str) -> Option<(String, String)> {
-    let text = text.replace("\r\n", "\n");
+    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
     let (front, _) = text.strip_prefix("---\n")?.split_once("\n---\n")?;
     value(front, "dsbench:")?;
     Some((value(front, "source:").filter(|s| !s.is_empty())?, value(front, "brief:")?))
@@ -92,7 +101,7 @@ pub fn origin(text: &str) -> Option<(String, String)> {
 
 fn value(front: &str, key: &str) -> Option<String> {
     let value = front.lines().find_map(|l| l.strip_prefix(key))?.trim();
-    Some(serde_json::from_str(value).unwrap_or_else(|_| value.trim_matches('"').to_owned()))
+    Some(serde_json::from_str(value).unwrap_or_else(|_| value.trim_matches(['"', '\'']).to_owned()))
 }
 
 /// Classifies a document by its front matter.
@@ -103,10 +112,17 @@ pub fn standing(text: &str) -> Standing {
     };
     let value = |key: &str| value(front, key);
     match (value("dsbench:"), value("brief:"), value("body:")) {
-        (Some(_), Some(brief), Some(written)) if written == hash(body) => {
+        (Some(_), Some(brief), Some(written))
+            if written == hash(body) || value("content:").is_some_and(|sum| sum == checksum(body)) =>
+        {
             Standing::Ours { brief, source: value("source:").unwrap_or_default() }
         }
         (Some(_), ..) => Standing::Edited,
         _ => Standing::Foreign,
     }
+}
+
+/// Whether two records differ at most in their formatting.
+pub(crate) fn is_same_record(old: &str, new: &str) -> bool {
+    old == new || value(old, "body:") == value(new, "body:") && standing(old) == standing(new)
 }

@@ -5,6 +5,7 @@
 //! override them.
 
 mod block;
+pub(crate) mod blocks;
 mod call_graph;
 mod cell;
 pub mod diagram;
@@ -35,11 +36,13 @@ use crate::evaluation::rules::required::asked;
 use crate::evaluation::rules::{FindingSummaries, Report, check_first, keys};
 use crate::model::brief::{Date, escape};
 use crate::model::system::System;
+use blocks::{Contents, MarkerProblem, Update};
 
 #[doc(hidden)]
 pub use crate::evaluation::assessment::claims::searched;
 pub use cell::question_for;
 pub use escape::{code as escape_code, markdown as escape_markdown};
+pub(crate) use front::is_same_record;
 pub use front::{FORMAT, Standing, brief_hash, format_of, hash, origin, standing, unwrapped, wrap};
 pub(crate) use links::{Link, has_pictures, links_in};
 pub use name::document_name;
@@ -165,22 +168,53 @@ pub fn document(
     name: &str,
 ) -> Result<String, TemplateError> {
     let design = Design::new(system, figures, report, checked, None);
-    render_document(&Argument::new(&design), source, overrides, name, &[])
+    render_document(&Argument::new(&design), source, overrides, name)
 }
 
+fn record_of(name: &str) -> String {
+    format!("{}/{RECORD}", escape::url(folder(name)))
+}
+
+/// The document without markers.
 fn render_document(
     argument: &Argument<'_>,
     source: &str,
     overrides: &Overrides,
     name: &str,
-    links: &[Link],
 ) -> Result<String, TemplateError> {
-    let record = format!("{}/{RECORD}", escape::url(folder(name)));
-    let mut topics = page::topics(&page::Page::new(argument, source, &record));
-    links::add(&mut topics, links);
-    let topics: BTreeMap<&str, Value> =
-        topics.into_iter().map(|(name, text)| (name, Value::from_safe_string(text))).collect();
-    rendered("page.md", overrides, context! { topics })
+    let record = record_of(name);
+    let page = page::Page::new(argument, source, &record);
+    from_templates(&page, &Contents::new(&page, &[]), overrides, false)
+}
+
+fn from_templates(
+    page: &page::Page<'_>,
+    contents: &Contents<'_>,
+    overrides: &Overrides,
+    with_markers: bool,
+) -> Result<String, TemplateError> {
+    // A variable is not updated in an edited file, so a document with one gets no markers and stays protected as a whole.
+    let has_variables = overrides.values().any(|template| template.contains("topics"));
+    let mut topics = BTreeMap::new();
+    if has_variables {
+        topics.extend(contents.topics.iter().map(|(name, text)| (*name, Value::from_safe_string(text.clone()))));
+        topics.insert(page::OPENING, Value::from_safe_string(page::opening::opening(page) + "\n"));
+    }
+    contents.filled(&rendered("page.md", overrides, context! { topics })?, with_markers && !has_variables).map_err(
+        |problems| {
+            let what = problems.into_iter().map(|problem| problem.text).collect::<Vec<_>>().join("; ");
+            TemplateError { name: "of the document".to_owned(), line: None, what }
+        },
+    )
+}
+
+/// The blocks of a file that has no record beside it, such as an RFC.
+pub(crate) fn update_of(assessment: &Assessment, source: &str, text: &str) -> Result<Update, Vec<MarkerProblem>> {
+    let system = assessment.system();
+    let report = assessment.first_of_each_rule(&system, LISTED);
+    let design = Design::of(assessment, &system, &report);
+    let argument = Argument::new(&design);
+    blocks::update(text, &Contents::new(&page::Page::new(&argument, source, ""), &[]))
 }
 
 /// The name of the record, in the folder that belongs to a document.
@@ -206,16 +240,26 @@ pub fn files(
         source,
         overrides,
         name,
-        Extras { pictures, links: &[] },
+        Extras { pictures, ..Extras::default() },
     )
+    .map(|export| export.files)
 }
 
 /// The optional parts of an export.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct Extras<'a> {
     pub pictures: bool,
     /// The generated files that the document links to.
     pub links: &'a [Link],
+    /// The existing document, if its author has written in it.
+    pub authored: Option<&'a str>,
+}
+
+pub(crate) struct Export {
+    /// By name, a new document first.
+    pub files: Vec<(String, String)>,
+    /// The existing document of [`Extras::authored`], which is written in place of the new one.
+    pub update: Option<Result<Update, Vec<MarkerProblem>>>,
 }
 
 /// Like [`files`], for an assessment without a date, so that the same brief always gives the same bytes.
@@ -226,7 +270,7 @@ pub(crate) fn files_of(
     overrides: &Overrides,
     name: &str,
     extras: Extras<'_>,
-) -> Result<Vec<(String, String)>, TemplateError> {
+) -> Result<Export, TemplateError> {
     let report = assessment.first_of_each_rule(system, LISTED);
     files_for(&Design::of(assessment, system, &report), source, overrides, name, extras)
 }
@@ -240,7 +284,7 @@ pub(crate) fn document_of(
     name: &str,
 ) -> Result<String, TemplateError> {
     let report = assessment.for_paper(system);
-    render_document(&Argument::new(&Design::of(assessment, system, &report)), source, overrides, name, &[])
+    render_document(&Argument::new(&Design::of(assessment, system, &report)), source, overrides, name)
 }
 
 /// The findings of one rule that a document prints.
@@ -260,8 +304,8 @@ fn files_for(
     source: &str,
     overrides: &Overrides,
     name: &str,
-    Extras { pictures, links }: Extras<'_>,
-) -> Result<Vec<(String, String)>, TemplateError> {
+    Extras { pictures, links, authored }: Extras<'_>,
+) -> Result<Export, TemplateError> {
     let (system, folder) = (design.system(), folder(name));
     let pictures = if pictures { svg::pictures(system) } else { Vec::new() };
     let beside: Vec<Beside> =
@@ -271,14 +315,17 @@ fn files_for(
     let back = format!("This is the record of [{}](../{}).", escape::markdown(&parts.title), escape::url(name));
     parts.title.push_str(": the record");
     let record = format!("{back}\n\n{}", parts.body(overrides)?);
-    let document = render_document(&argument, source, overrides, name, links)?;
-    let brief = system.written();
+    let (brief, record_path) = (system.written(), record_of(name));
+    let page = page::Page::new(&argument, source, &record_path);
+    let contents = Contents::new(&page, links);
+    let document = from_templates(&page, &contents, overrides, true)?;
+    let update = authored.map(|text| blocks::update(&front::renewed(text, brief, source), &contents));
     let mut files = vec![
         (name.to_owned(), front::of_export(brief, source, &document, "document")),
         (format!("{folder}/{RECORD}"), front::of_export(brief, source, &record, "record")),
     ];
     files.extend(pictures.into_iter().map(|p| (format!("{folder}/{}", p.name), p.svg)));
-    Ok(files)
+    Ok(Export { files, update })
 }
 
 fn rendered(template: &str, overrides: &Overrides, context: Value) -> Result<String, TemplateError> {

@@ -76,6 +76,24 @@ pub(super) fn meant(step: &Step, text: &str) -> Option<(Vec<&'static str>, Strin
     (!labels.is_empty()).then_some((labels, String::new()))
 }
 
+/// "spool: one, kafka: three" as the position of each name with its answer; `None` unless the text starts with a name.
+pub(super) fn by_part<'t>(text: &'t str, names: &[&str]) -> Option<Vec<(usize, &'t str)>> {
+    let (mut answers, mut offset) = (Vec::<(usize, std::ops::Range<usize>)>::new(), 0);
+    for piece in text.split([',', ';', '\n']) {
+        let end = offset + piece.len();
+        let named = piece.split_once(':').and_then(|(head, answer)| {
+            Some((names.iter().position(|name| name.eq_ignore_ascii_case(head.trim()))?, end - answer.len()..end))
+        });
+        match named {
+            Some(answer) => answers.push(answer),
+            // A comma that no name follows belongs to the answer.
+            None => answers.last_mut()?.1.end = end,
+        }
+        offset = end + 1;
+    }
+    Some(answers.into_iter().map(|(position, range)| (position, text[range].trim())).collect())
+}
+
 /// The label a text names, with or without the mark of the recommendation, whatever its case, spaces and full stop.
 fn label(step: &Step, text: &str) -> Option<&'static str> {
     let plain = text.trim();

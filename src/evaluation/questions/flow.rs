@@ -66,6 +66,24 @@ pub struct Route {
 }
 
 impl Route {
+    /// Puts back the questions that left the route because they were answered, so that "Back" reaches them.
+    pub(crate) fn keep_answered(&mut self, before: &Self, known: &Known) {
+        let mut next = 0;
+        for step in &before.steps {
+            let key = step.key();
+            if let Some(position) = self.steps.iter().position(|own| own.key() == key) {
+                next = position + 1;
+                continue;
+            }
+            let step = step.refreshed(known);
+            if !matches!(step.state, State::Open | State::Moot(_)) {
+                self.steps.insert(next, step);
+                next += 1;
+            }
+        }
+        *self = Self::from_steps(self.path, std::mem::take(&mut self.steps));
+    }
+
     /// Works out the steps. `trigger` as a path is the brief's own; an unknown name is an error that lists them.
     pub fn new(known: &Known, walk: &Walk, path: &str) -> Result<Self, Error> {
         let trigger = known.brief.brief.as_ref().and_then(|b| b.trigger).map(Trigger::word);

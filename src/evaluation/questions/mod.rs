@@ -39,7 +39,6 @@ pub use error::Error;
 pub use facts::{Known, Missing};
 pub use flow::{Record, Route, Walk};
 pub use record::{Choice, Group, Question};
-pub(crate) use required::left_for_review;
 pub use skeleton::skeleton;
 pub use step::{State, Step};
 pub use table::QUESTIONS;

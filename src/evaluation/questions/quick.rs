@@ -60,7 +60,7 @@ const CANDIDATES: [Candidate; 27] = [
     ask("Q54", Stake::Outage)
         .when("not (stated(service.{callee}.availability) and service.{callee}.availability > 0.9995)"),
     ask("Q10", Stake::Detail),
-    ask("Q14", Stake::Base).when(r#"stated(brief.purpose) and brief.purpose says ["regions"]"#),
+    ask("Q14", Stake::Base).when(r#"(stated(brief.purpose) and brief.purpose says ["regions"]) or any(failure.*; mode = "region_loss")"#),
     ask("Q13", Stake::Overload),
     ask("Q51", Stake::Base),
     // The replication of these products is fixed and known, and that across regions comes from a plan.

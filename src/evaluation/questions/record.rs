@@ -49,6 +49,11 @@ pub struct Question {
 }
 
 impl Question {
+    /// Whether its free text has several paragraphs.
+    pub(crate) fn takes_markdown(&self) -> bool {
+        self.other.parses == "markdown"
+    }
+
     /// Whether a second answer builds on the first: it fixes the remaining findings, or replaces a design.
     pub(crate) fn only_adds(&self) -> bool {
         self.settled == "false" || self.offers_designs()

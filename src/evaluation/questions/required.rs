@@ -20,7 +20,7 @@ const SEVERAL_REGIONS: &str = "count(region.*) > 1";
 const SHARDED: &str = "stated(dataset.{dataset}.partitioning.shards) and dataset.{dataset}.partitioning.shards > 1";
 
 /// The guided questions, each with a condition in addition to its own.
-pub(super) const GUIDED: [(&str, &str); 39] = [
+pub(super) const GUIDED: [(&str, &str); 42] = [
     ("Q50", "true"),
     ("Q05", "true"),
     ("Q52", "true"),
@@ -66,6 +66,9 @@ pub(super) const GUIDED: [(&str, &str); 39] = [
     ("Q44", "true"),
     ("Q69", "true"),
     ("Q47", "true"),
+    ("Q73", "true"),
+    ("Q74", "true"),
+    ("Q75", "true"),
 ];
 
 /// The steps, by topic.
@@ -167,6 +170,7 @@ pub(super) fn topic(step: &Step) -> (Group, &'static str) {
     match step.question.group {
         // The failures to tolerate depend on the regions, and the options for a partition on the replication.
         _ if step.question.id == "Q14" => (Group::Baseline, "objectives"),
+        _ if step.question.takes_markdown() => (Group::Changes, "your words"),
         Group::Baseline => (Group::Baseline, "objectives"),
         Group::Consistency | Group::Replication => (Group::Replication, "data"),
         group @ Group::Calls => (group, "calls and messages"),
@@ -176,13 +180,5 @@ pub(super) fn topic(step: &Step) -> (Group, &'static str) {
         group @ Group::Validation => (group, "validation"),
         group @ Group::Rollout => (group, "rollout"),
         group @ Group::Changes => (group, "change list"),
-    }
-}
-
-/// The message at the end of the path, where `missing` required answers were left open on the way.
-pub(crate) fn left_for_review(missing: usize) -> String {
-    match missing {
-        0 => "A review needs no more answers.".to_owned(),
-        n => format!("A review still needs {} that you left open.", crate::text::count(n, "answer")),
     }
 }

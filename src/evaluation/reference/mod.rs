@@ -132,7 +132,7 @@ macro_rules! pages {
 /// All pages: those at the top first, then folder by folder.
 pub static PAGES: &[Page] = pages! {
     "" => [
-        "compact-mcp-list", "diagnose", "formats", "generate", "guide", "json", "keys", "map", "mcp", "metrics", "plan", "published", "scan",
+        "blocks", "compact-mcp-list", "diagnose", "formats", "generate", "guide", "json", "keys", "map", "mcp", "metrics", "plan", "published", "scan",
         "simulate", "sources", "terms", "usage", "verdict", "verify",
     ],
     "experiments/" => [

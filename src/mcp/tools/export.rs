@@ -2,7 +2,8 @@
 
 use super::prelude::*;
 use crate::app::store::error::shown;
-use crate::app::tasks::export::render;
+use crate::app::tasks::authored::plan_into;
+use crate::app::tasks::export::{assessed, has_pictures, render};
 use crate::app::tasks::files::{self, NotWritten};
 use crate::app::tasks::handoff::{Request, default_folder, write_package};
 use crate::documents::export::Overrides;
@@ -15,11 +16,13 @@ pub(super) static EXPORT: Tool = Tool {
     name: "export",
     title: "Write the document",
     description: "Write the Markdown document for a design review (architecture brief, design, risks, rollout, change \
-                  list) and its record with all values and formulas. A document that was edited by hand is not replaced.",
+                  list) and its record with all values and formulas. Only blocks between markers are replaced; see explain blocks.",
     access: Access::Creates,
     parameters: &[
         BRIEF,
         optional("out", Kind::Text, "Output folder. Default: docs."),
+        optional("into", Kind::Text, "Update only the blocks of this Markdown file."),
+        optional("check", Kind::Flag, "Write nothing; list stale blocks."),
         optional("diagrams", Kind::Flag, "Also write diagrams as SVG."),
     ],
     run: export,
@@ -51,20 +54,41 @@ pub(super) static HANDOFF: Tool = Tool {
 /// The templates of the user are outside the folder of the server, so the built-in ones apply.
 fn export(call: &Call) -> Outcome {
     let (loaded, path) = (call.load()?, call.brief_path()?);
-    let out = call.root.admit(call.arguments.text("out").unwrap_or("docs"))?;
-    let files = render(&loaded, &path, &out, &Overrides::default(), call.arguments.flag("diagrams") == Some(true))?;
+    let only_compares = call.arguments.flag("check") == Some(true);
+    let (folder, planned) = if let Some(file) = call.arguments.text("into") {
+        let (folder, file) = plan_into(&path, &call.root.admit(file)?, &assessed(&loaded))?;
+        (folder, vec![file])
+    } else {
+        let out = call.root.admit(call.arguments.text("out").unwrap_or("docs"))?;
+        let pictures = call.arguments.flag("diagrams") == Some(true) || only_compares && has_pictures(&path, &out);
+        let files = render(&loaded, &path, &out, &Overrides::default(), pictures)?;
+        (out, files)
+    };
     call.unless_cancelled()?;
-    let written =
-        files::write(&files::plan(&path, files), &out, false, &mut Vec::<String>::new()).map_err(|why| match why {
+    let mut states = Vec::new();
+    if only_compares {
+        for file in &planned {
+            states.push((file.path(&folder), file.compare(&folder)?.state));
+        }
+    } else {
+        states = files::write(&planned, &folder, false, &mut Vec::<String>::new()).map_err(|why| match why {
             // No tool can overwrite the work of a person.
             NotWritten::Protected(all) => {
                 all.iter().map(Failure::new).fold(Failure::at(Vec::new()), Failure::and).hint(OTHER_FOLDER)
             }
-            NotWritten::Failed(error) => error.into(),
+            NotWritten::EditedBlocks(failure) => failure,
+            other => other.into(),
         })?;
-    let files = written.iter().take(LISTED).map(|(path, state)| json!({ "file": shown(path), "state": state }));
+    }
+    let (mut files, mut blocks, mut notes) = (Vec::new(), Vec::new(), Vec::new());
+    for (file, (path, state)) in planned.iter().zip(states).take(LISTED) {
+        let reported = file.reported(shown(&path), state);
+        files.push(json!({ "file": reported.file, "state": state }));
+        blocks.extend(reported.blocks.iter().take(LISTED).map(|block| format!("{}, line {}", block.name, block.line)));
+        notes.extend(reported.notes);
+    }
     let facts = assessment::of_own(loaded.brief, Some(call.today));
-    done(json!({ "files": files.collect::<Vec<_>>(), "verdict": verdict(&facts) }))
+    done(json!({ "files": files, "changed_blocks": blocks, "notes": notes, "verdict": verdict(&facts) }))
 }
 
 fn handoff(call: &Call) -> Outcome {

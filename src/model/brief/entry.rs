@@ -10,7 +10,8 @@ pub fn shown(value: &Value) -> String {
     match value {
         Value::String(s) => s.clone(),
         Value::Array(list) if list.iter().all(|v| !matches!(v, Value::Table(_) | Value::Array(_))) => {
-            list.iter().map(shown).collect::<Vec<_>>().join(", ")
+            let items: Vec<String> = list.iter().map(shown).collect();
+            items.join(if items.iter().any(|item| is_sentence(item)) { "; " } else { ", " })
         }
         Value::Array(list) => format!("[{}]", list.iter().map(inline).collect::<Vec<_>>().join(", ")),
         other => inline(other),
@@ -73,7 +74,8 @@ pub fn parse(ty: &Ty, text: &str) -> Result<Value, Error> {
             if text.starts_with('[') {
                 return toml_value(text).ok_or_else(wrong);
             }
-            let parts = text.split(',').map(str::trim).filter(|p| !p.is_empty());
+            let has_sentences = matches!(**of, Ty::Text) && (text.contains(';') || text.split(',').any(is_sentence));
+            let parts = text.split(if has_sentences { ';' } else { ',' }).map(str::trim).filter(|p| !p.is_empty());
             Ok(Value::Array(parts.map(|p| parse(of, p)).collect::<Result<_, _>>()?))
         }
         // Take the type that parses; text that fits neither is left to the validation of the edit.
@@ -126,6 +128,11 @@ fn toml_value(text: &str) -> Option<Value> {
     (table.len() == 1).then(|| table.remove("v")).flatten()
 }
 
+/// Whether a text is more than a name, so that a comma beside it is punctuation.
+fn is_sentence(text: &str) -> bool {
+    text.split_whitespace().count() > 3
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -141,6 +148,20 @@ mod tests {
         assert_eq!(shown(&parse(&Ty::Date, "2026-11-24").unwrap()), "2026-11-24");
         let table = parse(&Ty::Record(&[]), "kind = \"zipf\", theta = 0.99").unwrap();
         assert_eq!(shown(&table), "{ kind = \"zipf\", theta = 0.99 }");
+    }
+
+    #[test]
+    fn a_comma_separates_names_but_not_a_sentence() {
+        let list = Ty::List(Box::new(Ty::Text));
+        for (text, count) in [
+            ("platform, site reliability", 2),
+            ("no search, sorting or paging in this release", 1),
+            ("one currency for each order; no refunds", 2),
+        ] {
+            let value = parse(&list, text).unwrap();
+            assert_eq!(value.as_array().unwrap().len(), count, "{text}");
+            assert_eq!(parse(&list, &shown(&value)).unwrap(), value);
+        }
     }
 
     #[test]

@@ -115,7 +115,7 @@ pub fn xml(text: &str) -> String {
 }
 
 /// Control characters and direction overrides become marks such as `\u{202e}`.
-fn visible(c: char, out: &mut String) {
+pub(crate) fn visible(c: char, out: &mut String) {
     let hidden = c.is_control()
         || matches!(c, '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}' | '\u{2028}' | '\u{2029}');
     if hidden {

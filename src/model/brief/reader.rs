@@ -104,7 +104,7 @@ impl Reader {
     /// Whether a number or a length is in the range of its field; records the format version that allows it.
     pub fn fits(&mut self, field: &Field, value: f64) -> bool {
         if field.was.is_some_and(|(lo, hi)| value < lo || value > hi) {
-            self.needs(2);
+            self.needs(if field.is_markdown() { 5 } else { 2 });
         }
         value >= field.lo && value <= field.hi
     }

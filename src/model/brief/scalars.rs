@@ -40,6 +40,16 @@ fn not(node: &Node<'_>, ty: &Ty, reader: &mut Reader) {
     reader.wrong(node.span(), describe(node), ty.words(), help);
 }
 
+/// The most characters of a field that holds Markdown; no other text is as long.
+pub(crate) const MARKDOWN: f64 = 50_000.0;
+
+impl Field {
+    /// Whether the document prints the text as Markdown.
+    pub(crate) fn is_markdown(&self) -> bool {
+        self.hi == MARKDOWN && matches!((self.ty)(), Ty::Text)
+    }
+}
+
 impl FieldValue for String {
     fn ty() -> Ty {
         Ty::Text

@@ -200,6 +200,7 @@ pub static BINDINGS: &[Binding] = &[
         "overwrite",
         "Also overwrite files that were edited by hand or not created by dsbench",
     ),
+    b(ExportPanel, &["i"], Other, "into", "Export into the blocks of another Markdown file, such as an RFC"),
     b(ExportPanel, &["pagedown"], PageDown, "scroll", "Scroll down"),
     b(
         ExportPanel,

@@ -17,7 +17,7 @@ pub(super) fn verdict(facts: &Assessment) -> (String, Role) {
     }
 }
 
-/// One line for each of the first promises that are not kept.
+/// The first promises that are not kept, in up to `most` lines. A reason that does not fit gets a second line.
 pub(super) fn not_kept(facts: &Assessment, cells: u16, most: usize, t: &Theme) -> Vec<Line<'static>> {
     let line = |promise: &Promise| {
         let role = match promise.state {
@@ -26,14 +26,17 @@ pub(super) fn not_kept(facts: &Assessment, cells: u16, most: usize, t: &Theme) -
             State::NotChecked | State::Kept => Role::Muted,
         };
         let state = format!("{}  ", promise.state.words());
-        let words = format!("{}: {}", promise.text, promise.reason());
-        let words =
-            text::truncate(&text::visible(&words), usize::from(cells).saturating_sub(state.len()), t.glyphs.ellipsis)
-                .into_owned();
-        Line::from(vec![Span::styled(state, t.style(role)), Span::raw(words)])
+        let room = usize::from(cells).saturating_sub(state.len());
+        let fitted = |words: &str| text::truncate(&text::visible(words), room, t.glyphs.ellipsis).into_owned();
+        let (indent, state) = (" ".repeat(state.len()), Span::styled(state, t.style(role)));
+        let whole = format!("{}: {}", promise.text, promise.reason());
+        if text::width(&whole) <= room || most < 2 {
+            return vec![Line::from(vec![state, Span::raw(fitted(&whole))])];
+        }
+        vec![Line::from(vec![state, Span::raw(fitted(&promise.text))]), Line::from(indent + &fitted(&promise.reason()))]
     };
     let all = facts.promises().all().iter().filter(|promise| promise.state != State::Kept && !facts.is_pending());
-    all.take(most).map(line).collect()
+    all.flat_map(line).take(most).collect()
 }
 
 /// The promises that are kept, each above its evidence if there are rows for all of that.

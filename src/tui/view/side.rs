@@ -113,25 +113,10 @@ fn tree(app: &App) -> Option<&[String]> {
     }
 }
 
-/// The fields that an answer sets, or only their count if they do not fit.
-fn written(difference: &Difference, used: usize, area: Rect, t: &Theme) -> Vec<Line<'static>> {
-    let lines = written_in_full(difference, area.width, t);
-    if lines.is_empty() || used + lines.len() < usize::from(area.height) {
-        return lines;
-    }
+/// The count of the fields that an answer sets; their paths are listed on request.
+fn written(difference: &Difference, t: &Theme) -> Option<Line<'static>> {
     let text = format!(" Sets {} (Ctrl-T: list)", count(difference.writes.len(), "field"));
-    vec![Line::from(Span::styled(text, t.style(Role::Changed)))]
-}
-
-fn written_in_full(difference: &Difference, cells: u16, t: &Theme) -> Vec<Line<'static>> {
-    let mut out = Vec::new();
-    for (of, what) in difference.written() {
-        if out.is_empty() {
-            out.extend([Line::default(), Line::from(Span::styled("Sets these fields", t.style(Role::Heading)))]);
-        }
-        out.extend(wrapped(&format!("{of}: {what}"), cells, Role::Text, t));
-    }
-    out
+    (!difference.writes.is_empty()).then(|| Line::from(Span::styled(text, t.style(Role::Changed))))
 }
 
 fn follows(app: &mut App, area: Rect) -> Vec<Line<'static>> {
@@ -156,7 +141,7 @@ fn follows(app: &mut App, area: Rect) -> Vec<Line<'static>> {
                 let key = app.keymap.key_of(app.contexts(), Action::NextKind);
                 let hint = key.map(|key| format!("{key} changes the kind of the part at the cursor."));
                 lines.extend(hint.iter().flat_map(|hint| wrapped(hint, cells, Role::Muted, t)));
-                lines.extend(written(difference, lines.len(), area, t));
+                lines.extend(written(difference, t));
                 lines
             }
             Some(Ok(difference)) => {
@@ -165,10 +150,14 @@ fn follows(app: &mut App, area: Rect) -> Vec<Line<'static>> {
                 if difference.numbers.is_empty() && difference.appear.is_empty() && difference.go.is_empty() {
                     lines.clear();
                 }
-                // Where not all fit, the fields that are written come first.
-                let fields = written(difference, lines.len(), area, t);
-                let at = if fields.len() == 1 { 0 } else { lines.len() };
-                lines.splice(at..at, fields);
+                lines.splice(0..0, written(difference, t));
+                if !s.has_chart() && s.facts.is_small() {
+                    let room = (cells, area.height.saturating_sub(lines.len() as u16 + 1));
+                    if let Some(map) = super::map::whole(s.doc.brief(), room, t) {
+                        lines.push(Line::default());
+                        lines.extend(map);
+                    }
+                }
                 lines
             }
             Some(Err(why)) => wrapped(&why.to_string(), cells, Role::Danger, t),

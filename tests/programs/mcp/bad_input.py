@@ -91,8 +91,8 @@ async def the_work_of_a_person_is_never_overwritten():
         await server.call("export", brief=BRIEF)
         assert (await server.call("handoff", brief=BRIEF, about="algorithm"))["folder"] == "handoff/shop"
         assert "planner" in Path("handoff/shop/clink.json").read_text()
-        with open("docs/shop.md", "a") as document:
-            document.write("A remark.\n")
+        document = Path("docs/shop.md")
+        document.write_text(document.read_text().replace("**Goals.**", "**My goals.**"))
         Path("docs/prompt.txt").write_text("Mine.")
         before = files()
         assert "edited by hand" in await server.fails("export", brief=BRIEF)

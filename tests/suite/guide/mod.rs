@@ -3,4 +3,5 @@
 mod keys;
 mod options;
 mod parts;
+mod review;
 mod tasks;

@@ -59,8 +59,9 @@ fn enter_alone_reaches_a_document_that_names_the_hazards() {
     let text = document(&session(NEW, &[(PARTS, Text(SHOP))]));
     let opening = text.split("## 1 ").next().unwrap();
     assert!(opening.contains("**Not ready. Largest risk: "), "{opening}");
-    assert!(opening.contains("`stripe` can execute one request twice"), "{opening}");
-    assert!(opening.contains("`orders` can store a change and lose its message"), "{opening}");
+    let risks = text.split("**Largest calculated risks**").nth(1).unwrap();
+    assert!(risks.contains("`stripe` can execute one request twice"), "{text}");
+    assert!(risks.contains("`orders` can store a change and lose its message"), "{text}");
     for part in ["sequenceDiagram", "no idempotency key is stated", "no outbox is stated", "[(\"postgres", "[[\"kafka"]
     {
         assert!(text.contains(part), "no {part}:\n{text}");

@@ -12,8 +12,8 @@ fn main_risks(brief: &str) -> String {
     let sandbox = Sandbox::new();
     sandbox.write("x.brief.toml", brief).run(&["export", "x.brief.toml"]).ok();
     let document = sandbox.read("docs/x.md");
-    let risks = document.split_once("**Main risks**").unwrap_or_default().1;
-    risks.split("\n\n**").next().unwrap_or_default().to_owned()
+    let block = |start| document.split_once(start).unwrap().1.split("<!--").next().unwrap();
+    ["dsbench: worst-problem -->", "dsbench: calculated-risks -->"].map(block).concat()
 }
 
 #[test]
@@ -28,7 +28,7 @@ fn the_mistake_of_the_demo_fails_and_its_fix_holds() {
     assert_eq!(simulated(&brief, "capacity:payments", &options).verdict, Verdict::Recovers);
 
     let risks = main_risks(DEMO);
-    let first = risks.lines().find(|line| line.starts_with("1. ")).unwrap();
+    let first = risks.lines().find(|line| line.starts_with("**Worst problem")).unwrap();
     let result =
         "does not recover after `payments` is down for ten seconds. With the recommended change, the system recovers.";
     assert!(first.ends_with(result), "{risks}");

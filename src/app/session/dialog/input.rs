@@ -77,6 +77,7 @@ impl Session {
             (Dialog::Export(_), Action::Accept) => return self.export_write(false),
             (Dialog::Export(_), Action::Apply) => return self.export_write(true),
             (Dialog::Export(_), Action::Toggle) => return self.export_pictures(),
+            (Dialog::Export(_), Action::Other) => self.ask_export_file(),
             (Dialog::Export(_), Action::PageUp) => self.export_scroll(-PAGE),
             (Dialog::Export(_), Action::PageDown) => self.export_scroll(PAGE),
             (Dialog::Confirm(confirm), Action::Accept) => {
@@ -291,6 +292,7 @@ impl Session {
             Purpose::Duplicate(path) => self.duplicate_entity(path, text),
             Purpose::ReviewFile => self.start.open_for_review(text),
             Purpose::ImportFiles => self.start_import(text),
+            Purpose::ExportFile => Ok(self.export_to(text.trim())),
             Purpose::Describe => self.describe_incident(text),
             Purpose::TraceFiles => self.start_traces(text),
             Purpose::Waive(key) => self.enter_reason(key, text.trim()),

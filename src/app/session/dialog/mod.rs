@@ -126,6 +126,8 @@ pub enum Purpose {
     Filter,
     /// Which files to import.
     ImportFiles,
+    /// The Markdown file that exports go into.
+    ExportFile,
     /// The symptoms of an incident, in words.
     Describe,
     /// Which traces to diagnose.

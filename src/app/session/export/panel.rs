@@ -103,6 +103,19 @@ impl Session {
         if self.open { vec![Effect::LookExport] } else { Vec::new() }
     }
 
+    pub(in crate::app::session) fn ask_export_file(&mut self) {
+        let hint = "A Markdown file with markers, such as rfcs/0042.md. Leave it empty for docs/.".to_owned();
+        let draft = self.export_into.as_ref().map(|file| file.display().to_string()).unwrap_or_default();
+        let entry = self.entry("Export into".into(), hint, draft, crate::app::session::dialog::Purpose::ExportFile);
+        self.dialogs.pop();
+        self.dialogs.push(Dialog::Entry(entry));
+    }
+
+    pub(in crate::app::session) fn export_to(&mut self, file: &str) -> Vec<Effect> {
+        self.export_into = (!file.is_empty()).then(|| file.into());
+        self.request_export_targets()
+    }
+
     /// Opens the panel, or updates its targets.
     pub(in crate::app::session) fn show_export_targets(&mut self, targets: Vec<Target>) {
         if self.status == Status::plain(LOOKING) {

@@ -20,7 +20,9 @@ pub struct Sheet {
     /// The kinds of generated files that are exported too.
     generated: Vec<&'static str>,
     /// The name of its file.
-    file: String,
+    pub(crate) file: String,
+    /// The file whose blocks are updated in place of all others.
+    pub(crate) into: Option<std::path::PathBuf>,
 }
 
 impl Sheet {
@@ -34,12 +36,14 @@ impl Sheet {
             pictures: session.pictures,
             generated: session.generated.clone(),
             file,
+            into: session.export_into.clone(),
         }
     }
 
     /// The name and text of each file: the document, and its diagrams if enabled.
     pub fn files(&self) -> Vec<(String, String)> {
-        self.files_with(&[])
+        let failed = |error| vec![(self.file.clone(), format!("The document cannot be created: {error}\n"))];
+        self.export(&[], None).map_or_else(failed, |export| export.files)
     }
 
     /// The folder of a kind of generated files within the export folder.
@@ -57,16 +61,23 @@ impl Sheet {
         self.generated.contains(&kind.name).then(generate)
     }
 
-    /// Like [`Self::files`], with links to generated files.
-    pub(crate) fn files_with(&self, links: &[Link]) -> Vec<(String, String)> {
-        // The document includes sampled numbers, even those that the screen has not sampled yet.
-        let whole = assessment::sampled(self.facts.shared(), None, &|_| true);
+    /// The document includes sampled numbers, even those that the screen has not sampled yet.
+    pub(crate) fn assessed(&self) -> Assessment {
+        assessment::sampled(self.facts.shared(), None, &|_| true)
+    }
+
+    /// Like [`Self::files`], with links to generated files, and with the existing document.
+    pub(crate) fn export(
+        &self,
+        links: &[Link],
+        authored: Option<&str>,
+    ) -> Result<export::Export, export::TemplateError> {
+        let whole = self.assessed();
         let mut system = whole.system();
         // For a large brief, the other core draws the screen.
         system.alone = !whole.is_small();
-        let extras = Extras { pictures: self.pictures, links };
-        let files = export::files_of(&whole, &system, &self.source, &self.templates, &self.file, extras);
-        files.unwrap_or_else(|error| vec![(self.file.clone(), format!("The document cannot be created: {error}\n"))])
+        let extras = Extras { pictures: self.pictures, links, authored };
+        export::files_of(&whole, &system, &self.source, &self.templates, &self.file, extras)
     }
 
     /// The document without its front matter.

@@ -37,6 +37,11 @@ impl Asking {
         } else {
             Some(Route::about(&known, &self.walk, &self.fields))
         };
+        if let (Some(before), Some(after)) = (&before, &mut self.route)
+            && [before.path.name, after.path.name] == [super::REQUIRED; 2]
+        {
+            after.keep_answered(before, &known);
+        }
         self.changes = match (&before, &self.route) {
             (Some(before), Some(after)) if before.path.name == after.path.name => before.changes(after),
             _ => Vec::new(),
@@ -141,6 +146,10 @@ impl Asking {
     /// The edits that confirm the suggested values of an answer.
     pub(super) fn confirmed(&self, brief: &Brief, key: &str) -> Vec<crate::model::brief::Edit> {
         self.asked(key).map(|step| questions::answer::confirmed(&Known::new(brief), step)).unwrap_or_default()
+    }
+
+    pub(super) fn takes_markdown(&self, key: &str) -> bool {
+        self.asked(key).is_ok_and(|step| step.question.takes_markdown())
     }
 
     /// Whether a question takes the whole system as one line.

@@ -192,8 +192,8 @@ impl Session {
     fn guide_next(&mut self, after: &str) {
         self.guide.answered = self.old.then(|| after.to_owned());
         let from = self.guide.steps.iter().position(|s| s.key == after).map_or(self.guide.at, |i| i + 1);
-        // The questions of a review go once they are answered, and an answer can raise one of an earlier topic.
-        let from = if self.guide.path == REQUIRED { 0 } else { from };
+        // On the way to a review, an answer can raise a question of an earlier topic.
+        let from = if self.guide.path == REQUIRED { self.guide.open_from(0) } else { from };
         self.guide.at = if self.guide.open_only { self.guide.open_from(from) } else { from };
         self.guide.return_to_new_question();
         self.guide.show_question(self.doc.brief(), &self.facts);
@@ -213,9 +213,7 @@ impl Session {
     pub fn guide_done(&self) -> String {
         let open = self.guide.steps.iter().filter(|s| s.state == State::Open).count();
         match open {
-            0 if self.guide.path == REQUIRED => {
-                crate::evaluation::questions::left_for_review(self.facts.counts().required)
-            }
+            0 if self.guide.path == REQUIRED => crate::documents::decision::left_for_review(&self.facts),
             0 => format!("All {} questions are answered.", self.guide.progress().1),
             1 => "All questions answered except one that you skipped. Ctrl-E lists all.".to_owned(),
             n => format!("All questions answered except {n} that you skipped. Ctrl-E lists all."),
@@ -262,8 +260,9 @@ impl Session {
                 None => want.hint.clone(),
             };
             let (draft, example) = if example { (String::new(), suggested) } else { (suggested, String::new()) };
+            let area = crate::model::brief::field_at(&path).is_some_and(crate::model::brief::Field::is_markdown);
             let entry = self.entry(path, hint, draft, Purpose::Wanted { index });
-            self.dialogs.push(Dialog::Entry(Entry { example, ..entry }));
+            self.dialogs.push(Dialog::Entry(Entry { example, area, ..entry }));
             return Vec::new();
         }
         self.guide.pending = None;
@@ -287,15 +286,17 @@ impl Session {
         let draft = self.guide.drafts.get(&step.key).filter(|d| !d.trim().is_empty() && d.trim() != step.words);
         let stands = draft.is_none() && !step.words.is_empty();
         let draft = draft.unwrap_or(&step.words).clone();
+        let area = self.guide.asking.takes_markdown(&step.key);
         let hint = match (stands, step.words.as_str()) {
+            _ if area => step.hint.clone(),
             (true, _) => format!("Leave empty to keep the current value. {}", step.hint),
             (false, "") => step.hint.clone(),
             (false, words) => format!("Incomplete. The current value is {words}. {}", step.hint),
         };
         let title = step.text.clone();
         self.guide.cursor = step.options.len();
-        let entry = self.entry(title, hint, draft, Purpose::Other { stands });
-        self.dialogs.push(Dialog::Entry(entry));
+        let entry = self.entry(title, hint, draft, Purpose::Other { stands: stands && !area });
+        self.dialogs.push(Dialog::Entry(Entry { area, ..entry }));
     }
 
     /// Answers the question on screen and moves on.

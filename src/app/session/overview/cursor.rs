@@ -143,12 +143,14 @@ impl Session {
         }
     }
 
-    /// Goes to the finding shown first, or else asks for the next answer.
+    /// Goes to the finding shown first, or else asks what the first open promise or the review waits for.
     pub(crate) fn go_to_first(&mut self) {
         let facts = std::sync::Arc::clone(&self.facts);
-        match &facts.overview().first {
-            Some(found) => self.show_finding(&found.key),
-            None => self.answer_next(),
+        let open = facts.promises().all().iter().find(|promise| !promise.waits_for.is_empty());
+        match (&facts.overview().first, open) {
+            (Some(found), _) => self.show_finding(&found.key),
+            (None, Some(promise)) => self.ask_about(promise.waits_for.iter().map(ToString::to_string).collect()),
+            (None, None) => self.answer_next(),
         }
     }
 

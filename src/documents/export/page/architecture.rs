@@ -23,7 +23,7 @@ use crate::model::system::facts::{DatasetView, FailureView, SloView};
 use crate::model::system::{FieldRef, Shown};
 use crate::order::Order;
 
-/// The most goals, invariants or objectives in one paragraph.
+/// The most objectives or guarantees in one paragraph.
 const MOST: usize = 3;
 
 /// The goals and the objectives.
@@ -33,7 +33,7 @@ pub fn goals(p: &Page<'_>) -> String {
     let mut missing = Vec::new();
     let mut goals: Vec<_> = w.stated().goal().values().filter(|g| g.text.is_some()).collect();
     goals.order_by_key(|g| g.priority.map_or(0, |p| p as u8));
-    for g in goals.iter().take(MOST) {
+    for g in &goals {
         let text = sentence(g.text.as_deref().unwrap_or_default());
         let aim = match (&g.measure, &g.target) {
             (Some(m), Some(t)) => format!(" ({}: {}).", markdown(m), markdown(t)),
@@ -45,13 +45,12 @@ pub fn goals(p: &Page<'_>) -> String {
     if goals.is_empty() && w.slos().next().is_none() {
         missing.push("the goal");
     }
-    out.say(p.more(goals.len().saturating_sub(MOST), "goal", "goals", "goals"));
     let non_goals = w.stated().brief().as_ref().and_then(|b| b.non_goals.clone()).unwrap_or_default();
     match non_goals.as_slice() {
         [] => {}
         [one] => out.say(format!("Non-goal: {}", sentence(one))),
         several => {
-            let items: Vec<String> = several.iter().take(MOST).map(|g| markdown(g.trim_end_matches('.'))).collect();
+            let items: Vec<String> = several.iter().map(|g| markdown(g.trim_end_matches('.'))).collect();
             out.say(format!("Non-goals: {}.", items.join("; ")));
         }
     }
@@ -225,11 +224,11 @@ pub fn consistency_model(p: &Page<'_>) -> String {
     let mut rules: Vec<&Invariant> = Vec::new();
     let is_rule = |i: &&Invariant| i.text.is_some() && i.kind != Some(crate::model::brief::InvariantKind::None);
     for rule in data.iter().flat_map(|d| d.stated().invariants().iter().flatten()).filter(is_rule) {
-        if !rules.iter().take(MOST).any(|known| (&known.text, known.guard) == (&rule.text, rule.guard)) {
+        if !rules.iter().any(|known| (&known.text, known.guard) == (&rule.text, rule.guard)) {
             rules.push(rule);
         }
     }
-    for rule in rules.iter().take(MOST) {
+    for rule in &rules {
         let text = markdown(rule.text.as_deref().unwrap_or_default().trim_end_matches('.'));
         out.say(format!("Invariant: {text}, {}.", guard(rule.guard)));
     }

@@ -104,6 +104,14 @@ fn ends(p: &Page<'_>, c: &CallView<'_>) -> String {
     format!("{} to {}{own}", code(from), code(to))
 }
 
+/// The timeouts of some calls, without the paragraph on all of them.
+pub(in crate::documents::export) fn times_of(p: &Page<'_>, calls: &[CallView<'_>]) -> String {
+    let timed: Vec<_> = calls.iter().filter(|call| call.stated().timeout().is_some()).collect();
+    let mut out = Paragraph::default();
+    let table = times(p, &timed, None, &mut out);
+    out.end() + &table
+}
+
 /// The time that all attempts take beside the deadline of the caller: a table, or a sentence for a single call.
 fn times(p: &Page<'_>, calls: &[&CallView<'_>], attempts: Option<u64>, out: &mut Paragraph) -> String {
     let rated = |c: &CallView<'_>| -> (Option<f64>, Option<f64>) {
@@ -150,7 +158,8 @@ fn times(p: &Page<'_>, calls: &[&CallView<'_>], attempts: Option<u64>, out: &mut
         };
         let shown = |ms: &Option<f64>| ms.map_or_else(String::new, |ms| time(ms).cell(&OtherRows).to_owned());
         let mut row = vec![ends(p, c), timeout];
-        row.extend(tries.then(|| c.retry().attempts.to_string()));
+        let default = if c.attempts().stated() { "" } else { " (default)" };
+        row.extend(tries.then(|| format!("{}{default}", c.retry().attempts)));
         row.extend(total.then(|| shown(worst)));
         row.extend(limited.then(|| shown(limit)));
         table.row(row);

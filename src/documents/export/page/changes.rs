@@ -2,15 +2,12 @@
 
 use super::Page;
 use super::grid::{OPEN, grid};
-use crate::documents::decision::prose::{Paragraph, list, not_stated, quoted};
+use crate::documents::decision::prose::{Paragraph, list, not_stated, quoted, sentence};
 use crate::documents::export::block::Table;
 use crate::documents::export::escape::{code, markdown};
 use crate::model::brief::Id;
 use crate::model::system::facts::ChangeView;
 use crate::order::Order;
-
-/// The most changes in the table.
-const ROWS: usize = 8;
 
 /// Changes with their owners and rollbacks.
 pub fn change_list(p: &Page<'_>) -> String {
@@ -36,13 +33,16 @@ pub fn change_list(p: &Page<'_>) -> String {
         [c] => {
             let phase = c.stated().phase().as_ref().map_or_else(String::new, |x| format!(" in phase {}", code(x)));
             out.say(format!("{} changes {}{phase}.", code(c.id), targets(c)));
+            out.say(
+                c.stated().after().as_deref().map_or_else(String::new, |after| format!("Change: {}", sentence(after))),
+            );
             out.say(format!("Owner: {}.", text(c.stated().owner())));
             out.say(format!("Guardrail: {}.", text(c.stated().guardrail())));
             out.say(format!("Rollback: {}.", text(c.stated().rollback())));
         }
         several => {
             let mut rows = Table::new(&["Affected", "Change", "Phase", "Owner", "Guardrail", "Rollback"]);
-            for c in several.iter().take(ROWS) {
+            for c in several {
                 let phase = c.stated().phase().as_ref().map_or_else(|| OPEN.to_owned(), |x| code(x));
                 let s = c.stated();
                 // A rollback that all changes share becomes part of a sentence.
@@ -60,11 +60,10 @@ pub fn change_list(p: &Page<'_>) -> String {
                 }
             }
             table = grid(rows, "changes");
-            out.say(p.more(several.len().saturating_sub(ROWS), "change", "changes", "5-change-list"));
         }
     }
     if !bare.is_empty() {
-        let names: Vec<String> = bare.iter().take(ROWS).map(targets).collect();
+        let names: Vec<String> = bare.iter().map(targets).collect();
         out.say(format!("Nothing but the target is stated for {}.", list(&names)));
     }
     [table, out.end(), unaddressed(p)].into_iter().filter(|t| !t.is_empty()).collect::<Vec<_>>().join("\n\n")

@@ -202,6 +202,10 @@ fn reads(path: ReadPath) -> &'static str {
     }
 }
 
+pub(in crate::documents::export) fn replication_of(p: &Page<'_>, dataset: DatasetView<'_>) -> String {
+    shared(&[dataset], |d, who| replication_text(p, d, who)).concat()
+}
+
 fn compared(p: &Page<'_>, data: &[DatasetView<'_>]) -> String {
     let mut table = Table::new(&["Dataset", "Replicas", "Write quorum", "RPO", "During a partition"]);
     for d in data.iter().take(MOST) {
@@ -344,6 +348,9 @@ pub fn overload(p: &Page<'_>) -> String {
         let bound = if s.load_is_upper_bound() { "up to " } else { "" };
         out.say(match tied.len() {
             1 => format!("At peak load, {} {most} {bound}{text}.", code(s.id)),
+            _ if known.len() < w.services().filter(|s| !s.is_external()).count() => {
+                format!("At peak load, no service with a known utilisation runs above {text}.")
+            }
             _ => format!("At peak load, no service runs above {text}."),
         });
     }

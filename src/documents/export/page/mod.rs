@@ -2,14 +2,14 @@
 //! other details.
 
 mod architecture;
-mod calls;
+pub(super) mod calls;
 mod changes;
-mod design;
+pub(super) mod design;
 mod differences;
 mod focus;
 mod grid;
 mod incident;
-mod opening;
+pub(crate) mod opening;
 mod promises;
 mod queues;
 mod request;
@@ -18,6 +18,7 @@ mod rollout;
 mod sequence;
 mod sites;
 mod subject;
+pub(super) mod words;
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -40,11 +41,12 @@ pub struct Page<'a> {
     pub report: &'a Report,
     /// The analysis behind the opening page.
     pub argument: &'a Argument<'a>,
-    /// The path of the record, relative to the document.
+    /// The path of the record, relative to the document; empty for a file that has none.
     pub record: &'a str,
     /// The name of the brief.
     pub source: &'a str,
     by_number: HashMap<&'static str, HashMap<FieldRef, Vec<&'a Figure>>>,
+    by_entity: std::cell::OnceCell<HashMap<String, Vec<&'a Figure>>>,
 }
 
 impl<'a> Page<'a> {
@@ -60,7 +62,16 @@ impl<'a> Page<'a> {
         for f in figures {
             by_number.entry(f.id).or_default().entry(f.at).or_default().push(f);
         }
-        Self { world: system, figures, report, argument, record, source, by_number }
+        Self {
+            world: system,
+            figures,
+            report,
+            argument,
+            record,
+            source,
+            by_number,
+            by_entity: std::cell::OnceCell::new(),
+        }
     }
 
     /// The claims of the brief that were searched for violations; none while no search has run.
@@ -83,8 +94,23 @@ impl<'a> Page<'a> {
         self.figure(id, part, at)?.amount.number()
     }
 
+    /// The numbers of an entity, by its path.
+    pub(super) fn figures_of(&self, entity: &str) -> &[&'a Figure] {
+        let by_entity = self.by_entity.get_or_init(|| {
+            let mut all: HashMap<String, Vec<&Figure>> = HashMap::new();
+            for figure in self.figures {
+                all.entry(figure.at.to_string()).or_default().push(figure);
+            }
+            all
+        });
+        by_entity.get(entity).map_or(&[], Vec::as_slice)
+    }
+
     /// A link to the record, or to one of its headings.
     pub fn link(&self, heading: &str) -> String {
+        if self.record.is_empty() {
+            return "the record that `dsbench export` writes".to_owned();
+        }
         let hash = if heading.is_empty() { "" } else { "#" };
         format!("[the record]({}{hash}{heading})", self.record)
     }
@@ -100,7 +126,7 @@ type Writer = fn(&Page<'_>) -> String;
 
 /// The topics by the names under which the templates place them, with the topics of the rules whose waivers belong there.
 pub static TOPICS: &[(&str, Writer, &[Topic])] = &[
-    ("opening", opening::opening, &[]),
+    (OPENING, opening::opening, &[]),
     (
         "goals",
         architecture::goals,
@@ -199,6 +225,16 @@ pub static TOPICS: &[(&str, Writer, &[Topic])] = &[
 
 /// All topics as Markdown, each with its waivers and a final newline.
 pub fn topics(page: &Page<'_>) -> BTreeMap<&'static str, String> {
+    let mut all = sections(page);
+    all.insert(OPENING, opening::opening(page) + "\n");
+    all
+}
+
+/// The topic that only the templates of users place; the built-in ones place its blocks.
+pub(super) const OPENING: &str = "opening";
+
+/// The topics of the five sections.
+pub(super) fn sections(page: &Page<'_>) -> BTreeMap<&'static str, String> {
     let mut waived = waivers(page);
     let place = |rule: &str| {
         let topic = crate::evaluation::rules::rule(rule).map_or(Topic::Changes, |rule| rule.topic);
@@ -214,7 +250,7 @@ pub fn topics(page: &Page<'_>) -> BTreeMap<&'static str, String> {
         }
         (*name, if text.is_empty() { text } else { text + "\n" })
     };
-    TOPICS.iter().map(&mut ended).collect()
+    TOPICS.iter().filter(|(name, ..)| *name != OPENING).map(&mut ended).collect()
 }
 
 /// The waivers of the brief as sentences, each with its rule.

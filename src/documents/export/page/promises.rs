@@ -5,7 +5,7 @@ use crate::documents::export::promises::table;
 use crate::evaluation::promises::Promise;
 
 /// The most rows of the table; promises that are not kept come first.
-const ROWS: usize = 16;
+const ROWS: usize = 40;
 /// The most promises with the same evidence that share a row.
 const IN_A_ROW: usize = 3;
 

@@ -171,7 +171,12 @@ pub fn split_brain(p: &Page<'_>) -> String {
         out.say(not_stated(&[what]));
     }
     if out.is_empty() {
-        return not_stated(&["how the datasets are replicated"]);
+        let unknown: Vec<&Id> = data.iter().filter(|d| focus::scheme(d).is_none()).map(|d| d.id).collect();
+        return match unknown.len() {
+            0 => "The brief describes no election or failover that could leave two leaders.".to_owned(),
+            all if all == data.len() => not_stated(&["how the datasets are replicated"]),
+            _ => not_stated(&[format!("the replication of {}", codes(&unknown))]),
+        };
     }
     out.end()
 }

@@ -17,9 +17,6 @@ use crate::order::Order;
 use crate::text::agree;
 use crate::text::number::show_number;
 
-/// The most phases in the table.
-const ROWS: usize = 8;
-
 /// The most faults that the test plan names.
 const FAULTS: usize = 5;
 
@@ -57,6 +54,12 @@ pub fn phases(p: &Page<'_>) -> String {
             let after = noticed(only).map_or_else(String::new, |t| t.beside(&OtherRows).to_owned());
             format!("If all its requests fail, that is noticed after {after} and uses {spent} of the error budget of {budget}.")
         }));
+        out.say(
+            only.stated()
+                .exit_gate()
+                .as_deref()
+                .map_or_else(String::new, |gate| format!("Exit gate: {}.", quoted(gate))),
+        );
         let next = only.stated().share().is_some_and(|s| s.get() < 1.0).then_some("the next phases");
         let gate = only.stated().exit_gate().is_none().then_some("the exit gate");
         out.say(not_stated(&next.into_iter().chain(gate).collect::<Vec<_>>()));
@@ -67,6 +70,9 @@ pub fn phases(p: &Page<'_>) -> String {
         Some(back) if all.len() == 2 => out.say(format!("Both phases {back}.")),
         Some(back) => out.say(format!("All phases {back}.")),
         None => {
+            for x in &all {
+                out.say(back(x).map_or_else(String::new, |back| format!("{} {back}.", code(x.id))));
+            }
             let open: Vec<_> = all.iter().filter(|x| x.stated().rollback().is_none()).map(|x| x.id).collect();
             if !open.is_empty() {
                 out.say(not_stated(&[format!("the rollback of {}", codes(&open))]));
@@ -89,7 +95,7 @@ pub fn phases(p: &Page<'_>) -> String {
     };
     let mut table = Table::new(&head);
     let mut gate_above = None;
-    for x in all.iter().take(ROWS) {
+    for x in &all {
         let bake = x.stated().bake().map(|b| format!(" for {}", stated_time(b).cell()));
         let gate = x.stated().exit_gate().as_deref();
         let text = |t: Option<String>| t.unwrap_or_else(|| OPEN.to_owned());
@@ -102,10 +108,8 @@ pub fn phases(p: &Page<'_>) -> String {
         ]);
         gate_above = gate;
     }
-    let more = p.more(all.len().saturating_sub(ROWS), "phase", "phases", "phases");
     let start = if out.is_empty() { "The phases in order:".to_owned() } else { out.end() };
-    let end = if more.is_empty() { String::new() } else { format!("\n{more}") };
-    format!("{start}\n\n{}{end}", grid(table, "phases"))
+    format!("{start}\n\n{}", grid(table, "phases"))
 }
 
 /// The failures that the design claims to tolerate.

@@ -28,7 +28,7 @@ pub(super) fn edits(brief: &Brief, how: &str) -> Vec<Edit> {
     all.map(|id| Edit::set(format!("dataset.{id}"), dataset(brief, &id, how))).collect()
 }
 
-fn dataset(brief: &Brief, id: &str, how: &str) -> toml::Table {
+pub(in crate::evaluation::questions) fn dataset(brief: &Brief, id: &str, how: &str) -> toml::Table {
     let table = |text: &str| text.parse::<toml::Table>().unwrap_or_default();
     let product = id.parse::<StoreProduct>().ok().filter(|product| product.carries_messages());
     let is_log = brief.queue.get(id).is_some_and(|queue| queue.kind == Some(QueueKind::BrokerLog));

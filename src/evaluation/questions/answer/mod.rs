@@ -5,8 +5,9 @@ use crate::model::brief::{self, Brief, Edit, Value};
 
 mod actions;
 mod back;
-mod brokers;
+pub(super) mod brokers;
 mod changes;
+mod shared;
 
 use super::{
     Error, answer_text, current_answer, entry,
@@ -107,7 +108,7 @@ pub fn remarked(
         return remarked(known, walk, step, &meant, remark);
     }
     if !step.names.also.is_empty() {
-        return for_each(known, walk, step, given, remark);
+        return shared::for_each(known, walk, step, given, remark);
     }
     let mut work = PendingAnswer::new(known.brief, remark);
     // A description of all services is compared with the current ones, so the previous answer is not undone.
@@ -148,26 +149,6 @@ pub fn remarked(
     work.out.record.done = work.finish();
     work.out.record.renames.clone_from(&work.out.renamed);
     Ok((work.out, work.brief))
-}
-
-/// Gives each of the entities that share a step the same answer.
-fn for_each(
-    known: &Known,
-    walk: &Walk,
-    step: &Step,
-    given: &Given,
-    remark: &str,
-) -> Result<(Answered, Brief), Vec<Error>> {
-    let (mut all, mut brief) = (Answered::default(), known.brief.clone());
-    for member in step.members() {
-        let now = known.with(&brief);
-        let (one, next) = remarked(&now, walk, &member.refreshed(&now), given, remark)?;
-        brief = next;
-        all.edits.extend(one.edits);
-        all.record.done.extend(one.record.done);
-        (all.record.labels, all.says) = (one.record.labels, one.says);
-    }
-    Ok((all, brief))
 }
 
 /// The edits that mark the suggested values of an answer as the user's own.

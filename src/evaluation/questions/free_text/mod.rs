@@ -110,7 +110,9 @@ pub fn read(known: &Known, step: &Step, text: &str) -> Result<Reading, Error> {
     if text.is_empty() {
         return Err(Error::Empty("some text"));
     }
-    structure::within(text, LONGEST)?;
+    if !step.question.takes_markdown() {
+        structure::within(text, LONGEST)?;
+    }
     let at = Subject { known, step, text };
     if step.is_follow_up() {
         return values::follow_up(&at);
@@ -123,7 +125,9 @@ pub fn read(known: &Known, step: &Step, text: &str) -> Result<Reading, Error> {
 /// A kind of free text: its name in `parses`, its parser, and the function that turns stated values back into text.
 type Form = (&'static str, fn(&Subject) -> Result<Reading, Error>, fn(&Subject) -> Option<String>);
 
-const FORMS: [Form; 36] = [
+const FORMS: [Form; 38] = [
+    ("markdown", |at| Ok(at.only(at.field(), at.text)), |at| at.value(at.field())?.as_str().map(Into::into)),
+    ("brokers", structure::brokers, |_| None),
     ("trigger", values::trigger, |at| at.stated_text("brief.trigger")),
     ("text", structure::text, words::text),
     ("rate and mix", values::rate_and_mix, words::rate_and_mix),

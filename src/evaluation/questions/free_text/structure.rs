@@ -22,6 +22,22 @@ pub(super) fn text(at: &Subject) -> Result<Reading, Error> {
     Ok(out)
 }
 
+/// "spool: One instance, kafka: Three replicas".
+pub(super) fn brokers(at: &Subject) -> Result<Reading, Error> {
+    use crate::evaluation::questions::{answer, answer_text, parts};
+    let queues: Vec<&str> = parts::brokers(at.known.brief).into_iter().map(|id| id.text()).collect();
+    let each =
+        answer_text::by_part(at.text, &queues).ok_or_else(|| Error::unexpected(at.text, "one of the options"))?;
+    let mut out = Reading::default();
+    for (position, text) in each {
+        let option = answer_text::meant(at.step, text).and_then(|(labels, _)| at.step.option(labels.first()?));
+        let how = option.and_then(|option| option.action?.strip_prefix("brokers "));
+        let (id, how) = (queues[position], how.ok_or_else(|| Error::unexpected(text, "one of the options"))?);
+        out.set(format!("dataset.{id}"), answer::brokers::dataset(at.known.brief, id, how));
+    }
+    Ok(out)
+}
+
 pub(super) fn within(text: &str, most: usize) -> Result<&str, Error> {
     let length = text.chars().count();
     if length <= most { Ok(text) } else { Err(Error::TooLong { most, length }) }

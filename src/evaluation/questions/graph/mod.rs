@@ -346,7 +346,10 @@ impl Graph {
     fn link(&mut self, from: usize, to: usize, attempts: Option<i64>) -> Result<(), Error> {
         let (caller, callee) = (&self.nodes[from], &self.nodes[to]);
         if from == to {
-            return Err(Error::malformed(&caller.name, "a service cannot call itself"));
+            return Err(Error::malformed(
+                &caller.name,
+                "a service cannot call itself; a semicolon starts another path",
+            ));
         }
         match (caller.kind, callee.kind) {
             (Kind::Dataset, _) => {

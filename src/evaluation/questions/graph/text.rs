@@ -52,7 +52,8 @@ impl Graph {
         let others = self.roots().into_iter().map(|i| &self.nodes[i]).filter(|n| n.kind == Kind::Service);
         let others: Vec<&str> = others.map(|n| n.name.as_str()).filter(|name| Some(*name) != entry).collect();
         if let (Some(entry), false) = (entry, others.is_empty()) {
-            out.push(format!("Requests enter at {entry}; {} has no load yet.", others.join(", ")));
+            let have = crate::text::agree(others.len(), "has", "have");
+            out.push(format!("Requests enter at {entry}; {} {have} no load yet.", others.join(", ")));
         }
         out
     }

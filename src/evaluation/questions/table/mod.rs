@@ -52,7 +52,7 @@ const WRITES: &str = r#"kind in ["write", "cas", "rmw", "multi_write", "delete"]
 pub(super) static PARTS: &Question = &baseline::services::QUESTION;
 
 /// All questions, by id.
-pub static QUESTIONS: [&Question; 72] = [
+pub static QUESTIONS: [&Question; 75] = [
     &baseline::trigger::QUESTION,
     &baseline::criticality::QUESTION,
     &baseline::goal::QUESTION,
@@ -125,4 +125,7 @@ pub static QUESTIONS: [&Question; 72] = [
     &validation::paging::QUESTION,
     &replication::brokers::QUESTION,
     &locks::provider_effect::QUESTION,
+    &changes::problem::QUESTION,
+    &changes::alternatives::QUESTION,
+    &changes::risks::QUESTION,
 ];

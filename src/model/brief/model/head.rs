@@ -1,14 +1,21 @@
 //! The fields of the head of a brief and its goals: declarations only.
 
 use super::prelude::*;
+use crate::model::brief::scalars::MARKDOWN;
 
 record! {
     /// The head of the brief: what it is about, who owns it, why it is written.
     Head {
         /// Title of the brief.
         title: String = H range (1.0, 80.0) effect Recorded;
-        /// Purpose of the system, in one line.
-        purpose: String = O since 2 range (1.0, 120.0) effect Recorded;
+        /// Purpose of the system and how it works, in Markdown.
+        purpose: String = O since 2 range (1.0, MARKDOWN) was (1.0, 120.0) effect Recorded;
+        /// The problem that the design solves, in Markdown.
+        problem: String = O since 5 range (1.0, MARKDOWN) effect Recorded;
+        /// Other designs that were considered, in Markdown; an `option` also gets numbers.
+        alternatives: String = O since 5 range (1.0, MARKDOWN) effect Recorded;
+        /// Risks that the author sees, in Markdown; a `risk` also has an owner and a rating.
+        risks: String = O since 5 range (1.0, MARKDOWN) effect Recorded;
         /// Person or team responsible for the design.
         owner: String = H range (1.0, 80.0) effect Recorded;
         /// People or teams that review the design.

@@ -1,6 +1,7 @@
 //! The fields of options that were considered: declarations only.
 
 use super::prelude::*;
+use crate::model::brief::scalars::MARKDOWN;
 use crate::words;
 
 words! {
@@ -17,7 +18,7 @@ record! {
         set: Changes = O effect Recorded;
         /// Whether the option was chosen, is possible or was rejected.
         verdict: OptionVerdict = O effect Recorded;
-        /// Reason for the verdict.
-        because: String = O range (1.0, 200.0) effect Recorded;
+        /// Reason for the verdict, in Markdown.
+        because: String = O range (1.0, MARKDOWN) was (1.0, 200.0) effect Recorded;
     }
 }

@@ -1,6 +1,7 @@
 //! The fields of phases, changes, change paths, risks: declarations only.
 
 use super::prelude::*;
+use crate::model::brief::scalars::MARKDOWN;
 
 record! {
     /// Part of a phase: rollback.
@@ -107,19 +108,19 @@ record! {
     Risk {
         /// What sort of risk it is.
         kind: RiskKind = D effect Recorded;
-        /// What may happen, in a sentence.
-        text: String = H range (1.0, 200.0) effect Recorded;
+        /// What may happen, in Markdown.
+        text: String = H range (1.0, MARKDOWN) was (1.0, 200.0) effect Recorded;
         /// Likelihood, from 1 (low) to 5 (high).
         likelihood: u64 = D range (1.0, 5.0) unstated "3" default "3" effect Recorded;
         /// Impact, from 1 (low) to 5 (high).
         impact: u64 = D range (1.0, 5.0) unstated "3" default "3" effect Recorded;
         /// Measure that reduces the likelihood or the impact.
-        mitigation: String = H range (1.0, 200.0) effect Recorded;
+        mitigation: String = H range (1.0, MARKDOWN) was (1.0, 200.0) effect Recorded;
         /// Metric or alert that detects it.
-        detection: String = H range (1.0, 200.0) effect Recorded;
+        detection: String = H range (1.0, MARKDOWN) was (1.0, 200.0) effect Recorded;
         /// Person responsible for the risk.
         owner: String = D range (1.0, 80.0) effect Recorded;
         /// Risk that remains after the mitigation.
-        residual: String = O range (0.0, 200.0) effect Recorded;
+        residual: String = O range (0.0, MARKDOWN) was (0.0, 200.0) effect Recorded;
     }
 }

@@ -11,6 +11,7 @@ use crate::evaluation::assessment::Assessment;
 use crate::evaluation::assessment::rows::TO_DO;
 use crate::evaluation::numbers::achievable::Verdict;
 use crate::evaluation::numbers::charts::Chart;
+use crate::evaluation::rules::{Listed, Topic};
 use crate::model::brief::Brief;
 use crate::text::{agree, count};
 use crate::tui::app::App;
@@ -87,9 +88,12 @@ fn focus_in_sight(sections: &mut [Section], rows: usize) {
     }
 }
 
-/// The load of the most endangered service when calls fail, with its title, where there is room for it.
+/// The load of the most endangered service when calls fail, with its title, where retries may overload it.
 fn retries(app: &mut App, cells: usize, rows: usize, t: &Theme) -> Option<(String, Vec<Line<'static>>)> {
-    if rows < CHART_ROWS || !crate::evaluation::map::is_rate_stated(&app.session.facts.system()) {
+    let mut problems = app.session.facts.keys.open.iter().filter(|key| key.grade().is_problem());
+    let may_overload =
+        problems.any(|key| matches!(key.rule.topic, Topic::MultipliedRetries | Topic::RetryLoad | Topic::NoRecovery));
+    if !may_overload || rows < CHART_ROWS || !crate::evaluation::map::is_rate_stated(&app.session.facts.system()) {
         return None;
     }
     let (of, at) = (Chart::named("amplification")?, app.session.facts.overview().amplified?);

@@ -45,7 +45,10 @@ fn failed_call(p: &Page<'_>, call: &CallView<'_>) -> String {
     let attempts = call.stated_retries();
     let after = attempts.map_or_else(String::new, |n| format!("after {n} attempts, "));
     let within = match call.stated().timeout() {
-        Some(Or::A(timeout)) if attempts.is_none() => format!(" within {}", stated_time(*timeout).cell()),
+        Some(Or::A(timeout)) if attempts.is_none() => {
+            let each = if call.retry().attempts > 1 { " per attempt" } else { "" };
+            format!(" within {}{each}", stated_time(*timeout).cell())
+        }
         Some(Or::A(_)) => {
             let all = p.value("D24", "worst", &call.at).map(time);
             all.map_or_else(String::new, |all| format!(" within {}", all.cell(&OtherRows)))

@@ -16,7 +16,7 @@ pub static QUESTION: Question = Question {
         Choice::new("One for each part", "Lists each store, queue and service with your decisions and a guardrail.")
             .starts("changes"),
         Choice::new("Only some parts", "Enter the services, files or settings that change.").writes(&[fact(
-            "change.{new}.target",
+            "change.parts.target",
             EntryKind::Fields,
             Text("orders, postgres"),
         )]),

@@ -1,8 +1,11 @@
-//! Ownership and review of changes: one file for each question.
+//! The changes, their review and the words of the author: one file for each question.
 
+pub(super) mod alternatives;
 pub mod list;
 pub mod owners;
+pub(super) mod problem;
 pub mod review;
+pub(super) mod risks;
 
 use crate::evaluation::questions::record::{Group, Question};
 

@@ -30,6 +30,6 @@ pub static QUESTION: Question = Question {
     ],
     open_at: Some("queue"),
     cost_if_wrong: "The loss of one machine may lose confirmed messages.",
-    other: Other { parses: "text", hint: "one of the options", writes: &[] },
+    other: Other { parses: "brokers", hint: "each queue with its option, after a colon", writes: &[] },
     ..super::PLAIN
 };

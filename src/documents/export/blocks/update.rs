@@ -1,0 +1,139 @@
+//! Brings the blocks of an author's file up to date. Every byte outside them stays.
+
+use super::checksum::checksum;
+use super::markers::{Marker, MarkerProblem, closing, code_ranges, is_within, pairs};
+use super::{BLOCKS, Contents, Form};
+
+/// Between markers without a checksum, up to this many characters in one line are a placeholder.
+const PLACEHOLDER: usize = 24;
+
+/// A file with its blocks as the brief gives them.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Update {
+    pub text: String,
+    pub changed: Vec<ChangedBlock>,
+    /// The blocks that have content, and that the file lacks.
+    pub absent: Vec<&'static str>,
+    /// The lines that begin with the marker of a value.
+    pub leading: Vec<usize>,
+}
+
+#[derive(Debug, Clone, serde::Serialize)]
+pub(crate) struct ChangedBlock {
+    pub name: String,
+    pub line: usize,
+    /// Whether the old text is not the one that was exported.
+    pub edited: bool,
+    pub old: String,
+    pub new: String,
+}
+
+pub(in crate::documents::export) fn update(text: &str, contents: &Contents<'_>) -> Result<Update, Vec<MarkerProblem>> {
+    let (mut out, mut problems, mut copied) = (Update::default(), Vec::new(), 0);
+    let all = pairs(text, &mut problems);
+    for (open, close) in &all {
+        let place = Place::new(text, open, close);
+        let new = match contents.of(open.argument, place.form) {
+            Ok(new) if open.is_mdx() => without_expressions(&new),
+            Ok(new) => new,
+            Err(why) => {
+                problems.push(MarkerProblem { line: open.line, text: why });
+                continue;
+            }
+        };
+        if place.is_leading && place.form == Form::Inline && !open.is_mdx() {
+            out.leading.push(open.line);
+        }
+        let between = &text[open.bytes.end..close.bytes.start];
+        let old = place.content(between);
+        let (old_sum, new_sum) = (checksum(&old), checksum(&new));
+        out.text += &text[copied..open.bytes.end];
+        if old_sum == new_sum {
+            out.text += between;
+        } else {
+            out.text += &place.written(&new);
+            let is_placeholder =
+                close.argument.is_empty() && place.form == Form::Inline && old.chars().count() <= PLACEHOLDER;
+            let edited = !old.is_empty() && !is_placeholder && old_sum != close.argument;
+            out.changed.push(ChangedBlock { name: open.argument.to_owned(), line: open.line, edited, old, new });
+        }
+        if close.argument == new_sum {
+            out.text += &text[close.bytes.clone()];
+        } else {
+            out.text += &closing(close.comment, &new_sum);
+        }
+        copied = close.bytes.end;
+    }
+    if !problems.is_empty() {
+        problems.sort_by_key(|problem| problem.line);
+        return Err(problems);
+    }
+    out.text += &text[copied..];
+    for block in BLOCKS.iter().filter(|block| block.is_expected && !contents.whole(block).is_empty()) {
+        if !all.iter().any(|(open, _)| open.argument.split_whitespace().next().is_some_and(|name| block.is_named(name)))
+        {
+            out.absent.push(block.name);
+        }
+    }
+    Ok(out)
+}
+
+/// The surroundings of a pair of markers.
+struct Place<'t> {
+    form: Form,
+    /// The start of each line, for a block in a list or a quote.
+    indent: &'t str,
+    line_end: &'static str,
+    is_leading: bool,
+}
+
+impl<'t> Place<'t> {
+    fn new(text: &'t str, open: &Marker<'_>, close: &Marker<'_>) -> Self {
+        let indent = text[..open.bytes.start].rsplit(['\n', '\u{feff}']).next().unwrap_or_default();
+        let after = text[close.bytes.end..].lines().next().unwrap_or_default();
+        let is_leading = indent.chars().all(|c| " \t>".contains(c));
+        let form = if is_leading && after.trim().is_empty() { Form::Block } else { Form::Inline };
+        let first_line = text[open.bytes.end..].split_once('\n').or(text.split_once('\n'));
+        let line_end = if first_line.is_some_and(|(line, _)| line.ends_with('\r')) { "\r\n" } else { "\n" };
+        let is_bullet = |word: &str| {
+            matches!(word.trim_start_matches(|c: char| c.is_ascii_digit()), "-" | "*" | "+" | "." | ")" | ">")
+        };
+        Self { form, indent, line_end, is_leading: is_leading || indent.split_whitespace().all(is_bullet) }
+    }
+
+    fn content(&self, between: &str) -> String {
+        let mut content = String::new();
+        for line in between.lines() {
+            let bare = match self.form {
+                Form::Block => line.strip_prefix(self.indent).or(line.strip_prefix(self.indent.trim_end())),
+                Form::Inline => Some(line.trim_start_matches([' ', '\t', '>'])),
+            };
+            content.extend([bare.unwrap_or(line), "\n"]);
+        }
+        content.trim().to_owned()
+    }
+
+    fn written(&self, content: &str) -> String {
+        if self.form == Form::Inline {
+            return content.to_owned();
+        }
+        let mut out = self.line_end.to_owned();
+        // Without the empty lines, a table or a list would take the closing marker as its last row.
+        for line in format!("\n{content}\n\n").lines().filter(|_| !content.is_empty()) {
+            out.extend([if line.is_empty() { self.indent.trim_end() } else { self.indent }, line, self.line_end]);
+        }
+        out + self.indent
+    }
+}
+
+/// MDX reads `{` and `<` outside code as the start of a program.
+fn without_expressions(markdown: &str) -> String {
+    let (code, mut out) = (code_ranges(markdown), String::new());
+    for (at, c) in markdown.char_indices() {
+        if matches!(c, '{' | '<') && !is_within(&code, at) && !out.ends_with('\\') {
+            out.push('\\');
+        }
+        out.push(c);
+    }
+    out
+}
