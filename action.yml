@@ -2,8 +2,11 @@ name: dsbench check
 description: Check architecture briefs, or scan configuration files, and annotate their lines.
 inputs:
   command:
-    description: check for briefs, or scan for the configuration of a system.
+    description: check for briefs, scan for the configuration of a system, or export to check that documents are up to date.
     default: check
+  into:
+    description: For export, your own Markdown file with blocks. By default the documents in docs.
+    default: ''
   environment:
     description: For scan, the environment to read where the files hold several.
     default: ''
@@ -14,7 +17,7 @@ inputs:
     description: For scan, report only what is new since this commit. By default the base of a pull request; empty for all.
     default: ${{ github.event.pull_request.base.sha }}
   paths:
-    description: Files or folders, separated by spaces.
+    description: Files or folders, separated by spaces. For export, the briefs.
     default: .
   deny:
     description: Lowest severity that fails the job (error, warn or info).
@@ -49,6 +52,7 @@ runs:
       env:
         COMMAND: ${{ inputs.command }}
         PATHS: ${{ inputs.paths }}
+        INTO: ${{ inputs.into }}
         DENY: ${{ inputs.deny }}
         BASELINE: ${{ inputs.baseline }}
         ENVIRONMENT: ${{ inputs.command == 'scan' && inputs.environment || '' }}
@@ -56,7 +60,13 @@ runs:
         DESIGN: ${{ inputs.command == 'check' && inputs.design == 'true' && '--design' || '' }}
       # The paths are split into words: each names a file or a folder.
       run: |
-        case "$COMMAND" in check | scan) ;; *) echo "::error::command must be check or scan"; exit 2 ;; esac
+        case "$COMMAND" in
+          check | scan) ;;
+          export)
+            if [ "$PATHS" = . ]; then PATHS='*.brief.toml'; fi
+            exec "$RUNNER_TEMP/dsbench/bin/dsbench" export --check ${INTO:+--into "$INTO"} $PATHS ;;
+          *) echo "::error::command must be check, scan or export"; exit 2 ;;
+        esac
         if [ -n "$SINCE" ] && ! git cat-file -e "$SINCE^{commit}" 2> /dev/null; then
           git fetch --quiet --no-tags --depth=1 origin "$SINCE" && SINCE=FETCH_HEAD
         fi
