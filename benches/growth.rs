@@ -71,5 +71,14 @@ fn main() -> Result<(), Box<dyn Error>> {
         let ratio = after.as_secs_f64() / before.as_secs_f64();
         println!("{:7} {small:?}: {before:.0?}, {large:?}: {after:.0?}; {ratio:.1} times, goal {goal}", command[0]);
     }
+    let into = |sections: usize| {
+        let section = "Our words, with a timeout of <!-- dsbench: call.orders-payments.timeout --><!-- /dsbench -->.\n\n\
+                       <!-- dsbench: timeouts -->\n<!-- /dsbench -->\n\n";
+        std::fs::write(folder.path().join("rfc.md"), section.repeat(sections))?;
+        time(folder.path(), &["export", "--into", "rfc.md"], dsbench::templates::DEMO)
+    };
+    let (before, after) = (into(500)?, into(5000)?);
+    let ratio = after.as_secs_f64() / before.as_secs_f64();
+    println!("export  into 500 sections: {before:.0?}, 5000: {after:.0?}; {ratio:.1} times, goal 15");
     Ok(())
 }

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod formatter;
 mod generate;
 mod mcp;
 mod scan;
