@@ -27,8 +27,11 @@ pub fn needed(edit: &Edit) -> u64 {
         Edit::Append { path, value } => (path, Value::Array(vec![value.clone()])),
         Edit::Unset { .. } | Edit::Rename { .. } => return 1,
     };
+    // A skipped or open question names its field, which an older program would reject as unknown.
+    let rows = value.as_array().into_iter().flatten().filter(|_| matches!(path.as_str(), "skipped" | "open_question"));
+    let named = rows.filter_map(|row| row.get("path")?.as_str()).map(on_the_way).max().unwrap_or(1);
     let inside = reread(path, value).map_or(1, |reader| reader.format);
-    inside.max(on_the_way(path))
+    inside.max(named).max(on_the_way(path))
 }
 
 /// The same for the fields that a path goes through.

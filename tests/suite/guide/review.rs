@@ -1,4 +1,4 @@
-//! Questions on the way to a review that are about several parts.
+//! Questions on the way to a review, and a system with two queues.
 
 use dsbench::brief::{self, Brief};
 
@@ -48,4 +48,13 @@ fn a_backlog_that_drains_after_the_outage_of_a_broker_is_a_recovery() {
     let folder = Sandbox::new();
     let ran = folder.write("x.brief.toml", BRIEF).run(&["simulate", "--fault", "refuses:pulsar,length=2min"]);
     assert!(ran.code == 0 && ran.out.contains("recovers") && !ran.out.contains("does not recover"), "{}", ran.out);
+}
+
+#[test]
+fn skipping_the_question_for_a_newer_field_raises_the_format() {
+    let folder = Sandbox::new();
+    folder.write("x.brief.toml", &BRIEF.replace("schema = 5", "schema = 3"));
+    let answers = r#"{"answers": {"What is wrong today?": "skip: later"}}"#;
+    folder.run_with(&["answer", "x.brief.toml", "-"], answers).ok();
+    assert!(folder.read("x.brief.toml").starts_with("schema = 5\n"));
 }
