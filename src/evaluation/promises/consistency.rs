@@ -147,7 +147,7 @@ fn managed(o: &OperationView<'_>) -> Evidence {
                 t,
             );
         }
-        return Evidence::needs(o.at.field("replication.read_path"));
+        return Evidence::needs(o.dataset.at.field("replication.read_path"));
     }
     let how = match o.read_path().value {
         Some(ReadPath::FollowerSession) => "a replica answers after it has caught up with the session",

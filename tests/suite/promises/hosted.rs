@@ -94,7 +94,10 @@ dataset.data = { product = 'spanner', replication = { scheme = 'external_managed
     assert!(app.session.markdown().contains("writes continue"), "{}", app.session.markdown());
     crate::support::app::press(&mut app, "<f1>vLL");
     let screen = crate::support::app::shown(&mut app, 120, 40);
-    assert!(screen.matches("serves").count() == 2 && !screen.contains("no replica"), "{screen}");
+    assert!(
+        screen.matches("serves").count() == 2 && !screen.contains("no replica") && !screen.contains("witness"),
+        "{screen}"
+    );
 }
 
 #[test]
@@ -120,5 +123,18 @@ fn a_queue_that_gets_only_a_part_of_the_requests_is_simulated_at_its_rate() {
             "[service.worker]\ncapacity = '600/s'\n[queue.events]\nproducer = 'api'\nconsumer = 'worker'\nkind = '{kind}'\nrate_in = '{rate_in}/s'\nrate_out = '200/s'"
         );
         assert_eq!(Verdict::of(&shop("firestore", &queue)).kept().contains(&"peak/workload.web"), is_kept, "{kind}");
+    }
+}
+
+#[test]
+fn a_standby_that_the_provider_places_keeps_the_writes_of_a_lost_machine() {
+    for product in ["rds", "cloud_sql", "azure_sql"] {
+        let text =
+            shop(product, "replication = { scheme = 'external_managed', n = 2 }").replace("zone_loss", "process_crash");
+        Verdict::of(&text).has("no-loss/dataset.data", "kept", "as its provider documents").has(
+            "session/dataset.data.operation.get",
+            "open",
+            "dataset.data.replication.read_path",
+        );
     }
 }

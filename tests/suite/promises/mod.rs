@@ -4,6 +4,7 @@ mod everywhere;
 mod hosted;
 mod measured;
 mod paths;
+mod stated;
 
 use serde_json::Value;
 

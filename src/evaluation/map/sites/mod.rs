@@ -104,7 +104,7 @@ pub(crate) fn members(d: &DatasetView<'_>) -> Vec<Member> {
     let role = |i: usize| match () {
         () if Some(i) == leader => Role::Leader,
         () if i >= voting => Role::Reader,
-        () if r.data_copies().value.is_some_and(|data| i as u64 >= data) => Role::Witness,
+        () if !d.is_opaque() && r.data_copies().value.is_some_and(|data| i as u64 >= data) => Role::Witness,
         () => Role::Replica,
     };
     let arbiters = w.zones_of(&r.failover_arbiter_placement().value.unwrap_or_default());

@@ -91,6 +91,14 @@ impl<'a> Deployment<'a> {
         }
     }
 
+    /// A provider that is left to place the instances puts each in its own zone.
+    fn zones(self) -> usize {
+        if self.replication.placement.is_none() && self.replication.scheme == Some(Scheme::ExternalManaged) {
+            return self.instances();
+        }
+        self.home_zones().into_iter().collect::<IndexSet<_>>().len()
+    }
+
     pub fn meets(self, fact: &Fact) -> bool {
         let (Some(when), r) = (&fact.when, self.replication) else { return true };
         let has = |wanted: Option<Parsed<Count>>, count: &dyn Fn() -> usize| {
@@ -101,7 +109,7 @@ impl<'a> Deployment<'a> {
             && when.arbiter.is_none_or(|arbiter| r.failover.as_ref().and_then(|f| f.arbiter) == Some(arbiter.0))
             && (!when.majority_needs_all_data || r.voters.zip(r.witnesses).is_some_and(needs_all))
             && has(when.instances, &|| self.instances())
-            && has(when.zones, &|| self.home_zones().into_iter().collect::<IndexSet<_>>().len())
+            && has(when.zones, &|| self.zones())
             && has(when.regions, &|| self.places().into_iter().map(|(region, _)| region).collect::<IndexSet<_>>().len())
     }
 }

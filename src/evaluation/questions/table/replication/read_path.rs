@@ -23,7 +23,7 @@ pub static QUESTION: Question = Question {
         OptionSet {
             name: "standbys",
             when: Some(
-                r#"dataset.{dataset}.replication.scheme is_in ["single_leader_async", "single_leader_semisync", "single_leader_syncall"]"#,
+                r#"dataset.{dataset}.replication.scheme is_in ["single_leader_async", "single_leader_semisync", "single_leader_syncall", "external_managed"] or dataset.{dataset}.product is "@external_managed""#,
             ),
             recommend: &[
                 Recommend::when(STALE_IS_ALLOWED, &["Followers with token"]),
