@@ -29,16 +29,20 @@ pub(super) fn steps(known: &Known, walk: &Walk, path: &PathOf) -> Vec<Step> {
     for question in on_path(path) {
         all.extend(steps_of(known, walk, question, "quick").into_iter().filter(applies));
         if question.id == "Q78" {
-            // One at a time keeps their order, which is that of the phases.
-            let mut keys = std::collections::HashSet::new();
-            let fields = awaited(known).into_iter().flat_map(|path| super::fields::worded(known, vec![path]));
-            all.extend(fields.filter(|step| keys.insert(step.key())));
+            all.extend(measurements(known));
         }
     }
     all
 }
 
-/// The fields that the verdict on the phases waits for.
+/// The questions for the fields that the verdict on the phases waits for.
+pub(super) fn measurements(known: &Known) -> Vec<Step> {
+    // One at a time keeps their order, which is that of the phases.
+    let mut keys = std::collections::HashSet::new();
+    let fields = awaited(known).into_iter().flat_map(|path| super::fields::worded(known, vec![path]));
+    fields.filter(|step| keys.insert(step.key())).collect()
+}
+
 fn awaited(known: &Known) -> Vec<String> {
     let all = known.missing.into_iter().flat_map(|own| own.for_promises().into_iter().flatten().chain(own.awaited()));
     let is_of_change = |path: &String| {

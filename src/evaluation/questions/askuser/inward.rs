@@ -139,6 +139,7 @@ fn every_step(known: &Known, walk: &Walk) -> Vec<(String, Step)> {
             .flat_map(|again| [fields::steps(known, again), fields::optional(known, again)].concat()),
     );
     steps.extend(crate::evaluation::questions::required::steps(known, walk));
+    steps.extend(crate::evaluation::questions::change::measurements(known));
     // Where two share a text, the one that is open is meant.
     steps.order_by_key(|s| s.state != State::Open);
     let before = |s: &Step| {
