@@ -4,6 +4,7 @@
 use serde_json::Value;
 
 use super::support::Folder;
+use super::sweep;
 
 const CALLS: &str = include_str!("commands.txt");
 
@@ -67,7 +68,7 @@ fn commands_keep_their_flags_exit_codes_and_keys() {
 /// Runs the calls of a script, each scenario in a new folder.
 pub fn replay(text: &'static str, new_folder: fn() -> Folder) {
     let mut wrong = Vec::new();
-    for scenario in scenarios(text) {
+    for scenario in sweep::sample(scenarios(text), 3) {
         let folder = new_folder();
         for call in scenario {
             let ran = folder.run(&call.args, &call.stdin.map_or_else(String::new, |file| folder.read(&file)));

@@ -7,11 +7,15 @@
 
 mod client;
 mod commands;
+mod fifth;
 mod formulas;
 mod fourth;
 mod records;
 mod stored;
 mod support;
+#[allow(dead_code, reason = "the suite uses the rest")]
+#[path = "../suite/support/sweep.rs"]
+mod sweep;
 mod third;
 #[cfg(feature = "mcp")]
 mod tools;

@@ -32,15 +32,14 @@ impl Folder {
         let input = tempfile::tempfile().unwrap();
         std::io::Write::write_all(&mut &input, stdin.as_bytes()).unwrap();
         std::io::Seek::rewind(&mut &input).unwrap();
-        Command::new(env!("CARGO_BIN_EXE_dsbench"))
-            .args(args)
-            .current_dir(self.path())
-            .env_clear()
-            .env("HOME", self.path().join("home"))
-            .env("SOURCE_DATE_EPOCH", "1795478400")
-            .stdin(Stdio::from(input))
-            .output()
-            .unwrap()
+        self.command().args(args).stdin(Stdio::from(input)).output().unwrap()
+    }
+
+    pub fn command(&self) -> Command {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_dsbench"));
+        command.current_dir(self.path()).env_clear();
+        command.env("HOME", self.path().join("home")).env("SOURCE_DATE_EPOCH", "1795478400");
+        command
     }
 
     /// Runs a line of arguments without quotes and gives the exit code.

@@ -13,3 +13,4 @@ pub mod random;
 pub mod screen;
 #[cfg(all(feature = "tui", unix))]
 pub mod svg;
+pub mod sweep;
