@@ -6,7 +6,7 @@ use crate::app::report::files::FileState;
 use crate::app::session::exporting::{self, Target, There, Written};
 use crate::app::session::{Msg, export_plan};
 use crate::app::store::{listing, source_of};
-use crate::app::tasks::authored;
+use crate::app::tasks::authored::{self, Authored};
 use crate::app::tasks::failure::Failure;
 use crate::app::tasks::files::{self, Compared, NotWritten, Planned};
 use crate::documents::export::{Standing, standing};
@@ -141,7 +141,9 @@ fn look(files: Vec<Planned<'_>>) -> Vec<Target> {
 }
 
 fn write(files: &[Planned<'_>], folder: &Path, diagrams: usize, force: bool) -> Msg {
+    let skipped: Vec<String> = files.iter().flat_map(|file| &file.authored).flat_map(Authored::skipped).collect();
     match files::write(files, folder, force, &mut Vec::<String>::new()) {
+        Ok(_) if !skipped.is_empty() => Msg::Trouble(format!("Exported, but {}", skipped[0])),
         Ok(written) => Msg::Exported(Written {
             path: written.into_iter().next().map(|(path, _)| path).unwrap_or_default(),
             beside: diagrams,

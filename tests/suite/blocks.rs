@@ -6,6 +6,7 @@ use pulldown_cmark::{Event, Parser};
 
 use crate::cli_support::{Ran, Sandbox};
 use crate::support::random::{Dice, NASTY};
+use crate::support::sweep::sample;
 
 const BRIEF: &str = r#"schema = 5
 [brief]
@@ -207,6 +208,171 @@ fn an_edited_block_is_named_and_replaced_only_by_force_with_a_backup() {
     folder.write(DOCUMENT, "No markers.\n");
     assert_eq!(export(&folder, "--force").code, 0);
     assert_eq!(folder.read("docs/shop.md.2.bak"), "No markers.\n");
+}
+
+/// Ways to add a word, of which Markdown shows only some.
+const REMARKS: [&str; 10] = [
+    "WORD",
+    " WORD",
+    " | WORD |",
+    " <!-- WORD -->",
+    " # WORD",
+    "\nWORD: yes",
+    "\n\n[WORD]: https://example.com\n",
+    "\n\n[ticket]: https://example.com \"WORD\"\n",
+    "\n\n[//]: # (WORD)\n",
+    "\n\n[^1]: WORD\n",
+];
+
+#[test]
+fn a_word_that_is_inserted_anywhere_is_kept_or_stops_the_export() {
+    let folder = folder();
+    folder.write("rfc.md", &BLOCKS.map(|(before, inside, after)| format!("{before}{inside}{after}")).join("\n"));
+    export(&folder, "").ok();
+    export(&folder, "--into rfc.md").ok();
+    let files = [(DOCUMENT, ""), ("docs/shop/record.md", ""), ("rfc.md", "--into rfc.md")];
+    let exported = files.map(|(name, _)| folder.read(name));
+    slow_down(&folder);
+    let mut codes = std::collections::BTreeSet::new();
+    for seed in sample(0..400, 16) {
+        let mut dice = Dice::new(2 * seed + 1);
+        for ((name, _), text) in files.iter().zip(&exported) {
+            folder.write(name, text);
+        }
+        let (name, flags) = *dice.pick(&files);
+        let mut text = folder.read(name);
+        // Most remarks end a line, and the front matter is too short to be hit by chance.
+        let (anywhere, lines) = (dice.one_in(4), if dice.one_in(5) { 7 } else { usize::MAX });
+        let places: Vec<usize> = if anywhere {
+            text.char_indices().map(|(at, _)| at).collect()
+        } else {
+            text.match_indices('\n').take(lines).map(|(at, _)| at).collect()
+        };
+        // The first word is also a hexadecimal number, like a checksum.
+        let word = *dice.pick(&["defaced", "finance", "要確認"]);
+        text.insert_str(*dice.pick(&places), &dice.pick(&REMARKS).replace("WORD", word));
+        let ran = export(folder.write(name, &text), flags);
+        let now = folder.read(name);
+        assert!(if ran.code == 0 { now.contains(word) } else { now == text }, "seed {seed}: {text}");
+        codes.insert(ran.code);
+    }
+    assert_eq!(Vec::from_iter(codes), [0, 2]);
+}
+
+#[test]
+fn text_that_markdown_does_not_show_is_an_edit() {
+    let folder = folder();
+    export(folder.write("rfc.md", &(STATUS.replace("status", "numbers call.shop-orders") + STATUS)), "--into rfc.md")
+        .ok();
+    let exported = folder.read("rfc.md");
+    slow_down(&folder);
+    for remark in [" agreed with finance", " ? |", "\n\n[slo]: https://example.com", "\n\n[//]: # (ask first)"] {
+        let edited = exported.replacen("|\n\n", &format!("|{remark}\n\n"), 1);
+        let err = export(folder.write("rfc.md", &edited), "--into rfc.md").wrong();
+        assert!(err.starts_with("rfc.md:1: the block `numbers call.shop-orders` was edited"), "{err}");
+    }
+}
+
+#[test]
+fn the_front_matter_keeps_the_keys_and_comments_of_the_author() {
+    for (old, new) in [
+        ("\nbody:", "\nsidebar_position: 3\nbody:"),
+        ("\nbody:", " # signed\nbody:"),
+        ("\nbrief:", " # see git\nbrief:"),
+    ] {
+        let folder = folder();
+        export(&folder, "").ok();
+        slow_down(folder.write(DOCUMENT, &folder.read(DOCUMENT).replacen(old, new, 1)));
+        export(&folder, "").ok();
+        let document = folder.read(DOCUMENT);
+        assert!(document.contains(new) && document.contains("450 ms"), "{document}");
+        assert!(folder.run(&["review", DOCUMENT, "--json"]).json()["changed"].is_null());
+    }
+}
+
+#[test]
+fn a_sign_or_a_remark_beside_a_value_is_an_edit() {
+    let folder = folder();
+    assert_eq!(export(folder.write("rfc.md", VALUE), "--into rfc.md").code, 0);
+    let with_sign = folder.read("rfc.md").replacen("-->", "-->>", 1);
+    slow_down(&folder);
+    for edited in [with_sign, VALUE.replace("1 s", "1 s (ask first)")] {
+        let refused = export(folder.write("rfc.md", &edited), "--into rfc.md");
+        assert_eq!((refused.code, folder.read("rfc.md")), (2, edited));
+    }
+}
+
+#[test]
+fn a_block_in_indented_html_can_be_exported_again() {
+    let folder = folder();
+    folder.write("rfc.md", "<Tabs>\n    <!-- dsbench: status -->\n    <!-- /dsbench -->\n</Tabs>\n");
+    export(&folder, "--into rfc.md").ok();
+    assert_eq!(export(&folder, "--into rfc.md --check").ok(), "rfc.md: up to date\n");
+}
+
+#[test]
+fn a_marker_in_the_front_matter_or_in_another_comment_is_named() {
+    for (text, cause) in [
+        (format!("---\ntitle: {VALUE}\n---\n\n"), "front matter"),
+        ("\n[//]: <> (dsbench: goals)\n[//]: <> (/dsbench)\n\n".to_owned(), "no marker"),
+        ("A <!--\ndsbench: call.shop-orders.timeout -->1 s<!--\n/dsbench -->\n\n".to_owned(), "no marker"),
+    ] {
+        let err = export(folder().write("rfc.md", &(text + STATUS)), "--into rfc.md").err;
+        assert!(err.starts_with("note: rfc.md:2: ") && err.contains(cause), "{err}");
+    }
+}
+
+#[test]
+fn a_record_stays_ours_with_a_byte_order_mark_and_trailing_spaces() {
+    let (folder, record) = (folder(), "docs/shop/record.md");
+    export(&folder, "").ok();
+    folder.write(record, &format!("\u{feff}{}", folder.read(record).replacen('\n', " \n", 3)));
+    slow_down(&folder);
+    export(&folder, "").ok();
+    assert!(folder.read(record).contains("450"));
+}
+
+const VALUE: &str = "Alert at <!-- dsbench: call.shop-orders.timeout -->1 s<!-- /dsbench -->.";
+
+#[test]
+fn markers_in_indented_prose_are_updated_and_its_code_is_left_alone() {
+    for (container, indent) in [
+        ("!!! warning\n\n", "    "),
+        ("???+ note \"Größe\"\n", "\t"),
+        ("=== \"Östlich\"\n\n    !!! tip\n\n", "        "),
+        ("1. Step\n\n    !!! note\n\n", "        "),
+        ("Timeout\n:   `orders` is slow.\n\n", "    "),
+        ("[^1]: As agreed.\n\n", "    "),
+    ] {
+        let body = format!("{VALUE}\n\n```\n{VALUE}\n```\n\n{STATUS}\n{}", STATUS.replace("status", "diagram"));
+        let lines: Vec<String> = body.lines().map(|line| format!("{indent}{line}\n")).collect();
+        let folder = folder();
+        export(folder.write("rfc.md", &(container.to_owned() + &lines.concat())), "--into rfc.md").ok();
+        slow_down(&folder);
+        let stale = export(&folder, "--into rfc.md --check").no();
+        assert!(stale.contains(&format!("rfc.md:{}: `call.", container.lines().count() + 1)), "{stale}");
+        export(&folder, "--into rfc.md").ok();
+        let text = folder.read("rfc.md");
+        assert_eq!([text.matches("-->450 ms<!--").count(), text.matches(VALUE).count()], [1, 1], "{text}");
+        assert!(text[container.len()..].lines().all(|line| line.is_empty() || line.starts_with(indent)), "{text}");
+    }
+}
+
+#[test]
+fn a_marker_that_may_be_code_by_accident_is_named_with_its_line() {
+    for (above, cause) in [("Text\n\n    ", "indented"), ("<details>\n\n\t", "indented"), ("```sh\nls\n", "not closed")]
+    {
+        let folder = folder();
+        let alone = export(folder.write("rfc.md", &format!("{above}{VALUE}\n")), "--into rfc.md").wrong();
+        assert!(alone.starts_with("rfc.md:3: ") && alone.contains(cause), "{alone}");
+        assert!(
+            export(folder.write("rfc.md", &format!("{STATUS}\n{above}{VALUE}\n")), "--into rfc.md").err.contains(cause)
+        );
+        let line = folder.read("rfc.md").lines().position(|line| line.ends_with(VALUE)).unwrap() + 1;
+        let checked = export(&folder, "--into rfc.md --check");
+        assert_eq!((checked.code, &*checked.out), (0, "rfc.md: 1 block not checked; the others are up to date\n"));
+        assert!(checked.err.starts_with(&format!("note: rfc.md:{line}: ")), "{}", checked.err);
+    }
 }
 
 #[test]

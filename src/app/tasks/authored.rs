@@ -9,7 +9,7 @@ use crate::app::report::files::FileState;
 use crate::app::store::export_target::OutDir;
 use crate::app::store::source_link::other_brief;
 use crate::app::store::{self, error::shown};
-use crate::documents::export::blocks::{MarkerProblem, Update, has_markers};
+use crate::documents::export::blocks::{MarkerProblem, Update, has_markers, skipped};
 use crate::documents::export::{Export, Standing, is_same_record, origin, standing, update_of};
 use crate::evaluation::assessment::Assessment;
 use crate::text::some_of;
@@ -47,15 +47,18 @@ pub(crate) fn plan<'a>(
         record.text = formatted;
     }
     document.keeps_backup = true;
+    record.keeps_backup = true;
     let (Some(old), Some(update)) = (old, export.update) else { return Ok(all) };
     // A document that is still as it was written follows the templates.
-    let is_untouched = matches!(standing(&old), Standing::Ours { .. }) && !old.contains('\r');
+    let is_untouched = matches!(standing(&old), Standing::Ours { .. }) && !old.contains(['\r', '\u{feff}']);
     if is_untouched && update.is_err() {
         return Ok(all);
     }
     let mut authored = Authored::new(brief, folder.join(&document.name), old, update)?;
     if is_untouched {
         authored.update.absent.clear();
+        // The hash of the whole file is exact, where the checksum of an earlier release can leave a doubt.
+        authored.update.changed.iter_mut().for_each(|block| block.edited = false);
     } else {
         document.text.clone_from(&authored.update.text);
     }
@@ -72,6 +75,10 @@ pub(crate) fn plan_into<'a>(
     let text = store::load::read(file)?;
     let old = if text.bom { format!("\u{feff}{}", text.body) } else { text.body };
     if !has_markers(&old) {
+        let skipped = located(file, &skipped(&old));
+        if !skipped.is_empty() {
+            return Err(Failure::at(skipped));
+        }
         let repair = "add the lines <!-- dsbench: status --> and <!-- /dsbench -->; `dsbench explain blocks` lists the other blocks";
         return Err(Failure::new(format_args!("{} has no markers", shown(file))).hint(repair));
     }
@@ -85,6 +92,10 @@ pub(crate) fn plan_into<'a>(
     Ok((folder.into(), Planned { brief, name, text, keeps_backup: true, authored: Some(authored) }))
 }
 
+fn located(file: &Path, problems: &[MarkerProblem]) -> Vec<String> {
+    problems.iter().map(|problem| format!("{}:{}: {}", shown(file), problem.line, problem.text)).collect()
+}
+
 impl Authored {
     fn new(
         brief: &Path,
@@ -92,11 +103,7 @@ impl Authored {
         old: String,
         update: Result<Update, Vec<MarkerProblem>>,
     ) -> Result<Self, Failure> {
-        let update = update.map_err(|problems| {
-            Failure::at(
-                problems.iter().map(|problem| format!("{}:{}: {}", shown(&path), problem.line, problem.text)).collect(),
-            )
-        })?;
+        let update = update.map_err(|problems| Failure::at(located(&path, &problems)))?;
         let other_brief = origin(&old).and_then(|(source, _)| other_brief(&path, &source, brief));
         Ok(Self { path, old, update, other_brief })
     }
@@ -120,10 +127,15 @@ impl Authored {
         (!lines.is_empty()).then(|| Failure::at(lines).hint(keep))
     }
 
+    /// A message for each marker that is neither compared nor updated.
+    pub(crate) fn skipped(&self) -> Vec<String> {
+        located(&self.path, &self.update.skipped)
+    }
+
     /// Remarks that do not stop an export.
     pub(crate) fn notes(&self) -> Vec<String> {
         let (file, absent) = (shown(&self.path), &self.update.absent);
-        let mut notes = Vec::new();
+        let mut notes = self.skipped();
         if let Some(first) = absent.first() {
             notes.push(format!(
                 "{file} has no block for {}. To add one: <!-- dsbench: {first} --><!-- /dsbench -->",

@@ -199,7 +199,12 @@ fn check(rendered: &[Planned<'_>], out: &Path, context: &mut Context) -> Result<
             .other_brief
             .map_or_else(|| state.words().to_owned(), |brief| format!("exported from {}", shown(&brief)));
         let hidden = is_record(&planned.name) && statuses.last().is_some_and(|document| document.file.state == state);
-        let line = format!("{file}: {label}");
+        let line = match planned.authored.as_ref().map_or(0, |authored| authored.update.skipped.len()) {
+            skipped @ 1.. if state == FileState::UpToDate => {
+                format!("{file}: {} not checked; the others are {label}", crate::text::count(skipped, "block"))
+            }
+            _ => format!("{file}: {label}"),
+        };
         statuses.push(StatusLine { line, file: planned.reported(file, state), hidden });
     }
     Ok(statuses)

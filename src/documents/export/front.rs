@@ -5,17 +5,19 @@ use std::fmt::Write;
 
 use sha2::{Digest, Sha256};
 
-use super::blocks::checksum;
+use super::blocks::{checksum, head_length, is_checksum};
 use crate::model::brief::Brief;
 use crate::model::brief::record::record_value;
 
 /// The format of exported documents: 1 is a single text, 2 a document with a record.
 pub const FORMAT: u32 = 2;
 
+const HASH_BYTES: usize = 16;
+
 /// The first 16 bytes of the SHA-256 hash, in hexadecimal.
 pub fn hash(text: &str) -> String {
     let digest = Sha256::digest(text.as_bytes());
-    digest.iter().take(16).fold(String::new(), |mut text, byte| {
+    digest.iter().take(HASH_BYTES).fold(String::new(), |mut text, byte| {
         let _ = write!(text, "{byte:02x}");
         text
     })
@@ -48,15 +50,49 @@ fn with_front(brief: &Brief, source: &str, body: &str, format: u32, more: &str) 
 /// An edited export whose front matter names the present brief. Its `body` stays, which marks the file as edited.
 pub(super) fn renewed(text: &str, brief: &Brief, source: &str) -> String {
     let Some((old_source, old_hash)) = origin(text) else { return text.to_owned() };
-    let text = text.replacen(&format!("\nbrief: {old_hash}"), &format!("\nbrief: {}", brief_hash(brief)), 1);
-    text.replacen(&format!("\nsource: {}", quoted(&old_source)), &format!("\nsource: {}", quoted(source)), 1)
+    let text =
+        text.replacen(&format!("\nsource: {}", quoted(&old_source)), &format!("\nsource: {}", quoted(source)), 1);
+    if !is_hash(&old_hash) {
+        return text;
+    }
+    text.replacen(&format!("\nbrief: {old_hash}"), &format!("\nbrief: {}", brief_hash(brief)), 1)
+}
+
+fn is_hash(text: &str) -> bool {
+    text.len() == 2 * HASH_BYTES && text.chars().all(|c| c.is_ascii_hexdigit())
+}
+
+/// Whether a line of the front matter is as an export writes it. No hash covers these lines.
+fn is_generated(line: &str) -> bool {
+    let Some((key, value)) = line.trim_end().split_once(": ") else { return false };
+    match key {
+        "dsbench" => value.parse::<u32>().is_ok(),
+        "source" => split_comment(value).1.is_empty(),
+        "brief" | "body" => is_hash(value),
+        "content" => is_checksum(value),
+        "part" => value == "record",
+        _ => false,
+    }
+}
+
+/// A value of YAML, and the text behind it.
+fn split_comment(text: &str) -> (&str, &str) {
+    let mut strings = serde_json::Deserializer::from_str(text).into_iter::<String>();
+    let end = if matches!(strings.next(), Some(Ok(_))) { Some(strings.byte_offset()) } else { text.find(" #") };
+    text.split_at(end.unwrap_or(text.len()))
 }
 
 /// The format of an exported document; nothing for other texts.
 pub fn format_of(text: &str) -> Option<u32> {
-    let text = text.replace("\r\n", "\n");
-    let (front, _) = text.strip_prefix("---\n")?.split_once("\n---\n")?;
-    value(front, "dsbench:")?.parse().ok()
+    value(&split(text)?.0, "dsbench:")?.parse().ok()
+}
+
+/// The front matter and the text below it, without the marks and line ends that an editor may add.
+fn split(text: &str) -> Option<(String, String)> {
+    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+    let (head, body) = text.split_at(head_length(&text));
+    let front = head.strip_prefix("---")?.trim().strip_suffix("---")?;
+    Some((front.trim_end().to_owned(), body.to_owned()))
 }
 
 /// Quotes a text for YAML and JSON, and escapes control characters, line breaks and bidirectional marks.
@@ -95,25 +131,23 @@ pub enum Standing {
 
 /// The file name and the hash of the brief that a document was exported from; `None` for other texts.
 pub fn origin(text: &str) -> Option<(String, String)> {
-    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
-    let (front, _) = text.strip_prefix("---\n")?.split_once("\n---\n")?;
-    value(front, "dsbench:")?;
-    Some((value(front, "source:").filter(|s| !s.is_empty())?, value(front, "brief:")?))
+    let (front, _) = split(text)?;
+    value(&front, "dsbench:")?;
+    Some((value(&front, "source:").filter(|s| !s.is_empty())?, value(&front, "brief:")?))
 }
 
 fn value(front: &str, key: &str) -> Option<String> {
-    let value = front.lines().find_map(|l| l.strip_prefix(key))?.trim();
+    let value = split_comment(front.lines().find_map(|l| l.strip_prefix(key))?.trim()).0.trim_end();
     Some(serde_json::from_str(value).unwrap_or_else(|_| value.trim_matches(['"', '\'']).to_owned()))
 }
 
 /// Classifies a document by its front matter.
 pub fn standing(text: &str) -> Standing {
-    let text = text.replace("\r\n", "\n");
-    let Some((front, body)) = text.strip_prefix("---\n").and_then(|t| t.split_once("\n---\n\n")) else {
-        return Standing::Foreign;
-    };
-    let value = |key: &str| value(front, key);
+    let Some((front, body)) = split(text) else { return Standing::Foreign };
+    let Some(body) = body.strip_prefix('\n') else { return Standing::Foreign };
+    let value = |key: &str| value(&front, key);
     match (value("dsbench:"), value("brief:"), value("body:")) {
+        (Some(_), ..) if !front.lines().all(is_generated) => Standing::Edited,
         (Some(_), Some(brief), Some(written))
             if written == hash(body) || value("content:").is_some_and(|sum| sum == checksum(body)) =>
         {

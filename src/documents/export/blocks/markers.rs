@@ -4,6 +4,9 @@ use std::ops::Range;
 
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
+use super::checksum::is_checksum;
+use super::examples::{Doubt, Examples};
+
 const WORD: &str = "dsbench";
 
 /// The comments that can hold a marker: those of HTML and of MDX, and a link definition as Prettier may spell it.
@@ -55,7 +58,7 @@ pub(super) fn is_within(ranges: &[Range<usize>], offset: usize) -> bool {
 }
 
 /// The length of the byte order mark and the front matter.
-pub(super) fn head_length(text: &str) -> usize {
+pub(in crate::documents::export) fn head_length(text: &str) -> usize {
     let body = text.trim_start_matches('\u{feff}');
     let mark = text.len() - body.len();
     let mut lines = body.split_inclusive('\n');
@@ -72,17 +75,65 @@ pub(super) fn head_length(text: &str) -> usize {
 
 /// The markers behind the first `head` bytes.
 pub(super) fn find(text: &str, head: usize) -> Vec<Marker<'_>> {
-    let code = code_ranges(&text[head..]);
-    let (mut all, mut line, mut counted) = (Vec::<Marker<'_>>::new(), 1, 0);
-    for (at, _) in text.to_ascii_lowercase().match_indices(WORD) {
-        if at < all.last().map_or(head, |last| last.bytes.end) || is_within(&code, at - head) {
+    let (examples, mut all) = (Examples::of(&text[head..]), Vec::<Marker<'_>>::new());
+    for (at, line) in words(text) {
+        if at < all.last().map_or(head, |last| last.bytes.end) {
             continue;
         }
-        line += text[counted..at].matches('\n').count();
-        counted = at;
-        all.extend(around(text, at, line));
+        let Some(marker) = around(text, at, line) else { continue };
+        // In indented HTML, the empty lines of a filled block turn its own closing marker into code.
+        let ends_a_block = marker.closes
+            && all.last().is_some_and(|last| !last.closes)
+            && examples.doubt_at(at - head) == Some(Doubt::Indented);
+        if ends_a_block || !examples.contains(at - head) {
+            all.push(marker);
+        }
     }
     all
+}
+
+/// The markers that do not count, although their author may have meant them to.
+pub(crate) fn skipped(text: &str) -> Vec<MarkerProblem> {
+    let head = head_length(text);
+    let (examples, mut all) = (Examples::of(&text[head..]), Vec::new());
+    for (at, line) in words(text) {
+        let Some(marker) = around(text, at, line) else {
+            if at >= head && !examples.contains(at - head) && is_misspelled(text, at) {
+                let text = format!("this comment is no marker. Write <!-- {WORD}: NAME --> in one line");
+                all.push(MarkerProblem { line, text });
+            }
+            continue;
+        };
+        let why = match at.checked_sub(head).map(|offset| examples.doubt_at(offset)) {
+            _ if marker.closes => continue,
+            None => "it is in the front matter. Move it below the second line of dashes or plus signs",
+            Some(Some(Doubt::Indented)) => {
+                "Markdown takes its indented line as code. Indent it less, or put an example in a code fence"
+            }
+            Some(Some(Doubt::OpenFence)) => "a code fence above it is not closed. Close that fence",
+            Some(None) => continue,
+        };
+        all.push(MarkerProblem { line, text: format!("`{}` is skipped, because {why}", marker.argument) });
+    }
+    all
+}
+
+/// The offset and the line of each word that may begin a marker.
+fn words(text: &str) -> Vec<(usize, usize)> {
+    let (mut all, mut line, mut counted) = (Vec::new(), 1, 0);
+    for (at, _) in text.to_ascii_lowercase().match_indices(WORD) {
+        line += text[counted..at].matches('\n').count();
+        counted = at;
+        all.push((at, line));
+    }
+    all
+}
+
+/// Whether a comment begins like an opening marker, in a form that is not read.
+fn is_misspelled(text: &str, at: usize) -> bool {
+    let before = text[..at].trim_end();
+    let starts = |start: &&str| before.strip_suffix(start).is_some_and(|rest| !rest.ends_with('\\'));
+    text[at + WORD.len()..].starts_with(':') && ["<!--", "/*", "<> (", "]: # ("].iter().any(starts)
 }
 
 /// The marker whose word begins at an offset.
@@ -109,7 +160,7 @@ pub(super) fn pairs<'t>(text: &'t str, problems: &mut Vec<MarkerProblem>) -> Vec
         let text = if first.closes {
             format!("this marker ends no block. Delete it, or check the opening marker, which reads `{WORD}: NAME`")
         } else if let Some(last) = markers.next_if(|next| next.closes) {
-            if !last.argument.chars().all(|c| c.is_ascii_hexdigit()) {
+            if !is_checksum(last.argument) {
                 let text = "an export rewrites this closing marker. Move your remark into a comment of its own";
                 problems.push(MarkerProblem { line: last.line, text: text.to_owned() });
             }

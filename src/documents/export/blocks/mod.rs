@@ -1,6 +1,7 @@
 //! The blocks of a document: the texts between markers, which dsbench keeps true while all else belongs to the author.
 
 mod checksum;
+mod examples;
 mod markers;
 mod parts;
 mod stated;
@@ -9,8 +10,9 @@ mod values;
 
 use std::collections::BTreeMap;
 
-pub(super) use checksum::checksum;
-pub(crate) use markers::{MarkerProblem, has_markers};
+pub(super) use checksum::{checksum, is_checksum};
+pub(super) use markers::head_length;
+pub(crate) use markers::{MarkerProblem, has_markers, skipped};
 pub(super) use stated::stated;
 pub(super) use update::update;
 pub(crate) use update::{ChangedBlock, Update};

@@ -1,11 +1,12 @@
 //! Brings the blocks of an author's file up to date. Every byte outside them stays.
 
-use super::checksum::checksum;
-use super::markers::{Marker, MarkerProblem, closing, code_ranges, is_within, pairs};
+use super::checksum::{checksum, is_replaceable};
+use super::markers::{Marker, MarkerProblem, closing, code_ranges, is_within, pairs, skipped};
 use super::{BLOCKS, Contents, Form};
 
-/// Between markers without a checksum, up to this many characters in one line are a placeholder.
-const PLACEHOLDER: usize = 24;
+/// Between markers without a checksum, a short text in a sentence is a placeholder, such as `TBD` or `300 ms`.
+const PLACEHOLDER_CHARACTERS: usize = 24;
+const PLACEHOLDER_WORDS: usize = 2;
 
 /// A file with its blocks as the brief gives them.
 #[derive(Debug, Clone, Default)]
@@ -16,6 +17,8 @@ pub(crate) struct Update {
     pub absent: Vec<&'static str>,
     /// The lines that begin with the marker of a value.
     pub leading: Vec<usize>,
+    /// The markers that Markdown takes as code, perhaps by accident.
+    pub skipped: Vec<MarkerProblem>,
 }
 
 #[derive(Debug, Clone, serde::Serialize)]
@@ -52,9 +55,11 @@ pub(in crate::documents::export) fn update(text: &str, contents: &Contents<'_>) 
             out.text += between;
         } else {
             out.text += &place.written(&new);
-            let is_placeholder =
-                close.argument.is_empty() && place.form == Form::Inline && old.chars().count() <= PLACEHOLDER;
-            let edited = !old.is_empty() && !is_placeholder && old_sum != close.argument;
+            let is_placeholder = close.argument.is_empty()
+                && place.form == Form::Inline
+                && old.chars().count() <= PLACEHOLDER_CHARACTERS
+                && old.split_whitespace().count() <= PLACEHOLDER_WORDS;
+            let edited = !old.is_empty() && !is_placeholder && !is_replaceable(&old, close.argument, &new);
             out.changed.push(ChangedBlock { name: open.argument.to_owned(), line: open.line, edited, old, new });
         }
         if close.argument == new_sum {
@@ -69,6 +74,9 @@ pub(in crate::documents::export) fn update(text: &str, contents: &Contents<'_>) 
         return Err(problems);
     }
     out.text += &text[copied..];
+    out.skipped = skipped(text);
+    // A marker inside a block comes from a text of the brief, where it is always an example.
+    out.skipped.retain(|marker| !all.iter().any(|(open, close)| (open.line..close.line).contains(&marker.line)));
     for block in BLOCKS.iter().filter(|block| block.is_expected && !contents.whole(block).is_empty()) {
         if !all.iter().any(|(open, _)| open.argument.split_whitespace().next().is_some_and(|name| block.is_named(name)))
         {
@@ -103,8 +111,13 @@ impl<'t> Place<'t> {
 
     fn content(&self, between: &str) -> String {
         let mut content = String::new();
-        for line in between.lines() {
+        for (index, line) in between.lines().enumerate() {
             let bare = match self.form {
+                // Right behind the marker, `>` means "more than", and starts no quote.
+                Form::Inline if index == 0 && line.trim_start().starts_with('>') => {
+                    content.push('\\');
+                    Some(line.trim_start())
+                }
                 Form::Block => line.strip_prefix(self.indent).or(line.strip_prefix(self.indent.trim_end())),
                 Form::Inline => Some(line.trim_start_matches([' ', '\t', '>'])),
             };
