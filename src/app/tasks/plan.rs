@@ -7,6 +7,7 @@ use super::failure::Failure;
 use super::new::{create, title};
 use crate::evaluation::plan::{self, Plan, Request, requirements, rollout::Rollout, sheet::Sheet};
 use crate::evaluation::questions::skeleton::{for_plan, region_to_name};
+use crate::model::brief::comments;
 use crate::model::brief::{self, Brief, Date, Edit};
 
 /// The file for a design whose requirements name none.
@@ -98,7 +99,11 @@ pub(crate) fn rollout(
     let proposed = |loaded: &briefs::Loaded| {
         let found = plan::rollout::rollout(&loaded.brief, Some(today))?;
         let writes = applies && found.at_risk.is_empty();
-        Ok((loaded.edited(if writes { &found.edits } else { &[] })?, (found, writes)))
+        let mut planned = loaded.edited(if writes { &found.edits } else { &[] })?;
+        for id in found.replaced.iter().rev().filter(|_| writes) {
+            comments::add_former(&mut planned.text.body, loaded.brief.as_filed(), "phase", id);
+        }
+        Ok((planned, (found, writes)))
     };
     Ok(briefs::change(briefs::load(path)?, path, log, proposed)?.1)
 }

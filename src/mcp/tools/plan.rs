@@ -34,7 +34,7 @@ fn rollout(call: &Call) -> Outcome {
     let (found, is_written) = crate::app::tasks::plan::rollout(&path, applies, call.today, &mut Vec::<String>::new())?;
     let following = (!is_written && found.at_risk.is_empty())
         .then(|| [next("plan", call.arguments.with("apply", 1), "write these phases")]);
-    let rest = json!({ "at_risk": found.at_risk, "waits_for": found.waits_for, "replaces": found.replaces, "written": is_written.then(|| shown(&path)), "next": following });
+    let rest = json!({ "at_risk": found.at_risk, "waits_for": found.waits_for, "replaces": found.replaces, "notes": found.notes, "written": is_written.then(|| shown(&path)), "next": following });
     done(merged(report::to_value(&found.summary), rest))
 }
 

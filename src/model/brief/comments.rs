@@ -11,6 +11,8 @@ use toml_edit::Key;
 use toml_parser::Source;
 use toml_parser::lexer::TokenKind;
 
+use super::{Brief, Value};
+
 /// Introduces a line that is no longer stated.
 const FORMER: &str = "# was: ";
 
@@ -64,6 +66,19 @@ pub(super) fn restore(old: &str, mut new: String, moved: &dyn Fn(&str) -> String
         new.insert_str(*offset, lines);
     }
     new
+}
+
+/// Writes an entity of `former` as a comment, behind the entities of its kind that `text` still has.
+pub(crate) fn add_former(text: &mut String, former: &Brief, kind: &str, id: &str) {
+    let Some(Value::Table(fields)) = former.get(&format!("{kind}.{id}")) else { return };
+    let mut comment = format!("\n{FORMER}[{kind}.{id}]\n");
+    for (field, value) in &fields {
+        for line in format!("{field} = {value}").lines() {
+            comment.extend([FORMER, line, "\n"]);
+        }
+    }
+    let last = statements(text).into_iter().rfind(|statement| statement.path.split('.').next() == Some(kind));
+    text.insert_str(last.map_or(text.len(), |statement| statement.lines.end), &comment);
 }
 
 fn texts(text: &str) -> impl Iterator<Item = &str> {

@@ -1,7 +1,7 @@
 //! The file format: typed records, units, paths, reading and editing. Holds no derived values.
 
 pub(crate) mod catalogue;
-mod comments;
+pub(crate) mod comments;
 pub mod constraints;
 mod declaration;
 mod differences;

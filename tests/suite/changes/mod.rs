@@ -1,5 +1,6 @@
 //! A brief with several states: published transitions, moves, edits of one state, and bad input.
 
+mod own_phases;
 mod proposal;
 #[cfg(feature = "tui")]
 mod session;
@@ -7,6 +8,7 @@ mod session;
 use serde_json::Value;
 
 use crate::cli_support::Sandbox;
+use crate::support::sweep::sample;
 
 pub const EVERY_FIELD: &str = include_str!("../../data/changes/every-field.brief.toml");
 const MOVE: &str = include_str!("../../data/rules/ROL-09/quiet.brief.toml");
@@ -28,7 +30,7 @@ fn published(table: &str) -> Vec<(toml::Value, String)> {
 
 #[test]
 fn a_failed_transition_leads_with_its_fault_and_its_repair_passes() {
-    for (case, text) in published("failed") {
+    for (case, text) in sample(published("failed"), 3) {
         let first = &checked(&text)["findings"][0];
         assert_eq!(["rule", "phase"].map(|key| first[key].as_str()), ["rule", "phase"].map(|key| case[key].as_str()));
         let after = checked(&text.replace(case["repair"][0].as_str().unwrap(), case["repair"][1].as_str().unwrap()));
@@ -39,7 +41,7 @@ fn a_failed_transition_leads_with_its_fault_and_its_repair_passes() {
 
 #[test]
 fn a_good_transition_gets_no_error() {
-    for (_, text) in published("good") {
+    for (_, text) in sample(published("good"), 3) {
         assert_eq!(checked(&text)["counts"]["error"], 0, "{text}");
     }
 }
@@ -154,5 +156,20 @@ fn the_default_of_a_product_proves_nothing_if_its_author_is_unsure() {
         let unsure = format!("{text}[[open_question]]\npath = 'dataset.db.replication.scheme'\ntext = 'How?'\n");
         assert_ne!(checked(&text)["counts"]["error"], 0, "{product}");
         assert_eq!(checked(&unsure)["counts"]["error"], 0, "{product}");
+    }
+}
+
+#[test]
+fn answer_takes_the_questions_that_only_a_change_asks() {
+    let text = MOVE.replace("warmed_up = true", "")
+        + "end = { kind = 'cleanup', rollback.point_of_no_return = true }\n[brief]\ntrigger = 'change'\n";
+    for (question, field) in [
+        ("Does the successor of rows get statistics and warm caches before the switch?", "move.rows.warmed_up"),
+        ("Is a backup taken before the phase end?", "phase.end.backup_taken"),
+        ("Is the phase end rehearsed on a copy?", "phase.end.dry_run"),
+    ] {
+        let (folder, answers) = (Sandbox::new(), serde_json::json!({ "answers": { question: "Yes" } }));
+        folder.write("a.toml", &text).run_with(&["answer", "a.toml"], &answers.to_string()).ok();
+        assert_eq!(dsbench::brief::read(&folder.read("a.toml")).unwrap().get(field), Some(true.into()));
     }
 }

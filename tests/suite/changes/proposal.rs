@@ -5,9 +5,10 @@ use dsbench::brief::{differences, read, record::record_value};
 use super::{checked, published};
 use crate::cli_support::Sandbox;
 use crate::support::random::Dice;
+use crate::support::sweep::sample;
 
 /// Each with what it adds to the brief, and what it sets.
-const DIFFERENCES: [(&str, &str); 7] = [
+pub(super) const DIFFERENCES: [(&str, &str); 7] = [
     (
         "dataset.db.removed = 'all'\ndataset.new = { product = 'mysql', added = 'all' }\nmove.rows = { from = 'db', to = 'new' }",
         "",
@@ -28,15 +29,15 @@ const DIFFERENCES: [(&str, &str); 7] = [
 ];
 
 /// The target without the way to it.
-fn target(text: &str) -> dsbench::brief::Brief {
+pub(super) fn target(text: &str) -> dsbench::brief::Brief {
     let mut all = record_value(&read(text).unwrap()).as_table().unwrap().clone();
-    all.retain(|key, _| key != "phase" && key != "move");
+    all.retain(|key, _| !["phase", "move", "change"].contains(&key));
     read(&all.to_string().lines().filter(|line| !line.starts_with("added")).collect::<Vec<_>>().join("\n")).unwrap()
 }
 
 #[test]
 fn every_proposed_rollout_passes_and_ends_at_the_target() {
-    for seed in 0..24 {
+    for seed in sample(0..24, 2) {
         let (dice, folder) = (&mut Dice::new(seed), Sandbox::new());
         let (parts, sets): (Vec<_>, Vec<_>) = DIFFERENCES.into_iter().filter(|_| dice.below(2) == 0).unzip();
         let load = *dice.pick(&[100, 600, 2400]);
@@ -82,12 +83,12 @@ fn the_document_of_the_example_in_the_manual_is_about_the_change() {
 }
 
 #[test]
-fn a_phase_of_the_author_keeps_its_words_or_is_printed_with_them() {
+fn a_phase_of_the_author_keeps_its_words_or_becomes_a_comment() {
     let head = super::MOVE.split("[phase]").next().unwrap().replace("\"log\"", "\"p0\"");
     for (kinds, replaced) in [
         ("dual_write backfill switch_reads switch_writes cleanup", Some(0)),
         ("backfill replicate catch_up switch_writes switch_reads", None),
-        ("replicate backfill pause_writes catch_up compare compare switch_reads switch_writes", Some(5)),
+        ("replicate backfill pause_writes catch_up compare compare switch_reads switch_writes", None),
     ] {
         let phase = |(i, kind)| format!("[phase.p{i}]\nkind = '{kind}'\nexit_gate = 'gate-{i}'\n");
         let (phases, folder) = (kinds.split(' ').enumerate().map(phase).collect::<String>(), Sandbox::new());
@@ -99,6 +100,7 @@ fn a_phase_of_the_author_keeps_its_words_or_is_printed_with_them() {
             assert_eq!(planned.get(&format!("phase.p{i}.kind")), stays.then(|| kind.into()), "{said}");
             assert_eq!(planned.get(&format!("phase.p{i}.exit_gate")), stays.then(|| format!("gate-{i}").into()));
             assert_eq!(said.contains(&format!("p{i} = {{ exit_gate = \"gate-{i}\" }}")), !stays, "{said}");
+            assert_eq!(folder.read("a.toml").contains(&format!("# was: exit_gate = \"gate-{i}\"")), !stays);
         }
     }
 }

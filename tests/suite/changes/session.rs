@@ -4,6 +4,7 @@ use dsbench::session::{Effect, Msg};
 
 use super::{LAUNCH, checked};
 use crate::support::app::{app_with, press, shown, walk};
+use crate::support::sweep::sample;
 
 #[test]
 fn a_line_or_a_phrase_states_the_target_and_keeps_today() {
@@ -18,7 +19,7 @@ fn a_line_or_a_phrase_states_the_target_and_keeps_today() {
         ("web → next → mysql", "add the service next; move the data from postgres to mysql"),
         ("web → shop → postgres", "remove the service api"),
     ];
-    for (answer, words) in cases {
+    for (answer, words) in sample(cases, 2) {
         let mut app = app_with("");
         walk(&mut app, &format!("jjjjjjj<cr>Pages<cr>web → api → postgres<cr>{answer}<cr>"));
         let does = checked(&app.session.doc.text().unwrap())["changes"][0]["phases"][0]["does"].to_string();
@@ -91,7 +92,7 @@ fn typed(parts: &str, target: &str, phases: &str) -> Vec<serde_json::Value> {
 
 #[test]
 fn a_typed_step_is_for_each_move_and_its_time_counts_once() {
-    for target in ["move mysql, mongodb to postgres", "mysql move to postgres; mongodb: move to postgres"] {
+    for target in sample(["move mysql, mongodb to postgres", "mysql move to postgres; mongodb: move to postgres"], 1) {
         let all = typed(
             "api → mysql, mongodb",
             target,

@@ -236,10 +236,23 @@ impl questions::Missing for Assessment {
 
     fn rollout(&self, brief: &Brief) -> (Vec<crate::model::brief::Edit>, String) {
         match crate::evaluation::plan::rollout::rollout(brief, None) {
+            Ok(found) if !found.replaced.is_empty() => {
+                let phases = crate::text::join(&found.replaced, "and");
+                (
+                    Vec::new(),
+                    format!(
+                        "Not written, because it replaces your {phases}. `dsbench plan --rollout --apply` keeps a copy."
+                    ),
+                )
+            }
             Ok(found) => {
                 let all = format!("{}.", crate::text::count(found.summary.phases.len(), "phase"));
-                let words: Vec<String> =
-                    std::iter::once(all).chain(found.at_risk).chain(found.summary.sentences()).take(2).collect();
+                let words: Vec<String> = std::iter::once(all)
+                    .chain(found.at_risk)
+                    .chain(found.summary.sentences())
+                    .take(2)
+                    .chain(found.notes)
+                    .collect();
                 (found.edits, words.join(" "))
             }
             Err(why) => (Vec::new(), why.message),

@@ -22,8 +22,13 @@ pub(super) fn run(args: &Args, file: &Path, context: &mut Context) -> Outcome {
     }
     out.heading("Phases")?;
     writeln!(out, "{}\n", crate::cli::phases::lines(&found.summary, true).join("\n"))?;
+    if !found.notes.is_empty() {
+        out.heading("Your phases")?;
+        found.notes.iter().try_for_each(|text| paragraph(2, text, out))?;
+        writeln!(out)?;
+    }
     if !found.replaces.is_empty() {
-        out.heading("Your phases that these replace")?;
+        out.heading("Replaced, and kept as comments")?;
         found.replaces.iter().try_for_each(|text| paragraph(2, text, out))?;
         writeln!(out)?;
     }

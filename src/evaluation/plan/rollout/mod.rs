@@ -1,22 +1,25 @@
 //! Proposes the phases between today and the target: an order of the differences in which each state holds.
+//!
+//! The phases of the author are the frame. `moves` completes the steps of each move, `units` groups the differences, and
+//! `search` orders them. `phases` words them, `layout` fits the author's phases in, and `edits` writes the result.
 
+mod edits;
+mod layout;
+mod moves;
 mod phases;
+mod search;
 mod units;
-
-use std::collections::HashSet;
 
 use super::Error;
 use crate::evaluation::promises::{Promises, State};
-use crate::evaluation::rules::course::{Summary, is_among, problems_of};
-use crate::evaluation::rules::{FindingSummary, Grade, Judged, Listed, Method};
-use crate::model::brief::states::{Alteration, Stage, Timeline, members};
-use crate::model::brief::{Brief, Date, Edit, Value, with_edits};
+use crate::evaluation::rules::course::Summary;
+use crate::evaluation::rules::{Finding, Grade, Judged, Listed, Method};
+use crate::model::brief::states::{Stage, Timeline};
+use crate::model::brief::{Brief, Date, Edit, Id, PhaseKind, Value, with_edits};
 use crate::model::system::resolved::Simulates;
 use crate::text::number::roughly;
-use units::Unit;
-
-/// The states that the search for an order may judge beyond one for each difference.
-const DETOURS: usize = 200;
+use layout::Layout;
+use moves::MovePlan;
 
 #[derive(Debug, Clone, serde::Serialize)]
 pub(crate) struct Rollout {
@@ -28,28 +31,80 @@ pub(crate) struct Rollout {
     pub waits_for: Vec<String>,
     /// The author's phases that have no counterpart, each with what else it states.
     pub replaces: Vec<String>,
+    /// A sentence for each phase of the author that is postponed, split or replaced, and for a move that none of them places.
+    pub notes: Vec<String>,
     pub edits: Vec<Edit>,
+    /// The phases of `replaces`. An edit cannot write the comment that keeps them.
+    #[serde(skip)]
+    pub replaced: Vec<Id>,
+    /// The errors that end before the target, which another order may avoid.
+    #[serde(skip)]
+    passing_errors: Vec<String>,
 }
 
+/// How far a proposal may depart from the author's order.
+#[derive(Clone, Copy)]
+struct Freedom {
+    /// A difference may wait for one of a later phase.
+    postpones: bool,
+    /// The steps of a move take their usual order.
+    reorders_steps: bool,
+}
+
+/// The smallest departure first.
+const FREEDOMS: [Freedom; 4] = [
+    Freedom { postpones: false, reorders_steps: false },
+    Freedom { postpones: true, reorders_steps: false },
+    Freedom { postpones: false, reorders_steps: true },
+    Freedom { postpones: true, reorders_steps: true },
+];
+
+fn no_difference() -> Error {
+    Error::new(
+        "the brief has no difference between today and its target",
+        "state `added`, `removed`, `set` or a `move`; `dsbench reference change` shows how",
+    )
+}
+
+/// The proposal with the fewest errors, and among those the one that is closest to the author's phases.
 pub(crate) fn rollout(brief: &Brief, today: Option<Date>) -> Result<Rollout, Error> {
-    let nothing = || {
-        Error::new(
-            "the brief has no difference between today and its target",
-            "state `added`, `removed`, `set` or a `move`; `dsbench reference change` shows how",
-        )
-    };
-    let target = Some(brief.clone().at(Stage::Target)).filter(|own| own.stage().is_some()).ok_or_else(nothing)?;
-    let moves = units::missing_moves(&target);
-    let target = edited(&target, &moves)?;
+    let target =
+        Some(brief.clone().at(Stage::Target)).filter(|target| target.stage().is_some()).ok_or_else(no_difference)?;
+    let new_moves = units::missing_moves(&target);
+    let target = edited(&target, &new_moves)?;
     let timeline = Timeline::new(&target);
-    let units = Some(units::units(&timeline)).filter(|all| !all.is_empty()).ok_or_else(nothing)?;
-    let proposed = |simulates| {
-        let edits = phases::edits(&timeline, &ordered(&timeline, &units, simulates));
-        judged(&target, &edited(&target, &edits)?, [moves.clone(), edits].concat(), today).ok_or_else(nothing)
-    };
-    // Arithmetic alone finds the order in most cases, and much sooner.
-    let quick = proposed(Simulates::Never)?;
-    if quick.at_risk.is_empty() { Ok(quick) } else { proposed(Simulates::WithoutReasons) }
+    // A single phase has no order to depart from.
+    let freedoms = if timeline.phases.len() > 1 { &FREEDOMS[..] } else { &FREEDOMS[..1] };
+    let mut tried: Vec<Rollout> = Vec::new();
+    'search: for freedom in freedoms {
+        let complete = timeline.file.r#move.keys().filter(|id| timeline.ends_of(**id).is_some());
+        let moves: Vec<MovePlan> = complete.map(|id| MovePlan::new(&timeline, *id, freedom.reorders_steps)).collect();
+        if freedom.reorders_steps && moves.is_empty() || moves.iter().any(|plan| plan.prolongs_pause) {
+            continue;
+        }
+        let units =
+            Some(units::units(&timeline, &moves)).filter(|units| !units.is_empty()).ok_or_else(no_difference)?;
+        // Arithmetic alone finds the order in most cases, and much sooner.
+        for simulates in [Simulates::Never, Simulates::WithoutReasons] {
+            let order = search::ordered(&timeline, &units, freedom.postpones, simulates);
+            for splits in [false, true] {
+                let layout = Layout::new(&timeline, &moves, &order, splits);
+                let edits = layout.edits();
+                if tried.iter().any(|other| other.edits == edits) {
+                    continue;
+                }
+                let mut proposal = judged(&edited(&target, &edits)?, edits, today).ok_or_else(no_difference)?;
+                proposal.explain(&layout, &moves, tried.first());
+                let is_safe = proposal.passing_errors.is_empty();
+                tried.push(proposal);
+                if is_safe {
+                    break 'search;
+                }
+            }
+        }
+    }
+    let best = tried.into_iter().min_by_key(|proposal| proposal.at_risk.len()).ok_or_else(no_difference)?;
+    Ok(Rollout { edits: [new_moves, best.edits].concat(), ..best })
 }
 
 fn edited(brief: &Brief, edits: &[Edit]) -> Result<Brief, Error> {
@@ -57,20 +112,57 @@ fn edited(brief: &Brief, edits: &[Edit]) -> Result<Brief, Error> {
         .map_err(|problems| Error::new(crate::text::join(problems, "and"), "split the change into several briefs"))
 }
 
-fn replaced(before: &Brief, planned: &Brief) -> Vec<String> {
-    let worded = |id| {
-        let mut stated = before.get(&format!("phase.{id}"))?.as_table()?.clone();
-        stated.retain(|field, _| !["order", "kind", "move", "set"].contains(&field));
-        (!stated.is_empty()).then(|| format!("{id} = {}", Value::Table(stated)))
-    };
-    before.phase.keys().filter(|id| !planned.phase.contains_key(id)).filter_map(worded).collect()
+impl Rollout {
+    /// Says what became of the author's phases. `in_their_order` is the proposal that postpones nothing.
+    fn explain(&mut self, layout: &Layout<'_>, moves: &[MovePlan], in_their_order: Option<&Self>) {
+        self.notes = layout.postponements();
+        if let Some(theirs) = in_their_order.filter(|_| !self.notes.is_empty()) {
+            let avoided = theirs.passing_errors.iter().filter(|error| !self.passing_errors.contains(error));
+            self.notes.splice(..0, avoided.map(|error| format!("Your order fails {error}.")));
+        }
+        self.notes.extend(layout.splits());
+        for plan in moves {
+            self.notes.extend(layout.late_move(plan));
+            for step in &plan.replaced {
+                self.note_replaced(layout, &phases::of_step(layout.timeline, plan, step));
+            }
+        }
+    }
+
+    fn note_replaced(&mut self, layout: &Layout<'_>, step: &phases::Proposed<'_>) {
+        let Some(id) = step.stated else { return };
+        let mut note = if step.kind == Some(PhaseKind::DualWrite) {
+            format!("{id} is replaced by a log of changes: dual writes need `versions`, `tombstones` and `repair`.")
+        } else {
+            format!("{id} is replaced by dual writes, because the move states `versions`, `tombstones` and `repair`.")
+        };
+        for edit in layout.redirections(id) {
+            if let (Edit::Set { path, .. }, Some(successor)) = (edit, layout.successor(id))
+                && !path.starts_with("notes.")
+            {
+                note += &format!(" {path} now names {successor}.");
+            }
+        }
+        self.notes.push(note);
+        let Some(Value::Table(mut fields)) = layout.timeline.file.get(&format!("phase.{id}")) else { return };
+        // The texts of an earlier proposal are not the author's.
+        let proposed: Vec<_> = step.safeguards.iter().flat_map(phases::Safeguards::fields).collect();
+        fields.retain(|field, value| {
+            !["order", "kind", "move", "set"].contains(&field) && !proposed.contains(&(field, value.clone()))
+        });
+        if !fields.is_empty() {
+            self.replaces.push(format!("{id} = {}", Value::Table(fields)));
+            self.replaced.push(id);
+        }
+    }
 }
 
-fn judged(before: &Brief, planned: &Brief, edits: Vec<Edit>, today: Option<Date>) -> Option<Rollout> {
+fn judged(planned: &Brief, edits: Vec<Edit>, today: Option<Date>) -> Option<Rollout> {
     let judged = Judged::new(planned, Method::new(today, Simulates::WithoutReasons));
     let (report, promises) = (judged.report(), Promises::of_variant(&judged));
     let summary = Summary::new(&judged.system, &report.open)?;
-    let at_risk = report.open.iter().filter(|f| f.grade() == Grade::Error).map(|f| {
+    let errors = || report.open.iter().filter(|f| f.grade() == Grade::Error);
+    let at_risk = errors().map(|f| {
         let promise = promises.broken_by(f.rule.id, &f.at).next().map(|own| format!("\"{}\" is at risk", own.text));
         let phase = summary.phases.iter().find(|own| f.is_passing() && f.phase().is_some_and(|id| *id == *own.id));
         let length = match phase {
@@ -86,86 +178,16 @@ fn judged(before: &Brief, planned: &Brief, edits: Vec<Edit>, today: Option<Date>
         .iter()
         .filter(|own| own.at.kind == "move" && own.state == State::Open)
         .flat_map(|own| own.waits_for.clone());
-    let fields: indexmap::IndexSet<_> = of_moves
-        .chain(report.open.iter().filter(|f| f.is_passing()).flat_map(crate::evaluation::rules::Finding::waits_for))
-        .collect();
+    let fields: indexmap::IndexSet<_> =
+        of_moves.chain(report.open.iter().filter(|f| f.is_passing()).flat_map(Finding::waits_for)).collect();
     Some(Rollout {
         at_risk: at_risk.collect(),
         waits_for: fields.iter().map(ToString::to_string).collect(),
-        replaces: replaced(before.as_filed(), planned.as_filed()),
+        passing_errors: errors().filter(|f| f.is_passing()).map(|f| format!("{} ({})", f.text, f.rule.id)).collect(),
+        replaces: Vec::new(),
+        replaced: Vec::new(),
+        notes: Vec::new(),
         summary,
         edits,
     })
-}
-
-/// A depth-first search that tries the units in their usual order.
-struct Search<'a> {
-    timeline: &'a Timeline<'a>,
-    units: &'a [Unit],
-    simulates: Simulates,
-    of_target: Vec<FindingSummary>,
-    dead_ends: HashSet<Vec<usize>>,
-    tries_left: usize,
-    longest: Vec<usize>,
-}
-
-impl Search<'_> {
-    fn extend(&mut self, order: &[usize], before: &Brief, known: &[FindingSummary]) {
-        if order.len() > self.longest.len() {
-            self.longest = order.to_vec();
-        }
-        let left: Vec<usize> = (0..self.units.len()).filter(|unit| !order.contains(unit)).collect();
-        for &next in
-            left.iter().filter(|&&next| left.iter().all(|&other| !self.units[next].follows(&self.units[other])))
-        {
-            let longer = [order, &[next]].concat();
-            let mut done = longer.clone();
-            done.sort_unstable();
-            if self.longest.len() == self.units.len() || self.tries_left == 0 || self.dead_ends.contains(&done) {
-                continue;
-            }
-            self.tries_left -= 1;
-            let (after, orphans) = self
-                .timeline
-                .state(&longer.iter().flat_map(|&unit| &self.units[unit].alterations).collect::<Vec<&Alteration>>());
-            let found = problems_of(&after, self.simulates);
-            let is_safe = |all: &[FindingSummary]| {
-                all.iter()
-                    .all(|key| key.grade() != Grade::Error || is_among(key, known) || is_among(key, &self.of_target))
-            };
-            if orphans.is_empty()
-                && is_safe(&found)
-                && members(before, &after).iter().all(|half| is_safe(&problems_of(&half.brief, self.simulates)))
-            {
-                self.extend(&longer, &after, &found);
-                self.dead_ends.insert(done);
-            }
-        }
-    }
-}
-
-/// Without a safe order, the rest follows the longest safe beginning in the usual one.
-fn ordered<'a>(timeline: &Timeline<'_>, units: &'a [Unit], simulates: Simulates) -> Vec<&'a Unit> {
-    let [today, target] = [Vec::new(), timeline.within(..)].map(|done| timeline.state(&done).0);
-    let of_target = problems_of(&target, simulates);
-    let mut search = Search {
-        timeline,
-        units,
-        simulates,
-        of_target,
-        dead_ends: HashSet::new(),
-        tries_left: units.len() + DETOURS,
-        longest: Vec::new(),
-    };
-    search.extend(&[], &today, &problems_of(&today, simulates));
-    if search.longest.len() < units.len() {
-        search.longest.retain(|&unit| !units[unit].removes());
-    }
-    search
-        .longest
-        .iter()
-        .copied()
-        .chain((0..units.len()).filter(|unit| !search.longest.contains(unit)))
-        .map(|unit| &units[unit])
-        .collect()
 }

@@ -1,5 +1,6 @@
 //! The differences of a change, grouped into those that happen together.
 
+use super::moves::MovePlan;
 use crate::model::brief::states::{Alteration, Stage, Timeline};
 use crate::model::brief::{Brief, Edit, Id, PhaseKind};
 use crate::order::Order;
@@ -23,6 +24,8 @@ pub(super) enum Rank {
 #[derive(Debug)]
 pub(super) struct Unit {
     pub rank: Rank,
+    /// The place of the author's phase that has it; behind the last one if none does.
+    pub place: usize,
     /// The path of its entity.
     pub part: String,
     pub alterations: Vec<Alteration>,
@@ -43,12 +46,34 @@ impl Unit {
 
     /// Whether it makes no sense before another one, whatever the rules say.
     pub fn follows(&self, other: &Self) -> bool {
+        if self.place != other.place && self.sets_a_field_of(other) {
+            // Of two values for one field, the later one is that of the target.
+            return other.place < self.place;
+        }
+        if self.rank <= other.rank {
+            return false;
+        }
         let needs = other.rank == Rank::AddIdle && self.mentions.iter().any(|name| name == other.kind_and_name().1);
-        self.rank > other.rank
-            && (self.part == other.part
-                || needs
-                || self.rank == Rank::RemoveData
-                || self.removes() && other.rank == Rank::AddUse && self.kind_and_name().0 == "flow")
+        let awaits_new_flow = self.removes() && other.rank == Rank::AddUse && self.kind_and_name().0 == "flow";
+        // The usual order decides only where that of the author does not contradict it.
+        let is_usual = other.place <= self.place && (self.part == other.part || self.rank == Rank::RemoveData);
+        let is_needed_by_part = self.part == other.part && (self.removes() || other.rank <= Rank::Prepare);
+        needs || awaits_new_flow || is_usual || is_needed_by_part
+    }
+
+    /// The paths of the fields that it sets.
+    pub fn fields(&self) -> impl Iterator<Item = &str> {
+        self.alterations.iter().filter_map(|alteration| match alteration {
+            Alteration::Set(path, _) => Some(path.as_str()),
+            _ => None,
+        })
+    }
+
+    fn sets_a_field_of(&self, other: &Self) -> bool {
+        self.part == other.part
+            && self
+                .fields()
+                .any(|ours| other.fields().any(|theirs| ours.starts_with(theirs) || theirs.starts_with(ours)))
     }
 }
 
@@ -60,7 +85,17 @@ pub(super) fn missing_moves(target: &Brief) -> Vec<Edit> {
             && !target.r#move.contains_key(id)
             && target.r#move.values().all(|own| own.from.as_deref() != Some(id))
     });
-    changed.flat_map(|(id, _)| ["from", "to"].map(|end| Edit::set(format!("move.{id}.{end}"), id.text()))).collect()
+    let mut edits: Vec<Edit> = changed
+        .flat_map(|(id, _)| ["from", "to"].map(|end| Edit::set(format!("move.{id}.{end}"), id.text())))
+        .collect();
+    // The phases of a single move do not have to name it, until there is another one.
+    if let Some(only) = target.r#move.keys().next().filter(|_| target.r#move.len() == 1 && !edits.is_empty()) {
+        let timeline = Timeline::new(target);
+        for (place, _) in timeline.steps_of(*only) {
+            edits.push(Edit::set(format!("phase.{}.move", timeline.phases[place]), only.text()));
+        }
+    }
+    edits
 }
 
 fn rank(one: &Alteration, kind: &str) -> Rank {
@@ -79,38 +114,49 @@ fn rank(one: &Alteration, kind: &str) -> Rank {
     }
 }
 
-pub(super) fn units(timeline: &Timeline<'_>) -> Vec<Unit> {
-    let mut all = Vec::new();
-    for (id, (from, to)) in timeline.file.r#move.keys().filter_map(|id| Some((*id, timeline.ends_of(*id)?))) {
-        let unit = |rank, kinds: &[PhaseKind]| Unit {
-            rank,
-            part: format!("dataset.{from}"),
-            alterations: kinds.iter().map(|kind| Alteration::Move(id, *kind)).collect(),
-            mentions: vec![to.to_string()],
-            of_move: Some(id),
-        };
-        all.push(unit(Rank::Move, &[PhaseKind::SwitchReads, PhaseKind::SwitchWrites]));
-        all.extend(
-            (from == to || timeline.end_of_source(id).is_some()).then(|| unit(Rank::RemoveData, &[PhaseKind::Cleanup])),
-        );
+/// The switch of a move, and the removal of its source.
+fn of_move(timeline: &Timeline<'_>, plan: &MovePlan) -> Vec<Unit> {
+    let Some((from, to)) = timeline.ends_of(plan.id) else { return Vec::new() };
+    let unit = |rank, place, kinds: &[PhaseKind]| Unit {
+        rank,
+        place,
+        part: format!("dataset.{from}"),
+        alterations: kinds.iter().map(|kind| Alteration::Move(plan.id, *kind)).collect(),
+        mentions: vec![to.to_string()],
+        of_move: Some(plan.id),
+    };
+    let mut all = vec![unit(Rank::Move, plan.place, &[PhaseKind::SwitchReads, PhaseKind::SwitchWrites])];
+    if let Some(place) = timeline.end_of_source(plan.id).or((from == to).then_some(timeline.phases.len())) {
+        all.push(unit(Rank::RemoveData, place, &[PhaseKind::Cleanup]));
     }
-    for one in timeline.within(..).into_iter().filter(|one| !matches!(one, Alteration::Move(..))) {
-        let part = one.entity();
-        let is_in_place = all.iter().any(|unit: &Unit| {
-            unit.part == part && unit.of_move.and_then(|id| timeline.ends_of(id)).is_some_and(|(from, to)| from == to)
-        });
-        let rank = Some(rank(one, part.split('.').next().unwrap_or_default()))
-            .filter(|own| !(is_in_place && *own == Rank::ChangeStore))
-            .unwrap_or(Rank::Move);
-        let place = all.iter().position(|unit| unit.part == part && unit.rank == rank).unwrap_or_else(|| {
-            all.push(Unit { rank, part: part.clone(), alterations: Vec::new(), mentions: Vec::new(), of_move: None });
+    all
+}
+
+/// In the order of the author's phases, and within each in the usual one.
+pub(super) fn units(timeline: &Timeline<'_>, moves: &[MovePlan]) -> Vec<Unit> {
+    let mut all: Vec<Unit> = moves.iter().flat_map(|plan| of_move(timeline, plan)).collect();
+    for &(place, ref alteration) in &timeline.alterations {
+        let part = alteration.entity();
+        let value = match alteration {
+            Alteration::Move(..) => continue,
+            Alteration::Set(_, value) => Some(value.clone()),
+            Alteration::Add(_) | Alteration::Remove(_) => timeline.file.get(&part),
+        };
+        let rank = rank(alteration, part.split('.').next().unwrap_or_default());
+        let takes_it = |unit: &Unit| {
+            // The new values of a store that moves within itself hold from the switch on.
+            let is_in_place = unit.of_move.and_then(|id| timeline.ends_of(id)).is_some_and(|(from, to)| from == to);
+            let is_its_switch = is_in_place && (rank, unit.rank) == (Rank::ChangeStore, Rank::Move);
+            unit.part == part && unit.place == place && (unit.rank == rank || is_its_switch)
+        };
+        let index = all.iter().position(takes_it).unwrap_or_else(|| {
+            all.push(Unit { rank, place, part, alterations: Vec::new(), mentions: Vec::new(), of_move: None });
             all.len() - 1
         });
-        let value = if let Alteration::Set(_, value) = one { Some(value.clone()) } else { timeline.file.get(&part) };
-        let text = value.map(|own| own.to_string()).unwrap_or_default();
-        all[place].mentions.extend(text.split(|c: char| !c.is_alphanumeric() && c != '-').map(str::to_owned));
-        all[place].alterations.push(one.clone());
+        let text = value.map(|value| value.to_string()).unwrap_or_default();
+        all[index].mentions.extend(text.split(|c: char| !c.is_alphanumeric() && c != '-').map(str::to_owned));
+        all[index].alterations.push(alteration.clone());
     }
-    all.order_by_key(|unit| (unit.rank, unit.removes() == (unit.kind_and_name().0 == "region")));
+    all.order_by_key(|unit| (unit.place, unit.rank, unit.removes() == (unit.kind_and_name().0 == "region")));
     all
 }
