@@ -69,7 +69,7 @@ pub(crate) struct Judged {
     /// "2 requests and 1 fault".
     pub bounds: String,
     pub states: usize,
-    /// Steps that never ran, and limits that the search met.
+    /// Commands that the product lacks, steps that never ran, and limits that the search met.
     pub notes: Vec<String>,
     /// The fields that it waits for.
     pub inputs: Provenance,
@@ -128,7 +128,7 @@ impl Judged {
 
     fn conclude(&mut self, system: &System<'_>, program: &Program, number: usize, outcome: &Outcome, faults: u8) {
         let is_searched = |name: &str| outcome.flows.iter().any(|&flow| program.design.flows[flow].name == name);
-        let (mut fields, mut products) = (IndexSet::new(), IndexSet::new());
+        let (mut fields, mut products, mut spellings) = (IndexSet::new(), IndexSet::new(), IndexSet::new());
         for step in system.uses().iter().filter(|step| is_searched(&step.flow)) {
             let service = step.service.map(|id| FieldRef::entity("service", &id));
             self.parts.extend(step.calls.iter().copied().chain([step.part]).chain(service));
@@ -137,11 +137,12 @@ impl Judged {
                     Caveat::Field(field) => _ = fields.insert(field.to_string()),
                     Caveat::Product(words) => _ = products.insert(words),
                     Caveat::Unstated(field) => self.inputs.wait_for(field),
+                    Caveat::Spelling(remark) => _ = spellings.insert(remark.to_owned()),
                 }
             }
         }
         (self.states, self.bounds) = (outcome.states, bounds::bounds(&program.design, number, &outcome.flows, faults));
-        self.notes = bounds::notes(program, outcome);
+        self.notes = spellings.into_iter().chain(bounds::notes(program, outcome)).collect();
         let left_out = format!("the search does not model {}", some_of(fields.iter().chain(&products), 3));
         let proposed = system.written().flow.iter().find(|(id, flow)| flow.proposed == Some(true) && is_searched(id));
         self.flows.clone_from(&outcome.flows);

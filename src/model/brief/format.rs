@@ -1,10 +1,12 @@
 //! The file format version that an edit needs. A brief uses the oldest version that fits its values, so that older
 //! programs can read as many briefs as possible and reject the others by version.
 
+use dsbench_core::flows::syntax;
+
 use super::edit::{Edit, holder, put};
 use super::path::{Named, Path, Step, named};
 use super::reader::Reader;
-use super::{Brief, Value};
+use super::{Brief, Field, Value};
 
 /// Reads the value of an edit in isolation, to learn the format version and the references that it needs.
 pub(super) fn reread(path: &str, value: Value) -> Option<Reader> {
@@ -34,7 +36,18 @@ pub fn needed(edit: &Edit) -> u64 {
     inside.max(named).max(on_the_way(path))
 }
 
-/// The same for the fields that a path goes through.
+/// The oldest version whose programs understand the text of a field.
+pub(super) fn of_text(field: &Field, text: &str) -> u64 {
+    const COMMANDS_OF_6: [&str; 2] = ["delex", "delifeq"];
+    if field.name != "steps" {
+        return 1;
+    }
+    let body = syntax::parse(text, 0).unwrap_or_default();
+    let mut requests = syntax::flatten(&body).into_iter().filter_map(syntax::Item::request);
+    if requests.any(|request| COMMANDS_OF_6.contains(&request.verb().as_str())) { 6 } else { 1 }
+}
+
+/// The oldest version that has the fields that a path goes through.
 fn on_the_way(path: &str) -> u64 {
     let Ok(Path(steps)) = Path::parse(path) else { return 1 };
     let keys = steps.iter().take_while(|s| matches!(s, Step::Key(_))).count();

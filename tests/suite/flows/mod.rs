@@ -3,6 +3,7 @@
 mod cases;
 mod fixes;
 mod forms;
+mod keys;
 mod mistakes;
 mod outputs;
 mod properties;

@@ -9,6 +9,8 @@ use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus as Random;
 
+use crate::support::sweep::{is_exhaustive, sample};
+
 const STEPS: &[&str] = &[
     "x = db: select n from t where id = :id",
     "x = db: select n from t where id = 1 for update",
@@ -124,7 +126,7 @@ fn every_reduction_and_any_number_of_threads_gives_the_verdict_of_the_plain_sear
         Reductions { skip_unrelated_flows: true, ..none },
     ];
     let mut verdicts = std::collections::BTreeMap::<usize, usize>::new();
-    for seed in seeds(150) {
+    for seed in sample(seeds(150), 12) {
         let design = design(&mut Random::seed_from_u64(seed));
         let program = compile(&design).unwrap_or_else(|error| panic!("{error} in {design:?}"));
         let run = |reductions, threads| search(&program, 0, &Options { threads, reductions, ..OPTIONS }, &mut |_| true);
@@ -136,7 +138,8 @@ fn every_reduction_and_any_number_of_threads_gives_the_verdict_of_the_plain_sear
         }
         *verdicts.entry(needed).or_default() += 1;
     }
-    assert!(verdicts.len() == 3 && verdicts.values().sum::<usize>() >= 50, "{verdicts:?}");
+    let is_varied = verdicts.len() == 3 && verdicts.values().sum::<usize>() >= 50;
+    assert!(if is_exhaustive() { is_varied } else { !verdicts.is_empty() }, "{verdicts:?}");
 }
 
 const PIECES: &str = "\n|\n  |\t| |:|(|)|,|'|\"|#|--|/*|{|}|=|.|*|-|%|é|\u{0}|\u{f0000}|null|0|9223372036854775807|now()|uuid()|select |\

@@ -7,20 +7,22 @@ use crate::flows::design::{Feature, Literal, StaleReads, Store};
 use crate::flows::error::{Result, Source};
 use crate::flows::limits::INITIAL_ROWS;
 use crate::flows::program::{KEY, KeyCommand, KeyCondition, KeyStep, Op, VALUE};
-use crate::flows::sql::{Expr, Operator, Owner, TableId};
+use crate::flows::sql::{Expr, Node, Operator, Owner, TableId};
 use crate::flows::syntax::{Item, Piece, Request};
 use crate::flows::value::{Type, Value};
 
-/// Each command with its usage and its options.
-const COMMANDS: [(&str, &str, &[&str]); 8] = [
+/// Each command with its usage and its options. Redis has no `ifeq` for `del` and `expire`; stored briefs use both.
+const COMMANDS: [(&str, &str, &[&str]); 10] = [
     ("get", "get KEY", &[]),
     ("set", "set KEY VALUE [nx | xx | ifeq VALUE] [ex SECONDS]", &["nx", "xx", "ifeq", "ex", "px"]),
-    ("del", "del KEY [ifeq VALUE]", &["ifeq"]),
+    ("del", "del KEY", &["ifeq"]),
+    ("delex", "delex KEY [ifeq VALUE]", &["ifeq"]),
+    ("delifeq", "delifeq KEY VALUE", &[]),
     ("incr", "incr KEY", &[]),
     ("decr", "decr KEY", &[]),
     ("incrby", "incrby KEY NUMBER", &[]),
     ("decrby", "decrby KEY NUMBER", &[]),
-    ("expire", "expire KEY SECONDS [ifeq VALUE]", &["ifeq"]),
+    ("expire", "expire KEY SECONDS", &["ifeq"]),
 ];
 
 /// Defines the table of keys, and gives its first rows.
@@ -79,7 +81,7 @@ impl Builder<'_> {
         let mut ttl = None;
         let (command, result) = match verb.as_str() {
             "get" => (KeyCommand::Get, None),
-            "del" => (KeyCommand::Delete, Some(Atom::Bool)),
+            "del" | "delex" | "delifeq" => (KeyCommand::Delete, Some(Atom::Bool)),
             "set" => {
                 let value = self.operand(&words.next().ok_or_else(incomplete)?)?;
                 self.symbols.flow.connect(value.node, values);
@@ -101,14 +103,15 @@ impl Builder<'_> {
             }
         };
         let mut only = None;
+        if verb == "delifeq" {
+            only = Some(self.if_equal(values, &words.next().ok_or_else(incomplete)?)?);
+        }
         while let Some(word) = words.next() {
             match options.iter().copied().find(|option| *option == word.name()) {
                 Some("nx") if only.is_none() => only = Some(KeyCondition::Absent),
                 Some("xx") if only.is_none() => only = Some(KeyCondition::Present),
                 Some("ifeq") if only.is_none() => {
-                    let expected = self.operand(&words.next().ok_or_else(incomplete)?)?;
-                    self.symbols.flow.test(values, expected.node, Test::Equality, word.at);
-                    only = Some(KeyCondition::Equal(expected.expr));
+                    only = Some(self.if_equal(values, &words.next().ok_or_else(incomplete)?)?);
                 }
                 Some(unit @ ("ex" | "px")) if ttl.is_none() => {
                     ttl = Some((
@@ -137,6 +140,13 @@ impl Builder<'_> {
         let result = result.map_or(values, |atom| self.symbols.flow.source(atom));
         let step = KeyStep { store, table, is_stale, key: key.expr, command, only, ttl };
         self.line(item, &format!("{}: {verb}", request.part.name()), Op::Key(Box::new(step)), &[result])
+    }
+
+    /// The condition that a key has this value. `values` is the column of all values.
+    fn if_equal(&mut self, values: Node, word: &Piece) -> Result<KeyCondition> {
+        let expected = self.operand(word)?;
+        self.symbols.flow.test(values, expected.node, Test::Equality, word.at);
+        Ok(KeyCondition::Equal(expected.expr))
     }
 
     fn number(&mut self, word: &Piece) -> Result<Expr> {

@@ -43,8 +43,11 @@ pub(super) fn page(run: CheckRun<'_>, all: bool, today: Date) -> Page {
             file.short(&mut page, &findings);
         }
         file.missing_targets(&mut page);
-        let notes: IndexSet<&String> = c.facts.flows().invariants.iter().flat_map(|own| &own.notes).collect();
-        page.list("Limits of the search of flows:", notes.into_iter().cloned());
+        let spellings = c.facts.system().spellings();
+        page.list("Steps that the server does not run as written:", spellings.iter().map(ToString::to_string));
+        let mut limits: IndexSet<&String> = c.facts.flows().invariants.iter().flat_map(|own| &own.notes).collect();
+        limits.retain(|note| !spellings.contains(note.as_str()));
+        page.list("Limits of the search of flows:", limits.into_iter().cloned());
         if let Some(change) = c.change() {
             page.say(0, "Phases:");
             for line in crate::cli::phases::lines(&change, false) {

@@ -122,7 +122,7 @@ fn left_out(system: &System<'_>) -> HashSet<Caveat> {
         .uses()
         .iter()
         .flat_map(|step| system.caveats(step))
-        .filter(|own| !matches!(own, Caveat::Unstated(_)))
+        .filter(|own| !matches!(own, Caveat::Unstated(_) | Caveat::Spelling(_)))
         .collect()
 }
 

@@ -59,8 +59,8 @@ pub use workload::*;
 record! {
     /// A whole brief.
     Brief {
-        /// Version of this file format: the oldest one that its values fit, from 1 to 5.
-        schema: u64 = H range (1.0, 5.0) was (1.0, 1.0);
+        /// Version of this file format: the oldest one that its values fit, from 1 to 6.
+        schema: u64 = H range (1.0, 6.0) was (1.0, 1.0);
         /// Title, owner and purpose of the brief.
         brief: Head = H;
         /// What is assumed of clocks, pauses and delays.

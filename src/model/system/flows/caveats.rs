@@ -1,10 +1,11 @@
 //! The fields that bear on a step and that the search does not reflect.
 
 use dsbench_core::flows::syntax::{Item, flatten};
+use indexmap::IndexSet;
 
 use super::{Use, bounded};
 use crate::model::brief::catalogue::Kind;
-use crate::model::brief::{Fallback, IdempotencyKeySource, QueueDiscipline, ReadPath, Scheme};
+use crate::model::brief::{Fallback, IdempotencyKeySource, QueueDiscipline, ReadPath, Scheme, StoreProduct};
 use crate::model::system::facts::{CallView, DatasetView};
 use crate::model::system::{FieldRef, System};
 
@@ -16,6 +17,8 @@ pub(crate) enum Caveat {
     Product(String),
     /// Its value decides how the step behaves.
     Unstated(FieldRef),
+    /// The search follows the intent of the step, which the product spells in another way.
+    Spelling(&'static str),
 }
 
 fn stated<const N: usize>(at: FieldRef, fields: [(&'static str, bool); N]) -> impl Iterator<Item = Caveat> {
@@ -23,12 +26,23 @@ fn stated<const N: usize>(at: FieldRef, fields: [(&'static str, bool); N]) -> im
 }
 
 impl System<'_> {
+    /// The remarks on the spelling of all steps, also of those that no invariant is about.
+    pub(crate) fn spellings(&self) -> IndexSet<&'static str> {
+        let all = self.uses().iter().flat_map(|step| self.caveats(step));
+        all.filter_map(|caveat| if let Caveat::Spelling(remark) = caveat { Some(remark) } else { None }).collect()
+    }
+
     pub(crate) fn caveats(&self, step: &Use) -> Vec<Caveat> {
         let calls = step.calls.iter().filter_map(|at| self.call(&at.id?));
         let mut all: Vec<Caveat> = calls.flat_map(|call| of_call(&call, step)).collect();
         let id = step.part.id.map_or("", |id| id.text());
         match step.part.kind {
-            "dataset" => all.extend(self.dataset(id).iter().flat_map(|d| of_dataset(d, step))),
+            "dataset" => {
+                if let Some(dataset) = self.dataset(id) {
+                    all.extend(of_dataset(&dataset, step));
+                    all.extend(spelling(dataset.raw.product, step).map(Caveat::Spelling));
+                }
+            }
             "queue" => {
                 let drops = self.queue(id).is_some_and(|queue| queue.raw.discipline == Some(QueueDiscipline::Codel));
                 all.extend(stated(step.part, [("discipline", drops)]));
@@ -39,6 +53,24 @@ impl System<'_> {
             _ => {}
         }
         all
+    }
+}
+
+/// The conditional commands that Redis 8.8 and Valkey 9.1 do not run as written. For other stores of keys, the commands
+/// are only a notation.
+fn spelling(product: Option<StoreProduct>, step: &Use) -> Option<&'static str> {
+    let is_like_redis = product.is_none_or(|product| product.engine().unwrap_or(product).kind() == Kind::InMemory);
+    let request = step.item.request().filter(|_| is_like_redis)?;
+    let has_condition = request.text.words().iter().skip(2).any(|word| word.name() == "ifeq");
+    match request.verb().as_str() {
+        "del" if has_condition => Some(
+            "`del KEY ifeq VALUE` deletes the key whatever its value: write `delex KEY ifeq VALUE`, or \
+             `delifeq KEY VALUE` for Valkey before 9.2",
+        ),
+        "expire" if has_condition => {
+            Some("Redis and Valkey reject `expire` with `ifeq`: write `set KEY VALUE ifeq VALUE ex SECONDS`")
+        }
+        _ => None,
     }
 }
 
