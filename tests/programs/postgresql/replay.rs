@@ -4,6 +4,7 @@ use std::fs::Permissions;
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
+use std::time::{Duration, Instant};
 
 use serde_json::Value;
 use tempfile::TempDir;
@@ -101,4 +102,25 @@ fn an_interrupt_leaves_no_server_and_no_folder() {
     };
     assert!(signal("INT", &child.id().to_string()));
     assert_eq!((child.wait().unwrap().code(), entries(&folder).count(), signal("0", &server)), (Some(2), 1, false));
+}
+
+/// The supervisor removes its folder only after the server has ended.
+#[test]
+fn a_kill_during_the_start_leaves_no_server_and_no_folder() {
+    // `initdb` writes the first two, and the server the last.
+    for file in ["data/PG_VERSION", "data/base/4", "data/postmaster.opts"] {
+        let (mut child, folder) = start(&deadlock());
+        while !entries(&folder).any(|path| path.join(file).exists()) {
+            assert!(child.try_wait().unwrap().is_none(), "{file} was not seen");
+            std::thread::yield_now();
+        }
+        child.kill().unwrap();
+        child.wait().unwrap();
+        // Only a bound on the wait for a server that never ends.
+        let deadline = Instant::now() + Duration::from_secs(120);
+        while entries(&folder).count() > 1 && Instant::now() < deadline {
+            std::thread::yield_now();
+        }
+        assert_eq!(entries(&folder).count(), 1, "killed at {file}");
+    }
 }

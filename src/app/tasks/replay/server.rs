@@ -13,10 +13,13 @@ use super::Error;
 use super::psql::Psql;
 
 /// It cleans up when its input ends, which also happens when dsbench is killed.
+///
+/// QUIT stops a server at once. But a shell starts its background jobs with QUIT ignored, so only TERM stops a server
+/// that has not yet set up its signals.
 const SUPERVISOR: &str = r#"
 if "$1/initdb" --no-sync --no-locale -E UTF8 -A trust -U admin data >/dev/null 2>log </dev/null; then
   "$1/postgres" -D data -F -k "$2" -c listen_addresses= -c jit=off -c deadlock_timeout=1h -c statement_timeout=15s >>log 2>&1 </dev/null &
-  read -r _; kill -QUIT $!; wait
+  read -r _; kill -TERM $!; kill -QUIT $!; wait
 else
   echo FATAL >>log; read -r _
 fi
