@@ -14,6 +14,7 @@ use dsbench::templates::DEMO;
 
 use crate::page::{EXPORTED, prose_of, sentences};
 use crate::support::random::Dice;
+use crate::support::sweep::sample;
 
 fn read(text: &str) -> Brief {
     brief::read(text).unwrap_or_else(|p| panic!("{}", p[0]))
@@ -120,7 +121,7 @@ fn derived(figures: &[Figure]) -> BTreeSet<String> {
 
 #[test]
 fn times_and_rates_are_those_of_derive() {
-    for e in EXPORTED.iter() {
+    for e in sample(EXPORTED.iter(), 3) {
         let brief = read(&e.text);
         let known = argued(&brief, |argument| {
             let design = argument.design;
@@ -171,7 +172,7 @@ fn times_and_rates_are_those_of_derive() {
 
 #[test]
 fn the_verdict_is_that_of_the_findings() {
-    for e in EXPORTED.iter() {
+    for e in sample(EXPORTED.iter(), 3) {
         let brief = read(&e.text);
         let page = document(&brief);
         let errors: Vec<&str> = check_brief(&brief, None)
@@ -375,7 +376,7 @@ fn a_change_of_the_brief_changes_the_lines_that_depend_on_it() {
 
 #[test]
 fn the_work_for_a_document_is_limited() {
-    for e in EXPORTED.iter() {
+    for e in sample(EXPORTED.iter(), 3) {
         argued(&read(&e.text), |argument| {
             let variants = argument.design.variants();
             assert!(variants <= 400, "{}: {variants} variants", e.name);
@@ -392,7 +393,7 @@ fn every_brief_in_the_repository_gives_a_document() {
     let rules = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/rules")).unwrap();
     let mut folders: Vec<_> = rules.flatten().map(|e| e.path()).collect();
     folders.sort();
-    for folder in folders {
+    for folder in sample(folders, 24) {
         let brief = read(&std::fs::read_to_string(folder.join("fires.brief.toml")).unwrap());
         let page = document(&brief);
         let world = System::new(&brief);

@@ -9,6 +9,7 @@ use pulldown_cmark::{Event, Options, Parser, Tag};
 
 use crate::properties::edited;
 use crate::support::random::{Dice, places, text};
+use crate::support::sweep::rounds;
 
 const EXAMPLE: &str = include_str!("../data/briefs/example.brief.toml");
 const FULL: &str = include_str!("../data/briefs/full.brief.toml");
@@ -90,7 +91,7 @@ fn structure(document: &str) -> Vec<(String, String)> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 16, failure_persistence: None, rng_seed: proptest::test_runner::RngSeed::Fixed(1), max_shrink_iters: 0, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: rounds(16, 2), failure_persistence: None, rng_seed: proptest::test_runner::RngSeed::Fixed(1), max_shrink_iters: 0, ..ProptestConfig::default() })]
 
     #[test]
     fn no_text_of_a_brief_breaks_out_of_the_document(seed: u64) {

@@ -10,6 +10,8 @@ use dsbench::findings::Report;
 use dsbench::findings::required::required;
 use dsbench::numbers::System;
 
+use crate::support::sweep::sample;
+
 const FULL: &str = include_str!("../data/briefs/full.brief.toml");
 
 /// Tables that have their places in the appendices; all else is said in the five sections.
@@ -355,6 +357,7 @@ fn every_stated_value_is_read_in_the_document_and_not_said_again() {
         })
         .collect();
     let before = document(&full);
+    let alike = sample(alike, 16);
     let (one, other) = alike.split_at(alike.len() / 2);
     let of = |leaves: &[&Leaf]| leaves.iter().filter_map(|l| judge_alone(&full, &before, l)).collect::<Vec<_>>();
     std::thread::scope(|scope| {
@@ -418,7 +421,7 @@ fn no_choice_hides_what_another_field_states() {
     let places: Vec<Leaf> = leaves(&full()).into_iter().filter(|l| !aside(&l.path)).collect();
     let (marked, marks) = marked(&places);
     let mut hidden = Vec::new();
-    for turn in 0..26 {
+    for turn in sample(0..26, 3) {
         // Each field with fixed words takes its next one.
         let mut other = marked.clone();
         for leaf in &places {
@@ -455,7 +458,7 @@ fn what_is_required_and_not_stated_is_said_where_it_belongs() {
     let needed: Vec<String> = required(&System::new(&full)).into_iter().filter(|r| r.met).map(|r| r.path).collect();
     assert!(needed.len() > 60, "only {} fields are required", needed.len());
     let mut silent = Vec::new();
-    for path in needed.iter().filter(|p| p.contains('.') && !ASIDE.iter().any(|kind| p.starts_with(kind))) {
+    for path in sample(needed.iter().filter(|p| p.contains('.') && !ASIDE.iter().any(|kind| p.starts_with(kind))), 8) {
         let mut other = full.clone();
         let edit = [Edit::unset(path.clone())];
         brief::apply(&mut other, &edit).unwrap();

@@ -7,6 +7,7 @@ use dsbench::tui::view;
 use crate::support::app::{EXAMPLE, themed, walk};
 use crate::support::expected::assert_folder;
 use crate::support::screen;
+use crate::support::sweep::sample;
 
 /// A screen by name: whether a brief is open, and the keys that lead to it.
 const SCREENS: &[(&str, bool, &str)] = &[
@@ -71,7 +72,8 @@ fn snapshot(open: bool, keys: &str, size: (u16, u16)) -> String {
 fn every_screen_looks_as_it_did() {
     let mut frames = Vec::new();
     let layers = LAYERS.iter().flat_map(|s| [SIZES[0], SIZES[1], SIZES[3]].map(|size| (s, size)));
-    for ((name, open, keys), size) in SCREENS.iter().flat_map(|s| SIZES.map(|size| (s, size))).chain(layers) {
+    for ((name, open, keys), size) in sample(SCREENS.iter().flat_map(|s| SIZES.map(|size| (s, size))).chain(layers), 20)
+    {
         let file = format!("{name}-{}x{}.txt", size.0, size.1);
         frames.push((file, snapshot(*open, keys, size)));
     }
@@ -80,7 +82,7 @@ fn every_screen_looks_as_it_did() {
 
 #[test]
 fn every_screen_draws_at_every_size() {
-    for (i, (name, open, keys)) in SCREENS.iter().chain(LAYERS).enumerate() {
+    for (i, (name, open, keys)) in sample(SCREENS.iter().chain(LAYERS).enumerate(), 5) {
         let (_, palette) = Palette::ALL[i % Palette::ALL.len()];
         let mut app = themed(if *open { EXAMPLE } else { "" }, theme(palette, i % 2 == 0));
         walk(&mut app, keys);
@@ -95,7 +97,7 @@ fn every_screen_draws_at_every_size() {
 
 #[test]
 fn the_poor_glyphs_are_ascii_on_every_screen() {
-    for (name, open, keys) in SCREENS.iter().chain(LAYERS) {
+    for (name, open, keys) in sample(SCREENS.iter().chain(LAYERS), 10) {
         let mut app = themed(if *open { EXAMPLE } else { "" }, theme(Palette::Default, false));
         walk(&mut app, keys);
         let text = screen::text(&screen::draw(120, 40, |frame| view::draw(&mut app, frame)));
@@ -109,7 +111,7 @@ fn themes_bring_what_their_names_say() {
     use ratatui::style::Color;
     let bright = |c: Color| matches!(c, Color::White | Color::Rgb(200.., 200.., 200..));
     let dark = |c: Color| matches!(c, Color::Black | Color::Rgb(..=60, ..=60, ..=60));
-    for (name, open, keys) in SCREENS {
+    for (name, open, keys) in sample(SCREENS, 4) {
         for (word, palette) in Palette::ALL {
             let buffer = drawn(palette, *open, keys, (80, 24));
             let cells = buffer.content();

@@ -5,6 +5,7 @@ use dsbench::import::{File, import, new_brief};
 
 use crate::import::systems;
 use crate::support::random::Dice;
+use crate::support::sweep::rounds;
 
 fn holds(name: &str, text: &str) {
     let found = import(&[File::new(name, text)]);
@@ -41,7 +42,7 @@ fn a_damaged_file_gives_a_brief_or_a_remark() {
     let mut dice = Dice::new(20_261_222);
     for (_, texts) in systems() {
         for (name, text) in texts {
-            for _ in 0..60 {
+            for _ in 0..rounds(60, 6) {
                 holds(&name, &damaged(&mut dice, &text));
             }
         }
@@ -71,7 +72,7 @@ fn any_names_and_numbers_give_a_brief_that_can_be_read() {
     ];
     let mut dice = Dice::new(41);
     for (_, texts) in systems() {
-        for _ in 0..25 {
+        for _ in 0..rounds(25, 3) {
             let mut changed = |line: &str| match line.split_once(": ") {
                 Some((key, _)) if !key.ends_with("kind") && dice.one_in(6) => format!("{key}: {}\n", dice.pick(&odd)),
                 _ => format!("{line}\n"),

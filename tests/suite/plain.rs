@@ -9,6 +9,7 @@ use dsbench::tui::app::App;
 use crate::cli_support::Sandbox;
 use crate::support::app::{app_with, press};
 use crate::support::random::Dice;
+use crate::support::sweep::sample;
 
 /// One way to answer whatever is asked.
 #[derive(Debug, Clone)]
@@ -100,7 +101,7 @@ fn asked(out: &str) -> Vec<String> {
 
 #[test]
 fn the_same_answers_leave_the_same_file() {
-    for seed in 1..=12_u64 {
+    for seed in sample(1..=12_u64, 2) {
         let dice = &mut Dice::new(seed * 7919);
         let trigger = *dice.pick(&["early_design", "multi_region", "pre_lock", "incident_divergence"]);
         let text = skeleton(trigger, "Checkout");

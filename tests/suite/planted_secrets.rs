@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use crate::cli_support::Sandbox;
 use crate::import::systems;
+use crate::support::sweep::{rounds, sample};
 
 /// Without digits or capitals, so that it looks like a name and stays the same as an id.
 const MARKER: &str = "okapi";
@@ -55,7 +56,7 @@ fn leak(output: &str) -> Option<String> {
 #[test]
 fn an_import_keeps_no_secret_of_any_address_or_credential() {
     let (mut leaks, mut places) = (Vec::new(), 0);
-    for (folder, texts) in systems() {
+    for (folder, texts) in sample(systems(), 3) {
         for (i, (name, text)) in texts.iter().enumerate() {
             for (range, forms) in plantings(text) {
                 places += 1;
@@ -70,12 +71,12 @@ fn an_import_keeps_no_secret_of_any_address_or_credential() {
             }
         }
     }
-    assert!(places > 100 && leaks.is_empty(), "{places} places\n{}", leaks.join("\n"));
+    assert!(places > rounds(100, 0) && leaks.is_empty(), "{places} places\n{}", leaks.join("\n"));
 }
 
 #[test]
 fn no_command_prints_a_secret_of_the_files() {
-    for (path, texts) in systems() {
+    for (path, texts) in sample(systems(), 3) {
         let folder = Sandbox::new();
         for (name, mut text) in texts {
             for (range, forms) in plantings(&text).into_iter().rev() {
@@ -142,7 +143,7 @@ const RECORDING: &str = include_str!("../data/traces/retry-storm.jsonl");
 #[test]
 fn an_import_keeps_no_secret_of_any_attribute_of_a_span() {
     let recorded = RECORDING.split("\"key\":\"").skip(1).filter_map(|rest| rest.split('"').next());
-    for key in recorded.chain(NAMING.split_whitespace()).collect::<BTreeSet<_>>() {
+    for key in sample(recorded.chain(NAMING.split_whitespace()).collect::<BTreeSet<_>>(), 6) {
         for spans in IN_SPANS.iter().flat_map(|text| spans_with(key, text)) {
             let found = import(&[File::new("spans.json", &spans)]);
             assert!(!found.values.is_empty(), "not read: {spans}");

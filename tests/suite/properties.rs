@@ -6,6 +6,7 @@ use dsbench::export;
 use proptest::prelude::*;
 
 use crate::support::random::{Dice, places, value};
+use crate::support::sweep::rounds;
 
 const EXAMPLE: &str = include_str!("../data/briefs/example.brief.toml");
 const FULL: &str = include_str!("../data/briefs/full.brief.toml");
@@ -67,7 +68,7 @@ pub fn edited(dice: &mut Dice, start: &Brief, rounds: usize) -> (Brief, Vec<Edit
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 16, failure_persistence: None, rng_seed: proptest::test_runner::RngSeed::Fixed(1), max_shrink_iters: 0, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: rounds(16, 2), failure_persistence: None, rng_seed: proptest::test_runner::RngSeed::Fixed(1), max_shrink_iters: 0, ..ProptestConfig::default() })]
 
     #[test]
     fn a_brief_that_is_printed_reads_back_as_it_was(seed: u64) {

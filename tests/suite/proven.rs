@@ -11,6 +11,8 @@ use dsbench::numbers::{System, derive_in};
 use dsbench::rules::{Finding, Grade, Listed, Out, RULES, Rule};
 use dsbench::system::{Certainty, Input, Origin, Shown};
 
+use crate::support::sweep::{rounds, sample};
+
 /// The findings of one rule, before they are merged or waived.
 fn findings(rule: &'static Rule, brief: &Brief) -> Vec<Finding> {
     let world = System::new(brief);
@@ -92,7 +94,7 @@ fn answers(input: &Input) -> Vec<Edit> {
 /// Visits every finding about the design, with its brief.
 fn each(mut visit: impl FnMut(&Finding, &Brief)) {
     let pairs: Vec<Brief> = crate::pairs::all().iter().map(|pair| brief::read(&pair.flawed).unwrap()).collect();
-    for rule in RULES.iter().filter(|rule| !rule.reports_missing()) {
+    for rule in sample(RULES.iter().filter(|rule| !rule.reports_missing()), 30) {
         for brief in briefs(rule, &pairs) {
             for finding in &findings(rule, &brief) {
                 visit(finding, &brief);
@@ -118,7 +120,7 @@ fn no_default_can_change_a_proven_finding() {
             wrong.extend(gone.map(|edit| format!("{} is gone with {edit}", finding.rule.id)));
         }
     });
-    assert!(varied > 40, "only {varied} defaults were varied");
+    assert!(varied > rounds(40, 0), "only {varied} defaults were varied");
     expect_none(wrong);
 }
 
@@ -147,7 +149,7 @@ fn an_answer_can_settle_every_open_point() {
             wrong.insert(format!("{} holds for every value of {}", finding.rule.id, fields.join(", ")));
         }
     });
-    assert!(open > 60, "only {open} open points were varied");
+    assert!(open > rounds(60, 0), "only {open} open points were varied");
     expect_none(wrong);
 }
 

@@ -9,6 +9,8 @@ use dsbench::questions::{
 };
 use proptest::prelude::*;
 
+use crate::support::sweep::{rounds, sample};
+
 fn new_brief(trigger: &str) -> (String, Brief) {
     let text = skeleton(trigger, "Test");
     let brief = brief::read(&text).expect("the skeleton reads");
@@ -179,7 +181,7 @@ fn every_write_names_a_field_and_holds_a_value_of_its_type() {
 fn every_option_settles_its_step_for_a_reader_of_the_file() {
     for (text, brief) in [new_brief("early_design"), furnished()] {
         let known = Known::new(&brief);
-        for q in QUESTIONS {
+        for q in sample(QUESTIONS, 12) {
             for step in all_steps(&known, q.id) {
                 for option in step.options() {
                     let suggestion_missing = step
@@ -497,7 +499,7 @@ fn walk_with(trigger: &str, dice: &[u32], remembers: bool) -> Result<(), TestCas
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 8, failure_persistence: None, rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: rounds(8, 2), failure_persistence: None, rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
     #[test]
     fn no_walk_comes_to_a_dead_end(
         trigger in proptest::sample::select(Trigger::WORDS),

@@ -4,6 +4,7 @@ use dsbench::brief::{self, Brief};
 use dsbench::findings::{RULES, Touches, check_brief};
 
 use crate::cli_support::Sandbox;
+use crate::support::sweep::sample;
 
 fn read(text: &str) -> Brief {
     brief::read(text).unwrap_or_else(|p| panic!("{p:?}"))
@@ -29,7 +30,7 @@ fn first(world: &Sandbox, trigger: &str) -> Vec<String> {
 #[test]
 fn each_trigger_asks_first_what_it_is_about() {
     let world = Sandbox::new();
-    for (trigger, want) in [
+    let triggers = [
         ("early_design", "Purpose"),
         ("multi_region", "Regions"),
         ("incident_divergence", "Symptom"),
@@ -43,7 +44,8 @@ fn each_trigger_asks_first_what_it_is_about() {
         ("slo_miss_saturation", "Symptom"),
         ("pre_txn", "Invariants"),
         ("pre_idempotency", "Retries"),
-    ] {
+    ];
+    for (trigger, want) in sample(triggers, 3) {
         let headers = first(&world, trigger);
         // The system is described before anything is asked about it.
         let about = headers.iter().filter(|h| want == "Purpose" || !["Purpose", "Services"].contains(&h.as_str()));

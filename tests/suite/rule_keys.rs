@@ -12,6 +12,7 @@ use dsbench::session::findings::{About, Part};
 use crate::numbers_wide::large;
 use crate::support::app::{app_with, press, shown};
 use crate::support::checked::{BRIEFS, Checked, today};
+use crate::support::sweep::sample;
 
 fn keys_of(brief: &Brief) -> dsbench::findings::FindingSummaries {
     let system = System::new(brief);
@@ -42,7 +43,7 @@ fn findings_without_words_are_the_same_findings() {
 
 #[test]
 fn the_first_of_each_kind_have_the_words_of_the_whole_check() {
-    for Checked { name, brief, figures, summaries, report: full } in BRIEFS.iter() {
+    for Checked { name, brief, figures, summaries, report: full } in sample(BRIEFS.iter(), 20) {
         let first = check_first(&System::new(brief), figures, today(), summaries, 3);
         assert_eq!(first.not_judged, full.not_judged, "{name}");
         assert_eq!(first.waived, full.waived, "{name}");
@@ -63,7 +64,7 @@ fn the_first_of_each_kind_have_the_words_of_the_whole_check() {
 
 #[test]
 fn a_document_says_the_same_of_a_report_in_full_and_of_one_made_for_it() {
-    for Checked { name, brief, figures, report, .. } in BRIEFS.iter() {
+    for Checked { name, brief, figures, report, .. } in sample(BRIEFS.iter(), 20) {
         let system = System::new(brief);
         let made = export::report(&system, figures, today());
         // Equal reports give equal documents.
@@ -80,7 +81,7 @@ fn a_document_says_the_same_of_a_report_in_full_and_of_one_made_for_it() {
 
 #[test]
 fn words_on_request_are_those_of_the_whole_check() {
-    for Checked { name, brief, figures, summaries: lean, report: full } in BRIEFS.iter() {
+    for Checked { name, brief, figures, summaries: lean, report: full } in sample(BRIEFS.iter(), 20) {
         let system = System::new(brief);
         // A page of the list at a time; of thousands, one in so many.
         let step = (full.open.len() / 400).max(1);

@@ -9,6 +9,8 @@ use dsbench::findings::{Finding, RULES, Rule, Severity, Waivable, check_brief};
 use dsbench::machines;
 use dsbench::numbers::{System, derive_in};
 
+use crate::support::sweep::sample;
+
 /// Where a fixture stands; a test reports the missing ones together.
 fn missing() -> Vec<String> {
     let path = |rule: &Rule, which| {
@@ -118,7 +120,7 @@ const OPENED: [(&str, &str, &str); 11] = [
 #[test]
 fn what_is_suggested_first_settles_more_than_it_brings_up() {
     let mut wrong = BTreeSet::new();
-    for rule in rules() {
+    for rule in sample(rules(), 24) {
         let before = brief::read(&fixture(rule, "fires")).unwrap();
         let all = check_brief(&before, today()).open;
         let known: BTreeSet<String> = dsbench::rules::unmerged(&before, today()).iter().map(Finding::key).collect();

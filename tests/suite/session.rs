@@ -8,6 +8,7 @@ use dsbench::session::{Effect, Screen};
 use dsbench::tui::app::App;
 
 use crate::support::app::{EXAMPLE, app_with, fresh, press, shown};
+use crate::support::sweep::sample;
 
 #[test]
 fn the_quick_path_can_be_walked_with_enter_alone() {
@@ -65,7 +66,7 @@ fn every_view_draws_at_every_size() {
         ] {
             app.session.dialogs.clear();
             press(&mut app, open);
-            for width in [0, 1, 7, 39, 40, 57, 76, 80, 124] {
+            for width in sample([0, 1, 7, 39, 40, 57, 76, 80, 124], 2) {
                 for height in [0, 1, 5, 12, 13, 16, 24] {
                     shown(&mut app, width, height);
                 }

@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use crate::cli_support::Sandbox;
 use crate::support::random::Dice;
+use crate::support::sweep::sample;
 
 const SHOP: &str = include_str!("../data/effects/shard-keys.brief.toml");
 
@@ -36,7 +37,7 @@ fn tree(dice: &mut Dice) -> (String, Vec<(f64, bool)>) {
 
 #[test]
 fn an_applied_plan_passes_and_keeps_each_timeout_near_its_tail() {
-    for seed in 0..100 {
+    for seed in sample(0..100, 8) {
         let ((text, services), folder) = (tree(&mut Dice::new(seed)), Sandbox::new());
         let plan = folder.write("a.toml", &text).run(&["plan", "a.toml", "--calls", "--apply", "--json"]).json();
         assert_eq!(plan["rows"].as_array().unwrap().len(), services.len() - 1);

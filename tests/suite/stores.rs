@@ -7,6 +7,7 @@ use dsbench::numbers::derive;
 use super::cli_support::Sandbox;
 use super::lifecycle::{findings, grade};
 use super::numbers::find;
+use crate::support::sweep::sample;
 
 const LOSSES: &str = "[region.eu.zone.a]\n[region.eu.zone.b]\n[failure.zone]\nmode = \"zone_loss\"\n\
                       stance = \"tolerate_degraded\"\n[failure.node]\nmode = \"node_loss\"\nstance = \"tolerate_degraded\"\n";
@@ -207,7 +208,7 @@ fn a_count_above_the_replicas_is_one_error() {
 
 #[test]
 fn every_command_answers_for_a_count_above_the_replicas() {
-    for replication in UNREACHABLE {
+    for replication in sample(UNREACHABLE, 1) {
         let w = Sandbox::new();
         w.write("a.brief.toml", &format!("schema = 1\n[brief]\ntitle = \"x\"\n{}\n", unreachable(replication)));
         for command in ["check", "derive", "export", "verify"] {

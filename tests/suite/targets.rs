@@ -8,6 +8,8 @@ use dsbench::findings::{Finding, check};
 use dsbench::numbers::{FieldRef, Figure, System, derive_in};
 use dsbench::rules::rule;
 
+use crate::support::sweep::{rounds, sample};
+
 /// Every number that can have a target, with the rules that report a miss.
 const REPORTED_BY: &[(&str, &[&str])] = &[
     ("D03", &["SLO-06"]),
@@ -79,7 +81,7 @@ fn a_number_that_misses_its_target_has_a_finding() {
         briefs(&root.join(folder), &mut paths);
     }
     let (mut missed, mut wrong) = (0, Vec::new());
-    for path in paths {
+    for path in sample(paths, 40) {
         let Ok(brief) = brief::read(&fs::read_to_string(&path).unwrap()) else { continue };
         let world = System::new(&brief);
         let numbers = derive_in(&world);
@@ -103,5 +105,5 @@ fn a_number_that_misses_its_target_has_a_finding() {
     wrong.sort();
     wrong.dedup();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(missed > 30, "only {missed} numbers miss their target");
+    assert!(missed > rounds(30, 0), "only {missed} numbers miss their target");
 }

@@ -4,6 +4,7 @@
 use std::path::{Path, PathBuf};
 
 use crate::support::pty::{CTRL_K, CTRL_Q, FRAME_END, Terminal, assert_restored, at_home};
+use crate::support::sweep::rounds;
 
 const EXAMPLE: &str = include_str!("../data/briefs/example.brief.toml");
 const NAME: &str = "orders.brief.toml";
@@ -234,7 +235,7 @@ fn answered(terminal: &Terminal) -> Option<usize> {
 #[test]
 fn a_kill_at_any_byte_of_the_screen_loses_no_answer_that_was_shown() {
     let mut seed = 0x2545_f491_4f6c_dd1d_u64;
-    for round in 0..10 {
+    for round in 0..rounds(10, 2) {
         // xorshift: any spread will do, the same in every run.
         seed ^= seed << 13;
         seed ^= seed >> 7;

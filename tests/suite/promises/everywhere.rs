@@ -6,6 +6,7 @@ use crate::cli_support::Sandbox;
 use crate::server::reply;
 use crate::support::app::{app_with, press, shown};
 use crate::support::random::Dice;
+use crate::support::sweep::{is_exhaustive, sample};
 
 /// A design, and whether its generator knows that it breaks a promise.
 struct Design {
@@ -58,7 +59,7 @@ fn listed<'a>(json: &'a Value, key: &str, file: &str) -> Vec<&'a Value> {
 
 #[test]
 fn each_harm_breaks_a_promise_and_each_state_has_its_reason() {
-    let (folder, designs): (_, Vec<Design>) = (Sandbox::new(), (0..120).map(design).collect());
+    let (folder, designs): (_, Vec<Design>) = (Sandbox::new(), sample(0..120, 16).into_iter().map(design).collect());
     designs.iter().enumerate().for_each(|(i, design)| _ = folder.write(&format!("d{i}.brief.toml"), &design.text));
     let json: Value = serde_json::from_str(&folder.run(&["check", "--design", "--json", "."]).no()).unwrap();
     for (i, Design { text, is_flawed }) in designs.iter().enumerate() {
@@ -80,7 +81,7 @@ fn each_harm_breaks_a_promise_and_each_state_has_its_reason() {
 fn no_output_is_green_while_another_knows_of_a_harm() {
     let one_line = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
     let mut greens = 0;
-    for Design { text, is_flawed } in (0..16).map(design) {
+    for Design { text, is_flawed } in sample(0..16, 3).into_iter().map(design) {
         let folder = Sandbox::new();
         folder.write("d.brief.toml", &text);
         let check = one_line(&folder.run(&["check", "--design"]).out);
@@ -105,5 +106,5 @@ fn no_output_is_green_while_another_knows_of_a_harm() {
         let is_violated = folder.run(&["verify", "--max-states", "20000"]).code == 1;
         assert!(!is_violated || sentence.contains("broken"), "{text}{check}");
     }
-    assert!((1..16).contains(&greens), "{greens} designs are green");
+    assert!((1..16).contains(&greens) || !is_exhaustive(), "{greens} designs are green");
 }

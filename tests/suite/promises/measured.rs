@@ -3,6 +3,7 @@
 use rand::{RngExt, SeedableRng};
 
 use super::Verdict;
+use crate::support::sweep::{rounds, sample};
 
 const RPO: &str = "no-loss/dataset.data";
 const RTO: &str = "back-within/dataset.data";
@@ -114,7 +115,7 @@ fn nothing_harder_turns_a_promise_to_kept_and_none_is_kept_beside_its_error() {
         ("elasticache", ""),
     ];
     let (mut rng, mut kept) = (rand_xoshiro::Xoshiro256PlusPlus::seed_from_u64(7), 0);
-    for (product, settings) in kinds.into_iter().cycle().take(50) {
+    for (product, settings) in sample(kinds.into_iter().cycle().take(50), 5) {
         let sites: String = (0..rng.random_range(2..6)).map(|_| ['a', 'b', 'c'][rng.random_range(0..3)]).collect();
         let (design, rpo, rto) =
             ((product, &*sites, settings), f64::from(rng.random_range(0..60)), f64::from(rng.random_range(2..150)));
@@ -144,7 +145,7 @@ fn nothing_harder_turns_a_promise_to_kept_and_none_is_kept_beside_its_error() {
             }
         }
     }
-    assert!(kept > 50, "{kept}");
+    assert!(kept > rounds(50, 0) as usize, "{kept}");
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use super::system::{READY, SPREAD, autoscaler, budget, env, ingress, postgres, sound, workload};
 use super::{folder, listed, scan};
+use crate::support::sweep::{is_exhaustive, sample};
 
 #[track_caller]
 fn assert_findings(manifests: &[String], want: &[&str]) {
@@ -141,7 +142,7 @@ fn a_rule_that_is_worded_for_files_runs_alone_and_is_in_the_manual() {
 #[test]
 fn a_scan_reports_every_error_that_check_finds_in_the_import() {
     let mut errors = 0;
-    for (name, texts) in crate::import::systems() {
+    for (name, texts) in sample(crate::import::systems(), 4) {
         let world = folder(&texts.iter().map(|(file, text)| (&**file, &**text)).collect::<Vec<_>>());
         if world.run(&["import", ".", "--brief", "a.brief.toml"]).code != 0 {
             continue;
@@ -156,7 +157,7 @@ fn a_scan_reports_every_error_that_check_finds_in_the_import() {
             assert!(is_listed, "{name:?}: {}", error["key"]);
         }
     }
-    assert!(errors >= 4, "{errors}");
+    assert!(errors >= 4 || !is_exhaustive(), "{errors}");
 }
 
 #[test]

@@ -3,6 +3,8 @@
 use std::path::Path;
 use std::{env, fs};
 
+use super::sweep::is_exhaustive;
+
 /// Compares each text with its file, or writes it there. Relative paths start at the root of the repository.
 #[track_caller]
 pub fn assert_files<P: AsRef<Path>>(files: impl IntoIterator<Item = (P, String)>) {
@@ -17,14 +19,14 @@ pub fn assert_files<P: AsRef<Path>>(files: impl IntoIterator<Item = (P, String)>
     );
 }
 
-/// Like [`assert_files`] for the whole content of a folder: it holds no other file.
+/// Like [`assert_files`] for the whole content of a folder: it holds no other file. Only a whole sweep can show that.
 #[track_caller]
 pub fn assert_folder(folder: &str, files: Vec<(String, String)>) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
     let names = fs::read_dir(&path).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
     let unused: Vec<String> = names.filter(|name| files.iter().all(|(file, _)| file != name)).collect();
     assert_files(files.into_iter().map(|(name, text)| (path.join(name), text)));
-    assert!(unused.is_empty(), "no test writes these files of {folder}: {unused:?}");
+    assert!(unused.is_empty() || !is_exhaustive(), "no test writes these files of {folder}: {unused:?}");
 }
 
 /// Describes the first difference between a file and `actual`, unless `update` removes it.

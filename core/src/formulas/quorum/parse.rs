@@ -134,7 +134,7 @@ impl Parser<'_> {
     }
 
     fn open(&mut self, bracket: char) -> Result<()> {
-        debug_assert_eq!(self.chars.get(self.at), Some(&bracket));
+        assert_eq!(self.chars.get(self.at), Some(&bracket));
         self.at += 1;
         self.depth += 1;
         if self.depth > MOST_DEPTH {

@@ -222,7 +222,7 @@ impl<'a, M: Model> Search<'a, M> {
             let (step, next) = offered.swap_remove(nth);
             run.push((std::mem::replace(&mut state, next), step));
         }
-        debug_assert!(self.model.broken(&state).has(property), "the same steps must lead to the same state");
+        assert!(self.model.broken(&state).has(property), "the same steps must lead to the same state");
         Some(Replay { steps: run, last: state })
     }
 

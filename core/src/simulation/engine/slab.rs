@@ -48,7 +48,7 @@ impl<T: Copy> Slab<T> {
     #[inline]
     pub fn remove(&mut self, slot: u32) {
         let generation = &mut self.slots[slot as usize].0;
-        debug_assert!(*generation % 2 == 1, "a slot is freed twice");
+        assert!(*generation % 2 == 1, "a slot is freed twice");
         *generation = generation.wrapping_add(1);
         self.free.push(slot);
     }
