@@ -50,7 +50,7 @@ impl Layout<'_> {
             match alteration {
                 Alteration::Add(part) => lifetimes.push((format!("{part}.added"), Some(phase.name.as_str().into()))),
                 Alteration::Remove(part) => {
-                    lifetimes.push((format!("{part}.removed"), Some(phase.name.as_str().into())))
+                    lifetimes.push((format!("{part}.removed"), Some(phase.name.as_str().into())));
                 }
                 Alteration::Set(field, value) => _ = sets.insert(field.clone(), value.clone()),
                 Alteration::Move(..) => {}
