@@ -78,10 +78,10 @@ impl Layout<'_> {
         let (file, mut fields) = (self.timeline.file, Vec::new());
         fields.extend(phase.kind.map(|kind| ("kind", kind.word().into())));
         fields.extend(phase.of_move.filter(|_| file.r#move.len() > 1).map(|id| ("move", id.text().into())));
-        // A part of a canary must not go to all users at once.
+        // A part of a canary must not go to all users at once. Differences that it holds together stay so in the next plan.
         let serves_requests =
             phase.units.iter().any(|unit| matches!(unit.rank, Rank::Change | Rank::AddUse | Rank::AddLoad));
-        if let Some(origin) = phase.origin.filter(|_| serves_requests)
+        if let Some(origin) = phase.origin.filter(|_| serves_requests || phase.units.len() > 1)
             && file.phase.get(&origin).and_then(|stated| stated.kind).is_none_or(|kind| !kind.moves_data())
         {
             for field in ["kind", "share", "flag"] {
