@@ -110,6 +110,8 @@ fn a_kill_during_the_start_leaves_no_server_and_no_folder() {
     // `initdb` writes the first two, and the server the last.
     for file in ["data/PG_VERSION", "data/base/4", "data/postmaster.opts"] {
         let (mut child, folder) = start(&deadlock());
+        // As in /tmp: for root, the supervisor runs as another user, who must be able to remove its folder.
+        std::fs::set_permissions(folder.path(), Permissions::from_mode(0o1777)).unwrap();
         while !entries(&folder).any(|path| path.join(file).exists()) {
             assert!(child.try_wait().unwrap().is_none(), "{file} was not seen");
             std::thread::yield_now();
