@@ -59,6 +59,10 @@ mod order;
 mod released;
 mod text;
 
+#[cfg(test)]
+#[path = "../tests/suite/support/sweep.rs"]
+mod sweep;
+
 #[doc(hidden)]
 pub use dsbench_core::formulas;
 use dsbench_core::{geography, parallel};

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 
 use crate::cli_support::Sandbox;
+use crate::support::sweep::sample;
 
 /// The agent's reactions to a question, used in turn.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -142,9 +143,10 @@ fn not_looked_at(world: &Sandbox) -> Vec<String> {
 #[test]
 fn a_script_that_always_answers_the_same_gets_to_the_end() {
     let first = |q: &Value| q["options"][0]["label"].as_str().unwrap().to_owned();
-    for (name, answer) in
-        [("unsure", &(|_: &Value| "unsure".to_owned()) as &dyn Fn(&Value) -> String), ("first option", &first)]
-    {
+    for (name, answer) in sample(
+        [("unsure", &(|_: &Value| "unsure".to_owned()) as &dyn Fn(&Value) -> String), ("first option", &first)],
+        1,
+    ) {
         let world = Sandbox::new();
         world.run(&["new", "a.brief.toml"]).ok();
         let rounds = loop_of(&world, answer);

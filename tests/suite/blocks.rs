@@ -68,7 +68,7 @@ const BLOCKS: [(&str, &str, &str); 7] = [
 
 #[test]
 fn no_byte_outside_the_blocks_changes_and_a_second_export_changes_nothing() {
-    for seed in 0..24 {
+    for seed in sample(0..24, 6) {
         let (mut dice, folder) = (Dice::new(2 * seed + 1), folder());
         let mut outside = vec![(*dice.pick(&["", "\u{feff}", "---\nnote: <!-- dsbench: x -->\n---\n"])).to_owned()];
         let mut text = outside[0].clone();
@@ -122,7 +122,7 @@ fn every_stated_text_arrives_and_none_can_end_a_block() {
         html.count()
     };
     let markers = comments(&api::export(&api::read(BRIEF).unwrap(), "shop").unwrap()[0].text);
-    for seed in 0..40 {
+    for seed in sample(0..40, 6) {
         let (mut dice, mut words) = (Dice::new(2 * seed + 1), Vec::new());
         let mut text = || {
             let mut text = String::new();

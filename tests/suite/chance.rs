@@ -4,6 +4,7 @@ use std::io::Write;
 
 use crate::cli_support::Sandbox;
 use crate::support::random::Dice;
+use crate::support::sweep::{is_exhaustive, sample};
 
 /// Forty requests that each call some of six services, a tenth of them slowly. `status` is that of the first service.
 fn recording(dice: &mut Dice, delay: u64, status: &str) -> String {
@@ -30,7 +31,7 @@ fn diagnosed(folder: &Sandbox, now: &str) -> String {
 
 #[test]
 fn two_healthy_recordings_seldom_show_a_fault_or_drift() {
-    let alarms = (0..40).filter(|seed| {
+    let alarms = sample(0..40, 8).into_iter().filter(|seed| {
         let (dice, folder) = (&mut Dice::new(*seed), Sandbox::new());
         folder.write("before.csv", &recording(dice, 0, "Ok")).write("now.csv", &recording(dice, 0, "Ok"));
         folder.run(&["import", "before.csv", "--brief", "a.brief.toml"]).ok();
@@ -42,7 +43,7 @@ fn two_healthy_recordings_seldom_show_a_fault_or_drift() {
             .success();
         drifts || !diagnosed(&folder, "now.csv").contains("The traces show no fault")
     });
-    assert!(alarms.count() <= 2);
+    assert!(alarms.count() <= if is_exhaustive() { 2 } else { 1 });
 }
 
 #[test]

@@ -5,6 +5,7 @@ use dsbench::brief::{self, Edit, Value};
 use crate::cli_support::Sandbox;
 use crate::properties::edited;
 use crate::support::random::Dice;
+use crate::support::sweep::sample;
 
 const SHORT_FORMS: &str = include_str!("../released/fourth/files/short.brief.toml");
 const EXAMPLE: &str = include_str!("../data/briefs/example.brief.toml");
@@ -31,7 +32,7 @@ fn no_edit_loses_or_repeats_a_comment() {
     for (source, seeds) in [(SHORT_FORMS, 24), (EXAMPLE, 4), (FULL, 2)] {
         let (start, count) = commented(source);
         let stated = brief::read(&start).unwrap();
-        for seed in 0..seeds {
+        for seed in sample(0..seeds, 1) {
             let (want, edits) = edited(&mut Dice::new(2 * seed + 1), &stated, 40);
             let mut text = start.clone();
             for save in edits.chunks(10) {

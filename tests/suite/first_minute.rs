@@ -6,6 +6,8 @@ use dsbench::findings::{Finding, Severity, check_brief};
 use dsbench::questions::{Given, Known, Route, Step, Walk, answer, find, skeleton};
 use dsbench::templates::PRESETS;
 
+use crate::support::sweep::sample;
+
 /// Labels of the options for the first question.
 const PURPOSES: [&str; 4] = ["Web or mobile app", "Orders or payments", "Event processing", "Internal platform"];
 
@@ -80,7 +82,7 @@ fn recommended_answers_of_the_full_path_fit_together() {
 #[test]
 fn recommended_answers_fit_the_services_that_were_typed() {
     let mut unexpected = Vec::new();
-    for text in [
+    let lines = [
         "web -> orders -> payments, postgres",
         "web -> orders, search -> elasticsearch; orders -> postgres, redis",
         "web, admin -> api -> db",
@@ -97,7 +99,8 @@ fn recommended_answers_fit_the_services_that_were_typed() {
         "api -> mongo",
         "api -> dynamodb, s3",
         "a -> b -> c -> d -> e -> db",
-    ] {
+    ];
+    for text in sample(lines, 3) {
         for purpose in PURPOSES {
             let (brief, _) = walk(new_brief(), &|step| match step.question.id {
                 "Q49" => Some(Given::labels(&[purpose])),

@@ -163,7 +163,7 @@ fn configured(world: &Sandbox, script: &str) {
 
 #[cfg(unix)]
 fn handed(world: &Sandbox, more: &[&str]) -> crate::cli_support::Ran {
-    world.write("shop.brief.toml", FULL);
+    world.write("shop.brief.toml", dsbench::templates::DEMO);
     let args = [&["handoff", "shop.brief.toml", "--to", "clink", "--out", "out", "--run"][..], more].concat();
     let mut command = world.command(&args);
     command.env("DSBENCH_CONFIG_DIR", world.path("config")).env("PATH", "/usr/bin:/bin");
@@ -184,7 +184,7 @@ fn a_configured_client_runs_without_a_shell_and_its_reply_is_kept_as_data() {
     assert_eq!(world.read("out/read"), "READ-ONLY REVIEW. Do");
     assert!(!world.exists("broken") && !world.exists("out/broken"));
     assert!(ran.out.contains("critical a.rs:1: it") && !ran.out.contains('\u{1b}'), "{}", ran.out);
-    assert_eq!(world.read("shop.brief.toml"), FULL, "a reply was believed");
+    assert_eq!(world.read("shop.brief.toml"), dsbench::templates::DEMO, "a reply was believed");
     world.run(&["review", "shop.brief.toml", "--reply", "out/reply.json"]).ok();
     let text = world.read("shop.brief.toml");
     assert!(text.contains("cli = \"claude\"") && text.contains("severity = \"critical\""), "{text}");

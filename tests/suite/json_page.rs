@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use crate::cli_support::Sandbox;
+use crate::support::sweep::{is_exhaustive, sample};
 
 /// A section of the page: types by key path.
 type Shapes = BTreeMap<String, BTreeMap<String, String>>;
@@ -161,7 +162,13 @@ fn every_key_is_described_and_every_described_key_is_printed() {
     let services = "Which services and databases handle a request?";
     w.write("services.json", &serde_json::json!({ "answers": { services: "web -> orders, postgres" } }).to_string());
     let mut page = Page { shapes: shapes(), seen: BTreeSet::new(), wrong: BTreeSet::new() };
-    for line in RUNS.lines().filter(|line| !line.is_empty()) {
+    // Later runs read what earlier ones have written, so a sample keeps those.
+    let (writing, reading): (Vec<&str>, Vec<&str>) = RUNS.trim().lines().partition(|line| {
+        ["new ", "answer ", "export demo.brief.toml --json"].iter().any(|start| line.starts_with(start))
+            || line.contains(" --by ")
+    });
+    let chosen = [writing, sample(reading, 8)].concat();
+    for line in RUNS.lines().filter(|line| chosen.contains(line)) {
         let ran = w.run(&line.split(' ').collect::<Vec<_>>());
         if !line.ends_with("--json") && !line.contains("--json ") {
             assert_eq!(ran.code, 0, "{line}: {}", ran.err);
@@ -174,7 +181,7 @@ fn every_key_is_described_and_every_described_key_is_printed() {
         assert!(name.starts_with(command), "{line}: {name}");
         page.object(if ran.code == 2 && command != "check" { "Failure" } else { name }, "", &document);
     }
-    for (section, keys) in &page.shapes {
+    for (section, keys) in page.shapes.iter().filter(|_| is_exhaustive()) {
         let unseen = keys.keys().filter(|key| !page.seen.contains(&(section.clone(), (*key).clone())));
         page.wrong.extend(unseen.map(|key| format!("{section}: no run prints {key}")));
     }

@@ -5,7 +5,10 @@ use std::path::Path;
 
 use crate::borders::{code, program};
 
-/// The layers from the bottom up, each with the layers that it may use. All of them may use `text`, `order` and `parallel`.
+/// What every layer may use. Only unit tests have `sweep`.
+const HELPERS: [&str; 4] = ["text", "order", "parallel", "sweep"];
+
+/// The layers from the bottom up, each with the layers that it may use.
 const LAYERS: &[(&str, &str)] = &[
     ("text", ""),
     ("parallel", ""),
@@ -193,12 +196,7 @@ fn each_layer_uses_only_the_layers_listed_for_it() {
             continue;
         };
         for used in used_layers(&module, &source) {
-            if used != own
-                && used != "text"
-                && used != "order"
-                && used != "parallel"
-                && !allowed.split_whitespace().any(|name| name == used)
-            {
+            if used != own && !allowed.split_whitespace().chain(HELPERS).any(|name| name == used) {
                 wrong.push(format!("{} uses {used}, which is not listed for {own}", path.display()));
             }
         }

@@ -4,6 +4,7 @@
 use std::path::Path;
 
 use crate::cli_support::Sandbox;
+use crate::support::sweep::sample;
 
 pub struct Pair {
     pub name: String,
@@ -29,7 +30,7 @@ pub fn all() -> Vec<Pair> {
 fn a_flawed_design_leads_with_its_fault_and_its_twin_passes() {
     let (w, pairs, mut wrong) = (Sandbox::new(), all(), Vec::new());
     assert!(pairs.len() >= 20, "{} pairs", pairs.len());
-    for Pair { name, flawed, repaired } in &pairs {
+    for Pair { name, flawed, repaired } in sample(&pairs, 6) {
         let leads = flawed.lines().find_map(|line| line.strip_prefix("# leads: ")).expect(name);
         let ran = w.run_with(&["check", "-", "--design"], flawed);
         if !ran.out.starts_with(&format!("{leads}:")) || (ran.code == 1) != leads.starts_with("error") {

@@ -6,6 +6,7 @@ use std::path::Path;
 use portable_pty::CommandBuilder;
 
 use crate::support::pty::{CTRL_Q, Terminal, assert_restored, at_home};
+use crate::support::sweep::sample;
 
 const EXAMPLE: &str = include_str!("../data/briefs/example.brief.toml");
 
@@ -82,7 +83,7 @@ fn enter_alone_leads_from_the_start_screen_to_an_exported_document() {
 
 #[test]
 fn a_signal_restores_the_terminal_and_the_work_is_offered_again() {
-    for (signal, code) in [("TERM", 143), ("HUP", 129), ("INT", 130), ("QUIT", 131), ("ABRT", 134)] {
+    for (signal, code) in sample([("TERM", 143), ("HUP", 129), ("INT", 130), ("QUIT", 131), ("ABRT", 134)], 2) {
         let home = home_with_brief();
         let mut terminal = Terminal::start(home.path(), &["orders.brief.toml"], &[]);
         change_a_timeout(&mut terminal);

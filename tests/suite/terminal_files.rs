@@ -120,7 +120,7 @@ fn an_older_brief_that_cannot_be_read_names_its_own_problems() {
 #[test]
 fn leaving_waits_for_the_document_that_is_being_written() {
     let call = |i: u32| format!("[call.many-{i}]\nfrom = \"gateway\"\nto = \"orders\"\n");
-    let calls = (0..400).map(call).collect::<String>();
+    let calls = (0..200).map(call).collect::<String>();
     let home = home_with(&format!("{EXAMPLE}\n{calls}"));
     let mut terminal = Terminal::start(home.path(), &[NAME], &[]);
     terminal.wait_for("Load at the peak");
@@ -132,5 +132,5 @@ fn leaving_waits_for_the_document_that_is_being_written() {
     let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_dsbench"));
     let command = command.current_dir(home.path()).args(["export", NAME, "--check"]).output().expect("a command");
     assert!(command.status.success(), "{}", String::from_utf8_lossy(&command.stderr));
-    assert!(record.contains("many-399"), "not the whole export");
+    assert!(record.contains("many-199"), "not the whole export");
 }

@@ -11,6 +11,7 @@ use crate::model::brief::stated::{StatedValue, stated_values};
 use crate::model::brief::states::Timeline;
 use crate::model::brief::{Brief, Edit, Field, Ty, Value, apply, read};
 use crate::model::system::{Provenance, System};
+use crate::sweep::sample;
 
 /// The full brief, which states every field, and the others of the tests, in which single fields decide.
 static BRIEFS: LazyLock<Vec<(Brief, Vec<StatedValue>)>> = LazyLock::new(|| {
@@ -117,15 +118,16 @@ fn declared(effect: Effect) -> Vec<Vec<(&'static Brief, &'static StatedValue)>> 
 
 /// The fields that declare an effect and have it in no brief.
 fn without_effect(effect: Effect, observe: fn(&Brief) -> String) -> Vec<&'static str> {
-    let idle =
-        declared(effect).into_iter().filter(|uses| !uses.iter().any(|(brief, one)| decides(brief, one, observe)));
+    let idle = sample(declared(effect), 20)
+        .into_iter()
+        .filter(|uses| !uses.iter().any(|(brief, one)| decides(brief, one, observe)));
     idle.map(|uses| uses[0].1.path.as_str()).collect()
 }
 
 /// The fields that declare less than this effect and have it. They are changed together, which is much faster.
 fn with_hidden_effect(effect: Effect, observe: fn(&Brief) -> String) -> BTreeSet<&'static str> {
     let (mut found, mut known) = (BTreeSet::new(), BTreeSet::new());
-    for (brief, values) in BRIEFS.iter() {
+    for (brief, values) in sample(BRIEFS.iter(), 30) {
         let lesser =
             values.iter().filter(|one| one.field.effect < effect && !known.contains(&std::ptr::from_ref(one.field)));
         let lesser: Vec<&StatedValue> = lesser.collect();

@@ -8,7 +8,6 @@ use serde_json::{Value, json};
 use super::signs::{Fault, signs};
 use super::*;
 
-const SEEDS: u64 = 25;
 const REQUESTS: u64 = 12;
 /// The start of the first request, in microseconds.
 const EPOCH: u64 = 1_700_000_000_000_000;
@@ -79,7 +78,7 @@ fn record(calls: &[Call], random: &mut Random) -> Vec<Record> {
 }
 
 fn seeded(has_storm: bool) -> impl Iterator<Item = (Vec<Call>, Vec<Record>, Random)> {
-    (0..SEEDS).map(move |seed| {
+    (0..crate::sweep::rounds(25, 4).into()).map(move |seed| {
         let mut random = Random::seed_from_u64(seed);
         let calls = system(&mut random, has_storm);
         let records = record(&calls, &mut random);

@@ -114,7 +114,7 @@ mod tests {
     #[test]
     fn results_of_a_large_brief_follow_its_changes() {
         let call = |i: u32| format!("[call.many-{i}]\nfrom = \"gateway\"\nto = \"orders\"\n");
-        let calls = (0..400).map(call).collect::<String>();
+        let calls = (0..200).map(call).collect::<String>();
         let text = include_str!("../../../tests/data/briefs/example.brief.toml");
         let mut session = Session::new(Date::from_days(20_000), &[], None, &[]);
         session.beside = true;

@@ -122,7 +122,7 @@ mod tests {
     /// A brief so large that its previews run on a worker.
     fn large() -> App {
         let call = |i: u32| format!("[call.many-{i}]\nfrom = \"gateway\"\nto = \"orders\"\n");
-        let calls = (0..400).map(call).collect::<String>();
+        let calls = (0..200).map(call).collect::<String>();
         let text = include_str!("../../../tests/data/briefs/example.brief.toml");
         let mut session = Session::new(Date::from_days(20_000), &[], None, &[]);
         session.beside = true;

@@ -34,11 +34,12 @@ fn briefs_open_whole_and_stay_in_format_3() {
 
 #[test]
 fn written_files_are_replaced_unless_they_were_edited() {
-    for (command, file) in [
+    let files = [
         ("export parcels.brief.toml", "docs/parcels.md"),
         ("export parcels.brief.toml", "docs/parcels/record.md"),
         ("generate alerts parcels.brief.toml", "docs/parcels/alerts/lookups.rules.yaml"),
-    ] {
+    ];
+    for (command, file) in crate::sweep::sample(files, 1) {
         let folder = folder();
         let write = |name: &str, text: &str| fs::write(folder.path().join(name), text).unwrap();
         write("parcels.brief.toml", &folder.read("parcels.brief.toml").replace("\"99.5%\"", "\"99.4%\""));

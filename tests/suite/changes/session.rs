@@ -1,6 +1,7 @@
 //! A change in the guide and on the map.
 
 use dsbench::session::{Effect, Msg};
+use dsbench::tui::app::App;
 
 use super::{LAUNCH, checked};
 use crate::support::app::{app_with, press, shown, walk};
@@ -20,8 +21,7 @@ fn a_line_or_a_phrase_states_the_target_and_keeps_today() {
         ("web → shop → postgres", "remove the service api"),
     ];
     for (answer, words) in sample(cases, 2) {
-        let mut app = app_with("");
-        walk(&mut app, &format!("jjjjjjj<cr>Pages<cr>web → api → postgres<cr>{answer}<cr>"));
+        let app = with_target("web → api → postgres", answer);
         let does = checked(&app.session.doc.text().unwrap())["changes"][0]["phases"][0]["does"].to_string();
         assert!(words.split("; ").all(|part| does.contains(part)), "{answer}: {does}");
     }
@@ -30,7 +30,7 @@ fn a_line_or_a_phrase_states_the_target_and_keeps_today() {
 #[test]
 fn typed_phases_are_judged_as_they_are() {
     let mut app = at_the_phases("api → postgres", "move to mysql");
-    walk(&mut app, "copy; dual write 7d: no errors: flag off; switch reads; switch writes; cleanup<cr>");
+    answer(&mut app, "copy; dual write 7d: no errors: flag off; switch reads; switch writes; cleanup");
     let report = checked(&app.session.doc.text().unwrap());
     assert_eq!(report["changes"][0]["phases"][1]["rollback"], "flag off");
     let lost = report["findings"].as_array().unwrap().iter().find(|f| f["rule"] == "ROL-09").unwrap();
@@ -66,10 +66,23 @@ fn an_edit_of_today_is_undone_and_recovered_as_one_of_today() {
     assert!(*app.session.doc.brief() == dsbench::brief::read(LAUNCH).unwrap());
 }
 
-/// The guide after a target, with the recommended answers up to the question about the phases.
-fn at_the_phases(parts: &str, target: &str) -> dsbench::tui::app::App {
+/// Pastes a line, because without a worker each typed key would wait for its preview.
+fn answer(app: &mut App, line: &str) {
+    app.paste(line);
+    walk(app, "<cr>");
+}
+
+fn with_target(parts: &str, target: &str) -> App {
     let mut app = app_with("");
-    walk(&mut app, &format!("jjjjjjj<cr>Pages<cr>{parts}<cr>{target}<cr>"));
+    walk(&mut app, "jjjjjjj<cr>Pages<cr>");
+    answer(&mut app, parts);
+    answer(&mut app, target);
+    app
+}
+
+/// The guide after a target, with the recommended answers up to the question about the phases.
+fn at_the_phases(parts: &str, target: &str) -> App {
+    let mut app = with_target(parts, target);
     for _ in 0..20 {
         if app.session.guide.step().unwrap().id != "Q78" {
             walk(&mut app, "<cr>");
@@ -86,7 +99,7 @@ fn the_failover_of_a_new_store_is_asked_for() {
 
 fn typed(parts: &str, target: &str, phases: &str) -> Vec<serde_json::Value> {
     let mut app = at_the_phases(parts, target);
-    walk(&mut app, &format!("{phases}<cr>"));
+    answer(&mut app, phases);
     checked(&app.session.doc.text().unwrap())["changes"][0]["phases"].as_array().unwrap().clone()
 }
 

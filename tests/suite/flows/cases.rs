@@ -6,11 +6,13 @@ use std::path::Path;
 use dsbench::api::{self, PromiseState};
 use serde_json::Value;
 
+use crate::support::sweep::sample;
+
 #[test]
 fn each_invariant_needs_its_known_number_of_faults_to_break() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/flows");
     let known: toml::Table = include_str!("../../data/flows/cases.toml").parse().unwrap();
-    for case in known["case"].as_array().unwrap() {
+    for case in sample(known["case"].as_array().unwrap(), 12) {
         let name = case["brief"].as_str().unwrap();
         let brief = api::read(&std::fs::read_to_string(folder.join(name)).unwrap()).unwrap();
         for faults in 0..=2 {

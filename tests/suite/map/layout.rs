@@ -11,6 +11,7 @@ use rand_xoshiro::Xoshiro256PlusPlus;
 use unicode_width::UnicodeWidthStr;
 
 use super::{DELIVERY, brief_of, names};
+use crate::support::sweep::{is_exhaustive, rounds};
 
 /// Short, long and wide names, cycles, calls to the caller itself, repeated calls and parts without any. Some graphs
 /// are deep, and in some most parts call the last one.
@@ -37,7 +38,7 @@ fn random(seed: u64) -> Graph {
 }
 
 fn layouts() -> impl Iterator<Item = (u64, Graph, Layout)> {
-    (0..400).map(|seed| {
+    (0..rounds(400, 60).into()).map(|seed| {
         let graph = random(seed);
         let layout = Layout::fit(&graph, [(78, 11), (118, 24), (250, 70), (10, 2)][seed as usize % 4]);
         (seed, graph, layout)
@@ -88,7 +89,7 @@ fn boxes_are_apart_and_lines_join_their_ends_without_crossing_a_box() {
         }
         assert!(picture.lines().all(|row| row.width() <= layout.width), "seed {seed}");
     }
-    assert!(styles.len() == 6 && connectors > 50, "{styles:?}, {connectors} connectors");
+    assert!(styles.len() == 6 && connectors > 50 || !is_exhaustive(), "{styles:?}, {connectors} connectors");
 }
 
 /// Otherwise the eye could change from one line to the other and follow a call that does not exist.

@@ -9,6 +9,7 @@ use dsbench::numbers::{Figure, derive_in};
 use dsbench::rules::{FindingSummaries, Report, check, keys};
 use dsbench::system::System;
 
+use super::sweep::sample;
 use crate::numbers_wide::large;
 
 pub struct Checked {
@@ -24,7 +25,7 @@ pub fn today() -> Option<Date> {
     "2026-11-24".parse().ok()
 }
 
-/// Every readable brief of the templates, the rules and `tests/data/briefs`, and two generated ones.
+/// The readable briefs of the templates, the rules and `tests/data/briefs`, and two generated ones.
 pub static BRIEFS: LazyLock<Vec<Checked>> = LazyLock::new(|| {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let mut paths = Vec::new();
@@ -36,13 +37,13 @@ pub static BRIEFS: LazyLock<Vec<Checked>> = LazyLock::new(|| {
         let short = path.strip_prefix(root.join("tests/data")).or_else(|_| path.strip_prefix(root)).unwrap();
         short.to_string_lossy().trim_end_matches(".brief.toml").replace(['/', '\\'], "-")
     };
-    let read = |path: &PathBuf| Some(checked(name(path), brief::read(&fs::read_to_string(path).unwrap()).ok()?));
-    let mut all: Vec<Checked> = paths.iter().filter_map(read).collect();
+    let read = |path: &PathBuf| Some((name(path), brief::read(&fs::read_to_string(path).unwrap()).ok()?));
+    let mut all: Vec<(String, Brief)> = paths.iter().filter_map(read).collect();
     for (name, extent) in [("generated-ordinary", large::ORDINARY), ("generated-large", large::LARGE)] {
-        all.push(checked(name.to_owned(), brief::read(&large::brief(extent)).unwrap()));
+        all.push((name.to_owned(), brief::read(&large::brief(extent)).unwrap()));
     }
     assert!(all.len() > 250, "only {} briefs were found", all.len());
-    all
+    sample(all, 60).into_iter().map(|(name, brief)| checked(name, brief)).collect()
 });
 
 fn checked(name: String, brief: Brief) -> Checked {
