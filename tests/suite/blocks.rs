@@ -274,6 +274,22 @@ fn text_that_markdown_does_not_show_is_an_edit() {
 }
 
 #[test]
+fn another_nesting_is_stale_in_the_brief_and_an_edit_in_the_document() {
+    let folder = folder();
+    let state = |problem: &str| {
+        folder.write("shop.brief.toml", &BRIEF.replace("[workload", &format!("problem = {problem:?}\n[workload")));
+    };
+    state("- retries\n  - charges");
+    export(folder.write("rfc.md", &(STATUS.replace("status", "problem") + STATUS)), "--into rfc.md").ok();
+    state("- retries\n- charges");
+    export(&folder, "--into rfc.md --check").no();
+    export(&folder, "--into rfc.md").ok();
+    let nested = folder.read("rfc.md").replace("\n- charges", "\n  - charges");
+    let err = export(folder.write("rfc.md", &nested), "--into rfc.md").wrong();
+    assert!(err.starts_with("rfc.md:1: the block `problem` was edited"), "{err}");
+}
+
+#[test]
 fn the_front_matter_keeps_the_keys_and_comments_of_the_author() {
     for (old, new) in [
         ("\nbody:", "\nsidebar_position: 3\nbody:"),
@@ -296,7 +312,9 @@ fn a_sign_or_a_remark_beside_a_value_is_an_edit() {
     assert_eq!(export(folder.write("rfc.md", VALUE), "--into rfc.md").code, 0);
     let with_sign = folder.read("rfc.md").replacen("-->", "-->>", 1);
     slow_down(&folder);
-    for edited in [with_sign, VALUE.replace("1 s", "1 s (ask first)")] {
+    let remarks =
+        ["1 s (ask first)", "1s[^why]", "[TBD](x.md)", "先问一下支付团队"].map(|remark| VALUE.replace("1 s", remark));
+    for edited in remarks.into_iter().chain([with_sign]) {
         let refused = export(folder.write("rfc.md", &edited), "--into rfc.md");
         assert_eq!((refused.code, folder.read("rfc.md")), (2, edited));
     }

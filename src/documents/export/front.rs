@@ -5,7 +5,7 @@ use std::fmt::Write;
 
 use sha2::{Digest, Sha256};
 
-use super::blocks::{checksum, head_length, is_checksum};
+use super::blocks::{checksum, head_length, is_checksum, is_earlier_checksum};
 use crate::model::brief::Brief;
 use crate::model::brief::record::record_value;
 
@@ -149,7 +149,8 @@ pub fn standing(text: &str) -> Standing {
     match (value("dsbench:"), value("brief:"), value("body:")) {
         (Some(_), ..) if !front.lines().all(is_generated) => Standing::Edited,
         (Some(_), Some(brief), Some(written))
-            if written == hash(body) || value("content:").is_some_and(|sum| sum == checksum(body)) =>
+            if written == hash(body)
+                || value("content:").is_some_and(|sum| sum == checksum(body) || is_earlier_checksum(body, &sum)) =>
         {
             Standing::Ours { brief, source: value("source:").unwrap_or_default() }
         }

@@ -12,12 +12,23 @@ const DIGITS: usize = 8;
 /// The languages whose spaces, quotes and separators Prettier changes inside a fence.
 const FORMATTED: &str = "json jsonc json5 yaml yml js javascript jsx ts typescript tsx css graphql";
 
+/// The other languages that Prettier indents anew.
+const INDENTED: &str = "html vue scss less md markdown mdx";
+
 /// The characters with which Markdown marks its structure, and which a formatter adds, removes or exchanges.
 const MARKUP: &str = "|-:*_#+=~\\<>()[]\"'";
 
 /// Empty for a text without content.
 pub(in crate::documents::export) fn checksum(markdown: &str) -> String {
-    if markdown.trim().is_empty() { String::new() } else { digest(&(rendered(markdown) + &unrendered(markdown))) }
+    if markdown.trim().is_empty() {
+        return String::new();
+    }
+    digest(&[rendered(markdown), unrendered(markdown), layout(markdown)].concat())
+}
+
+/// Whether `stored` is the sum that earlier releases gave this text. It covers only the rendered words.
+pub(in crate::documents::export) fn is_earlier_checksum(markdown: &str, stored: &str) -> bool {
+    digest(&rendered(markdown)) == stored
 }
 
 /// Whether a text has the form of a checksum.
@@ -27,15 +38,18 @@ pub(in crate::documents::export) fn is_checksum(text: &str) -> bool {
 
 /// Whether `new` can replace `old`, which was exported with the checksum `stored`, without the loss of an edit.
 pub(super) fn is_replaceable(old: &str, stored: &str, new: &str) -> bool {
-    // The sums of earlier releases cover only the rendered text.
-    checksum(old) == stored || digest(&rendered(old)) == stored && unrendered(old) == unrendered(new)
+    checksum(old) == stored || is_earlier_checksum(old, stored) && unrendered(old) == unrendered(new)
 }
 
 fn digest(text: &str) -> String {
     hash(text)[..DIGITS].to_owned()
 }
 
-/// The words, link targets and structure that a reader gets.
+fn is_among(languages: &str, language: &str) -> bool {
+    languages.split(' ').any(|known| known == language)
+}
+
+/// The words, link targets and emphasis that a reader gets.
 fn rendered(markdown: &str) -> String {
     let (mut content, mut is_formatted) = (String::new(), false);
     for event in parser(markdown) {
@@ -49,7 +63,7 @@ fn rendered(markdown: &str) -> String {
                 content.extend(["[", &dest_url, " ", &title, "]"]);
             }
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))) => {
-                is_formatted = FORMATTED.split(' ').any(|known| known == &*language);
+                is_formatted = is_among(FORMATTED, &language);
                 content.extend([" ```", &language, " "]);
             }
             Event::End(TagEnd::CodeBlock) => is_formatted = false,
@@ -62,6 +76,62 @@ fn rendered(markdown: &str) -> String {
         }
     }
     content.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Where lists, quotes and paragraphs begin and end, and how code is indented. Empty for a single paragraph.
+fn layout(markdown: &str) -> String {
+    let (mut marks, mut letters, mut depth) = (String::new(), 0, 0);
+    let mut events = parser(markdown);
+    while let Some(event) = events.next() {
+        let mark = match event {
+            Event::Text(text) | Event::Code(text) => {
+                letters += text.chars().filter(|c| c.is_alphanumeric()).count();
+                continue;
+            }
+            Event::Start(Tag::List(first)) => {
+                depth += 1;
+                first.map_or_else(|| "(-".to_owned(), |number| format!("({number}."))
+            }
+            Event::End(TagEnd::List(_)) => {
+                depth -= 1;
+                ")".to_owned()
+            }
+            Event::Start(Tag::BlockQuote(_)) => "(>".to_owned(),
+            Event::End(TagEnd::BlockQuote(_)) => ")".to_owned(),
+            // A formatter adds and removes the empty lines between items, which decide whether they hold paragraphs.
+            Event::Start(Tag::Paragraph) if depth == 0 && letters > 0 => "p".to_owned(),
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))) => {
+                let mut code = String::new();
+                while let Some(Event::Text(text)) = events.next() {
+                    code += &text;
+                }
+                layout_of_code(&language, &code)
+            }
+            _ => continue,
+        };
+        marks += &format!("\n{letters} {mark}");
+    }
+    marks
+}
+
+fn layout_of_code(language: &str, code: &str) -> String {
+    use granit_parser::{Event, Parser};
+
+    if is_among("yaml yml", language) {
+        // Its indentation has a meaning, but a formatter chooses the width.
+        let events = Parser::new_from_str(code).map_while(Result::ok);
+        let marks = events.map(|(event, _)| match event {
+            Event::MappingStart { .. } | Event::SequenceStart { .. } => "(",
+            Event::MappingEnd { .. } | Event::SequenceEnd { .. } => ")",
+            Event::Scalar { .. } => ".",
+            _ => "",
+        });
+        marks.collect()
+    } else if is_among(FORMATTED, language) || is_among(INDENTED, language) {
+        String::new()
+    } else {
+        code.lines().map(str::trim_end).filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
+    }
 }
 
 /// The text that Markdown drops, such as cells beyond the last column and link definitions that no link uses.
@@ -108,6 +178,26 @@ mod tests {
         assert_eq!(checksum(text), checksum(formatted));
         for (old, new) in [("14", "15"), ("a.md", "b.md"), ("|1|2|", "|12||"), ("One", "~~One~~")] {
             assert_ne!(checksum(text), checksum(&text.replace(old, new)), "{new}");
+        }
+    }
+
+    #[test]
+    fn nesting_and_the_indentation_of_code_count_and_their_width_does_not() {
+        for (text, formatted, other) in [
+            ("- a\n  - b", "* a\n\n    * b", "- a\n- b"),
+            ("1. a\n2. b", "1) a\n1) b", "- a\n- b"),
+            ("2. a", "2.  a", "3. a"),
+            ("a\n\nb c", "a\n\n\nb\nc", "a b\n\nc"),
+            ("> a\nb", "> a\n> b", "a b"),
+            ("```py\nif a:\n  b\n  c\n```", "~~~py\r\nif a: \r\n  b\r\n  c\r\n~~~", "```py\nif a:\n  b\nc\n```"),
+            (
+                "```yaml\na:\n- b: 1\n  c: 2\n```",
+                "```yaml\na:\n  - b: 1\n    c: 2\n```",
+                "```yaml\na:\n- b: 1\nc: 2\n```",
+            ),
+        ] {
+            assert_eq!(checksum(text), checksum(formatted), "{formatted}");
+            assert_ne!(checksum(text), checksum(other), "{other}");
         }
     }
 

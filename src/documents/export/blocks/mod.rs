@@ -10,7 +10,7 @@ mod values;
 
 use std::collections::BTreeMap;
 
-pub(super) use checksum::{checksum, is_checksum};
+pub(super) use checksum::{checksum, is_checksum, is_earlier_checksum};
 pub(super) use markers::head_length;
 pub(crate) use markers::{MarkerProblem, has_markers, skipped};
 pub(super) use stated::stated;

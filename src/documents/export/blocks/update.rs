@@ -4,7 +4,6 @@ use super::checksum::{checksum, is_replaceable};
 use super::markers::{Marker, MarkerProblem, closing, code_ranges, is_within, pairs, skipped};
 use super::{BLOCKS, Contents, Form};
 
-/// Between markers without a checksum, a short text in a sentence is a placeholder, such as `TBD` or `300 ms`.
 const PLACEHOLDER_CHARACTERS: usize = 24;
 const PLACEHOLDER_WORDS: usize = 2;
 
@@ -55,10 +54,7 @@ pub(in crate::documents::export) fn update(text: &str, contents: &Contents<'_>) 
             out.text += between;
         } else {
             out.text += &place.written(&new);
-            let is_placeholder = close.argument.is_empty()
-                && place.form == Form::Inline
-                && old.chars().count() <= PLACEHOLDER_CHARACTERS
-                && old.split_whitespace().count() <= PLACEHOLDER_WORDS;
+            let is_placeholder = close.argument.is_empty() && place.form == Form::Inline && is_placeholder(&old);
             let edited = !old.is_empty() && !is_placeholder && !is_replaceable(&old, close.argument, &new);
             out.changed.push(ChangedBlock { name: open.argument.to_owned(), line: open.line, edited, old, new });
         }
@@ -84,6 +80,16 @@ pub(in crate::documents::export) fn update(text: &str, contents: &Contents<'_>) 
         }
     }
     Ok(out)
+}
+
+/// Whether a text between new markers in a sentence only holds the place of a value, such as `TBD` or `300 ms`.
+fn is_placeholder(text: &str) -> bool {
+    // Scripts without letter case may also have no spaces between their words.
+    let uncased = text.chars().filter(|c| c.is_alphabetic() && !c.is_lowercase() && !c.is_uppercase()).count();
+    let has_link = ["](", "][", "[^", "://"].iter().any(|sign| text.contains(sign));
+    text.chars().count() <= PLACEHOLDER_CHARACTERS
+        && text.split_whitespace().count().max(uncased) <= PLACEHOLDER_WORDS
+        && !has_link
 }
 
 /// The surroundings of a pair of markers.
