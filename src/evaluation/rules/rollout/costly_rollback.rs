@@ -15,7 +15,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let is_staged = w.phases().nth(1).is_some();
     for p in w
         .phases()
-        .filter(super::is_release)
+        .filter(|p| super::is_release(p) || p.rollback_time().stated())
         .filter(|p| !(is_staged && *p.stated().kind() == Some(crate::model::brief::PhaseKind::Full)))
     {
         let mut t = out.trace();

@@ -54,7 +54,7 @@ fn of_failure(finding: Finding, failure: &Failure) -> Finding {
 
 /// Whether a phase releases something to a share of the users, and is not a step of a change or a move.
 fn is_release(p: &PhaseView<'_>) -> bool {
-    !p.system().written().is_of_change() || p.stated().share().is_some() || p.rollback_time().stated()
+    !p.system().written().is_of_change() || p.stated().share().is_some()
 }
 
 /// Returns the phases in the order in which they run.
