@@ -150,6 +150,13 @@ fn missing_steps_go_between_the_phases_of_the_author() {
             format!("create {COPY} {CUTOVER} writes back verify retire"),
         ),
         (
+            "create",
+            "retire",
+            "create = {}\nstop.kind = 'pause_writes'\nsnapshot = {}\nverify.kind = 'compare'\ncutover = {}\nretire = {}",
+            "create replicate backfill catch-up stop snapshot drain verify switch-reads replicate-back cutover retire"
+                .to_owned(),
+        ),
+        (
             "stop",
             "retire",
             "stop.kind = 'pause_writes'\ndump.kind = 'backfill'\nsoak = {}\nretire = {}",
@@ -172,6 +179,35 @@ fn the_gates_of_a_split_phase_come_before_its_first_step_and_before_its_removals
         "{}",
         after.notes
     );
+}
+
+#[test]
+fn no_entry_gate_is_passed_while_a_proposed_pause_lasts() {
+    for phases in [
+        "cutover.entry_gate = 'go'",
+        "reads.kind = 'switch_reads'\ncutover.entry_gate = 'go'",
+        "reads = { kind = 'switch_reads', entry_gate = 'go' }\ncutover = {}",
+    ] {
+        let after = applied(&moving("create", "retire", &format!("create = {{}}\n{phases}\nretire = {{}}")));
+        assert_eq!(after.file.get("phase.pause-writes.entry_gate"), Some("go".into()), "{}", after.text);
+        assert!(after.notes.contains("Its entry gate is on phase"), "{}", after.notes);
+        assert_eq!((after.text.matches("entry_gate").count(), applied(&after.text).text), (1, after.text));
+    }
+}
+
+#[test]
+fn a_copy_that_comes_too_early_leaves_the_order_of_the_switches() {
+    let phases = "create = {}\ncopy.kind = 'backfill'\nboth.kind = 'dual_write'\nwrites.kind = 'switch_writes'\n\
+                  reads.kind = 'switch_reads'\nend = {}";
+    let safeguards = "to = 'new', versions = true, tombstones = true, repair = true";
+    let after = applied(&moving("create", "end", phases).replace("to = 'new'", safeguards));
+    assert_eq!(after.order.join(" "), "create both copy compare replicate-back writes reads end");
+}
+
+#[test]
+fn a_phase_that_adds_an_idle_store_is_no_release_to_all_users() {
+    let report = checked(&moving("create", "end", "create.rollback = { how = 'destroy', time = '10min' }\nend = {}"));
+    assert!(report["findings"].as_array().unwrap().iter().all(|finding| finding["rule"] != "ROL-03"), "{report}");
 }
 
 #[test]

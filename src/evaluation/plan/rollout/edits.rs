@@ -88,8 +88,8 @@ impl Layout<'_> {
                 fields.extend(file.get(&format!("phase.{origin}.{field}")).map(|value| (field, value)));
             }
         }
-        // The backup and the rehearsal of a phase cover each of its parts that cannot be undone.
-        if let Some(origin) = phase.origin.filter(|_| phase.units.iter().any(|unit| unit.rank == Rank::RemoveData)) {
+        // The backup and the rehearsal of a phase cover each of its parts that removes something.
+        if let Some(origin) = phase.origin.filter(|_| phase.units.iter().any(|unit| unit.rank >= Rank::RemoveIdle)) {
             for field in ["backup_taken", "dry_run"] {
                 fields.extend(file.get(&format!("phase.{origin}.{field}")).map(|value| (field, value)));
             }

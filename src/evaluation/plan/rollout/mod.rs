@@ -19,7 +19,7 @@ use crate::model::brief::{Brief, Date, Edit, Id, PhaseKind, Value, with_edits};
 use crate::model::system::resolved::Simulates;
 use crate::text::number::roughly;
 use layout::Layout;
-use moves::MovePlan;
+use moves::{MovePlan, Reordering};
 
 #[derive(Debug, Clone, serde::Serialize)]
 pub(crate) struct Rollout {
@@ -47,16 +47,16 @@ pub(crate) struct Rollout {
 struct Freedom {
     /// A difference may wait for one of a later phase.
     postpones: bool,
-    /// The steps of a move take their usual order.
-    reorders_steps: bool,
+    reordering: Reordering,
 }
 
 /// The smallest departure first.
-const FREEDOMS: [Freedom; 4] = [
-    Freedom { postpones: false, reorders_steps: false },
-    Freedom { postpones: true, reorders_steps: false },
-    Freedom { postpones: false, reorders_steps: true },
-    Freedom { postpones: true, reorders_steps: true },
+const FREEDOMS: [Freedom; 5] = [
+    Freedom { postpones: false, reordering: Reordering::None },
+    Freedom { postpones: true, reordering: Reordering::None },
+    Freedom { postpones: false, reordering: Reordering::BeforeCutover },
+    Freedom { postpones: false, reordering: Reordering::All },
+    Freedom { postpones: true, reordering: Reordering::All },
 ];
 
 fn no_difference() -> Error {
@@ -78,8 +78,8 @@ pub(crate) fn rollout(brief: &Brief, today: Option<Date>) -> Result<Rollout, Err
     let mut tried: Vec<Rollout> = Vec::new();
     'search: for freedom in freedoms {
         let complete = timeline.file.r#move.keys().filter(|id| timeline.ends_of(**id).is_some());
-        let moves: Vec<MovePlan> = complete.map(|id| MovePlan::new(&timeline, *id, freedom.reorders_steps)).collect();
-        if freedom.reorders_steps && moves.is_empty() || moves.iter().any(|plan| plan.prolongs_pause) {
+        let moves: Vec<MovePlan> = complete.map(|id| MovePlan::new(&timeline, *id, freedom.reordering)).collect();
+        if freedom.reordering != Reordering::None && moves.is_empty() || moves.iter().any(|plan| plan.prolongs_pause) {
             continue;
         }
         let units =
@@ -136,6 +136,12 @@ impl Rollout {
         } else {
             format!("{id} is replaced by dual writes, because the move states `versions`, `tombstones` and `repair`.")
         };
+        let others =
+            layout.parts_of(id).into_iter().map(|index| &layout.phases[index]).filter(|part| part.kind.is_none());
+        let others: Vec<&str> = others.map(|part| part.name.as_str()).collect();
+        if !others.is_empty() {
+            note += &format!(" Its other changes are in {}.", crate::text::join(others, "and"));
+        }
         for edit in layout.redirections(id) {
             if let (Edit::Set { path, .. }, Some(successor)) = (edit, layout.successor(id))
                 && !path.starts_with("notes.")

@@ -17,6 +17,14 @@ enum Method {
     Offline,
 }
 
+/// Which steps of the author take their usual order. Unless it is none, an offline move becomes an online one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Reordering {
+    None,
+    BeforeCutover,
+    All,
+}
+
 /// A step with the texts that are proposed for it.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Template {
@@ -143,8 +151,8 @@ pub(super) struct MovePlan {
 }
 
 impl MovePlan {
-    /// With `reorders`, the steps of the author take their usual order, and an offline move becomes an online one.
-    pub fn new(timeline: &Timeline<'_>, id: Id, reorders: bool) -> Self {
+    pub fn new(timeline: &Timeline<'_>, id: Id, reordering: Reordering) -> Self {
+        let reorders = reordering != Reordering::None;
         let stated = stated_steps(timeline, id);
         let method = method(timeline, id, &stated, reorders);
         let has_dual_writes = first(&stated, DualWrite).is_some();
@@ -162,7 +170,7 @@ impl MovePlan {
         }
         if reorders {
             let before = plan.bakes_in_pause(timeline);
-            plan.reorder(place_of_target(timeline, id).unwrap_or(0));
+            plan.reorder(place_of_target(timeline, id).unwrap_or(0), reordering);
             plan.prolongs_pause = plan.bakes_in_pause(timeline).iter().any(|phase| !before.contains(phase));
         }
         plan
@@ -182,7 +190,14 @@ impl MovePlan {
             None if template.kind == PauseWrites => self.end_of_last_wait(timeline),
             _ => 0,
         };
-        let next = (earliest..self.steps.len()).find(|&index| self.steps[index].template.rank() > template.rank());
+        // A comparison within the pause is only exact once the log is drained.
+        let is_drain = template.kind == CatchUp && template.is_of_cutover();
+        let follows = |index: &usize| {
+            let later = self.steps[*index].template;
+            later.rank() > template.rank()
+                || is_drain && later.kind == Compare && first(&self.steps, Backfill) < Some(*index)
+        };
+        let next = (earliest..self.steps.len()).find(follows);
         let place = next.map_or(self.place, |index| self.steps[index].place);
         let index = next.unwrap_or(self.steps.len());
         // Copying takes long, so it ends before another move pauses the writes, if its target is there by then.
@@ -196,12 +211,14 @@ impl MovePlan {
         self.steps.insert(index, step);
     }
 
-    /// The index from which the steps lead to the switch without a bake time or another phase, which would prolong a pause.
+    /// The index from which the steps lead to the switch without a bake time, an entry gate or another phase, each of
+    /// which would prolong a pause.
     fn end_of_last_wait(&self, timeline: &Timeline<'_>) -> usize {
         let mut next_place = self.place;
         for index in (0..first(&self.steps, SwitchWrites).unwrap_or(self.steps.len())).rev() {
             let step = self.steps[index];
-            if step.stated.is_some_and(|phase| bakes(timeline, phase)) || step.place + 1 < next_place {
+            let meets_a_gate = step.place < next_place && has_entry_gate(timeline, next_place);
+            if step.stated.is_some_and(|phase| bakes(timeline, phase)) || meets_a_gate || step.place + 1 < next_place {
                 return index + 1;
             }
             next_place = step.place;
@@ -209,16 +226,31 @@ impl MovePlan {
         0
     }
 
-    /// Postpones each step until those that usually precede it are done. The cutover stays together.
-    fn reorder(&mut self, earliest: usize) {
-        self.steps.order_by_key(|step| step.template.rank());
-        self.place = self.steps.iter().map(|step| step.place).fold(earliest, usize::max);
+    /// Postpones each step until those that usually precede it are done. A reordered cutover stays together.
+    fn reorder(&mut self, earliest: usize, reordering: Reordering) {
+        let is_whole = reordering == Reordering::All;
+        self.steps.order_by_key(|step| {
+            let is_of_cutover = step.template.is_of_cutover();
+            (is_of_cutover, step.template.rank().filter(|_| is_whole || !is_of_cutover))
+        });
+        let last = self.steps.iter().map(|step| step.place).fold(earliest, usize::max);
         let mut reached = earliest;
         for step in &mut self.steps {
-            reached = if step.template.is_of_cutover() { self.place } else { reached.max(step.place) };
+            reached = if is_whole && step.template.is_of_cutover() { last } else { reached.max(step.place) };
             step.precedes_a_pause &= step.place == reached;
             step.place = reached;
+            if step.template.kind == SwitchWrites {
+                self.place = reached;
+            }
         }
+    }
+
+    /// The phase of the author that a step prepares within a proposed pause, if its entry gate must precede that pause.
+    pub fn gated_phase(&self, timeline: &Timeline<'_>, step: &Step) -> Option<Id> {
+        let cutover = &self.steps[first(&self.steps, PauseWrites)?..];
+        let phase = cutover.iter().find_map(|later| later.stated)?;
+        let is_within = step.template.is_of_cutover() && timeline.place(phase) == Some(step.place);
+        (is_within && cutover[0].stated.is_none() && has_entry_gate(timeline, step.place)).then_some(phase)
     }
 }
 
@@ -228,6 +260,10 @@ fn first(steps: &[Step], kind: PhaseKind) -> Option<usize> {
 
 fn bakes(timeline: &Timeline<'_>, phase: Id) -> bool {
     timeline.file.has(&format!("phase.{phase}.bake"))
+}
+
+fn has_entry_gate(timeline: &Timeline<'_>, place: usize) -> bool {
+    timeline.phases.get(place).is_some_and(|phase| timeline.file.has(&format!("phase.{phase}.entry_gate")))
 }
 
 /// The start of the earliest stated pause of another move that is still under way at a place.

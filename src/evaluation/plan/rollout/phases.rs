@@ -70,7 +70,7 @@ pub(super) fn of_step<'a>(timeline: &Timeline<'_>, plan: &MovePlan, step: &Step)
     Proposed {
         name: step.template.name_in(timeline, plan.id),
         stated: step.stated,
-        origin: step.stated.or(whole),
+        origin: step.stated.or(whole).or(plan.gated_phase(timeline, step)),
         place: step.place,
         precedes_a_pause: false,
         kind: Some(step.template.kind),
