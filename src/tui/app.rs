@@ -304,9 +304,10 @@ impl App {
         effects
     }
 
-    /// Inserts pasted text into the focused field, if there is one.
+    /// Inserts pasted text into the focused field. Like typing, it opens the field of a question that takes a value.
     pub fn paste(&mut self, text: &str) -> Vec<Effect> {
         let text = &super::text::pasted(text);
+        let mut effects = if self.session.awaits_value() { self.update(Msg::Do(Action::Other)) } else { Vec::new() };
         let draft = match self.session.focus() {
             Focus::Text(_) | Focus::Palette => {
                 self.field.insert(text);
@@ -316,9 +317,10 @@ impl App {
                 self.area.insert(text);
                 self.area.text()
             }
-            _ => return Vec::new(),
+            _ => return effects,
         };
-        self.session.update(Msg::Draft(draft))
+        effects.extend(self.session.update(Msg::Draft(draft)));
+        effects
     }
 
     /// Passes a message to the session.
