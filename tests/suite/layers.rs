@@ -5,7 +5,7 @@ use std::path::Path;
 
 use crate::borders::{code, program};
 
-/// What every layer may use. Only unit tests have `sweep`.
+/// The modules that every layer may use. Only unit tests have `sweep`.
 const HELPERS: [&str; 4] = ["text", "order", "parallel", "sweep"];
 
 /// The layers from the bottom up, each with the layers that it may use.
