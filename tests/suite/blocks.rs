@@ -293,6 +293,7 @@ fn another_nesting_is_stale_in_the_brief_and_an_edit_in_the_document() {
 fn the_front_matter_keeps_the_keys_and_comments_of_the_author() {
     for (old, new) in [
         ("\nbody:", "\nsidebar_position: 3\nbody:"),
+        ("\nbody:", "\nsource: https://example.com/rfc\nbody:"),
         ("\nbody:", " # signed\nbody:"),
         ("\nbrief:", " # see git\nbrief:"),
     ] {

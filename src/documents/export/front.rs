@@ -146,8 +146,9 @@ pub fn standing(text: &str) -> Standing {
     let Some((front, body)) = split(text) else { return Standing::Foreign };
     let Some(body) = body.strip_prefix('\n') else { return Standing::Foreign };
     let value = |key: &str| value(&front, key);
+    let sources = front.lines().filter(|line| line.starts_with("source:")).count();
     match (value("dsbench:"), value("brief:"), value("body:")) {
-        (Some(_), ..) if !front.lines().all(is_generated) => Standing::Edited,
+        (Some(_), ..) if sources > 1 || !front.lines().all(is_generated) => Standing::Edited,
         (Some(_), Some(brief), Some(written))
             if written == hash(body)
                 || value("content:").is_some_and(|sum| sum == checksum(body) || is_earlier_checksum(body, &sum)) =>
