@@ -260,6 +260,17 @@ fn a_move_that_no_phase_places_says_where_it_went() {
 }
 
 #[test]
+fn a_long_pause_is_not_given_the_length_of_its_first_phase() {
+    let phases = "create = {}\nstop = { kind = 'pause_writes', bake = '5s' }\nwait = { kind = 'catch_up', bake = '24h' }\ncutover = {}\nend = {}";
+    let slo = "workload.buy = { entry_service = 'api', rate_peak = '50/s', mix = { read = 0.5, write = 0.5 } }\n\
+               slo.up = { workload = 'buy', sli = 'availability', objective = '99.9%' }\n[phase]";
+    let folder = Sandbox::new();
+    folder.write("a.toml", &moving("create", "end", phases).replace("[phase]", slo));
+    let said = folder.run(&["plan", "a.toml", "--rollout", "--json"]).no();
+    assert!(said.contains("pause for 24h") && said.contains("is at risk during the move"), "{said}");
+}
+
+#[test]
 fn no_bake_time_is_moved_into_the_pause() {
     let phases = "create = {}\nwrites.kind = 'switch_writes'\nreads = { kind = 'switch_reads', bake = '7d' }\nend = {}";
     let folder = Sandbox::new();

@@ -172,6 +172,8 @@ fn judged(planned: &Brief, edits: Vec<Edit>, today: Option<Date>) -> Option<Roll
         let promise = promises.broken_by(f.rule.id, &f.at).next().map(|own| format!("\"{}\" is at risk", own.text));
         let phase = summary.phases.iter().find(|own| f.is_passing() && f.phase().is_some_and(|id| *id == *own.id));
         let length = match phase {
+            // A pause or a copy spans several phases, and its finding states its length.
+            Some(_) if f.rule.id == "ROL-10" => "during the move".to_owned(),
             Some(phase) => phase
                 .duration_ms
                 .map_or_else(|| "until that phase ends".to_owned(), |ms| format!("for {}", roughly(ms))),
