@@ -62,7 +62,31 @@ fn measure(size: &str, brief: &str, cases: &[(&str, &str, &str)]) {
     }
 }
 
+/// The whole calculation behind a key that changes a rate, with the table of capacity and that of failures.
+#[allow(clippy::print_stdout)]
+fn tables(brief: &str) {
+    let brief = dsbench::brief::read(brief).expect("the brief is read");
+    let time = |round: usize| {
+        let mut changed = brief.clone();
+        let rate = dsbench::brief::Edit::set("workload.w0.rate_peak", format!("{}/s", 100 + round));
+        dsbench::brief::apply(&mut changed, &[rate]).expect("the rate is valid");
+        let start = std::time::Instant::now();
+        // The rules of an assessment read the table of capacity, and its losses are the table of failures.
+        std::hint::black_box(dsbench::session::analysis::of_own(changed, None).losses().len());
+        start.elapsed()
+    };
+    let mut times: Vec<Duration> = (0..if cfg!(debug_assertions) { 1 } else { ROUNDS }).map(time).collect();
+    times.sort();
+    let median = times[times.len() / 2];
+    let verdict = if median <= FRAME { "met" } else { "missed" };
+    println!(
+        "40 parts: all numbers, findings and both tables after a new rate {:.2} ms  goal 16 ms {verdict}",
+        median.as_secs_f64() * 1000.0
+    );
+}
+
 fn main() {
+    tables(&large::brief(large::Extent { services: 30, calls: 45, datasets: 5, workloads: 2 }));
     // Each dataset of these briefs also brings a queue, up to ten.
     for (size, services, calls, datasets) in [("40 parts", 30, 45, 5), ("900 services", 900, 1800, 50)] {
         measure(size, &large::brief(large::Extent { services, calls, datasets, workloads: 2 }), &CASES);

@@ -2,7 +2,7 @@
 
 use super::data::tolerated;
 use super::judge::{Evidence, Judge, Subject, is_about};
-use crate::evaluation::numbers::failover::takeover;
+use crate::evaluation::numbers::failover::{takeover, unplaced_takeover_ms};
 use crate::evaluation::numbers::outcome::{Case, Event, Lost, Outcome, Writes, cases};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::sizing::{Resource, Row, Step, Weight, sizing};
@@ -78,8 +78,12 @@ pub(super) fn recovery(judge: &mut Judge<'_>) {
             _ => None,
         });
         // A failover alone is among the evidence already.
+        let is_failover = |row: &Row| match row.doubt {
+            Some(field) => field == d.at.field("replication.failover.detect"),
+            None => row.steps == [Step::Failover],
+        };
         let more = rows.iter().filter(|row| {
-            (row.steps != [Step::Failover] || row.doubt.is_some()) && (row.weight == Weight::Error || row.is_exceeded())
+            row.weight == Weight::Error && !is_failover(row) || row.is_exceeded() && row.steps != [Step::Failover]
         });
         let evidence = evidence.over(more, |row| Some(timed(row)));
         // A dataset that stops for lack of a replica can still be restored in time.
@@ -169,14 +173,7 @@ fn failover(d: &DatasetView<'_>, rto: f64, restore: Option<&Row>) -> Evidence {
     let mut timers = Provenance::new();
     let found = takeover(w, d, &mut timers).and_then(Result::ok);
     let later = r.fact(|fact| Some(fact.failover_later?.ms())).unwrap_or(0.0);
-    let ms = match found {
-        Some(found) => Some(found.longest),
-        // Without zones, a round trip is the only part that is missing.
-        _ if scheme.is_consensus() => {
-            timers.num(r.election_timeout()).zip(timers.num(r.failover_detect())).map(|(a, b)| a + b + later)
-        }
-        _ => timers.num(r.failover_detect()).zip(timers.num(r.failover_catch_up())).map(|(a, b)| a + b + later),
-    };
+    let ms = found.map(|time| time.longest).or_else(|| unplaced_takeover_ms(d, &mut timers));
     // A controller or a person can take minutes to notice, unlike the members of a group.
     if !scheme.is_consensus() && !r.failover_detect().stated() {
         return Evidence::needs(d.at.field("replication.failover.detect"));

@@ -76,8 +76,8 @@ fn is_log(dataset: &Dataset) -> bool {
 impl DatasetView<'_> {
     /// Whether it only holds the messages of a queue until they are consumed.
     pub(crate) fn is_broker(&self) -> bool {
-        let is_read = self.system().queues().any(|q| q.id == self.id || q.topic().is_some_and(|d| d.id == self.id));
-        is_log(self.raw) && self.raw.system_of_record != Some(true) && is_read
+        let is_read = || self.system().queues().any(|q| q.id == self.id || q.topic().is_some_and(|d| d.id == self.id));
+        is_log(self.raw) && self.raw.system_of_record != Some(true) && is_read()
     }
 }
 

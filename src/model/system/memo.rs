@@ -56,6 +56,8 @@ pub(crate) struct Memo {
     pub served: AnyCell,
     /// The requests that are served without a failure.
     pub healthy: AnyCell,
+    /// The effect of each loss on each dataset.
+    pub strikes: AnyCell,
     /// The result of each tolerated failure.
     pub tolerance: AnyCell,
     /// The least time of a request, for each latency objective.

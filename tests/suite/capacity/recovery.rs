@@ -1,6 +1,6 @@
 //! Sites, standby regions and backups against the RTO and the RPO.
 
-use super::{changed, has_finding, has_row, table};
+use super::{changed, has_finding, has_row, row, table};
 use crate::cli_support::Sandbox;
 use crate::served::promise;
 
@@ -179,4 +179,24 @@ fn the_findings_and_the_table_of_failures_have_the_same_promotion_and_writes() {
     has_row(&table(TWO_REGIONS), "db, data lost in a failover", "short", "3,000 writes");
     let checked = crate::served::json(&["check", "--all"], TWO_REGIONS).to_string();
     assert!(checked.contains("resume within 2.5min") && checked.contains("up to 3000 writes"), "{checked}");
+}
+
+#[test]
+fn a_failover_has_its_time_without_any_zones() {
+    for (product, failover, time, state) in [
+        ("redis_sentinel", "catch_up = '2s'", "11s", "kept"),
+        ("mysql", "promotion = '10s'", "15s", "kept"),
+        ("postgresql", "promotion = '1min'", "65s", "broken"),
+    ] {
+        let brief = format!(
+            "schema = 6\nfailure.f = {{ mode = 'node_loss', stance = 'tolerate_degraded' }}
+             dataset.db = {{ product = '{product}', rto = '20s', replication = {{ scheme = 'single_leader_async', n = 3, \
+             failover = {{ mode = 'auto', detect = '5s', {failover} }} }} }}\n"
+);
+        assert_eq!(
+            row(&table(&brief), "db, time to recover")["text"],
+            format!("db, time to recover (f): {time} (RTO 20s)")
+        );
+        assert_eq!(promise(&brief, "back-within/dataset.db").0, state, "{product}");
+    }
 }

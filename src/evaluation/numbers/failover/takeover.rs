@@ -68,6 +68,20 @@ pub(crate) fn takeover_after(
     Some(by_timers(w, d, t)?.map(promoted).map(with_product))
 }
 
+/// The longest failover of a dataset whose zones are not known, ms. A round trip is the only part that is missing.
+pub(crate) fn unplaced_takeover_ms(d: &DatasetView<'_>, t: &mut Provenance) -> Option<f64> {
+    let r = d.replication();
+    let is_elected = r.scheme().value.is_some_and(Scheme::is_consensus);
+    let timers = if is_elected {
+        [r.election_timeout(), r.failover_detect()]
+    } else {
+        [r.failover_detect(), r.failover_catch_up()]
+    };
+    let [first, second] = timers.map(|time| t.num(time));
+    let promotion = r.stated().failover().as_ref().and_then(|own| own.promotion).map_or(0.0, Span::get);
+    Some(first? + second? + promotion + r.fact(|fact| Some(fact.failover_later?.ms())).unwrap_or(0.0))
+}
+
 fn by_timers(w: &System<'_>, d: &DatasetView<'_>, t: &mut Provenance) -> Option<Result<Takeover, String>> {
     let r = d.replication();
     let scheme = t.take(r.scheme())?;

@@ -5,7 +5,7 @@ use crate::model::system::loss::{Part, regions, zones};
 use crate::text::{count, join};
 
 /// One case of a failure.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(crate) enum Event {
     /// Any machines, this many at once.
     Machines(u64),

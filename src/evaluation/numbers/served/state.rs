@@ -1,5 +1,7 @@
 //! The first step: which instances of each part are left, reachable and ready.
 
+use std::sync::{Mutex, PoisonError};
+
 use super::healthy;
 use super::model::{Model, Source};
 use super::stores::{Ceiling, ceilings, commit_ms};
@@ -161,6 +163,37 @@ fn struck(d: &DatasetView<'_>, world: &World) -> Option<(Event, Outcome)> {
     Some((event, outcome))
 }
 
+/// The condition and the limits of a dataset that a world strikes.
+fn effect(d: &DatasetView<'_>, world: &World) -> Option<(Condition, Struck)> {
+    let (w, mut condition) = (d.system(), HEALTHY);
+    let ((event, outcome), part) = struck(d, world).zip(w.network().part(&d.at))?;
+    if matches!(outcome.writes, Writes::Stop { .. } | Writes::ByHand) {
+        condition.only_reads = still_reads(d, &outcome);
+        condition.stop = (!condition.only_reads).then_some(Stop::Down);
+    }
+    if let Event::Places(lost) = &event {
+        condition.commit_ms = commit_ms(d, lost);
+    }
+    let mut ceilings = ceilings(d, outcome.left.map_or(0, |(left, all)| all - left));
+    let has_unstated = Model::of(w).parts[part].ceilings.iter().any(|ceiling| !ceiling.is_stated);
+    ceilings.retain(|ceiling| ceiling.is_stated || has_unstated);
+    Some((condition, Struck { part, event, outcome, ceilings }))
+}
+
+/// The same, calculated once for each loss: the promises and both tables ask for the same worlds.
+fn shared_effect(d: &DatasetView<'_>, world: &World) -> Option<(Condition, Struck)> {
+    type Effects = Mutex<foldhash::HashMap<(Id, Vec<Part>, u64, Option<Event>), Option<(Condition, Struck)>>>;
+    let known = || d.system().memo.strikes.get_or_init(Effects::default).lock().unwrap_or_else(PoisonError::into_inner);
+    let (places, machines, cut) = losses(world, &d.at);
+    let key = (*d.id, places, machines, cut.cloned());
+    let earlier = known().get(&key).cloned();
+    earlier.unwrap_or_else(|| {
+        let found = effect(d, world);
+        known().insert(key, found.clone());
+        found
+    })
+}
+
 /// Whether a dataset that takes no writes is stated to answer reads.
 pub(crate) fn still_reads(d: &DatasetView<'_>, outcome: &Outcome) -> bool {
     let (r, left) = (d.replication(), outcome.left.map(|(left, _)| left));
@@ -210,19 +243,9 @@ impl State {
             condition.left = left_of(&s, &places, if is_own(&s) { machines } else { 0 });
             condition.stop = (condition.left == 0.0).then_some(Stop::NoInstance);
         }
-        for d in w.datasets() {
-            let Some(((event, outcome), part)) = struck(&d, world).zip(w.network().part(&d.at)) else { continue };
-            if matches!(outcome.writes, Writes::Stop { .. } | Writes::ByHand) {
-                let only_reads = still_reads(&d, &outcome);
-                self.conditions[part] = Condition { stop: (!only_reads).then_some(Stop::Down), only_reads, ..HEALTHY };
-            }
-            if let Event::Places(lost) = &event {
-                self.conditions[part].commit_ms = commit_ms(&d, lost);
-            }
-            let mut ceilings = ceilings(&d, outcome.left.map_or(0, |(left, all)| all - left));
-            let has_unstated = Model::of(w).parts[part].ceilings.iter().any(|ceiling| !ceiling.is_stated);
-            ceilings.retain(|ceiling| ceiling.is_stated || has_unstated);
-            self.datasets.push(Struck { part, event, outcome, ceilings });
+        for (condition, struck) in w.datasets().filter_map(|d| shared_effect(&d, world)) {
+            self.conditions[struck.part] = condition;
+            self.datasets.push(struck);
         }
     }
 

@@ -4,6 +4,7 @@ use super::Subject;
 use super::cases::{Case, Cases};
 use super::measure::{Measure, bytes, rate};
 use super::row::{Resource, Row, Weight};
+use crate::evaluation::numbers::failover::unplaced_takeover_ms;
 use crate::evaluation::numbers::outcome::{Lost, Writes, has_timers};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Struck, losses, rediscovery, steering_ms};
@@ -171,7 +172,11 @@ fn steps(d: &DatasetView<'_>, failure: &FailureView<'_>, struck: &Struck) -> Opt
             own.promote(d, failure);
         }
         Writes::AfterFailover => {
-            let pause = outcome.shown_pause(d).filter(|_| has_timers(d)).map(|time| time.longest);
+            let pause = outcome
+                .shown_pause(d)
+                .map(|time| time.longest)
+                .or_else(|| unplaced_takeover_ms(d, &mut Provenance::new()))
+                .filter(|_| has_timers(d));
             // A failover includes the time in which the store notices the failure.
             own.add(pause.unwrap_or(0.0), Step::Failover);
             own.lacks = pause.is_none().then(|| d.at.field("replication.failover.detect"));

@@ -123,7 +123,7 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
     };
     let mut row = row.needing(worst, has.map(|(per_s, _)| per_s / all), &arithmetic);
     row.remarks.extend(longest_request(cases, part, s, row.need? * if noun == "instance" { 1.0 } else { all }));
-    if let Some((own, each)) = partitions.zip(row.has) {
+    if let Some((own, each)) = partitions.zip(row.has).filter(|(_, each)| *each > 0.0) {
         let used = whole_percent(cases.peak().parts[part].admitted / (each * all));
         row.remarks.extend(is_uneven.then(|| format!("all instances together run at {used}")));
         // The rate of a queue already counts the partitions that an instance reads at once.

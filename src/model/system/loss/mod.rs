@@ -16,7 +16,7 @@ use crate::model::brief::catalogue::Kind as ProductKind;
 use crate::model::brief::{DataClass, Dataset, FailureMode, Id, Scheme, Stance, StoreProduct};
 
 /// A part of the system that can be lost.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Part {
     Zone(String),
     Region(Id),
