@@ -6,6 +6,7 @@ use crate::evaluation::numbers::served::Model;
 use crate::evaluation::numbers::sizing::{Resource, Row, Subject as Measured, Weight, sizing};
 use crate::evaluation::rules::{PromiseKind, TOO_SMALL};
 use crate::model::system::admitted::exceeds;
+use crate::model::system::callees::EdgeKind;
 use crate::text::{join, some_of};
 
 /// The conditions and the fields that an open promise names.
@@ -29,6 +30,29 @@ pub(super) fn shortage(w: &System<'_>, failure: Option<FieldRef>, counts: impl F
         rule: &TOO_SMALL,
         entities: vec![row.at, row.field.field("")],
     })
+}
+
+/// The first part that gets messages without a queue, and has less than it needs in a failure. No request waits for it,
+/// so the messages are lost without an error.
+pub(super) fn dropped(w: &System<'_>, failure: FieldRef) -> Option<Evidence> {
+    let network = w.network();
+    let is_pushed = |at: &FieldRef| {
+        let mut incoming = network.edges.iter().filter(|edge| network.parts[edge.to] == *at);
+        at.kind == "service"
+            && incoming.any(|edge| edge.kind != EdgeKind::Waits && network.parts[edge.from].kind != "queue")
+    };
+    let of_row = |row: &Row| {
+        let (need, has) = row.need_in(Some(failure)).zip(row.has).filter(|(need, has)| exceeds(*need, *has))?;
+        let (need, has) = (row.measure.show(row.measure.at_least(need)), row.measure.show(has));
+        is_pushed(&row.at).then(|| Evidence::Gap(format!("{}: needs {need}, has {has}", row.title())))
+    };
+    sizing(w).rows.iter().filter(|row| row.weight != Weight::Advice && !row.is_absorbed).find_map(of_row)
+}
+
+/// The first queue that never works off the backlog of a failure.
+pub(super) fn endless(w: &System<'_>, failure: FieldRef) -> Option<Evidence> {
+    let row = sizing(w).rows.iter().find(|row| row.is_endless && row.failure == Some(failure))?;
+    Some(Evidence::Gap(format!("its consumers have no rate to spare for all of the backlog of {}", row.name())))
 }
 
 /// "holds if each instance of chat handles 225/s; state service.chat.instance_capacity".

@@ -145,6 +145,12 @@ impl<'a> Judge<'a> {
             && (findings.is_empty() || inputs.is_proven() && !is_proven(&findings))
         {
             findings.extend(self.reporting(rule, entities, inputs.is_proven()));
+        } else if let Evidence::Refuted { inputs, rule, entities, .. } = &evidence
+            && inputs.is_proven()
+            && findings.iter().all(|(finding, _)| entities.iter().all(|entity| !is_about(finding, entity)))
+        {
+            // The first finding is named beside the evidence, so it has to be about the same part.
+            findings.splice(..0, self.reporting(rule, entities, true));
         }
         let refuted = matches!(&evidence, Evidence::Refuted { inputs, .. } if inputs.is_proven());
         let mut waits_for = Vec::new();

@@ -3,7 +3,7 @@
 use super::judge::{Evidence, Judge, Subject, is_about};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Cause, MODEST_RATE, Model, World, healthy, unread};
-use crate::evaluation::numbers::sizing::sizing;
+use crate::evaluation::numbers::sizing::{Subject as Measured, sizing};
 use crate::evaluation::rules::{PromiseKind, UNSERVED};
 use crate::model::system::admitted::exceeds;
 use crate::text::number::{per_s, whole_percent};
@@ -113,6 +113,10 @@ const MOST_LIMITS: usize = 20;
 fn within_capacity(x: &WorkloadView<'_>) -> Evidence {
     let (w, result) = (x.system(), healthy(x.system()));
     let (mut t, mut known, mut has_queue, mut quotas) = (Provenance::new(), Vec::new(), false, Vec::new());
+    // The instance with the most partitions runs above the mean.
+    let uneven = sizing(w).rows.iter().filter(|row| matches!(row.subject, Measured::Busiest("instance")));
+    let busiest: foldhash::HashMap<FieldRef, f64> =
+        uneven.filter_map(|row| Some((row.at, row.usual? / row.has.filter(|has| *has > 0.0)?))).collect();
     let reached = w.services().enumerate().filter(|(part, _)| Model::of(w).reaches(&x.at, *part));
     for (part, s) in reached.filter(|(_, s)| *s.stated().role() != Some(ServiceRole::Client)) {
         let consumes = || w.queues().any(|q| q.worker().is_some_and(|own| own.id == s.id) && q.throughput().is_some());
@@ -120,7 +124,7 @@ fn within_capacity(x: &WorkloadView<'_>) -> Evidence {
         match result.utilisation[part] {
             Some(used) => {
                 t.extend(&s.load().inputs);
-                known.push((*s.id, used));
+                known.push((*s.id, busiest.get(&s.at).map_or(used, |own| used.max(*own))));
             }
             // The limit of a consumer is the rate of its queue.
             None if consumes() => has_queue = true,

@@ -48,7 +48,9 @@ fn by_arithmetic(failure: &FailureView<'_>) -> Evidence {
     let w = failure.system();
     let overloaded = |s: ServiceView<'_>| {
         let load = s.worst_load(w.graph.loads.as_ref()?.budgeted[w.graph.index[s.id]]);
-        let most = s.load().capacity.filter(|most| exceeds(load, *most) && w.calls_to(s.id).next().is_some())?;
+        // The sender of a message does not notice the failure of its consumer.
+        let is_retried = w.calls_to(s.id).any(|call| call.broker().is_none());
+        let most = s.load().capacity.filter(|most| exceeds(load, *most) && is_retried)?;
         let (load, most) = (per_s(load), per_s(most));
         Some(format!("retries raise the load of {} to {load}, above its {most}; run `dsbench simulate`", s.id))
     };

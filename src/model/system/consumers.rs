@@ -103,7 +103,10 @@ impl<'a> QueueView<'a> {
         }
         let effects = self.carried();
         let read = |d: &DatasetView<'_>| !effects.iter().any(|o| o.dataset.id == d.id && o.writes());
-        let datasets = self.consumer()?.raw.datasets.iter().flatten().filter_map(|d| w.dataset(d));
+        // A log that its consumer calls gets the results.
+        let consumer = self.consumer()?;
+        let listed = consumer.raw.datasets.iter().flatten().filter(|d| !consumer.calls_dataset(d.id));
+        let datasets = listed.filter_map(|d| w.dataset(d));
         let mut logs = datasets.filter(is_log).filter(read).filter(|d| w.queue(d.id).is_none());
         logs.next().filter(|_| logs.next().is_none() && self.raw.kind != Some(QueueKind::InMemory))
     }

@@ -1,8 +1,8 @@
 //! The facts of the catalogue that hold for a dataset as it is deployed.
 
-use super::fact::Known;
+use super::fact::{FieldRef, Known};
 use super::facts::{DatasetView, ReplicationView, resolve};
-use crate::model::brief::catalogue::{Ability, Deployment, Fact};
+use crate::model::brief::catalogue::{Ability, Deployment, Fact, Kind};
 use crate::model::brief::{Fraction, StoreProduct};
 
 impl ReplicationView<'_> {
@@ -38,6 +38,27 @@ impl DatasetView<'_> {
             || r.can(Ability::NoInstances)
                 && r.raw.scheme.is_some_and(crate::model::brief::Scheme::is_consensus)
                 && r.raw.voters.is_none()
+    }
+
+    /// Whether its data spreads over any number of nodes. In other stores, each replica of a shard has its own node.
+    pub(crate) fn is_cluster(&self) -> bool {
+        use Kind::{Cache, DistributedSql, KeyValue, Log, Objects, Other, Search, WideColumn};
+        let kind = self.raw.product.map(StoreProduct::kind);
+        matches!(kind, Some(Cache | DistributedSql | KeyValue | Log | Objects | Other | Search | WideColumn))
+    }
+
+    /// The field for the nodes of a cluster, unless they are stated or hidden by a provider.
+    pub(crate) fn uncounted_nodes(&self) -> Option<FieldRef> {
+        let is_open = self.is_cluster() && !self.is_opaque() && self.partitioning().stated().nodes().is_none();
+        is_open.then(|| self.at.field("partitioning.nodes"))
+    }
+
+    /// The place where a node keeps its data: "disk" or "memory".
+    pub(crate) fn medium(&self) -> &'static str {
+        match self.raw.product.map(StoreProduct::kind) {
+            Some(Kind::InMemory | Kind::Cache) => "memory",
+            _ => "disk",
+        }
     }
 
     /// Stated, else the SLA of its product. An SLA is a lower bound: it can keep an objective, but never break one.

@@ -95,7 +95,7 @@ fn a_disk_and_an_oplog_have_a_date() {
         &t,
         "mongo, replication log: needs 75 GB, has 50 GB",
         "short",
-        "takes 10.4h; it holds 50 GB / 2 MB/s = 6.94h",
+        "takes 10.4h; it holds 6.94h of writes (50 GB / 2 MB/s)",
     );
     has_row(&t, "mongo, data lost in a failover: 2s (RPO 1min)", "enough", "2s x 2,000 writes/s");
     assert!(t["first_limit"].as_str().unwrap().starts_with("mongo fills its disk in 8 months."));
@@ -110,8 +110,13 @@ fn change_capture_has_little_to_spare() {
         "enough",
         "all instances together run at 67%; with more instances, 6 partitions allow 900/s",
     );
-    has_row(&t, "postgres, replication log", "risk", "200 GB free / 10 GB/h = 20h");
-    has_row(&t, "changes, wait after a burst: 55.6min (target 10s)", "short", "drains in 2.78h");
+    has_row(&t, "postgres, replication log", "risk", "in 20h (200 GB free / 10 GB/h)");
+    has_row(
+        &t,
+        "changes, wait after a burst: 74.1min (target 10s)",
+        "short",
+        "drains in 2.78h with 200/s to spare, but in 11.1h at the busiest instance",
+    );
     has_row(&t, "search, time to rebuild: 55.6h (limit 3d)", "enough", "40 million items / 200/s");
     assert_eq!(promise(SEARCH, "objective/slo.fresh").0, "open");
     assert!(find(&table(&changed(SEARCH, "bulk.messages = 2000000", "")), "changes, wait").is_none());

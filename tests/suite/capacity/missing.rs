@@ -72,7 +72,7 @@ fn a_consumer_may_fall_behind_at_a_peak_that_its_queue_levels() {
         call.enqueue = { from = 'api', to = 'jobs' }
         service.worker.replicas = 2
         queue.jobs = { on = 'worker', kind = 'broker_queue', rate_out = '600/s' }\n";
-    has_row(&table(brief), "worker, each instance: needs 500/s", "short", "it keeps up with the mean");
+    has_row(&table(brief), "worker, each instance: needs 500/s", "short", "it handles the mean rate");
     assert!(findings(brief).iter().all(|own| !own.contains(" SIZ-") || own.starts_with("advice")));
     assert_ne!(promise(brief, "peak/workload.jobs").0, "broken");
 }

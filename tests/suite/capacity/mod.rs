@@ -2,6 +2,7 @@
 
 #[cfg(feature = "mcp")]
 mod agents;
+mod clusters;
 mod examples;
 mod generated;
 mod limits;
@@ -9,6 +10,7 @@ mod missing;
 mod queues;
 mod recovery;
 mod stores;
+mod threads;
 
 use serde_json::Value;
 

@@ -27,7 +27,7 @@ fn a_backlog_drains_at_the_rate_of_the_narrowest_part_behind_it() {
             &table(&brief),
             "jobs, wait after a burst: 83.3min (target 70min)",
             "short",
-            "allows 200/s of the 500/s",
+            "allows 200 messages/s of the 500/s",
         );
         assert_eq!(promise(&brief, "objective/slo.sent").0, "open", "{limit}");
         let fast =
@@ -106,4 +106,47 @@ fn partitions_limit_the_workers_and_a_large_tenant_is_not_the_only_key() {
     assert!(findings(&skewed("0.2")).iter().all(|own| !own.starts_with("error")));
     has_finding(&skewed("0.6"), "error OVL-22");
     has_finding(&skewed("1.0"), "error OVL-02");
+}
+
+const GROUPS: &str = "schema = 6
+workload.web = { entry_service = 'api', rate_peak = '10000/s', rate_avg = '10000/s', mix.write = 1.0 }
+failure.f = { mode = 'dep_down', stance = 'tolerate_degraded', scope = ['service.one'], duration.p50 = '1h' }
+service.api.capacity = '50000/s'
+service.one = { replicas = 16, instance_capacity = '1000/s', datasets = ['events'] }
+service.two = { capacity = '30000/s', datasets = ['events'] }
+queue.first = { producer = 'api', on = 'one', kind = 'broker_log' }
+queue.second = { producer = 'api', on = 'two', kind = 'broker_log' }
+dataset.events = { product = 'kinesis', item_bytes.p50 = '1 kB', retention = '1d', partitioning.shards = 32 }
+";
+
+#[test]
+fn a_consumer_that_calls_another_log_reads_the_one_that_it_lists() {
+    let copy = "dataset.copy.product = 'kafka'\ncall.mirror = { from = 'two', to = 'copy' }\n";
+    let publish = "call.publish = { from = 'api', to = 'events' }\n";
+    for more in [copy.to_owned(), publish.to_owned(), format!("{copy}{publish}")] {
+        let t = table(&format!("{GROUPS}{more}"));
+        has_row(&t, "events, data: needs 864 GB", "open", "10,000/s x 1 kB x 1d");
+        has_row(&t, "second, backlog after 1h: needs 36 million, has 864 million", "enough", "kept for 1d");
+    }
+}
+
+#[test]
+fn the_busiest_instance_ends_its_backlog_last() {
+    let drained = |shards: &str| changed(GROUPS, "shards = 32", &format!("shards = {shards}"));
+    for (shards, end) in [("32", "to spare; "), ("24", "but in 5h at the busiest"), ("20", "but never at the busiest")]
+    {
+        has_row(&table(&drained(shards)), "first, backlog after 1h", "enough", end);
+    }
+    let states = ["32", "20"].map(|shards| promise(&drained(shards), "survives/failure.f").0);
+    assert_eq!(states, ["kept", "open"]);
+    let (_, evidence) = promise(&drained("24"), "peak/workload.web");
+    assert!(evidence.contains("one, runs at 83%"), "{evidence}");
+}
+
+#[test]
+fn the_consumer_groups_of_kinesis_share_the_reads_of_a_shard() {
+    let third = "service.three = { capacity = '30000/s', datasets = ['events'] }
+        queue.third = { producer = 'api', on = 'three', kind = 'broker_log' }\n";
+    let reads = |brief: &str| row(&table(&changed(brief, "= 32", "= 12")), "events, reads")["verdict"].clone();
+    assert_eq!([reads(GROUPS), reads(&format!("{GROUPS}{third}"))], ["enough", "short"]);
 }

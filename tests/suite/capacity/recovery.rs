@@ -200,3 +200,29 @@ fn a_failover_has_its_time_without_any_zones() {
         assert_eq!(promise(&brief, "back-within/dataset.db").0, state, "{product}");
     }
 }
+
+#[test]
+fn a_backup_that_is_lost_with_its_region_keeps_no_rpo() {
+    let brief =
+        "schema = 6\nregion.eu.zones = ['a']\nfailure.f = { mode = 'region_loss', stance = 'tolerate_degraded' }
+        dataset.db = { product = 'mysql', rpo = '1h', replication = { n = 1, placement = ['eu/a'] }, \
+        backup = { kind = 'snapshot', interval = '30min'SITE } }\n";
+    let verdict = |site| row(&table(&brief.replace("SITE", site)), "db, data lost in a restore")["verdict"].clone();
+    assert_eq!([", off_site = true", "", ", off_site = false"].map(verdict), ["enough", "open", "short"]);
+}
+
+#[test]
+fn a_failover_that_may_lack_its_majority_has_no_mark() {
+    let brief = "schema = 6\nregion.eu.zones = ['a', 'b', 'c']
+        failure.f = { mode = 'node_loss', concurrent_max = LOST, stance = 'tolerate_degraded' }
+        dataset.db = { product = 'redis_sentinel', rto = '1min', replication = { n = 3, placement = ['eu/a', 'eu/b', 'eu/c'], \
+        failover.detect = '15s' } }\n";
+    let lost = |machines| table(&brief.replace("LOST", machines));
+    has_row(&lost("1"), "db, time to recover (f): 19s", "enough", "if the Sentinels split their vote");
+    has_row(
+        &lost("2"),
+        "db, time to recover (f): 19s",
+        "open",
+        "state dataset.db.replication.failover.arbiter_placement",
+    );
+}

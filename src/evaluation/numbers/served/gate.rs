@@ -105,6 +105,11 @@ impl Gate {
         self.unit == Unit::PerSecond && self.at.kind == "limiter"
     }
 
+    /// Whether its use was measured at the peak, on whatever instances ran then.
+    pub fn is_measured(&self) -> bool {
+        matches!(self.unit, Unit::Measured(_))
+    }
+
     pub fn counts_time(&self) -> bool {
         matches!(self.unit, Unit::InFlight | Unit::Pool | Unit::Fatal)
     }
@@ -130,9 +135,7 @@ impl Gate {
 
     /// The field that decides whether it has enough copies.
     pub fn doubt(&self, passage: &Passage) -> Option<FieldRef> {
-        self.copies
-            .open
-            .filter(|_| !matches!(self.unit, Unit::Measured(_)) && passage.need > self.size * self.copies.least)
+        self.copies.open.filter(|_| !self.is_measured() && passage.need > self.size * self.copies.least)
     }
 }
 

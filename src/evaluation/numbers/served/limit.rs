@@ -114,6 +114,16 @@ impl Limit {
         }
     }
 
+    /// Whether it is a pool for which requests wait that would otherwise succeed.
+    pub(super) fn is_full_pool(&self) -> bool {
+        matches!(self.cause, Cause::Gate { gate, is_moot: false, .. } if gate.unit == Unit::Pool && !self.is_chance)
+    }
+
+    /// Whether it is full of requests that never end.
+    pub(super) fn waits_for_ever(&self) -> bool {
+        matches!(self.cause, Cause::Gate { passage, .. } if passage.need.is_infinite())
+    }
+
     /// The time after which calls that wait have taken all threads of its part, ms.
     pub fn exhausted_after(&self) -> Option<f64> {
         match self.cause {
@@ -261,8 +271,9 @@ impl Limit {
                 let d = part.id.and_then(|id| w.dataset(&id));
                 let reads = |x: WorkloadView<'_>| x.mix_writes().value.is_none_or(|writes| writes.get() < 1.0);
                 d.iter().flat_map(DatasetView::workloads).for_each(|x| _ = t.take(x.mix_writes()));
-                if let Some(d) = d.filter(|d| ceiling.unit == "a node" && d.workloads().any(reads)) {
-                    t.take(d.replication().read_path());
+                if let Some(d) = d.filter(|_| ceiling.unit == "a node") {
+                    d.uncounted_nodes().into_iter().for_each(|nodes| t.wait_for(nodes));
+                    d.workloads().any(reads).then(|| t.take(d.replication().read_path()));
                 }
                 (part, ceiling.at)
             }

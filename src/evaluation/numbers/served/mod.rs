@@ -11,6 +11,7 @@ mod limit;
 mod model;
 mod policy;
 mod reply;
+mod scaling;
 mod state;
 mod stores;
 pub(crate) mod tolerance;

@@ -2,13 +2,11 @@
 
 use super::gate::{Gate, Unit};
 use super::policy::Policy;
+use super::scaling::Autoscaler;
 use super::stores::{Ceiling, ceilings, commit_ms, hot_share};
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::network::{Edge, Network};
-
-/// The default of `scaling.target`.
-const USUAL_TARGET: f64 = 0.7;
 
 /// The bound on the requests that wait at a part. Without one, an overload makes every request time out.
 #[derive(Debug, Clone, Copy)]
@@ -28,8 +26,7 @@ pub(super) struct Part {
     pub capacity: Option<f64>,
     /// Its stated utilisation at the peak.
     pub utilisation: Option<f64>,
-    /// Its instances as a share of the most that autoscaling starts, and the utilisation at which that starts more.
-    pub scaling: Option<(f64, f64)>,
+    pub autoscaler: Option<Autoscaler>,
     /// The load of its busiest instance over the mean, less one.
     pub imbalance: f64,
     /// The share of its capacity that load shedding keeps free, and the work of a rejection.
@@ -231,6 +228,11 @@ impl Model {
         self.parts[part].room.ms.is_finite()
     }
 
+    /// The share of the most instances of a part that run at a steady rate; all, unless its capacity says otherwise.
+    pub fn running(&self, part: usize, per_s: f64) -> f64 {
+        self.parts[part].autoscaler.map_or(1.0, |autoscaler| autoscaler.running(per_s))
+    }
+
     /// The load of the busiest instance of a part over the mean.
     pub fn imbalance(&self, part: usize) -> f64 {
         1.0 + self.parts[part].imbalance
@@ -323,10 +325,7 @@ fn of_service(s: &ServiceView<'_>) -> Part {
     let mut own = Part {
         capacity: stated.capacity().map(Rate::get).filter(|per_s| *per_s > 0.0),
         utilisation: stated.util_peak().map(Fraction::get),
-        scaling: stated.replicas().zip(*stated.max_replicas()).filter(|(now, most)| now < most).map(|(now, most)| {
-            let target = stated.scaling().as_ref().and_then(|scaling| scaling.target);
-            (now as f64 / most as f64, target.map_or(USUAL_TARGET, Fraction::get))
-        }),
+        autoscaler: Autoscaler::of(s),
         imbalance: if *stated.balancing() == Some(Balancing::Hash) {
             hot_share(reaching) * (replicas - 1.0)
         } else {
@@ -407,8 +406,14 @@ fn mark_consumer_groups(w: &System<'_>, parts: &mut [Part]) {
             (call.stated().per_request().is_none() && call.stated().workloads().is_none()).then_some(edge.from)
         };
         let producers: Option<Vec<usize>> = network.edges.iter().filter(|edge| edge.to == i).map(producer).collect();
-        part.is_further_group =
-            producers.is_some_and(|all| is_log && !all.is_empty() && !seen.insert((part.held_by, all)));
+        let calls_log = |from: &usize| {
+            network.edges[network.leaving(*from)]
+                .iter()
+                .any(|edge| Some(edge.to) == part.held_by && edge.call.is_some())
+        };
+        part.is_further_group = producers.is_some_and(|all| {
+            is_log && !all.is_empty() && (all.iter().all(calls_log) || !seen.insert((part.held_by, all)))
+        });
     }
 }
 

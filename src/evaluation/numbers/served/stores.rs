@@ -247,14 +247,16 @@ fn node_share(d: &DatasetView<'_>, lost: u64, shares: [[f64; 2]; 2], shards: f64
     };
     let left = copies.saturating_sub(lost).max(1) as f64;
     let held = shards_of_a_node(d, copies);
-    let by_nodes = || d.partitioning().stated().nodes().map_or(shards, |nodes| (nodes as f64 / copies as f64).max(1.0));
+    // A cluster of an unknown size has at least one node for each replica.
+    let least = if d.uncounted_nodes().is_some() { 1.0 } else { shards };
+    let by_nodes = || d.partitioning().stated().nodes().map_or(least, |nodes| (nodes as f64 / copies as f64).max(1.0));
     let groups = held.map_or_else(by_nodes, |held| shards / held);
     // The partitions of a queue spread the leaders of its broker too.
     let partitions =
         d.system().queue(d.id).and_then(|q| *q.stated().partitions()).map_or(shards, |count| shards.max(count as f64));
     let (spread, leaders) = (spread_reads(d), (partitions / groups).clamp(1.0, left));
     let avoids_leader = matches!(r.stated().read_path(), Some(ReadPath::Follower | ReadPath::FollowerSession))
-        && r.scheme().value.is_some_and(Scheme::has_leader);
+        && r.scheme().value.is_some_and(|scheme| scheme.has_leader() || scheme == Scheme::ExternalManaged);
     let of_replica = if avoids_leader && leaders == 1.0 && left > 1.0 {
         f64::max(spread / (left - 1.0), 1.0 - spread)
     } else {
@@ -263,7 +265,8 @@ fn node_share(d: &DatasetView<'_>, lost: u64, shares: [[f64; 2]; 2], shards: f64
     // Every replica applies every write. A node holds the busiest shard and its part of the others.
     let of_group = |[busiest, other]: [f64; 2]| match shards / groups {
         held if held >= 1.0 => busiest + (held - 1.0) * other,
-        part => busiest * part,
+        // The ranges of a cluster split, but its hottest key does not.
+        part => busiest - other + other * part,
     };
     let weights = [of_group(shares[0]) * of_replica, of_group(shares[1])];
     // A leader sends each write to its followers. The leaders of many shards are on different nodes.

@@ -9,8 +9,11 @@ use crate::evaluation::numbers::outcome::Event;
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::admitted::exceeds;
 use crate::model::system::callees::EdgeKind;
-use crate::text::number::{roughly, whole_percent};
+use crate::text::number::whole_percent;
 use crate::text::{count, some_of};
+
+/// A smaller share of good requests counts as none.
+const NONE: f64 = 1e-3;
 
 /// The result of all worlds of one failure.
 #[derive(Debug, Default)]
@@ -204,9 +207,15 @@ impl Trial<'_> {
                 .iter()
                 .any(|own| (own.part, own.edge) == (limit.part, limit.edge) && !own.is_of_load())
         };
+        // `dependencies` judges the worlds in which a part is down or slow.
+        let serves_none = |part: usize| {
+            let mut failing = result.requests.iter().filter(|own| own.least_good < NONE);
+            world.down.is_empty() && world.slow.is_empty() && failing.any(|own| model.needs(&own.workload, part))
+        };
         for limit in result.deciding() {
-            // A degraded service may fail the requests that need a failed part, and those that it rejects deliberately.
-            let is_expected = world.names(&parts[limit.part]) || limit.is_chance || limit.is_controlled();
+            // A degraded service may fail the requests that need a failed part, and those that it rejects to serve others.
+            let helps = limit.is_controlled() && !(limit.is_full_pool() && serves_none(limit.part));
+            let is_expected = world.names(&parts[limit.part]) || limit.is_chance || helps;
             let is_known = || {
                 self.harmed
                     .get(&parts[limit.part])
@@ -307,7 +316,7 @@ impl Trial<'_> {
             world.names(&network.parts[part])
                 || model.holder(part).is_some_and(|holder| world.names(&network.parts[holder]))
         };
-        let serves_none = !result.requests.is_empty() && result.requests.iter().all(|own| own.good < 1e-3);
+        let serves_none = !result.requests.is_empty() && result.requests.iter().all(|own| own.good < NONE);
         for (number, edge) in network.edges.iter().enumerate().filter(|(_, edge)| is_named(edge.to)) {
             self.out.has_parts = true;
             let (to, is_hard) = (network.parts[edge.to], model.is_needed[edge.from] && !model.is_optional(number));
@@ -364,7 +373,7 @@ impl Trial<'_> {
         if !exceeds(outage, bridged) {
             return self.out.trace.extend(&trace);
         }
-        let (end, after) = (if field.field == "bound" { "is full" } else { "drops messages" }, roughly(bridged));
+        let (end, after) = (if field.field == "bound" { "is full" } else { "drops messages" }, show_ms(bridged));
         let text =
             format!("{}, {} {end} after {after}, and the failure lasts {}", world.opening(), q.id, show_ms(outage));
         self.add(Harm { at: q.at, text, field, is_outage: true, trace });

@@ -25,6 +25,8 @@ struct Flow<'a> {
     /// The rate of the consumers alone, and the lowest that a limit behind them allows.
     consumed: Option<f64>,
     behind: Option<(f64, &'a Row)>,
+    /// A lower rate at which the instance with the most partitions is full.
+    busiest: Option<f64>,
 }
 
 /// Messages that arrive faster than they are processed.
@@ -51,7 +53,8 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, q: &QueueView<'_>, by_part: &
 
     let (mean, done) =
         (cases.mean.parts[part].admitted, behind.map(|(most, _)| most).into_iter().chain(consumed).reduce(f64::min));
-    let flow = Flow { cases, part, q, consumer, peak, mean, done, consumed, behind };
+    let busiest = drain::of_busiest(cases, consumer, q).filter(|own| done.is_some_and(|all| exceeds(all, *own)));
+    let flow = Flow { cases, part, q, consumer, peak, mean, done, consumed, behind, busiest };
     if peak <= 0.0 {
         // Without a rate, the load that a message causes behind its consumer is not known.
         return Vec::from_iter(flow.burst().map(|row| Row { doubt: row.doubt.or(Some(q.at.field("rate_in"))), ..row }));
@@ -63,11 +66,12 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, q: &QueueView<'_>, by_part: &
         .collect()
 }
 
-/// The part or the gate that a row is about.
-fn limiter(row: &Row) -> String {
+/// "the threads of worker allow", for the part or the gate that a row is about.
+fn allows(row: &Row) -> String {
     match row.subject {
-        Subject::Gate { noun, .. } => format!("the {noun} of {}", row.name()),
-        _ => row.name().to_owned(),
+        Subject::Gate { noun, .. } if noun.ends_with('s') => format!("the {noun} of {} allow", row.name()),
+        Subject::Gate { noun, .. } => format!("the {noun} of {} allows", row.name()),
+        _ => format!("{} allows", row.name()),
     }
 }
 
@@ -128,20 +132,19 @@ impl Flow<'_> {
         };
         let lower = self.behind.filter(|(most, _)| self.consumed.is_none_or(|own| exceeds(own, *most)));
         let limit = lower.map(|(_, row)| {
-            let name = limiter(row);
             let own = self
                 .consumed
                 .map_or_else(String::new, |own| format!(" of the {} that the consumers can process", rate(own)));
-            format!(", because {name} allows {}{own}", rate(done))
+            format!(", because {} {}{own}", allows(row), rate(done).replace('/', " messages/"))
         });
         Some(if exceeds(done, self.mean) {
             let least = if self.consumed.is_none() { "at least " } else { "" };
-            format!(
-                "it drains in {least}{} with {} to spare{}",
-                taken(done),
-                rate(done - self.mean),
-                limit.unwrap_or_default()
-            )
+            let later = self.busiest.map_or_else(String::new, |own| {
+                let time = if exceeds(own, self.mean) { format!("in {}", taken(own)) } else { "never".to_owned() };
+                format!(", but {time} at the busiest instance")
+            });
+            let (time, spare, limit) = (taken(done), rate(done - self.mean), limit.unwrap_or_default());
+            format!("it drains in {least}{time} with {spare} to spare{limit}{later}")
         } else {
             format!(
                 "it never drains{}",
@@ -190,7 +193,7 @@ impl Flow<'_> {
                 .map(|(messages, _)| format!("at the peak it is full in {}", roughly(1000.0 * messages / self.peak))),
         );
         let which = if cases.unstated_mean(self.part).is_some() { "peak" } else { "mean" };
-        row.remarks.extend(self.drain(need));
+        row.remarks.extend(self.drain(has.map_or(need, |(kept, _)| need.min(kept))));
         row.remarks.extend(kept.map(|(_, ms)| format!("messages are kept for {}", show_ms(ms))));
         Some(Row {
             need: Some(need),
@@ -198,6 +201,7 @@ impl Flow<'_> {
             field: has.map_or(row.field, |(_, at)| at),
             because: format!("while {down} is down, {} x {} at the {which} rate", rate(self.mean), time(ms)),
             failure: stated.map(|(_, at, _)| at),
+            is_endless: which == "mean" && self.busiest.or(self.done).is_some_and(|done| !exceeds(done, self.mean)),
             weight: if stated.is_some() { Weight::Warning } else { Weight::Advice },
             ..row
         })
@@ -241,7 +245,7 @@ impl Flow<'_> {
                 self.behind.filter(|(most, _)| slots.is_some_and(|slots| 1000.0 * slots / ms > *most))
             {
                 let because =
-                    format!("{} / the {} that {} allows", count(number(messages), "message"), rate(most), limiter(row));
+                    format!("{} / the {} that {}", count(number(messages), "message"), rate(most), allows(row));
                 return self.delay(Subject::BurstWait, Some(1000.0 * messages / most), because);
             }
             let workers = slots.map_or_else(String::new, |slots| format!(" / {}", count(number(slots), "worker")));
@@ -249,10 +253,13 @@ impl Flow<'_> {
             let row = self.delay(Subject::BurstWait, slots.map(|slots| messages * ms / slots), because);
             return Row { doubt: slots.is_none().then(|| self.q.at.field("consumers")), ..row };
         }
-        let per_s = self.done.map_or_else(String::new, |done| format!(" / {}", rate(done)));
+        let done = self.busiest.or(self.done);
+        let per_s = done.map_or_else(String::new, |done| format!(" / {}", rate(done)));
         let because = format!("{}{per_s}", count(number(messages), "message"));
-        let row = self.delay(Subject::BurstWait, self.done.map(|done| 1000.0 * messages / done), because);
-        Row { remarks: Vec::from_iter(self.drain(messages)), doubt: self.unstated_rate().or(row.doubt), ..row }
+        let row = self.delay(Subject::BurstWait, done.map(|done| 1000.0 * messages / done), because);
+        let full = self.busiest.map(|_| "the busiest instance is full at that rate".to_owned());
+        let remarks = full.into_iter().chain(self.drain(messages)).collect();
+        Row { remarks, doubt: self.unstated_rate().or(row.doubt), ..row }
     }
 
     /// The longest wait behind a burst.

@@ -150,6 +150,21 @@ impl<'a> Cases<'a> {
         self.model.sources_of(part).filter(|at| at.kind == "workload").filter_map(move |at| w.workload(&at.id?))
     }
 
+    /// The yearly growth of the requests or the writes of a part: that of its workloads, by their share of today's.
+    pub fn growth(&self, part: usize, of_writes: bool) -> Option<f64> {
+        self.workloads(part).find(|x| x.stated().growth().is_some())?;
+        let (mut added, mut all) = (0.0, 0.0);
+        for x in self.workloads(part) {
+            let only_writes = of_writes && x.stated().mix().is_some() && self.is_called(part);
+            let share = x.mix_writes().value.filter(|_| only_writes).map_or(1.0, Fraction::get);
+            let stated = x.stated().rate_peak().or(*x.stated().rate_avg()).map_or(1.0, Rate::get);
+            let per_s =
+                stated * share * self.model.share_of(&x.at, self.held_by(part).next().unwrap_or(part)).max(1e-9);
+            (added, all) = (added + per_s * x.stated().growth().map_or(0.0, Growth::get), all + per_s);
+        }
+        Some(added / all).filter(|growth| *growth > 0.0)
+    }
+
     /// The rates behind the load of a part, and a peak that is not stated.
     pub fn inputs(&self, part: usize) -> (Provenance, Option<FieldRef>) {
         let mut t = Provenance::new();

@@ -2,7 +2,7 @@
 
 use super::Step;
 use super::cases::{Case, Cases};
-use super::measure::{Measure, number};
+use super::measure::{Measure, PEAK_MS, number};
 use super::row::{Resource, Row, Weight};
 use crate::evaluation::numbers::outcome::{Event, Lost};
 use crate::evaluation::numbers::prelude::*;
@@ -13,9 +13,13 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
     }
     let writes =
         Some(cases.peak().parts[part].written).filter(|per_s| *per_s > 0.0 && cases.unstated_mix(part).is_none());
-    let row = |subject: &'static str, ms: f64, cause: String, per_s: Option<f64>| {
-        let lost = per_s.map(|per_s| {
-            format!(" x {} writes/s at the peak = {} writes", number(per_s), number((per_s * ms / 1000.0).ceil()))
+    let mean_share = (cases.mean.parts[part].written / cases.peak().parts[part].written).min(1.0);
+    let row = |subject: &'static str, ms: f64, cause: String, peak: Option<f64>| {
+        let is_long = ms > PEAK_MS && cases.unstated_mean(part).is_none();
+        let lost = peak.map(|peak| {
+            let (per_s, which) = if is_long { (peak * mean_share, "on average") } else { (peak, "at the peak") };
+            let all = Measure::Count.at_least(per_s * ms / 1000.0);
+            format!(" x {} writes/s {which} = {} writes", number(per_s), number(all))
         });
         let mut row = Row::new(d.at, Resource::DataLoss, subject, Measure::Time, d.at.field("rpo"));
         if let Some(Or::A(rpo)) = *d.stated().rpo() {
@@ -55,6 +59,8 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
     );
     let is_gone =
         |case: &Case| case.demand.state.datasets.iter().any(|own| own.part == part && own.outcome.lost == Lost::All);
+    let of_region =
+        cases.all.iter().find(|case| is_gone(case) && case.world.events.iter().any(|own| own.0.has_region()));
     let backup = d.stated().backup().as_ref().filter(|own| own.kind != Some(BackupKind::None));
     let is_expected = d.restored_interval().is_some() || cases.all.iter().any(is_gone);
     // Replicas cover the other failures, but not a deletion by mistake. A recovery to a point in time ends just before it.
@@ -66,7 +72,15 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
         let mut own =
             row("data lost in a restore", interval.get(), format!("{cause}all since the last backup: up to"), writes);
         own.trace.take(d.backup_interval());
-        Row { weight, steps: vec![Step::Restore], ..own }
+        let own = Row { weight, steps: vec![Step::Restore], ..own };
+        match (of_region, d.backup_off_site().value) {
+            (Some(case), Some(false)) => {
+                let because = format!("{}, no replica and no backup is left", case.world.opening());
+                Row { need: Some(f64::INFINITY), because, ..own }
+            }
+            (Some(_), None) => Row { doubt: Some(d.backup_off_site().at), ..own },
+            _ => own,
+        }
     });
     by_lag.into_iter().chain(by_backup).collect()
 }

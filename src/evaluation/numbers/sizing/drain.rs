@@ -32,10 +32,13 @@ pub(super) fn downstream<'a>(
     let (network, peak, shares) = (cases.w.network(), cases.peak(), shares(cases, queue));
     let is_reached = |id: Id| network.parts.iter().zip(&shares).any(|(at, share)| at.id == Some(id) && *share > 0.0);
     let passed = peak.edges[network.leaving(queue).next()?].0;
+    let is_untimed = cases.w.service_at(consumer).is_some_and(|s| !super::gates::is_timed(&s));
     let limit = |part: usize, row: &'a Row| {
         let messages = match (row.resource, row.subject) {
             (_, Subject::Gate { callee: Some(callee), .. }) if is_reached(callee) => passed,
             (_, Subject::Gate { callee: Some(_), .. }) => return None,
+            // The time of its calls bounds the rate of a consumer whose own time is not stated.
+            (Resource::Threads, _) if part == consumer && is_untimed => peak.parts[queue].admitted,
             _ if row.measure != Measure::Rate => return None,
             (Resource::RateLimit, _) if part == consumer => peak.parts[queue].admitted,
             _ if part == consumer => return None,
@@ -64,6 +67,16 @@ pub(super) fn buffer_bursts(cases: &Cases<'_>, queue: usize, rows: &mut [Vec<Row
             (row.runs_out_at, row.runs_out_in) = (at_peak, None);
         }
     }
+}
+
+/// The largest bulk work that reaches a part, as seconds of its peak load, with the queue of that work.
+pub(super) fn bulk_seconds(cases: &Cases<'_>, part: usize) -> Option<(f64, Id)> {
+    let of_queue = |q: QueueView<'_>| {
+        let (messages, queue) = (q.stated().bulk().as_ref()?.messages?, cases.w.network().part(&q.at)?);
+        let seconds = messages as f64 * shares(cases, queue)[part] / cases.peak().parts[queue].admitted;
+        (seconds > 0.0 && seconds.is_finite()).then_some((seconds, *q.id))
+    };
+    cases.w.queues().filter_map(of_queue).max_by(|a, b| a.0.total_cmp(&b.0))
 }
 
 /// For each part, the share of its peak load that the messages of a queue wait for.
@@ -97,15 +110,21 @@ fn by_threads(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>) -> Option<f
     Some(1000.0 * slots(cases, consumer, q)? / ms)
 }
 
-/// The rate at which the instance with the most partitions is full.
-fn by_partitions(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>) -> Option<f64> {
+/// The rates of a queue at which an instance is full: the one with the most partitions, and one with only the busiest.
+fn full_at(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>) -> Option<[f64; 2]> {
     let (s, own) = (cases.w.service_at(consumer)?, Partitions::of(cases, consumer, q)?);
     let instances = (*s.stated().replicas())? as f64;
-    let most = s.load().capacity? / instances / own.share(own.most_of(instances));
-    // A backlog can be spread by a new assignment, but no two instances share a partition.
-    Some(if exceeds(cases.mean.parts[consumer].admitted, most) {
-        most
-    } else {
-        s.load().capacity? / instances / own.share(1.0)
-    })
+    let each = s.load().capacity? / instances;
+    Some([own.most_of(instances), 1.0].map(|partitions| each / own.share(partitions)))
+}
+
+/// The rate at which the instance with the most partitions is full. The others end their backlog earlier.
+pub(super) fn of_busiest(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>) -> Option<f64> {
+    full_at(cases, consumer, q).map(|[assigned, _]| assigned)
+}
+
+/// A new assignment can spread a backlog, but no two instances share a partition.
+fn by_partitions(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>) -> Option<f64> {
+    let [assigned, alone] = full_at(cases, consumer, q)?;
+    Some(if exceeds(cases.mean.parts[consumer].admitted, assigned) { assigned } else { alone })
 }

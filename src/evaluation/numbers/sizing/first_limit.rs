@@ -4,13 +4,7 @@ use super::Subject;
 use super::cases::Cases;
 use super::measure::{Measure, YEAR_MS, number, time_left, to_digits};
 use super::row::{Resource, Row, Verdict, Weight};
-use crate::evaluation::numbers::prelude::*;
 use crate::text::number::whole_percent;
-
-/// The highest stated growth of some workloads in a year.
-pub(super) fn growth<'a>(workloads: impl Iterator<Item = WorkloadView<'a>>) -> Option<f64> {
-    workloads.filter_map(|x| x.stated().growth().map(Growth::get)).filter(|growth| *growth > 0.0).reduce(f64::max)
-}
 
 /// The time until the load is so many times today's, ms.
 fn time_to_grow(times: f64, growth: Option<f64>) -> Option<f64> {
@@ -21,26 +15,38 @@ pub(super) fn sentence(cases: &Cases<'_>, rows: &[Row]) -> Option<String> {
     let least = |of: fn(&Row) -> Option<f64>| {
         rows.iter().filter_map(|row| Some((of(row)?, row))).min_by(|a, b| a.0.total_cmp(&b.0))
     };
-    let by_load = least(|row| row.runs_out_at.filter(|_| row.doubt.is_none() || row.is_exceeded()));
+    // A multiple of the peak needs that peak. Other values that are not stated can only lower it.
+    let by_load =
+        least(|row| row.runs_out_at.filter(|_| row.doubt.is_none_or(|at| at.kind != "workload") || row.is_exceeded()));
     let is_full = |row: &&Row| {
         matches!(row.resource, Resource::Disk | Resource::Backlog)
             && row.verdict() == Verdict::Short
             && row.weight > Weight::Advice
     };
-    if let Some(row) = rows.iter().find(is_full).filter(|_| by_load.is_none_or(|(times, _)| times >= 1.0)) {
+    let is_first = |row: &&Row| {
+        by_load.is_none_or(|(times, _)| {
+            times >= 1.0 || row.has.zip(row.need).is_some_and(|(has, need)| has / need < times)
+        })
+    };
+    if let Some(row) = rows.iter().filter(is_full).find(is_first) {
         let content = if row.resource == Resource::Disk { "data".into() } else { row.subject };
         return Some(format!("{} has no room for its {content}.", row.name()));
     }
     let part = by_load.and_then(|(_, row)| cases.w.network().part(&row.at));
-    let growth = part.map_or_else(|| growth(cases.w.workloads()), |part| growth(cases.workloads(part)));
-    let disk = |(ms, row): (f64, &Row)| format!("{} fills its disk in {}", row.name(), time_left(ms));
-    let text = match (by_load, least(|row| row.full_in)) {
+    let is_of_writes = by_load.is_some_and(|(_, row)| matches!(row.resource, Resource::Disk | Resource::Bandwidth));
+    let parts = part.map_or(0..cases.incoming.len(), |part| part..part + 1);
+    let growth = parts.filter_map(|part| cases.growth(part, is_of_writes)).reduce(f64::max);
+    let disk = |(ms, row): (f64, &Row)| {
+        let condition = if row.full_in.is_none() { " if each write adds an item" } else { "" };
+        format!("{} fills its {} in {}{condition}", row.name(), row.medium, time_left(ms))
+    };
+    let text = match (by_load, least(|row| row.full_in.or(row.may_fill_in))) {
         (None, by_date) => disk(by_date?),
         (Some((times, row)), Some(by_date)) if times >= 1.0 => match time_to_grow(times, growth) {
-            Some(ms) if by_date.0 < ms => disk(by_date),
-            Some(_) => at_load(row, times, growth),
+            Some(ms) if by_date.0 >= ms => at_load(row, times, growth),
+            Some(_) if by_date.1.full_in.is_some() => disk(by_date),
             None if by_date.1.is_risk => disk(by_date),
-            None => format!("{}; {}", at_load(row, times, growth), disk(by_date)),
+            _ => format!("{}; {}", at_load(row, times, growth), disk(by_date)),
         },
         (Some((times, row)), _) => at_load(row, times, growth),
     };
@@ -61,7 +67,8 @@ fn at_load(row: &Row, times: f64, growth: Option<f64>) -> String {
     let date = time_to_grow(times, growth).zip(growth).map_or_else(String::new, |(ms, growth)| {
         format!(": in {} at a growth of {} a year", time_left(ms), whole_percent(growth))
     });
-    format!("{} first, {} today's {load}{case}{fleet}{date}", shortage(row), multiple(times))
+    let sooner = if row.doubt.is_some() && times >= 1.0 { " or sooner" } else { "" };
+    format!("{} first, {} today's {load}{sooner}{case}{fleet}{date}", shortage(row), multiple(times))
 }
 
 /// "at 2.4 times", rounded down.
@@ -85,11 +92,13 @@ fn shortage(row: &Row) -> String {
         (Resource::RateLimit, Subject::Gate { callee: Some(callee), .. }) => {
             format!("{name} reaches its rate limit for {callee}")
         }
+        (Resource::RateLimit, units) if row.at.kind == "dataset" => format!("{name} reaches its quota of {units}"),
         (Resource::RateLimit, _) => format!("{name} reaches its rate limit"),
         (_, Subject::Gate { noun, callee: Some(callee), .. }) => format!("{name} fills its {noun} for {callee}"),
         (_, Subject::Gate { .. }) if row.field.kind == "limiter" => format!("{name} reaches its concurrency limit"),
         (_, Subject::Gate { noun, .. }) => format!("{name} runs out of {noun}"),
         (Resource::Requests, _) => format!("{name} runs out of capacity"),
+        (Resource::Disk, _) => format!("{name} runs out of {}", row.medium),
         (other, _) => format!("{name} runs out of {}", other.word()),
     }
 }

@@ -73,27 +73,31 @@ pub(super) fn daily_quotas(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) 
         let (quota, (mut trace, _)) =
             (l.daily_quota().filter(|_| l.stated().peak_use().is_none())?, cases.inputs(part));
         let callee = l.used_by().and_then(|call| call.callee());
-        let per_s = match &callee {
-            Some(callee) => {
-                cases.mean.edges
-                    [network.leaving(part).find(|edge| network.parts[network.edges[*edge].to] == callee.at)?]
-                .0
-            }
-            None => cases.mean.parts[part].offered,
+        let edge = match &callee {
+            Some(to) => Some(network.leaving(part).find(|edge| network.parts[network.edges[*edge].to] == to.at)?),
+            None => None,
         };
+        let [per_s, peak] = [&cases.mean, cases.peak()]
+            .map(|demand| edge.map_or(demand.parts[part].offered, |edge| demand.edges[edge].0));
         let (need, has) = (Some(86_400.0 * per_s).filter(|need| *need > 0.0)?, quota * l.copies(&mut trace)?.least);
+        let bulk = super::drain::bulk_seconds(cases, part).map(|(seconds, queue)| (seconds * peak, queue));
+        let (more, named) = bulk.map_or((0.0, String::new()), |(calls, queue)| {
+            (calls, format!(" + {} for the bulk of {queue}", number(calls)))
+        });
         trace.take(l.limit());
         let unstated = cases.unstated_mean(part);
         if let Some(mean) = unstated {
             trace.wait_for(mean);
         }
+        let which = if unstated.is_some() { "peak" } else { "mean" };
         let subject = Subject::Gate { noun: "daily quota", callee: callee.map(|callee| *callee.id), is_each: false };
         Some(Row {
-            need: Some(need),
+            need: Some(need + more),
             has: Some(has),
-            because: format!("{} x 1d at the {} rate", rate(per_s), if unstated.is_some() { "peak" } else { "mean" }),
-            by_failure: vec![(None, need)],
-            runs_out_at: trace.is_proven().then_some(has / need),
+            because: format!("{} x 1d at the {which} rate{named}", rate(per_s)),
+            by_failure: vec![(None, need + more)],
+            runs_out_at: trace.is_proven().then_some((has - more).max(0.0) / need),
+            runs_out_in: bulk.map(|(_, queue)| format!("on a day with the bulk of {queue}")),
             trace,
             ..Row::new(s.at, Resource::RateLimit, subject, Measure::Count, l.at.field("limit"))
         })
@@ -107,7 +111,10 @@ impl Guard<'_> {
         let (own, is_stalled) =
             (case.demand.parts[self.part], !case.world.slow.is_empty() || !case.world.down.is_empty());
         let is_consumer = !cases.inboxes(self.part).is_empty();
-        let is_deliberate = case.kind == Kind::Degraded || case.allows_rejection() && self.gate.at.kind == "limiter";
+        // A degraded service may reject an overload and the requests that wait for a failed part, but not its usual load.
+        let may_fail = is_stalled || case.world.load > 1.0 || cases.model.sheds(self.part);
+        let is_deliberate =
+            case.kind == Kind::Degraded && may_fail || case.allows_rejection() && self.gate.at.kind == "limiter";
         // A queue holds back the messages that its consumers cannot take.
         if is_deliberate && !is_consumer || is_consumer && (case.world.load > 1.0 || !case.world.slow.is_empty()) {
             return None;
@@ -121,9 +128,16 @@ impl Guard<'_> {
         }
     }
 
+    /// The share of its copies that an autoscaler runs at a multiple of the peak.
+    fn running(&self, cases: &Cases<'_>, times: f64) -> f64 {
+        let is_scaled = self.is_each() && !self.gate.is_measured();
+        if is_scaled { cases.model.running(self.part, times * cases.peak().parts[self.part].admitted) } else { 1.0 }
+    }
+
     /// The mean use of one of its copies in a case, and of all; with an unknown number of copies, all count as one.
     fn used(&self, cases: &Cases<'_>, case: &Case) -> Option<(f64, f64)> {
-        let ((per_s, ms), left) = (self.load(cases, case)?, case.left(self.part)? / cases.model.imbalance(self.part));
+        let (per_s, ms) = self.load(cases, case)?;
+        let left = case.left(self.part)? * self.running(cases, 1.0) / cases.model.imbalance(self.part);
         let growth = case.demand.parts[self.part].admitted / cases.peak().parts[self.part].admitted;
         let passage = self.gate.pass(per_s, ms, left, growth);
         let each =
@@ -140,15 +154,15 @@ impl Guard<'_> {
         let (case, each) = (worst.case, worst.need);
         worst.need = least(each);
         worst.by_failure.iter_mut().for_each(|(_, need)| *need = least(*need));
-        let (total, is_each) = (self.used(cases, case)?.1, self.is_each());
+        let total = self.used(cases, case)?.1;
         let has = (self.is_stated && gate.copies.most.is_finite()).then_some(gate.size);
         let (mut trace, doubt) = cases.inputs(self.part);
         if self.is_stated {
             trace.note(gate.at, Origin::Stated, Shown::Number(gate.size));
         }
         let untimed = (gate.counts_time() && self.edge.is_none() && !is_timed(s)).then(|| s.at.field("service_time"));
-        // The time of its calls is only a part of that of a request, so it shows a shortage and nothing else.
-        if untimed.is_some() && has.is_none_or(|has| worst.need <= has) {
+        // The time of its calls is only a part of that of a request, so it is no need without a limit to compare it with.
+        if untimed.is_some() && has.is_none() {
             return None;
         }
         let arithmetic = self.arithmetic(cases, case, has)?;
@@ -157,7 +171,7 @@ impl Guard<'_> {
         } else {
             (Resource::Threads, Measure::Count)
         };
-        let doubt = doubt.or(gate.copies.open.filter(|_| total > gate.size * gate.copies.least));
+        let doubt = doubt.or(gate.copies.open.filter(|_| total > gate.size * gate.copies.least)).or(untimed);
         let is_raised = worst.need > Measure::Count.at_least(each);
         let row = Row { doubt, trace, ..Row::new(s.at, resource, self.subject(cases), measure, gate.at) };
         let mut row = row.needing(worst, has, &arithmetic);
@@ -165,16 +179,30 @@ impl Guard<'_> {
             is_raised
                 .then(|| format!("random arrivals need the rest, to reject less than {}", whole_percent(BY_CHANCE))),
         );
-        row.remarks.extend(
-            (is_each && self.is_stated && s.max_replicas().value > *s.stated().replicas())
-                .then(|| "that counts `max_replicas`".to_owned()),
-        );
+        row.remarks.extend(untimed.map(|_| "that is only the time of its calls".to_owned()));
+        self.autoscale(cases, &mut row);
         if self.edge.is_some_and(|edge| cases.model.is_optional(edge)) {
             (row.is_absorbed, row.weight, row.runs_out_at) = (true, Weight::Advice, None);
         } else if row.is_exceeded() && !cases.inboxes(self.part).is_empty() {
             super::services::level(cases, self.part, &mut row);
         }
         Some(row)
+    }
+
+    /// Adds the effect of the instances that an autoscaler can start.
+    fn autoscale(&self, cases: &Cases<'_>, row: &mut Row) {
+        let (stated, running) = (self.s.stated(), self.running(cases, 1.0));
+        let Some(most) = stated.max_replicas().filter(|most| Some(*most) > *stated.replicas()) else { return };
+        if !self.is_stated && stated.replicas().is_none() {
+            let (each, most) = (number((row.need.unwrap_or(0.0) / most as f64).ceil()), number(most as f64));
+            row.remarks.push(format!("that is {each} on each of at most {}", count(most, "instance")));
+        } else if running < 1.0 {
+            // It adds instances only if their utilisation reaches its target first.
+            let is_relieved = |times: &f64| *times >= 1.0 && self.running(cases, *times) > running;
+            row.runs_out_at = row.runs_out_at.map(|times| if is_relieved(&times) { times / running } else { times });
+        } else if self.is_each() && self.is_stated && !self.gate.is_measured() {
+            row.remarks.push("that counts `max_replicas`".to_owned());
+        }
     }
 
     /// Whether each of a known number of instances has its own.

@@ -18,6 +18,9 @@ pub(super) const HOUR_MS: f64 = 3_600_000.0;
 pub(super) const DAY_MS: f64 = 24.0 * HOUR_MS;
 pub(super) const YEAR_MS: f64 = 365.0 * DAY_MS;
 
+/// A peak can last so long. Over a longer time, the mean rate counts.
+pub(super) const PEAK_MS: f64 = HOUR_MS;
+
 /// A positive number with so many significant digits, moved by `round`.
 pub(super) fn to_digits(x: f64, digits: i32, round: fn(f64) -> f64) -> f64 {
     if x <= 0.0 || !x.is_finite() {
@@ -102,7 +105,7 @@ pub(super) fn time_left(ms: f64) -> String {
         days if days < 2.0 => time(ms),
         days if days < 60.0 => count(days.floor(), "day"),
         days if days < 730.0 => count((days / 30.0 + 1e-9).floor(), "month"),
-        days if days < 3650.0 => count((days / 365.0).floor(), "year"),
+        days if days < 3650.0 => count(number(to_digits(days / 365.0, 2, f64::floor)), "year"),
         _ => "more than 10 years".to_owned(),
     }
 }

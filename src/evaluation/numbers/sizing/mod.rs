@@ -9,7 +9,9 @@ mod data_loss;
 mod drain;
 mod first_limit;
 mod gates;
+mod link;
 mod measure;
+mod quotas;
 mod recovery;
 mod row;
 mod services;
@@ -63,7 +65,7 @@ impl Sizing {
                 rows.append(&mut by_part[part]);
             }
         }
-        rows.extend(stores::region_link(&cases));
+        rows.extend(link::row(&cases));
         rows.extend(recovery::of_traffic(&cases, &rows));
         rows.order_by_key(|row| (!row.is_problem(), row.is_problem() && row.weight == Weight::Advice));
         Self { first_limit: first_limit::sentence(&cases, &rows), rows }
@@ -90,6 +92,9 @@ fn of_part(cases: &Cases<'_>, part: usize) -> Vec<Row> {
         rows.extend(storage::rows(cases, part, &d));
         rows.extend(recovery::of_dataset(cases, part, &d));
         rows.extend(data_loss::rows(cases, part, &d));
+        for row in &mut rows {
+            storage::name_item_size(&d, row);
+        }
     }
     rows
 }

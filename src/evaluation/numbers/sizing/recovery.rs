@@ -181,6 +181,12 @@ fn steps(d: &DatasetView<'_>, failure: &FailureView<'_>, struck: &Struck) -> Opt
             own.add(pause.unwrap_or(0.0), Step::Failover);
             own.lacks = pause.is_none().then(|| d.at.field("replication.failover.detect"));
             own.trace.mention(r.failover_detect());
+            let rare = outcome
+                .shown_pause(d)
+                .and_then(|time| time.rare)
+                .filter(|(ms, _)| pause.is_some() && rto(d) < Some(*ms));
+            own.remarks
+                .extend(rare.filter(|_| rto(d).is_some()).map(|(ms, cause)| format!("{} if {cause}", show_ms(ms))));
         }
         Writes::ByHand => own.promote(d, failure),
         Writes::Stop { .. } if outcome.lost == Lost::All && has_backup(d) => {
@@ -270,6 +276,8 @@ pub(super) fn of_dataset(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) ->
         // The other settings of a failover cannot shorten the stated steps of a move to another region.
         own.trace
             .include(&struck.outcome.inputs, !(struck.event.has_region() && own.kinds().contains(&Step::Promotion)));
+        // An input that decides whether there is a failover at all leaves the RTO open.
+        own.lacks = own.lacks.or_else(|| Some(rto(d).and(own.trace.deciding().first())?.at));
         if own.ms().is_finite() {
             own.scale_up(cases, case);
         }

@@ -110,6 +110,12 @@ pub(crate) struct Row {
     pub(super) surge: f64,
     /// The time until its disk is full, ms.
     pub full_in: Option<f64>,
+    /// The same if each write adds an item, which is not stated.
+    pub(super) may_fill_in: Option<f64>,
+    /// The place of its data: "disk" or "memory".
+    pub medium: &'static str,
+    /// Whether some of its backlog is never worked off.
+    pub is_endless: bool,
     /// The known steps of a recovery, in their order.
     pub steps: Vec<Step>,
     pub trace: Provenance,
@@ -145,6 +151,9 @@ impl Row {
             units: 1.0,
             surge: 1.0,
             full_in: None,
+            may_fill_in: None,
+            medium: "disk",
+            is_endless: false,
             steps: Vec::new(),
             trace: Provenance::new(),
         }
@@ -256,12 +265,21 @@ impl Row {
         [usual, need, format!("{target}{has}")]
     }
 
-    /// Its arithmetic, what follows from it, and the answer that it waits for beside its supply.
-    pub fn explanation(&self) -> String {
+    /// Its arithmetic, and what follows from it.
+    pub fn arithmetic(&self) -> String {
         let full = self.full_in.map(|ms| format!("full in {}", time_left(ms)));
-        let open = self.waits_for().filter(|at| *at != self.field).map(|at| format!("state {at}"));
-        let all = std::iter::once(&self.because).chain(&self.remarks).chain(&full).chain(&open);
+        let all = std::iter::once(&self.because).chain(&self.remarks).chain(&full);
         all.filter(|text| !text.is_empty()).map(String::as_str).collect::<Vec<_>>().join("; ")
+    }
+
+    /// The same with the answer that it waits for beside its supply.
+    pub fn explanation(&self) -> String {
+        let doubt = self.doubt.filter(|_| self.verdict() == Verdict::Open);
+        match (self.arithmetic(), self.waits_for().filter(|at| *at != self.field).or(doubt)) {
+            (text, None) => text,
+            (text, Some(at)) if text.is_empty() => format!("state {at}"),
+            (text, Some(at)) => format!("{text}; state {at}"),
+        }
     }
 
     /// "needs 38/s, has 50/s", after a colon.

@@ -212,7 +212,7 @@ pub(super) fn level(cases: &Cases<'_>, part: usize, row: &mut Row) {
         row.by_failure.retain(|(_, need)| !keeps_up(*need));
         return;
     }
-    row.remarks.push("it keeps up with the mean rate, so messages only wait at the peak".to_owned());
+    row.remarks.push("it handles the mean rate, so this only delays messages".to_owned());
     row.is_absorbed = true;
     if cases.freshness(part).is_none() {
         (row.weight, row.runs_out_at) = (Weight::Advice, row.runs_out_at.map(|at| at / mean_share));

@@ -1,7 +1,7 @@
 //! The disk of a dataset, and the log that it keeps for replicas and readers that are behind.
 
 use super::cases::Cases;
-use super::measure::{DAY_MS, HOUR_MS, Measure, YEAR_MS, bytes, number, rate, time, time_left};
+use super::measure::{DAY_MS, Measure, PEAK_MS, YEAR_MS, bytes, number, rate, time, time_left};
 use super::row::{Resource, Row, Weight};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::shards_of_a_node;
@@ -12,20 +12,25 @@ use crate::text::count;
 /// A disk that is full within this time is a risk.
 const SOON_MS: f64 = 14.0 * DAY_MS;
 
-/// A peak lasts long enough to fill a retention of this length.
-const PEAK_MS: f64 = HOUR_MS;
-
 /// The nodes that hold the data. A cluster can have any number of them, while each shard of a leader has its own.
 pub(super) fn nodes(d: &DatasetView<'_>) -> Option<f64> {
+    nodes_with(d, copies(d))
+}
+
+fn nodes_with(d: &DatasetView<'_>, copies: Option<f64>) -> Option<f64> {
     let (p, r) = (d.partitioning().stated(), d.replication());
-    let is_cluster = d.stated().product().is_some_and(|product| product.kind() == ProductKind::Log)
-        || r.scheme().value == Some(Scheme::LeaderlessQuorum);
-    let of_shards = || copies(d).filter(|_| !is_cluster).map(|copies| copies * p.shards().unwrap_or(1) as f64);
+    let is_cluster = d.is_cluster() || r.scheme().value == Some(Scheme::LeaderlessQuorum);
+    let of_shards = || copies.filter(|_| !is_cluster).map(|copies| copies * p.shards().unwrap_or(1) as f64);
     p.nodes().map(|nodes| nodes as f64).or_else(of_shards).filter(|_| !d.is_opaque())
 }
 
+/// The same, or those of one copy: further replicas of a known product add nodes, and leave the data of each as it is.
+fn disks(d: &DatasetView<'_>) -> Option<f64> {
+    nodes_with(d, copies(d).or(d.stated().product().map(|_| 1.0)))
+}
+
 /// The stated replicas that its owner provides disks for.
-fn copies(d: &DatasetView<'_>) -> Option<f64> {
+pub(super) fn copies(d: &DatasetView<'_>) -> Option<f64> {
     let copies = d.replication().data_copies();
     let is_stated = copies.stated() || *d.replication().stated().scheme() == Some(Scheme::None);
     copies
@@ -49,7 +54,7 @@ struct Written {
     /// Per second at the mean rate, or at the peak where `unstated` names that mean.
     per_s: f64,
     unstated: Option<FieldRef>,
-    /// "15,000/s x 1 kB = 1.3 TB a day".
+    /// "15,000/s x 1 kB".
     text: String,
     trace: Provenance,
 }
@@ -63,13 +68,15 @@ fn written(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Option<Writte
     for x in cases.workloads(part) {
         trace.mention(if x.stated().rate_avg().is_some() && !is_brief { x.rate_avg() } else { x.rate_peak() });
     }
-    let (total, unstated) = if is_brief {
-        ("at the peak".to_owned(), None)
-    } else {
-        (format!("= {} a day", bytes(items * size * DAY_MS / 1000.0)), cases.unstated_mean(part))
-    };
-    let text = format!("{} x {} {total}", rate(items), bytes(size));
-    Some(Written { per_s: items * size, unstated, text, trace })
+    let text = format!("{}{} x {}", rate(items), if is_brief { " at the peak" } else { "" }, bytes(size));
+    Some(Written { per_s: items * size, unstated: cases.unstated_mean(part).filter(|_| !is_brief), text, trace })
+}
+
+impl Written {
+    /// "15,000/s x 1 kB = 1.3 TB a day".
+    fn daily(&self) -> String {
+        format!("{} = {} a day", self.text, bytes(self.per_s * DAY_MS / 1000.0))
+    }
 }
 
 pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<Row> {
@@ -82,6 +89,18 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
     });
     let log = log(cases, part, d, disk.as_ref());
     disk.into_iter().chain(log).collect()
+}
+
+/// A request may store only a reference to its content, so its size proves no shortage.
+pub(super) fn name_item_size(d: &DatasetView<'_>, row: &mut Row) {
+    let is_in_bytes = matches!(row.measure, Measure::Bytes | Measure::Bandwidth);
+    if is_in_bytes && row.trace.inputs.iter().any(|input| input.at.field.starts_with("req_bytes")) {
+        row.remarks.push("an item is taken to be as large as a request".to_owned());
+        if row.is_exceeded() {
+            row.trace.wait_for(d.at.field("item_bytes"));
+            row.runs_out_at = None;
+        }
+    }
 }
 
 /// The stated time for which items are kept, ms.
@@ -115,18 +134,21 @@ fn volume(d: &DatasetView<'_>, written: Option<&Written>, t: &mut Provenance) ->
     }
     let (written, ms) = written.zip(kept)?;
     t.extend(&written.trace);
-    let text = format!("{}, x {}", written.text, time(ms));
+    let each = if ms > DAY_MS { format!("{},", written.daily()) } else { written.text.clone() };
+    let text = format!("{each} x {}", time(ms));
     Some(Volume { bytes: written.per_s * ms / 1000.0, text, is_measured: false, may_reach: None })
 }
 
 fn disk(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, written: Option<&Written>) -> Option<Row> {
-    let (disk, nodes) = (d.node_disk(), nodes(d));
+    let (disk, nodes) = (d.node_disk(), disks(d));
     let subject = if nodes > Some(1.0) { "data of each node" } else { "data" };
-    let mut row = Row::new(d.at, Resource::Disk, subject, Measure::Bytes, disk.at);
+    let mut row = Row { medium: d.medium(), ..Row::new(d.at, Resource::Disk, subject, Measure::Bytes, disk.at) };
     let copies = copies(d).map_or(1.0, |copies| copies.min(nodes.unwrap_or(copies)));
     let Some(Volume { bytes: size, mut text, is_measured, may_reach }) = volume(d, written, &mut row.trace) else {
-        let written = written.filter(|own| only_appends(d) && own.unstated.is_none())?;
-        let because = format!("{}, and no retention is stated", written.text);
+        let Some(written) = written.filter(|own| only_appends(d) && own.unstated.is_none()) else {
+            return by_keys(cases, part, d, copies, row);
+        };
+        let because = format!("{}, and no retention is stated", written.daily());
         let has = row.trace.num(disk).filter(|_| nodes.is_some() || d.is_opaque());
         let full_in = has.map(|has| 1000.0 * has * nodes.unwrap_or(1.0) / (written.per_s * copies));
         return Some(Row { because, has, full_in, doubt: Some(d.at.field("size")), ..row });
@@ -156,16 +178,27 @@ fn disk(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, written: Option<&Wr
     row.has = disk.stated().then(|| row.trace.num(disk)).flatten();
     if nodes.is_none() && !d.is_opaque() && row.has.is_some() {
         // A copy that fits on one disk fits on any number of nodes.
-        let field = d.at.field(if self::copies(d).is_some() { "partitioning.nodes" } else { "replication.n" });
-        if row.has < Some(total) {
-            row.trace.wait_for(field);
+        let is_counted = self::copies(d).is_some();
+        if let Some(has) = row.has.filter(|has| (f64::MIN_POSITIVE..total).contains(has)) {
+            row.trace.wait_for(d.at.field(if is_counted { "partitioning.nodes" } else { "replication.n" }));
+            let nodes = count(number((total / has).ceil()), "node");
+            row.remarks.push(format!(
+                "at {} a node, {} takes {nodes}",
+                bytes(has),
+                if is_counted { "that" } else { "one copy" }
+            ));
         }
+    }
+    if self::copies(d).is_none() && d.partitioning().stated().nodes() > &Some(1) && nodes.is_some() {
+        row.doubt = Some(d.at.field("replication.n"));
+        row.remarks.push("that is one copy".to_owned());
     }
     if !is_measured {
         let adding = if only_appends(d) { "" } else { ", if each write adds an item" };
         row.remarks.push(format!("uncompressed{adding}"));
     }
-    let is_certain = is_measured || only_appends(d);
+    // A cache evicts the items that do not fit.
+    let is_certain = (is_measured || only_appends(d)) && !d.is_cache();
     let mut row = Row {
         need: Some(each),
         because: if text == bytes(each) { "its stated size".to_owned() } else { text },
@@ -174,6 +207,25 @@ fn disk(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, written: Option<&Wr
     };
     grow(cases, part, d, written.map(|own| own.per_s).zip(may_reach), (each / size, &mut row));
     Some(row)
+}
+
+/// The data of one item for each key. A key may have more, so this shows a shortage and nothing else.
+fn by_keys(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, copies: f64, mut row: Row) -> Option<Row> {
+    let counts = cases.workloads(part).map(|x| x.key_count()).filter(Known::stated);
+    let keys = row.trace.take(counts.max_by_key(|known| known.value).filter(|_| !only_appends(d))?)? as f64;
+    let size = row.trace.num(Some(d.item_bytes_p50()).filter(Known::stated)?).filter(|size| *size > 0.0)?;
+    let (nodes, total) = (disks(d), keys * size * copies);
+    let has = row.trace.num(d.node_disk()).filter(|_| nodes.is_some() || d.is_opaque());
+    let replicas = if copies > 1.0 { format!(" x {}", count(copies, "replica")) } else { String::new() };
+    let spread = nodes.filter(|nodes| *nodes > 1.0).map(|nodes| format!(", on {}", count(nodes, "node")));
+    let because = format!(
+        "{} x {}{replicas} = {}{}, if each key has one item",
+        count(number(keys), "key"),
+        bytes(size),
+        bytes(Measure::Bytes.at_least(total)),
+        spread.unwrap_or_default()
+    );
+    Some(Row { need: Some(total / nodes.unwrap_or(1.0)), has, because, doubt: Some(d.at.field("size")), ..row })
 }
 
 /// Adds the growth of the data, and the time until the disk is full. `share` is the part of one copy that a node holds.
@@ -197,9 +249,9 @@ fn grow(
         });
         row.full_in = free.map(|free| 1000.0 * free / (per_s * share));
     } else if let Some((per_s, most)) = written.filter(|_| stated.is_none()) {
-        let fills = room.filter(|has| most * share > *has);
-        let end = match fills {
-            Some(has) => format!(" and is full in {}", time_left(1000.0 * (has - each) / (per_s * share))),
+        row.may_fill_in = room.filter(|has| most * share > *has).map(|has| 1000.0 * (has - each) / (per_s * share));
+        let end = match row.may_fill_in {
+            Some(ms) => format!(" and is full in {}", time_left(ms)),
             None if most.is_finite() => format!(" to {}", bytes(most * share)),
             None => String::new(),
         };
@@ -207,13 +259,18 @@ fn grow(
             "if each write adds an item, it grows by {} a day{end}",
             bytes(per_s * share * DAY_MS / 1000.0)
         ));
-    } else if let Some(growth) = super::first_limit::growth(cases.workloads(part)).filter(|_| stated.is_none()) {
+    } else if let Some(growth) = cases.growth(part, true).filter(|_| stated.is_none() && follows_load(d)) {
         let yearly = crate::text::number::whole_percent(growth);
         row.remarks.push(format!("{} in a year, if it grows by {yearly} like the load", bytes(each * (1.0 + growth))));
         row.full_in = room.map(|has| YEAR_MS * (has / each).ln() / growth.ln_1p());
     } else if d.stated().size().is_none() {
         row.runs_out_at = room.filter(|_| row.trace.is_proven()).map(|has| has / each);
     }
+}
+
+/// Whether its data can follow the load within a year. Most of a long retention holds earlier writes.
+fn follows_load(d: &DatasetView<'_>) -> bool {
+    retention(d, &mut Provenance::new()).is_none_or(|ms| ms <= YEAR_MS / 4.0)
 }
 
 /// A log that is too short ends before a new replica has its copy, and one without a limit fills the disk.
@@ -236,9 +293,9 @@ fn log(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, disk: Option<&Row>) 
         let free = disk.and_then(|disk| Some(disk.has? - disk.need?)).filter(|free| *free >= 0.0);
         let because = match free {
             Some(free) => format!(
-                "a reader that stops fills the disk in {} free / {shown} = {}",
-                bytes(free),
-                time_left(1000.0 * free / per_s)
+                "a reader that stops fills the disk in {} ({} free / {shown})",
+                time_left(1000.0 * free / per_s),
+                bytes(free)
             ),
             None => format!("a reader that stops fills the disk at {shown}"),
         };
@@ -246,18 +303,25 @@ fn log(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, disk: Option<&Row>) 
         return Some(Row { because, is_risk: true, ..row });
     };
     row.trace.note(row.field, Origin::Stated, Shown::Text(size.to_string().into()));
-    row.remarks.push(format!("it holds {} / {shown} = {}", bytes(size.get()), show_ms(1000.0 * size.get() / per_s)));
+    row.remarks.push(format!(
+        "it holds {} of writes ({} / {shown})",
+        show_ms(1000.0 * size.get() / per_s),
+        bytes(size.get())
+    ));
     let speed = p
         .stated()
         .rebalance()
         .as_ref()
         .and_then(|own| if let Or::A(speed) = own.throttle? { Some(speed.get()) } else { None });
+    let link = d.system().topology().stated().region_bandwidth().map(Bandwidth::get);
+    let link = link.filter(|link| super::link::is_used_by(d) && speed.is_some_and(|own| own > *link));
+    let (speed, which) = link.map_or((speed, "a new replica"), |link| (Some(link), "a replica in another region"));
     let Some((data, speed)) = disk.and_then(|disk| disk.need).zip(speed.filter(|speed| *speed > 0.0)) else {
         let doubt = d.at.field(if speed.is_none() { "partitioning.rebalance.throttle" } else { "size" });
         return Some(Row { has: Some(size.get()), doubt: Some(doubt), ..row });
     };
     let because = format!(
-        "copying {} to a new replica at {} takes {}",
+        "copying {} to {which} at {} takes {}",
         bytes(data),
         Measure::Bandwidth.show(speed),
         show_ms(1000.0 * data / speed)

@@ -1,4 +1,4 @@
-//! The requests and the bytes that a dataset, its nodes, its shards and the link between regions have to carry.
+//! The requests and the bytes that a dataset, its nodes and its shards have to carry.
 
 use super::Subject;
 use super::cases::{Case, Cases, Kind};
@@ -40,8 +40,8 @@ pub(super) fn load(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
     let is_mixed = cases.unstated_mix(part).is_none();
     let node = is_mixed.then(|| store.node()).flatten();
     let whole = (node.is_none() || d.stated().capacity().is_some()).then(|| store.whole(node.is_none())).flatten();
-    let split =
-        [store.shard(0), store.shard(1), store.item(), store.network()].into_iter().flatten().filter(|_| is_mixed);
+    let split = [store.shard(0), store.shard(1), store.item(), store.network(), super::quotas::readers(cases, part, d)];
+    let split = split.into_iter().flatten().chain(super::quotas::units(cases, part, d)).filter(|_| is_mixed);
     whole.into_iter().chain(node).chain(split).collect()
 }
 
@@ -85,10 +85,19 @@ impl Store<'_> {
         let (p, writes) = (self.d.partitioning(), worst.case.demand.parts[part].written);
         let is_uncounted = p.shard_cap_rps_w().stated() && p.stated().shards().is_none() && !cases.is_called(part);
         let each = p.shard_cap_rps_w().value.map(Rate::get).filter(|each| is_uncounted && *each > 0.0);
-        let remarks = Vec::from_iter(each.map(|each| {
+        let shards = each.map(|each| {
             format!("at {} a shard, that takes {}", rate(each), count(number((writes / each).ceil()), "shard"))
-        }));
+        });
+        let units = super::quotas::in_units(cases, worst.case, part, self.d);
+        let remarks = shards.into_iter().chain(units).chain(self.batches(worst.case)).collect();
         Some(Row { remarks, ..row }.needing(worst, has, &arithmetic))
+    }
+
+    /// Some stores are sized by items and not by calls.
+    fn batches(&self, case: &Case) -> Option<String> {
+        let own = case.demand.parts[self.part];
+        (exceeds(own.written, own.operations[1]) && self.cases.unstated_mix(self.part).is_none())
+            .then(|| format!("with their batches, the writes carry {} items/s", number(own.written)))
     }
 
     fn on_node(&self, case: &Case) -> Option<(NodeShare, [f64; 2])> {
@@ -147,6 +156,13 @@ impl Store<'_> {
         if reads > 0.0 && node.left > 1.0 && spread_reads(d) == 0.0 && has.is_some_and(|has| exceeds(worst.need, has)) {
             row.trace.take(d.replication().read_path());
         }
+        let too_few = d.uncounted_nodes().zip(has.filter(|has| *has > 0.0 && exceeds(worst.need, *has)));
+        if let Some((field, has)) = too_few {
+            let nodes = ((reads * asked + writes * first.left) / has).ceil().max(first.left + 1.0);
+            row.trace.wait_for(field);
+            row.remarks.push(format!("at {} a node, that takes {} or more", rate(has), count(number(nodes), "node")));
+        }
+        row.remarks.extend(self.batches(worst.case));
         Some(row.needing(worst, has, &arithmetic))
     }
 
@@ -242,10 +258,11 @@ impl Store<'_> {
         ))
     }
 
-    /// For a broker, whose nodes are limited by bytes and not by requests, and wherever the bandwidth of a node is stated.
+    /// For a broker or an object store, which are limited by bytes and not by requests, and wherever the bandwidth of a node is stated.
     fn network(&self) -> Option<Row> {
         let (cases, d, nic) = (self.cases, self.d, self.d.system().topology().node_capacity_nic());
-        let is_broker = !cases.is_called(self.part) || d.stated().product().is_some_and(StoreProduct::carries_messages);
+        let moves_bytes = |product: StoreProduct| product.carries_messages() || product.stores_objects();
+        let is_broker = !cases.is_called(self.part) || d.stated().product().is_some_and(moves_bytes);
         let mut row = self.row(Resource::Bandwidth, "", Measure::Bandwidth, nic.at);
         let size =
             cases.item_bytes(self.part, d, &mut row.trace).filter(|_| is_broker || nic.stated() && !d.is_opaque())?;
@@ -271,52 +288,16 @@ impl Store<'_> {
                     count(all, "node")
                 ),
             )
+        } else if reads == 0.0 && node.sent == node.left - 1.0 && node.sent > 1.0 {
+            let each = rate(worst.need / size / node.sent);
+            ("traffic of the busiest node", format!("it sends {each} x {} to {} followers", bytes(size), node.sent))
         } else {
             ("traffic of the busiest node", format!("it sends or stores {} x {}", rate(worst.need / size), bytes(size)))
         };
         let has = nic.stated().then(|| row.trace.num(nic)).flatten();
+        if is_even && super::storage::copies(d).is_none() {
+            row.doubt = row.doubt.or(Some(d.at.field("replication.n")));
+        }
         Some(Row { subject: subject.into(), ..row }.needing(worst, has, &arithmetic))
     }
-}
-
-/// Each write crosses the link to another region once.
-pub(super) fn region_link(cases: &Cases<'_>) -> Option<Row> {
-    let (w, field) = (cases.w, FieldRef::single("topology", "region_bandwidth"));
-    let mut row = Row::new(
-        FieldRef::single("topology", ""),
-        Resource::Bandwidth,
-        "link between regions",
-        Measure::Bandwidth,
-        field,
-    );
-    let mut stores = Vec::new();
-    for d in w.datasets().filter(|d| d.replication().stated().placement().is_some() && d.replication().spans_regions())
-    {
-        let Some(part) = w.network().part(&d.at).filter(|part| cases.peak().parts[*part].admitted > 0.0) else {
-            continue;
-        };
-        let ((inputs, doubt), size) = (cases.inputs(part), cases.item_bytes(part, &d, &mut row.trace));
-        let lacking = cases.unstated_mix(part).or(size.is_none().then(|| d.at.field("item_bytes")));
-        row.trace.mention_all(&inputs);
-        row.doubt = row.doubt.or(lacking).or(doubt);
-        stores.extend(size.filter(|_| lacking.is_none()).map(|size| (part, size)));
-    }
-    // Writes that no other region gets need no link.
-    let is_linked = |case: &Case| case.world.events.is_empty() && case.kind != Kind::Degraded;
-    let worst = cases.worst(|case| {
-        is_linked(case).then(|| stores.iter().map(|(part, size)| case.demand.parts[*part].written * size).sum())
-    })?;
-    let terms = stores
-        .iter()
-        .map(|(part, size)| format!("{} writes/s x {}", number(worst.case.demand.parts[*part].written), bytes(*size)));
-    let sum = if stores.len() > 4 {
-        format!("the writes of {} datasets", stores.len())
-    } else {
-        terms.collect::<Vec<_>>().join(" + ")
-    };
-    let has = w.topology().stated().region_bandwidth().map(Bandwidth::get);
-    let is_two_way = w.datasets().any(|d| {
-        d.replication().spans_regions() && d.replication().scheme().value.is_some_and(Scheme::is_multi_writer)
-    });
-    Some(row.needing(worst, has, &format!("{sum}{}", if is_two_way { ", both directions together" } else { "" })))
 }

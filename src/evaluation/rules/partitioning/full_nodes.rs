@@ -9,8 +9,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for row in sizing(w).problems(&[Resource::Disk]) {
         crate::evaluation::rules::shortages::report(rule, row, out, |finding| {
             let short = row.need.zip(row.has).filter(|(_, has)| *has > 0.0 && row.is_exceeded());
+            let medium = row.medium;
             let Some((d, (need, has))) = w.dataset(row.name()).zip(short) else {
-                return finding.advise("use larger disks, or delete old data");
+                return finding.advise(format!("give each node more {medium}, or delete old data"));
             };
             let disk = row.measure.show(row.measure.at_least(need / super::FULL));
             let finding =
@@ -24,9 +25,11 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                             whole(needed),
                         )
                     }
-                    None => {
-                        finding.fix(3, format!("use disks of {disk}"), vec![Edit::set(row.field.to_string(), disk)])
-                    }
+                    None => finding.fix(
+                        3,
+                        format!("give each node {disk} of {medium}"),
+                        vec![Edit::set(row.field.to_string(), disk)],
+                    ),
                 };
             finding.advise("move old data to cheaper storage")
         });

@@ -7,7 +7,10 @@ use crate::evaluation::rules::prelude::*;
 rule!("PRT-02" "hot-shard" Error Justified Overload, "the hottest shard is near its capacity", suppressed_by ["PRT-03", "PRT-01"], reads ["D35"], topic Partitioning, breaks [Load]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
-    for d in w.datasets().filter(|d| d.partitioning().stated().shards().is_some()) {
+    // The stated rate of a node says more than the default for a shard, and the table of capacity compares it.
+    let is_by_node =
+        |d: &DatasetView<'_>| d.stated().node_capacity().is_some() && d.partitioning().stated().shard_cap().is_none();
+    for d in w.datasets().filter(|d| d.partitioning().stated().shards().is_some() && !is_by_node(d)) {
         let mut t = out.trace();
         let Some(hot) = out.needed(Hottest::for_dataset(rule, w, &d, out, &mut t), rule, &d.at, &t) else { continue };
         if !hot.full() {

@@ -188,7 +188,9 @@ fn check_service(
         if !worst.after.is_finite() {
             return finding.advise("spread the instances over more zones");
         }
-        if w.stated().shed().contains_key(s.id) {
+        // A consumer that sheds would drop messages which their queue can hold.
+        let consumes = w.queues().any(|q| !q.is_awaited() && q.worker().is_some_and(|own| own.id == s.id));
+        if consumes || w.stated().shed().contains_key(s.id) {
             return finding;
         }
         let path = format!("shed.{}", s.id);

@@ -15,7 +15,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         known.insert(row.at, Grade::Warning);
         super::report(rule, row, out, |finding| {
             finding.advise(match row.subject {
-                Subject::BurstWait => "give bulk work its own queue and consumers, or add consumers",
+                Subject::BurstWait => "give bulk work its own queue, or raise the rate that limits it",
                 Subject::BatchWait => "send a batch after a time limit too",
                 Subject::Rebuild => "keep changes for longer, or add consumers for a rebuild",
                 _ => "keep more messages, or keep them for longer",

@@ -35,7 +35,7 @@ pub(super) fn report(rule: &'static Rule, row: &Row, out: &mut Out<'_>, fixes: i
         std::iter::once(&row.at).chain(row.failure.iter().filter(|_| row.resource == Resource::Recovery)).collect();
     out.report_at(severity.min(rule.severity), rule, &at, row.trace.clone(), |finding| {
         // A finding also stands in the prose of a document, where `=` sets a field.
-        let explanation = row.explanation().replace(" = ", " is ");
+        let explanation = row.arithmetic().replace(" = ", " is ");
         let finding = finding
             .says(format!("{}{} {}", row.comparison(), if row.need.is_some() { ";" } else { ":" }, explanation))
             .because(row.field);

@@ -20,6 +20,11 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         for q in w.queues() {
             known.extend(q.worker().zip(known.get(&q.at).copied()).map(|(s, grade)| (s.at, grade)));
         }
+        // So does a cache for its store.
+        for c in w.caches().filter(|c| known.contains_key(&c.at)).collect::<Vec<_>>() {
+            let store = c.backing().and_then(|own| own.service.map(|s| s.at).or(own.dataset.map(|d| d.at)));
+            known.extend(store.zip(known.get(&c.at).copied()));
+        }
         known
     };
     let at_peak = by(&|other| other.breaks.contains(&PromiseKind::Load));

@@ -36,8 +36,8 @@ fn capacities(d: &DatasetView<'_>, shards: f64) -> Vec<(&'static str, f64)> {
         return Vec::new();
     }
     let writes = Some(d.partitioning().shard_cap_rps_w()).filter(Known::stated).and_then(|cap| cap.value);
-    let both =
-        [("reads", dataset_capacity(d).map(|found| found.per_s)), ("writes", writes.map(|each| each.get() * shards))];
+    let reads = dataset_capacity(d).filter(|found| found.at != d.node_rate().at || d.uncounted_nodes().is_none());
+    let both = [("reads", reads.map(|found| found.per_s)), ("writes", writes.map(|each| each.get() * shards))];
     both.into_iter().filter_map(|(operations, per_s)| Some((operations, per_s.filter(|x| *x > 0.0)?))).collect()
 }
 

@@ -110,7 +110,7 @@ pub(super) static KEYS: &[Key] = &[
     key("dataset", "max_staleness staleness", Field("staleness_bound")),
     key("dataset", "source_of_truth", Field("system_of_record")),
     key("dataset", "ttl", Field("retention")),
-    key("dataset", "disk_size", Field("disk")),
+    key("dataset", "disk_size memory maxmemory", Field("disk")),
     key("dataset", "operations", Field("operation")),
     key("dataset", "conflict_resolution", Field("conflict_policy")),
     key("replication", "replicas factor replication_factor copies nodes members", Replicas),
@@ -310,6 +310,11 @@ pub(super) static ADVICE: &[(&str, &str, &str)] = &[
     ("call", "protocol transport", "no number depends on the protocol; keep it as a comment"),
     ("cache", "product engine type", "no number depends on the product of a cache; keep it as a comment"),
     ("queue", "key partition_key", "write `ordering = \"per_key\"`, and keep the name of the key as a comment"),
+    (
+        "service",
+        "concurrency reserved_concurrency",
+        "write a table `[limit.NAME]` with `service`, `kind = \"threads\"`, `scope = \"fleet\"` and `limit`",
+    ),
     ("call", "optional", "write `critical = false` if the caller can respond without it"),
     (
         "queue",

@@ -70,6 +70,8 @@ struct Walk<'a> {
     rates: Vec<Vec<f64>>,
     replies: Vec<Vec<Reply>>,
     attempts: Vec<Vec<f64>>,
+    /// The first pool that was too small; callees come before their callers.
+    first_full: Option<Limit>,
     out: Served,
 }
 
@@ -97,6 +99,7 @@ impl<'a> Walk<'a> {
             rates: vec![vec![0.0; parts]; sources],
             replies: vec![vec![Reply::default(); parts]; sources],
             attempts: vec![vec![1.0; edges]; sources],
+            first_full: None,
             out: Served::default(),
         }
     }
@@ -116,9 +119,45 @@ impl<'a> Walk<'a> {
                 break;
             }
         }
-        self.drop_symptoms(causes.unwrap_or_default());
+        let causes: Vec<Limit> = causes.unwrap_or_default();
+        if causes.is_empty() {
+            self.blame_pool();
+        }
+        self.drop_symptoms(causes);
         self.note_backlogs();
         (self.out, self.stations.iter().any(|station| station.is_collapsed))
+    }
+
+    /// The pool of an edge that users need, if it is too small for calls which all end after `ms`.
+    fn full_pool(&self, edge: usize, ms: f64) -> Option<Limit> {
+        let (link, per_s) = (&self.model.links[edge], self.traffic[edge].per_s);
+        let part = link.edge.from;
+        let is_needed = self.model.is_needed[part] && link.edge.kind == EdgeKind::Waits && !link.policy.is_optional;
+        let gate = *link.policy.gates.iter().find(|gate| gate.unit == Unit::Pool && is_needed && ms.is_finite())?;
+        let passage = gate.pass(per_s, ms, self.stations[part].running / self.model.imbalance(part), 1.0);
+        let cause = Cause::Gate { gate, passage, per_s, ms, stall: None, is_moot: false };
+        let lost = 1.0 - passage.share;
+        exceeds(passage.need, passage.supply).then_some(Limit {
+            part,
+            edge: Some(edge),
+            cause,
+            lost,
+            calls: 1.0,
+            is_chance: false,
+            is_needed,
+        })
+    }
+
+    /// The callers of a full pool fill their own, until that pool gets no more requests. It is still the cause.
+    fn blame_pool(&mut self) {
+        let Some(pool) = self.first_full else { return };
+        let limits = &mut self.out.limits;
+        let is_hidden = limits.iter().all(|limit| (limit.part, limit.edge) != (pool.part, pool.edge));
+        let has_no_stall = self.state.conditions.iter().all(|condition| condition.slow.is_none());
+        if is_hidden && has_no_stall && limits.iter().any(Limit::waits_for_ever) {
+            limits.retain(|limit| limit.edge.is_none() || !limit.waits_for_ever());
+            limits.insert(0, pool);
+        }
     }
 
     /// The retries against a part that is overloaded without them overload other parts too. Only the first is a cause.
@@ -202,8 +241,8 @@ impl<'a> Walk<'a> {
     /// Passes a rate through a gate, and notes what that rejects.
     fn pass(&mut self, gate: &Gate, part: usize, edge: Option<usize>, per_s: f64, ms: f64) -> Passage {
         let station = self.stations[part];
-        let passage =
-            gate.pass(per_s, ms, station.running / (1.0 + self.model.parts[part].imbalance), self.growth(part, per_s));
+        let left = if gate.is_measured() { self.state.conditions[part].left } else { station.running };
+        let passage = gate.pass(per_s, ms, left / self.model.imbalance(part), self.growth(part, per_s));
         self.out.doubts.extend(gate.doubt(&passage).map(|field| (part, field)));
         let stall = Some(station.stall).filter(|stall| {
             edge.is_none() && gate.counts_time() && stall.share > 0.0 && 2.0 * stall.share * stall.ms >= ms
@@ -216,13 +255,9 @@ impl<'a> Walk<'a> {
     /// The second step: what the gates and the capacity of a part admit.
     fn admit(&mut self, i: usize, offered: f64) {
         let (part, condition) = (&self.model.parts[i], self.state.conditions[i]);
-        // An autoscaler watches the utilisation and not the pools, and it comes too late for a failure.
+        // An autoscaler comes too late for a failure.
         let usual = self.healthy.map_or(offered, |healthy| healthy.admitted[i]);
-        let scaled = part
-            .scaling
-            .zip(part.capacity)
-            .map_or(1.0, |((now, target), capacity)| (now * usual / capacity / target).clamp(now, 1.0));
-        let before = Station { running: condition.left * scaled, ..self.stations[i] };
+        let before = Station { running: condition.left * self.model.running(i, usual), ..self.stations[i] };
         self.stations[i] =
             Station { admitted: 1.0, processed: 1.0, wait_ms: 0.0, spread: 0.0, is_collapsed: false, ..before };
         if let Some(stop) = condition.stop {
@@ -237,7 +272,9 @@ impl<'a> Walk<'a> {
         }
         let (mut share, mut wanted) = (1.0, offered);
         for gate in &part.gates {
-            let passed = self.pass(gate, i, None, offered * share, before.held_ms).share;
+            // One thread of a consumer handles a whole batch.
+            let batch = if gate.counts_time() { part.batch.max(1.0) } else { 1.0 };
+            let passed = self.pass(gate, i, None, offered * share / batch, before.held_ms).share;
             (share, wanted) = (share * passed, if gate.counts_time() { wanted } else { wanted * passed });
         }
         (self.stations[i].admitted, self.out.admitted[i]) = (share, offered * share);

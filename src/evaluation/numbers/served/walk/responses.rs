@@ -178,6 +178,9 @@ impl Walk<'_> {
             attempt_ms.max(traffic.attempt_ms),
             self.stations[from].running / (1.0 + self.model.parts[from].imbalance),
         );
+        if passed < 1.0 && self.first_full.is_none() {
+            self.first_full = self.full_pool(edge, attempt_ms);
+        }
         // A bulkhead keeps threads free while its callee stalls, however large the parts are.
         if passed < 1.0 && (self.unlimited.is_none() || callee.stall.share > 0.0) {
             callee.flaky = either(callee.flaky, 1.0 - passed);

@@ -28,7 +28,7 @@ impl DatasetView<'_> {
     }
 
     /// Whether it is stated that all reads return the latest write.
-    fn reads_latest(&self) -> bool {
+    pub(crate) fn reads_latest(&self) -> bool {
         let from_leader = |path: Known<ReadPath>| {
             path.stated()
                 && !matches!(path.value, Some(ReadPath::Nearest | ReadPath::Follower | ReadPath::FollowerSession))
