@@ -189,10 +189,13 @@ impl<D: Dimension> Quantity<D> {
             return Err(format!("{}; add a unit", expected::<D>()));
         }
         let near = D::UNITS.iter().find(|u| u.suffix.eq_ignore_ascii_case(rest)).map(|u| u.suffix);
-        Err(match near {
-            Some(s) => format!("{}; did you mean \"{}{s}\"?", expected::<D>(), show_number(number)),
-            None => expected::<D>(),
-        })
+        Err(
+            match near.map(|s| format!("did you mean \"{}{s}\"?", show_number(number))).or(converted::<D>(number, rest))
+            {
+                Some(hint) => format!("{}; {hint}", expected::<D>()),
+                None => expected::<D>(),
+            },
+        )
     }
 }
 
@@ -254,6 +257,30 @@ fn rate_alias(rest: &str) -> Option<(f64, &'static str)> {
         _ => return None,
     };
     unit(tail).map(|suffix| (factor, suffix))
+}
+
+/// The way to write a value whose unit is usual, but not one of a brief.
+fn converted<D: Dimension>(number: f64, rest: &str) -> Option<String> {
+    let rest = rest.to_lowercase();
+    let is_monthly = ["/month", "/mo", "per month", "a month"].iter().any(|end| rest.ends_with(end));
+    match D::NAME {
+        GrowthDim::NAME if is_monthly && rest.starts_with('%') => {
+            let yearly = 100.0 * ((1.0 + number / 100.0).powi(12) - 1.0);
+            Some(format!("{}% a month compounds to \"{}%/y\"", show_number(number), show_number(significant(yearly))))
+        }
+        SpanDim::NAME => {
+            let days = [("y year years", 365.0), ("mo month months", 30.0), ("w week weeks", 7.0)];
+            let (_, days) = days.iter().find(|(words, _)| words.split(' ').any(|word| word == rest))?;
+            Some(format!("did you mean \"{}d\"?", show_number(number * days)))
+        }
+        RateDim::NAME if is_monthly => {
+            Some(format!("a month of 30 days gives \"{}/d\"", show_number(significant(number / 30.0))))
+        }
+        RateDim::NAME if matches!(&*rest, "wcu" | "rcu") => {
+            Some("divide capacity units by those of one item, to get requests".to_owned())
+        }
+        _ => None,
+    }
 }
 
 /// Any unit of size over a period: `GB/day`, `TiB per year`.

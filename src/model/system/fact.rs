@@ -222,7 +222,7 @@ impl fmt::Display for Shown {
             }
             Self::PerSecond(x) => write!(f, "{}", rounded(Rate::base(*x))),
             Self::Share(x) => write!(f, "{}%", show_number(x * 100.0)),
-            Self::Bytes(x) => write!(f, "{}", Size::natural(*x)),
+            Self::Bytes(x) => write!(f, "{}", exact_size(*x)),
             Self::Word(w) => f.write_str(w),
             Self::Text(t) => f.write_str(t),
         }
@@ -237,6 +237,16 @@ fn rounded<D: Dimension>(q: Quantity<D>) -> Quantity<D> {
     }
     let factor = 10f64.powi(5 - x.abs().log10().floor() as i32);
     q.with_number((x * factor).round() / factor)
+}
+
+/// A size that was written in a binary unit gets that unit back: "2 TiB", and not "2.19902 TB".
+fn exact_size(bytes: f64) -> Size {
+    let decimal = rounded(Size::natural(bytes));
+    let binary =
+        ["PiB", "TiB", "GiB", "MiB", "KiB"].into_iter().filter_map(|unit| Size::parse(&format!("1 {unit}")).ok());
+    let fitting = binary.filter(|one| one.get() <= bytes).map(|one| rounded(one.with_number(bytes / one.get())));
+    let is_exact = |size: &Size| (size.get() - bytes).abs() <= 1e-12 * bytes;
+    std::iter::once(decimal).chain(fitting).find(is_exact).unwrap_or(decimal)
 }
 
 /// Conversion of a field's value for a list of inputs.

@@ -118,3 +118,34 @@ fn the_growth_of_another_workload_gives_no_date() {
             .starts_with("api runs out of capacity first, at 2 times today's peak.")
     );
 }
+
+#[test]
+fn a_usual_unit_that_a_brief_lacks_is_converted_in_the_error() {
+    for (line, hint) in [
+        ("workload.web.growth = '5%/month'", "5% a month compounds to \"79.6%/y\""),
+        ("workload.web.rate_avg = '60000000/month'", "gives \"2000000/d\""),
+        ("dataset.db.retention = '5 years'", "did you mean \"1825d\"?"),
+        ("dataset.db.capacity = '10000 WCU'", "divide capacity units by those of one item"),
+        ("service.resize.concurrency = 100", "`kind = \"threads\"`"),
+    ] {
+        let sandbox = crate::cli_support::Sandbox::new();
+        sandbox.write("a.brief.toml", &format!("schema = 6\n{line}\n"));
+        let ran = sandbox.run(&["derive", "a.brief.toml"]);
+        let said = ran.err.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(ran.code == 2 && said.contains(hint), "{line}: {said}");
+    }
+}
+
+#[test]
+fn a_size_keeps_its_binary_unit_in_inputs_and_no_finding_has_more_digits_than_it_deserves() {
+    for size in ["7 TiB", "1.3 TiB", "1500 GiB", "2.5 TB"] {
+        let brief = format!(
+            "schema = 6\ndataset.db = {{ size = '{size}', partitioning = {{ shards = 3, shard_cap.bytes = '100 GB' }} }}\n"
+        );
+        let t = table(&brief);
+        assert_eq!(row(&t, "db, data")["inputs"][0]["value"], size);
+        let full = findings(&brief).into_iter().find(|own| own.contains(" in 3 shards is ")).unwrap();
+        let each = full.split(" is ").nth(1).unwrap().split(' ').next().unwrap();
+        assert!(each.bytes().filter(u8::is_ascii_digit).count() <= 3, "{full}");
+    }
+}

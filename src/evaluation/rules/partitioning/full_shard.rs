@@ -21,7 +21,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     t.take(p.shard_cap_bytes());
     out.report(rule, &[&d.at], t, |finding| {
         let needed = (size.get() / limit.get()).ceil() as u64;
-        let each = Size::natural(each);
+        let each = Amount::Bytes(each);
         finding
             .about(format!("{size} in {shards} shards is {each} each, but a shard can hold only {limit}"))
             .fields(["partitioning.shards", "partitioning.shard_cap.bytes", "size"])
