@@ -114,7 +114,7 @@ impl Rule {
     /// The order among findings of one grade: by harm, and overload at every peak before overload after a failure.
     pub fn order(&self) -> (u8, bool) {
         let is_hot_shard = self.topic == Topic::Partitioning && self.breaks.contains(&super::PromiseKind::Load);
-        (self.concern as u8 + 1, self.topic != Topic::OverCapacity && !is_hot_shard)
+        (self.concern as u8 + 1, !matches!(self.topic, Topic::OverCapacity | Topic::Shortage) && !is_hot_shard)
     }
 
     /// How a scan treats it.

@@ -138,6 +138,10 @@ pub enum Topic {
     ChangeRollback,
     /// The steps of flows violate an invariant.
     Flows,
+    /// A part has too few threads, connections, shards or other resources for its load.
+    Shortage,
+    /// A restore or a move to another site misses the RTO or the RPO.
+    Recovery,
 }
 
 impl Topic {

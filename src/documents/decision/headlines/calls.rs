@@ -306,10 +306,11 @@ pub(super) fn overloaded(c: &Case<'_>) -> Option<RiskText> {
     let all = c.ids("service").into_iter().filter_map(|id| c.system.service(id));
     let s = all.reduce(|a, b| if use_of(&b) > use_of(&a) { b } else { a }).or_else(|| c.service())?;
     let name = code(s.id);
-    let (load, capacity) = load(&s)?;
+    // A stated utilisation can be too high although the rates fit.
+    let (load, capacity) = load(&s).filter(|_| use_of(&s) >= 1.0 - 1e-6)?;
     let (load, capacity) = (prose::rate(load, "requests"), prose::stated_rate(capacity, "requests"));
     let load = load.beside(&capacity);
-    let others = c.found.len() - 1;
+    let others = c.ids("service").len().saturating_sub(1);
     let more = if others == 0 {
         String::new()
     } else {
@@ -324,6 +325,20 @@ pub(super) fn overloaded(c: &Case<'_>) -> Option<RiskText> {
         requirement: format!("{name} must handle {load}"),
         question: format!("How should {name} handle the peak load?"),
         task: format!("how {name} handles the peak load"),
+    })
+}
+
+/// The message of the finding names the resource, and has its arithmetic.
+pub(super) fn too_small(c: &Case<'_>) -> Option<RiskText> {
+    // The pool of a call belongs to its caller.
+    let caller = c.call().and_then(|call| call.caller()).map(|s| *s.id);
+    let name = code(&caller.or(c.places().first()?.id)?);
+    Some(RiskText {
+        headline: format!("{name} is undersized"),
+        consequence: String::new(),
+        requirement: format!("{name} must handle its load"),
+        question: format!("How should {name} be sized?"),
+        task: format!("how to size {name}"),
     })
 }
 

@@ -6,7 +6,7 @@ mod data;
 mod hazards;
 
 pub use calls::retrying;
-use calls::{applied_twice, multiplied, outlived, overloaded, survivors, torn, unlimited_retries};
+use calls::{applied_twice, multiplied, outlived, overloaded, survivors, too_small, torn, unlimited_retries};
 use data::{
     both_claimed, conflicts, invariant, lost_place, lost_writes, missed_writes, own_writes, repeated, slow_failover,
     two_leaders, unavailable,
@@ -100,6 +100,7 @@ pub static HEADLINES: &[Headline] = &[
     Headline { topics: &[Topic::ColdCache], claims: &[], together: false, text: hazards::cold_cache },
     Headline { topics: &[Topic::UnknownProvider], claims: &[], together: false, text: hazards::unknown_provider },
     Headline { topics: &[Topic::OverCapacity], claims: &[], together: true, text: overloaded },
+    Headline { topics: &[Topic::Shortage], claims: &[], together: false, text: too_small },
     Headline { topics: &[Topic::RepeatedRequest], claims: &[], together: false, text: repeated },
     Headline { topics: &[Topic::Survivors], claims: &[], together: true, text: survivors },
     Headline { topics: &[Topic::Backup], claims: &[], together: true, text: no_backup },

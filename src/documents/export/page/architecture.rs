@@ -7,13 +7,12 @@ use super::subject::{Subject, shared};
 use crate::documents::decision::prose::{
     self, Paragraph, beside, list, not_stated, sentence, share, stated_time, time,
 };
-use crate::documents::decision::{by_pause, in_partition, warns};
+use crate::documents::decision::{by_pause, in_partition};
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::model_check::claims::Checked;
 use crate::evaluation::model_check::models::Property;
 use crate::evaluation::numbers::Amount;
 use crate::evaluation::promises::State;
-use crate::evaluation::rules::{Finding, Severity};
 use crate::model::brief::record::in_prose;
 use crate::model::brief::{
     CapStance, Consistency, FailureMode, Guarantee, Invariant, InvariantGuard, Level, PacelcElse, Sli, Stance,
@@ -343,15 +342,9 @@ fn guard(guard: Option<InvariantGuard>) -> &'static str {
 pub fn failure_assumptions(p: &Page<'_>) -> String {
     let w = p.system();
     let mut out = Paragraph::default();
-    // A finding about a failure means that the design does not tolerate it as stated.
-    let missed = |f: &FailureView<'_>| {
-        let about = |at: &FieldRef| at.kind == "failure" && at.id.as_ref() == Some(f.id);
-        let wrong = |x: &&Finding| (x.severity == Severity::Error && !x.rule.reports_missing()) || warns(x);
-        let is_broken =
-            |promise: &crate::evaluation::promises::Promise| promise.state == State::Broken && about(&promise.at);
-        p.argument.design.promises().all().iter().any(is_broken)
-            || p.report.open.iter().filter(wrong).flat_map(|x| &x.paths).any(about)
-    };
+    let promises = p.argument.design.promises().all();
+    let missed =
+        |f: &FailureView<'_>| promises.iter().any(|promise| promise.state == State::Broken && promise.at == f.at);
     let of = |wanted: Stance| -> Vec<String> {
         let all = w.failures().filter(|f| *f.stated().stance() == Some(wanted) && !missed(f));
         all.filter_map(|f| failure(&f)).collect()

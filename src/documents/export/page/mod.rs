@@ -207,7 +207,7 @@ pub static TOPICS: &[(&str, Writer, &[Topic])] = &[
     ("partitioning", design::partitioning, &[Topic::Partitioning, Topic::Survivors]),
     ("locks", design::locks, &[Topic::Locks, Topic::TwoHolders, Topic::LeaseMargin]),
     ("queues_caches", design::queues_caches, &[Topic::Queues, Topic::Backlog, Topic::ColdCache]),
-    ("overload", design::overload, &[Topic::Protection, Topic::OverCapacity, Topic::NoRecovery]),
+    ("overload", design::overload, &[Topic::Protection, Topic::OverCapacity, Topic::Shortage, Topic::NoRecovery]),
     ("partition_handling", risks::partition_handling, &[]),
     (
         "split_brain",
@@ -218,6 +218,7 @@ pub static TOPICS: &[(&str, Writer, &[Topic])] = &[
             Topic::LostInFailover,
             Topic::StaleLeader,
             Topic::SlowFailover,
+            Topic::Recovery,
             Topic::NoticedFailover,
         ],
     ),

@@ -3,7 +3,7 @@
 use crate::evaluation::numbers::served::{Cause, World, healthy};
 use crate::evaluation::rules::prelude::*;
 
-rule!("PRM-04" "peak-not-served" Error Justified Overload, "a part cannot serve the peak load", topic OverCapacity, breaks [Load]; looks_back);
+rule!("PRM-04" "peak-not-served" Error Justified Overload, "a part cannot serve the peak load", topic Shortage, breaks [Load]; looks_back);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let mut reported = out.reported(rule, &[PromiseKind::Load]);

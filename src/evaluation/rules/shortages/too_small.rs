@@ -3,7 +3,7 @@
 use crate::evaluation::numbers::sizing::{Resource, Subject, sizing};
 use crate::evaluation::rules::prelude::*;
 
-rule!("SIZ-01" "less-than-needed" Warn Justified Overload, "a part has less capacity than it needs", topic OverCapacity; looks_back);
+rule!("SIZ-01" "less-than-needed" Warn Justified Overload, "a part has less capacity than it needs", topic Shortage; looks_back);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     use Resource as R;
