@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use dsbench_core::simulation::engine::model::{Budget, NEVER, Plan, Probe, SECOND, Time, UNLIMITED};
+use dsbench_core::simulation::engine::model::{Budget, Effect, Harm, NEVER, Plan, Probe, SECOND, Time, UNLIMITED};
 use dsbench_core::simulation::engine::{Counts, LAST_SECONDS, Log, Tally};
 
 use super::build::{Design, rate_limit};
@@ -81,9 +81,17 @@ pub(super) fn cause(design: &Design, plan: &Plan, log: &Log) -> Cause {
     let breaker = after.breaker().filter(|_| until > from + 3);
     let start = (plan.fault.0 / SECOND) as usize;
     let instances = Window { design, log, seconds: start.min(from)..until }.instances().filter(|_| until > from + 3);
+    // Any pool is full while its callee stalls, so only the pools that a loss leaves are a cause.
+    let has_lost = |call: usize| {
+        plan.disturbances.iter().any(|d| {
+            matches!(d.effect, Effect::Station(i, Harm::LostClients(_)) if design.model.stations[i].calls.contains(&call))
+        })
+    };
+    let late = Window { design, log, seconds: start.min(from).midpoint(from)..from };
     instances
         .or(breaker)
         .or_else(|| after.drained(plan))
+        .or_else(|| late.pools_left(has_lost))
         .unwrap_or(Cause { culprit: Culprit::None, text: String::new() })
 }
 
@@ -173,6 +181,15 @@ impl Window<'_> {
         let text = format!(
             "The pools of {id} allow {places} calls at once. That is enough for {done}/s, and {wanted}/s arrive."
         );
+        Some(Cause { culprit: Culprit::Pool(id), text })
+    }
+
+    /// The pools of the instances that are left, if most attempts wait for them.
+    fn pools_left(&self, has_lost: impl Fn(usize) -> bool) -> Option<Cause> {
+        let (call, share) =
+            self.call_with_most(|c| c.pooled).filter(|(call, share)| *share > 0.9 && has_lost(*call))?;
+        let (id, share) = (self.design.calls[call], whole_percent(share));
+        let text = format!("The pools of {id} that are left are full: {share} of the attempts wait for a connection.");
         Some(Cause { culprit: Culprit::Pool(id), text })
     }
 

@@ -136,6 +136,7 @@ impl Effects<'_> {
                 () => (share * replicas + 1e-9).floor(),
             };
             self.add(Effect::Station(station, Harm::Lost(lost as u32)), 0.0, length);
+            self.add(Effect::Station(station, Harm::LostClients(share)), 0.0, length);
             if detect < length {
                 self.add(Effect::Station(station, Harm::Avoided(lost as u32)), detect, length);
             }

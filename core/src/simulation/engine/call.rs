@@ -48,6 +48,9 @@ pub(super) struct CallState<'a> {
     is_on_agenda: bool,
     hedge_tokens: f64,
     pub clients: HashMap<u32, u32>,
+    /// The clients that make new calls, and the places in the pool of each.
+    pub running: u32,
+    pub places: u32,
     pub meters: Vec<Meter>,
     pub counts: Counts,
 }
@@ -61,8 +64,20 @@ impl<'a> CallState<'a> {
             is_on_agenda: false,
             hedge_tokens: 0.0,
             clients: HashMap::default(),
+            running: model.clients,
+            places: model.guards.pool.map_or(u32::MAX, |pool| pool.size),
             meters: policies::meters(&model.guards.gates),
             counts: Counts::default(),
+        }
+    }
+
+    /// A scaled model may have too few clients to lose that share, so smaller pools make up the difference.
+    pub fn lose_clients(&mut self, share: f64) {
+        let left = f64::from(self.model.clients) * (1.0 - share);
+        self.running = ((left - 1e-9).ceil() as u32).max(1);
+        if let Some(pool) = self.model.guards.pool {
+            self.places =
+                ((f64::from(pool.size) * left / f64::from(self.running)).round() as u32).max(1).min(pool.size);
         }
     }
 }

@@ -24,6 +24,7 @@ pub(super) struct Condition {
     pub silent: f64,
     pub lost: u32,
     avoided: u32,
+    lost_clients: f64,
     pub is_closed: bool,
 }
 
@@ -37,6 +38,7 @@ impl Condition {
             silent: 0.0,
             lost: 0,
             avoided: 0,
+            lost_clients: 0.0,
             is_closed: false,
         };
         for harm in harms {
@@ -54,6 +56,7 @@ impl Condition {
                 Harm::Silent(share) => all.silent = share,
                 Harm::Lost(replicas) => all.lost = replicas.min(model.replicas),
                 Harm::Avoided(replicas) => all.avoided = replicas.min(model.replicas - 1),
+                Harm::LostClients(share) => all.lost_clients = share,
                 Harm::Only(replicas) => all.struck = replicas,
                 Harm::Closed => all.is_closed = true,
             }
@@ -106,6 +109,9 @@ impl Engine<'_> {
         let s = &mut self.stations[station];
         let was_lost = std::mem::replace(&mut s.condition, Condition::new(s.model, harms)).lost;
         let (first, lost, all) = (s.first, s.condition.lost, s.model.most_replicas());
+        for call in &s.model.calls {
+            self.calls[*call].lose_clients(s.condition.lost_clients);
+        }
         // The replacement of a lost replica is cold.
         for at in first + lost..first + was_lost {
             let health = &mut self.replicas[at as usize].health;

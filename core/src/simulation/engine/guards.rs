@@ -55,7 +55,7 @@ impl Engine<'_> {
     pub(super) fn draw_client(&mut self, call: usize) -> u32 {
         let c = &mut self.calls[call];
         let guards = &c.model.guards;
-        let client = *c.clients.entry(self.random.below(c.model.clients)).or_insert_with(|| {
+        let client = *c.clients.entry(self.random.below(c.running)).or_insert_with(|| {
             self.clients.push(Client { meters: policies::meters(&guards.gates), ..Client::default() });
             self.clients.len() as u32 - 1
         });
@@ -69,7 +69,7 @@ impl Engine<'_> {
     pub(super) fn permit(&mut self, open: &OpenCall, replica: u32) -> Option<Permit> {
         let (c, client) = (&mut self.calls[open.call as usize], &mut self.clients[open.client as usize]);
         let guards = &c.model.guards;
-        let waits = guards.pool.is_some_and(|pool| client.in_flight >= pool.size);
+        let waits = client.in_flight >= c.places;
         let unanswered = client.in_flight + client.waiting;
         if guards.throttle.is_some_and(|k| self.random.chance(client.throttle.rejection(k, self.now, unanswered)))
             || waits && guards.pool.is_some_and(|pool| client.waiting >= pool.pending)
@@ -158,6 +158,10 @@ impl Engine<'_> {
         }
         if attempt.state == State::Pending {
             client.waiting -= 1;
+            return;
+        }
+        if client.in_flight > c.places {
+            client.in_flight -= 1;
             return;
         }
         match std::iter::from_fn(|| client.pending.pop_front()).find(|next| self.jobs.holds(*next)) {

@@ -412,6 +412,8 @@ pub enum Harm {
     Lost(u32),
     /// This many replicas, the lost ones first, receive no attempts.
     Avoided(u32),
+    /// This share of the clients of its calls is gone, with their pools and limiters.
+    LostClients(f64),
     /// Changes of capacity and speed strike only this many replicas.
     Only(u32),
     /// A broker accepts no message.
