@@ -171,6 +171,7 @@ pub fn roughly(ms: f64) -> String {
     match ms / 1000.0 {
         s if s < 100.0 => format!("{}s", s.ceil()),
         s if s < 6000.0 => format!("{}min", (s / 60.0).round()),
+        s if s < 36_000.0 => format!("{}h", (s / 360.0).round() / 10.0),
         s => format!("{}h", (s / 3600.0).round()),
     }
 }

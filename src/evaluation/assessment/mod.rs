@@ -30,7 +30,7 @@ use crate::evaluation::rules::{self, Finding, FindingSummaries, FindingSummary, 
 use crate::evaluation::simulation::evidence::{Evidence, evidence};
 use crate::model::brief::{Brief, Date};
 use crate::model::system::graph::CallGraph;
-use crate::model::system::memo::{AnyCell, Loads};
+use crate::model::system::memo::{AnyCell, Memo};
 use crate::model::system::product_defaults::Running;
 use crate::model::system::resolved::Simulates;
 use crate::model::system::{Origin, System};
@@ -62,7 +62,7 @@ pub struct Assessment {
     is_hurried: bool,
     evidence: Arc<Evidence>,
     flows: Arc<Flows>,
-    loads: Arc<Loads>,
+    memo: Arc<Memo>,
     promises: OnceLock<Promises>,
     plans: Arc<designs::Plans>,
     pub(crate) views: Arc<Views>,
@@ -170,7 +170,7 @@ fn analyse_with(
             || evidence(&system).is_pending,
     );
     let (evidence, is_hurried) = (Arc::clone(evidence(&system)), pace == Pace::AtOnce);
-    let (running, graph, loads) = (system.running, Some(system.graph), system.memo.loads);
+    let (running, graph, memo) = (system.running, Some(system.graph), system.memo);
     Assessment {
         figures,
         unsampled,
@@ -184,7 +184,7 @@ fn analyse_with(
         is_hurried,
         evidence,
         flows,
-        loads,
+        memo,
         ..Assessment::default()
     }
 }
@@ -204,9 +204,9 @@ impl Assessment {
         let known = |graph| System::with_graph(&self.brief, self.running.clone(), graph);
         let mut system = self.graph.clone().map_or_else(|| System::new(&self.brief), known);
         system.defers_searches = self.is_pending;
-        system.memo.loads = Arc::clone(&self.loads);
-        system.memo.simulated.get_or_init(|| Arc::clone(&self.evidence));
-        system.memo.flows.get_or_init(|| Arc::clone(&self.flows));
+        system.memo = Arc::clone(&self.memo);
+        system.searches.simulated.get_or_init(|| Arc::clone(&self.evidence));
+        system.searches.flows.get_or_init(|| Arc::clone(&self.flows));
         system
     }
 
@@ -288,7 +288,7 @@ impl Assessment {
 
     /// The table of capacity, which the rules have calculated already.
     pub(crate) fn capacity(&self) -> &Sizing {
-        self.loads.sizing.get_or_init(|| sizing(&System::new(&self.brief)).clone())
+        self.memo.sizing.get_or_init(|| sizing(&System::new(&self.brief)).clone())
     }
 
     /// The claims, each with the result of the bounded search.

@@ -100,7 +100,7 @@ pub(super) fn may_search(system: &System<'_>) -> bool {
 
 /// The search that is part of every verdict.
 pub(crate) fn bounded<'a>(system: &'a System<'_>) -> &'a Arc<Flows> {
-    system.memo.flows.get_or_init(|| Arc::new(bounded_while(system, &|| may_search(system))))
+    system.searches.flows.get_or_init(|| Arc::new(bounded_while(system, &|| may_search(system))))
 }
 
 /// The same search, which stays pending once `proceed` is false.

@@ -326,19 +326,30 @@ fn queue_age(
     let place = w.stated().workload().get_index_of(x.id).unwrap_or(usize::MAX);
     let mut longest: Option<(f64, String)> = None;
     for q in w.queues().filter(|q| q.consumer().is_some_and(|service| w.graph.reaches(place, service.id))) {
-        let (ms, cause) = match find(figures, "D30", "wait", &q.at).map(|f| (f, &f.amount)) {
-            Some((f, Amount::Ms(ms))) => {
-                t.extend(&f.trace);
-                let cause = format!("the wait in {} when it is full", q.id);
-                if *ms > threshold {
-                    return (Verdict::NotAchievable, Some(Given::exactly(show_ms(*ms))), cause);
-                }
-                (*ms, cause)
+        // The table of capacity also counts threads, partitions and the parts behind the consumers.
+        let mut rates = Provenance::new();
+        let (arrive, consumed) = (q.take_rate_in(&mut rates), q.throughput());
+        consumed.iter().for_each(|own| rates.extend(&own.trace));
+        let leave = super::sizing::sizing(w).drain_rates.get(&q.at).copied().or_else(|| q.take_rate_out(&mut rates));
+        let spare = arrive.zip(leave).filter(|(arrive, leave)| arrive < leave);
+        let is_timed = matches!(q.stated().bound(), Some(crate::model::brief::Or::A(_)));
+        let slower = consumed.zip(leave).filter(|_| !is_timed).map_or(1.0, |(own, leave)| own.per_s / leave);
+        let full = find(figures, "D30", "wait", &q.at).and_then(|f| Some((f.amount.number()? * slower, &f.trace)));
+        // A broker with a spare rate fills only in an outage, for which a large bound is meant.
+        let full = full.filter(|(ms, _)| *ms <= threshold || q.is_awaited() || spare.is_none());
+        let (ms, cause) = if let Some((ms, inputs)) = full {
+            t.extend(inputs);
+            let cause = format!("the wait in {} when it is full", q.id);
+            if ms > threshold {
+                return (Verdict::NotAchievable, Some(Given::exactly(show_ms(ms))), cause);
             }
-            _ => match wait_at_peak(&q, x, objective, t).filter(|ms| *ms <= threshold) {
+            (ms, cause)
+        } else {
+            t.extend(&rates);
+            match spare.map(|rates| wait_at_peak(&q, x, objective, rates)).filter(|ms| *ms <= threshold) {
                 Some(ms) => (ms, format!("the wait in {} at its peak rate", q.id)),
                 None => return unknown(format!("no bound or spare rate of {} limits its wait to the threshold", q.id)),
-            },
+            }
         };
         longest = longest.filter(|(most, _)| *most >= ms).or(Some((ms, cause)));
     }
@@ -349,14 +360,13 @@ fn queue_age(
 }
 
 /// An upper bound on a percentile of the wait: each consumer as an M/M/1 queue, behind the backlog and a stated burst.
-fn wait_at_peak(q: &QueueView<'_>, x: &WorkloadView<'_>, share: f64, t: &mut Provenance) -> Option<f64> {
-    let (arrive, leave) = q.take_rate_in(t).zip(q.take_rate_out(t)).filter(|(arrive, leave)| arrive < leave)?;
+fn wait_at_peak(q: &QueueView<'_>, x: &WorkloadView<'_>, share: f64, (arrive, leave): (f64, f64)) -> f64 {
     let lanes =
         [q.stated().partitions(), q.stated().consumers()].into_iter().flatten().max().map_or(1.0, |n| *n as f64);
     let burst =
         x.stated().burst().as_ref().and_then(|burst| Some((burst.ratio? * arrive - leave) * burst.length?.get()));
     let queued = q.backlog_work() + burst.unwrap_or(0.0).max(0.0) / 1000.0;
-    Some(1000.0 * (queued / leave - lanes * (1.0 - share).ln() / (leave - arrive)))
+    1000.0 * (queued / leave - lanes * (1.0 - share).ln() / (leave - arrive))
 }
 
 /// Whether failovers use enough of an error budget to be named beside an availability that leaves them out.

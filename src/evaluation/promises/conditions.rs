@@ -16,7 +16,7 @@ const NAMED: usize = 2;
 pub(super) fn shortage(w: &System<'_>, failure: Option<FieldRef>, counts: impl Fn(usize) -> bool) -> Option<Evidence> {
     let is_short = |row: &&Row| {
         row.is_exceeded()
-            && !row.is_absorbed
+            && row.relief.is_none()
             && row.resource != Resource::Threads
             && row.need_in(failure).zip(row.has).is_some_and(|(need, has)| exceeds(need, has))
             && w.network().part(&row.at).is_none_or(&counts)
@@ -46,13 +46,19 @@ pub(super) fn dropped(w: &System<'_>, failure: FieldRef) -> Option<Evidence> {
         let (need, has) = (row.measure.show(row.measure.at_least(need)), row.measure.show(has));
         is_pushed(&row.at).then(|| Evidence::Gap(format!("{}: needs {need}, has {has}", row.title())))
     };
-    sizing(w).rows.iter().filter(|row| row.weight != Weight::Advice && !row.is_absorbed).find_map(of_row)
+    sizing(w).rows.iter().filter(|row| row.weight != Weight::Advice && row.relief.is_none()).find_map(of_row)
 }
 
-/// The first queue that never works off the backlog of a failure.
-pub(super) fn endless(w: &System<'_>, failure: FieldRef) -> Option<Evidence> {
-    let row = sizing(w).rows.iter().find(|row| row.is_endless && row.failure == Some(failure))?;
-    Some(Evidence::Gap(format!("its consumers have no rate to spare for all of the backlog of {}", row.name())))
+/// The first queue that cannot hold the backlog of a failure, or that never works it off.
+pub(super) fn backlog(w: &System<'_>, failure: FieldRef) -> Option<Evidence> {
+    let of_row = |row: &Row| {
+        if row.is_endless {
+            return Some(format!("its consumers have no rate to spare for all of the backlog of {}", row.name()));
+        }
+        row.is_exceeded().then(|| format!("{}; {}", row.comparison(), row.because))
+    };
+    let mut own = sizing(w).rows.iter().filter(|row| row.resource == Resource::Backlog && row.failure == Some(failure));
+    own.find_map(of_row).map(Evidence::Gap)
 }
 
 /// "holds if each instance of chat handles 225/s; state service.chat.instance_capacity".

@@ -52,7 +52,7 @@ pub(super) fn failures(judge: &mut Judge<'_>) {
         let short =
             super::conditions::shortage(w, Some(failure.at), |part| is_transparent && Model::of(w).is_needed[part]);
         let short = short.or_else(|| super::conditions::dropped(w, failure.at).filter(|_| is_transparent));
-        let short = short.or_else(|| super::conditions::endless(w, failure.at));
+        let short = short.or_else(|| super::conditions::backlog(w, failure.at));
         let evidence = evidence(failure, mode).and(super::recovery::after(failure, mode)).over(short, Some);
         judge.add(subject, evidence, &concerns);
     }

@@ -82,6 +82,12 @@ fn along_path(judge: &Judge<'_>, slo: &SloView<'_>, place: Option<usize>, eviden
             _ => false,
         })
     };
+    let is_of_age = matches!(sli, Some(Sli::Freshness | Sli::QueueAge));
+    let evidence = evidence.over(sizing(w).rows.iter().filter(|_| is_of_age), |row| {
+        let ms = row.peak_until(slo.stated().threshold().as_ref()?.get()).filter(|_| is_reached(&row.at))?;
+        let (time, name) = (show_ms(ms), row.name());
+        Some(Evidence::Gap(format!("holds only if the peak lasts at most {time}, because {name} falls behind")))
+    });
     let asked = workload.as_ref().filter(|_| matches!(sli, None | Some(Sli::Availability)));
     let evidence = evidence.over(asked.zip(slo.objective().value), |(x, objective)| unserved(x, objective.get()));
     // Both formulas assume that healthy parts answer every request.

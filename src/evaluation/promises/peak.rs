@@ -3,8 +3,8 @@
 use super::judge::{Evidence, Judge, Subject, is_about};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Cause, MODEST_RATE, Model, World, healthy, unread};
-use crate::evaluation::numbers::sizing::{Subject as Measured, sizing};
-use crate::evaluation::rules::{PromiseKind, UNSERVED};
+use crate::evaluation::numbers::sizing::{Row, Subject as Measured, sizing};
+use crate::evaluation::rules::{PromiseKind, TOO_SMALL, UNSERVED};
 use crate::model::system::admitted::exceeds;
 use crate::text::number::{per_s, whole_percent};
 
@@ -83,11 +83,12 @@ fn within_limits(x: &WorkloadView<'_>) -> Evidence {
         .take(MOST_LIMITS);
     let evidence = Evidence::pending(t).over(limits, |limit| {
         let harm = limit.harm(w, &World::default());
-        Some(if limit.is_of_load() && !limit.is_chance {
+        let is_short = |row: &Row| row.field == harm.field && row.is_exceeded() && row.need_in(None) > row.has;
+        Some(if limit.is_of_load() && (!limit.is_chance || sizing(w).rows.iter().any(is_short)) {
             Evidence::Refuted {
                 text: limit.text(w),
                 inputs: harm.trace,
-                rule: &UNSERVED,
+                rule: if limit.is_chance { &TOO_SMALL } else { &UNSERVED },
                 entities: vec![harm.at, harm.field.field("")],
             }
         } else {
@@ -141,6 +142,10 @@ fn within_capacity(x: &WorkloadView<'_>) -> Evidence {
         Some((id, used)) if used >= 1.0 && t.is_proven() && Model::of(w).is_awaited(w.graph.index[&id]) => {
             Evidence::NoMethod(format!("{id} runs at {} at the peak", whole_percent(used)))
         }
+        Some((id, used)) if exceeds(used, 1.0) && t.is_proven() => Evidence::Shown(
+            format!("{id} gets {} of its capacity, so messages wait until the peak ends", whole_percent(used)),
+            t,
+        ),
         Some((_, used)) if is_tied(used) => {
             Evidence::Shown(format!("{scope}no service runs above {}", whole_percent(used)), t)
         }

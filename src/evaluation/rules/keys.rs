@@ -193,7 +193,15 @@ fn keys_of(
     } else {
         // Rules that read earlier findings run after all the others.
         let of_rule = |i: usize| if RULES[i].looks_back { Vec::new() } else { run(RULES[i], Vec::new()) };
-        let found = parallel::flat_map(RULES.len(), PAIR, of_rule);
+        // They need the tolerated failures, which would then leave one thread idle.
+        let judge_failures = || {
+            system
+                .failures()
+                .for_each(|failure| _ = crate::evaluation::numbers::served::tolerance::tolerance(&failure));
+            Vec::new()
+        };
+        let found =
+            parallel::flat_map(RULES.len() + 1, PAIR, |i| i.checked_sub(1).map_or_else(judge_failures, of_rule));
         let place = |rule: &Rule| RULES.iter().position(|r| *r == rule);
         RULES.iter().filter(|r| r.looks_back).fold(found, |mut found, rule| {
             let behind = found.partition_point(|k| place(k.rule) < place(rule));

@@ -180,7 +180,7 @@ fn positive(load: &Load) -> Option<&Load> {
 impl<'a> ServiceView<'a> {
     fn loads(&self) -> Option<&'a (Load, Load)> {
         let w = self.system();
-        w.memo.loads.admitted.get_or_init(|| admit(w)).services.get(*w.graph.index.get(self.id)?)
+        w.memo.admitted.get_or_init(|| admit(w)).services.get(*w.graph.index.get(self.id)?)
     }
 
     /// The load before its own limiters.
@@ -197,7 +197,7 @@ impl<'a> ServiceView<'a> {
 impl<'a> CallView<'a> {
     fn loads(&self) -> Option<&'a (Load, Load)> {
         let w = self.system();
-        w.memo.loads.admitted.get_or_init(|| admit(w)).calls.get(w.brief.call.get_index_of(self.id)?)
+        w.memo.admitted.get_or_init(|| admit(w)).calls.get(w.brief.call.get_index_of(self.id)?)
     }
 
     /// The load before its limiters and its pool.

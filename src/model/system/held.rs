@@ -16,21 +16,48 @@ fn longer(a: Option<Held>, b: Option<Held>) -> Option<Held> {
     a.into_iter().chain(b).max_by(|a, b| a.ms.total_cmp(&b.ms))
 }
 
-fn times_in_flight(w: &System<'_>) -> Vec<Option<Held>> {
-    let mut all: Vec<_> = w.nodes().map(|s| longer(s.busy_time(), s.median_latency())).collect();
+/// The times of one service.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Times {
+    held: Option<Held>,
+    /// The part of its service time in which it waits for its calls, ms.
+    blocked_ms: f64,
+}
+
+fn sum(a: Option<Held>, b: Option<Held>) -> Option<Held> {
+    a.into_iter().chain(b).reduce(|mut all, more| {
+        all.ms += more.ms;
+        all.trace.extend(&more.trace);
+        all
+    })
+}
+
+fn times_in_flight(w: &System<'_>) -> Vec<Times> {
+    let own = |s: &ServiceView<'_>| longer(s.busy_time(), s.median_latency());
+    let mut all: Vec<_> = w.nodes().map(|s| Times { held: own(&s), blocked_ms: 0.0 }).collect();
     if !w.graph.cycle.is_empty() {
         return all;
     }
+    let consumers: foldhash::HashSet<_> =
+        w.queues().filter(|q| !q.is_awaited()).filter_map(|q| Some(q.worker()?.at)).collect();
+    let mut waits = vec![None; all.len()];
     for link in w.graph.callees_first() {
         let Some(call) = w.call_at(link.call).filter(CallView::is_awaited) else { continue };
-        // A stated latency already includes the calls of a service.
-        if call.caller().is_none_or(|s| s.latency_p50().stated()) {
-            continue;
+        let (Some(caller), Some(callee)) = (call.caller(), all[link.to].held.clone()) else { continue };
+        let (mut waited, in_turn) = (call.until_timeout(callee), call.raw.parallel == Some(false));
+        let made = call.awaited(call.share());
+        waited.ms *= if in_turn { made } else { made.min(1.0) };
+        let combine = if in_turn { sum } else { longer };
+        waits[link.from] = combine(waits[link.from].take(), Some(waited).filter(|held| held.ms > 0.0));
+        let (waited, times) = (waits[link.from].clone(), &mut all[link.from]);
+        // The time of a job includes its calls, and so does a stated latency.
+        let is_consumer = consumers.contains(&caller.at);
+        if is_consumer {
+            times.blocked_ms = waited.as_ref().map_or(0.0, |held| held.ms);
         }
-        let Some(mut waited) = all[link.to].clone().map(|held| call.until_timeout(held)) else { continue };
-        // Several calls for one request may run in parallel.
-        waited.ms *= call.awaited(call.share()).min(1.0);
-        all[link.from] = longer(all[link.from].take(), Some(waited).filter(|held| held.ms > 0.0));
+        if !caller.latency_p50().stated() {
+            times.held = if is_consumer { longer(own(&caller), waited) } else { sum(own(&caller), waited) };
+        }
     }
     all
 }
@@ -59,10 +86,19 @@ impl ServiceView<'_> {
         trace.num(self.latency_p50()).filter(|ms| *ms > 0.0).map(|ms| Held { ms, trace })
     }
 
-    /// Its latency or service time, or else the time for which it waits for its slowest call.
-    pub(crate) fn held(&self) -> Option<Held> {
+    fn times(&self) -> Option<&Times> {
         let place = *self.system().graph.index.get(self.id)?;
-        self.system().memo.held.get_or_init(|| times_in_flight(self.system()))[place].clone()
+        Some(&self.system().memo.held.get_or_init(|| times_in_flight(self.system()))[place])
+    }
+
+    /// Its latency, or else its service time with the wait for its calls.
+    pub(crate) fn held(&self) -> Option<Held> {
+        self.times()?.held.clone()
+    }
+
+    /// The usual wait for its calls that its service time includes, ms. Only that of a consumer does.
+    pub(crate) fn blocked_ms(&self) -> f64 {
+        self.times().map_or(0.0, |times| times.blocked_ms)
     }
 }
 

@@ -81,18 +81,18 @@ impl<'a> ServiceView<'a> {
             && self.system().set_aside(&self.at.field("capacity")) != Some(super::Origin::NotApplicable)
     }
 
-    /// Whether the stated rate of its queue is its limit.
+    /// Whether the rate of its queue is its limit: a stated one, or that of its stated consumers.
     pub(crate) fn has_rate_of_queue(&self) -> bool {
         let is_own = |q: super::facts::QueueView<'_>| {
-            q.stated().rate_out().is_some() && q.worker().is_some_and(|own| own.id == self.id)
+            let is_counted = || q.stated().consumers().is_some() && self.busy_time().is_some();
+            (q.stated().rate_out().is_some() || is_counted()) && q.worker().is_some_and(|own| own.id == self.id)
         };
         self.system().calls_to(self.id).all(|call| !call.is_awaited()) && self.system().queues().any(is_own)
     }
 
     pub(crate) fn load(&self) -> &'a ServiceLoad {
         let w = self.system();
-        &w.memo.loads.of_services.get_or_init(|| w.nodes().map(|s| ServiceLoad::new(&s)).collect())
-            [w.graph.index[self.id]]
+        &w.memo.loads.get_or_init(|| w.nodes().map(|s| ServiceLoad::new(&s)).collect())[w.graph.index[self.id]]
     }
 
     /// `load().admitted`, for the defaults that `load` itself needs.

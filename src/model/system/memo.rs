@@ -2,7 +2,8 @@
 //! A `System` never changes, so they need no invalidation.
 
 use std::any::Any;
-use std::sync::{Arc, OnceLock};
+use std::hash::Hash;
+use std::sync::{Mutex, OnceLock, PoisonError};
 
 use foldhash::HashMap;
 
@@ -26,20 +27,37 @@ impl AnyCell {
         let value = self.0.get_or_init(|| Box::new(make()));
         value.downcast_ref().unwrap_or_else(|| unreachable!("another type is kept here"))
     }
+
+    /// The same for one of many results. `make` runs without the lock, so it may ask for others.
+    pub fn get_or_insert<K, V>(&self, key: K, make: impl FnOnce() -> V) -> V
+    where
+        K: Any + Send + Hash + Eq,
+        V: Any + Send + Clone,
+    {
+        let all = || self.get_or_init(Mutex::<HashMap<K, V>>::default).lock().unwrap_or_else(PoisonError::into_inner);
+        let known = all().get(&key).cloned();
+        known.unwrap_or_else(|| {
+            let value = make();
+            all().insert(key, value.clone());
+            value
+        })
+    }
 }
 
-/// The loads of a brief. Each frame resolves the brief again, and in a large one they take longer than a frame.
+/// The results that depend on the time which a `System` may spend on searches and simulations.
 #[derive(Debug, Default)]
-pub(crate) struct Loads {
-    /// Those behind limiters, pools and queues.
-    pub admitted: OnceLock<super::admitted::Admitted>,
-    /// That of each service against its capacity.
-    pub of_services: OnceLock<Vec<super::load::ServiceLoad>>,
-    /// The table of capacity.
-    pub sizing: AnyCell,
+pub(crate) struct Searches {
+    /// The claims with the results of their model checks.
+    pub claims: AnyCell,
+    /// The invariants with the results of their search.
+    pub flows: AnyCell,
+    /// The verdict on the phases of a change.
+    pub course: AnyCell,
+    /// The results of the simulated faults.
+    pub simulated: AnyCell,
 }
 
-/// The shared results of one `System`. Lists follow the order of the file.
+/// The results that depend on the brief alone, so that each `System` of it can share them. Lists follow the order of the file.
 #[derive(Debug, Default)]
 pub(crate) struct Memo {
     /// The replicas of each dataset.
@@ -62,25 +80,26 @@ pub(crate) struct Memo {
     pub tolerance: AnyCell,
     /// The least time of a request, for each latency objective.
     pub request_times: AnyCell,
-    /// The claims with the results of their model checks.
-    pub claims: AnyCell,
     /// The entities that the steps of flows use.
     pub uses: OnceLock<Vec<super::flows::Use>>,
-    /// The invariants with the results of their search.
-    pub flows: AnyCell,
-    /// The verdict on the phases of a change.
-    pub course: AnyCell,
     /// The share of its deadline that each call gets.
     pub allotment: AnyCell,
-    /// The results of the simulated faults.
-    pub simulated: AnyCell,
     /// The maximum duration of each call, with its inputs.
     pub waits: OnceLock<Vec<Option<(Wait, Provenance)>>>,
     /// The queues, limiters and caches at each service and call.
     pub attached: OnceLock<super::attached::Attached>,
     /// The time in flight of a request at each service.
-    pub held: OnceLock<Vec<Option<super::held::Held>>>,
-    pub loads: Arc<Loads>,
+    pub held: OnceLock<Vec<super::held::Times>>,
+    /// The loads behind limiters, pools and queues.
+    pub admitted: OnceLock<super::admitted::Admitted>,
+    /// The load of each service against its capacity.
+    pub loads: OnceLock<Vec<super::load::ServiceLoad>>,
+    /// The table of capacity.
+    pub sizing: AnyCell,
+    /// The zones of each service.
+    pub placements: OnceLock<Vec<Option<Vec<Id>>>>,
+    /// The outcome of each event for each dataset.
+    pub events: AnyCell,
     /// For each workload, the requests that each service gets per user request; None where the calls form a cycle.
     pub calls_of_one: OnceLock<Option<Vec<Vec<f64>>>>,
     /// The availability of each zone, by its name.

@@ -178,4 +178,9 @@ impl QueueView<'_> {
         t.take(self.max_receives());
         Some(deliveries as f64 * t.num(self.visibility())?)
     }
+
+    /// The same if stated values then move it to a dead-letter queue.
+    pub(crate) fn dead_letter_ms(&self) -> Option<f64> {
+        self.redelivery_ms(&mut Provenance::new()).filter(|_| self.raw.dlq == Some(true) && self.visibility().stated())
+    }
 }

@@ -6,7 +6,7 @@ use super::fact::{FieldRef, Origin};
 #[allow(clippy::wildcard_imports)]
 use super::facts::*;
 use super::graph::CallGraph;
-use super::memo::Memo;
+use super::memo::{Memo, Searches};
 use super::product_defaults::Running;
 use super::provenance::Provenance;
 use super::unanswered::Unanswered;
@@ -29,7 +29,8 @@ pub struct System<'a> {
     /// Whether to do without model checks whose results are not cached, because a key press waits.
     pub(crate) defers_searches: bool,
     pub(crate) simulates: Simulates,
-    pub(crate) memo: Memo,
+    pub(crate) memo: Arc<Memo>,
+    pub(crate) searches: Searches,
 }
 
 /// The runs that a verdict may make. Each trial of a fix is a verdict too, and most need less than all.
@@ -137,7 +138,8 @@ impl<'a> System<'a> {
             alone: false,
             defers_searches: false,
             simulates: Simulates::Fully,
-            memo: Memo::default(),
+            memo: Arc::default(),
+            searches: Searches::default(),
         }
     }
 
@@ -151,7 +153,8 @@ impl<'a> System<'a> {
             alone: false,
             defers_searches: false,
             simulates: Simulates::Fully,
-            memo: Memo::default(),
+            memo: Arc::default(),
+            searches: Searches::default(),
         }
     }
 

@@ -2,7 +2,9 @@
 
 #[cfg(feature = "mcp")]
 mod agents;
+mod agreement;
 mod clusters;
+mod document;
 mod examples;
 mod generated;
 mod limits;

@@ -150,3 +150,13 @@ fn the_consumer_groups_of_kinesis_share_the_reads_of_a_shard() {
     let reads = |brief: &str| row(&table(&changed(brief, "= 32", "= 12")), "events, reads")["verdict"].clone();
     assert_eq!([reads(GROUPS), reads(&format!("{GROUPS}{third}"))], ["enough", "short"]);
 }
+
+#[test]
+fn the_simulation_writes_a_message_once_for_all_consumer_groups() {
+    let stream = changed(&changed(GROUPS, "= 32", "= 16"), "failure.f", "# failure.f");
+    let kafka = changed(&stream, "'kinesis'", "'kafka', partitioning.shard_cap.rps_w = '1000/s'");
+    for brief in [format!("{stream}service.api.datasets = ['events']\n"), stream, kafka] {
+        assert!(findings(&brief).iter().all(|own| !own.starts_with("error")), "{:#?}", findings(&brief));
+        has_finding(&changed(&brief, "shards = 16", "shards = 8"), "error");
+    }
+}

@@ -129,7 +129,14 @@ fn queued(w: &System<'_>, world: &World, result: &Served) -> Vec<Stake> {
                 Some((format!("a message of {} {fate} after {deliveries} deliveries", q.id), is_lost))
             }
             (_, Some((_, ..=0.0))) => Some((format!("{} can be full already", q.id), true)),
-            (_, Some((_, ms))) => Some((format!("no loss in {} unless it lasts {}", q.id, roughly(ms)), false)),
+            (_, Some((field, ms))) => {
+                let load = q.arrivals().filter(|load| field.field == "bound" && load.proven > load.average);
+                let sooner =
+                    load.filter(|_| backlog.share >= 1.0 && world.load == 1.0).map_or_else(String::new, |load| {
+                        format!(", or {} at the peak", roughly(ms * load.average / load.proven))
+                    });
+                Some((format!("no loss in {} unless it lasts {}{sooner}", q.id, roughly(ms)), false))
+            }
             _ => None,
         });
     }

@@ -23,7 +23,7 @@ pub(crate) struct Bounded {
 }
 
 pub(crate) fn bounded<'a>(system: &'a System<'_>, figures: &[Figure]) -> &'a Bounded {
-    system.memo.claims.get_or_init(|| {
+    system.searches.claims.get_or_init(|| {
         let mut is_pending = false;
         let claims = check_with(sized(system, figures, Size::Small), &mut |machine, asked, _| {
             cached(machine, asked).unwrap_or_else(|| {

@@ -69,6 +69,10 @@ pub(crate) struct Outcome {
 
 impl Outcome {
     pub fn of(d: &DatasetView<'_>, event: &Event) -> Self {
+        d.system().memo.events.get_or_insert((*d.id, event.clone()), || Self::calculate(d, event))
+    }
+
+    fn calculate(d: &DatasetView<'_>, event: &Event) -> Self {
         let (r, mut out) = (d.replication(), Self::default());
         let Some(scheme) = out.inputs.require(r.scheme()) else { return out };
         let mut count = replicas::Count { d, r, scheme, out: &mut out };

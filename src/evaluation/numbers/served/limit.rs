@@ -165,7 +165,7 @@ impl Limit {
                     None => (format!("{id} gets {}", per_s(rate)), id),
                 };
                 let (noun, limit) = (gate.noun, if gate.at.kind == "limiter" { "limiter" } else { "quota" });
-                let stall = stall.filter(|stall| stall.edge != usize::MAX);
+                let stall = stall.filter(|stall| stall.edge != usize::MAX && !self.is_chance);
                 let has_other_work =
                     stall.is_some_and(|stall| need.ceil() > (rate * stall.share * stall.ms / 1000.0).ceil());
                 let (calls, ms) = match stall {

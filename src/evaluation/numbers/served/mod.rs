@@ -12,6 +12,7 @@ mod model;
 mod policy;
 mod reply;
 mod scaling;
+mod source;
 mod state;
 mod stores;
 pub(crate) mod tolerance;

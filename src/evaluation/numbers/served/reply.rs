@@ -6,7 +6,7 @@ pub(crate) struct Stall {
     pub share: f64,
     /// Infinite if no timeout ends it.
     pub ms: f64,
-    /// The share of them that a retry budget lets try again, and the time that those take beyond the mean.
+    /// The share of them that wait again, for a retry or a second call, and the time that those take beyond the mean.
     pub retried: (f64, f64),
     /// The share of them that gets a good response in the end.
     pub good: f64,
@@ -14,6 +14,19 @@ pub(crate) struct Stall {
     pub is_random: bool,
     /// The edge at which they wait.
     pub edge: usize,
+}
+
+impl Stall {
+    /// Gives the union of two stalls the mean time of both, one after the other.
+    fn add_in_turn(&mut self, long: Self, short: Self) {
+        let mean = long.share * long.ms + short.share * short.ms;
+        self.ms = long.ms.max(mean / self.share);
+        self.share = mean / self.ms;
+        let both = long.share + short.share - 1.0;
+        if both > 0.0 && self.retried.0 == 0.0 {
+            self.retried = (both / self.share, long.ms + short.ms - self.ms);
+        }
+    }
 }
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -75,7 +88,9 @@ impl Reply {
             self.stall.share = either(long.share, short.share);
             self.stall.good = long.good.max(short.good);
             self.stall.is_random = long.is_random && short.is_random;
-            self.stall.ms += if in_turn && long.share + short.share > 1.0 { short.ms } else { 0.0 };
+            if in_turn && long.ms.is_finite() {
+                self.stall.add_in_turn(long, short);
+            }
         } else if short.share > 0.0 {
             self.add_time(short.share * short.ms, in_turn);
         }

@@ -1,9 +1,8 @@
 //! The first step: which instances of each part are left, reachable and ready.
 
-use std::sync::{Mutex, PoisonError};
-
 use super::healthy;
-use super::model::{Model, Source};
+use super::model::Model;
+use super::source::Source;
 use super::stores::{Ceiling, ceilings, commit_ms};
 use super::world::{Slowdown, World};
 use crate::evaluation::numbers::distance::mean_trip_ms;
@@ -182,16 +181,8 @@ fn effect(d: &DatasetView<'_>, world: &World) -> Option<(Condition, Struck)> {
 
 /// The same, calculated once for each loss: the promises and both tables ask for the same worlds.
 fn shared_effect(d: &DatasetView<'_>, world: &World) -> Option<(Condition, Struck)> {
-    type Effects = Mutex<foldhash::HashMap<(Id, Vec<Part>, u64, Option<Event>), Option<(Condition, Struck)>>>;
-    let known = || d.system().memo.strikes.get_or_init(Effects::default).lock().unwrap_or_else(PoisonError::into_inner);
     let (places, machines, cut) = losses(world, &d.at);
-    let key = (*d.id, places, machines, cut.cloned());
-    let earlier = known().get(&key).cloned();
-    earlier.unwrap_or_else(|| {
-        let found = effect(d, world);
-        known().insert(key, found.clone());
-        found
-    })
+    d.system().memo.strikes.get_or_insert((*d.id, places, machines, cut.cloned()), || effect(d, world))
 }
 
 /// Whether a dataset that takes no writes is stated to answer reads.

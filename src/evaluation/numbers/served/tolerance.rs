@@ -38,7 +38,7 @@ pub(crate) struct Tolerance {
     /// The lowest share of good requests, with its workload where there are several.
     least_good: Option<(f64, Option<Id>)>,
     /// The queues in which messages wait.
-    backlogs: indexmap::IndexSet<Id>,
+    backlogs: indexmap::IndexSet<String>,
     /// Whether the brief has a part that the failure affects.
     pub has_parts: bool,
 }
@@ -353,13 +353,24 @@ impl Trial<'_> {
         let Some(q) = backlog.queue.id.and_then(|id| w.queue(&id)).filter(QueueView::is_durable) else { return };
         let (is_named, mut trace) = (world.names(&backlog.consumer), Provenance::new());
         self.out.has_parts = true;
-        self.out.backlogs.insert(*q.id);
         let recovery = backlog.consumer.id.and_then(|id| w.service(&id)).filter(|_| is_named).map(|s| s.recovery());
         let length = self.failure.length(recovery).map(|(ms, _, inputs)| (ms, inputs)).or_else(|| {
             let mut inputs = Provenance::new();
             Some((inputs.num(self.failure.duration_p99())?, inputs))
         });
-        let Some((field, bridged)) = backlog.lasts(&q, &mut trace) else {
+        let lasts = backlog.lasts(&q, &mut trace);
+        let is_first = |ms: f64| length.as_ref().is_some_and(|own| ms < own.0) && lasts.is_none_or(|own| ms < own.1);
+        if backlog.is_redelivered && q.dead_letter_ms().is_some_and(is_first) {
+            self.out.backlogs.insert(format!("the dead-letter queue of {}", q.id));
+            // No field holds the retention of that queue, which is often the same.
+            if let Some((outage, _)) = length.filter(|own| lasts.is_some_and(|(_, ms)| exceeds(own.0, ms))) {
+                let text = format!("the dead-letter queue of {} has to hold the messages of {}", q.id, show_ms(outage));
+                self.out.uncovered.get_or_insert(text);
+            }
+            return;
+        }
+        self.out.backlogs.insert(q.id.to_string());
+        let Some((field, bridged)) = lasts else {
             if is_named && q.stated().max_age().is_none() {
                 self.out.trace.wait_for(q.at.field("max_age"));
             }

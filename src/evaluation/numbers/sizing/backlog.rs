@@ -3,7 +3,7 @@
 use super::Subject;
 use super::cases::Cases;
 use super::drain;
-use super::measure::{HOUR_MS, Measure, number, rate, time};
+use super::measure::{HOUR_MS, Measure, PEAK_MS, bytes, number, rate, time};
 use super::row::{Resource, Row, Weight};
 use super::services::Partitions;
 use super::stores::HOT;
@@ -13,7 +13,7 @@ use crate::text::count;
 use crate::text::number::{roughly, rounded};
 
 /// One queue with one of its consumers.
-struct Flow<'a> {
+pub(super) struct Flow<'a> {
     cases: &'a Cases<'a>,
     part: usize,
     q: &'a QueueView<'a>,
@@ -37,35 +37,6 @@ struct Burst {
     own_ms: Option<f64>,
 }
 
-pub(super) fn rows(cases: &Cases<'_>, part: usize, q: &QueueView<'_>, by_part: &[Vec<Row>]) -> Vec<Row> {
-    let (w, peak) = (cases.w, cases.peak().parts[part].admitted);
-    let Some(consumer) = w
-        .network()
-        .leaving(part)
-        .next()
-        .map(|edge| w.network().edges[edge].to)
-        .filter(|_| peak > 0.0 || q.stated().bulk().is_some())
-    else {
-        return Vec::new();
-    };
-    let consumed = drain::of_consumers(cases, part, consumer, q);
-    let behind = drain::downstream(cases, part, consumer, by_part);
-
-    let (mean, done) =
-        (cases.mean.parts[part].admitted, behind.map(|(most, _)| most).into_iter().chain(consumed).reduce(f64::min));
-    let busiest = drain::of_busiest(cases, consumer, q).filter(|own| done.is_some_and(|all| exceeds(all, *own)));
-    let flow = Flow { cases, part, q, consumer, peak, mean, done, consumed, behind, busiest };
-    if peak <= 0.0 {
-        // Without a rate, the load that a message causes behind its consumer is not known.
-        return Vec::from_iter(flow.burst().map(|row| Row { doubt: row.doubt.or(Some(q.at.field("rate_in"))), ..row }));
-    }
-    [flow.partition(), flow.outage(), flow.overflow().or_else(|| flow.burst()), flow.batch()]
-        .into_iter()
-        .flatten()
-        .chain(flow.rebuilds())
-        .collect()
-}
-
 /// "the threads of worker allow", for the part or the gate that a row is about.
 fn allows(row: &Row) -> String {
     match row.subject {
@@ -75,7 +46,37 @@ fn allows(row: &Row) -> String {
     }
 }
 
-impl Flow<'_> {
+impl<'a> Flow<'a> {
+    pub fn new(cases: &'a Cases<'a>, part: usize, q: &'a QueueView<'a>, by_part: &'a [Vec<Row>]) -> Option<Self> {
+        let (network, peak) = (cases.w.network(), cases.peak().parts[part].admitted);
+        let consumer =
+            network.edges[network.leaving(part).next().filter(|_| peak > 0.0 || q.stated().bulk().is_some())?].to;
+        let consumed = drain::of_consumers(cases, part, consumer, q);
+        let behind = drain::downstream(cases, part, consumer, by_part);
+        let (mean, done) = (
+            cases.mean.parts[part].admitted,
+            behind.map(|(most, _)| most).into_iter().chain(consumed).reduce(f64::min),
+        );
+        let busiest = drain::of_busiest(cases, consumer, q).filter(|own| done.is_some_and(|all| exceeds(all, *own)));
+        Some(Self { cases, part, q, consumer, peak, mean, done, consumed, behind, busiest })
+    }
+
+    /// The highest rate at which no message is left over; `None` without that of the consumers.
+    pub fn rate(&self) -> Option<f64> {
+        self.consumed.and(self.busiest.or(self.done))
+    }
+
+    pub fn rows(&self) -> Vec<Row> {
+        if self.peak <= 0.0 {
+            // Without a rate, the load that a message causes behind its consumer is not known.
+            let unstated = Some(self.q.at.field("rate_in"));
+            return Vec::from_iter(self.burst().map(|row| Row { doubt: row.doubt.or(unstated), ..row }));
+        }
+        let burst = self.overflow().or_else(|| self.burst());
+        let all = [self.partition(), self.outage(), self.dead_letters(), burst, self.batch()];
+        all.into_iter().flatten().chain(self.rebuilds()).collect()
+    }
+
     fn row(&self, resource: Resource, subject: Subject, measure: Measure, field: FieldRef) -> Row {
         let (trace, doubt) = self.cases.inputs(self.part);
         Row { doubt, trace, ..Row::new(self.q.at, resource, subject, measure, field) }
@@ -144,7 +145,8 @@ impl Flow<'_> {
                 format!(", but {time} at the busiest instance")
             });
             let (time, spare, limit) = (taken(done), rate(done - self.mean), limit.unwrap_or_default());
-            format!("it drains in {least}{time} with {spare} to spare{limit}{later}")
+            let when = if exceeds(self.peak, self.mean) { "at the mean rate " } else { "" };
+            format!("{when}it drains in {least}{time} with {spare} to spare{limit}{later}")
         } else {
             format!(
                 "it never drains{}",
@@ -170,41 +172,88 @@ impl Flow<'_> {
         own.chain(named.map(|o| (o.ms, o.at.field(""), o.of))).max_by(|a, b| a.0.total_cmp(&b.0))
     }
 
-    /// The backlog of that outage, else of an hour.
+    /// The messages that arrive in some time, of which `peak_ms` are at the peak, with their arithmetic.
+    fn arrivals(&self, ms: f64, peak_ms: f64) -> (f64, String) {
+        let peak_ms = match self.cases.unstated_mean(self.part) {
+            Some(_) => {
+                return (self.mean * ms / 1000.0, format!("{} x {} at the peak rate", rate(self.mean), time(ms)));
+            }
+            None if exceeds(self.peak, self.mean) => peak_ms.min(ms),
+            None => 0.0,
+        };
+        let terms = [(self.peak, peak_ms, "peak"), (self.mean, ms - peak_ms, "mean")];
+        let named = terms.iter().filter(|(_, ms, _)| *ms > 0.0);
+        let named = named.map(|(per_s, ms, which)| format!("{} x {} at the {which} rate", rate(*per_s), time(*ms)));
+        (terms.iter().map(|(per_s, ms, _)| per_s * ms / 1000.0).sum(), named.collect::<Vec<_>>().join(" + "))
+    }
+
+    /// The messages that fit on a node of a broker which keeps only those that wait, with that in words.
+    fn on_disk(&self, t: &mut Provenance) -> Option<(f64, FieldRef, String)> {
+        let d = self.cases.w.dataset(self.q.id).filter(|d| !self.q.is_log() && d.stated().disk().is_some())?;
+        let size = t.num(Some(d.item_bytes_p50()).filter(Known::stated)?).filter(|size| *size > 0.0)?;
+        let all = t.num(d.node_disk())? * d.partitioning().stated().shards().unwrap_or(1) as f64;
+        let free = (all - d.stated().size().map_or(0.0, Size::get)).max(0.0);
+        let text = format!("{} of {} hold messages of {}", bytes(free), d.medium(), bytes(size));
+        Some(((free / size).floor(), d.node_disk().at, text))
+    }
+
+    /// The backlog of that outage, which may begin with the peak; else that of an average hour.
     fn outage(&self) -> Option<Row> {
         let (cases, q, stated) = (self.cases, self.q, self.longest_outage());
         q.is_durable().then_some(())?;
         let (ms, down) = stated.map_or((HOUR_MS, cases.model.at(self.consumer).id?), |(ms, _, down)| (ms, down));
-        let need = Some(self.mean * ms / 1000.0).filter(|messages| *messages >= 1.0)?;
+        let peak_ms = if stated.is_some() { PEAK_MS } else { 0.0 };
+        let (need, sum) = Some(self.arrivals(ms, peak_ms)).filter(|(messages, _)| *messages >= 1.0)?;
         let mut row = self.row(Resource::Backlog, Subject::Outage(ms), Measure::Count, q.at.field("bound"));
         let full = q.time_to_fill(&mut row.trace).map(|(ms, usual)| (ms * usual / 1000.0, q.at.field("bound")));
+        let disk = self.on_disk(&mut row.trace).filter(|(most, ..)| full.is_none_or(|(bound, _)| *most < bound));
+        let full = disk.as_ref().map(|(most, at, _)| (*most, *at)).or(full);
         let kept = q.retention().and_then(|known| Some((known.at, row.trace.num(known)?)));
         let has = full
             .into_iter()
-            .chain(kept.map(|(at, ms)| (self.mean * ms / 1000.0, at)))
+            .chain(kept.map(|(at, ms)| (self.arrivals(ms, peak_ms).0, at)))
             .min_by(|a, b| a.0.total_cmp(&b.0));
         // Any backlog grows further if the consumers are too slow, so no size is enough.
         let has =
             has.filter(|(messages, _)| need > *messages || self.done.is_none_or(|done| !exceeds(self.mean, done)));
-        let is_tight =
-            |(messages, _): &(f64, FieldRef)| exceeds(self.peak * ms / 1000.0, *messages) && need <= *messages;
+        let average = self.mean * ms / 1000.0;
+        let is_tight = |(most, _): &(f64, FieldRef)| exceeds(self.peak * ms / 1000.0, *most) && average <= *most;
+        row.remarks.extend(exceeds(need, average).then(|| format!("{} on average", number(average))));
+        row.remarks.extend(disk.map(|(.., text)| text));
         row.remarks.extend(
             full.filter(is_tight)
                 .map(|(messages, _)| format!("at the peak it is full in {}", roughly(1000.0 * messages / self.peak))),
         );
-        let which = if cases.unstated_mean(self.part).is_some() { "peak" } else { "mean" };
-        row.remarks.extend(self.drain(has.map_or(need, |(kept, _)| need.min(kept))));
+        row.remarks.extend(self.drain(need));
         row.remarks.extend(kept.map(|(_, ms)| format!("messages are kept for {}", show_ms(ms))));
+        let is_averaged = cases.unstated_mean(self.part).is_none();
         Some(Row {
             need: Some(need),
             has: has.map(|(messages, _)| messages),
             field: has.map_or(row.field, |(_, at)| at),
-            because: format!("while {down} is down, {} x {} at the {which} rate", rate(self.mean), time(ms)),
+            because: format!("while {down} is down, {sum}"),
             failure: stated.map(|(_, at, _)| at),
-            is_endless: which == "mean" && self.busiest.or(self.done).is_some_and(|done| !exceeds(done, self.mean)),
+            is_endless: is_averaged && self.busiest.or(self.done).is_some_and(|done| !exceeds(done, self.mean)),
             weight: if stated.is_some() { Weight::Warning } else { Weight::Advice },
             ..row
         })
+    }
+
+    /// The messages that use up their deliveries in the longest stated outage of a part that the consumers need.
+    fn dead_letters(&self) -> Option<Row> {
+        let tried = self.q.dead_letter_ms()?;
+        let longer = self.q.outages().into_iter().filter(|own| own.of_dependency && tried < own.ms);
+        let outage = longer.max_by(|a, b| a.ms.total_cmp(&b.ms))?;
+        let (messages, sum) = self.arrivals(outage.ms - tried, PEAK_MS);
+        let because = format!(
+            "while {} is down for {}, a message uses up its deliveries in {}: up to {sum} = {} to replay",
+            outage.of,
+            time(outage.ms),
+            time(tried),
+            number(messages)
+        );
+        let row = self.row(Resource::Backlog, "dead letters".into(), Measure::Count, self.q.at.field("dlq"));
+        Some(Row { because, ..row })
     }
 
     /// The stated backlog, the bulk work, and the excess of the burst of each workload.

@@ -3,7 +3,7 @@
 use super::Subject;
 use super::cases::Cases;
 use super::measure::Measure;
-use super::row::{Resource, Row};
+use super::row::{Relief, Resource, Row, Weight};
 use super::services::Partitions;
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::Gate;
@@ -55,16 +55,29 @@ pub(super) fn downstream<'a>(
 
 /// The load behind a queue that holds back a burst does not grow with that burst, so it runs out at another multiple of the peak.
 pub(super) fn buffer_bursts(cases: &Cases<'_>, queue: usize, rows: &mut [Vec<Row>]) {
-    if !cases.all.iter().any(|case| case.world.load > 1.0 && cases.holds_back(case, queue)) {
+    let mut bursts = cases.all.iter().filter(|case| case.world.load > 1.0).peekable();
+    if bursts.peek().is_none() {
         return;
     }
-    let behind = rows.iter_mut().zip(shares(cases, queue)).filter(|(_, share)| *share > 0.5);
-    for row in behind.flat_map(|(rows, _)| rows).filter(|row| row.surge > 1.0 && row.runs_out_at.is_some()) {
-        let at_peak = row.has.zip(row.usual).map(|(has, usual)| has / usual);
-        if row.is_exceeded() {
-            row.runs_out_at = at_peak.map(|times| times / row.surge);
-        } else {
-            (row.runs_out_at, row.runs_out_in) = (at_peak, None);
+    let holds_back = bursts.any(|case| cases.holds_back(case, queue));
+    let is_durable = cases.model.at(queue).id.and_then(|id| cases.w.queue(&id)).is_some_and(|q| !q.is_awaited());
+    for (own, share) in rows.iter_mut().zip(shares(cases, queue)).filter(|(_, share)| *share > 0.5) {
+        for row in own.iter_mut().filter(|row| row.surge > 1.0 && row.runs_out_at.is_some()) {
+            let at_peak = row.has.zip(row.usual).map(|(has, usual)| has / usual);
+            // A busy part that only consumers call slows them down, while a provider rejects their calls.
+            let slows_consumers = is_durable
+                && row.resource == Resource::Requests
+                && !exceeds(1.0, share)
+                && row.by_failure.iter().all(|(_, need)| Some(*need) <= row.has);
+            if slows_consumers && row.is_exceeded() {
+                (row.relief, row.weight) = (Some(Relief::Queue), Weight::Advice);
+                row.remarks.push("it handles the peak, so this only delays messages".to_owned());
+            }
+            if slows_consumers || holds_back && !row.is_exceeded() {
+                (row.runs_out_at, row.runs_out_in) = (at_peak, None);
+            } else if holds_back {
+                row.runs_out_at = at_peak.map(|times| times / row.surge);
+            }
         }
     }
 }

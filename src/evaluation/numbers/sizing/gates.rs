@@ -3,7 +3,7 @@
 use super::Subject;
 use super::cases::{Case, Cases, Kind};
 use super::measure::{Measure, number, rate};
-use super::row::{Resource, Row, Weight};
+use super::row::{Relief, Resource, Row, Weight};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{BY_CHANCE, Gate, Unit, slots_for};
 use crate::model::system::consumers::Bottleneck;
@@ -182,7 +182,7 @@ impl Guard<'_> {
         row.remarks.extend(untimed.map(|_| "that is only the time of its calls".to_owned()));
         self.autoscale(cases, &mut row);
         if self.edge.is_some_and(|edge| cases.model.is_optional(edge)) {
-            (row.is_absorbed, row.weight, row.runs_out_at) = (true, Weight::Advice, None);
+            (row.relief, row.weight, row.runs_out_at) = (Some(Relief::Fallback), Weight::Advice, None);
         } else if row.is_exceeded() && !cases.inboxes(self.part).is_empty() {
             super::services::level(cases, self.part, &mut row);
         }
@@ -200,7 +200,7 @@ impl Guard<'_> {
             // It adds instances only if their utilisation reaches its target first.
             let is_relieved = |times: &f64| *times >= 1.0 && self.running(cases, *times) > running;
             row.runs_out_at = row.runs_out_at.map(|times| if is_relieved(&times) { times / running } else { times });
-        } else if self.is_each() && self.is_stated && !self.gate.is_measured() {
+        } else if self.gate.copies.most == most as f64 && self.is_stated && !self.gate.is_measured() {
             row.remarks.push("that counts `max_replicas`".to_owned());
         }
     }

@@ -39,20 +39,25 @@ pub(crate) struct Sizing {
     pub rows: Vec<Row>,
     /// "postgres runs out of connections first, at 2.4 times today's peak."
     pub first_limit: Option<String>,
+    /// The messages per second that leave each queue whose consumers have a known rate.
+    pub drain_rates: foldhash::HashMap<FieldRef, f64>,
 }
 
 pub(crate) fn sizing<'a>(w: &'a System<'_>) -> &'a Sizing {
-    w.memo.loads.sizing.get_or_init(|| Sizing::new(w))
+    w.memo.sizing.get_or_init(|| Sizing::new(w))
 }
 
 impl Sizing {
     fn new(w: &System<'_>) -> Self {
         let (cases, network, mut rows) = (Cases::new(w), w.network(), Vec::new());
         let mut by_part: Vec<Vec<Row>> = (0..network.parts.len()).map(|part| of_part(&cases, part)).collect();
+        let mut drain_rates = foldhash::HashMap::default();
         // A backlog drains only as fast as the other parts allow.
         for (part, at) in network.parts.iter().enumerate().filter(|(_, at)| at.kind == "queue") {
             let q = at.id.and_then(|id| w.queue(&id)).filter(|q| !q.is_awaited());
-            by_part[part] = q.map_or_else(Vec::new, |q| backlog::rows(&cases, part, &q, &by_part));
+            let flow = q.as_ref().and_then(|q| backlog::Flow::new(&cases, part, q, &by_part));
+            drain_rates.extend(flow.as_ref().and_then(backlog::Flow::rate).map(|per_s| (*at, per_s)));
+            by_part[part] = flow.map_or_else(Vec::new, |flow| flow.rows());
             drain::buffer_bursts(&cases, part, &mut by_part);
         }
         for part in network.order.iter().copied().chain(0..network.parts.len()) {
@@ -68,7 +73,7 @@ impl Sizing {
         rows.extend(link::row(&cases));
         rows.extend(recovery::of_traffic(&cases, &rows));
         rows.order_by_key(|row| (!row.is_problem(), row.is_problem() && row.weight == Weight::Advice));
-        Self { first_limit: first_limit::sentence(&cases, &rows), rows }
+        Self { first_limit: first_limit::sentence(&cases, &rows), rows, drain_rates }
     }
 
     /// The rows that fall short or are a risk, for some resources.

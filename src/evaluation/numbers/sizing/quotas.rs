@@ -31,7 +31,8 @@ pub(super) fn units(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<
         let (all, (noun, subject)) = (|case: &Case| case.demand.parts[part].operations[kind], KINDS[kind]);
         let (worst, (trace, doubt)) = (cases.worst(|case| Some(all(case) * each[kind]))?, cases.inputs(part));
         let units = count(number(each[kind]), "unit");
-        let arithmetic = format!("{} {noun}/s x {units} for {}", number(all(worst.case)), bytes(size));
+        let weak = if kind == 0 && !d.reads_latest() { ", if they are eventually consistent" } else { "" };
+        let arithmetic = format!("{} {noun}/s x {units} for {}{weak}", number(all(worst.case)), bytes(size));
         let row = Row {
             doubt,
             trace,

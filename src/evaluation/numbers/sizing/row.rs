@@ -77,6 +77,15 @@ pub(crate) enum Weight {
     Error,
 }
 
+/// The reason why a shortage fails no request.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Relief {
+    /// A queue holds the excess until the load falls.
+    Queue,
+    /// The caller does without the callee.
+    Fallback,
+}
+
 #[derive(Debug, Clone)]
 pub(crate) struct Row {
     pub at: FieldRef,
@@ -95,8 +104,7 @@ pub(crate) struct Row {
     /// A field that is not stated and can raise the need. Those that can lower it are the deciding inputs.
     pub doubt: Option<FieldRef>,
     pub is_risk: bool,
-    /// Whether no request fails by a shortage: a queue levels the peak, or the caller does without the callee.
-    pub is_absorbed: bool,
+    pub relief: Option<Relief>,
     pub weight: Weight,
     /// The failure with the highest need, and the need in each tolerated one; none stands for the peak.
     pub failure: Option<FieldRef>,
@@ -142,7 +150,7 @@ impl Row {
             remarks: Vec::new(),
             doubt: None,
             is_risk: false,
-            is_absorbed: false,
+            relief: None,
             weight: Weight::Warning,
             failure: None,
             by_failure: Vec::new(),
@@ -186,6 +194,17 @@ impl Row {
     /// Whether the need is above the supply, proven or not.
     pub fn is_exceeded(&self) -> bool {
         self.need.zip(self.has).is_some_and(|(need, has)| exceeds(need, has))
+    }
+
+    /// Whether each peak exceeds it, and a queue holds the excess.
+    pub fn levels_peak(&self) -> bool {
+        self.relief == Some(Relief::Queue) && self.usual.zip(self.has).is_some_and(|(usual, has)| exceeds(usual, has))
+    }
+
+    /// The length of a peak after which new messages wait for so long, ms.
+    pub fn peak_until(&self, wait_ms: f64) -> Option<f64> {
+        let (usual, has) = self.usual.zip(self.has).filter(|_| self.levels_peak())?;
+        Some(wait_ms * has / (usual - has))
     }
 
     /// Whether it is a recovery from a backup.

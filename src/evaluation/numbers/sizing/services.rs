@@ -3,7 +3,7 @@
 use super::Subject;
 use super::cases::{Case, Cases, Kind};
 use super::measure::{Measure, number, rate, to_digits};
-use super::row::{Resource, Row, Weight};
+use super::row::{Relief, Resource, Row, Weight};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Gate, Unit, hot_share, losses};
 use crate::model::system::admitted::exceeds;
@@ -124,7 +124,7 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
     let mut row = row.needing(worst, has.map(|(per_s, _)| per_s / all), &arithmetic);
     row.remarks.extend(longest_request(cases, part, s, row.need? * if noun == "instance" { 1.0 } else { all }));
     if let Some((own, each)) = partitions.zip(row.has).filter(|(_, each)| *each > 0.0) {
-        let used = whole_percent(cases.peak().parts[part].admitted / (each * all));
+        let used = whole_percent(load / (each * all * left));
         row.remarks.extend(is_uneven.then(|| format!("all instances together run at {used}")));
         // The rate of a queue already counts the partitions that an instance reads at once.
         if own.count > all && row.field.kind == "service" {
@@ -148,17 +148,24 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
         row.remarks.push("it may shed the excess of a burst or of a degraded mode".to_owned());
     }
     if noun == "instance" && partitions.is_none() {
-        autoscale(s, all, &mut row);
+        autoscale(cases, part, s, &mut row);
     }
     Some(row)
 }
 
 /// An autoscaler follows a load that grows slowly, and comes too late for a burst or a failure.
-fn autoscale(s: &ServiceView<'_>, running: f64, row: &mut Row) {
+fn autoscale(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>, row: &mut Row) {
+    let running = row.units;
     let most = s.stated().max_replicas().map(|most| most as f64).filter(|most| *most > running);
     let Some((most, each)) = most.zip(row.has) else { return };
     if !row.is_exceeded() {
-        row.runs_out_at = row.runs_out_at.map(|at| at * most / running);
+        let Some(times) = row.runs_out_at else { return };
+        if cases.model.scales_before(part, times * cases.peak().parts[part].admitted) {
+            row.runs_out_at = Some(times * most / running);
+        } else if let Some((usual, need)) = row.usual.zip(row.need) {
+            let target = (100.0 * usual / need + 1e-9).floor();
+            row.remarks.push(format!("autoscaling keeps that room only with a target of at most {target}%"));
+        }
     } else if row.need_in(None) > row.has {
         row.remarks.push("`replicas` counts the instances that run at the peak, also with autoscaling".to_owned());
     } else {
@@ -213,8 +220,12 @@ pub(super) fn level(cases: &Cases<'_>, part: usize, row: &mut Row) {
         return;
     }
     row.remarks.push("it handles the mean rate, so this only delays messages".to_owned());
-    row.is_absorbed = true;
-    if cases.freshness(part).is_none() {
+    row.relief = Some(Relief::Queue);
+    if let Some((_, target)) = cases.freshness(part) {
+        let late =
+            |ms| format!("after {} of the peak, they wait longer than the target of {}", show_ms(ms), show_ms(target));
+        row.remarks.extend(row.peak_until(target).map(late));
+    } else {
         (row.weight, row.runs_out_at) = (Weight::Advice, row.runs_out_at.map(|at| at / mean_share));
         let case = row.runs_out_in.take().map_or_else(String::new, |case| format!("{case}; "));
         row.runs_out_in = Some(format!("{case}until then it catches up between peaks"));

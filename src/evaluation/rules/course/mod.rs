@@ -70,7 +70,7 @@ impl Finding {
 /// `None` unless the system is the target of a change.
 pub(crate) fn course<'a>(system: &'a System<'_>) -> Option<&'a Course> {
     let brief = Some(system.written()).filter(|brief| brief.stage() == Some(Stage::Target))?;
-    let known: &Arc<Course> = system.memo.course.get_or_init(|| {
+    let known: &Arc<Course> = system.searches.course.get_or_init(|| {
         let is_thorough =
             !system.defers_searches && matches!(system.simulates, Simulates::Fully | Simulates::WithoutReasons);
         let judged = |simulates| Arc::new(Course::new(brief, simulates));

@@ -61,7 +61,7 @@ pub(super) const RULES: &[&Rule] = &[
 ];
 
 /// Highest utilisation at the peak that a fix plans for.
-const PLANNED: f64 = 0.7;
+pub(super) const PLANNED: f64 = 0.7;
 
 /// Whether a call has a circuit breaker.
 fn has_breaker(c: &CallView<'_>) -> bool {

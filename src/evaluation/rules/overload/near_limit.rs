@@ -184,8 +184,13 @@ impl Resource<'_> {
             None => format!("{} arrive", per_s(rate)),
         };
         let but = if exceeded.is_some() { "but" } else { "and" };
-        let text = format!("{used} at the peak, {but} the limit is {}", self.show(limit));
-        let mut found = self.shortage(error_if(exceeded.is_some()), rate * seconds * self.limit / limit, text, &t);
+        let mut rows = sizing(self.l.system()).rows.iter();
+        let only_delays =
+            exceeded.is_some() && held.is_some() && rows.any(|row| row.field == self.l.limit().at && row.levels_peak());
+        let effect = if only_delays { ", so messages wait until the peak ends" } else { "" };
+        let text = format!("{used} at the peak, {but} the limit is {}{effect}", self.show(limit));
+        let severity = error_if(exceeded.is_some() && !only_delays);
+        let mut found = self.shortage(severity, rate * seconds * self.limit / limit, text, &t);
         found.condition = match found.trace.deciding().first() {
             Some(input) if input.at.field == "scope" && input.at.kind == "limit" => {
                 "all instances share the limit".into()

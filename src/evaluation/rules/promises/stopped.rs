@@ -54,6 +54,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     finding.advise("add shards or nodes for that load")
                 }
                 "fallback" => finding.set(2, "respond without the callee while it is down", "fallback", "degrade"),
+                "dlq" => finding.set(2, "keep failed messages in a dead-letter queue", "dlq", true),
                 "max_age" | "bound" | "retention" => finding.advise("keep messages for longer than the outage"),
                 _ => finding.advise("add replicas, so that enough remain"),
             };

@@ -1,7 +1,9 @@
 //! SIZ-01: a part has less than it needs, and no rule for the cause reports it.
 
-use crate::evaluation::numbers::sizing::{Resource, Subject, sizing};
+use crate::evaluation::numbers::sizing::{Resource, Row, Subject, sizing};
+use crate::evaluation::rules::overload::PLANNED;
 use crate::evaluation::rules::prelude::*;
+use crate::model::system::consumers::Bottleneck;
 
 rule!("SIZ-01" "less-than-needed" Warn Justified Overload, "a part has less capacity than it needs", topic Shortage; looks_back);
 
@@ -42,17 +44,40 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             continue;
         }
         super::report(rule, row, out, |finding| {
-            finding.advise(match row.resource {
+            with_higher_limit(finding, row).advise(match row.resource {
                 R::Partition => "add shards, and split a key that is too much for one",
                 _ if matches!(row.field.field, "partitions" | "partitioning.shards") => {
                     "add partitions, each with a consumer"
                 }
                 R::RateLimit => "raise the limit, or send fewer requests",
-                R::Threads => "raise the limit, add instances, or shorten the requests",
+                R::Threads => "add instances, or shorten the requests",
                 R::Bandwidth => "add bandwidth, or compress the items",
+                _ if has_idle_instances(w, row) => "add partitions; without them, more instances stay idle",
                 _ if matches!(row.subject, Subject::Busiest(_)) => "spread the load more evenly, or add capacity",
                 _ => "add capacity for that load",
             })
         });
     }
+}
+
+/// Adds the fix for threads, workers or a pool, with the usual headroom.
+fn with_higher_limit(finding: Finding, row: &Row) -> Finding {
+    let (Resource::Threads, Some(need)) = (row.resource, row.need.filter(|need| need.is_finite())) else {
+        return finding;
+    };
+    let size = (need / PLANNED).ceil() as i64;
+    let edits = vec![set(&row.field, row.field.field, size)];
+    match row.field.field {
+        "max_concurrency" => finding.fix(1, format!("raise the pool of each instance to {size}"), edits),
+        "limit" => finding.fix(1, format!("raise the limit to {size}"), edits),
+        _ => finding,
+    }
+}
+
+/// Whether a row is about a consumer with more instances than partitions.
+fn has_idle_instances(w: &System<'_>, row: &Row) -> bool {
+    w.queues().any(|q| {
+        let instances = q.worker().filter(|s| s.at == row.at).and_then(|s| *s.stated().replicas());
+        q.parallelism().iter().any(|(by, count)| *by == Bottleneck::Partitions && count.value < instances)
+    })
 }

@@ -6,9 +6,10 @@ use super::scale::resize;
 use super::stations::small;
 use super::{Design, StationPart};
 use crate::evaluation::numbers::partitioning::hottest_share;
+use crate::evaluation::numbers::served::Model;
 use crate::model::brief::HotKey;
 use crate::model::system::backing::dataset_capacity;
-use crate::model::system::facts::{DatasetView, WorkloadView};
+use crate::model::system::facts::{DatasetView, QueueView, WorkloadView};
 use crate::model::system::{Known, System};
 
 /// Most stores answer within this time, ms; a shard that does fewer than 200 requests/s takes longer.
@@ -52,7 +53,17 @@ impl Design {
             let calls = self.model.stations[i].calls.iter().map(|call| &self.model.calls[*call]);
             calls.filter(|call| super::is_awaited(call)).any(|call| holds(call.to))
         };
-        (0..self.stations.len()).filter(|i| holds(*i) && !passes_on(*i)).collect()
+        let mut all: Vec<usize> = (0..self.stations.len()).filter(|i| holds(*i) && !passes_on(*i)).collect();
+        // A log stores a message once, however many consumer groups read it.
+        let group = |i: usize| {
+            let is_own = |q: &QueueView<'_>| q.consumer().map(|s| *s.id) == self.stations[i].service;
+            w.queues().filter(is_own).find(|q| q.topic().is_some_and(|topic| topic.id == d.id))
+        };
+        let is_further =
+            |q: &QueueView<'_>| w.network().part(&q.at).is_some_and(|part| Model::of(w).is_further_group(part));
+        let has_producer = all.iter().any(|i| group(*i).is_none());
+        all.retain(|i| group(*i).is_none_or(|q| !has_producer && !is_further(&q)));
+        all
     }
 
     /// Leads the services that only list a dataset to its station, where it has one.

@@ -69,7 +69,7 @@ pub(crate) struct Evidence {
 }
 
 pub(crate) fn evidence<'a>(w: &'a System<'_>) -> &'a Arc<Evidence> {
-    w.memo.simulated.get_or_init(|| Arc::new(plan::gather(w).unwrap_or_default()))
+    w.searches.simulated.get_or_init(|| Arc::new(plan::gather(w).unwrap_or_default()))
 }
 
 impl Collapse {

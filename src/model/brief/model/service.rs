@@ -157,7 +157,7 @@ record! {
             served Read;
         /// Latency of a response under normal load.
         latency: Latency = D served Read;
-        /// Service time: how long one request occupies a server.
+        /// Service time: how long one request occupies a server. Only that of a consumer includes its calls.
         service_time: ServiceTime = H when "for OVL rules" unstated "that of the workload that enters here" remark "nothing where none does"
             served Read;
         /// Coefficients of the Universal Scalability Law.

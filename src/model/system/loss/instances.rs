@@ -119,7 +119,10 @@ impl ServiceView<'_> {
             let serving = if left == 0 { self.instances_without(lost, true).min(all) } else { left };
             return (left < all).then(|| all as f64 / serving as f64);
         }
-        let zones = self.zones(&mut Provenance::new())?;
+        // Each world asks this of each service.
+        let w = self.system();
+        let all = w.memo.placements.get_or_init(|| w.nodes().map(|s| s.zones(&mut Provenance::new())).collect());
+        let zones = all[*w.graph.index.get(self.id)?].as_ref()?;
         let down = zones.iter().filter(|zone| !is_zone_up(zone, lost)).count();
         (down > 0).then(|| self.growth_without(down as u64, zones.len() as u64, &mut Provenance::new()))
     }

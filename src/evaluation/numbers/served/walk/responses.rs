@@ -2,9 +2,10 @@
 
 use super::{NEGLIGIBLE, Walk};
 use crate::evaluation::numbers::served::gate::Gate;
-use crate::evaluation::numbers::served::model::{Part, Use};
+use crate::evaluation::numbers::served::model::Part;
 use crate::evaluation::numbers::served::policy::{Called, Policy};
 use crate::evaluation::numbers::served::reply::{Reply, Stall, beyond_percentiles, either, least_mean};
+use crate::evaluation::numbers::served::source::Use;
 use crate::evaluation::numbers::served::{BY_CHANCE, Backlog, Cause, FailingCall, Requests, Slowdown};
 use crate::model::system::admitted::exceeds;
 use crate::model::system::callees::EdgeKind;
@@ -85,7 +86,7 @@ impl Walk<'_> {
         }
         let own_ms = self.model.sources[source].work_ms.filter(|_| self.model.sources[source].entry == i);
         let (slowdown, work_ms) = (self.slowdown(i), own_ms.unwrap_or(part.work_ms) * self.slowdown(i));
-        reply.ms += work_ms + station.wait_ms;
+        reply.ms += work_ms - part.blocked_ms.min(work_ms).min(reply.held_ms()) + station.wait_ms;
         reply.spread =
             reply.spread.max(station.spread).max(work_ms * self.model.sources[source].variation).min(reply.ms);
         // A stated latency includes the calls of a part, and has its own tail.
