@@ -8,9 +8,9 @@ use super::latency::objective::{as_percentile, floors, tail};
 use super::needs::dependencies;
 use super::provenance::Provenance;
 use super::resolved::System;
+use super::sizing::{Subject, sizing};
 use crate::formulas::failover::YEAR_MS;
-use crate::model::brief::Sli;
-use crate::model::brief::Span;
+use crate::model::brief::{Or, Sli, Span};
 use crate::model::system::Known;
 use crate::model::system::facts::ServiceView;
 
@@ -326,36 +326,58 @@ fn queue_age(
     let place = w.stated().workload().get_index_of(x.id).unwrap_or(usize::MAX);
     let mut longest: Option<(f64, String)> = None;
     for q in w.queues().filter(|q| q.consumer().is_some_and(|service| w.graph.reaches(place, service.id))) {
-        // The table of capacity also counts threads, partitions and the parts behind the consumers.
-        let mut rates = Provenance::new();
-        let (arrive, consumed) = (q.take_rate_in(&mut rates), q.throughput());
-        consumed.iter().for_each(|own| rates.extend(&own.trace));
-        let leave = super::sizing::sizing(w).drain_rates.get(&q.at).copied().or_else(|| q.take_rate_out(&mut rates));
-        let spare = arrive.zip(leave).filter(|(arrive, leave)| arrive < leave);
-        let is_timed = matches!(q.stated().bound(), Some(crate::model::brief::Or::A(_)));
-        let slower = consumed.zip(leave).filter(|_| !is_timed).map_or(1.0, |(own, leave)| own.per_s / leave);
-        let full = find(figures, "D30", "wait", &q.at).and_then(|f| Some((f.amount.number()? * slower, &f.trace)));
-        // A broker with a spare rate fills only in an outage, for which a large bound is meant.
-        let full = full.filter(|(ms, _)| *ms <= threshold || q.is_awaited() || spare.is_none());
-        let (ms, cause) = if let Some((ms, inputs)) = full {
-            t.extend(inputs);
-            let cause = format!("the wait in {} when it is full", q.id);
-            if ms > threshold {
-                return (Verdict::NotAchievable, Some(Given::exactly(show_ms(ms))), cause);
-            }
-            (ms, cause)
-        } else {
-            t.extend(&rates);
-            match spare.map(|rates| wait_at_peak(&q, x, objective, rates)).filter(|ms| *ms <= threshold) {
-                Some(ms) => (ms, format!("the wait in {} at its peak rate", q.id)),
-                None => return unknown(format!("no bound or spare rate of {} limits its wait to the threshold", q.id)),
-            }
+        let (ms, cause) = match wait_in(&q, x, (objective, threshold), figures, t) {
+            Ok(found) => found,
+            Err(judgement) => return judgement,
         };
         longest = longest.filter(|(most, _)| *most >= ms).or(Some((ms, cause)));
     }
     match longest {
         Some((ms, cause)) => (Verdict::Achievable, Some(Given { before: "at most ", value: show_ms(ms) }), cause),
         None => unknown("no queue is on its path"),
+    }
+}
+
+/// The longest wait in one queue with its cause, if that is within the threshold.
+fn wait_in(
+    q: &QueueView<'_>,
+    x: &WorkloadView<'_>,
+    (objective, threshold): (f64, f64),
+    figures: &[&Figure],
+    t: &mut Provenance,
+) -> Result<(f64, String), Judgement> {
+    let (table, mut rates) = (sizing(q.system()), Provenance::new());
+    let (arrive, consumed) = (q.take_rate_in(&mut rates), q.throughput());
+    if let Some(own) = &consumed {
+        rates.extend(&own.trace);
+    }
+    // The table of capacity also counts threads, partitions and the parts behind the consumers.
+    let outflow = table.outflows.iter().find(|own| own.queue == q.at);
+    let leave = outflow.map(|own| own.per_s).or_else(|| q.take_rate_out(&mut rates));
+    let spare = arrive.zip(leave).filter(|(arrive, leave)| arrive < leave);
+    let is_timed = matches!(q.stated().bound(), Some(Or::A(_)));
+    let slower = consumed.zip(leave).filter(|_| !is_timed).map_or(1.0, |(own, leave)| own.per_s / leave);
+    let full = find(figures, "D30", "wait", &q.at).and_then(|f| Some((f.amount.number()? * slower, &f.trace)));
+    // A broker with a spare rate fills only in an outage, for which a large bound is meant.
+    if let Some((ms, inputs)) = full.filter(|(ms, _)| *ms <= threshold || q.is_awaited() || spare.is_none()) {
+        t.extend(inputs);
+        let cause = format!("the wait in {} when it is full", q.id);
+        let given = Some(Given::exactly(show_ms(ms)));
+        return if ms > threshold { Err((Verdict::NotAchievable, given, cause)) } else { Ok((ms, cause)) };
+    }
+    t.extend(&rates);
+    let rows = || table.rows.iter().filter(|row| row.at == q.at);
+    if outflow.is_some() && q.stated().bound().is_none() && rows().any(|row| row.is_endless) {
+        return Err((Verdict::NotAchievable, None, format!("a backlog in {} that never drains", q.id)));
+    }
+    if rows().any(|row| row.subject == Subject::BurstBacklog) {
+        return Err(unknown(format!("a burst does not fit in {}", q.id)));
+    }
+    let burst = rows().find(|row| row.subject == Subject::BurstWait).and_then(|row| row.need);
+    let when = if burst.is_some() { "after a burst" } else { "at its peak rate" };
+    match spare.map(|rates| wait_at_peak(q, x, objective, rates).max(burst.unwrap_or(0.0))) {
+        Some(ms) if ms <= threshold => Ok((ms, format!("the wait in {} {when}", q.id))),
+        _ => Err(unknown(format!("the stated rates do not show that the wait in {} is short enough", q.id))),
     }
 }
 

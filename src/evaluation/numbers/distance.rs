@@ -8,7 +8,6 @@ use super::provenance::Provenance;
 use super::resolved::System;
 use crate::formulas::latency::{great_circle_km, rtt_floor_ms};
 use crate::geography::{Point, round_trip_ms};
-use crate::model::brief::Scheme;
 use crate::model::system::loss::{Part, is_zone_up};
 
 /// A round trip between two zones, milliseconds.
@@ -124,7 +123,10 @@ pub(crate) fn trips_of(c: &CallView<'_>, lost: &[Part]) -> Vec<RoundTrip> {
             .map(|home| home.id)
             .filter(|home| is_zone_up(home, lost))
             .or(there.first().copied());
-        if r.scheme().value.is_some_and(Scheme::is_single_leader) {
+        // The leaders of many ranges may each be near their callers.
+        let is_one_group = !d.is_cluster() && d.partitioning().stated().shards().is_none();
+        let leads_all = (is_one_group || r.stated().leader_home().is_some()) && super::served::spread_reads(&d) == 0.0;
+        if r.scheme().value.is_some_and(|scheme| scheme.is_single_leader() || scheme.is_consensus() && leads_all) {
             there = home.into_iter().collect();
         }
     }

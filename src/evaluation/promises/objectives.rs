@@ -84,7 +84,8 @@ fn along_path(judge: &Judge<'_>, slo: &SloView<'_>, place: Option<usize>, eviden
     };
     let is_of_age = matches!(sli, Some(Sli::Freshness | Sli::QueueAge));
     let evidence = evidence.over(sizing(w).rows.iter().filter(|_| is_of_age), |row| {
-        let ms = row.peak_until(slo.stated().threshold().as_ref()?.get()).filter(|_| is_reached(&row.at))?;
+        let ms =
+            row.levels_for(row.usual?, slo.stated().threshold().as_ref()?.get()).filter(|_| is_reached(&row.at))?;
         let (time, name) = (show_ms(ms), row.name());
         Some(Evidence::Gap(format!("holds only if the peak lasts at most {time}, because {name} falls behind")))
     });

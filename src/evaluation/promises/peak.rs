@@ -143,7 +143,7 @@ fn within_capacity(x: &WorkloadView<'_>) -> Evidence {
             Evidence::NoMethod(format!("{id} runs at {} at the peak", whole_percent(used)))
         }
         Some((id, used)) if exceeds(used, 1.0) && t.is_proven() => Evidence::Shown(
-            format!("{id} gets {} of its capacity, so messages wait until the peak ends", whole_percent(used)),
+            format!("{id} gets {} of its capacity, so a backlog builds during the peak", whole_percent(used)),
             t,
         ),
         Some((_, used)) if is_tied(used) => {

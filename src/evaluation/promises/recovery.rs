@@ -2,6 +2,7 @@
 
 use super::judge::Evidence;
 use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::sizing::{Subject, sizing};
 use crate::evaluation::rules::NO_RECOVERY;
 use crate::evaluation::simulation::evidence::{Outcome, Tried, evidence};
 use crate::model::system::admitted::exceeds;
@@ -33,7 +34,13 @@ fn of_fault(w: &System<'_>, tried: &Tried, is_subject: bool) -> Evidence {
         Outcome::Recovers(ms, thanks_to) if is_subject => {
             let time = if *ms > 0.0 { format!("within {}", roughly(*ms)) } else { "at once".to_owned() };
             let reason = thanks_to.as_ref().map(|words| format!(", only because of {words}")).unwrap_or_default();
-            Evidence::Shown(format!("a simulation recovers {time}{reason}"), lacks)
+            // The backlog of the whole outage takes longer than that of a short run.
+            let mut rows =
+                sizing(w).rows.iter().filter(|row| row.failure.is_some_and(|at| tried.failures.contains(&at)));
+            let is_cut = rows.any(|row| matches!(row.subject, Subject::Outage(ms) if ms > tried.fault.length_ms));
+            let length =
+                if is_cut { format!(" of its first {}", roughly(tried.fault.length_ms)) } else { String::new() };
+            Evidence::Shown(format!("a simulation{length} recovers {time}{reason}"), lacks)
         }
         Outcome::Fits(worst) if is_subject => Evidence::Shown(
             format!("afterwards retries can raise the utilisation to at most {}", whole_percent(*worst)),

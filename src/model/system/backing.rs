@@ -32,7 +32,9 @@ impl Backing<'_> {
     /// The lowest stated capacity, or else the field that would state one.
     pub fn capacity(&self) -> Result<Capacity, FieldRef> {
         let of_dataset = self.dataset.as_ref().and_then(dataset_capacity);
-        let all = self.service.iter().flat_map(service_capacities).chain(of_dataset);
+        // A proxy in front of a dataset does not raise its capacity.
+        let store = self.dataset.as_ref().and_then(|d| d.system().nodes().find(|node| node.at == d.at));
+        let all = self.service.iter().chain(&store).flat_map(service_capacities).chain(of_dataset);
         all.min_by(|a, b| a.per_s.total_cmp(&b.per_s)).ok_or(self.capacity_at)
     }
 }

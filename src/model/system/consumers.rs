@@ -216,3 +216,15 @@ impl<'a> QueueView<'a> {
         Some(found.per_s)
     }
 }
+
+impl ServiceView<'_> {
+    /// Whether it only consumes one log, with more instances than that has partitions.
+    pub(crate) fn has_idle_instances(&self) -> bool {
+        let w = self.system();
+        let is_fewer =
+            |(by, count): &(Bottleneck, Known<u64>)| *by == Bottleneck::Partitions && count.value < self.raw.replicas;
+        let own = w.queues().filter(|q| q.worker().is_some_and(|s| s.at == self.at));
+        w.calls_to(self.id).all(|call| !call.is_awaited())
+            && super::backing::only(own).is_some_and(|q| q.parallelism().iter().any(is_fewer))
+    }
+}

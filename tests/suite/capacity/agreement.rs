@@ -43,6 +43,7 @@ fn a_request_holds_its_thread_for_its_work_and_its_calls() {
     for (brief, ms) in [(CHECKOUT, 130), (&thrice, 150), (&seldom, 160)] {
         has_row(&table(brief), "api, threads", "short", &format!("400/s x {ms}ms"));
         has_finding(brief, &format!("error OVL-09 t: 400/s x {ms}ms"));
+        assert_eq!(findings(brief).iter().filter(|own| own.starts_with("error")).count(), 1);
     }
     // While the store hangs: 30ms + 1s + 15% of 600ms.
     let hanging = format!(
@@ -136,7 +137,7 @@ fn a_backlog_has_to_fit_on_its_broker() {
     for (product, disk, verdict) in [("rabbitmq", 1, "short"), ("redis", 1, "short"), ("rabbitmq", 6, "enough")] {
         let broker =
             format!("dataset.hooks = {{ product = '{product}', item_bytes.p50 = '5 kB', disk = '{disk} GB' }}");
-        has_row(&table(&(down("sender", "1h") + &broker)), "hooks, backlog", verdict, "hold messages of 5 kB");
+        has_row(&table(&(down("sender", "1h") + &broker)), "hooks, backlog", verdict, "/ 5 kB a message");
     }
 }
 
@@ -167,4 +168,53 @@ fn autoscaling_raises_the_first_limit_only_if_its_target_leaves_room_for_the_fai
         let brief = changed(PARCELS, "replicas = 9", &format!("replicas = 9, max_replicas = 18{target}"));
         assert_eq!(row(&table(&brief), "tracker, each instance")["runs_out_at"], times, "{target}");
     }
+}
+
+#[test]
+fn bulk_work_has_to_fit_on_its_broker_and_reaches_the_next_queue() {
+    let bulk = changed(HOOKS, "= 360", "= 360, bulk = 18000");
+    let broker = "dataset.hooks = { product = 'redis', item_bytes.p50 = '100 kB', memory = '1 GB' }";
+    has_finding(&format!("{bulk}{broker}"), "warn SIZ-04 hooks, backlog after a burst: needs 18,000, has 10,000");
+    assert_eq!(promise(&format!("{bulk}{broker}"), "objective/slo.age").1, "a burst does not fit in hooks");
+    // The first queue passes on 720/s for 25s.
+    for (each, rate, wait, state) in [(1.0, 320, "31.3s", "open"), (1.0, 600, "5s", "kept"), (2.0, 720, "25s", "kept")]
+    {
+        let brief = format!(
+            "{bulk}service.audit = {{}}\nqueue.sent = {{ on = 'audit', kind = 'broker_queue', rate_out = '{rate}/s' }}
+             call.record = {{ from = 'sender', to = 'sent', per_request = {each} }}"
+        );
+        let t = table(&brief);
+        assert!(
+            row(&t, &format!("sent, wait after a burst: {wait}"))["because"].to_string().contains("hooks passes on")
+        );
+        assert_eq!(promise(&brief, "objective/slo.age").0, state, "{rate}");
+    }
+}
+
+#[test]
+fn a_backlog_that_never_drains_breaks_the_objective_on_its_age() {
+    for brief in [with_threads(8), changed(HOOKS, "= 360", "= 40"), changed(HOOKS, "'2000/s'", "'90/s'")] {
+        assert_eq!(
+            promise(&brief, "objective/slo.age"),
+            ("broken".into(), "a backlog in hooks that never drains (PRM-02)".into())
+        );
+    }
+}
+
+#[test]
+fn a_short_row_counts_the_instances_that_would_be_enough() {
+    has_row(&table(&with_threads(20)), "sender, threads", "short", "that takes 8 running instances");
+    has_row(&table(&changed(PARCELS, "'600/s'", "'250/s'")), "tracker, each instance", "short", "takes 8 running");
+}
+
+#[test]
+fn a_burst_that_consumers_process_in_time_is_only_advice() {
+    let brief = changed(
+        &changed(HOOKS, "mix.write", "burst = { ratio = 2, length = '1min' }, mix.write"),
+        ", consumers = 360",
+        "",
+    );
+    let with = |capacity: &str| changed(&brief, "service_time.mean = '500ms'", &format!("capacity = '{capacity}'"));
+    has_finding(&with("500/s"), "advice OVL-16 sender");
+    has_finding(&with("380/s"), "warn OVL-16 sender");
 }

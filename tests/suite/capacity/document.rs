@@ -45,3 +45,12 @@ fn a_failure_is_not_tolerated_only_if_its_promise_is_broken() {
     let is_missed = |stance| document(&changed(PARCELS, "degraded", stance)).contains("Required, but not tolerated");
     assert_eq!(["degraded", "transparent"].map(is_missed), [false, true]);
 }
+
+#[test]
+fn it_denies_no_retention_of_a_broker_and_ranks_no_unknown_utilisation() {
+    let text = document(&format!(
+        "{PARCELS}service.mailer = {{}}\ndataset.mail = {{ product = 'sqs', retention = '4d' }}
+         queue.mail = {{ on = 'mailer', kind = 'broker_queue' }}\ncall.send = {{ from = 'tracker', to = 'mail' }}"
+    ));
+    assert!(text.contains("`tracker` has a utilisation of 33%") && !text.contains("the retention of `mail`"), "{text}");
+}

@@ -130,7 +130,7 @@ fn a_stated_growth_gives_the_first_limit_a_date() {
     let first = |growth| table(&brief.replace("GROWTH", growth))["first_limit"].take();
     assert_eq!(
         first("10 GB/month"),
-        "api runs out of capacity first, at 4 times today's peak: in 2 years at a growth of 100% a year."
+        "api runs out of capacity first, at 4 times today's peak: in 24 months at a growth of 100% a year."
     );
     assert_eq!(first("100 GB/month"), "db fills its disk in 9 months.");
 }

@@ -160,3 +160,18 @@ fn the_simulation_writes_a_message_once_for_all_consumer_groups() {
         has_finding(&changed(&brief, "shards = 16", "shards = 8"), "error");
     }
 }
+
+#[test]
+fn idle_consumers_are_no_reason_for_more() {
+    for (mode, instances) in [("zone_loss", 12), ("zone_loss", 15), ("node_loss", 11)] {
+        let brief = format!(
+            "schema = 6\nregion.eu.zones = ['a', 'b', 'c']
+             failure.f = {{ mode = '{mode}', stance = 'tolerate_degraded' }}
+             workload.events = {{ entry_service = 'sink', rate_peak = '10000/s', rate_avg = '4000/s' }}
+             service.sink = {{ replicas = {instances}, placement = ['eu/*'], instance_capacity = '1000/s' }}
+             queue.log = {{ on = 'sink', kind = 'broker_log', partitions = 8 }}"
+        );
+        let all = crate::served::json(&["check", "--design", "--all"], &brief)["findings"].to_string();
+        assert!(all.contains("more instances stay idle") && !all.contains("PRT-09"), "{all}");
+    }
+}

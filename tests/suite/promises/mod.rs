@@ -218,7 +218,11 @@ fn a_queue_bridges_the_outage_of_its_consumer_for_as_long_as_it_keeps_messages()
 fn the_spare_rate_of_a_queue_limits_its_wait() {
     // ln(100) / (50/s - 40/s) = 461 ms.
     credits(r#"rate_out = "50/s""#).has("objective/slo.prompt", "kept", "at most 461ms");
-    credits(r#"rate_out = "40.1/s""#).has("objective/slo.prompt", "not_checked", "no bound or spare rate");
+    credits(r#"rate_out = "40.1/s""#).has(
+        "objective/slo.prompt",
+        "not_checked",
+        "do not show that the wait in credits",
+    );
 }
 
 #[test]

@@ -335,7 +335,8 @@ pub fn overload(p: &Page<'_>) -> String {
         // Without a stated placement, the effect of a zone loss is not known.
         let lost = p.value("D19", "lost", &s.at).filter(|_| s.stated().placement().is_some()).map(share);
         let now = share(*now);
-        let most = if w.stated().service().len() > 1 { "has the highest utilisation:" } else { "has a utilisation of" };
+        let is_compared = w.stated().service().len() > 1 && w.services().all(|s| stated(&s) || !s.needs_capacity());
+        let most = if is_compared { "has the highest utilisation:" } else { "has a utilisation of" };
         let text = match (lost, s.stated().capacity()) {
             (Some(lost), _) => format!("{}, or {} with one zone down", now.beside(&lost), lost.beside(&now)),
             (None, Some(capacity)) if tied.len() == 1 => {

@@ -25,7 +25,8 @@ pub(super) fn queues(p: &Page<'_>, out: &mut Paragraph) {
         out.say(retention(p, q));
         before = handling;
     }
-    let unlimited: Vec<_> = all.iter().filter(|q| q.stated().max_age().is_none()).map(|q| q.id).collect();
+    let unlimited: Vec<_> =
+        all.iter().filter(|q| q.stated().max_age().is_none() && q.retention().is_none()).map(|q| q.id).collect();
     if !unlimited.is_empty() {
         out.say(not_stated(&[format!("the retention of {}", codes(&unlimited))]));
     }

@@ -27,7 +27,8 @@ pub(crate) use limit::{Cause, Harm, Limit, load_inputs};
 pub(crate) use model::Model;
 pub(crate) use state::{State, Stop, Struck, instance_inputs, losses, still_reads};
 pub(crate) use stores::{
-    Division, MODEST_RATE, NodeShare, division, hot_share, item_ceiling, peak_writes, shards_of_a_node, spread_reads,
+    Division, LostReplicas, MODEST_RATE, NodeShare, division, hot_share, item_ceiling, peak_writes, shards_of_a_node,
+    spread_reads,
 };
 pub(crate) use walk::Demand;
 pub(crate) use world::{Slowdown, World};

@@ -4,7 +4,7 @@ use super::gate::{Gate, Unit};
 use super::policy::Policy;
 use super::scaling::Autoscaler;
 use super::source::{Source, sources};
-use super::stores::{Ceiling, ceilings, commit_ms, hot_share};
+use super::stores::{Ceiling, LostReplicas, ceilings, hot_share, quorum_ms};
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::network::{Edge, Network};
@@ -53,8 +53,8 @@ pub(super) struct Part {
     pub holds_others: bool,
     /// For a queue, whether it is a further consumer group, whose messages its dataset has already.
     pub is_further_group: bool,
-    /// For a dataset, the time that a write waits for replicas in other regions.
-    pub commit_ms: f64,
+    /// For a dataset, the times that a read and a write wait for replicas in other regions.
+    pub quorum_ms: [f64; 2],
     /// For a dataset, the mix of a workload that does not state how many of its requests write.
     pub unstated_mix: Option<FieldRef>,
     /// The most messages that a consumer handles together, and that all fail with one call.
@@ -157,6 +157,11 @@ impl Model {
         self.at[part]
     }
 
+    /// All parts, callers first.
+    pub fn in_order(&self) -> impl Iterator<Item = (usize, FieldRef)> {
+        self.order.iter().map(|part| (*part, self.at[*part]))
+    }
+
     /// The limiters, threads and quotas of a part.
     pub fn gates(&self, part: usize) -> &[Gate] {
         &self.parts[part].gates
@@ -256,9 +261,9 @@ fn part(w: &System<'_>, at: &FieldRef) -> Part {
             let room = if d.is_opaque() { Room { ms: 0.0, ..Room::default() } } else { Room::default() };
             let unstated_mix = d.workloads().find(|x| x.stated().mix().is_none()).map(|x| x.at.field("mix"));
             Part {
-                ceilings: ceilings(&d, 0),
+                ceilings: ceilings(&d, LostReplicas::default()),
                 room,
-                commit_ms: commit_ms(&d, &[]),
+                quorum_ms: quorum_ms(&d, &[]),
                 unstated_mix,
                 ..own.unwrap_or_default()
             }

@@ -3,7 +3,7 @@
 use super::healthy;
 use super::model::Model;
 use super::source::Source;
-use super::stores::{Ceiling, ceilings, commit_ms};
+use super::stores::{Ceiling, LostReplicas, ceilings, quorum_ms};
 use super::world::{Slowdown, World};
 use crate::evaluation::numbers::distance::mean_trip_ms;
 use crate::evaluation::numbers::outcome::{Event, Lack, Outcome, Writes};
@@ -33,8 +33,8 @@ pub(crate) struct Condition {
     pub is_silent: bool,
     /// Whether a dataset answers reads and rejects writes.
     pub only_reads: bool,
-    /// The time that a write waits for the replicas that are left in other regions, ms.
-    pub commit_ms: f64,
+    /// The times that a read and a write wait for the replicas that are left in other regions, ms.
+    pub quorum_ms: [f64; 2],
 }
 
 /// The outcome of the events of a world for one dataset.
@@ -43,6 +43,7 @@ pub(crate) struct Struck {
     pub part: usize,
     pub event: Event,
     pub outcome: Outcome,
+    pub lost: LostReplicas,
     /// Its limits with the replicas that are left.
     pub(super) ceilings: Vec<Ceiling>,
 }
@@ -61,7 +62,7 @@ pub(crate) struct State {
 }
 
 const HEALTHY: Condition =
-    Condition { left: 1.0, stop: None, slow: None, is_silent: false, only_reads: false, commit_ms: 0.0 };
+    Condition { left: 1.0, stop: None, slow: None, is_silent: false, only_reads: false, quorum_ms: [0.0; 2] };
 
 /// The places and the number of machines that a part loses, and the partition that it is in.
 pub(crate) fn losses<'a>(world: &'a World, part: &FieldRef) -> (Vec<Part>, u64, Option<&'a Event>) {
@@ -171,12 +172,15 @@ fn effect(d: &DatasetView<'_>, world: &World) -> Option<(Condition, Struck)> {
         condition.stop = (!condition.only_reads).then_some(Stop::Down);
     }
     if let Event::Places(lost) = &event {
-        condition.commit_ms = commit_ms(d, lost);
+        condition.quorum_ms = quorum_ms(d, lost);
     }
-    let mut ceilings = ceilings(d, outcome.left.map_or(0, |(left, all)| all - left));
+    let (places, _, cut) = losses(world, &d.at);
+    let by_machines = !places.iter().any(Part::is_place) && !matches!(cut, Some(Event::Partition(..)));
+    let lost = LostReplicas { count: outcome.left.map_or(0, |(left, all)| all - left), by_machines };
+    let mut ceilings = ceilings(d, lost);
     let has_unstated = Model::of(w).parts[part].ceilings.iter().any(|ceiling| !ceiling.is_stated);
     ceilings.retain(|ceiling| ceiling.is_stated || has_unstated);
-    Some((condition, Struck { part, event, outcome, ceilings }))
+    Some((condition, Struck { part, event, outcome, lost, ceilings }))
 }
 
 /// The same, calculated once for each loss: the promises and both tables ask for the same worlds.

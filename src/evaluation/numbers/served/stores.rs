@@ -3,6 +3,7 @@
 use crate::evaluation::numbers::latency::write_route;
 use crate::evaluation::numbers::partitioning::hottest_share;
 use crate::evaluation::numbers::prelude::*;
+use crate::model::brief::catalogue::Kind as ProductKind;
 use crate::model::system::loss::Part;
 
 /// Any store is taken to handle so many writes a second, and any provider so many calls.
@@ -78,13 +79,27 @@ fn scattered(d: &DatasetView<'_>, writes: bool) -> f64 {
     if all > 0.0 { lacking / all } else { 0.0 }
 }
 
-/// The stated round trips between regions that a commit waits for, unless a stated latency has them already.
-pub(super) fn commit_ms(d: &DatasetView<'_>, lost: &[Part]) -> f64 {
+/// The stated round trips between regions that a read and a write wait for, unless a stated latency has them already.
+pub(super) fn quorum_ms(d: &DatasetView<'_>, lost: &[Part]) -> [f64; 2] {
     let (w, r) = (d.system(), d.replication());
     let is_placed = r.stated().placement().is_some() && r.spans_regions() && w.topology().stated().rtt().is_some();
     let route = (is_placed && d.stated().latency().is_none())
         .then(|| write_route(w, d, None, (None, lost), &mut Provenance::new()));
-    route.flatten().and_then(Result::ok).map_or(0.0, |route| (route.commit.ms - route.to_first - route.flush).max(0.0))
+    let Some(Some(Ok(route))) = route else { return [0.0; 2] };
+    let is_global =
+        r.scheme().value == Some(Scheme::LeaderlessQuorum) && *r.stated().quorum_scope() != Some(QuorumScope::Local);
+    // The coordinator is one of the replicas that answer.
+    let last = r.r().value.filter(|_| is_global && r.r().stated()).and_then(|asked| asked.checked_sub(2));
+    let read = last.and_then(|last| route.others.get(last as usize).copied());
+    [read.unwrap_or(0.0), (route.commit.ms - route.to_first - route.flush).max(0.0)]
+}
+
+/// The replicas that an item has lost at most.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub(crate) struct LostReplicas {
+    pub count: u64,
+    /// Whether only machines are lost. A lost place takes replicas from all items alike.
+    pub by_machines: bool,
 }
 
 /// How the reads and the writes of a dataset spread over its shards and nodes.
@@ -123,7 +138,7 @@ fn users<'a>(d: &'a DatasetView<'a>) -> impl Iterator<Item = WorkloadView<'a>> {
 }
 
 /// The division of a dataset that has lost so many replicas.
-pub(crate) fn division(d: &DatasetView<'_>, lost: u64) -> Division {
+pub(crate) fn division(d: &DatasetView<'_>, lost: LostReplicas) -> Division {
     let p = d.partitioning();
     let shards = p.shards().value.unwrap_or(1) as f64;
     // The hot key of a workload that only reads gets no writes. A broker gets messages of any request.
@@ -161,7 +176,7 @@ pub(crate) fn division(d: &DatasetView<'_>, lost: u64) -> Division {
 }
 
 /// The limits of a dataset that has lost so many replicas.
-pub(super) fn ceilings(d: &DatasetView<'_>, lost: u64) -> Vec<Ceiling> {
+pub(super) fn ceilings(d: &DatasetView<'_>, lost: LostReplicas) -> Vec<Ceiling> {
     let (p, documented) = (d.partitioning(), d.replication().fact(|fact| fact.limit));
     let Division { shards, hot, busiest: shares, node } = division(d, lost);
     let mut all: Vec<Ceiling> = node.iter().flat_map(|node| of_nodes(d, node)).flatten().collect();
@@ -238,14 +253,14 @@ pub(crate) fn shards_of_a_node(d: &DatasetView<'_>, copies: u64) -> Option<f64> 
 }
 
 /// `shares` are those of the reads and of the writes that the busiest shard gets, each with that of any other shard.
-fn node_share(d: &DatasetView<'_>, lost: u64, shares: [[f64; 2]; 2], shards: f64) -> Option<NodeShare> {
+fn node_share(d: &DatasetView<'_>, lost: LostReplicas, shares: [[f64; 2]; 2], shards: f64) -> Option<NodeShare> {
     let r = d.replication();
     let copies = match r.data_copies().value {
         // The customers of a provider see one node, whatever stands by.
         _ if d.is_opaque() => d.stated().node_capacity().map(|_| r.stated().n().unwrap_or(1))?,
         copies => copies?,
     };
-    let left = copies.saturating_sub(lost).max(1) as f64;
+    let left = copies.saturating_sub(lost.count).max(1) as f64;
     let held = shards_of_a_node(d, copies);
     // A cluster of an unknown size has at least one node for each replica.
     let least = if d.uncounted_nodes().is_some() { 1.0 } else { shards };
@@ -254,7 +269,11 @@ fn node_share(d: &DatasetView<'_>, lost: u64, shares: [[f64; 2]; 2], shards: f64
     // The partitions of a queue spread the leaders of its broker too.
     let partitions =
         d.system().queue(d.id).and_then(|q| *q.stated().partitions()).map_or(shards, |count| shards.max(count as f64));
-    let (spread, leaders) = (spread_reads(d), (partitions / groups).clamp(1.0, left));
+    // So do the ranges that a distributed SQL database splits by itself.
+    let splits = d.stated().product().is_some_and(|product| product.kind() == ProductKind::DistributedSql)
+        && d.partitioning().stated().shards().is_none()
+        && r.stated().leader_home().is_none();
+    let (spread, leaders) = (spread_reads(d), if splits { left } else { (partitions / groups).clamp(1.0, left) });
     let avoids_leader = matches!(r.stated().read_path(), Some(ReadPath::Follower | ReadPath::FollowerSession))
         && r.scheme().value.is_some_and(|scheme| scheme.has_leader() || scheme == Scheme::ExternalManaged);
     let of_replica = if avoids_leader && leaders == 1.0 && left > 1.0 {
@@ -268,11 +287,21 @@ fn node_share(d: &DatasetView<'_>, lost: u64, shares: [[f64; 2]; 2], shards: f64
         // The ranges of a cluster split, but its hottest key does not.
         part => busiest - other + other * part,
     };
-    let weights = [of_group(shares[0]) * of_replica, of_group(shares[1])];
+    // One key has one leader, however many its node shares with others.
+    let of_hot_key = (shares[0][0] - shares[0][1]) * (1.0 - spread) * (1.0 - leaders.recip());
+    let mut weights = [of_group(shares[0]) * of_replica + of_hot_key, of_group(shares[1])];
+    let (is_partial, has_hot_key) =
+        (lost.by_machines && lost.count > 0, shares.iter().any(|[busiest, other]| busiest != other));
+    // With many small ranges, a node shares only a part of its own with a lost one.
+    let is_ring =
+        r.scheme().value == Some(Scheme::LeaderlessQuorum) && *d.partitioning().stated().vnodes_per_node() != Some(1);
+    if is_partial && !has_hot_key && d.is_cluster() && (splits || is_ring || held >= Some(groups * groups)) {
+        let usual = node_share(d, LostReplicas::default(), shares, shards)?.weights[0];
+        weights[0] = usual + (weights[0] - usual) / groups;
+    }
     // A leader sends each write to its followers. The leaders of many shards are on different nodes.
     let sent = if r.scheme().value.is_some_and(Scheme::has_leader) { (left - 1.0) / leaders } else { 1.0 };
-    let is_even =
-        groups.fract() == 0.0 && (groups == 1.0 || lost == 0 && shares.iter().all(|[busiest, other]| busiest == other));
+    let is_even = groups.fract() == 0.0 && (groups == 1.0 || !is_partial && !has_hot_key);
     Some(NodeShare { weights, sent: sent.max(1.0), groups, left, is_even })
 }
 

@@ -27,6 +27,17 @@ pub(super) struct Flow<'a> {
     behind: Option<(f64, &'a Row)>,
     /// A lower rate at which the instance with the most partitions is full.
     busiest: Option<f64>,
+    /// The largest bulk work of an earlier queue, as it arrives in this one.
+    passed_on: Option<Outflow>,
+}
+
+/// The messages that leave a queue while it has a backlog.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Outflow {
+    pub queue: FieldRef,
+    pub per_s: f64,
+    /// The most that leave at this rate because of bulk work.
+    bulk: f64,
 }
 
 /// Messages that arrive faster than they are processed.
@@ -47,7 +58,13 @@ fn allows(row: &Row) -> String {
 }
 
 impl<'a> Flow<'a> {
-    pub fn new(cases: &'a Cases<'a>, part: usize, q: &'a QueueView<'a>, by_part: &'a [Vec<Row>]) -> Option<Self> {
+    pub fn new(
+        cases: &'a Cases<'a>,
+        part: usize,
+        q: &'a QueueView<'a>,
+        by_part: &'a [Vec<Row>],
+        earlier: &[Outflow],
+    ) -> Option<Self> {
         let (network, peak) = (cases.w.network(), cases.peak().parts[part].admitted);
         let consumer =
             network.edges[network.leaving(part).next().filter(|_| peak > 0.0 || q.stated().bulk().is_some())?].to;
@@ -58,12 +75,22 @@ impl<'a> Flow<'a> {
             behind.map(|(most, _)| most).into_iter().chain(consumed).reduce(f64::min),
         );
         let busiest = drain::of_busiest(cases, consumer, q).filter(|own| done.is_some_and(|all| exceeds(all, *own)));
-        Some(Self { cases, part, q, consumer, peak, mean, done, consumed, behind, busiest })
+        let arriving = |own: &Outflow| {
+            let from = network.part(&own.queue).filter(|_| own.bulk > 0.0)?;
+            let each = drain::shares(cases, from)[part] * peak / cases.peak().parts[from].admitted;
+            (each > 0.0).then_some(Outflow { per_s: each * own.per_s, bulk: each * own.bulk, ..*own })
+        };
+        let passed_on = earlier.iter().filter_map(arriving).max_by(|a, b| a.bulk.total_cmp(&b.bulk));
+        Some(Self { cases, part, q, consumer, peak, mean, done, consumed, behind, busiest, passed_on })
     }
 
-    /// The highest rate at which no message is left over; `None` without that of the consumers.
-    pub fn rate(&self) -> Option<f64> {
-        self.consumed.and(self.busiest.or(self.done))
+    /// `None` without the rate of the consumers.
+    pub fn outflow(&self) -> Option<Outflow> {
+        let per_s = self.consumed.and(self.busiest.or(self.done))?;
+        let own = self.q.stated().bulk().as_ref().filter(|bulk| bulk.service_time.is_none());
+        let own = own.and_then(|bulk| bulk.messages).unwrap_or(0) as f64;
+        let passed_on = self.passed_on.filter(|earlier| earlier.per_s >= per_s).map_or(0.0, |earlier| earlier.bulk);
+        Some(Outflow { queue: self.q.at, per_s, bulk: own.max(passed_on) })
     }
 
     pub fn rows(&self) -> Vec<Row> {
@@ -193,8 +220,17 @@ impl<'a> Flow<'a> {
         let size = t.num(Some(d.item_bytes_p50()).filter(Known::stated)?).filter(|size| *size > 0.0)?;
         let all = t.num(d.node_disk())? * d.partitioning().stated().shards().unwrap_or(1) as f64;
         let free = (all - d.stated().size().map_or(0.0, Size::get)).max(0.0);
-        let text = format!("{} of {} hold messages of {}", bytes(free), d.medium(), bytes(size));
+        let text = format!("its room is {} of {} / {} a message", bytes(free), d.medium(), bytes(size));
         Some(((free / size).floor(), d.node_disk().at, text))
+    }
+
+    /// The messages that fit, by that or by the bound of the queue. Adds the inputs to a row.
+    fn room(&self, row: &mut Row) -> Option<(f64, FieldRef)> {
+        let bound = self.q.time_to_fill(&mut row.trace).map(|(ms, usual)| ms * usual / 1000.0);
+        let disk = self.on_disk(&mut row.trace).filter(|(most, ..)| bound.is_none_or(|bound| *most < bound));
+        let Some((most, at, text)) = disk else { return bound.map(|most| (most, self.q.at.field("bound"))) };
+        row.remarks.push(text);
+        Some((most, at))
     }
 
     /// The backlog of that outage, which may begin with the peak; else that of an average hour.
@@ -205,9 +241,7 @@ impl<'a> Flow<'a> {
         let peak_ms = if stated.is_some() { PEAK_MS } else { 0.0 };
         let (need, sum) = Some(self.arrivals(ms, peak_ms)).filter(|(messages, _)| *messages >= 1.0)?;
         let mut row = self.row(Resource::Backlog, Subject::Outage(ms), Measure::Count, q.at.field("bound"));
-        let full = q.time_to_fill(&mut row.trace).map(|(ms, usual)| (ms * usual / 1000.0, q.at.field("bound")));
-        let disk = self.on_disk(&mut row.trace).filter(|(most, ..)| full.is_none_or(|(bound, _)| *most < bound));
-        let full = disk.as_ref().map(|(most, at, _)| (*most, *at)).or(full);
+        let full = self.room(&mut row);
         let kept = q.retention().and_then(|known| Some((known.at, row.trace.num(known)?)));
         let has = full
             .into_iter()
@@ -218,8 +252,7 @@ impl<'a> Flow<'a> {
             has.filter(|(messages, _)| need > *messages || self.done.is_none_or(|done| !exceeds(self.mean, done)));
         let average = self.mean * ms / 1000.0;
         let is_tight = |(most, _): &(f64, FieldRef)| exceeds(self.peak * ms / 1000.0, *most) && average <= *most;
-        row.remarks.extend(exceeds(need, average).then(|| format!("{} on average", number(average))));
-        row.remarks.extend(disk.map(|(.., text)| text));
+        row.remarks.splice(..0, exceeds(need, average).then(|| format!("{} on average", number(average))));
         row.remarks.extend(
             full.filter(is_tight)
                 .map(|(messages, _)| format!("at the peak it is full in {}", roughly(1000.0 * messages / self.peak))),
@@ -256,6 +289,11 @@ impl<'a> Flow<'a> {
         Some(Row { because, ..row })
     }
 
+    /// The messages that wait here when an earlier queue has passed on its bulk work.
+    fn left_over(&self) -> Option<f64> {
+        self.passed_on.zip(self.done).map(|(earlier, done)| earlier.bulk * (1.0 - done / earlier.per_s))
+    }
+
     /// The stated backlog, the bulk work, and the excess of the burst of each workload.
     fn bursts(&self) -> impl Iterator<Item = Burst> {
         let (cases, stated) = (self.cases, self.q.stated());
@@ -270,16 +308,20 @@ impl<'a> Flow<'a> {
             .and_then(|bulk| Some(Burst { messages: bulk.messages? as f64, own_ms: bulk.service_time.map(Span::get) }));
         let ordinary =
             cases.workloads(self.part).filter_map(excess).chain(stated.backlog().map(|messages| messages as f64));
-        ordinary.map(|messages| Burst { messages, own_ms: None }).chain(bulk).filter(|burst| burst.messages > 0.0)
+        ordinary
+            .chain(self.left_over())
+            .map(|messages| Burst { messages, own_ms: None })
+            .chain(bulk)
+            .filter(|burst| burst.messages > 0.0)
     }
 
     /// The largest burst, if the queue cannot hold it.
     fn overflow(&self) -> Option<Row> {
         let most = self.bursts().map(|burst| burst.messages).reduce(f64::max)?;
-        let (ms, usual) = self.q.time_to_fill(&mut Provenance::new())?;
-        let room = Some(ms * usual / 1000.0).filter(|room| exceeds(most, *room))?;
-        let row = self.row(Resource::Backlog, "backlog after a burst".into(), Measure::Count, self.q.at.field("bound"));
+        let mut row = self.row(Resource::Backlog, Subject::BurstBacklog, Measure::Count, self.q.at.field("bound"));
+        let (room, field) = self.room(&mut row).filter(|(room, _)| exceeds(most, *room))?;
         Some(Row {
+            field,
             need: Some(most),
             has: Some(room),
             because: format!("{} messages do not fit", number(most - room)),
@@ -307,7 +349,10 @@ impl<'a> Flow<'a> {
         let because = format!("{}{per_s}", count(number(messages), "message"));
         let row = self.delay(Subject::BurstWait, done.map(|done| 1000.0 * messages / done), because);
         let full = self.busiest.map(|_| "the busiest instance is full at that rate".to_owned());
-        let remarks = full.into_iter().chain(self.drain(messages)).collect();
+        let source = self.passed_on.filter(|_| self.left_over() == Some(messages)).and_then(|earlier| {
+            Some(format!("{} passes on its bulk work at {}", earlier.queue.id?, rate(earlier.per_s)))
+        });
+        let remarks = source.into_iter().chain(full).chain(self.drain(messages)).collect();
         Row { remarks, doubt: self.unstated_rate().or(row.doubt), ..row }
     }
 

@@ -72,6 +72,8 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
         let mut own =
             row("data lost in a restore", interval.get(), format!("{cause}all since the last backup: up to"), writes);
         own.trace.take(d.backup_interval());
+        let is_pitr = backup.is_some_and(|own| own.kind == Some(BackupKind::Pitr)) && own.is_exceeded();
+        own.remarks.extend(is_pitr.then(|| "`interval` is that of the archived log, not of base backups".to_owned()));
         let own = Row { weight, steps: vec![Step::Restore], ..own };
         match (of_region, d.backup_off_site().value) {
             (Some(case), Some(false)) => {

@@ -93,7 +93,7 @@ pub(super) fn bulk_seconds(cases: &Cases<'_>, part: usize) -> Option<(f64, Id)> 
 }
 
 /// For each part, the share of its peak load that the messages of a queue wait for.
-fn shares(cases: &Cases<'_>, queue: usize) -> Vec<f64> {
+pub(super) fn shares(cases: &Cases<'_>, queue: usize) -> Vec<f64> {
     let (network, peak) = (cases.w.network(), cases.peak());
     let mut shares = vec![0.0; network.parts.len()];
     for edge in &network.edges[network.leaving(queue)] {

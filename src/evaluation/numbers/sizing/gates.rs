@@ -180,6 +180,10 @@ impl Guard<'_> {
                 .then(|| format!("random arrivals need the rest, to reject less than {}", whole_percent(BY_CHANCE))),
         );
         row.remarks.extend(untimed.map(|_| "that is only the time of its calls".to_owned()));
+        // More instances also open more connections, so a pool is raised instead.
+        if gate.unit == Unit::Pool && self.edge.is_none() && self.is_each() && untimed.is_none() {
+            row.count_instances(total / each);
+        }
         self.autoscale(cases, &mut row);
         if self.edge.is_some_and(|edge| cases.model.is_optional(edge)) {
             (row.relief, row.weight, row.runs_out_at) = (Some(Relief::Fallback), Weight::Advice, None);

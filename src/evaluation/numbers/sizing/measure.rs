@@ -104,7 +104,7 @@ pub(super) fn time_left(ms: f64) -> String {
     match ms / DAY_MS {
         days if days < 2.0 => time(ms),
         days if days < 60.0 => count(days.floor(), "day"),
-        days if days < 730.0 => count((days / 30.0 + 1e-9).floor(), "month"),
+        days if days < 1080.0 => count((days / 30.0 + 1e-9).floor(), "month"),
         days if days < 3650.0 => count(number(to_digits(days / 365.0, 2, f64::floor)), "year"),
         _ => "more than 10 years".to_owned(),
     }

@@ -39,8 +39,8 @@ pub(crate) struct Sizing {
     pub rows: Vec<Row>,
     /// "postgres runs out of connections first, at 2.4 times today's peak."
     pub first_limit: Option<String>,
-    /// The messages per second that leave each queue whose consumers have a known rate.
-    pub drain_rates: foldhash::HashMap<FieldRef, f64>,
+    /// Those of the queues whose consumers have a known rate.
+    pub outflows: Vec<backlog::Outflow>,
 }
 
 pub(crate) fn sizing<'a>(w: &'a System<'_>) -> &'a Sizing {
@@ -51,12 +51,12 @@ impl Sizing {
     fn new(w: &System<'_>) -> Self {
         let (cases, network, mut rows) = (Cases::new(w), w.network(), Vec::new());
         let mut by_part: Vec<Vec<Row>> = (0..network.parts.len()).map(|part| of_part(&cases, part)).collect();
-        let mut drain_rates = foldhash::HashMap::default();
+        let mut outflows = Vec::new();
         // A backlog drains only as fast as the other parts allow.
-        for (part, at) in network.parts.iter().enumerate().filter(|(_, at)| at.kind == "queue") {
+        for (part, at) in cases.model.in_order().filter(|(_, at)| at.kind == "queue") {
             let q = at.id.and_then(|id| w.queue(&id)).filter(|q| !q.is_awaited());
-            let flow = q.as_ref().and_then(|q| backlog::Flow::new(&cases, part, q, &by_part));
-            drain_rates.extend(flow.as_ref().and_then(backlog::Flow::rate).map(|per_s| (*at, per_s)));
+            let flow = q.as_ref().and_then(|q| backlog::Flow::new(&cases, part, q, &by_part, &outflows));
+            outflows.extend(flow.as_ref().and_then(backlog::Flow::outflow));
             by_part[part] = flow.map_or_else(Vec::new, |flow| flow.rows());
             drain::buffer_bursts(&cases, part, &mut by_part);
         }
@@ -73,7 +73,7 @@ impl Sizing {
         rows.extend(link::row(&cases));
         rows.extend(recovery::of_traffic(&cases, &rows));
         rows.order_by_key(|row| (!row.is_problem(), row.is_problem() && row.weight == Weight::Advice));
-        Self { first_limit: first_limit::sentence(&cases, &rows), rows, drain_rates }
+        Self { first_limit: first_limit::sentence(&cases, &rows), rows, outflows }
     }
 
     /// The rows that fall short or are a risk, for some resources.

@@ -4,7 +4,7 @@ use super::cases::{Case, Cases};
 use super::measure::{Measure, bytes, number, rate};
 use super::row::{Resource, Row, Weight};
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::division;
+use crate::evaluation::numbers::served::{LostReplicas, division};
 use crate::formulas::shard_limit::Limits;
 use crate::text::count;
 use crate::text::number::percent;
@@ -59,7 +59,7 @@ pub(super) fn in_units(cases: &Cases<'_>, case: &Case, part: usize, d: &DatasetV
 pub(super) fn readers(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Option<Row> {
     let (p, groups) = (d.partitioning(), cases.held_by(part).count());
     p.stated().shards().filter(|_| groups > 1 && limits(d) == Some(Limits::Kinesis))?;
-    let (cap, share) = (p.shard_cap_rps_r(), division(d, 0).busiest[1]);
+    let (cap, share) = (p.shard_cap_rps_r(), division(d, LostReplicas::default()).busiest[1]);
     let read = |case: &Case| cases.held_by(part).map(|queue| case.demand.parts[queue].admitted).sum::<f64>();
     let (worst, (trace, doubt)) = (cases.worst(|case| Some(read(case) * share))?, cases.inputs(part));
     let arithmetic =

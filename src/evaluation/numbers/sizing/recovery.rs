@@ -71,6 +71,18 @@ impl Steps {
         }
     }
 
+    /// Traffic moves only once the failure is detected, even if a store has failed over sooner.
+    fn await_detection(&mut self, failure: &FailureView<'_>) {
+        if let [(ms, Step::Failover), moving @ (_, Step::MovingTraffic)] = self.all[..]
+            && failure.stated().detect().is_some_and(|time| time.get() > ms)
+        {
+            self.all.clear();
+            self.detect(failure);
+            self.all.push(moving);
+            self.remarks.push(format!("the failover of {} ends meanwhile", Measure::Time.show(ms)));
+        }
+    }
+
     /// The detection of the failure, else that of the dataset, and the promotion of a replica.
     fn promote(&mut self, d: &DatasetView<'_>, failure: &FailureView<'_>) {
         let stated = d.replication().stated().failover().clone().unwrap_or_default();
@@ -264,7 +276,8 @@ fn longest(all: Vec<Row>) -> Vec<Row> {
 pub(super) fn of_dataset(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<Row> {
     let of_case = |case: &Case| {
         let struck = case.demand.state.datasets.iter().find(|struck| struck.part == part)?;
-        let mut own = steps(d, &cases.w.failure(&case.failure?.id?)?, struck)?;
+        let failure = cases.w.failure(&case.failure?.id?)?;
+        let mut own = steps(d, &failure, struck)?;
         (own.ms() > 0.0 || own.lacks.is_some() && rto(d).is_some()).then_some(())?;
         let mut steering = Provenance::new();
         let ttl = if struck.event.has_region() { rediscovery(cases.w, &mut steering) } else { 0.0 };
@@ -273,6 +286,7 @@ pub(super) fn of_dataset(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) ->
             Step::MovingTraffic,
         );
         own.trace.mention_all(&steering);
+        own.await_detection(&failure);
         // The other settings of a failover cannot shorten the stated steps of a move to another region.
         own.trace
             .include(&struck.outcome.inputs, !(struck.event.has_region() && own.kinds().contains(&Step::Promotion)));

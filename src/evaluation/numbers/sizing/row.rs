@@ -1,7 +1,7 @@
 //! One row of the table of capacity.
 
 use super::cases::{Kind, Worst};
-use super::measure::{Measure, time_left};
+use super::measure::{Measure, number, time_left};
 use super::{Step, Subject};
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::admitted::exceeds;
@@ -201,10 +201,17 @@ impl Row {
         self.relief == Some(Relief::Queue) && self.usual.zip(self.has).is_some_and(|(usual, has)| exceeds(usual, has))
     }
 
-    /// The length of a peak after which new messages wait for so long, ms.
-    pub fn peak_until(&self, wait_ms: f64) -> Option<f64> {
-        let (usual, has) = self.usual.zip(self.has).filter(|_| self.levels_peak())?;
-        Some(wait_ms * has / (usual - has))
+    /// The time for which a queue can level a load before new messages wait for so long, ms.
+    pub fn levels_for(&self, load: f64, wait_ms: f64) -> Option<f64> {
+        let has = self.has.filter(|has| self.relief == Some(Relief::Queue) && exceeds(load, *has))?;
+        Some(wait_ms * has / (load - has))
+    }
+
+    /// Names the instances that would be enough, where so many equal ones are too few.
+    pub(super) fn count_instances(&mut self, running: f64) {
+        let needed = self.need.zip(self.has).map(|(need, has)| (running * need / has - 1e-9).ceil());
+        let needed = needed.filter(|needed| needed.is_finite() && self.is_exceeded());
+        self.remarks.extend(needed.map(|needed| format!("that takes {} running instances", number(needed))));
     }
 
     /// Whether it is a recovery from a backup.

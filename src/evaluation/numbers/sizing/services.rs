@@ -122,6 +122,9 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
         ..Row::new(s.at, Resource::Requests, subject, Measure::Rate, has.map_or(field, |(_, at)| at))
     };
     let mut row = row.needing(worst, has.map(|(per_s, _)| per_s / all), &arithmetic);
+    if subject == Subject::Each("instance") && partitions.is_none() {
+        row.count_instances(all * left);
+    }
     row.remarks.extend(longest_request(cases, part, s, row.need? * if noun == "instance" { 1.0 } else { all }));
     if let Some((own, each)) = partitions.zip(row.has).filter(|(_, each)| *each > 0.0) {
         let used = whole_percent(load / (each * all * left));
@@ -224,7 +227,7 @@ pub(super) fn level(cases: &Cases<'_>, part: usize, row: &mut Row) {
     if let Some((_, target)) = cases.freshness(part) {
         let late =
             |ms| format!("after {} of the peak, they wait longer than the target of {}", show_ms(ms), show_ms(target));
-        row.remarks.extend(row.peak_until(target).map(late));
+        row.remarks.extend(row.need.and_then(|need| row.levels_for(need, target)).map(late));
     } else {
         (row.weight, row.runs_out_at) = (Weight::Advice, row.runs_out_at.map(|at| at / mean_share));
         let case = row.runs_out_in.take().map_or_else(String::new, |case| format!("{case}; "));

@@ -4,7 +4,7 @@ use super::cases::Cases;
 use super::measure::{DAY_MS, Measure, PEAK_MS, YEAR_MS, bytes, number, rate, time, time_left};
 use super::row::{Resource, Row, Weight};
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::shards_of_a_node;
+use crate::evaluation::numbers::served::{LostReplicas, division, shards_of_a_node};
 use crate::model::brief::catalogue::Kind as ProductKind;
 use crate::model::system::admitted::exceeds;
 use crate::text::count;
@@ -276,10 +276,10 @@ fn follows_load(d: &DatasetView<'_>) -> bool {
 /// A log that is too short ends before a new replica has its copy, and one without a limit fills the disk.
 fn log(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, disk: Option<&Row>) -> Option<Row> {
     let (r, p) = (d.replication().stated(), d.partitioning());
-    let (limit, shards) = ((*r.log_size())?, p.stated().shards().unwrap_or(1) as f64);
+    let limit = (*r.log_size())?;
     let mut row =
         Row::new(d.at, Resource::ReplicationLog, "replication log", Measure::Bytes, d.at.field("replication.log_size"));
-    let items = cases.peak().parts[part].written / shards;
+    let items = cases.peak().parts[part].written * division(d, LostReplicas::default()).busiest[1];
     let by_writes = cases
         .item_bytes(part, d, &mut row.trace)
         .filter(|_| items > 0.0 && cases.unstated_mix(part).is_none())
@@ -314,10 +314,12 @@ fn log(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, disk: Option<&Row>) 
         .as_ref()
         .and_then(|own| if let Or::A(speed) = own.throttle? { Some(speed.get()) } else { None });
     let link = d.system().topology().stated().region_bandwidth().map(Bandwidth::get);
-    let link = link.filter(|link| super::link::is_used_by(d) && speed.is_some_and(|own| own > *link));
+    let link = link.filter(|link| super::link::is_used_by(d) && speed.is_none_or(|own| own > *link));
+    // The link alone gives the shortest copy.
+    let throttle = speed.is_none().then(|| d.at.field("partitioning.rebalance.throttle"));
     let (speed, which) = link.map_or((speed, "a new replica"), |link| (Some(link), "a replica in another region"));
     let Some((data, speed)) = disk.and_then(|disk| disk.need).zip(speed.filter(|speed| *speed > 0.0)) else {
-        let doubt = d.at.field(if speed.is_none() { "partitioning.rebalance.throttle" } else { "size" });
+        let doubt = throttle.unwrap_or(d.at.field("size"));
         return Some(Row { has: Some(size.get()), doubt: Some(doubt), ..row });
     };
     let because = format!(
@@ -326,5 +328,5 @@ fn log(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, disk: Option<&Row>) 
         Measure::Bandwidth.show(speed),
         show_ms(1000.0 * data / speed)
     );
-    Some(Row { need: Some(per_s * data / speed), has: Some(size.get()), because, ..row })
+    Some(Row { need: Some(per_s * data / speed), has: Some(size.get()), because, doubt: throttle, ..row })
 }

@@ -8,7 +8,7 @@ use super::services::from_callers;
 use super::storage::nodes;
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{
-    Division, MODEST_RATE, NodeShare, division, item_ceiling, losses, spread_reads,
+    Division, LostReplicas, MODEST_RATE, NodeShare, division, item_ceiling, losses, spread_reads,
 };
 use crate::model::system::admitted::exceeds;
 use crate::model::system::loss::Part;
@@ -23,19 +23,19 @@ struct Store<'a> {
     cases: &'a Cases<'a>,
     part: usize,
     d: &'a DatasetView<'a>,
-    divisions: Vec<(u64, Division)>,
+    divisions: Vec<(LostReplicas, Division)>,
 }
 
-fn lost(case: &Case, part: usize) -> u64 {
+fn lost(case: &Case, part: usize) -> LostReplicas {
     let struck = case.demand.state.datasets.iter().find(|struck| struck.part == part);
-    struck.and_then(|struck| struck.outcome.left).map_or(0, |(left, all)| all - left)
+    struck.map(|struck| struck.lost).unwrap_or_default()
 }
 
 pub(super) fn load(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<Row> {
     if cases.all.iter().all(|case| case.demand.parts[part].admitted <= 0.0) {
         return Vec::new();
     }
-    let counts: indexmap::IndexSet<u64> = cases.all.iter().map(|case| lost(case, part)).collect();
+    let counts: indexmap::IndexSet<_> = cases.all.iter().map(|case| lost(case, part)).collect();
     let store = Store { cases, part, d, divisions: counts.into_iter().map(|lost| (lost, division(d, lost))).collect() };
     let is_mixed = cases.unstated_mix(part).is_none();
     let node = is_mixed.then(|| store.node()).flatten();

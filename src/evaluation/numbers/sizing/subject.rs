@@ -20,6 +20,7 @@ pub(crate) enum Subject {
     },
     /// The backlog after so many ms without consumers.
     Outage(f64),
+    BurstBacklog,
     BurstWait,
     BatchWait,
     Rebuild,
@@ -44,6 +45,7 @@ impl fmt::Display for Subject {
             Self::Gate { noun, callee: Some(callee), is_each: true } => write!(f, "each {noun} for {callee}"),
             Self::Gate { noun, callee: Some(callee), is_each: false } => write!(f, "{noun} for {callee}"),
             Self::Outage(ms) => write!(f, "backlog after {}", time(ms)),
+            Self::BurstBacklog => f.write_str("backlog after a burst"),
             Self::BurstWait => f.write_str("wait after a burst"),
             Self::BatchWait => f.write_str("time to fill a batch"),
             Self::Rebuild => f.write_str("time to rebuild"),

@@ -1,6 +1,7 @@
 //! OVL-16: a stated burst exceeds the capacity, the bound of a queue or a deadline.
 
 use super::slow_consumers::speed_up;
+use crate::evaluation::numbers::sizing::{Row, Subject, sizing};
 use crate::evaluation::rules::prelude::*;
 
 rule!(
@@ -11,6 +12,15 @@ rule!(
 /// The value and the target of a number that misses it.
 fn missed(f: &Figure) -> Option<(f64, f64)> {
     Some((f.amount.number()?, f.target.as_ref()?.number()?)).filter(|(value, target)| value > target)
+}
+
+/// Whether a service only consumes messages, whose wait after a burst meets their objective.
+fn is_in_time(w: &System<'_>, at: &FieldRef) -> bool {
+    let is_own = |row: &&Row| w.queue(row.name()).and_then(|q| q.worker()).is_some_and(|s| s.at == *at);
+    let mut waits = sizing(w).rows.iter().filter(|row| row.subject == Subject::BurstWait).filter(is_own).peekable();
+    waits.peek().is_some()
+        && waits.all(|row| row.field.kind == "slo" && !row.is_exceeded())
+        && at.id.is_some_and(|id| w.calls_to(&id).all(|call| !call.is_awaited()))
 }
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
@@ -34,7 +44,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 format!("{start}. The last one waits {}, but the limit is {}", show_ms(ms), show_ms(limit)),
             ),
             _ if rate.is_none() => continue,
-            (.., Some(wait)) if wait.target.is_none() => {
+            (.., Some(wait)) if wait.target.is_none() && !is_in_time(w, &at) => {
                 (Severity::Warn, format!("{start}, so requests wait up to {}", wait.amount))
             }
             (.., Some(wait)) => (Severity::Info, format!("{start}, so requests wait up to {}", wait.amount)),

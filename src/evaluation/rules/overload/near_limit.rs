@@ -187,7 +187,7 @@ impl Resource<'_> {
         let mut rows = sizing(self.l.system()).rows.iter();
         let only_delays =
             exceeded.is_some() && held.is_some() && rows.any(|row| row.field == self.l.limit().at && row.levels_peak());
-        let effect = if only_delays { ", so messages wait until the peak ends" } else { "" };
+        let effect = if only_delays { ", so a backlog builds during the peak" } else { "" };
         let text = format!("{used} at the peak, {but} the limit is {}{effect}", self.show(limit));
         let severity = error_if(exceeded.is_some() && !only_delays);
         let mut found = self.shortage(severity, rate * seconds * self.limit / limit, text, &t);

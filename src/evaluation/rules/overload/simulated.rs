@@ -16,12 +16,10 @@ pub(super) fn is_explained(rule: &Rule, w: &System<'_>, out: &Out<'_>, collapse:
             "queue" => w.queue(&id)?.consumer(),
             "cache" => w.cache(&id)?.backing()?.service,
             "limiter" => w.service_behind(w.limiter(&id)?.stated().on().as_ref()?),
-            "limit" => w
-                .limit(&id)?
-                .calls()
-                .first()?
-                .callee()
-                .or_else(|| w.service(w.limit(&id)?.stated().service().as_ref()?)),
+            "limit" => match w.limit(&id)?.calls().first() {
+                Some(call) => call.callee(),
+                None => w.service(w.limit(&id)?.stated().service().as_ref()?),
+            },
             _ => None,
         }
     };

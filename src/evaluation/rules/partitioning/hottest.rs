@@ -51,7 +51,10 @@ impl Hottest {
         let (rate, writes, share) = worst?;
         let handled = t.take(p.hot_key()).unwrap_or(HotKey::None);
         let salts = if matches!(handled, HotKey::Salt | HotKey::SplitKey) { t.take(p.salts()).unwrap_or(1) } else { 1 };
-        let (cap_r, cap_w) = (t.mention(p.shard_cap_rps_r())?.get(), t.mention(p.shard_cap_rps_w())?.get());
+        // One shard can use all of its node.
+        let mut cap =
+            |own: Known<Rate>| t.mention(if own.stated() || !d.node_rate().stated() { own } else { d.node_rate() });
+        let (cap_r, cap_w) = (cap(p.shard_cap_rps_r())?.get(), cap(p.shard_cap_rps_w())?.get());
         let reads = rate * (1.0 - writes) * (1.0 - cached(w, d, &mut Provenance::new()));
         let shards = t.mention(p.shards())?.max(1);
         Some(Self { reads, writes: rate * writes, share, shards, handled, salts, cap_r, cap_w })

@@ -137,6 +137,10 @@ fn check_service(
     let Some(now) = load.take(s.util_peak()) else { return false };
     let found = overloading_losses(s, tolerated, now, &mut t);
     let Some(worst) = found.iter().max_by(|a, b| a.after.total_cmp(&b.after)) else { return false };
+    // Its partitions set the load of an instance, which SIZ-01 compares with the capacity.
+    if worst.after.is_finite() && worst.promised && s.load().capacity.is_some() && s.has_idle_instances() {
+        return true;
+    }
     t.include(&load, worst.after.is_finite());
     // No request fails without a service that only consumes messages, or that only optional calls lead to.
     let consumer = w.calls_to(s.id).next().is_some()

@@ -24,7 +24,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         out.report(rule, &[&harm.at], harm.trace, |finding| {
             let advice = match limit.cause {
                 Cause::Ceiling { ceiling, .. } if ceiling.unit == "a node" => {
-                    "read from followers, add a cache, or use more or larger nodes"
+                    "spread reads over more followers, add a cache, or use more or larger nodes"
                 }
                 Cause::Ceiling { .. } => "add shards, and give each operation the shard key",
                 Cause::Gate { .. } => "raise the limit, or add instances",

@@ -3,7 +3,6 @@
 use crate::evaluation::numbers::sizing::{Resource, Row, Subject, sizing};
 use crate::evaluation::rules::overload::PLANNED;
 use crate::evaluation::rules::prelude::*;
-use crate::model::system::consumers::Bottleneck;
 
 rule!("SIZ-01" "less-than-needed" Warn Justified Overload, "a part has less capacity than it needs", topic Shortage; looks_back);
 
@@ -52,7 +51,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 R::RateLimit => "raise the limit, or send fewer requests",
                 R::Threads => "add instances, or shorten the requests",
                 R::Bandwidth => "add bandwidth, or compress the items",
-                _ if has_idle_instances(w, row) => "add partitions; without them, more instances stay idle",
+                _ if w.service(row.name()).is_some_and(|s| s.at == row.at && s.has_idle_instances()) => {
+                    "add partitions; without them, more instances stay idle"
+                }
                 _ if matches!(row.subject, Subject::Busiest(_)) => "spread the load more evenly, or add capacity",
                 _ => "add capacity for that load",
             })
@@ -72,12 +73,4 @@ fn with_higher_limit(finding: Finding, row: &Row) -> Finding {
         "limit" => finding.fix(1, format!("raise the limit to {size}"), edits),
         _ => finding,
     }
-}
-
-/// Whether a row is about a consumer with more instances than partitions.
-fn has_idle_instances(w: &System<'_>, row: &Row) -> bool {
-    w.queues().any(|q| {
-        let instances = q.worker().filter(|s| s.at == row.at).and_then(|s| *s.stated().replicas());
-        q.parallelism().iter().any(|(by, count)| *by == Bottleneck::Partitions && count.value < instances)
-    })
 }

@@ -118,6 +118,9 @@ impl Design {
                 let is_cached = operations == "reads" && *p.stated().hot_key() == Some(HotKey::Cache);
                 let salts = p.salts().value.filter(|_| is_salted).unwrap_or(1).max(1);
                 let hot = if is_cached { 0.0 } else { hot_share(w, rates) / salts as f64 };
+                // The shards of a node share its capacity.
+                let nodes = p.stated().nodes().filter(|_| operations == "reads" && !p.shard_cap_rps_r().stated());
+                let shards = nodes.map_or(shards, |nodes| shards.min(nodes));
                 let mut station =
                     Station { replicas: small(shards), balancing: Balancing::Hash, hot, ..Station::default() };
                 resize(

@@ -101,7 +101,7 @@ record! {
     Backup {
         /// How copies are taken.
         kind: BackupKind = D default r#""none""#;
-        /// Interval between backups.
+        /// Interval between backups; for `pitr`, that at which the log is archived.
         interval: Span = D range (0.0, f64::INFINITY);
         /// Date of the last restore test, or whether there was one.
         restore_tested: Or<Date, bool> = D;

@@ -69,6 +69,8 @@ struct Walk<'a> {
     traffic: Vec<Traffic>,
     /// By source, and within that by part or by edge.
     rates: Vec<Vec<f64>>,
+    /// The reads that caches further up have answered, and that the mix of a workload still counts.
+    hits: Vec<Vec<f64>>,
     replies: Vec<Vec<Reply>>,
     attempts: Vec<Vec<f64>>,
     /// The first pool that was too small; callees come before their callers.
@@ -98,6 +100,7 @@ impl<'a> Walk<'a> {
             stations: vec![Station { good: 1.0, running: 1.0, ..Station::default() }; parts],
             traffic: vec![Traffic::default(); edges],
             rates: vec![vec![0.0; parts]; sources],
+            hits: vec![vec![0.0; parts]; sources],
             replies: vec![vec![Reply::default(); parts]; sources],
             attempts: vec![vec![1.0; edges]; sources],
             first_full: None,
@@ -213,6 +216,7 @@ impl<'a> Walk<'a> {
                 _ => source.per_s * self.load,
             };
         }
+        self.hits.iter_mut().for_each(|hits| hits.fill(0.0));
         self.stations.iter_mut().for_each(|station| station.operations = [0.0; 2]);
         for &part in &model.order {
             self.admit(part, self.rates.iter().map(|rates| rates[part]).sum());
@@ -232,8 +236,14 @@ impl<'a> Walk<'a> {
                 for source in 0..model.sources.len() {
                     let (requests, used) = (each(self, source) * self.traffic[edge].passed, self.used(source, edge));
                     self.rates[source][to] = (self.rates[source][to] + requests * used.warm).min(1e100);
-                    self.stations[to].operations[0] += requests * (used.warm - used.writes);
-                    self.stations[to].operations[1] += requests * used.writes;
+                    let hits = self.hits[source][part];
+                    let uncached = if hits > 0.0 { 1.0 + hits / self.rates[source][part] } else { 1.0 };
+                    let writes = (used.writes * uncached).min(used.warm);
+                    if 0.0 < used.writes && used.writes < used.cold {
+                        self.hits[source][to] += requests * (uncached * used.cold - used.warm);
+                    }
+                    self.stations[to].operations[0] += requests * (used.warm - writes);
+                    self.stations[to].operations[1] += requests * writes;
                 }
             }
         }

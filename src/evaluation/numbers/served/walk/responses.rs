@@ -159,10 +159,11 @@ impl Walk<'_> {
         let (from, to) = (link.edge.from, link.edge.to);
         let mut callee = self.replies[source][to];
         // The callers in a near region do not wait for it, so its mean alone times out no call.
-        let commit_ms =
-            self.model.parts[to].commit_ms.max(self.state.conditions[to].commit_ms) * used.writes / used.warm;
+        let [read_ms, write_ms] =
+            [0, 1].map(|kind| self.model.parts[to].quorum_ms[kind].max(self.state.conditions[to].quorum_ms[kind]));
+        let quorum_ms = read_ms + (write_ms - read_ms) * used.writes / used.warm;
         let trip_ms = self.state.trips_ms.get(edge).copied().unwrap_or(link.policy.trip_ms);
-        callee.ms += (trip_ms + commit_ms).min((0.9 * link.policy.timeout - callee.ms).max(0.0));
+        callee.ms += (trip_ms + quorum_ms).min((0.9 * link.policy.timeout - callee.ms).max(0.0));
         if self.state.conditions[to].only_reads {
             callee.failed = either(callee.failed, used.writes / used.warm);
         }
