@@ -59,6 +59,8 @@ pub(crate) fn replicas(d: &DatasetView<'_>) -> Option<Replicas> {
         Need::Count { least, .. } if q.purpose == Purpose::Write => Some(least),
         _ => None,
     });
+    // A leader that may go on without its standby still waits for a healthy one.
+    let confirm = confirm.max(r.w().value.filter(|_| scheme.value.is_some_and(Scheme::is_single_leader)));
     Some(Replicas {
         count,
         leader: (!single && scheme.value.is_some_and(Scheme::has_leader)).then(|| home.unwrap_or(0)),

@@ -279,6 +279,19 @@ fn a_store_names_its_zones_and_the_replicas_that_a_write_needs() {
 }
 
 #[test]
+fn a_synchronous_standby_confirms_writes_although_its_leader_can_do_without_it() {
+    for (store, confirming) in [
+        ("product = 'rds_multi_az'", 2),
+        ("replication.scheme = 'single_leader_syncall', replication.sync_degrade = true", 2),
+        ("replication.scheme = 'single_leader_async'", 1),
+    ] {
+        let brief = format!("schema = 6\nservice.api.datasets = ['db']\ndataset.db = {{ {store}, replication.n = 2 }}");
+        let screen = shown(&mut on_map(&brief), 120, 40);
+        assert!(screen.contains(&format!("{confirming} of 2 confirm")), "{screen}");
+    }
+}
+
+#[test]
 fn a_store_without_stated_replication_shows_no_quorum() {
     let mut app = on_map(&format!("{DELIVERY}[dataset.plain]\n"));
     select(&mut app, "plain");
