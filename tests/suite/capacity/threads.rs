@@ -128,3 +128,36 @@ fn a_part_that_gets_messages_without_a_queue_has_to_carry_them_in_a_failure() {
     assert_eq!(judged("44000"), ("open".into(), "push, connections of each instance: needs 45,000, has 44,000".into()));
     assert_eq!(judged("46000").0, "kept");
 }
+
+#[test]
+fn a_fleet_that_has_scaled_out_loses_whole_instances() {
+    let fleet =
+        changed(SCALED, "replicas = 12, max_replicas = 30, instance_capacity = '200/s'", "@, max_replicas = 20");
+    let sites = "sites = [{ place = 'eu/a', replicas = 2 }, { place = 'eu/b', replicas = 1 }]";
+    for (least, mode, left, verdict) in [
+        ("replicas = 2", "node_loss", 19, "enough"),
+        ("replicas = 4, placement = ['eu/*']", "zone_loss", 13, "short"),
+        (sites, "node_loss", 19, "enough"),
+        (sites, "zone_loss", 6, "short"),
+    ] {
+        let brief = changed(&fleet, "@", least)
+            + &format!(
+                "region.eu.zones = ['a', 'b', 'c']\nfailure.f = {{ mode = '{mode}', stance = 'tolerate_transparent' }}"
+            );
+        has_row(
+            &table(&brief),
+            "api, each pool for db",
+            verdict,
+            &format!("72 busy, of {} on {left} instances", 4 * left),
+        );
+        assert_eq!(promise(&brief, "survives/failure.f").0 == "broken", verdict == "short", "{brief}");
+    }
+}
+
+#[test]
+fn threads_without_a_limit_are_spread_over_the_instances_that_run() {
+    for most in ["max_replicas = 13", "max_replicas = 30", "max_replicas = 120"] {
+        let brief = changed(SCALED, "max_replicas = 30", &format!("{most}, service_time.mean = '40ms'"));
+        has_row(&table(&brief), "api, threads", "open", "120 busy, on 12 instances");
+    }
+}

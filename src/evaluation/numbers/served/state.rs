@@ -2,6 +2,7 @@
 
 use super::healthy;
 use super::model::Model;
+use super::scaling::FleetLoss;
 use super::source::Source;
 use super::stores::{Ceiling, LostReplicas, ceilings, quorum_ms};
 use super::world::{Slowdown, World};
@@ -35,6 +36,21 @@ pub(crate) struct Condition {
     pub only_reads: bool,
     /// The times that a read and a write wait for the replicas that are left in other regions, ms.
     pub quorum_ms: [f64; 2],
+    pub(super) fleet: Option<FleetLoss>,
+}
+
+impl Condition {
+    /// The share of its most instances that is left, if the share `running` of them ran before.
+    pub fn left_of(&self, running: f64) -> f64 {
+        self.fleet.map_or(self.left * running, |fleet| fleet.left_of(running))
+    }
+
+    /// Removes the instances of some places and machines; `stop` applies if none is left.
+    fn lose(&mut self, s: &ServiceView<'_>, places: &[Part], machines: u64, stop: Stop) {
+        self.left = left_of(s, places, machines);
+        self.stop = (self.left == 0.0).then_some(stop);
+        self.fleet = (0.0 < self.left && self.left < 1.0).then(|| FleetLoss::of(s, places, machines)).flatten();
+    }
 }
 
 /// The outcome of the events of a world for one dataset.
@@ -61,8 +77,15 @@ pub(crate) struct State {
     pub one_sided: Option<usize>,
 }
 
-const HEALTHY: Condition =
-    Condition { left: 1.0, stop: None, slow: None, is_silent: false, only_reads: false, quorum_ms: [0.0; 2] };
+const HEALTHY: Condition = Condition {
+    left: 1.0,
+    stop: None,
+    slow: None,
+    is_silent: false,
+    only_reads: false,
+    quorum_ms: [0.0; 2],
+    fleet: None,
+};
 
 /// The places and the number of machines that a part loses, and the partition that it is in.
 pub(crate) fn losses<'a>(world: &'a World, part: &FieldRef) -> (Vec<Part>, u64, Option<&'a Event>) {
@@ -235,8 +258,7 @@ impl State {
             self.conditions.iter_mut().zip(w.services()).filter(|(_, s)| is_own(s) || s.placement().stated())
         {
             let (places, machines, _) = losses(world, &s.at);
-            condition.left = left_of(&s, &places, if is_own(&s) { machines } else { 0 });
-            condition.stop = (condition.left == 0.0).then_some(Stop::NoInstance);
+            condition.lose(&s, &places, if is_own(&s) { machines } else { 0 }, Stop::NoInstance);
         }
         for (condition, struck) in w.datasets().filter_map(|d| shared_effect(&d, world)) {
             self.conditions[struck.part] = condition;
@@ -251,8 +273,7 @@ impl State {
         for (i, s) in w.services().enumerate().filter(|(_, s)| is_own(s)) {
             let (places, machines, Some(_)) = losses(world, &s.at) else { continue };
             for (side, lost) in sides.iter_mut().zip(lost).filter(|(side, _)| side[i].stop.is_none()) {
-                side[i].left = left_of(&s, &[&places[..], lost].concat(), machines);
-                side[i].stop = (side[i].left == 0.0).then_some(Stop::Unreachable);
+                side[i].lose(&s, &[&places[..], lost].concat(), machines, Stop::Unreachable);
             }
         }
         for one in self.datasets.iter().filter(|one| self.conditions[one.part].stop.is_none()) {

@@ -128,18 +128,28 @@ impl Guard<'_> {
         }
     }
 
+    /// Whether it has a copy on each instance that an autoscaler can start.
+    fn is_scaled(&self) -> bool {
+        let most = self.s.stated().max_replicas().map(|most| most as f64);
+        self.is_each() && !self.gate.is_measured() && most == Some(self.gate.copies.most)
+    }
+
     /// The share of its copies that an autoscaler runs at a multiple of the peak.
     fn running(&self, cases: &Cases<'_>, times: f64) -> f64 {
-        let is_scaled = self.is_each() && !self.gate.is_measured();
-        if is_scaled { cases.model.running(self.part, times * cases.peak().parts[self.part].admitted) } else { 1.0 }
+        if self.is_scaled() {
+            cases.model.running(self.part, times * cases.peak().parts[self.part].admitted)
+        } else {
+            1.0
+        }
     }
 
     /// The mean use of one of its copies in a case, and of all; with an unknown number of copies, all count as one.
     fn used(&self, cases: &Cases<'_>, case: &Case) -> Option<(f64, f64)> {
         let (per_s, ms) = self.load(cases, case)?;
-        let left = case.left(self.part)? * self.running(cases, 1.0) / cases.model.imbalance(self.part);
+        let (left, condition) = (case.left(self.part)?, case.demand.state.conditions[self.part]);
+        let left = if self.is_scaled() { condition.left_of(self.running(cases, 1.0)) } else { left };
         let growth = case.demand.parts[self.part].admitted / cases.peak().parts[self.part].admitted;
-        let passage = self.gate.pass(per_s, ms, left, growth);
+        let passage = self.gate.pass(per_s, ms, left / cases.model.imbalance(self.part), growth);
         let each =
             if passage.supply.is_finite() { self.gate.size * passage.need / passage.supply } else { passage.need };
         Some((each, passage.need))

@@ -268,7 +268,7 @@ impl<'a> Walk<'a> {
         let (part, condition) = (&self.model.parts[i], self.state.conditions[i]);
         // An autoscaler comes too late for a failure.
         let usual = self.healthy.map_or(offered, |healthy| healthy.admitted[i]);
-        let before = Station { running: condition.left * self.model.running(i, usual), ..self.stations[i] };
+        let before = Station { running: condition.left_of(self.model.running(i, usual)), ..self.stations[i] };
         self.stations[i] =
             Station { admitted: 1.0, processed: 1.0, wait_ms: 0.0, spread: 0.0, is_collapsed: false, ..before };
         if let Some(stop) = condition.stop {
