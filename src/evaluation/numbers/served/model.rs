@@ -172,6 +172,11 @@ impl Model {
         &self.links[edge].policy.gates
     }
 
+    /// The caches that answer a part of the calls of an edge.
+    pub fn caches_of_edge(&self, edge: usize) -> &[usize] {
+        &self.links[edge].caches
+    }
+
     /// The workloads and queues whose requests arrive at a part.
     pub fn sources_of(&self, part: usize) -> impl Iterator<Item = FieldRef> {
         self.sources.iter().filter(move |source| source.reaches[part]).map(|source| source.at)

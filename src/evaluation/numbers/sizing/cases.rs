@@ -29,6 +29,8 @@ pub(super) struct Case {
     pub failure: Option<FieldRef>,
     pub world: World,
     pub demand: Demand,
+    /// The parts behind a cache that its failure takes along, each with that cache.
+    pub uncached: Vec<(FieldRef, Id)>,
 }
 
 impl Case {
@@ -86,12 +88,28 @@ fn is_specific(failure: &FailureView<'_>) -> bool {
     }
 }
 
+fn behind_lost_caches(w: &System<'_>, world: &World, demand: &Demand) -> Vec<(FieldRef, Id)> {
+    let (model, network) = (Model::of(w), w.network());
+    let is_lost =
+        |cache: &usize| demand.state.conditions[*cache].stop.is_some() && !world.down.contains(&model.at(*cache));
+    let mut lost = vec![None; network.parts.len()];
+    for number in network.order.iter().flat_map(|part| network.leaving(*part)) {
+        let (edge, own) = (network.edges[number], model.caches_of_edge(number).iter().copied().find(is_lost));
+        lost[edge.to] = lost[edge.to].or(own).or(lost[edge.from]);
+    }
+    network.parts.iter().zip(lost).filter_map(|(at, cache)| Some((*at, model.at(cache?).id?))).collect()
+}
+
 impl<'a> Cases<'a> {
     pub fn new(w: &'a System<'a>) -> Self {
         // A default hit ratio would be printed as a need, so such a cache counts as empty.
         let (measured, unmeasured): (Vec<_>, Vec<_>) = w.caches().partition(|c| c.stated().hit_ratio().is_some());
         let base = World { down: unmeasured.iter().map(|c| c.at).collect(), ..World::default() };
-        let case = |kind, failure, world: World| Case { kind, failure, demand: demand(w, &world.and(&base)), world };
+        let case = |kind, failure, world: World| {
+            let whole = world.and(&base);
+            let demand = demand(w, &whole);
+            Case { kind, failure, uncached: behind_lost_caches(w, &whole, &demand), demand, world }
+        };
         let mut all = vec![case(Kind::Peak, None, World::default())];
         for failure in w.failures().filter(|f| f.is_tolerated() && is_specific(f)) {
             let is_degraded = *failure.stated().stance() == Some(Stance::TolerateDegraded);
@@ -111,6 +129,7 @@ impl<'a> Cases<'a> {
                 failure: None,
                 world: World { load, ..World::default() },
                 demand: burst_demand(w, &base, x.at, load),
+                uncached: Vec::new(),
             }));
         }
         for caches in measured.chunks(if measured.len() > MOST_CACHES { measured.len() } else { 1 }) {

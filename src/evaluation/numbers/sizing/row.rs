@@ -173,6 +173,8 @@ impl Row {
             Some(opening) => format!("{opening}, {arithmetic}"),
             None => arithmetic.to_owned(),
         };
+        let uncached = worst.case.uncached.iter().find(|(at, _)| *at == self.at);
+        self.remarks.extend(uncached.map(|(_, cache)| format!("the cache {cache} is lost too")));
         let is_short = worst.by_failure.iter().any(|(_, need)| has.is_some_and(|has| exceeds(*need, has)));
         self.weight = if worst.case.kind == Kind::Cold && !is_short { Weight::Advice } else { self.weight };
         self.runs_out_at = has.filter(|_| self.trace.is_proven()).map(|has| has / worst.need);
