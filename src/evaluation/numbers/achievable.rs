@@ -107,9 +107,9 @@ fn judge(w: &System<'_>, s: &SloView<'_>, figures: &[&Figure], t: &mut Provenanc
     match *s.stated().sli() {
         None | Some(Sli::Availability) => availability(w, &x, objective, figures, t),
         Some(Sli::Latency) => latency(w, s, &x, objective, t),
-        Some(Sli::Freshness) => freshness(s, &x, figures, t),
+        Some(Sli::Freshness) => freshness(s, &x, objective, figures, t),
         Some(Sli::Durability) => durability(&x, objective, figures, t),
-        Some(Sli::QueueAge) => queue_age(w, s, &x, objective, figures, t),
+        Some(Sli::QueueAge) => queue_age(s, &x, objective, figures, t),
         Some(Sli::Correctness | Sli::Throughput | Sli::Convergence) => unknown("no formula available: measure it"),
     }
 }
@@ -265,7 +265,13 @@ fn latency(w: &System<'_>, s: &SloView<'_>, x: &WorkloadView<'_>, objective: f64
     (Verdict::Achievable, Some(Given::exactly(show_ms(ms))), cause)
 }
 
-fn freshness(s: &SloView<'_>, x: &WorkloadView<'_>, figures: &[&Figure], t: &mut Provenance) -> Judgement {
+fn freshness(
+    s: &SloView<'_>,
+    x: &WorkloadView<'_>,
+    objective: f64,
+    figures: &[&Figure],
+    t: &mut Provenance,
+) -> Judgement {
     let Some(threshold) = t.num(s.threshold()) else { return unknown("the threshold is not stated") };
     let mut oldest: Option<(f64, String)> = None;
     for d in x.datasets().value.unwrap_or_default() {
@@ -280,16 +286,41 @@ fn freshness(s: &SloView<'_>, x: &WorkloadView<'_>, figures: &[&Figure], t: &mut
             _ => return (Verdict::NotAchievable, None, format!("a follower of {}: {}", d.id, f.amount)),
         }
     }
-    match oldest {
-        Some((ms, id)) => {
+    let mut waited = Provenance::new();
+    let feeding = queues_of(x).filter(feeds_store);
+    let wait = longest_wait(feeding, x, (objective, threshold), figures, &mut waited);
+    match (oldest, wait) {
+        // The objective may be about the follower alone.
+        (Some((ms, _)), Err((_, _, cause))) if ms <= threshold => {
+            unknown(format!("its replicas meet it, but its queues may not: {cause}"))
+        }
+        (Some((ms, id)), _) => {
             let verdict = if ms > threshold { Verdict::NotAchievable } else { Verdict::Achievable };
             (verdict, Some(Given::exactly(show_ms(ms))), format!("the lag of a follower of {id}"))
         }
-        None if x.system().queues().any(|q| !q.is_awaited()) => {
+        (None, Err(judgement)) => {
+            t.extend(&waited);
+            judgement
+        }
+        (None, Ok(Some((ms, cause)))) if waited.is_proven() => unknown(format!(
+            "{cause} is at most {}, which leaves {} until the result must be readable: measure that",
+            show_ms(ms),
+            show_ms(threshold - ms)
+        )),
+        _ if x.system().queues().any(|q| !q.is_awaited()) => {
             unknown("no lag of a replica is stated, and the wait in a queue needs an objective on queue_age")
         }
-        None => unknown("the lag of the replica that serves reads is not stated"),
+        _ => unknown("the lag of the replica that serves reads is not stated"),
     }
+}
+
+/// Whether the consumers of a queue use a dataset in the background, so that its backlog makes data stale.
+fn feeds_store(q: &QueueView<'_>) -> bool {
+    let network = q.system().network();
+    let consumer = q.consumer().filter(|_| !q.is_awaited()).and_then(|s| network.part(&s.at));
+    consumer.is_some_and(|part| {
+        network.edges[network.leaving(part)].iter().any(|edge| network.parts[edge.to].kind == "dataset")
+    })
 }
 
 fn durability(x: &WorkloadView<'_>, objective: f64, figures: &[&Figure], t: &mut Provenance) -> Judgement {
@@ -315,7 +346,6 @@ fn durability(x: &WorkloadView<'_>, objective: f64, figures: &[&Figure], t: &mut
 }
 
 fn queue_age(
-    w: &System<'_>,
     s: &SloView<'_>,
     x: &WorkloadView<'_>,
     objective: f64,
@@ -323,19 +353,31 @@ fn queue_age(
     t: &mut Provenance,
 ) -> Judgement {
     let Some(threshold) = t.num(s.threshold()) else { return unknown("the threshold is not stated") };
+    match longest_wait(queues_of(x), x, (objective, threshold), figures, t) {
+        Ok(Some((ms, cause))) => (Verdict::Achievable, Some(Given { before: "at most ", value: show_ms(ms) }), cause),
+        Ok(None) => unknown("no queue is on its path"),
+        Err(judgement) => judgement,
+    }
+}
+
+fn queues_of<'a>(x: &'a WorkloadView<'_>) -> impl Iterator<Item = QueueView<'a>> {
+    let w = x.system();
     let place = w.stated().workload().get_index_of(x.id).unwrap_or(usize::MAX);
-    let mut longest: Option<(f64, String)> = None;
-    for q in w.queues().filter(|q| q.consumer().is_some_and(|service| w.graph.reaches(place, service.id))) {
-        let (ms, cause) = match wait_in(&q, x, (objective, threshold), figures, t) {
-            Ok(found) => found,
-            Err(judgement) => return judgement,
-        };
-        longest = longest.filter(|(most, _)| *most >= ms).or(Some((ms, cause)));
-    }
-    match longest {
-        Some((ms, cause)) => (Verdict::Achievable, Some(Given { before: "at most ", value: show_ms(ms) }), cause),
-        None => unknown("no queue is on its path"),
-    }
+    w.queues().filter(move |q| q.consumer().is_some_and(|service| w.graph.reaches(place, service.id)))
+}
+
+/// The longest wait among some queues with its cause, if each is within the threshold of the target.
+fn longest_wait<'a>(
+    mut queues: impl Iterator<Item = QueueView<'a>>,
+    x: &WorkloadView<'_>,
+    target: (f64, f64),
+    figures: &[&Figure],
+    t: &mut Provenance,
+) -> Result<Option<(f64, String)>, Judgement> {
+    queues.try_fold(None::<(f64, String)>, |longest, q| {
+        let (ms, cause) = wait_in(&q, x, target, figures, t)?;
+        Ok(longest.filter(|(most, _)| *most >= ms).or(Some((ms, cause))))
+    })
 }
 
 /// The longest wait in one queue with its cause, if that is within the threshold.

@@ -218,3 +218,17 @@ fn a_burst_that_consumers_process_in_time_is_only_advice() {
     has_finding(&with("500/s"), "advice OVL-16 sender");
     has_finding(&with("380/s"), "warn OVL-16 sender");
 }
+
+#[test]
+fn the_freshness_of_a_store_depends_on_the_queue_that_feeds_it() {
+    let fresh = changed(HOOKS, "queue_age", "freshness");
+    let fed =
+        format!("{fresh}dataset.index = {{ capacity = '5000/s' }}\ncall.put = {{ from = 'sender', to = 'index' }}\n");
+    let judged = |brief: &str| promise(brief, "objective/slo.age");
+    assert!(judged(&fed).1.contains("the wait in hooks at its peak rate is at most"), "{:?}", judged(&fed));
+    for (from, to) in [("= 360", "= 40"), ("consumers = 360", "rate_out = '90/s'"), ("5000/s", "50/s")] {
+        let (state, evidence) = judged(&changed(&fed, from, to));
+        assert!(state == "broken" && evidence.contains("never drains"), "{to}: {state}, {evidence}");
+    }
+    assert_ne!(judged(&changed(&fresh, "= 360", "= 40")).0, "broken");
+}
