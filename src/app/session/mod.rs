@@ -300,7 +300,8 @@ impl Session {
         }
         self.touched = edits.iter().map(|e| e.path().to_owned()).find(|p| !p.starts_with("notes"));
         self.status = Status::default();
-        match self.guide.previews.facts(self.state, self.doc.brief()) {
+        let tried = || self.map.trial.as_ref()?.facts.clone().filter(|facts| facts.brief() == self.doc.brief());
+        match self.guide.previews.facts(self.state, self.doc.brief()).or_else(tried) {
             Some(foreseen) => {
                 self.doc.share(foreseen.shared());
                 self.set_facts(foreseen);
