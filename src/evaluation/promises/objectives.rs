@@ -61,10 +61,10 @@ fn along_path(judge: &Judge<'_>, slo: &SloView<'_>, place: Option<usize>, eviden
         .filter(|row| row.field == slo.at.field("threshold") && row.is_exceeded() && row.weight != Weight::Advice);
     let evidence = evidence.over(late, |row| {
         Some(Evidence::Gap(format!(
-            "holds only if bursts are rare: after one, the wait in {} is {} = {}",
+            "holds only if bursts are rare: after one, the wait in {} is {} ({})",
             row.name(),
-            row.because,
-            row.cells()[1]
+            row.cells()[1],
+            row.because
         )))
     });
     let is_untimed = |f: &FailureView<'_>| {

@@ -218,13 +218,24 @@ impl<'a> QueueView<'a> {
 }
 
 impl ServiceView<'_> {
-    /// Whether it only consumes one log, with more instances than that has partitions.
-    pub(crate) fn has_idle_instances(&self) -> bool {
+    /// The partitions of the log that it consumes, if it does nothing else. Further instances stay idle.
+    pub(crate) fn most_readers(&self) -> Option<u64> {
         let w = self.system();
-        let is_fewer =
-            |(by, count): &(Bottleneck, Known<u64>)| *by == Bottleneck::Partitions && count.value < self.raw.replicas;
-        let own = w.queues().filter(|q| q.worker().is_some_and(|s| s.at == self.at));
-        w.calls_to(self.id).all(|call| !call.is_awaited())
-            && super::backing::only(own).is_some_and(|q| q.parallelism().iter().any(is_fewer))
+        w.calls_to(self.id).all(|call| !call.is_awaited()).then_some(())?;
+        let own = super::backing::only(w.queues().filter(|q| q.worker().is_some_and(|s| s.at == self.at)))?;
+        own.parallelism().into_iter().find(|(by, _)| *by == Bottleneck::Partitions)?.1.value
+    }
+
+    pub(crate) fn has_idle_instances(&self) -> bool {
+        self.most_readers().is_some_and(|most| Some(most) < self.raw.replicas)
+    }
+
+    /// The factor by which autoscaling raises its capacity, and the stated time for that, ms.
+    pub(crate) fn scale_out(&self, t: &mut Provenance) -> Option<(f64, f64)> {
+        let (now, most) = self.raw.replicas.zip(self.raw.max_replicas)?;
+        let most = Some(self.most_readers().map_or(most, |readers| readers.min(most))).filter(|most| *most > now)?;
+        let delay_ms = self.scale_up_ms(t)?;
+        t.take(self.max_replicas());
+        Some((most as f64 / now as f64, delay_ms))
     }
 }

@@ -3,6 +3,7 @@
 #[cfg(feature = "mcp")]
 mod agents;
 mod agreement;
+mod autoscaling;
 mod clusters;
 mod document;
 mod examples;

@@ -162,11 +162,9 @@ fn at_service(w: &System<'_>, s: &ServiceView<'_>, a: &ArrivingBurst, t: &Proven
 /// For an autoscaler that acts within the burst: the largest backlog, the capacity after scaling, and the longest wait before it.
 fn autoscaled(s: &ServiceView<'_>, a: &ArrivingBurst, capacity: f64, t: &mut Provenance) -> Option<(f64, f64, f64)> {
     let (rate, mut inputs) = (a.peak * a.ratio, Provenance::new());
-    let (now, most) = s.stated().replicas().zip(*s.stated().max_replicas()).filter(|(now, most)| now < most)?;
-    let delay_ms = s.scale_up_ms(&mut inputs).filter(|ms| *ms < a.length_ms && rate > capacity)?;
+    let (factor, delay_ms) = s.scale_out(&mut inputs).filter(|(_, ms)| *ms < a.length_ms && rate > capacity)?;
     t.extend(&inputs);
-    t.take(s.max_replicas());
-    let scaled = capacity * most as f64 / now as f64;
+    let scaled = capacity * factor;
     let backlog = ((rate - capacity) * delay_ms + (rate - scaled).max(0.0) * (a.length_ms - delay_ms)) / 1000.0;
     Some((backlog, scaled, delay_ms * (1.0 - capacity / rate)))
 }

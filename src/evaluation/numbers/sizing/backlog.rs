@@ -2,7 +2,7 @@
 
 use super::Subject;
 use super::cases::Cases;
-use super::drain;
+use super::drain::{self, Ramp};
 use super::measure::{HOUR_MS, Measure, PEAK_MS, bytes, number, rate, time};
 use super::row::{Resource, Row, Weight};
 use super::services::Partitions;
@@ -27,6 +27,8 @@ pub(super) struct Flow<'a> {
     behind: Option<(f64, &'a Row)>,
     /// A lower rate at which the instance with the most partitions is full.
     busiest: Option<f64>,
+    /// Those rates hold after autoscaling. These are `done` and `busiest` before it, and its delay in ms.
+    unscaled: Option<([f64; 2], f64)>,
     /// The largest bulk work of an earlier queue, as it arrives in this one.
     passed_on: Option<Outflow>,
 }
@@ -46,6 +48,8 @@ struct Burst {
     messages: f64,
     /// The time of one, where it differs from that of other messages.
     own_ms: Option<f64>,
+    /// The rate of all arrivals and its length in seconds, unless they come at once.
+    surge: Option<(f64, f64)>,
 }
 
 /// "the threads of worker allow", for the part or the gate that a row is about.
@@ -68,20 +72,35 @@ impl<'a> Flow<'a> {
         let (network, peak) = (cases.w.network(), cases.peak().parts[part].admitted);
         let consumer =
             network.edges[network.leaving(part).next().filter(|_| peak > 0.0 || q.stated().bulk().is_some())?].to;
-        let consumed = drain::of_consumers(cases, part, consumer, q);
+        let scaling = cases.w.service_at(consumer).and_then(|s| s.scale_out(&mut Provenance::new()));
+        let grown = scaling.map_or(1.0, |(factor, _)| factor);
+        let consumed = drain::of_consumers(cases, part, consumer, q, grown);
         let behind = drain::downstream(cases, part, consumer, by_part);
         let (mean, done) = (
             cases.mean.parts[part].admitted,
             behind.map(|(most, _)| most).into_iter().chain(consumed).reduce(f64::min),
         );
-        let busiest = drain::of_busiest(cases, consumer, q).filter(|own| done.is_some_and(|all| exceeds(all, *own)));
+        let busiest =
+            drain::of_busiest(cases, consumer, q, grown).filter(|own| done.is_some_and(|all| exceeds(all, *own)));
+        let unscaled = scaling.and_then(|(_, delay_ms)| {
+            let all = drain::of_consumers(cases, part, consumer, q, 1.0)?.min(done?);
+            let slowest = drain::of_busiest(cases, consumer, q, 1.0).map_or(all, |own| own.min(all));
+            (exceeds(done?, all) || exceeds(busiest.or(done)?, slowest)).then_some(([all, slowest], delay_ms))
+        });
         let arriving = |own: &Outflow| {
             let from = network.part(&own.queue).filter(|_| own.bulk > 0.0)?;
             let each = drain::shares(cases, from)[part] * peak / cases.peak().parts[from].admitted;
             (each > 0.0).then_some(Outflow { per_s: each * own.per_s, bulk: each * own.bulk, ..*own })
         };
         let passed_on = earlier.iter().filter_map(arriving).max_by(|a, b| a.bulk.total_cmp(&b.bulk));
-        Some(Self { cases, part, q, consumer, peak, mean, done, consumed, behind, busiest, passed_on })
+        Some(Self { cases, part, q, consumer, peak, mean, done, consumed, behind, busiest, unscaled, passed_on })
+    }
+
+    /// The rate of all consumers, and that at which the busiest one is full.
+    fn ramps(&self) -> Option<[Ramp; 2]> {
+        let after = [self.done?, self.busiest.or(self.done)?];
+        let (before, delay_ms) = self.unscaled.unwrap_or((after, 0.0));
+        Some([0, 1].map(|i| Ramp { before: before[i], after: after[i], delay_s: delay_ms / 1000.0 }))
     }
 
     /// `None` without the rate of the consumers.
@@ -173,7 +192,8 @@ impl<'a> Flow<'a> {
             });
             let (time, spare, limit) = (taken(done), rate(done - self.mean), limit.unwrap_or_default());
             let when = if exceeds(self.peak, self.mean) { "at the mean rate " } else { "" };
-            format!("{when}it drains in {least}{time} with {spare} to spare{limit}{later}")
+            let scaled = if self.unscaled.is_some() { " after autoscaling" } else { "" };
+            format!("{when}it drains in {least}{time} with {spare} to spare{scaled}{limit}{later}")
         } else {
             format!(
                 "it never drains{}",
@@ -300,17 +320,21 @@ impl<'a> Flow<'a> {
         let excess = move |x: WorkloadView<'_>| {
             let (burst, peak) = (x.stated().burst().as_ref()?, (*x.stated().rate_peak())?.get());
             let more = (burst.ratio? - 1.0) * peak * cases.model.share_of(&x.at, self.part);
-            Some((self.peak + more - self.done?) * burst.length?.get() / 1000.0)
+            let (per_s, seconds) = (self.peak + more, burst.length?.get() / 1000.0);
+            Some(Burst {
+                messages: self.ramps()?[0].backlog(per_s, seconds),
+                own_ms: None,
+                surge: Some((per_s, seconds)),
+            })
         };
-        let bulk = stated
-            .bulk()
-            .as_ref()
-            .and_then(|bulk| Some(Burst { messages: bulk.messages? as f64, own_ms: bulk.service_time.map(Span::get) }));
-        let ordinary =
-            cases.workloads(self.part).filter_map(excess).chain(stated.backlog().map(|messages| messages as f64));
-        ordinary
-            .chain(self.left_over())
-            .map(|messages| Burst { messages, own_ms: None })
+        let bulk = stated.bulk().as_ref().and_then(|bulk| {
+            Some(Burst { messages: bulk.messages? as f64, own_ms: bulk.service_time.map(Span::get), surge: None })
+        });
+        let waiting = stated.backlog().map(|messages| messages as f64).into_iter().chain(self.left_over());
+        cases
+            .workloads(self.part)
+            .filter_map(excess)
+            .chain(waiting.map(|messages| Burst { messages, own_ms: None, surge: None }))
             .chain(bulk)
             .filter(|burst| burst.messages > 0.0)
     }
@@ -329,7 +353,7 @@ impl<'a> Flow<'a> {
         })
     }
 
-    fn wait_behind(&self, Burst { messages, own_ms }: Burst) -> Row {
+    fn wait_behind(&self, Burst { messages, own_ms, surge }: Burst) -> Row {
         if let Some(ms) = own_ms {
             let slots = drain::slots(self.cases, self.consumer, self.q);
             if let Some((most, row)) =
@@ -344,10 +368,25 @@ impl<'a> Flow<'a> {
             let row = self.delay(Subject::BurstWait, slots.map(|slots| messages * ms / slots), because);
             return Row { doubt: slots.is_none().then(|| self.q.at.field("consumers")), ..row };
         }
-        let done = self.busiest.or(self.done);
-        let per_s = done.map_or_else(String::new, |done| format!(" / {}", rate(done)));
-        let because = format!("{}{per_s}", count(number(messages), "message"));
-        let row = self.delay(Subject::BurstWait, done.map(|done| 1000.0 * messages / done), because);
+        let ramp = self.ramps().map(|[_, slowest]| slowest);
+        let (all, per_s) = surge.map_or((messages, f64::INFINITY), |(per_s, seconds)| (per_s * seconds, per_s));
+        let backlog = count(number(messages), "message");
+        let arrivals = surge.map(|(per_s, seconds)| format!("{} for {}", rate(per_s), time(1000.0 * seconds)));
+        let because = match (ramp, arrivals) {
+            (None, _) => backlog,
+            (Some(Ramp { before, after, delay_s }), arrivals) if exceeds(after, before) => format!(
+                "{} against {} that autoscaling raises to {} after {}",
+                arrivals.unwrap_or(backlog),
+                rate(before),
+                rate(after),
+                time(1000.0 * delay_s)
+            ),
+            (Some(ramp), Some(arrivals)) if self.busiest.is_some() => {
+                format!("{arrivals} against {}", rate(ramp.after))
+            }
+            (Some(ramp), _) => format!("{backlog} / {}", rate(ramp.after)),
+        };
+        let row = self.delay(Subject::BurstWait, ramp.map(|ramp| ramp.longest_wait(all, per_s)), because);
         let full = self.busiest.map(|_| "the busiest instance is full at that rate".to_owned());
         let source = self.passed_on.filter(|_| self.left_over() == Some(messages)).and_then(|earlier| {
             Some(format!("{} passes on its bulk work at {}", earlier.queue.id?, rate(earlier.per_s)))

@@ -10,13 +10,43 @@ use crate::evaluation::numbers::served::Gate;
 use crate::model::system::admitted::exceeds;
 use crate::model::system::callees::EdgeKind;
 
-/// The messages per second that the consumers of a queue can process; `part` is that queue.
-pub(super) fn of_consumers(cases: &Cases<'_>, part: usize, consumer: usize, q: &QueueView<'_>) -> Option<f64> {
+/// A rate of messages per second that autoscaling raises some time after a backlog begins.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Ramp {
+    pub before: f64,
+    pub after: f64,
+    pub delay_s: f64,
+}
+
+impl Ramp {
+    /// The largest backlog while messages arrive at a rate for some time.
+    pub fn backlog(self, per_s: f64, seconds: f64) -> f64 {
+        let early = seconds.min(self.delay_s);
+        (per_s - self.before).max(0.0) * early + (per_s - self.after).max(0.0) * (seconds - early)
+    }
+
+    /// The longest wait among messages that arrive at a rate, ms: that of the last one, or of the last before the rise.
+    pub fn longest_wait(self, messages: f64, per_s: f64) -> f64 {
+        let early = messages.min(self.before * self.delay_s);
+        let waited = |count: f64, rate: f64| if count > 0.0 { (count / rate - count / per_s).max(0.0) } else { 0.0 };
+        1000.0 * (waited(early, self.before) + waited(messages - early, self.after))
+    }
+}
+
+/// The messages per second that the consumers of a queue can process; `part` is that queue, and `grown` the
+/// multiple of their stated instances that runs.
+pub(super) fn of_consumers(
+    cases: &Cases<'_>,
+    part: usize,
+    consumer: usize,
+    q: &QueueView<'_>,
+    grown: f64,
+) -> Option<f64> {
     let (s, peak) = (cases.w.service_at(consumer)?, &cases.peak().parts);
     // A consumer of several queues gives this one the capacity that the others leave.
-    let spare = s.load().capacity.map(|all| (all - peak[consumer].admitted + peak[part].admitted).max(0.0));
+    let spare = s.load().capacity.map(|all| (all * grown - peak[consumer].admitted + peak[part].admitted).max(0.0));
     let stated = q.throughput_of(&s).map(|found| found.per_s);
-    [stated, spare, by_threads(cases, consumer, q), by_partitions(cases, consumer, q)]
+    [stated, spare, by_threads(cases, consumer, q), by_partitions(cases, consumer, q, grown)]
         .into_iter()
         .flatten()
         .reduce(f64::min)
@@ -124,20 +154,20 @@ fn by_threads(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>) -> Option<f
 }
 
 /// The rates of a queue at which an instance is full: the one with the most partitions, and one with only the busiest.
-fn full_at(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>) -> Option<[f64; 2]> {
+fn full_at(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>, grown: f64) -> Option<[f64; 2]> {
     let (s, own) = (cases.w.service_at(consumer)?, Partitions::of(cases, consumer, q)?);
     let instances = (*s.stated().replicas())? as f64;
     let each = s.load().capacity? / instances;
-    Some([own.most_of(instances), 1.0].map(|partitions| each / own.share(partitions)))
+    Some([own.most_of(instances * grown), 1.0].map(|partitions| each / own.share(partitions)))
 }
 
 /// The rate at which the instance with the most partitions is full. The others end their backlog earlier.
-pub(super) fn of_busiest(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>) -> Option<f64> {
-    full_at(cases, consumer, q).map(|[assigned, _]| assigned)
+pub(super) fn of_busiest(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>, grown: f64) -> Option<f64> {
+    full_at(cases, consumer, q, grown).map(|[assigned, _]| assigned)
 }
 
 /// A new assignment can spread a backlog, but no two instances share a partition.
-fn by_partitions(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>) -> Option<f64> {
-    let [assigned, alone] = full_at(cases, consumer, q)?;
+fn by_partitions(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>, grown: f64) -> Option<f64> {
+    let [assigned, alone] = full_at(cases, consumer, q, grown)?;
     Some(if exceeds(cases.mean.parts[consumer].admitted, assigned) { assigned } else { alone })
 }

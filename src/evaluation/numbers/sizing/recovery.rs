@@ -125,8 +125,11 @@ impl Steps {
                 .filter(|carried| exceeds(load, *carried) && cases.model.is_needed[part])?;
             let is_standby = s.runs_on_standby(&losses(&case.world, &s.at).0);
             (is_standby || s.max_replicas().value > *s.stated().replicas()).then_some(())?;
-
-            let text = format!("{} carries {} of {}", s.id, rate(carried), rate(load));
+            let most = s.stated().max_replicas().zip(*s.stated().replicas()).zip(s.load().capacity);
+            let most =
+                most.map(|((most, now), all)| all * most as f64 / now as f64).filter(|most| exceeds(load, *most));
+            let later = most.map_or_else(String::new, |most| format!(", and only {} afterwards", rate(most)));
+            let text = format!("{} carries {} of {} until it has scaled{later}", s.id, rate(carried), rate(load));
             Some((s.scale_up_ms(&mut Provenance::new()), s.at, text))
         };
         let is_unproven = |(part, s): &(usize, ServiceView<'_>)| {
@@ -151,7 +154,7 @@ impl Steps {
             } else {
                 format!("requests resume after {}, but ", Measure::Time.show(self.ms()))
             };
-            self.remarks.push(format!("{moved}{text} until it has scaled"));
+            self.remarks.push(format!("{moved}{text}"));
             self.stated(ms.map(Span::base), at.field("scaling.delay"), Step::ScalingUp);
         }
     }

@@ -167,7 +167,9 @@ fn autoscale(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>, row: &mut Row)
             row.runs_out_at = Some(times * most / running);
         } else if let Some((usual, need)) = row.usual.zip(row.need) {
             let target = (100.0 * usual / need + 1e-9).floor();
-            row.remarks.push(format!("autoscaling keeps that room only with a target of at most {target}%"));
+            row.remarks.push(format!(
+                "as the load grows, autoscaling keeps that room only with a target of at most {target}%"
+            ));
         }
     } else if row.need_in(None) > row.has {
         row.remarks.push("`replicas` counts the instances that run at the peak, also with autoscaling".to_owned());

@@ -23,6 +23,12 @@ fn is_in_time(w: &System<'_>, at: &FieldRef) -> bool {
         && at.id.is_some_and(|id| w.calls_to(&id).all(|call| !call.is_awaited()))
 }
 
+/// The partitions that a consumer needs for a multiple of its capacity, if its log has fewer.
+fn partitions_for(s: &ServiceView<'_>, times: f64) -> Option<u64> {
+    let needed = (times * (*s.stated().replicas())? as f64).ceil() as u64;
+    (s.most_readers()? < needed).then_some(needed)
+}
+
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let of =
         |part| out.figures_of(rule, "D59", part).map(|f| (f.at, f)).collect::<foldhash::HashMap<FieldRef, &Figure>>();
@@ -56,11 +62,14 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         out.report_at(severity, rule, &[&at], t, |finding| {
             let finding = finding.about(text).condition(format!("the burst leaves a backlog of {}", backlog.amount));
-            if let Some((rate, _)) = rate {
+            if let Some((rate, capacity)) = rate {
                 let words = format!("provide capacity for the burst: {}", per_s_at_least(rate));
-                let finding = finding.fields(["capacity"]).advise("shed the lowest priority during a burst");
-                let stated = at.id.and_then(|id| w.service(&id)).is_some_and(|s| s.stated().util_peak().is_some());
-                return if stated {
+                let (finding, service) = (finding.fields(["capacity"]), at.id.and_then(|id| w.service(&id)));
+                if let Some(needed) = service.as_ref().and_then(|s| partitions_for(s, rate / capacity)) {
+                    return finding.advise(format!("{words}, which takes {needed} partitions and as many instances"));
+                }
+                let finding = finding.advise("shed the lowest priority during a burst");
+                return if service.is_some_and(|s| s.stated().util_peak().is_some()) {
                     finding.advise(words)
                 } else {
                     finding.set(1, words, "capacity", per_s_at_least(rate))

@@ -1,0 +1,57 @@
+//! Consumers that scale out under a backlog.
+
+use super::{changed, findings, has_row, row, table};
+use crate::served::json;
+
+const INDEXED: &str = "schema = 6
+workload.web = { entry_service = 'api', rate_peak = '400/s', rate_avg = '400/s', mix.write = 1.0, burst = { ratio = 5, length = '5min' } }
+slo.fresh = { workload = 'web', sli = 'freshness', objective = '99%', threshold = '2min' }
+service.api.capacity = '9000/s'
+service.indexer = { replicas = 4, max_replicas = 12, instance_capacity = '150/s', scaling.delay = '30s' }
+queue.updates = { on = 'indexer', kind = 'broker_log', partitions = 48 }
+dataset.index.capacity = '5000/s'
+call.publish = { from = 'api', to = 'updates' }
+call.put = { from = 'indexer', to = 'index' }
+";
+
+fn wait_s(brief: &str) -> f64 {
+    (row(&table(brief), "updates, wait after a burst")["need"].as_f64().unwrap() / 1000.0).round()
+}
+
+#[test]
+fn the_wait_after_a_burst_counts_the_instances_that_start() {
+    for (from, to, seconds) in [
+        // (1,400/s x 30s + 200/s x 270s) / 1,800/s.
+        ("= 48", "= 48", 53.0),
+        // The 18,000th message arrives after 9s, and is the last before 3,600/s are processed.
+        ("= 12", "= 24", 21.0),
+        // Of 600,000 messages, 13,500 are processed in 30s and the others at 900/s; the last came after 300s.
+        ("= 48", "= 6", 382.0),
+        ("5000/s", "1000/s", 312.0),
+        ("'30s'", "'10min'", 433.0),
+        (", scaling.delay = '30s'", "", 700.0),
+    ] {
+        assert_eq!(wait_s(&changed(INDEXED, from, to)), seconds, "{to}");
+    }
+    let bulk = changed(&changed(INDEXED, "ratio = 5", "ratio = 1"), "= 48", "= 48, bulk.messages = 198000");
+    assert_eq!(wait_s(&bulk), 30.0 + 180_000.0 / 1800.0);
+    assert!(findings(INDEXED).iter().all(|own| !own.contains("SIZ-04") && !own.starts_with("warning OVL-16")));
+}
+
+#[test]
+fn the_busiest_instance_has_its_own_backlog() {
+    // With 2 of 6 partitions: (667/s - 150/s) x 300s / 150/s.
+    assert_eq!(wait_s(&changed(&changed(INDEXED, "max_replicas = 12, ", ""), "= 48", "= 6")), 1033.0);
+}
+
+#[test]
+fn partitions_bound_the_load_and_the_drain_after_scaling() {
+    for (partitions, need, drain) in [(48, "1,800/s", "1,400/s"), (6, "900/s", "500/s"), (4, "600/s", "200/s")] {
+        let brief = changed(INDEXED, "= 48", &format!("= {partitions}"));
+        let t = table(&brief);
+        has_row(&t, &format!("index, all requests: needs {need}"), "enough", "in a burst");
+        has_row(&t, "updates, backlog after 1h", "open", &format!("with {drain} to spare"));
+        let checked = json(&["check", "--design", "--all"], &brief).to_string();
+        assert_eq!(checked.contains("which takes 14 partitions"), partitions < 14);
+    }
+}
