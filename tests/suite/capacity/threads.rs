@@ -161,3 +161,26 @@ fn threads_without_a_limit_are_spread_over_the_instances_that_run() {
         has_row(&table(&brief), "api, threads", "open", "120 busy, on 12 instances");
     }
 }
+
+#[test]
+fn a_degraded_mode_that_fails_nearly_all_requests_is_broken() {
+    for guard in [
+        "limit.t = { service = 'profile', kind = 'threads', scope = 'instance', limit = 200 }",
+        "shed.s = { on = 'profile', kind = 'priority' }",
+        "limiter.l = { on = 'profile', kind = 'token_bucket', scope = 'instance', limit = '900/s' }",
+    ] {
+        // Two fifths or more of the calls fail without a zone.
+        for (rate, calls, state) in [(3600, 1, "kept"), (360, 10, "broken")] {
+            let brief = format!(
+                "schema = 6\nregion.eu.zones = ['a', 'b']\n{guard}
+                 failure.f = {{ mode = 'zone_loss', stance = 'tolerate_degraded' }}
+                 workload.web = {{ entry_service = 'api', rate_peak = '{rate}/s', mix.read = 1.0 }}
+                 service.api = {{ replicas = 4, placement = ['eu/*'], capacity = '20000/s' }}
+                 service.profile = {{ replicas = 4, placement = ['eu/*'], capacity = '4400/s', service_time.mean = '10ms' }}
+                 call.get = {{ from = 'api', to = 'profile', per_request = {calls}, timeout = '2s', attempts = 1 }}"
+            );
+            let judged = promise(&brief, "survives/failure.f");
+            assert_eq!(judged.0, state, "{guard}: {}", judged.1);
+        }
+    }
+}

@@ -40,6 +40,10 @@ pub(crate) struct Condition {
 }
 
 impl Condition {
+    pub(super) fn is_working(&self) -> bool {
+        self.stop.is_none() && self.slow.is_none() && !self.only_reads
+    }
+
     /// The share of its most instances that is left, if the share `running` of them ran before.
     pub fn left_of(&self, running: f64) -> f64 {
         self.fleet.map_or(self.left * running, |fleet| fleet.left_of(running))

@@ -82,6 +82,9 @@ impl Tolerance {
     }
 }
 
+/// A degraded service answers at least this share of its peak.
+const LEAST_GOODPUT: f64 = 0.05;
+
 /// The result of a tolerated failure; `None` for a mode that has no worlds.
 pub(crate) fn tolerance<'a>(failure: &FailureView<'a>) -> Option<&'a Tolerance> {
     let w = failure.system();
@@ -212,9 +215,21 @@ impl Trial<'_> {
             let mut failing = result.requests.iter().filter(|own| own.least_good < NONE);
             world.down.is_empty() && world.slow.is_empty() && failing.any(|own| model.needs(&own.workload, part))
         };
+        // A request of many calls fails with any of them, so rejecting some calls can fail nearly all requests.
+        let starves = |limit: &Limit| {
+            let mut failing = result.requests.iter().filter(|own| own.good * world.load.max(1.0) < LEAST_GOODPUT);
+            limit.is_of_load()
+                && failing.any(|own| model.needs(&own.workload, limit.part))
+                && result
+                    .state
+                    .conditions
+                    .iter()
+                    .zip(&model.is_needed)
+                    .all(|(own, is_needed)| own.is_working() || !is_needed)
+        };
         for limit in result.deciding() {
             // A degraded service may fail the requests that need a failed part, and those that it rejects to serve others.
-            let helps = limit.is_controlled() && !(limit.is_full_pool() && serves_none(limit.part));
+            let helps = limit.is_controlled() && !(limit.is_full_pool() && serves_none(limit.part) || starves(limit));
             let is_expected = world.names(&parts[limit.part]) || limit.is_chance || helps;
             let is_known = || {
                 self.harmed
