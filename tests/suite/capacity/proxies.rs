@@ -42,3 +42,20 @@ fn a_row_names_the_cache_that_a_failure_takes_along() {
     }
     assert!(!table(POOLED).to_string().contains("lost too"));
 }
+
+#[test]
+fn a_row_names_the_field_without_which_a_cache_does_not_count() {
+    let direct = "schema = 6
+        workload.web = { entry_service = 'api', rate_peak = '2000/s', mix.read = 1.0 }
+        service.api.replicas = 4
+        cache.items = { on = 'api', store = 'db', hit_ratio = '90%' }
+        call.query = { from = 'api', to = 'db', max_concurrency = 20 }
+        dataset.db = { capacity = '5000/s', service_time.mean = '5ms' }";
+    for (field, value) in [("store", "db"), ("hit_ratio", "90%")] {
+        let t = table(&changed(direct, &format!(", {field} = '{value}'"), ""));
+        for title in ["db, all requests", "api, each pool for db"] {
+            has_row(&t, title, "enough", &format!("the cache items counts as empty until its `{field}` is stated"));
+        }
+    }
+    assert!(!table(direct).to_string().contains("counts as empty"));
+}

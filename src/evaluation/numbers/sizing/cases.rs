@@ -214,6 +214,13 @@ impl<'a> Cases<'a> {
         Some(unstated.at.field("mix"))
     }
 
+    /// The remark for a load that includes the hits of the cache before an edge.
+    pub fn uncounted_cache(&self, edge: usize) -> Option<String> {
+        self.model.caches_of_edge(edge).first()?;
+        let field = self.w.call_at(self.w.network().edges[edge].call?)?.uncounted_cache()?;
+        Some(format!("the cache {} counts as empty until its `{}` is stated", field.id?, field.field))
+    }
+
     pub fn is_called(&self, part: usize) -> bool {
         !self.incoming[part].is_empty()
     }

@@ -190,6 +190,7 @@ impl Guard<'_> {
                 .then(|| format!("random arrivals need the rest, to reject less than {}", whole_percent(BY_CHANCE))),
         );
         row.remarks.extend(untimed.map(|_| "that is only the time of its calls".to_owned()));
+        row.remarks.extend(self.edge.and_then(|edge| cases.uncounted_cache(edge)));
         // More instances also open more connections, so a pool is raised instead.
         if gate.unit == Unit::Pool && self.edge.is_none() && self.is_each() && untimed.is_none() {
             row.count_instances(total / each);

@@ -101,5 +101,8 @@ fn of_part(cases: &Cases<'_>, part: usize) -> Vec<Row> {
             storage::name_item_size(&d, row);
         }
     }
+    if let Some(load) = rows.first_mut().filter(|row| row.measure == measure::Measure::Rate) {
+        load.remarks.extend(cases.incoming[part].iter().find_map(|edge| cases.uncounted_cache(*edge)));
+    }
     rows
 }
