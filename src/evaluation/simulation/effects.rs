@@ -164,7 +164,7 @@ impl Effects<'_> {
             let has_leader = d.replication().scheme().value.is_some_and(crate::model::brief::Scheme::has_leader);
             if left.stopped(&d).is_some() {
                 self.stall_users(w, d.id, length);
-            } else if has_leader && left.is_leader_lost() {
+            } else if (has_leader || d.is_opaque() && failover_ms(w, d.id).is_some()) && left.is_leader_lost() {
                 self.stall_users(w, d.id, failover_ms(w, d.id).map_or(length, |ms| ms.min(length)));
             }
         }

@@ -232,3 +232,32 @@ fn the_freshness_of_a_store_depends_on_the_queue_that_feeds_it() {
     }
     assert_ne!(judged(&changed(&fresh, "= 360", "= 40")).0, "broken");
 }
+
+#[test]
+fn the_fix_for_threads_is_enough_after_a_tolerated_loss() {
+    let sandbox = crate::cli_support::Sandbox::new();
+    let pair = changed(
+        &changed(CHECKOUT, "'fleet', limit = 40", "'instance', limit = 20"),
+        "api = {",
+        "api = { replicas = 2,",
+    ) + "failure.f = { mode = 'node_loss', scope = ['service.api'], stance = 'tolerate_transparent' }\n";
+    sandbox.write("a.brief.toml", &pair).run(&["fix", "a.brief.toml", "--rule", "OVL-09"]).ok();
+    has_row(&table(&sandbox.read("a.brief.toml")), "api, threads", "enough", "without one machine");
+}
+
+#[test]
+fn a_managed_store_fails_over_in_the_simulated_loss_of_its_zone() {
+    // Entries expire during the failover, and the store cannot fill the cache again.
+    let brief = "schema = 6
+        region.eu.zones = ['a', 'b', 'c']
+        workload.shop = { entry_service = 'web', rate_peak = '6000/s', mix = { read = 0.95, write = 0.05 } }
+        failure.f = { mode = 'zone_loss', stance = 'tolerate_degraded' }
+        service.web = { replicas = 21, placement = ['eu/*'], instance_capacity = '500/s' }
+        dataset.pg = { product = 'rds', capacity = '3000/s', service_time.mean = '5ms', replication = { n = 2, placement = ['eu/a', 'eu/b'] } }
+        cache.items = { on = 'web', store = 'pg', hit_ratio = 0.9, ttl = '5min' }
+        call.sql = { from = 'web', to = 'pg', max_concurrency = 15, timeout = '1s', attempts = 1 }";
+    for (mode, is_broken) in [("'zone_loss'", true), ("'node_loss'", true), ("'zone_loss', scope = ['eu/c']", false)] {
+        let (state, evidence) = promise(&changed(brief, "'zone_loss'", mode), "survives/failure.f");
+        assert_eq!(state == "broken", is_broken, "{mode}: {evidence}");
+    }
+}

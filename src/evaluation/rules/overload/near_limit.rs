@@ -1,7 +1,7 @@
 //! OVL-09: the use of a resource exceeds its limit, or is about to.
 
 use super::{PLANNED, counted, error_if};
-use crate::evaluation::numbers::sizing::sizing;
+use crate::evaluation::numbers::sizing::{Row, sizing};
 use crate::evaluation::rules::allotment;
 use crate::evaluation::rules::prelude::*;
 use crate::model::system::admitted::exceeds;
@@ -311,6 +311,9 @@ fn check(rule: &'static Rule, l: &LimitView<'_>, out: &mut Out<'_>) {
             None => {}
         }
         let (per_day, need) = ((86_400.0 * need * HEADROOM).round(), (need * HEADROOM).ceil());
+        // The limit also has to suffice after a tolerated loss.
+        let rows = sizing(l.system()).rows.iter().filter(|row| row.field == l.limit().at && !row.by_failure.is_empty());
+        let need = rows.filter_map(Row::least).filter(|least| least.is_finite()).fold(need, f64::max).ceil();
         let (value, shown) = match l.daily_quota().map(|_| format!("{per_day}/d")) {
             Some(daily) => (Value::from(daily.clone()), daily),
             None if is_rate => (Rate::base(need).to_string().into(), r.show(need)),

@@ -287,8 +287,14 @@ impl ReplicationView<'_> {
         let zones = self.system().zones_of(stated).len();
         let pattern = zones > 0 && stated.iter().any(|z| z.ends_with('*'));
         let is_counted = self.raw.n.or(self.raw.voters).is_some() || self.raw.quorum.is_some();
-        let replicas =
-            if is_counted { format!("{copies} replicas") } else { format!("a default of {copies} replicas") };
+        let is_guessed = self.raw.n.is_some() && self.raw.quorum.is_none() && self.n().origin.assumed();
+        let replicas = if is_guessed && self.scheme().origin.assumed() {
+            format!("a default of {copies} voters (n counts once the scheme is stated)")
+        } else if is_counted {
+            format!("{copies} replicas")
+        } else {
+            format!("a default of {copies} replicas")
+        };
         (!pattern && zones < copies)
             .then(|| format!("placement names {} for {replicas}", crate::text::count(zones, "zone")))
     }
