@@ -415,7 +415,11 @@ fn wait_in(
     if rows().any(|row| row.subject == Subject::BurstBacklog) {
         return Err(unknown(format!("a burst does not fit in {}", q.id)));
     }
-    let burst = rows().find(|row| row.subject == Subject::BurstWait).and_then(|row| row.need);
+    let burst = rows().find(|row| row.subject == Subject::BurstWait);
+    if let Some(delay) = burst.and_then(|row| row.doubt).filter(|at| at.kind == "service") {
+        t.wait_for(delay);
+    }
+    let burst = burst.and_then(|row| row.need);
     let when = if burst.is_some() { "after a burst" } else { "at its peak rate" };
     match spare.map(|rates| wait_at_peak(q, x, objective, rates).max(burst.unwrap_or(0.0))) {
         Some(ms) if ms <= threshold => Ok((ms, format!("the wait in {} {when}", q.id))),

@@ -1,7 +1,7 @@
 //! Consumers that scale out under a backlog.
 
 use super::{changed, findings, has_row, row, table};
-use crate::served::json;
+use crate::served::{json, promise};
 
 const INDEXED: &str = "schema = 6
 workload.web = { entry_service = 'api', rate_peak = '400/s', rate_avg = '400/s', mix.write = 1.0, burst = { ratio = 5, length = '5min' } }
@@ -54,4 +54,22 @@ fn partitions_bound_the_load_and_the_drain_after_scaling() {
         let checked = json(&["check", "--design", "--all"], &brief).to_string();
         assert_eq!(checked.contains("which takes 14 partitions"), partitions < 14);
     }
+}
+
+#[test]
+fn threads_and_pools_start_with_their_instances() {
+    // Each of them allows an instance 150/s.
+    let threads = changed(INDEXED, "instance_capacity = '150/s'", "service_time.mean = '20ms'")
+        + "limit.t = { service = 'indexer', kind = 'threads', scope = 'instance', limit = 3 }\n";
+    let pooled = changed(INDEXED, "to = 'index'", "to = 'index', max_concurrency = 3")
+        + "dataset.index.service_time.mean = '20ms'\n";
+    for brief in [&threads, &pooled, &changed(&pooled, "'150/s'", "'900/s'")] {
+        assert_eq!([wait_s(brief), wait_s(&changed(brief, "'30s'", "'10min'"))], [53.0, 433.0], "{brief}");
+    }
+    // 12 threads end 36 messages in 30s, and 36 threads the others in 100s.
+    let slow = changed(&threads, "= 48", "= 48, bulk = { messages = 396, service_time = '10s' }");
+    assert_eq!(wait_s(&slow), 130.0);
+    let undelayed = changed(&changed(&threads, ", scaling.delay = '30s'", ""), "freshness", "queue_age");
+    let (state, evidence) = promise(&undelayed, "objective/slo.fresh");
+    assert!(state == "open" && evidence.contains("scaling.delay"), "{state}: {evidence}");
 }

@@ -46,10 +46,16 @@ pub(super) fn of_consumers(
     // A consumer of several queues gives this one the capacity that the others leave.
     let spare = s.load().capacity.map(|all| (all * grown - peak[consumer].admitted + peak[part].admitted).max(0.0));
     let stated = q.throughput_of(&s).map(|found| found.per_s);
-    [stated, spare, by_threads(cases, consumer, q), by_partitions(cases, consumer, q, grown)]
+    [stated, spare, by_threads(cases, consumer, q, grown), by_partitions(cases, consumer, q, grown)]
         .into_iter()
         .flatten()
         .reduce(f64::min)
+}
+
+/// A multiple of the stated instances as a share of the most, if the brief says when those start.
+fn share_of_fleet(cases: &Cases<'_>, consumer: usize, grown: f64) -> Option<f64> {
+    let s = cases.w.service_at(consumer).filter(|s| s.scale_out(&mut Provenance::new()).is_some())?;
+    Some(grown * (*s.stated().replicas())? as f64 / (*s.stated().max_replicas())? as f64)
 }
 
 /// The lowest rate of messages at which they reach a limit behind their consumer, with the row of that limit.
@@ -58,11 +64,15 @@ pub(super) fn downstream<'a>(
     queue: usize,
     consumer: usize,
     rows: &'a [Vec<Row>],
+    grown: f64,
 ) -> Option<(f64, &'a Row)> {
     let (network, peak, shares) = (cases.w.network(), cases.peak(), shares(cases, queue));
     let is_reached = |id: Id| network.parts.iter().zip(&shares).any(|(at, share)| at.id == Some(id) && *share > 0.0);
     let passed = peak.edges[network.leaving(queue).next()?].0;
     let is_untimed = cases.w.service_at(consumer).is_some_and(|s| !super::gates::is_timed(&s));
+    // The rows of pools and threads count the instances that run at the peak.
+    let at_peak = cases.model.running(consumer, peak.parts[consumer].admitted);
+    let scaled = share_of_fleet(cases, consumer, grown).map_or(1.0, |share| share / at_peak);
     let limit = |part: usize, row: &'a Row| {
         let messages = match (row.resource, row.subject) {
             (_, Subject::Gate { callee: Some(callee), .. }) if is_reached(callee) => passed,
@@ -76,7 +86,9 @@ pub(super) fn downstream<'a>(
             (Resource::Partition, _) if exceeds(1.0, shares[part]) => return None,
             _ => passed,
         };
-        Some(((messages * (1.0 + (row.has? / row.usual? - 1.0) / shares[part])).max(0.0), row))
+        let is_scaled = part == consumer && matches!(row.subject, Subject::Gate { is_each: true, .. });
+        let has = row.has? * if is_scaled { scaled } else { 1.0 };
+        Some(((messages * (1.0 + (has / row.usual? - 1.0) / shares[part])).max(0.0), row))
     };
     let reached = rows.iter().enumerate().filter(|(part, _)| *part != queue && shares[*part] > 0.0);
     let all = reached.flat_map(|(part, own)| own.iter().map(move |row| (part, row)));
@@ -139,18 +151,20 @@ pub(super) fn shares(cases: &Cases<'_>, queue: usize) -> Vec<f64> {
 }
 
 /// The messages that the consumers of a queue handle at once.
-pub(super) fn slots(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>) -> Option<f64> {
-    let threads = cases.model.gates(consumer).iter().filter_map(Gate::slots).filter(|slots| slots.is_finite());
+pub(super) fn slots(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>, grown: f64) -> Option<f64> {
+    let running = share_of_fleet(cases, consumer, grown);
+    let of_gate = |gate: &Gate| Some(gate.slots()? * running.filter(|_| gate.copies.most > 1.0).unwrap_or(1.0));
+    let threads = cases.model.gates(consumer).iter().filter_map(of_gate).filter(|slots| slots.is_finite());
     let lanes = q.parallelism().into_iter().filter_map(|(_, count)| Some(count.value? as f64));
     threads.chain(lanes).reduce(f64::min).map(|slots| slots * q.stated().batch().unwrap_or(1) as f64)
 }
 
-fn by_threads(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>) -> Option<f64> {
+fn by_threads(cases: &Cases<'_>, consumer: usize, q: &QueueView<'_>, grown: f64) -> Option<f64> {
     let is_only = cases.only_inbox(consumer).is_some()
         && cases.w.service_at(consumer).is_some_and(|s| super::gates::is_timed(&s));
     let has_threads = cases.model.gates(consumer).iter().any(|gate| gate.slots().is_some());
     let ms = Some(cases.peak().parts[consumer].held_ms).filter(|ms| is_only && has_threads && *ms > 0.0)?;
-    Some(1000.0 * slots(cases, consumer, q)? / ms)
+    Some(1000.0 * slots(cases, consumer, q, grown)? / ms)
 }
 
 /// The rates of a queue at which an instance is full: the one with the most partitions, and one with only the busiest.

@@ -15,7 +15,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         known.insert(row.at, Grade::Warning);
         super::report(rule, row, out, |finding| {
             finding.advise(match row.subject {
-                Subject::BurstWait => "give bulk work its own queue, or raise the rate that limits it",
+                Subject::BurstWait if w.queue(row.name()).is_some_and(|q| q.stated().bulk().is_some()) => {
+                    "give bulk work its own queue, or raise the rate that limits it"
+                }
+                Subject::BurstWait => "add consumers, or raise the rate that limits them",
                 Subject::BatchWait => "send a batch after a time limit too",
                 Subject::Rebuild => "keep changes for longer, or add consumers for a rebuild",
                 _ => "keep more messages, or keep them for longer",

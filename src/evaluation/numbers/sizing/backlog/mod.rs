@@ -1,8 +1,10 @@
 //! The messages that wait in a queue after an outage or a burst, and how long they wait.
 
+mod bursts;
+
 use super::Subject;
 use super::cases::Cases;
-use super::drain::{self, Ramp};
+use super::drain;
 use super::measure::{HOUR_MS, Measure, PEAK_MS, bytes, number, rate, time};
 use super::row::{Resource, Row, Weight};
 use super::services::Partitions;
@@ -42,16 +44,6 @@ pub(crate) struct Outflow {
     bulk: f64,
 }
 
-/// Messages that arrive faster than they are processed.
-#[derive(Clone, Copy)]
-struct Burst {
-    messages: f64,
-    /// The time of one, where it differs from that of other messages.
-    own_ms: Option<f64>,
-    /// The rate of all arrivals and its length in seconds, unless they come at once.
-    surge: Option<(f64, f64)>,
-}
-
 /// "the threads of worker allow", for the part or the gate that a row is about.
 fn allows(row: &Row) -> String {
     match row.subject {
@@ -75,7 +67,7 @@ impl<'a> Flow<'a> {
         let scaling = cases.w.service_at(consumer).and_then(|s| s.scale_out(&mut Provenance::new()));
         let grown = scaling.map_or(1.0, |(factor, _)| factor);
         let consumed = drain::of_consumers(cases, part, consumer, q, grown);
-        let behind = drain::downstream(cases, part, consumer, by_part);
+        let behind = drain::downstream(cases, part, consumer, by_part, grown);
         let (mean, done) = (
             cases.mean.parts[part].admitted,
             behind.map(|(most, _)| most).into_iter().chain(consumed).reduce(f64::min),
@@ -83,7 +75,9 @@ impl<'a> Flow<'a> {
         let busiest =
             drain::of_busiest(cases, consumer, q, grown).filter(|own| done.is_some_and(|all| exceeds(all, *own)));
         let unscaled = scaling.and_then(|(_, delay_ms)| {
-            let all = drain::of_consumers(cases, part, consumer, q, 1.0)?.min(done?);
+            let behind = drain::downstream(cases, part, consumer, by_part, 1.0).map(|(most, _)| most);
+            let all =
+                drain::of_consumers(cases, part, consumer, q, 1.0).into_iter().chain(behind).fold(done?, f64::min);
             let slowest = drain::of_busiest(cases, consumer, q, 1.0).map_or(all, |own| own.min(all));
             (exceeds(done?, all) || exceeds(busiest.or(done)?, slowest)).then_some(([all, slowest], delay_ms))
         });
@@ -94,13 +88,6 @@ impl<'a> Flow<'a> {
         };
         let passed_on = earlier.iter().filter_map(arriving).max_by(|a, b| a.bulk.total_cmp(&b.bulk));
         Some(Self { cases, part, q, consumer, peak, mean, done, consumed, behind, busiest, unscaled, passed_on })
-    }
-
-    /// The rate of all consumers, and that at which the busiest one is full.
-    fn ramps(&self) -> Option<[Ramp; 2]> {
-        let after = [self.done?, self.busiest.or(self.done)?];
-        let (before, delay_ms) = self.unscaled.unwrap_or((after, 0.0));
-        Some([0, 1].map(|i| Ramp { before: before[i], after: after[i], delay_s: delay_ms / 1000.0 }))
     }
 
     /// `None` without the rate of the consumers.
@@ -307,101 +294,6 @@ impl<'a> Flow<'a> {
         );
         let row = self.row(Resource::Backlog, "dead letters".into(), Measure::Count, self.q.at.field("dlq"));
         Some(Row { because, ..row })
-    }
-
-    /// The messages that wait here when an earlier queue has passed on its bulk work.
-    fn left_over(&self) -> Option<f64> {
-        self.passed_on.zip(self.done).map(|(earlier, done)| earlier.bulk * (1.0 - done / earlier.per_s))
-    }
-
-    /// The stated backlog, the bulk work, and the excess of the burst of each workload.
-    fn bursts(&self) -> impl Iterator<Item = Burst> {
-        let (cases, stated) = (self.cases, self.q.stated());
-        let excess = move |x: WorkloadView<'_>| {
-            let (burst, peak) = (x.stated().burst().as_ref()?, (*x.stated().rate_peak())?.get());
-            let more = (burst.ratio? - 1.0) * peak * cases.model.share_of(&x.at, self.part);
-            let (per_s, seconds) = (self.peak + more, burst.length?.get() / 1000.0);
-            Some(Burst {
-                messages: self.ramps()?[0].backlog(per_s, seconds),
-                own_ms: None,
-                surge: Some((per_s, seconds)),
-            })
-        };
-        let bulk = stated.bulk().as_ref().and_then(|bulk| {
-            Some(Burst { messages: bulk.messages? as f64, own_ms: bulk.service_time.map(Span::get), surge: None })
-        });
-        let waiting = stated.backlog().map(|messages| messages as f64).into_iter().chain(self.left_over());
-        cases
-            .workloads(self.part)
-            .filter_map(excess)
-            .chain(waiting.map(|messages| Burst { messages, own_ms: None, surge: None }))
-            .chain(bulk)
-            .filter(|burst| burst.messages > 0.0)
-    }
-
-    /// The largest burst, if the queue cannot hold it.
-    fn overflow(&self) -> Option<Row> {
-        let most = self.bursts().map(|burst| burst.messages).reduce(f64::max)?;
-        let mut row = self.row(Resource::Backlog, Subject::BurstBacklog, Measure::Count, self.q.at.field("bound"));
-        let (room, field) = self.room(&mut row).filter(|(room, _)| exceeds(most, *room))?;
-        Some(Row {
-            field,
-            need: Some(most),
-            has: Some(room),
-            because: format!("{} messages do not fit", number(most - room)),
-            ..row
-        })
-    }
-
-    fn wait_behind(&self, Burst { messages, own_ms, surge }: Burst) -> Row {
-        if let Some(ms) = own_ms {
-            let slots = drain::slots(self.cases, self.consumer, self.q);
-            if let Some((most, row)) =
-                self.behind.filter(|(most, _)| slots.is_some_and(|slots| 1000.0 * slots / ms > *most))
-            {
-                let because =
-                    format!("{} / the {} that {}", count(number(messages), "message"), rate(most), allows(row));
-                return self.delay(Subject::BurstWait, Some(1000.0 * messages / most), because);
-            }
-            let workers = slots.map_or_else(String::new, |slots| format!(" / {}", count(number(slots), "worker")));
-            let because = format!("{} x {}{workers}", count(number(messages), "message"), time(ms));
-            let row = self.delay(Subject::BurstWait, slots.map(|slots| messages * ms / slots), because);
-            return Row { doubt: slots.is_none().then(|| self.q.at.field("consumers")), ..row };
-        }
-        let ramp = self.ramps().map(|[_, slowest]| slowest);
-        let (all, per_s) = surge.map_or((messages, f64::INFINITY), |(per_s, seconds)| (per_s * seconds, per_s));
-        let backlog = count(number(messages), "message");
-        let arrivals = surge.map(|(per_s, seconds)| format!("{} for {}", rate(per_s), time(1000.0 * seconds)));
-        let because = match (ramp, arrivals) {
-            (None, _) => backlog,
-            (Some(Ramp { before, after, delay_s }), arrivals) if exceeds(after, before) => format!(
-                "{} against {} that autoscaling raises to {} after {}",
-                arrivals.unwrap_or(backlog),
-                rate(before),
-                rate(after),
-                time(1000.0 * delay_s)
-            ),
-            (Some(ramp), Some(arrivals)) if self.busiest.is_some() => {
-                format!("{arrivals} against {}", rate(ramp.after))
-            }
-            (Some(ramp), _) => format!("{backlog} / {}", rate(ramp.after)),
-        };
-        let row = self.delay(Subject::BurstWait, ramp.map(|ramp| ramp.longest_wait(all, per_s)), because);
-        let full = self.busiest.map(|_| "the busiest instance is full at that rate".to_owned());
-        let source = self.passed_on.filter(|_| self.left_over() == Some(messages)).and_then(|earlier| {
-            Some(format!("{} passes on its bulk work at {}", earlier.queue.id?, rate(earlier.per_s)))
-        });
-        let remarks = source.into_iter().chain(full).chain(self.drain(messages)).collect();
-        Row { remarks, doubt: self.unstated_rate().or(row.doubt), ..row }
-    }
-
-    /// The longest wait behind a burst.
-    fn burst(&self) -> Option<Row> {
-        let (q, all) = (self.q, self.bursts().map(|burst| self.wait_behind(burst)));
-        let row = all.max_by(|a, b| a.need.unwrap_or(0.0).total_cmp(&b.need.unwrap_or(0.0)))?;
-        // Under these disciplines, other messages do not wait behind a burst.
-        let is_fifo = matches!(q.stated().discipline(), None | Some(QueueDiscipline::Fifo));
-        Some(Row { weight: if is_fifo { Weight::Warning } else { Weight::Advice }, ..row })
     }
 
     /// The time in which the instance with the fewest messages fills a batch.
