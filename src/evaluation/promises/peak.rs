@@ -3,8 +3,8 @@
 use super::judge::{Evidence, Judge, Subject, is_about};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Cause, MODEST_RATE, Model, World, healthy, unread};
-use crate::evaluation::numbers::sizing::{Row, Subject as Measured, Weight, sizing};
-use crate::evaluation::rules::{PromiseKind, TOO_MANY_CONNECTIONS, TOO_SMALL, UNSERVED};
+use crate::evaluation::numbers::sizing::{Row, Subject as Measured, sizing};
+use crate::evaluation::rules::{PromiseKind, TOO_SMALL, UNSERVED};
 use crate::model::system::admitted::exceeds;
 use crate::text::number::{per_s, whole_percent};
 
@@ -26,8 +26,13 @@ pub(super) fn peak(judge: &mut Judge<'_>) {
         let evidence =
             evidence.over(super::conditions::shortage(w, None, |part| Model::of(w).reaches(&x.at, part)), Some);
         let is_reached = |at: &FieldRef| w.network().part(at).is_some_and(|part| Model::of(w).reaches(&x.at, part));
-        let limited = sizing(w).rows.iter().filter(|row| row.field.field == "max_connections" && is_reached(&row.at));
-        let evidence = evidence.over(limited, connections);
+        let uncounted = sizing(w)
+            .rows
+            .iter()
+            .filter(|row| row.field.field == "max_connections" && row.has.is_some() && is_reached(&row.at));
+        let evidence = evidence.over(uncounted, |row| {
+            Some(Evidence::Gap(format!("the connections to {} are not counted; state {}", row.name(), row.doubt?)))
+        });
         let on_path = |at: &FieldRef| match (at.kind, at.id) {
             ("service", Some(id)) => reaches(&id),
             ("dataset", Some(id)) => reach.datasets.contains(&id),
@@ -41,8 +46,7 @@ pub(super) fn peak(judge: &mut Judge<'_>) {
         };
         let subject =
             Subject { kind: PromiseKind::Load, slug: "peak", at: x.at, text: format!("{} is served at {peak}", x.id) };
-        judge
-            .add(subject, evidence, &|finding| finding.rule != &TOO_MANY_CONNECTIONS && finding.at.iter().any(on_path));
+        judge.add(subject, evidence, &|finding| finding.at.iter().any(on_path));
     }
     for q in w.queues().filter(|q| !covered.contains(&q.at)) {
         let Some(rate) = *q.stated().rate_in() else { continue };
@@ -50,26 +54,6 @@ pub(super) fn peak(judge: &mut Judge<'_>) {
             Subject { kind: PromiseKind::Load, slug: "peak", at: q.at, text: format!("{} keeps up with {rate}", q.id) };
         judge.add(subject, drained(&q), &|finding| is_about(finding, &q.at));
     }
-}
-
-/// The connections to a store at the peak. Their rule also counts the instances that have not started.
-fn connections(row: &Row) -> Option<Evidence> {
-    let (name, has, show) = (row.name(), row.has?, |count| row.measure.show(count));
-    Some(match row.usual.zip(row.need) {
-        Some((usual, _)) if usual > has => Evidence::Refuted {
-            text: format!("the pools for {name} can open {} connections, and it accepts {}", show(usual), show(has)),
-            inputs: row.trace.clone(),
-            rule: &TOO_MANY_CONNECTIONS,
-            entities: vec![row.at],
-        },
-        Some((usual, need)) if row.weight == Weight::Error => Evidence::Gap(format!(
-            "holds only until the callers of {name} scale out: their connections grow from {} to {}, and it accepts {}",
-            show(usual),
-            show(need),
-            show(has)
-        )),
-        _ => Evidence::Gap(format!("the connections to {name} are not counted; state {}", row.doubt?)),
-    })
 }
 
 /// Whether some threads suffice at the peak, so that a finding on them is about a slow callee.

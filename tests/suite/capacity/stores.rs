@@ -115,17 +115,6 @@ fn a_limit_on_connections_keeps_no_promise_until_the_pools_are_stated() {
     };
     assert_eq!(promise(&pooled(10), "peak/workload.web").0, "kept");
     has_finding(&pooled(11), "error SIZ-02 db, connections: needs 110, has 100");
-    for (size, fleet, state, evidence) in [
-        (11, "replicas = 10", "broken", "can open 110 connections, and it accepts 100"),
-        (11, "replicas = 10, max_replicas = 20", "broken", "can open 110 connections"),
-        (10, "replicas = 10, max_replicas = 20", "open", "grow from 100 to 200, and it accepts 100"),
-        (1, "max_replicas = 500", "broken", "can open 500 connections"),
-    ] {
-        let brief = pooled(size).replace("replicas = 10", fleet);
-        let judged = promise(&brief, "peak/workload.web");
-        assert!(judged.0 == state && judged.1.contains(evidence), "{fleet}: {judged:?}");
-        has_finding(&brief, "error SIZ-02");
-    }
 }
 
 #[test]

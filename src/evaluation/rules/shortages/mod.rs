@@ -10,7 +10,6 @@ mod too_small;
 use super::Rule;
 use crate::evaluation::numbers::sizing::{Resource, Row, Weight};
 use crate::evaluation::rules::prelude::*;
-pub(crate) use connections::RULE as TOO_MANY_CONNECTIONS;
 pub(crate) use slow_recovery::RULE as SLOW_RECOVERY;
 pub(crate) use too_small::RULE as TOO_SMALL;
 
