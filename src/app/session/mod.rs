@@ -300,8 +300,7 @@ impl Session {
         }
         self.touched = edits.iter().map(|e| e.path().to_owned()).find(|p| !p.starts_with("notes"));
         self.status = Status::default();
-        let tried = || self.map.trial.as_ref()?.facts.clone().filter(|facts| facts.brief() == self.doc.brief());
-        match self.guide.previews.facts(self.state, self.doc.brief()).or_else(tried) {
+        match self.guide.previews.facts(self.state, self.doc.brief()) {
             Some(foreseen) => {
                 self.doc.share(foreseen.shared());
                 self.set_facts(foreseen);

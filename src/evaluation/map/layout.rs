@@ -103,7 +103,6 @@ impl Layout {
     /// For each link, its longest horizontal stretch that no other line shares; a label there cannot be misread.
     pub(crate) fn stretches(&self) -> Vec<&[Point]> {
         let mut lines: foldhash::HashMap<Point, usize> = foldhash::HashMap::default();
-        lines.reserve(self.lines.iter().map(Vec::len).sum::<usize>() + self.joints.len());
         self.lines.iter().flatten().for_each(|cell| *lines.entry(*cell).or_default() += 1);
         self.joints.iter().for_each(|(cell, _)| *lines.entry(*cell).or_default() += 1);
         let longest = |line| <[Point]>::split(line, |cell| lines[cell] > 1).max_by_key(|cells| cells.len());

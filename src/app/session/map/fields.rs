@@ -260,11 +260,11 @@ impl Session {
 
     /// Writes the trial values to the brief.
     pub(in crate::app::session) fn map_keep(&mut self) -> Vec<Effect> {
-        let mut edits = self.map.trial.as_ref().map_or_else(Vec::new, |trial| trial.edits.clone());
+        let mut edits = self.map.trial.take().map_or_else(Vec::new, |trial| trial.edits);
         let settled: Vec<Edit> = edits.iter().take(1).flat_map(|edit| self.clear_open_rows(edit.path())).collect();
         edits.extend(settled);
         self.map_write(edits).unwrap_or_else(|why| {
-            (self.map.trial, self.status) = (None, Status::problem(why));
+            self.status = Status::problem(why);
             Vec::new()
         })
     }
