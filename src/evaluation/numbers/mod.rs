@@ -28,6 +28,7 @@ mod overload;
 pub(crate) mod partitioning;
 pub(crate) mod queues;
 mod quorums;
+mod ramp;
 pub mod registry;
 mod retries;
 mod rollout;

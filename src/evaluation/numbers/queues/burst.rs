@@ -2,6 +2,7 @@
 
 use crate::evaluation::numbers::keyed::calls_of_one;
 use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::ramp::Ramp;
 use crate::evaluation::numbers::served::{World, burst_demand};
 use crate::formulas::queueing::{Limited, burst, drain_ms, held, limited};
 
@@ -159,14 +160,14 @@ fn at_service(w: &System<'_>, s: &ServiceView<'_>, a: &ArrivingBurst, t: &Proven
     left(&s.at, (held, peak, capacity), 0.0, a, (None, a.deadline_ms), &t, out);
 }
 
-/// For an autoscaler that acts within the burst: the largest backlog, the capacity after scaling, and the longest wait before it.
+/// For an autoscaler that acts within the burst: the largest backlog, the capacity after scaling, and the longest wait.
 fn autoscaled(s: &ServiceView<'_>, a: &ArrivingBurst, capacity: f64, t: &mut Provenance) -> Option<(f64, f64, f64)> {
     let (rate, mut inputs) = (a.peak * a.ratio, Provenance::new());
     let (factor, delay_ms) = s.scale_out(&mut inputs).filter(|(_, ms)| *ms < a.length_ms && rate > capacity)?;
     t.extend(&inputs);
-    let scaled = capacity * factor;
-    let backlog = ((rate - capacity) * delay_ms + (rate - scaled).max(0.0) * (a.length_ms - delay_ms)) / 1000.0;
-    Some((backlog, scaled, delay_ms * (1.0 - capacity / rate)))
+    let ramp = Ramp { before: capacity, after: capacity * factor, delay_s: delay_ms / 1000.0 };
+    let seconds = a.length_ms / 1000.0;
+    Some((ramp.backlog(rate, seconds), ramp.after, ramp.longest_wait(rate * seconds, rate)))
 }
 
 /// The bucket that lets a whole burst through.

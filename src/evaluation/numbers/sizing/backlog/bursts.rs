@@ -2,7 +2,8 @@
 
 use super::{Flow, allows};
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::sizing::drain::{self, Ramp};
+use crate::evaluation::numbers::ramp::Ramp;
+use crate::evaluation::numbers::sizing::drain;
 use crate::evaluation::numbers::sizing::measure::{Measure, number, rate, time};
 use crate::evaluation::numbers::sizing::{Resource, Row, Subject, Weight};
 use crate::model::system::admitted::exceeds;
