@@ -90,8 +90,9 @@ impl Judge<'_> {
             // Another way to overload the same parts adds nothing, unless a failure of the brief strikes them itself.
             let is_stuck =
                 |i: &usize| found.collapses().any(|(_, known)| known.parts.contains(&design.stations[*i].at()));
+            let struck = struck(design, &plan.disturbances);
             let is_aimed =
-                !failures.is_empty() && struck(design, &plan.disturbances).iter().all(|i| plan.at_risk.contains(i));
+                !failures.is_empty() && (struck.is_empty() || struck.iter().any(|i| plan.at_risk.contains(i)));
             let outcome = if !plan.at_risk.is_empty() && plan.at_risk.iter().all(is_stuck) && !is_aimed {
                 Outcome::NotChecked("the system does not recover from another fault".to_owned())
             } else {
