@@ -303,7 +303,7 @@ fn freshness(
             judgement
         }
         (None, Ok(Some((ms, cause)))) if waited.is_proven() => unknown(format!(
-            "{cause} is at most {}, which leaves {} until the result must be readable: measure that",
+            "{cause} is at most {}, which leaves {} for processing; that time is not checked",
             show_ms(ms),
             show_ms(threshold - ms)
         )),
@@ -423,6 +423,9 @@ fn wait_in(
     let when = if burst.is_some() { "after a burst" } else { "at its peak rate" };
     match spare.map(|rates| wait_at_peak(q, x, objective, rates).max(burst.unwrap_or(0.0))) {
         Some(ms) if ms <= threshold => Ok((ms, format!("the wait in {} {when}", q.id))),
+        Some(ms) if burst == Some(ms) => {
+            Err(unknown(format!("after a burst, the wait in {} is {}", q.id, show_ms(ms))))
+        }
         _ => Err(unknown(format!("the stated rates do not show that the wait in {} is short enough", q.id))),
     }
 }

@@ -277,7 +277,7 @@ impl Session {
         edits.extend(crate::evaluation::assessment::fixing::notes_replaced(brief, &values));
         let effects = self.change(if what.is_empty() { "confirmed value" } else { &what }, &edits)?;
         self.map.trial = None;
-        if !what.is_empty() {
+        if !what.is_empty() && !effects.is_empty() {
             self.status = Status::good(format!("Changed: {what}. Press z to undo."));
         }
         Ok(effects)
