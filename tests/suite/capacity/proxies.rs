@@ -32,10 +32,14 @@ fn an_empty_cache_meets_the_narrower_of_a_proxy_and_its_store() {
 
 #[test]
 fn a_row_names_the_cache_that_a_failure_takes_along() {
-    for mode in ["mode = 'zone_loss'", "mode = 'node_loss'", "mode = 'dep_down', scope = ['dataset.items']"] {
+    for mode in [
+        "mode = 'zone_loss'",
+        "mode = 'node_loss', scope = ['dataset.items']",
+        "mode = 'dep_down', scope = ['dataset.items']",
+    ] {
         let t = table(&format!(
             "{POOLED}region.eu.zones = ['a', 'b', 'c']\nfailure.f = {{ {mode}, stance = 'tolerate_transparent' }}
-             dataset.items = {{ product = 'redis', system_of_record = false, replication = {{ n = 1, placement = ['eu/c'] }} }}"
+             dataset.items = {{ product = 'redis', class = 'cache', system_of_record = false, replication = {{ n = 1, placement = ['eu/c'] }} }}"
         ));
         let is_named = |part| super::row(&t, part)["because"].as_str().unwrap().contains("the cache items is lost too");
         assert_eq!(["api, ", "db, all"].map(is_named), [false, true], "{t:#}");

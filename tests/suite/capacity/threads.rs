@@ -157,7 +157,8 @@ fn a_fleet_that_has_scaled_out_loses_whole_instances() {
 #[test]
 fn threads_without_a_limit_are_spread_over_the_instances_that_run() {
     for most in ["max_replicas = 13", "max_replicas = 30", "max_replicas = 120"] {
-        let brief = changed(SCALED, "max_replicas = 30", &format!("{most}, service_time.mean = '40ms'"));
+        let in_turn = changed(SCALED, "per_request = 3", "per_request = 3, parallel = false");
+        let brief = changed(&in_turn, "max_replicas = 30", &format!("{most}, service_time.mean = '40ms'"));
         has_row(&table(&brief), "api, threads", "open", "120 busy, on 12 instances");
     }
 }
@@ -166,13 +167,14 @@ fn threads_without_a_limit_are_spread_over_the_instances_that_run() {
 fn a_degraded_mode_that_fails_nearly_all_requests_is_broken() {
     for guard in [
         "limit.t = { service = 'profile', kind = 'threads', scope = 'instance', limit = 200 }",
-        "shed.s = { on = 'profile', kind = 'priority' }",
+        "",
         "limiter.l = { on = 'profile', kind = 'token_bucket', scope = 'instance', limit = '900/s' }",
     ] {
         // Two fifths or more of the calls fail without a zone.
         for (rate, calls, state) in [(3600, 1, "kept"), (360, 10, "broken")] {
             let brief = format!(
                 "schema = 6\nregion.eu.zones = ['a', 'b']\n{guard}
+                 shed.s = {{ on = 'profile', kind = 'priority' }}
                  failure.f = {{ mode = 'zone_loss', stance = 'tolerate_degraded' }}
                  workload.web = {{ entry_service = 'api', rate_peak = '{rate}/s', mix.read = 1.0 }}
                  service.api = {{ replicas = 4, placement = ['eu/*'], capacity = '20000/s' }}

@@ -285,7 +285,10 @@ fn a_synchronous_standby_confirms_writes_although_its_leader_can_do_without_it()
         ("replication.scheme = 'single_leader_syncall', replication.sync_degrade = true", 2),
         ("replication.scheme = 'single_leader_async'", 1),
     ] {
-        let brief = format!("schema = 6\nservice.api.datasets = ['db']\ndataset.db = {{ {store}, replication.n = 2 }}");
+        let brief = format!(
+            "schema = 6\nworkload.w = {{ entry_service = 'api', rate_peak = '10/s' }}
+             service.api.datasets = ['db']\ndataset.db = {{ {store}, replication.n = 2 }}"
+        );
         let screen = shown(&mut on_map(&brief), 120, 40);
         assert!(screen.contains(&format!("{confirming} of 2 confirm")), "{screen}");
     }
