@@ -17,6 +17,7 @@ fn instances(s: &Service) -> Option<u64> {
 }
 
 /// Rewrites the edits that raise a total of a service into more instances, where the brief states no such total.
+/// More instances raise the limit of autoscaling with them.
 pub(crate) fn in_stated_terms(brief: &Brief, edits: &mut Vec<Edit>) {
     let mut raised = indexmap::IndexMap::<String, (&Service, u64)>::new();
     edits.retain(|edit| {
@@ -41,7 +42,10 @@ pub(crate) fn in_stated_terms(brief: &Brief, edits: &mut Vec<Edit>) {
 fn instances_for<'a, 'b>(brief: &'a Brief, edit: &'b Edit) -> Option<(&'b str, &'a Service, u64)> {
     let Edit::Set { path, value } = edit else { return None };
     let (id, field) = path.strip_prefix("service.")?.split_once('.')?;
-    let s = brief.service.get(id).filter(|s| s.sites.is_some() || s.instance_capacity.is_some())?;
+    let s = brief
+        .service
+        .get(id)
+        .filter(|s| s.sites.is_some() || s.instance_capacity.is_some() || s.max_replicas.is_some())?;
     let needed = match field {
         "capacity" => Rate::parse(value.as_str()?).ok()?.get() / s.instance_capacity?.get(),
         "replicas" => value.as_integer()? as f64,

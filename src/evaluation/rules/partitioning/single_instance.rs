@@ -57,9 +57,7 @@ fn report(rule: &'static Rule, x: &WorkloadView<'_>, s: &ServiceView<'_>, share:
         let finding = if *s.stated().exclusive_volume() == Some(true) {
             finding.advise("move its data off the volume that only one machine can mount, then run 2 instances")
         } else {
-            let mut edits = vec![set(&s.at, "replicas", 2)];
-            edits.extend((*s.stated().max_replicas() == Some(1)).then(|| set(&s.at, "max_replicas", 2)));
-            finding.fix(3, "run 2 instances, in different zones", edits)
+            finding.fix(3, "run 2 instances, in different zones", vec![set(&s.at, "replicas", 2)])
         };
         loss.accepted(s.system(), finding, format!("accept that requests fail while {} is replaced", s.id))
     });

@@ -2,6 +2,7 @@
 
 mod alert_windows;
 mod dependency;
+mod instances;
 mod latency;
 mod regions;
 mod times;
@@ -22,6 +23,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     regions::check(rule, w, out);
     for s in w.services() {
         latency::percentiles(rule, &s, out);
+        instances::check(rule, &s, out);
     }
     for c in w.calls() {
         dependency::check(rule, &c, out);
