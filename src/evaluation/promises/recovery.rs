@@ -72,8 +72,10 @@ pub(super) fn after(failure: &FailureView<'_>, mode: FailureMode) -> Evidence {
         let is_measured = is_dependency && tried.lacks.is_empty() && !matches!(tried.outcome, Outcome::Fits(_));
         let found = of_fault(w, tried, mode == FailureMode::Overload || is_measured);
         let decides = matches!(tried.outcome, Outcome::Fails(_) | Outcome::Near(_) | Outcome::Recovers(..));
-        match mode {
+        match &tried.outcome {
             _ if is_dependency && !decides && !is_measured => found.and(by_arithmetic(failure)),
+            // Arithmetic did not clear it, and no run did.
+            Outcome::NotChecked(why) => Evidence::NoMethod(why.clone()),
             _ => found,
         }
     };
