@@ -209,7 +209,7 @@ impl Window<'_> {
         let weight = |i: usize| (pressure(i) >= 0.99, self.at(i, |c| c.first) as u64);
         stuck.order_by_key(|i| std::cmp::Reverse(weight(*i)));
         let station = *stuck.first()?;
-        let (name, capacity) = (design.stations[station].name(), design.capacity(station)?);
+        let (name, capacity) = (design.stations[station].name(), design.most_capacity(station)?);
         let waiting = |second: usize| f64::from(self.log.stations[station].seconds[second].waiting) * design.scale;
         let left = waiting(self.seconds.end - 1);
         if pressure(station) < 0.99 && left < waiting(self.seconds.start) {

@@ -101,7 +101,9 @@ fn length(design: &Design, fault: &Fault, options: &Options) -> Result<(f64, Opt
     // An open breaker and a slow start delay the recovery without preventing it.
     let open = design.model.calls.iter().filter_map(|call| call.guards.breaker).map(|breaker| breaker.open).max();
     let instances = design.model.stations.iter().filter_map(|station| station.instances.as_ref());
-    let start = instances.map(|all| all.startup + all.scaling.map_or(0, |scaling| scaling.delay)).max();
+    let consumers = design.model.stations.iter().filter_map(|station| Some(station.consumer_scaling?.delay));
+    let start =
+        instances.map(|all| all.startup + all.scaling.map_or(0, |scaling| scaling.delay)).chain(consumers).max();
     let after = AFTER_FAULT.1.max(2.0 * open.max(start).unwrap_or(0) as f64 / SECOND as f64 + 60.0);
     Ok(((end + after).ceil().min(longest / 1000.0), Some((end + AFTER_FAULT.0).ceil() as u32)))
 }

@@ -3,6 +3,7 @@
 //! `build` turns a `System` into the plain model of the engine in `core`, `effects` turns a fault into a plan, and `experiment` runs both.
 //! `study` is the work of the command, and `evidence` the bounded part of it that every verdict includes.
 
+mod backlog;
 pub(crate) mod bars;
 mod build;
 mod catalogue;

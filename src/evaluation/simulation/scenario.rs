@@ -2,6 +2,7 @@
 
 use dsbench_core::simulation::engine::Log;
 
+use super::backlog::Backlog;
 use super::build::{Design, StationPart, UnstatedKind, bottlenecks, defaults, not_modelled};
 use super::cause::{Culprit, cause};
 use super::dependence::{Dependence, Question};
@@ -79,6 +80,8 @@ pub struct Scenario {
     room: f64,
     /// Whether a part has no limit in the model.
     lacks_capacity: bool,
+    /// Messages that still wait when requests succeed again.
+    backlog: Option<Backlog>,
 }
 
 impl Scenario {
@@ -131,7 +134,8 @@ impl Scenario {
     pub(crate) fn rank(&self) -> impl Ord + use<> {
         let failed =
             self.runs.iter().map(|run| run.failed / run.requests.max(1.0)).sum::<f64>() / self.runs.len() as f64;
-        let harm = (self.unserved().is_some(), self.recovery_ms.map(|ms| ms as u64), (failed * 1e6) as u64);
+        let lasts_ms = self.backlog.map(|backlog| backlog.drain_ms).or(self.recovery_ms);
+        let harm = (self.unserved().is_some(), lasts_ms.map(|ms| ms as u64), (failed * 1e6) as u64);
         // Of several ways to overload a part, its own fault is the plainest.
         let is_indirect = self.verdict.fails() && self.watch.split('.').nth(1) != Some(self.fault.part().0);
         (self.verdict, (self.room * 1000.0) as u64, is_indirect, std::cmp::Reverse(harm))
@@ -234,10 +238,14 @@ pub fn simulate(w: &System<'_>, fault: &Fault, options: &Options, control: &Cont
         culprit: found.culprit,
         room: 1.0,
         lacks_capacity: design.unstated.iter().any(|one| one.kind == UnstatedKind::Capacity),
+        backlog: None,
     };
     if verdict != Verdict::Sometimes && design.overloaded().is_none() {
         let question = Question { w, fault, options, control: &control.quiet() };
         scenario.qualify(w, &whole, question.dependence(&whole, verdict == Verdict::Recovers)?, watch.is_some());
+    }
+    if let Some(backlog) = Backlog::longest(&experiment, middle) {
+        scenario.add_backlog(backlog, backlog.whole_burst(w, fault).filter(|_| options.load.is_none()));
     }
     scenario.put_into_words(design, options.load.is_some());
     Ok(scenario)
@@ -292,6 +300,15 @@ impl Scenario {
             (self.verdict, self.outcome) = (Verdict::Undecided, "is not checked".to_owned());
             self.cause =
                 format!("The simulation leaves out {names}, which can decide the result. Without that, no run fails.");
+        }
+    }
+
+    /// A system has not recovered while its messages wait.
+    fn add_backlog(&mut self, backlog: Backlog, remark: Option<String>) {
+        if self.verdict == Verdict::Recovers && self.recovery_ms.is_some_and(|ms| ms < backlog.drain_ms) {
+            self.outcome = format!("drains {} in about {}", backlog.queue, roughly(backlog.drain_ms));
+            self.cause = format!("{} {}", self.cause, remark.unwrap_or_default()).trim().to_owned();
+            self.backlog = Some(backlog);
         }
     }
 

@@ -71,9 +71,9 @@ impl<'a> CallState<'a> {
         }
     }
 
-    /// A scaled model may have too few clients to lose that share, so smaller pools make up the difference.
-    pub fn lose_clients(&mut self, share: f64) {
-        let left = f64::from(self.model.clients) * (1.0 - share);
+    /// A scaled model may have too few clients for that multiple, so smaller pools make up the difference.
+    pub fn run_clients(&mut self, multiple: f64) {
+        let left = f64::from(self.model.clients) * multiple;
         self.running = ((left - 1e-9).ceil() as u32).max(1);
         if let Some(pool) = self.model.guards.pool {
             self.places =

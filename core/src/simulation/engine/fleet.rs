@@ -44,13 +44,7 @@ impl Condition {
         for harm in harms {
             match harm {
                 Harm::Capacity(left) if left <= 0.0 => all.servers = 0,
-                Harm::Capacity(left) if all.servers != UNLIMITED && all.servers > 0 => {
-                    // A part of a server is a whole one that works more slowly.
-                    let exact = f64::from(all.servers) * left;
-                    all.servers = ((exact - 1e-9).ceil() as u32).max(1);
-                    all.service_time *= f64::from(all.servers) / exact;
-                }
-                Harm::Capacity(_) => {}
+                Harm::Capacity(left) => all.multiply_servers(left),
                 Harm::Slow(factor) => all.service_time *= factor,
                 Harm::Fails(share, failure) => all.fails = (share, failure),
                 Harm::Silent(share) => all.silent = share,
@@ -62,6 +56,15 @@ impl Condition {
             }
         }
         all
+    }
+
+    /// A part of a server is a whole one that works more slowly.
+    fn multiply_servers(&mut self, factor: f64) {
+        if self.servers != UNLIMITED && self.servers > 0 {
+            let exact = f64::from(self.servers) * factor;
+            self.servers = ((exact - 1e-9).ceil() as u32).max(1);
+            self.service_time *= f64::from(self.servers) / exact;
+        }
     }
 
     /// Whether no attempt can succeed at the replica with this number.
@@ -109,9 +112,7 @@ impl Engine<'_> {
         let s = &mut self.stations[station];
         let was_lost = std::mem::replace(&mut s.condition, Condition::new(s.model, harms)).lost;
         let (first, lost, all) = (s.first, s.condition.lost, s.model.most_replicas());
-        for call in &s.model.calls {
-            self.calls[*call].lose_clients(s.condition.lost_clients);
-        }
+        self.apply_consumers(station);
         // The replacement of a lost replica is cold.
         for at in first + lost..first + was_lost {
             let health = &mut self.replicas[at as usize].health;
@@ -125,6 +126,29 @@ impl Engine<'_> {
                 self.lose(handle);
             }
             self.dispatch(first + i);
+        }
+    }
+
+    /// Gives a condition that was made for the stated consumers the servers and the clients of those that run.
+    fn apply_consumers(&mut self, station: usize) {
+        let s = &mut self.stations[station];
+        s.condition.multiply_servers(s.consumers);
+        for call in &s.model.calls {
+            self.calls[*call].run_clients(s.consumers * (1.0 - s.condition.lost_clients));
+        }
+    }
+
+    /// Starts all further consumers once a backlog has lasted for the delay of their autoscaler.
+    pub(super) fn add_consumers(&mut self, station: usize) {
+        let s = &mut self.stations[station];
+        let Some(scaling) = s.model.consumer_scaling.filter(|scaling| s.consumers < scaling.factor) else { return };
+        s.short_since = (s.waiting > 0).then(|| s.short_since.unwrap_or(self.now - SECOND));
+        if s.short_since.is_some_and(|since| self.now >= since + scaling.delay) {
+            let replicas = s.first..s.first + s.model.replicas;
+            s.consumers = scaling.factor;
+            self.apply_consumers(station);
+            self.refresh(station);
+            replicas.for_each(|at| self.dispatch(at));
         }
     }
 

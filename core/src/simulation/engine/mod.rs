@@ -266,6 +266,7 @@ impl<'a> Engine<'a> {
         }
         for station in 0..self.stations.len() {
             self.scale_out(station);
+            self.add_consumers(station);
         }
         let second = (self.now / SECOND) as usize;
         if self.may_end(second) {

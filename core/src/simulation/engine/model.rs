@@ -85,6 +85,7 @@ pub struct Station {
     /// The part of the service time that such a server normally spends on that wait.
     pub blocked: Time,
     pub instances: Option<Instances>,
+    pub consumer_scaling: Option<ConsumerScaling>,
     /// The calls that follow its own work, all at once.
     pub calls: Vec<usize>,
 }
@@ -108,6 +109,7 @@ impl Default for Station {
             blocks: false,
             blocked: 0,
             instances: None,
+            consumer_scaling: None,
             calls: Vec::new(),
         }
     }
@@ -128,6 +130,12 @@ impl Station {
     /// The replicas that autoscaling can reach.
     pub fn most_replicas(&self) -> u32 {
         self.instances.as_ref().and_then(|all| all.scaling).map_or(0, |scaling| scaling.most).max(self.replicas)
+    }
+
+    /// The multiple of its capacity that autoscaling can reach.
+    pub fn growth(&self) -> f64 {
+        let of_consumers = self.consumer_scaling.map_or(1.0, |scaling| scaling.factor);
+        of_consumers * f64::from(self.most_replicas()) / f64::from(self.replicas)
     }
 }
 
@@ -164,6 +172,15 @@ pub struct Scaling {
     pub target: f64,
     pub delay: Time,
     pub most: u32,
+}
+
+/// An autoscaler that watches a backlog. Consumers share one queue, so it adds servers and no replicas.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct ConsumerScaling {
+    /// The time for which the queue is never empty before they start.
+    pub delay: Time,
+    /// The multiple of the servers, and of the clients of their calls.
+    pub factor: f64,
 }
 
 /// The redelivery of messages whose processing failed.

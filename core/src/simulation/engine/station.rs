@@ -135,6 +135,8 @@ pub(super) struct StationState<'a> {
     /// The replicas that exist, and the moment since which an autoscaler has wanted more.
     pub started: u32,
     pub short_since: Option<Time>,
+    /// The multiple of its consumers that runs.
+    pub consumers: f64,
     /// The waiting requests of a replica from which a new one is rejected or crashes it.
     room: u32,
     turn: u32,
@@ -155,6 +157,7 @@ impl<'a> StationState<'a> {
             rotation: Vec::new(),
             started: model.replicas,
             short_since: None,
+            consumers: 1.0,
             room: model
                 .bound
                 .min(model.shed_from)

@@ -26,7 +26,7 @@ pub(in crate::evaluation::simulation) fn not_modelled(w: &System<'_>, design: &D
         .chain(limits.map(|l| l.at))
         .chain(
             w.services()
-                .filter(|s| s.stated().scaling().is_none())
+                .filter(|s| !scales(design, s))
                 .map(|s| s.max_replicas())
                 .filter(|most| most.at.field == "max_replicas")
                 .map(|most| most.at),
@@ -36,6 +36,14 @@ pub(in crate::evaluation::simulation) fn not_modelled(w: &System<'_>, design: &D
         .chain(w.workloads().filter(|x| !design.workloads.contains(x.id)).map(|x| x.at));
     all.extend(places.map(|at| at.to_string()));
     all
+}
+
+/// Whether the model has the autoscaler of a service.
+fn scales(design: &Design, s: &ServiceView<'_>) -> bool {
+    match design.stations_named(s.id).into_iter().find(|i| design.stations[*i].is_broker) {
+        Some(inbox) => design.model.stations[inbox].consumer_scaling.is_some(),
+        None => s.stated().scaling().is_some(),
+    }
 }
 
 fn is_left_out(l: &LimitView<'_>) -> bool {

@@ -1,13 +1,15 @@
 //! The ways in which the instances of a service leave and return: probes, crashes, cold starts and autoscaling.
 
-use dsbench_core::simulation::engine::model::{Instances, NEVER, Probe, SECOND, Scaling, Time, UNLIMITED, time};
+use dsbench_core::simulation::engine::model::{
+    ConsumerScaling, Instances, NEVER, Probe, SECOND, Scaling, Time, UNLIMITED, time,
+};
 
 use super::calls::span;
 use super::stations::small;
 use super::{Assumed, Design, Unstated, UnstatedKind};
-use crate::model::brief::Span;
 use crate::model::brief::refs::{Ref, ToParticipant};
-use crate::model::system::facts::ServiceView;
+use crate::model::brief::{LimitScope, Span};
+use crate::model::system::facts::{QueueView, ServiceView};
 use crate::model::system::{Known, System};
 
 /// The timeout of a probe in Kubernetes.
@@ -39,6 +41,16 @@ pub(super) fn instances_of(s: &ServiceView<'_>) -> Option<Instances> {
     };
     let can_leave = all.crashes_at != UNLIMITED || all.liveness.is_some() || all.readiness.is_some();
     (can_leave || all.warmup > 0 || all.scaling.is_some()).then_some(all)
+}
+
+/// The autoscaling of the consumers of a queue, up to the rate that the queue allows. `None` under a limit that all of them
+/// share, which the model would let grow with them.
+pub(super) fn consumer_scaling(q: &QueueView<'_>, s: &ServiceView<'_>) -> Option<ConsumerScaling> {
+    let (w, capacity) = (s.system(), (*s.stated().capacity())?.get());
+    let (most, delay_ms) = s.scale_out(&mut w.trace())?;
+    let factor = q.throughput().map_or(most, |found| most.min(found.per_s / capacity));
+    let is_shared = w.limits_of(s.id).any(|l| l.scope().value == Some(LimitScope::Fleet));
+    (factor > 1.0 && !is_shared).then(|| ConsumerScaling { delay: time(delay_ms), factor })
 }
 
 impl Design {

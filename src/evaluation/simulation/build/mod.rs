@@ -162,6 +162,16 @@ impl Design {
         self.model.stations[station].capacity().map(|per_s| per_s * self.scale)
     }
 
+    /// The capacity of a station after autoscaling, in the real system.
+    pub fn most_capacity(&self, station: usize) -> Option<f64> {
+        Some(self.capacity(station)? * self.model.stations[station].growth())
+    }
+
+    /// The part of it that a simulated rate leaves.
+    pub fn spare(&self, station: usize, per_s: f64) -> Option<f64> {
+        Some(self.most_capacity(station)? * (1.0 - self.share_of_capacity(station, per_s)))
+    }
+
     /// The utilisation of the busiest replica of a station without retries, after autoscaling; 0 without a limit.
     pub fn utilisation(&self, station: usize) -> f64 {
         self.share_of_capacity(station, self.flow.admitted[station])
@@ -170,8 +180,7 @@ impl Design {
     /// The same for another rate.
     pub fn share_of_capacity(&self, station: usize, per_s: f64) -> f64 {
         let model = &self.model.stations[station];
-        let growth = f64::from(model.most_replicas()) / f64::from(model.replicas);
-        model.capacity().map_or(0.0, |capacity| per_s * model.imbalance() / (capacity * growth))
+        model.capacity().map_or(0.0, |capacity| per_s * model.imbalance() / (capacity * model.growth()))
     }
 
     /// The busiest station, if it cannot keep up even without a fault. Clients that wait for their answers overload none.

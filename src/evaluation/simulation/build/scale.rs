@@ -134,9 +134,7 @@ impl Design {
 
     /// The length that the queue of a replica reaches by chance once in a million requests.
     fn rare_queue(&self, station: usize) -> f64 {
-        let model = &self.model.stations[station];
-        let growth = f64::from(model.most_replicas()) / f64::from(model.replicas);
-        let busy = self.utilisation(station) * growth;
+        let busy = self.utilisation(station) * self.model.stations[station].growth();
         // Beyond its capacity, chance no longer matters.
         if busy > 1.0 { 0.0 } else { RARE_QUEUE / (1.0 - busy.min(0.97)) }
     }

@@ -6,7 +6,7 @@ use dsbench_core::simulation::engine::model::{
 
 use super::assumed::Size;
 use super::datasets::hot_share;
-use super::instances::instances_of;
+use super::instances::{consumer_scaling, instances_of};
 use super::scale::{all_replicas, resize};
 use super::{Design, StationPart};
 use crate::model::brief::{
@@ -172,7 +172,12 @@ fn of_broker(q: &QueueView<'_>, consumer: Option<&ServiceView<'_>>, assumed: Opt
         _ => UNLIMITED,
     };
     let delay = q.visibility().value.map_or(0, |span| time(span.get()));
-    let mut station = Station { broker: Some(Broker { deliveries, delay }), blocks: is_counted, ..Station::default() };
+    let mut station = Station {
+        broker: Some(Broker { deliveries, delay }),
+        blocks: is_counted,
+        consumer_scaling: consumer.and_then(|s| consumer_scaling(q, s)),
+        ..Station::default()
+    };
     apply_queue(&mut station, q, capacity, mean_ms.unwrap_or(0.0));
     resize(&mut station, capacity.zip(mean_ms), 1.0, (1.0, 1.0));
     let (service, size) = (consumer.map(|s| *s.id), Some(Size { per_s: known, ms: None }));
