@@ -167,3 +167,18 @@ fn the_link_carries_the_stated_log_and_limits_the_copy_of_a_replica() {
         assert_eq!(promise(&busy, "peak/workload.web").0, "broken");
     }
 }
+
+#[test]
+fn stated_replicas_are_the_voters_unless_those_are_stated() {
+    for (product, n, zones) in [("etcd", 2, "'eu/a', 'eu/b'"), ("consul", 4, "'eu/*'"), ("zookeeper", 6, "'eu/*'")] {
+        let brief = format!(
+            "schema = 6\nregion.eu.zones = ['a', 'b']\nfailure.z = {{ mode = 'zone_loss', stance = 'tolerate_transparent' }}
+             dataset.db = {{ product = '{product}', replication = {{ n = {n}, placement = [{zones}] }} }}"
+        );
+        let checked = crate::served::json(&["check", "--design", "--all"], &brief).to_string();
+        assert!(
+            checked.contains(&format!("{} of {n} replicas", n / 2)) && !checked.contains("of 3 replicas"),
+            "{checked}"
+        );
+    }
+}

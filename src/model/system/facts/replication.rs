@@ -4,7 +4,6 @@ use super::prelude::*;
 
 facts! { ReplicationView of Replication {
     scheme: Scheme = {scheme} "replication.scheme";
-    voters: u64 = {voters} "replication.voters";
     witnesses: u64 = {witnesses} "replication.witnesses";
     witness_acks: bool = {witness_acks} "replication.witness_acks";
     learners: u64 = {learners} "replication.learners";

@@ -185,6 +185,14 @@ impl ReplicationView<'_> {
         self.scheme().value.unwrap_or(Scheme::ConsensusRaft)
     }
 
+    /// The voters that hold data: stated, else the stated replicas without the witnesses.
+    pub fn voters(&self) -> Known<u64> {
+        resolve(self.system(), self.at.field("replication.voters"), self.raw.voters, || {
+            let replicas = self.raw.n.map(|n| n.saturating_sub(self.raw.witnesses.unwrap_or(0)).max(1));
+            replicas.or(*Defaults::<Replication>::voters())
+        })
+    }
+
     /// The number of replicas: voters and witnesses for consensus, else n; one for scheme none.
     pub fn n(&self) -> Known<u64> {
         let scheme = self.scheme_used();
@@ -287,14 +295,8 @@ impl ReplicationView<'_> {
         let zones = self.system().zones_of(stated).len();
         let pattern = zones > 0 && stated.iter().any(|z| z.ends_with('*'));
         let is_counted = self.raw.n.or(self.raw.voters).is_some() || self.raw.quorum.is_some();
-        let is_guessed = self.raw.n.is_some() && self.raw.quorum.is_none() && self.n().origin.assumed();
-        let replicas = if is_guessed && self.scheme().origin.assumed() {
-            format!("a default of {copies} voters (n counts once the scheme is stated)")
-        } else if is_counted {
-            format!("{copies} replicas")
-        } else {
-            format!("a default of {copies} replicas")
-        };
+        let replicas =
+            if is_counted { format!("{copies} replicas") } else { format!("a default of {copies} replicas") };
         (!pattern && zones < copies)
             .then(|| format!("placement names {} for {replicas}", crate::text::count(zones, "zone")))
     }
