@@ -5,7 +5,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Mutex;
 
 use super::cache::ResultCache;
-use super::fact::{Base, Origin, Shown};
+use super::fact::{Base, FieldRef, Origin, Shown};
 use super::facts::{DatasetView, ReplicationView, majority, region_of};
 use super::figure::show_availability;
 use super::provenance::Provenance;
@@ -14,7 +14,7 @@ use crate::formulas::availability::{Availability, Zone, k_of_n, zoned};
 use crate::formulas::quorum::avail::QuorumAvailability;
 use crate::formulas::quorum::avail_sample::{Sampled, SampledAvailability};
 use crate::formulas::quorum::{self, Fates, System as QuorumSystem};
-use crate::model::brief::{FailoverMode, Id, QuorumScope, ReadPath, Scheme};
+use crate::model::brief::{FailoverMode, FailureMode, Id, QuorumScope, ReadPath, Scheme};
 
 /// The replicas that must be up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -107,9 +107,11 @@ fn compute(d: &DatasetView<'_>) -> Option<Copies> {
             return Err("no replica in the clients' region".to_owned());
         }
         let leader = leader_zone(&r, &list, &mut t);
+        let replaced = after_promotions(d, (writes, count), node, &mut t);
+        let leader = leader.as_ref().map(|zone| (zone, replaced.map_or(node, |up| up.max(node))));
         let up: Vec<(f64, &Id)> = list.iter().map(|z| (zone_up(system, z, &mut t), z)).collect();
-        let read = answer(reads, &up, node, leader.as_ref());
-        let write = answer(writes, &up, node, leader.as_ref());
+        let read = answer(reads, &up, node, leader);
+        let write = answer(writes, &up, node, leader);
         Ok((read, write, list))
     });
     let write_alone = k_of_n(writes.count(), count.max(1), node).map_err(|why| why.to_string());
@@ -128,6 +130,17 @@ fn compute(d: &DatasetView<'_>) -> Option<Copies> {
         trace: t,
         sampled: None,
     })
+}
+
+/// The availability of a leader that a person replaces in a stated time, whenever its machine is lost.
+fn after_promotions(d: &DatasetView<'_>, (writes, n): (Needs, usize), node: f64, t: &mut Provenance) -> Option<f64> {
+    let failure = (writes.count() < n).then(|| d.system().failure_of(&[FailureMode::NodeLoss], &d.at))?;
+    let ms = super::failover::manual_failover_ms(d, failure.as_ref(), t)?;
+    let Some(failure) = failure else {
+        t.wait_for(FieldRef::entity("failure", &Id::from("node-loss")).field("rate"));
+        return None;
+    };
+    Some((1.0 - t.num(failure.rate())? * ms / 1000.0) * k_of_n(writes.count(), n, node).ok()?.up())
 }
 
 fn fewest(zones: &[Id]) -> Option<Id> {
@@ -200,7 +213,8 @@ fn needs(r: &ReplicationView<'_>, scheme: Scheme, n: usize, t: &mut Provenance) 
     Some((if from_copy { Needs::Any(1) } else { reads }, writes))
 }
 
-fn answer(needs: Needs, up: &[(f64, &Id)], node: f64, leader: Option<&Id>) -> Answer {
+/// `leader` has its zone, and its availability while that is up.
+fn answer(needs: Needs, up: &[(f64, &Id)], node: f64, leader: Option<(&Id, f64)>) -> Answer {
     let mut zones: Vec<(&Id, Zone)> = Vec::new();
     for (p, id) in up {
         match zones.iter_mut().find(|(z, _)| z == id) {
@@ -210,11 +224,11 @@ fn answer(needs: Needs, up: &[(f64, &Id)], node: f64, leader: Option<&Id>) -> An
     }
     let plain = |zones: Vec<(&Id, Zone)>| zones.into_iter().map(|(_, z)| z).collect::<Vec<_>>();
     match (needs, leader) {
-        (Needs::Leader(others), Some(home)) => {
+        (Needs::Leader(others), Some((home, own))) => {
             let Some((_, zone)) = zones.iter_mut().find(|(z, _)| *z == home) else {
                 return Err(format!("no replica in {home}, the leader's home zone"));
             };
-            let leads = zone.up * node;
+            let leads = zone.up * own;
             zone.up = 1.0;
             zone.nodes.pop();
             if others == 0 {

@@ -1,8 +1,10 @@
 //! The requests that fail in the failures whose rate the brief states.
 
+use crate::evaluation::numbers::failover::manual_failover_ms;
 use crate::evaluation::numbers::needs::{Need, dependencies};
+use crate::evaluation::numbers::outcome::Writes;
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::{Model, World, healthy, served};
+use crate::evaluation::numbers::served::{Model, Served, World, healthy, served};
 
 /// The share of all requests of a workload that such failures cost.
 pub(crate) struct Outages<'a> {
@@ -58,12 +60,29 @@ fn cost(x: &WorkloadView<'_>, failure: &FailureView<'_>) -> Option<[f64; 2]> {
             Some(struck.outcome.pause(&d, &mut Provenance::new()).filter(|_| !is_counted)?.mean)
         });
         let paused = paused.fold(0.0, f64::max);
-        let time = (per_ms * lasts * weight).min(1.0);
+        // A promotion can end the outage before the repair does. D08 has those after the loss of a machine.
+        let promoted =
+            until_promoted(x, failure, &result).map(|ms| if mode == FailureMode::NodeLoss { 0.0 } else { ms });
+        let time = (per_ms * promoted.map_or(lasts, |ms| ms.min(lasts)) * weight).min(1.0);
         let counted = counted(x, &world, time);
         Some(failing.map(|share| (time * share - counted).max(0.0) + per_ms * paused))
     };
     let (worlds, _) = World::of(failure, &mut Provenance::new())?;
     worlds.into_iter().filter_map(of_world).reduce(|a, b| [a[0].max(b[0]), a[1].max(b[1])])
+}
+
+/// The time until requests succeed again, if they fail only at datasets that wait for a manual failover.
+fn until_promoted(x: &WorkloadView<'_>, failure: &FailureView<'_>, result: &Served) -> Option<f64> {
+    let w = x.system();
+    let of_part = |part: usize| {
+        result.state.datasets.iter().find(|own| own.part == part && own.outcome.writes == Writes::ByHand)?;
+        manual_failover_ms(&w.dataset(&w.network().parts[part].id?)?, Some(failure), &mut Provenance::new())
+    };
+    let stopped = result.state.conditions.iter().enumerate().filter(|(_, own)| own.stop.is_some() || own.only_reads);
+    let overloaded = result.utilisation.iter().enumerate().filter(|(_, busy)| **busy > Some(1.0));
+    let failing = stopped.map(|(part, _)| part).chain(overloaded.map(|(part, _)| part));
+    let times: Option<Vec<f64>> = failing.filter(|part| Model::of(w).needs(&x.at, *part)).map(of_part).collect();
+    times?.into_iter().reduce(f64::max)
 }
 
 /// The cost of a world that the composite availability has already. The stated availability of a dependency includes its

@@ -4,11 +4,13 @@ mod failover_time;
 mod false_suspicion;
 mod lag;
 mod lost_writes;
+mod manual;
 mod takeover;
 mod yearly_cost;
 
 use super::Number;
 pub(crate) use lag::lag_of;
+pub(crate) use manual::manual_failover_ms;
 pub(crate) use takeover::{Takeover, takeover, takeover_after, unplaced_takeover_ms};
 pub(super) use yearly_cost::NUMBER as YEARLY_COST;
 
