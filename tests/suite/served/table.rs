@@ -102,3 +102,19 @@ fn a_harm_that_the_brief_promises_to_tolerate_comes_first() {
     let checked = json(&["check", "--all", "--design"], INVOICING);
     assert!(checked["failures"][0]["if"].to_string().contains("zone eu/c fails"), "{:#}", checked["failures"][0]);
 }
+
+#[test]
+fn a_request_does_without_its_store_only_if_all_its_lookups_hit() {
+    // 1 - 0.8^lookups.
+    for (lookups, percent) in [(1, 20), (2, 36), (5, 67), (10, 89)] {
+        let brief = format!(
+            "schema = 6
+             workload.web = {{ entry_service = 'api', rate_peak = '100/s', mix.read = 1.0 }}
+             service.api.capacity = '1000/s'
+             cache.items = {{ on = 'api', store = 'db', hit_ratio = '80%' }}
+             call.get = {{ from = 'api', to = 'db', per_request = {lookups}, timeout = '1s', attempts = 1 }}
+             dataset.db.product = 'mysql'"
+        );
+        has_rows(&brief, &[["db is down", &format!("{percent}% of the requests fail"), ""]]);
+    }
+}

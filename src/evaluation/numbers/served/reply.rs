@@ -100,14 +100,26 @@ impl Reply {
         self.ms = if in_turn { self.ms + ms } else { self.ms.max(ms) };
     }
 
-    /// Adds the result of a call that each request makes `made` times.
-    pub fn add_call(&mut self, call: &Self, edge: usize, made: f64, is_optional: bool, in_turn: bool) {
-        let affected =
-            |share: f64| if made <= 1.0 || share <= 0.0 { made * share } else { 1.0 - (1.0 - share).powf(made) };
+    /// Adds the result of a call that each request makes `made` times, for those of its `lookups` that no cache answers.
+    pub fn add_call(
+        &mut self,
+        call: &Self,
+        edge: usize,
+        (made, lookups): (f64, f64),
+        is_optional: bool,
+        in_turn: bool,
+    ) {
+        let affected = |share: f64| {
+            if lookups <= 1.0 || share <= 0.0 {
+                made * share
+            } else {
+                1.0 - (1.0 - share * made / lookups).powf(lookups)
+            }
+        };
         if !is_optional {
             // Both shares are of the requests that make the call.
             let failed = affected(call.failed);
-            let flaky = if made < 1.0 {
+            let flaky = if lookups <= 1.0 && made < 1.0 {
                 made * (1.0 - call.failed) * call.flaky / (1.0 - failed)
             } else {
                 affected(call.flaky)

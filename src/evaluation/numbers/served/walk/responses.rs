@@ -70,7 +70,13 @@ impl Walk<'_> {
                 has_grown |= grown;
                 if link.edge.kind == EdgeKind::Waits {
                     let made = used.warm.max((used.warm * part.batch.max(link.batch)).min(1.0));
-                    reply.add_call(&called, edge, made, link.policy.is_optional, link.policy.in_turn);
+                    reply.add_call(
+                        &called,
+                        edge,
+                        (made, made.max(used.cold)),
+                        link.policy.is_optional,
+                        link.policy.in_turn,
+                    );
                     let own_ms = if made < 1.0 && called.stall.share <= 0.0 { 0.0 } else { called.ms * made.min(1.0) };
                     let own_ms = Some(own_ms).filter(|_| !link.policy.in_turn);
                     parallel = (
