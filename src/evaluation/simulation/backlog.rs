@@ -4,7 +4,7 @@ use dsbench_core::simulation::engine::Log;
 
 use super::experiment::Experiment;
 use super::fault::{Fault, Kind};
-use super::measured::{has_backlog, last};
+use super::measured::{has_backlog, last, spare};
 use crate::evaluation::numbers::sizing::{Subject, sizing};
 use crate::model::brief::Id;
 use crate::model::brief::units::show_ms;
@@ -30,9 +30,7 @@ impl Backlog {
             let end_ms = if second + 1 < own.seconds.len() {
                 own.drained.map_or(1000.0 * (second + 1) as f64, |at| at as f64 / 1e6)
             } else {
-                let late = last(&own.seconds);
-                let attempts = late.iter().map(|counts| f64::from(counts.attempts)).sum::<f64>() / late.len() as f64;
-                let spare = design.spare(i, attempts).filter(|per_s| *per_s > 0.0)?;
+                let spare = spare(design, i, last(&own.seconds))?;
                 1000.0 * (own.seconds.len() as f64 + f64::from(own.seconds[second].waiting) * design.scale / spare)
             };
             Some(Self { queue, drain_ms: end_ms - plan.fault.1 as f64 / 1e6 })

@@ -6,7 +6,7 @@ use dsbench_core::simulation::engine::model::{Budget, Effect, Harm, NEVER, Plan,
 use dsbench_core::simulation::engine::{Counts, LAST_SECONDS, Log, Tally};
 
 use super::build::{Design, rate_limit};
-use super::measured::{WORKING, has_backlog, recovers, recovery_ms};
+use super::measured::{WORKING, has_backlog, recovers, recovery_ms, spare};
 use crate::model::brief::Id;
 use crate::model::brief::units::show_ms;
 use crate::order::Order;
@@ -212,8 +212,10 @@ impl Window<'_> {
         let (name, capacity) = (design.stations[station].name(), design.most_capacity(station)?);
         let waiting = |second: usize| f64::from(self.log.stations[station].seconds[second].waiting) * design.scale;
         let left = waiting(self.seconds.end - 1);
-        if pressure(station) < 0.99 && left < waiting(self.seconds.start) {
-            let spare = capacity * (1.0 - pressure(station));
+        if pressure(station) < 0.99
+            && left < waiting(self.seconds.start)
+            && let Some(spare) = spare(design, station, &self.log.stations[station].seconds[self.seconds.clone()])
+        {
             let (left, time, spare) = (about(left), roughly(left / spare * 1000.0), about(spare));
             let text =
                 format!("{name} still has a backlog of {left}. At {spare}/s it needs about {time} more to drain.");

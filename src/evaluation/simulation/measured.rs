@@ -5,7 +5,7 @@ use serde::Serialize;
 use dsbench_core::simulation::engine::model::{Plan, Time};
 use dsbench_core::simulation::engine::{Counts, LAST_SECONDS, Log, Tally};
 
-use super::build::Design;
+use super::build::{Design, rate_limit};
 
 /// The share of good requests from which a system counts as working.
 pub(super) const WORKING: f64 = 0.9;
@@ -43,6 +43,16 @@ pub(super) fn has_backlog(design: &Design, station: usize, seconds: &[Counts]) -
     let model = &design.model.stations[station];
     let usual = 10.0 * f64::from(model.replicas) + model.capacity().unwrap_or(f64::MAX) / 4.0;
     seconds.last().is_some_and(|end| f64::from(end.waiting) > usual)
+}
+
+/// The capacity of the real station that its attempts in some seconds leave. Near the capacity chance would decide that, so
+/// attempts within three standard deviations of the usual load count as that load.
+pub(super) fn spare(design: &Design, station: usize, seconds: &[Counts]) -> Option<f64> {
+    let (model, length, usual) = (&design.model.stations[station], seconds.len() as f64, design.flow.admitted[station]);
+    let attempts = seconds.iter().map(|counts| f64::from(counts.attempts)).sum::<f64>() / length;
+    let attempts = attempts.min(rate_limit(&model.gates, model.replicas));
+    let per_s = if (attempts - usual).abs() <= 3.0 * (usual / length).sqrt() { usual } else { attempts };
+    Some(design.most_capacity(station)? * (1.0 - design.share_of_capacity(station, per_s))).filter(|spare| *spare > 0.0)
 }
 
 /// Whether a station ends with a backlog that is no smaller than in the middle of the run, and still grows.

@@ -167,11 +167,6 @@ impl Design {
         Some(self.capacity(station)? * self.model.stations[station].growth())
     }
 
-    /// The part of it that a simulated rate leaves.
-    pub fn spare(&self, station: usize, per_s: f64) -> Option<f64> {
-        Some(self.most_capacity(station)? * (1.0 - self.share_of_capacity(station, per_s)))
-    }
-
     /// The utilisation of the busiest replica of a station without retries, after autoscaling; 0 without a limit.
     pub fn utilisation(&self, station: usize) -> f64 {
         self.share_of_capacity(station, self.flow.admitted[station])
