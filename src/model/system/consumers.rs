@@ -226,6 +226,14 @@ impl ServiceView<'_> {
         own.parallelism().into_iter().find(|(by, _)| *by == Bottleneck::Partitions)?.1.value
     }
 
+    /// Whether all its work comes from queues that no request waits for, so that it takes only as much as it can do.
+    pub(crate) fn only_consumes(&self) -> bool {
+        let w = self.system();
+        let is_entry = w.workloads().any(|x| x.raw.entry_service.as_ref().is_some_and(|entry| entry.id == *self.id));
+        let mut inboxes = w.queues().filter(|q| !q.is_awaited() && q.worker().is_some_and(|s| s.at == self.at));
+        w.calls_to(self.id).all(|call| !call.is_awaited()) && inboxes.any(|q| !is_entry || q.senders().is_empty())
+    }
+
     pub(crate) fn has_idle_instances(&self) -> bool {
         self.most_readers().is_some_and(|most| Some(most) < self.raw.replicas)
     }

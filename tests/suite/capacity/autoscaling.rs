@@ -35,7 +35,7 @@ fn the_wait_after_a_burst_counts_the_instances_that_start() {
     }
     let bulk = changed(&changed(INDEXED, "ratio = 5", "ratio = 1"), "= 48", "= 48, bulk.messages = 198000");
     assert_eq!(wait_s(&bulk), 30.0 + 180_000.0 / 1800.0);
-    assert!(findings(INDEXED).iter().all(|own| !own.contains("SIZ-04") && !own.starts_with("warning OVL-16")));
+    assert!(findings(INDEXED).iter().all(|own| !own.contains("SIZ-04") && !own.starts_with("warn OVL-16")));
 }
 
 #[test]

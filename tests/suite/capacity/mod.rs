@@ -4,6 +4,7 @@
 mod agents;
 mod agreement;
 mod autoscaling;
+mod bursts;
 mod clusters;
 mod document;
 mod examples;

@@ -150,8 +150,10 @@ fn at_service(w: &System<'_>, s: &ServiceView<'_>, a: &ArrivingBurst, t: &Proven
     }
     let Some(capacity) = capacity else { return };
     let Ok(all) = burst(a.peak, a.ratio, a.length_ms, capacity) else { return };
-    if let Some((backlog, most, wait_ms)) = gate.is_none().then(|| autoscaled(s, a, capacity, &mut t)).flatten() {
-        return left(&s.at, (backlog, a.peak, most), wait_ms, a, (None, a.deadline_ms), &t, out);
+    if let Some(ramp) = gate.is_none().then(|| autoscaled(s, a, capacity, &mut t)).flatten() {
+        let (rate, seconds) = (a.peak * a.ratio, a.length_ms / 1000.0);
+        let (backlog, wait_ms) = (ramp.left_at_end(rate, seconds), ramp.longest_wait(rate * seconds, rate));
+        return left(&s.at, (backlog, a.peak, ramp.after), wait_ms, a, (None, a.deadline_ms), &t, out);
     }
     let (held, peak) = gate.map_or((all.backlog, a.peak), |g| {
         let through = (g.passes - capacity).max(0.0) * a.length_ms / 1000.0 + g.room;
@@ -160,14 +162,12 @@ fn at_service(w: &System<'_>, s: &ServiceView<'_>, a: &ArrivingBurst, t: &Proven
     left(&s.at, (held, peak, capacity), 0.0, a, (None, a.deadline_ms), &t, out);
 }
 
-/// For an autoscaler that acts within the burst: the largest backlog, the capacity after scaling, and the longest wait.
-fn autoscaled(s: &ServiceView<'_>, a: &ArrivingBurst, capacity: f64, t: &mut Provenance) -> Option<(f64, f64, f64)> {
+/// The capacity of a service whose autoscaler acts within the burst.
+fn autoscaled(s: &ServiceView<'_>, a: &ArrivingBurst, capacity: f64, t: &mut Provenance) -> Option<Ramp> {
     let (rate, mut inputs) = (a.peak * a.ratio, Provenance::new());
     let (factor, delay_ms) = s.scale_out(&mut inputs).filter(|(_, ms)| *ms < a.length_ms && rate > capacity)?;
     t.extend(&inputs);
-    let ramp = Ramp { before: capacity, after: capacity * factor, delay_s: delay_ms / 1000.0 };
-    let seconds = a.length_ms / 1000.0;
-    Some((ramp.backlog(rate, seconds), ramp.after, ramp.longest_wait(rate * seconds, rate)))
+    Some(Ramp { before: capacity, after: capacity * factor, delay_s: delay_ms / 1000.0 })
 }
 
 /// The bucket that lets a whole burst through.
@@ -216,7 +216,7 @@ fn left(
 ) {
     let f = out.push(&BACKLOG, at, Amount::Count(held), t);
     f.aim(most.map(Amount::Count)).tell(|| a.said.clone());
-    if held == 0.0 {
+    if held == 0.0 && least_wait_ms == 0.0 {
         return;
     }
     let wait = Amount::Ms(least_wait_ms.max(held / capacity * 1000.0));

@@ -11,7 +11,22 @@ fn time_to_grow(times: f64, growth: Option<f64>) -> Option<f64> {
     growth.filter(|_| times > 1.0).map(|growth| YEAR_MS * times.ln() / growth.ln_1p())
 }
 
+/// A wait that is too long today comes before any limit that only growth reaches.
 pub(super) fn sentence(cases: &Cases<'_>, rows: &[Row]) -> Option<String> {
+    let is_short = |row: &&Row| row.verdict() == Verdict::Short && row.weight > Weight::Advice;
+    let is_used_up = |row: &Row| {
+        row.runs_out_at.is_some_and(|times| times < 1.0) || matches!(row.resource, Resource::Disk | Resource::Backlog)
+    };
+    let late = rows.iter().filter(is_short).find(|row| row.subject == Subject::BurstWait);
+    let Some(late) = late.filter(|_| !rows.iter().filter(is_short).any(is_used_up)) else {
+        return of_resources(cases, rows);
+    };
+    let [_, wait, _] = late.cells();
+    let today = format!("{} drains too slowly for today's bursts: messages wait {wait}.", late.name());
+    Some(today + &of_resources(cases, rows).map_or_else(String::new, |text| format!(" Other limits: {text}")))
+}
+
+fn of_resources(cases: &Cases<'_>, rows: &[Row]) -> Option<String> {
     let least = |of: fn(&Row) -> Option<f64>| {
         rows.iter().filter_map(|row| Some((of(row)?, row))).min_by(|a, b| a.0.total_cmp(&b.0))
     };
@@ -87,6 +102,7 @@ fn shortage(row: &Row) -> String {
     let name = row.name();
     match (row.resource, row.subject) {
         (Resource::Bandwidth, _) if name.is_empty() => "The link between regions is full".to_owned(),
+        (Resource::Delay, _) => format!("{name} reaches its limit on the wait after a burst"),
         (Resource::Partition, _) => format!("{name} reaches the limit of one partition"),
         (Resource::RateLimit, quota) if row.measure == Measure::Count => format!("{name} uses up its {quota}"),
         (Resource::RateLimit, Subject::Gate { callee: Some(callee), .. }) => {

@@ -20,7 +20,7 @@ mod stores;
 mod subject;
 
 pub(crate) use recovery::Step;
-pub(crate) use row::{Resource, Row, Verdict, Weight};
+pub(crate) use row::{NeededRate, Resource, Row, Verdict, Weight};
 pub(crate) use subject::Subject;
 
 use super::prelude::*;

@@ -86,6 +86,16 @@ pub(crate) enum Relief {
     Fallback,
 }
 
+/// The rate of the consumers at which a wait meets its limit.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct NeededRate {
+    pub per_s: f64,
+    /// Whether autoscaling comes early enough to provide it.
+    pub is_after_scaling: bool,
+    /// The consumer, if nothing but its capacity is below that rate.
+    pub consumer: Option<Id>,
+}
+
 #[derive(Debug, Clone)]
 pub(crate) struct Row {
     pub at: FieldRef,
@@ -124,6 +134,7 @@ pub(crate) struct Row {
     pub medium: &'static str,
     /// Whether some of its backlog is never worked off.
     pub is_endless: bool,
+    pub needed_rate: Option<NeededRate>,
     /// The known steps of a recovery, in their order.
     pub steps: Vec<Step>,
     pub trace: Provenance,
@@ -162,6 +173,7 @@ impl Row {
             may_fill_in: None,
             medium: "disk",
             is_endless: false,
+            needed_rate: None,
             steps: Vec::new(),
             trace: Provenance::new(),
         }

@@ -1,7 +1,7 @@
 //! OVL-16: a stated burst exceeds the capacity, the bound of a queue or a deadline.
 
 use super::slow_consumers::speed_up;
-use crate::evaluation::numbers::sizing::{Row, Subject, sizing};
+use crate::evaluation::numbers::sizing::{Row, Subject, Weight, sizing};
 use crate::evaluation::rules::prelude::*;
 
 rule!(
@@ -14,13 +14,12 @@ fn missed(f: &Figure) -> Option<(f64, f64)> {
     Some((f.amount.number()?, f.target.as_ref()?.number()?)).filter(|(value, target)| value > target)
 }
 
-/// Whether a service only consumes messages, whose wait after a burst meets their objective.
-fn is_in_time(w: &System<'_>, at: &FieldRef) -> bool {
+/// Whether an objective decides on the wait of the messages of a service: they meet it, or SIZ-04 warns.
+fn has_objective(w: &System<'_>, at: &FieldRef) -> bool {
     let is_own = |row: &&Row| w.queue(row.name()).and_then(|q| q.worker()).is_some_and(|s| s.at == *at);
     let mut waits = sizing(w).rows.iter().filter(|row| row.subject == Subject::BurstWait).filter(is_own).peekable();
     waits.peek().is_some()
-        && waits.all(|row| row.field.kind == "slo" && !row.is_exceeded())
-        && at.id.is_some_and(|id| w.calls_to(&id).all(|call| !call.is_awaited()))
+        && waits.all(|row| row.field.kind == "slo" && (!row.is_exceeded() || row.weight > Weight::Advice))
 }
 
 /// The partitions that a consumer needs for a multiple of its capacity, if its log has fewer.
@@ -41,6 +40,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             |(rate, capacity)| format!("a burst brings {} to a capacity of {}", per_s(rate), per_s(capacity)),
         );
         let late = wait.and_then(|f| missed(f));
+        let service = at.id.and_then(|id| w.service(&id)).filter(|s| s.at == at);
+        let is_consumer = service.as_ref().is_some_and(ServiceView::only_consumes);
+        let may_wait = is_consumer && late.is_none() && has_objective(w, &at);
         let (severity, text) = match (missed(backlog), late, wait) {
             (Some((_, bound)), ..) => {
                 (Severity::Error, format!("{start}, but the queue holds only {}", Amount::Count(bound)))
@@ -50,10 +52,12 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 format!("{start}. The last one waits {}, but the limit is {}", show_ms(ms), show_ms(limit)),
             ),
             _ if rate.is_none() => continue,
-            (.., Some(wait)) if wait.target.is_none() && !is_in_time(w, &at) => {
-                (Severity::Warn, format!("{start}, so requests wait up to {}", wait.amount))
+            (.., Some(wait)) => {
+                let is_judged = wait.target.is_some() || may_wait;
+                let waiting = if is_consumer { "messages" } else { "requests" };
+                let severity = if is_judged { Severity::Info } else { Severity::Warn };
+                (severity, format!("{start}, so {waiting} wait up to {}", wait.amount))
             }
-            (.., Some(wait)) => (Severity::Info, format!("{start}, so requests wait up to {}", wait.amount)),
             (.., None) => (Severity::Info, format!("{start}, so the excess is rejected")),
         };
         let mut t = backlog.trace.clone();
@@ -61,12 +65,15 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             t.extend(&f.trace);
         }
         out.report_at(severity, rule, &[&at], t, |finding| {
-            let finding = finding.about(text).condition(format!("the burst leaves a backlog of {}", backlog.amount));
+            let finding = finding.about(text).condition("the burst builds a backlog");
             if let Some((rate, capacity)) = rate {
                 let words = format!("provide capacity for the burst: {}", per_s_at_least(rate));
-                let (finding, service) = (finding.fields(["capacity"]), at.id.and_then(|id| w.service(&id)));
+                let finding = finding.fields(["capacity"]);
                 if let Some(needed) = service.as_ref().and_then(|s| partitions_for(s, rate / capacity)) {
                     return finding.advise(format!("{words}, which takes {needed} partitions and as many instances"));
+                }
+                if may_wait {
+                    return finding.advise(format!("if no message may wait, {words}"));
                 }
                 let finding = finding.advise("shed the lowest priority during a burst");
                 return if service.is_some_and(|s| s.stated().util_peak().is_some()) {

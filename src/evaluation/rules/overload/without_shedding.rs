@@ -35,7 +35,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let guarded = guarded(w);
     for s in w.services() {
         let own = w.graph.index.get(s.id).is_some_and(|place| guarded[*place]);
-        if own || s.is_external() || *s.stated().role() == Some(ServiceRole::Client) || shielded(w, &s, &guarded) {
+        let is_exempt = s.is_external() || *s.stated().role() == Some(ServiceRole::Client) || s.only_consumes();
+        if own || is_exempt || shielded(w, &s, &guarded) {
             continue;
         }
         let mut t = out.trace();

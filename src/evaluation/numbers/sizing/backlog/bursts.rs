@@ -5,7 +5,7 @@ use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::ramp::Ramp;
 use crate::evaluation::numbers::sizing::drain;
 use crate::evaluation::numbers::sizing::measure::{Measure, number, rate, time};
-use crate::evaluation::numbers::sizing::{Resource, Row, Subject, Weight};
+use crate::evaluation::numbers::sizing::{NeededRate, Resource, Row, Subject, Weight};
 use crate::model::system::admitted::exceeds;
 use crate::text::count;
 
@@ -54,7 +54,11 @@ impl Flow<'_> {
             .filter_map(excess)
             .chain(waiting.map(|messages| Burst { messages, own_ms: None, surge: None }))
             .chain(bulk)
-            .filter(|burst| burst.messages > 0.0)
+            // A burst that fits today still decides the load at which an objective is missed.
+            .filter(move |burst| {
+                let is_surge = burst.surge.is_some_and(|(per_s, seconds)| exceeds(per_s, self.peak) && seconds > 0.0);
+                burst.messages > 0.0 || is_surge && cases.freshness(self.part).is_some()
+            })
     }
 
     /// The largest burst, if the queue cannot hold it.
@@ -101,6 +105,41 @@ impl Flow<'_> {
         (is_counted && s.scale_up_ms(&mut Provenance::new()).is_none()).then(|| s.at.field("scaling.delay"))
     }
 
+    /// The consumer, if more of its instances are all that a rate takes.
+    fn only_limit(&self, per_s: f64) -> Option<Id> {
+        let s = self.cases.w.service_at(self.consumer).filter(|_| self.cases.only_inbox(self.consumer).is_some())?;
+        let grown = per_s / s.stated().capacity().filter(|_| s.stated().util_peak().is_none())?.get();
+        let others = [
+            drain::of_consumers(self.cases, self.part, self.consumer, self.q, grown),
+            drain::of_busiest(self.cases, self.consumer, self.q, grown),
+            self.behind.map(|(most, _)| most),
+        ];
+        others.into_iter().flatten().all(|most| !exceeds(per_s, most)).then_some(*s.id)
+    }
+
+    fn needed_rate(&self, ramp: Ramp, (messages, arriving): (f64, f64), limit_ms: f64) -> Option<NeededRate> {
+        // Data is fresh only once its message is processed.
+        let is_freshness = |(slo, _): (SloView<'_>, f64)| *slo.stated().sli() == Some(Sli::Freshness);
+        let counts_work = self.cases.freshness(self.part).is_some_and(is_freshness);
+        let limit_ms = limit_ms - if counts_work { self.cases.peak().parts[self.consumer].held_ms } else { 0.0 };
+        let scaled = ramp.rate_for(messages, arriving, limit_ms).filter(|_| self.unscaled.is_some());
+        let per_s = scaled.or_else(|| Ramp { delay_s: 0.0, ..ramp }.rate_for(messages, arriving, limit_ms))?;
+        Some(NeededRate { per_s, is_after_scaling: scaled.is_some(), consumer: self.only_limit(per_s) })
+    }
+
+    /// The end of the largest backlog of a burst, in words.
+    fn end_of(&self, messages: f64, surge: Option<(f64, f64)>) -> Option<String> {
+        let Some(([all, _], (per_s, seconds))) = self.ramps().zip(surge) else { return self.drain(messages) };
+        let (left, spare) = (all.left_at_end(per_s, seconds), all.after - per_s);
+        if left > 0.0 {
+            return self.drain(left);
+        }
+        (messages > 0.0).then(|| {
+            let ms = 1000.0 * messages / spare;
+            format!("{} messages then drain in {}, with {} to spare", number(messages), time(ms), rate(spare))
+        })
+    }
+
     fn wait_behind(&self, Burst { messages, own_ms, surge }: Burst) -> Row {
         if let Some(ms) = own_ms {
             return self.wait_behind_slow(messages, ms);
@@ -118,7 +157,7 @@ impl Flow<'_> {
                 rate(after),
                 time(1000.0 * delay_s)
             ),
-            (Some(ramp), Some(arrivals)) if self.busiest.is_some() => {
+            (Some(ramp), Some(arrivals)) if self.busiest.is_some() || messages == 0.0 => {
                 format!("{arrivals} against {}", rate(ramp.after))
             }
             (Some(ramp), _) => format!("{backlog} / {}", rate(ramp.after)),
@@ -128,19 +167,25 @@ impl Flow<'_> {
         let source = self.passed_on.filter(|_| self.left_over() == Some(messages)).and_then(|earlier| {
             Some(format!("{} passes on its bulk work at {}", earlier.queue.id?, rate(earlier.per_s)))
         });
-        let remarks = source.into_iter().chain(full).chain(self.drain(messages)).collect();
-        Row { remarks, doubt: self.unstated_rate().or(row.doubt), ..row }
+        let remarks = source.into_iter().chain(full).chain(self.end_of(messages, surge)).collect();
+        let missed = ramp.zip(row.has).filter(|_| row.is_exceeded());
+        let needed_rate = missed.and_then(|(ramp, limit_ms)| self.needed_rate(ramp, (all, per_s), limit_ms));
+        let met = ramp.zip(row.has).zip(surge).filter(|_| !row.is_exceeded() && row.trace.is_proven());
+        let runs_out_at = met.map(|((ramp, limit_ms), (per_s, seconds))| ramp.highest_load(seconds, limit_ms) / per_s);
+        Row { remarks, needed_rate, runs_out_at, doubt: self.unstated_rate().or(row.doubt), ..row }
     }
 
     /// The longest wait behind a burst.
     pub(super) fn burst(&self) -> Option<Row> {
-        let (q, all) = (self.q, self.bursts().map(|burst| self.wait_behind(burst)));
-        let row = all.max_by(|a, b| a.need.unwrap_or(0.0).total_cmp(&b.need.unwrap_or(0.0)))?;
+        let (q, all) = (self.q, self.bursts().map(|burst| self.wait_behind(burst)).collect::<Vec<_>>());
+        let runs_out_at = all.iter().filter_map(|row| row.runs_out_at).reduce(f64::min);
+        let row = all.into_iter().max_by(|a, b| a.need.unwrap_or(0.0).total_cmp(&b.need.unwrap_or(0.0)))?;
         // Under these disciplines, other messages do not wait behind a burst.
         let is_fifo = matches!(q.stated().discipline(), None | Some(QueueDiscipline::Fifo));
         Some(Row {
             weight: if is_fifo { Weight::Warning } else { Weight::Advice },
             doubt: row.doubt.or(self.unstated_delay()),
+            runs_out_at: runs_out_at.filter(|_| is_fifo && !row.is_exceeded()),
             ..row
         })
     }
