@@ -421,7 +421,8 @@ pub fn so_far(design: &Design<'_>) -> Option<String> {
         paths.push(c.attempts().at);
         let attempts = prose::counted(c.retry().attempts.into(), "attempt");
         let up_to = if c.retry().attempts > 1 { "up to " } else { "" };
-        said.push(format!("{} makes {up_to}{attempts} to call {}.", code(from.id), code(to.id)));
+        let (verb, to) = c.broker().map_or(("call", to.id), |queue| ("send to", queue.id));
+        said.push(format!("{} makes {up_to}{attempts} to {verb} {}.", code(from.id), code(to)));
     }
     if said.is_empty() {
         return None;

@@ -54,3 +54,9 @@ fn it_denies_no_retention_of_a_broker_and_ranks_no_unknown_utilisation() {
     ));
     assert!(text.contains("`tracker` has a utilisation of 33%") && !text.contains("the retention of `mail`"), "{text}");
 }
+
+#[test]
+fn the_sender_of_a_message_does_not_call_its_consumer() {
+    let text = document(super::bursts::MAILS);
+    assert!(text.contains("to send to `mails`") && !text.contains("to call `mailer`"), "{text}");
+}
