@@ -47,6 +47,13 @@ struct Edge {
     to: usize,
     /// Calls for one request of the caller.
     calls: f64,
+    /// The share of those requests that make any.
+    calling: f64,
+}
+
+/// The share of the requests with at least one event, if each has `mean` of them among so many independent `trials`.
+pub(super) fn at_least_one(mean: f64, trials: f64) -> f64 {
+    if trials <= 1.0 || mean <= 0.0 { mean } else { 1.0 - (1.0 - mean / trials).powf(trials) }
 }
 
 /// Everything that a workload waits for, each once. None when its entry is not stated.
@@ -81,13 +88,15 @@ fn way(w: &System<'_>, workload: &WorkloadView<'_>) -> Option<DependencyIndex> {
         if calls <= 0.0 {
             return false;
         }
-        edges.push(Edge { from, to, calls: call.awaited(calls) });
+        let calls = call.awaited(calls);
+        let lookups = flow.map_or(calls, |flow| flow.calls.cold[number].max(calls));
+        edges.push(Edge { from, to, calls, calling: at_least_one(calls, lookups) });
         true
     });
     let services = visits.iter().map(|visit| (visit.service, visit.call, 1.0)).collect();
     let mut found = DependencyIndex { services, ..DependencyIndex::default() };
     // A share is below 1 only if some requests skip a call.
-    if edges.iter().any(|e| e.calls < 1.0) {
+    if edges.iter().any(|e| e.calling < 1.0) {
         let shares = shares(count, first, &edges);
         for (place, _, share) in &mut found.services {
             *share = shares[*place];
@@ -167,9 +176,8 @@ fn shares(count: usize, entry: usize, edges: &[Edge]) -> Vec<f64> {
     while let Some(from) = ready.pop() {
         done[from] = true;
         for edge in &leaving[from] {
-            let more = calls[from] * edge.calls;
-            calls[edge.to] += more;
-            share[edge.to] = (share[edge.to] + more.min(share[from])).min(1.0);
+            calls[edge.to] += calls[from] * edge.calls;
+            share[edge.to] = (share[edge.to] + (calls[from] * edge.calling).min(share[from])).min(1.0);
             waiting[edge.to] -= 1;
             if waiting[edge.to] == 0 {
                 ready.push(edge.to);
@@ -184,8 +192,10 @@ mod tests {
     use super::*;
 
     fn share_of(calls: &[(usize, usize, f64)], service: usize) -> f64 {
-        let edges: Vec<Edge> =
-            calls.iter().map(|(from, to, calls)| Edge { from: *from, to: *to, calls: *calls }).collect();
+        let edges: Vec<Edge> = calls
+            .iter()
+            .map(|(from, to, calls)| Edge { from: *from, to: *to, calls: *calls, calling: calls.min(1.0) })
+            .collect();
         shares(8, 0, &edges)[service]
     }
 

@@ -113,8 +113,10 @@ fn a_request_does_without_its_store_only_if_all_its_lookups_hit() {
              service.api.capacity = '1000/s'
              cache.items = {{ on = 'api', store = 'db', hit_ratio = '80%' }}
              call.get = {{ from = 'api', to = 'db', per_request = {lookups}, timeout = '1s', attempts = 1 }}
-             dataset.db.product = 'mysql'"
+             dataset.db = {{ product = 'mysql', availability = '99.9%' }}"
         );
         has_rows(&brief, &[["db is down", &format!("{percent}% of the requests fail"), ""]]);
+        let availability = json(&["derive", "--only", "D04"], &brief).to_string();
+        assert!(availability.contains(&format!("db ({percent}")), "{availability}");
     }
 }

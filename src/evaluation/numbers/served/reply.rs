@@ -1,5 +1,7 @@
 //! The responses of a part to the requests of one workload: how many are good, and how long they take.
 
+use crate::evaluation::numbers::needs::at_least_one;
+
 /// Requests that take much longer than the others.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct Stall {
@@ -109,13 +111,7 @@ impl Reply {
         is_optional: bool,
         in_turn: bool,
     ) {
-        let affected = |share: f64| {
-            if lookups <= 1.0 || share <= 0.0 {
-                made * share
-            } else {
-                1.0 - (1.0 - share * made / lookups).powf(lookups)
-            }
-        };
+        let affected = |share: f64| at_least_one(made * share, lookups);
         if !is_optional {
             // Both shares are of the requests that make the call.
             let failed = affected(call.failed);
