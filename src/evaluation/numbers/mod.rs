@@ -4,6 +4,7 @@
 
 pub mod achievable;
 pub(crate) mod availability;
+mod bisection;
 mod cache;
 pub(crate) mod capacity;
 pub mod charts;

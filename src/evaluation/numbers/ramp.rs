@@ -1,7 +1,6 @@
 //! A backlog in front of a service that scales out.
 
-/// These narrow a rate down to twelve digits.
-const BISECTIONS: usize = 40;
+use super::bisection::highest_that;
 
 /// A rate of messages per second that autoscaling raises some time after a backlog begins.
 #[derive(Debug, Clone, Copy)]
@@ -26,12 +25,8 @@ impl Ramp {
 
     /// The highest rate of arrivals for some time at which no message waits longer than a limit.
     pub fn highest_load(self, seconds: f64, limit_ms: f64) -> f64 {
-        let (mut fits, mut fails) = (0.0, self.after * (1.0 + limit_ms / 1000.0 / seconds));
-        for _ in 0..BISECTIONS {
-            let per_s = f64::midpoint(fits, fails);
-            *(if self.longest_wait(per_s * seconds, per_s) <= limit_ms { &mut fits } else { &mut fails }) = per_s;
-        }
-        fails
+        let most = self.after * (1.0 + limit_ms / 1000.0 / seconds);
+        highest_that(most, |per_s| self.longest_wait(per_s * seconds, per_s) <= limit_ms)
     }
 
     /// The longest wait among messages that arrive at a rate, ms: that of the last one, or of the last before the rise.

@@ -186,3 +186,19 @@ fn a_degraded_mode_that_fails_nearly_all_requests_is_broken() {
         }
     }
 }
+
+#[test]
+fn threads_run_out_at_the_load_that_their_row_names() {
+    for threads in [8, 16, 100] {
+        let at = |per_s: f64| {
+            let t = table(&format!(
+                "schema = 6\nworkload.web = {{ entry_service = 'api', rate_peak = '{per_s}/s' }}
+                 service.api = {{ replicas = 4, service_time.mean = '60ms' }}
+                 limit.t = {{ service = 'api', kind = 'threads', scope = 'instance', limit = {threads} }}"
+            ));
+            super::row(&t, "api, threads").clone()
+        };
+        let limit = 100.0 * at(100.0)["runs_out_at"].as_f64().unwrap();
+        assert_eq!([0.98, 1.02].map(|share| at(share * limit)["verdict"].take()), ["enough", "short"], "{threads}");
+    }
+}

@@ -1,5 +1,6 @@
 //! Limiters, threads, pools and quotas: the limits that reject or hold back a request before it is processed.
 
+use crate::evaluation::numbers::bisection::highest_that;
 use crate::evaluation::numbers::facts::LimiterView;
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::gates::Copies;
@@ -157,6 +158,11 @@ fn clients_of(l: &LimiterView<'_>) -> Option<Copies> {
 pub(crate) fn slots_for(busy: f64) -> f64 {
     let least = (busy - 1e-9).ceil().max(1.0);
     (0..100).map(|more| least + f64::from(more)).find(|slots| blocked(*slots, busy) < super::BY_CHANCE).unwrap_or(least)
+}
+
+/// The reverse: the highest mean number of requests in flight that some slots hold.
+pub(crate) fn busy_for(slots: f64) -> f64 {
+    highest_that(slots, |busy| blocked(slots, busy) < super::BY_CHANCE)
 }
 
 /// The share of random arrivals that find all slots taken (Erlang B).

@@ -5,7 +5,7 @@ use super::cases::{Case, Cases, Kind};
 use super::measure::{Measure, number, rate};
 use super::row::{Relief, Resource, Row, Weight};
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::{BY_CHANCE, Gate, Unit, slots_for};
+use crate::evaluation::numbers::served::{BY_CHANCE, Gate, Unit, busy_for, slots_for};
 use crate::model::system::consumers::Bottleneck;
 use crate::model::system::gates::Copies;
 use crate::text::count;
@@ -185,6 +185,10 @@ impl Guard<'_> {
         let is_raised = worst.need > Measure::Count.at_least(each);
         let row = Row { doubt, trace, ..Row::new(s.at, resource, self.subject(cases), measure, gate.at) };
         let mut row = row.needing(worst, has, &arithmetic);
+        // Its need is a whole number of slots, which does not grow in step with the load.
+        if gate.unit == Unit::InFlight {
+            row.runs_out_at = row.runs_out_at.map(|_| busy_for(gate.size) / each);
+        }
         row.remarks.extend(
             is_raised
                 .then(|| format!("random arrivals need the rest, to reject less than {}", whole_percent(BY_CHANCE))),
