@@ -182,3 +182,16 @@ fn stated_replicas_are_the_voters_unless_those_are_stated() {
         );
     }
 }
+
+#[test]
+fn a_salted_key_takes_read_units_under_each_salt() {
+    // (700/s + 300/s x salts) x half a unit.
+    for (salts, units) in [(1, 500), (2, 650), (4, 950)] {
+        let t = table(&format!(
+            "schema = 6\nservice.api.datasets = ['db']
+             workload.web = {{ entry_service = 'api', rate_peak = '1000/s', mix.read = 1.0, skew = {{ kind = 'single_key', hot_share = '30%' }} }}
+             dataset.db = {{ product = 'dynamodb', item_bytes.p50 = '2 kB', partitioning = {{ hot_key = 'salt', salts = {salts} }} }}"
+        ));
+        has_row(&t, &format!("db, read units: needs {units}/s"), "enough", "x 0.5 units");
+    }
+}

@@ -21,18 +21,28 @@ fn cost(d: &DatasetView<'_>) -> Option<(f64, [f64; 2])> {
     Some((size, [reads, limits.writes(0.0) / limits.writes(size)]))
 }
 
+/// The reads of a table for each one that its callers make.
+fn salted_reads(d: &DatasetView<'_>) -> f64 {
+    let p = d.partitioning();
+    let salts = p.stated().salts().filter(|_| *p.stated().hot_key() == Some(HotKey::Salt));
+    salts.map_or(1.0, |salts| 1.0 + division(d, LostReplicas::default()).hot[0] * (salts as f64 - 1.0))
+}
+
 const KINDS: [(&str, &str); 2] = [("reads", "read units"), ("writes", "write units")];
 
 /// The read units and the write units of a table against its default quota, unless its capacity is stated.
 pub(super) fn units(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<Row> {
     let quota = d.replication().fact(|fact| fact.limit).filter(|_| d.stated().capacity().is_none());
     let Some((quota, (size, each))) = quota.zip(cost(d)) else { return Vec::new() };
+    let times = [salted_reads(d), 1.0];
     let of_kind = |kind: usize| {
-        let (all, (noun, subject)) = (|case: &Case| case.demand.parts[part].operations[kind], KINDS[kind]);
+        let (all, (noun, subject)) =
+            (|case: &Case| case.demand.parts[part].operations[kind] * times[kind], KINDS[kind]);
+        let salts = if times[kind] > 1.0 { " (the hot key is read under each salt)" } else { "" };
         let (worst, (trace, doubt)) = (cases.worst(|case| Some(all(case) * each[kind]))?, cases.inputs(part));
         let units = count(number(each[kind]), "unit");
         let weak = if kind == 0 && !d.reads_latest() { ", if they are eventually consistent" } else { "" };
-        let arithmetic = format!("{} {noun}/s x {units} for {}{weak}", number(all(worst.case)), bytes(size));
+        let arithmetic = format!("{} {noun}/s{salts} x {units} for {}{weak}", number(all(worst.case)), bytes(size));
         let row = Row {
             doubt,
             trace,
