@@ -4,7 +4,7 @@ use super::judge::{Evidence, Judge, Subject, is_about};
 use crate::evaluation::numbers::achievable::{Achievable, Verdict, achievable};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Model, healthy, unread};
-use crate::evaluation::numbers::sizing::{Weight, sizing};
+use crate::evaluation::numbers::sizing::{Row, Weight, sizing};
 use crate::evaluation::rules::{FindingSummary, MISSED, PromiseKind};
 use crate::text::number::{percent, whole_percent};
 
@@ -88,6 +88,14 @@ fn along_path(judge: &Judge<'_>, slo: &SloView<'_>, place: Option<usize>, eviden
             row.levels_for(row.usual?, slo.stated().threshold().as_ref()?.get()).filter(|_| is_reached(&row.at))?;
         let (time, name) = (show_ms(ms), row.name());
         Some(Evidence::Gap(format!("holds only if the peak lasts at most {time}, because {name} falls behind")))
+    });
+    // The wait is calculated for consumers that slow down, but a provider rejects their calls instead.
+    let is_overrun = |row: &&Row| {
+        let is_behind_queue = || w.network().part(&row.at).is_some_and(|part| !Model::of(w).is_needed[part]);
+        is_of_age && row.is_of_provider() && row.is_exceeded() && is_reached(&row.at) && is_behind_queue()
+    };
+    let evidence = evidence.over(sizing(w).rows.iter().filter(is_overrun), |row| {
+        Some(Evidence::Gap(format!("holds only if the calls to {} are limited to {}", row.name(), row.cells()[2])))
     });
     let asked = workload.as_ref().filter(|_| matches!(sli, None | Some(Sli::Availability)));
     let evidence = evidence.over(asked.zip(slo.objective().value), |(x, objective)| unserved(x, objective.get()));

@@ -262,6 +262,15 @@ impl Window<'_> {
                 return format!("{reason}, so cache {cache} answers only {hits} of the lookups.");
             }
         }
+        let is_draining = |i: &usize| {
+            let sends_more =
+                |call: &usize| design.model.calls[*call].to == station && self.on(*call, |c| c.first) > 1.5 * normal;
+            design.stations[*i].is_broker && design.model.stations[*i].calls.iter().any(sends_more)
+        };
+        if let Some(broker) = design.reached().find(is_draining) {
+            let name = design.stations[broker].name();
+            return format!("The consumers of {name} send its backlog and its redeliveries at their own rate.");
+        }
         let times = match attempts / normal.max(1e-9) {
             x if x < 1.15 => return "It has no spare capacity to work off its backlog.".to_owned(),
             x if (x - 2.0).abs() < 0.1 => "twice".to_owned(),

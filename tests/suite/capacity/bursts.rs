@@ -149,3 +149,18 @@ fn all_fixes_together_keep_autoscaling_and_shed_no_message() {
         assert!(text.contains("shed.shop") && !text.contains("shed.mailer"), "{text}");
     }
 }
+
+#[test]
+fn consumers_do_not_slow_down_to_the_limit_of_a_provider_by_themselves() {
+    let limiter = "limiter.slow = { on = 'mailer', kind = 'token_bucket', scope = 'fleet', limit = '340/s' }";
+    for (limit, more, is_overrun) in [(350, "", true), (390, "", true), (500, "", false), (350, limiter, false)] {
+        let brief = format!(
+            "{}service.smtp = {{ external = true, capacity = '{limit}/s' }}\ncall.out = {{ from = 'mailer', to = 'smtp' }}\n{more}",
+            changed(MAILS, "= 6,", "= 15,")
+        );
+        let remark = format!("leaves at 450/s; limit its consumers to {limit}/s");
+        assert_eq!(row(&table(&brief), "smtp, calls").to_string().contains(&remark), is_overrun, "{brief}");
+        let (state, evidence) = crate::served::promise(&brief, "objective/slo.fresh");
+        assert_eq!(state, if is_overrun { "open" } else { "kept" }, "{evidence}");
+    }
+}

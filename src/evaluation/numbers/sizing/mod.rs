@@ -57,7 +57,13 @@ impl Sizing {
             let q = at.id.and_then(|id| w.queue(&id)).filter(|q| !q.is_awaited());
             let flow = q.as_ref().and_then(|q| backlog::Flow::new(&cases, part, q, &by_part, &outflows));
             outflows.extend(flow.as_ref().and_then(backlog::Flow::outflow));
+            let overrun = flow.as_ref().and_then(backlog::Flow::overrun);
             by_part[part] = flow.map_or_else(Vec::new, |flow| flow.rows());
+            if let Some((provider, remark)) = overrun
+                && let Some(row) = by_part[provider].iter_mut().find(|row| row.is_of_provider())
+            {
+                row.remarks.push(remark);
+            }
             drain::buffer_bursts(&cases, part, &mut by_part);
         }
         for part in network.order.iter().copied().chain(0..network.parts.len()) {

@@ -233,6 +233,11 @@ impl Row {
         self.steps.contains(&Step::Restore)
     }
 
+    /// Whether its supply is the limit of an external service, which rejects the calls above it.
+    pub fn is_of_provider(&self) -> bool {
+        self.resource == Resource::RateLimit && self.at.kind == "service" && self.field == self.at.field("capacity")
+    }
+
     pub fn is_problem(&self) -> bool {
         self.is_exceeded() || self.is_risk
     }

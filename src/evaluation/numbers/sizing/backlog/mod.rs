@@ -10,6 +10,7 @@ use super::row::{Resource, Row, Weight};
 use super::services::Partitions;
 use super::stores::HOT;
 use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::served::Gate;
 use crate::model::system::admitted::exceeds;
 use crate::text::count;
 use crate::text::number::{roughly, rounded};
@@ -97,6 +98,17 @@ impl<'a> Flow<'a> {
         let own = own.and_then(|bulk| bulk.messages).unwrap_or(0) as f64;
         let passed_on = self.passed_on.filter(|earlier| earlier.per_s >= per_s).map_or(0.0, |earlier| earlier.bulk);
         Some(Outflow { queue: self.q.at, per_s, bulk: own.max(passed_on) })
+    }
+
+    /// A provider that the consumers exceed while they work off a backlog, with a remark for its row.
+    pub fn overrun(&self) -> Option<(usize, String)> {
+        let ((most, row), consumed, cases) = (self.behind?, self.consumed?, self.cases);
+        let part = cases.w.network().part(&row.at).filter(|_| row.is_of_provider() && exceeds(consumed, most))?;
+        let edges = cases.incoming[part].iter().flat_map(|edge| cases.model.gates_of_edge(*edge));
+        let is_limited = edges.chain(cases.model.gates(self.consumer)).any(Gate::is_rate_limiter);
+        let (name, consumed, most) = (self.q.id, rate(consumed), rate(most));
+        (!is_limited)
+            .then(|| (part, format!("a backlog of {name} leaves at {consumed}; limit its consumers to {most}")))
     }
 
     pub fn rows(&self) -> Vec<Row> {
