@@ -75,11 +75,13 @@ fn narrowed(
     control: &Control<'_>,
 ) -> Result<LoadLimit, Error> {
     let (design, present) = (Design::new(w)?, limit.present);
-    let busiest = design
-        .reached()
-        .filter(|i| !design.stations[*i].levels_peaks)
-        .map(|i| design.utilisation(i))
-        .fold(0.0, f64::max);
+    // A queue that levels its peaks has to keep up with the mean.
+    let mean_share = |i: usize| {
+        let part = &design.stations[i];
+        let load = w.queue(&part.queue.filter(|_| part.levels_peaks)?)?.arrivals()?;
+        Some(load.average / load.peak)
+    };
+    let busiest = design.reached().map(|i| design.utilisation(i) * mean_share(i).unwrap_or(1.0)).fold(0.0, f64::max);
     let capacity = Some(design.load() / busiest).filter(|load| *load <= present * RANGE.1);
     limit.fails = limit.fails.into_iter().chain(capacity).reduce(f64::min);
     let mut stride = ACCURACY * ACCURACY;

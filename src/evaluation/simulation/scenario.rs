@@ -307,7 +307,7 @@ impl Scenario {
     fn add_backlog(&mut self, backlog: Backlog, remark: Option<String>) {
         if self.verdict == Verdict::Recovers && self.recovery_ms.is_some_and(|ms| ms < backlog.drain_ms) {
             self.outcome = format!("drains {} in about {}", backlog.queue, roughly(backlog.drain_ms));
-            self.cause = format!("{} {}", self.cause, remark.unwrap_or_default()).trim().to_owned();
+            format!("{} {}", self.cause, remark.unwrap_or_default()).trim().clone_into(&mut self.cause);
             self.backlog = Some(backlog);
         }
     }
@@ -319,6 +319,9 @@ impl Scenario {
         let harm = if self.waiting_share() >= 0.05 { "fail or wait" } else { "fail" };
         let tally = format!("{} of {}", self.recovered(), count(self.runs.len(), "run"));
         let (unserved, failed) = (self.unserved(), self.failed_in_fault());
+        let behind = design.reached().find(|i| design.stations[*i].levels_peaks && design.utilisation(*i) > 1.0);
+        let behind = behind.filter(|_| self.verdict == Verdict::Recovers).map(|i| design.stations[i].name());
+        let but = behind.map_or_else(String::new, |queue| format!(", but {queue} grows during the peak"));
         self.headline = match (self.verdict, unserved.map(whole_percent)) {
             (Verdict::FailsWithoutFault, _) => format!("at {load} requests/s the system {outcome} ({fault})"),
             (Verdict::Undecided, _) => format!("{fault} at {load} requests/s: the system {outcome}"),
@@ -327,7 +330,7 @@ impl Scenario {
                     "{fault} at {load} requests/s: {share} of the requests {harm} meanwhile, then the system {outcome}"
                 )
             }
-            _ => format!("{fault} at {load} requests/s: the system {outcome} ({tally})"),
+            _ => format!("{fault} at {load} requests/s: the system {outcome} ({tally}){but}"),
         };
         if let Some(share) = unserved {
             self.outcome = format!("{} {harm} meanwhile", whole_percent(share));

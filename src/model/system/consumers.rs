@@ -238,6 +238,18 @@ impl ServiceView<'_> {
         self.most_readers().is_some_and(|most| Some(most) < self.raw.replicas)
     }
 
+    /// The share of its capacity that the instances with a partition have. A stated total may have left out the others already.
+    pub(crate) fn working_share(&self) -> f64 {
+        let readers = self.raw.instance_capacity.and_then(|_| self.most_readers());
+        readers.zip(self.raw.replicas).map_or(1.0, |(readers, all)| (readers as f64 / all as f64).min(1.0))
+    }
+
+    /// The partitions that it needs for a multiple of its capacity, if its log has fewer.
+    pub(crate) fn partitions_for(&self, times: f64) -> Option<u64> {
+        let needed = (times * self.raw.replicas? as f64 - 1e-9).ceil() as u64;
+        (self.most_readers()? < needed).then_some(needed)
+    }
+
     /// The factor by which autoscaling raises its capacity, and the stated time for that, ms.
     pub(crate) fn scale_out(&self, t: &mut Provenance) -> Option<(f64, f64)> {
         let (now, most) = self.raw.replicas.zip(self.raw.max_replicas)?;

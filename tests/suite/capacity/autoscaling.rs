@@ -73,3 +73,25 @@ fn threads_and_pools_start_with_their_instances() {
     let (state, evidence) = promise(&undelayed, "objective/slo.fresh");
     assert!(state == "open" && evidence.contains("scaling.delay"), "{state}: {evidence}");
 }
+
+#[test]
+fn instances_without_a_partition_process_nothing_in_any_result() {
+    for instances in [4, 6, 15] {
+        let brief = format!(
+            "schema = 6
+             workload.logs = {{ entry_service = 'api', rate_peak = '100/s', rate_avg = '40/s' }}
+             service.api = {{ replicas = 3, capacity = '9000/s' }}
+             service.indexer = {{ replicas = {instances}, instance_capacity = '15/s' }}
+             queue.topic = {{ on = 'indexer', kind = 'broker_log', partitions = 4 }}
+             call.publish = {{ from = 'api', to = 'topic' }}"
+        );
+        super::has_finding(&brief, "error OVL-02 indexer receives 100/s at the peak with a capacity of 60/s");
+        assert_eq!(promise(&brief, "peak/workload.logs").0, "broken");
+        let checked = json(&["check", "--design", "--all"], &brief)["findings"].to_string();
+        assert!(checked.contains("use 10 partitions") && !checked.contains("RTY-11"), "{checked}");
+        // The mean rate reaches 60/s at a peak of 150/s.
+        let worst = json(&["simulate", "--seeds", "1"], &brief)["scenarios"][0].take();
+        assert!((140.0..=150.0).contains(&worst["max_load_per_s"].as_f64().unwrap()), "{worst}");
+        assert!(worst.to_string().contains("but queue topic grows during the peak"), "{worst}");
+    }
+}

@@ -41,8 +41,8 @@ pub(super) struct Part {
     /// Its stated latencies, each with the share of the requests that take longer.
     pub percentiles: Vec<(f64, f64)>,
     pub time_limit: Option<f64>,
-    /// The factor by which autoscaling raises its capacity under a backlog.
-    pub scale_out: Option<f64>,
+    /// The multiple of its capacity that works under a backlog: more with autoscaling, less with idle instances.
+    pub under_backlog: Option<f64>,
     /// The share of its instances that get requests and do not listen.
     pub deaf: f64,
     pub gates: Vec<Gate>,
@@ -315,7 +315,7 @@ fn of_service(s: &ServiceView<'_>) -> Part {
         capacity: stated.capacity().map(Rate::get).filter(|per_s| *per_s > 0.0),
         utilisation: stated.util_peak().map(Fraction::get),
         autoscaler: Autoscaler::of(s),
-        scale_out: s.scale_out(&mut Provenance::new()).map(|(factor, _)| factor),
+        under_backlog: Some(s.scale_out(&mut Provenance::new()).map_or(s.working_share(), |(factor, _)| factor)),
         imbalance: if *stated.balancing() == Some(Balancing::Hash) {
             hot_share(reaching) * (replicas - 1.0)
         } else {

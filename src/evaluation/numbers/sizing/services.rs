@@ -139,8 +139,9 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
         }
     }
     // The capacity of a service is held against the peak, and the rate of a queue against the mean.
-    let is_overloaded =
-        has.is_some_and(|(per_s, at)| at.kind == "service" && exceeds(cases.peak().parts[part].admitted, per_s));
+    let is_overloaded = has.is_some_and(|(per_s, at)| {
+        at.kind == "service" && exceeds(cases.peak().parts[part].admitted, per_s * s.working_share())
+    });
     if is_consumer && row.is_exceeded() && !is_overloaded {
         level(cases, part, &mut row);
     }

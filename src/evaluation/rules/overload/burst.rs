@@ -22,12 +22,6 @@ fn has_objective(w: &System<'_>, at: &FieldRef) -> bool {
         && waits.all(|row| row.field.kind == "slo" && (!row.is_exceeded() || row.weight > Weight::Advice))
 }
 
-/// The partitions that a consumer needs for a multiple of its capacity, if its log has fewer.
-fn partitions_for(s: &ServiceView<'_>, times: f64) -> Option<u64> {
-    let needed = (times * (*s.stated().replicas())? as f64).ceil() as u64;
-    (s.most_readers()? < needed).then_some(needed)
-}
-
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let of =
         |part| out.figures_of(rule, "D59", part).map(|f| (f.at, f)).collect::<foldhash::HashMap<FieldRef, &Figure>>();
@@ -54,9 +48,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             _ if rate.is_none() => continue,
             (.., Some(wait)) => {
                 let is_judged = wait.target.is_some() || may_wait;
-                let waiting = if is_consumer { "messages" } else { "requests" };
+                // The parts behind a consumer can make its messages wait longer.
+                let effect = if is_consumer { "which alone delays messages by" } else { "so requests wait" };
                 let severity = if is_judged { Severity::Info } else { Severity::Warn };
-                (severity, format!("{start}, so {waiting} wait up to {}", wait.amount))
+                (severity, format!("{start}, {effect} up to {}", wait.amount))
             }
             (.., None) => (Severity::Info, format!("{start}, so the excess is rejected")),
         };
@@ -69,7 +64,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             if let Some((rate, capacity)) = rate {
                 let words = format!("provide capacity for the burst: {}", per_s_at_least(rate));
                 let finding = finding.fields(["capacity"]);
-                if let Some(needed) = service.as_ref().and_then(|s| partitions_for(s, rate / capacity)) {
+                if let Some(needed) = service.as_ref().and_then(|s| s.partitions_for(rate / capacity)) {
                     return finding.advise(format!("{words}, which takes {needed} partitions and as many instances"));
                 }
                 if may_wait {

@@ -35,6 +35,8 @@ fn service(rule: &'static Rule, w: &System<'_>, s: &ServiceView<'_>, out: &mut O
         (None, Some(capacity)) => {
             let Some(load) = s.admitted().filter(|_| s.load_peak().is_some()) else { return };
             t.take(s.capacity());
+            let share = s.working_share();
+            let capacity = if share < 1.0 { Rate::base(capacity.get() * share) } else { capacity };
             // A limiter may fill the capacity exactly.
             let full = if load.limited { capacity.get() } else { capacity.get() * (1.0 - 1e-6) };
             let load = if load.proven > 0.0 {
@@ -62,15 +64,26 @@ fn service(rule: &'static Rule, w: &System<'_>, s: &ServiceView<'_>, out: &mut O
             } else {
                 "its queue grows until requests fail".to_owned()
             };
-            finding
+            let working = if s.working_share() < 1.0 { " on the instances that have a partition" } else { "" };
+            let finding = finding
                 .says(format!(
-                    "{} receives {}/s at the peak with a capacity of {capacity}, so {effect}",
+                    "{} receives {}/s at the peak with a capacity of {capacity}{working}, so {effect}",
                     s.id,
                     show_short(load)
                 ))
                 .fields(["capacity"])
-                .condition(format!("{} or more reach it at the peak", per_s(capacity.get())))
-                .set(1, format!("provide capacity for {percent}% utilisation{why}: {need}"), "capacity", need)
+                .condition(format!("{} or more reach it at the peak", per_s(capacity.get())));
+            match s.partitions_for(load / most / capacity.get() * s.working_share()) {
+                Some(needed) => finding.advise(format!(
+                    "use {needed} partitions and instances for {percent}% utilisation; without partitions, more instances stay idle"
+                )),
+                None => finding.set(
+                    1,
+                    format!("provide capacity for {percent}% utilisation{why}: {need}"),
+                    "capacity",
+                    need,
+                ),
+            }
         } else {
             finding
                 .says(format!(

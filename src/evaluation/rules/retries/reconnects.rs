@@ -19,7 +19,8 @@ fn guards(w: &System<'_>) -> BTreeMap<String, StampedeGuard> {
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let guards = guards(w);
-    for c in w.calls() {
+    // The senders of messages connect to their broker, and not to its consumers.
+    for c in w.calls().filter(|c| c.broker().is_none()) {
         let Some(callee) = c.callee() else { continue };
         if c.clients().value.is_none() && callee.stated().capacity().is_none() {
             continue;

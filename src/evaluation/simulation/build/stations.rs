@@ -10,8 +10,8 @@ use super::instances::{consumer_scaling, instances_of};
 use super::scale::{all_replicas, resize};
 use super::{Design, StationPart};
 use crate::model::brief::{
-    self, Delivery, LimitScope, LimiterKind, Or, QueueDiscipline, QueueKind, Rate, ResourceLimitKind, ServiceRole,
-    ShedKind, Span,
+    self, Delivery, LimitScope, LimiterKind, Or, QueueDiscipline, QueueKind, ResourceLimitKind, ServiceRole, ShedKind,
+    Span,
 };
 use crate::model::system::System;
 use crate::model::system::facts::{CallView, LimitView, LimiterView, QueueView, ServiceView};
@@ -158,7 +158,8 @@ fn of_service(s: &ServiceView<'_>, assumed: Option<Size>) -> (Station, StationPa
 
 fn of_broker(q: &QueueView<'_>, consumer: Option<&ServiceView<'_>>, assumed: Option<Size>) -> (Station, StationPart) {
     let throughput = q.throughput().filter(|found| found.per_s > 0.0);
-    let stated = consumer.and_then(|s| s.capacity().value).map(Rate::get).filter(|per_s| *per_s > 0.0);
+    let stated =
+        consumer.and_then(|s| Some(s.capacity().value?.get() * s.working_share())).filter(|per_s| *per_s > 0.0);
     let capacity = throughput.as_ref().map(|found| found.per_s).into_iter().chain(stated).min_by(f64::total_cmp);
     let (known, capacity) = (capacity, assumed.and_then(|size| size.per_s).or(capacity));
     let is_counted = known.is_some() && q.calculated().is_some();
@@ -181,7 +182,8 @@ fn of_broker(q: &QueueView<'_>, consumer: Option<&ServiceView<'_>>, assumed: Opt
     apply_queue(&mut station, q, capacity, mean_ms.unwrap_or(0.0));
     resize(&mut station, capacity.zip(mean_ms), 1.0, (1.0, 1.0));
     let (service, size) = (consumer.map(|s| *s.id), Some(Size { per_s: known, ms: None }));
-    let levels_peaks = q.arrivals().zip(known).is_some_and(|(load, per_s)| load.average < per_s && per_s <= load.peak);
+    let most = known.map(|per_s| per_s * station.growth());
+    let levels_peaks = q.arrivals().zip(most).is_some_and(|(load, per_s)| load.average < per_s && per_s <= load.peak);
     (
         station,
         StationPart { service, queue: Some(*q.id), is_broker: true, levels_peaks, size, ..StationPart::default() },

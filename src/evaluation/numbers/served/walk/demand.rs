@@ -111,7 +111,7 @@ impl Walk<'_> {
             Some(Rates::Mean) | None => return offered,
         };
         let consumer = model.links[part.edges.clone()].first().map(|link| &model.parts[link.edge.to]);
-        let of_consumer = consumer.and_then(|own| Some(own.capacity? * own.scale_out.unwrap_or(1.0)));
+        let of_consumer = consumer.and_then(|own| Some(own.capacity? * own.under_backlog.unwrap_or(1.0)));
         part.capacity
             .into_iter()
             .chain(of_consumer)
