@@ -74,8 +74,8 @@ pub(super) fn after(failure: &FailureView<'_>, mode: FailureMode) -> Evidence {
         let decides = matches!(tried.outcome, Outcome::Fails(_) | Outcome::Near(_) | Outcome::Recovers(..));
         match &tried.outcome {
             _ if is_dependency && !decides && !is_measured => found.and(by_arithmetic(failure)),
-            // Arithmetic did not clear it, and no run did.
-            Outcome::NotChecked(why) => Evidence::NoMethod(why.clone()),
+            // Neither arithmetic nor a run cleared it. Once another fault has shown a collapse, that is the finding.
+            Outcome::NotChecked(why) if evidence(w).collapses().next().is_none() => Evidence::NoMethod(why.clone()),
             _ => found,
         }
     };
