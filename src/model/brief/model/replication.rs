@@ -82,7 +82,7 @@ record! {
         /// How the replicas are kept in step.
         scheme: Scheme = H unstated "consensus_raft" default r#""consensus_raft""# suggest "consensus for CP, leaderless_quorum for AP";
         /// Voters that hold data (consensus); n = voters + witnesses.
-        voters: u64 = H when "if consensus" range (1.0, 1000.0) was (1.0, 15.0) unstated "n without the witnesses, else 3" default "3" suggest "3 in one region, 5 for coordination and control stores (etcd)";
+        voters: u64 = H when "if consensus" range (1.0, 1000.0) was (1.0, 15.0) unstated "3" default "3" suggest "3 in one region, 5 for coordination and control stores (etcd)";
         /// Members that vote and hold no data.
         witnesses: u64 = D range (0.0, 1000.0) was (0.0, 7.0) unstated "0" default "0" suggest "0";
         /// Whether witnesses acknowledge writes: those of Spanner do, an arbiter of MongoDB does not.
