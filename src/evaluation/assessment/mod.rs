@@ -156,14 +156,8 @@ fn analyse_with(
     let mut system = System::new(&brief);
     (system.alone, system.defers_searches) = (pace == Pace::Alone, pace == Pace::AtOnce);
     system.simulates = if pace == Pace::AtOnce { Simulates::IfCached } else { Simulates::Fully };
-    let judge = || {
-        let (figures, unsampled) = derive(&system);
-        (rules::keys(&system, &figures, today), figures, unsampled)
-    };
-    // Neighbouring rules share these results, so one thread would wait while the other calculates them.
-    let shared = || _ = (sizing(&system), evidence(&system));
-    let (keys, figures, unsampled) =
-        if numbers::is_worth_threads(&system) { crate::parallel::beside(shared, judge) } else { judge() };
+    let (figures, unsampled) = derive(&system);
+    let keys = rules::keys(&system, &figures, today);
     let Bounded { claims, is_pending } = bounded(&system, &figures);
     let flows = Arc::clone(flows::bounded(&system));
     let lacks_repairs = pace == Pace::AtOnce && !flows.find_repairs(&brief, &|| false);

@@ -57,7 +57,6 @@ pub(crate) use latency::commit_from;
 pub(crate) use legacy_labels::former;
 pub(crate) use needs::dependencies;
 pub use provenance::Provenance;
-pub(crate) use registry::is_worth_threads;
 pub use registry::{Direction, Figures, Number, Part, derive, derive_in, number, or_undefined};
 pub use resolved::System;
 pub use staleness::{derive_known, derive_whole, derive_whole_telling};

@@ -163,7 +163,7 @@ pub fn derive_in(system: &System<'_>) -> Vec<Figure> {
         (number.compute)(system, &mut figures);
         figures.all
     };
-    if !is_worth_threads(system) {
+    if system.alone || system.stated().call().len() + system.stated().service().len() < MANY {
         return super::NUMBERS.iter().fold(Vec::with_capacity(most), |all, number| run(number, all));
     }
     // Numbers are independent; shared inputs are computed on first use.
@@ -172,10 +172,6 @@ pub fn derive_in(system: &System<'_>) -> Vec<Figure> {
 
 /// The number of calls and services from which a second thread pays off.
 const MANY: usize = 64;
-
-pub(crate) fn is_worth_threads(system: &System<'_>) -> bool {
-    !system.alone && system.stated().call().len() + system.stated().service().len() >= MANY
-}
 
 /// Every number of a brief.
 pub fn derive(brief: &crate::model::brief::Brief) -> Vec<Figure> {

@@ -13,10 +13,7 @@ use super::out::{Detail, Finding, NotJudged, Out, Wanted};
 use super::rule::{Rule, Severity, Waivable};
 use super::run::Report;
 use super::verdict::{Grade, rank};
-use crate::evaluation::model_check::claims::bounded;
 use crate::evaluation::numbers::Figure;
-use crate::evaluation::numbers::latency::objective::tail;
-use crate::evaluation::numbers::served::tolerance::tolerance;
 use crate::model::brief::Date;
 use crate::model::system::resolved::Simulates;
 use crate::model::system::{Certainty, FieldRef, Provenance, System};
@@ -196,19 +193,16 @@ fn keys_of(
     } else {
         // Rules that read earlier findings run after all the others.
         let of_rule = |i: usize| if RULES[i].looks_back { Vec::new() } else { run(RULES[i], Vec::new()) };
-        // Their slowest inputs are calculated beside the others, or one thread would be idle then.
-        let inputs: [&(dyn Fn() + Sync); 3] = [
-            &|| system.failures().for_each(|failure| _ = tolerance(&failure)),
-            &|| _ = wanted(&super::CONTRADICTED).then(|| bounded(system, figures)),
-            &|| system.slos().for_each(|slo| _ = tail(&slo)),
-        ];
-        let found = parallel::flat_map(inputs.len() + RULES.len(), PAIR, |i| {
-            let Some(calculate) = inputs.get(i) else { return of_rule(i - inputs.len()) };
-            calculate();
+        // They need the tolerated failures, which would then leave one thread idle.
+        let judge_failures = || {
+            system
+                .failures()
+                .for_each(|failure| _ = crate::evaluation::numbers::served::tolerance::tolerance(&failure));
             Vec::new()
-        });
-        let places: HashMap<&str, usize> = RULES.iter().enumerate().map(|(i, rule)| (rule.id, i)).collect();
-        let place = |rule: &Rule| places.get(rule.id);
+        };
+        let found =
+            parallel::flat_map(RULES.len() + 1, PAIR, |i| i.checked_sub(1).map_or_else(judge_failures, of_rule));
+        let place = |rule: &Rule| RULES.iter().position(|r| *r == rule);
         RULES.iter().filter(|r| r.looks_back).fold(found, |mut found, rule| {
             let behind = found.partition_point(|k| place(k.rule) < place(rule));
             let after = found.split_off(behind);

@@ -80,8 +80,6 @@ pub(crate) struct Memo {
     pub tolerance: AnyCell,
     /// The least time of a request, for each latency objective.
     pub request_times: AnyCell,
-    /// The sum of the tail latencies, for each latency objective.
-    pub request_tails: AnyCell,
     /// The entities that the steps of flows use.
     pub uses: OnceLock<Vec<super::flows::Use>>,
     /// The share of its deadline that each call gets.

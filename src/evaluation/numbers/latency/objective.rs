@@ -87,14 +87,9 @@ pub(crate) fn as_percentile(objective: f64) -> f64 {
 }
 
 /// The sum of the tail latencies along the path.
-pub(crate) fn tail<'a>(slo: &SloView<'a>) -> Option<&'a Deciding> {
-    let w = slo.system();
-    let of = |slo: SloView<'_>| {
-        let level = as_percentile(slo.objective().value?.get()).max(0.99);
-        deciding(&slo, Bound::Tail(level), [|time| time.ms]).map(|[tail]| tail)
-    };
-    let all = w.memo.request_tails.get_or_init(|| w.slos().map(of).collect::<Vec<_>>());
-    all[w.stated().slo().get_index_of(slo.id)?].as_ref()
+pub(crate) fn tail(slo: &SloView<'_>) -> Option<Deciding> {
+    deciding(slo, Bound::Tail(as_percentile(slo.objective().value?.get()).max(0.99)), [|time| time.ms])
+        .map(|[tail]| tail)
 }
 
 /// Whether the way from the clients to the entry counts; it does unless the objective is measured behind it.
