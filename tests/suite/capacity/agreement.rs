@@ -217,6 +217,7 @@ fn a_burst_that_consumers_process_in_time_is_only_advice() {
     let with = |capacity: &str| changed(&brief, "service_time.mean = '500ms'", &format!("capacity = '{capacity}'"));
     has_finding(&with("500/s"), "advice OVL-16 sender");
     has_finding(&with("380/s"), "warn SIZ-04 hooks, wait after a burst");
+    has_finding(&with("380/s"), "advice OVL-16 sender");
 }
 
 #[test]
