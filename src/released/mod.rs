@@ -3,10 +3,11 @@
 
 pub mod coverage;
 pub mod decision;
+pub mod export;
 
 pub use crate::app::{session, store};
+pub use crate::documents::review;
 pub use crate::documents::review::handoff;
-pub use crate::documents::{export, review};
 pub use crate::evaluation::model_check::{claims as machines, models as verify};
 pub use crate::evaluation::{
     diagnose, map, model_check, numbers, questions, reference, rules, rules as findings, scan, simulation, whatif,

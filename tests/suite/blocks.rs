@@ -121,7 +121,8 @@ fn every_stated_text_arrives_and_none_can_end_a_block() {
         let html = Parser::new(document).filter(|event| matches!(event, Event::Html(_) | Event::InlineHtml(_)));
         html.count()
     };
-    let markers = comments(&api::export(&api::read(BRIEF).unwrap(), "shop").unwrap()[0].text);
+    let introduced = api::read(&BRIEF.replace("[workload", "purpose = 'None.'\n[workload")).unwrap();
+    let markers = comments(&api::export(&introduced, "shop").unwrap()[0].text);
     for seed in sample(0..40, 6) {
         let (mut dice, mut words) = (Dice::new(2 * seed + 1), Vec::new());
         let mut text = || {
@@ -168,7 +169,7 @@ fn every_goal_rollback_and_backup_appears() {
     for word in (1..=10).flat_map(|i| ["goal", "revert", "flag"].map(|word| format!("{word}{i}x"))) {
         assert!(document.contains(&word), "{word}: {document}");
     }
-    assert!(document.contains("`ledger` gets a snapshot every 6 hours."), "{document}");
+    assert!(document.contains("| Snapshot every 6 h |"), "{document}");
 }
 
 #[test]
@@ -192,12 +193,12 @@ fn an_exported_document_keeps_added_text_and_a_check_prints_old_and_new() {
 fn an_edited_block_is_named_and_replaced_only_by_force_with_a_backup() {
     let folder = folder();
     export(&folder, "").ok();
-    let edited = folder.read(DOCUMENT).replace("**Goals.**", "**Goals.** Mine inside.") + "\nMine outside.\n";
+    let edited = folder.read(DOCUMENT).replace("**CAP stance.**", "**CAP stance.** Mine inside.") + "\nMine outside.\n";
     folder.write(DOCUMENT, &edited);
-    let line = edited.lines().position(|line| line.contains("dsbench: goals")).unwrap() + 1;
+    let line = edited.lines().position(|line| line.contains("dsbench: architecture")).unwrap() + 1;
     let err = export(&folder, "").wrong();
     assert!(
-        err.contains(&format!("docs/shop.md:{line}: the block `goals` was edited"))
+        err.contains(&format!("docs/shop.md:{line}: the block `architecture` was edited"))
             && err.contains("delete the two markers"),
         "{err}"
     );
@@ -460,5 +461,37 @@ fn attempts_that_are_not_stated_are_no_fact_in_any_block() {
     folder.write("shop.brief.toml", &(BRIEF.replace("attempts = 1\n", "") + second));
     export(&folder, "").ok();
     let text = folder.read(DOCUMENT);
-    assert!(text.contains("attempts 3 (default)") && text.contains("within 300 ms per attempt"), "{text}");
+    assert!(text.contains("| 300 ms | not stated |") && !text.contains("3 attempts"), "{text}");
+}
+
+#[test]
+fn a_new_risk_reaches_a_file_once_whichever_blocks_it_has() {
+    for blocks in
+        ["status", "status worst-problem", "worst-problem calculated-risks", "status failure-modes calculated-risks"]
+    {
+        let folder = folder();
+        let markers: Vec<String> = blocks.split(' ').map(|name| STATUS.replace("status", name)).collect();
+        assert_eq!(export(folder.write("rfc.md", &markers.join("\nMine.\n\n")), "--into rfc.md").code, 0);
+        let repeated = "attempts = 3\nretry_on = ['timeout']\nidempotency.mode = 'none'\noperations = ['ledger.post']";
+        let unreplicated =
+            BRIEF.replace("attempts = 1", repeated).replace("consensus_raft\", voters", "single_leader_async\", n")
+                + "operation.post.kind = 'write'\n";
+        assert_eq!(export(folder.write("shop.brief.toml", &unreplicated), "--into rfc.md").code, 0);
+        let text = folder.read("rfc.md");
+        let risks = ["`ledger` can lose acknowledged writes", "can take effect at `orders` twice"];
+        assert_eq!(risks.map(|risk| text.matches(risk).count()), [1, 1], "{text}");
+    }
+}
+
+#[test]
+fn a_member_that_is_placed_by_itself_leaves_its_section() {
+    let folder = folder();
+    folder.write("rfc.md", &["status", "timeouts", "design"].map(|name| STATUS.replace("status", name)).join("\n"));
+    export(&folder, "--into rfc.md").ok();
+    let text = folder.read("rfc.md");
+    let (own, section) = text.split_once("dsbench: design").unwrap();
+    assert!(
+        own.contains("| `shop` → `orders` |") && !section.contains("| Call |") && section.contains("| Store |"),
+        "{text}"
+    );
 }

@@ -238,7 +238,7 @@ fn the_rule_on_zones_names_the_fault_and_mends_it() {
         let words: Vec<&str> = finding.fixes.iter().map(|f| &*f.text).collect();
         assert_eq!(
             words,
-            ["state the placement of all 5: eu/a, eu/b, eu/c, eu/a, eu/b", "use as many replicas as zones: voters = 3"]
+            ["state the placement of all 5: eu/a, eu/b, eu/c, eu/a, eu/b", "use as many replicas as zones: 3"]
         );
         for fix in &finding.fixes {
             let mut after = before.clone();
@@ -317,7 +317,8 @@ fn a_stated_utilisation_does_not_hide_what_arrives() {
     let fixes = check_brief(&before, None).open.into_iter().find(|f| f.rule.id == "OVL-02").unwrap().fixes;
     let edits: Vec<_> = fixes.iter().filter(|f| !f.edits.is_empty()).collect();
     assert!(
-        edits[0].text.starts_with("remove util_peak") && edits[1].text.ends_with("state a capacity of 3000/s"),
+        edits[0].text.starts_with("remove the stated utilisation")
+            && edits[1].text.ends_with("state a capacity of 3000/s"),
         "{edits:?}"
     );
     for fix in edits {

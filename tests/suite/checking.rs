@@ -128,7 +128,8 @@ fn an_open_point_names_its_threshold_and_its_answer_and_the_answer_settles_it() 
         "{out}"
     );
     assert!(check("capacity = \"2600/s\"").no().starts_with("error RTY-04: "));
-    assert!(check("capacity = \"2800/s\"").ok().contains("advice RTY-04: "));
+    let settled = check("capacity = \"2800/s\"").ok();
+    assert!(settled.contains("Advice: ") && !settled.contains("RTY-04"), "{settled}");
 }
 
 #[test]

@@ -289,13 +289,11 @@ fn an_open_point_that_becomes_an_error_is_a_new_finding() {
 fn the_demo_shows_one_mistake_its_fix_and_a_document() {
     let w = Sandbox::new();
     let text = w.run(&["demo", "--out", "here"]).ok();
-    for part in
-        ["1. Questions", "2. Calculated numbers", "3. Findings", "4. The suggested fix", "5. The exported document"]
-    {
+    for part in ["1. Risks", "2. Goals", "3. After the fix of RTY-02", "4. The exported document"] {
         assert!(text.contains(part), "{part}: {text}");
     }
     assert!(text.contains(MISTAKE) && text.contains("9x -> 3x"), "{text}");
-    let opening = text.split("1. Questions").next().unwrap_or_default();
+    let opening = text.split("2. Goals").next().unwrap_or_default();
     assert!(opening.contains("up to 9 calls") && opening.contains("fix: retry only at orders-payments"), "{text}");
     assert_eq!(w.read("here/demo.brief.toml"), DEMO);
     assert!(w.read("here/demo.md").starts_with("---\ndsbench: 2\n"));

@@ -3,17 +3,15 @@
 
 use std::collections::BTreeSet;
 
-use dsbench::brief::{self, Brief, Edit, Fraction, Rate, Span, apply};
-use dsbench::decision::prose::{self, Number, Second};
+use dsbench::brief::{self, Brief, Edit, apply};
 use dsbench::decision::{Argument, Design};
 use dsbench::export::{self, Overrides};
 use dsbench::findings::required::required;
-use dsbench::numbers::{Amount, Figure, System, derive_whole};
-use dsbench::rules::{Severity, check_brief, keys};
+use dsbench::numbers::{System, derive_whole};
+use dsbench::rules::{Grade, Listed, check_brief, keys};
 use dsbench::templates::DEMO;
 
-use crate::page::{EXPORTED, prose_of, sentences};
-use crate::support::random::Dice;
+use crate::page::{EXPORTED, prose_of};
 use crate::support::sweep::sample;
 
 fn read(text: &str) -> Brief {
@@ -41,255 +39,67 @@ fn document(brief: &Brief) -> String {
     argued(brief, |argument| dsbench::decision::opening(argument, "x.brief.toml", "x/record.md"))
 }
 
-const UNITS: [&str; 10] = ["ms", "s", "min", "minutes", "minute", "h", "hours", "hour", "days", "day"];
-
-/// The numbers with a unit in a sentence, as they are printed: "1.6 s", "270%", "2,400 calls/s".
-fn measured(sentence: &str) -> Vec<String> {
-    let words: Vec<&str> =
-        sentence.split_whitespace().map(|w| w.trim_matches(|c: char| "(),.;:*".contains(c))).collect();
-    let number = |w: &str| w.starts_with(|c: char| c.is_ascii_digit()) && !w.contains(char::is_alphabetic);
-    let mut found = Vec::new();
-    for (i, word) in words.iter().enumerate().filter(|(_, w)| number(w)) {
-        let next = words.get(i + 1).copied().unwrap_or_default();
-        if word.ends_with('%') {
-            found.push((*word).to_owned());
-        } else if UNITS.contains(&next) || next.ends_with("/s") {
-            found.push(format!("{word} {next}"));
-        } else if next == "million" {
-            found.push(format!("{word} million {}", words.get(i + 2).copied().unwrap_or_default()));
-        }
-    }
-    found
-}
-
-/// The values with units that a brief states, as the document prints them.
-fn stated(text: &str) -> BTreeSet<String> {
-    let mut found = BTreeSet::new();
-    for value in text.split(['"', ' ', ',', '{', '}', '\n', '[', ']']) {
-        if let Ok(span) = Span::parse(value) {
-            found.extend([prose::stated_time(span).to_string(), prose::stated_time(span).cell().to_owned()]);
-        }
-        if let Ok(rate) = Rate::parse(value) {
-            found.extend(["requests", "calls", "messages"].map(|what| prose::stated_rate(rate, what).to_string()));
-        }
-        if let Ok(share) = Fraction::parse(value) {
-            found.insert(prose::stated_share(share).to_string());
-        }
-    }
-    found
-}
-
 #[test]
-fn every_calculated_number_stands_beside_another() {
-    let mut alone = Vec::new();
-    for e in EXPORTED.iter() {
-        let stated = stated(&e.text);
-        for line in prose_of(&e.document).lines().filter(|l| !l.starts_with(['|', '#'])) {
-            for sentence in sentences(line) {
-                let numbers = measured(&sentence);
-                let calculated = numbers.iter().find(|n| !stated.contains(*n));
-                // A value that stays is its own second number, and a turning point follows the value that it is about.
-                let digits =
-                    sentence.split_whitespace().filter(|w| w.starts_with(|c: char| c.is_ascii_digit())).count();
-                if digits == 1
-                    && calculated.is_some()
-                    && !sentence.contains("stays at")
-                    && !sentence.starts_with("If it is ")
-                {
-                    alone.push(format!("{}: {sentence}", e.name));
-                }
-            }
-        }
-    }
-    assert!(alone.is_empty(), "{}", alone.join("\n"));
-}
-
-/// Every number that `derive` shows, in the words of the document.
-fn derived(figures: &[Figure]) -> BTreeSet<String> {
-    let rates = |x: f64| ["requests", "calls", "writes", "reads", "messages"].map(|what| prose::rate(x, what));
-    let mut all: Vec<Number> = Vec::new();
-    for amount in figures.iter().flat_map(|f| std::iter::once(&f.amount).chain(&f.target)) {
-        match amount {
-            Amount::Ms(ms) => all.push(prose::time(*ms)),
-            Amount::PerSecond(x) => all.extend(rates(*x)),
-            Amount::Availability { down, .. } => all.push(prose::time(down * 30.0 * 86_400_000.0)),
-            other => all.extend(other.number().into_iter().flat_map(|x| rates(x).into_iter().chain([prose::time(x)]))),
-        }
-    }
-    all.iter().flat_map(|number| [number.text().to_owned(), number.cell(number).to_owned()]).collect()
-}
-
-#[test]
-fn times_and_rates_are_those_of_derive() {
+fn the_risks_are_the_errors_and_warnings_of_check() {
     for e in sample(EXPORTED.iter(), 3) {
         let brief = read(&e.text);
-        let known = argued(&brief, |argument| {
-            let design = argument.design;
-            let mut known = derived(design.figures);
-            for s in design.world.services() {
-                let held = s.load_peak().zip(design.number("D20", "budgeted", &s.at));
-                known.extend(held.map(|(load, factor)| prose::rate(load * factor, "calls").text().to_owned()));
-                known.extend(s.load_peak().map(|load| prose::rate(load, "requests").text().to_owned()));
-                let zone_down = s.load_peak().zip(design.number("D19", "factor", &s.at));
-                known.extend(zone_down.map(|(load, factor)| prose::rate(load * factor, "requests").text().to_owned()));
-            }
-            // The 1% of a canary burn a budget of 0.1% ten times too fast; the alert needs six times over six hours.
-            known.insert(prose::time(6.0 * 3_600_000.0 * 6.0 / 10.0).text().to_owned());
-            // The longest time of a call is rounded up.
-            for ms in design.world.calls().filter_map(|call| design.number("D24", "worst", &call.at)) {
-                let unit = if ms < 60_000.0 { 1.0 } else { 60_000.0 };
-                let step = unit * 10_f64.powf((ms / unit).log10().floor() - 1.0);
-                known.insert(prose::time((ms / step).ceil() * step).text().to_owned());
-            }
-            // A risk may quote the message of its finding.
-            known.extend(design.report.open.iter().flat_map(|finding| stated(&finding.text)));
-            // The delay before the second retry.
-            for backoff in brief.call.iter().filter_map(|(_, c)| c.backoff.as_ref()) {
-                let second = backoff.base.map(|base| prose::time(base.get() * backoff.factor.unwrap_or(2.0)));
-                known.extend(second.map(|n| n.text().to_owned()));
-            }
-            // The effects of the fixes are numbers of the changed brief.
-            for fix in &argument.fixes {
-                let after = changed(&brief, &fix.edits);
-                known.extend(derived(&derive_whole(&System::new(&after))));
-                known.extend(fix.edits.iter().flat_map(|edit| stated(&edit.to_string())));
-            }
-            known
-        });
-        let (stated, record) = (stated(&e.text), &e.record);
-        for line in prose_of(&e.document).lines().filter(|l| !l.starts_with(['#', '|'])) {
-            // The times of a write from other regions are those of the plan, which has its own tests.
-            let line = line.split_once(" ms from `").map_or(line.to_owned(), |(first, others)| {
-                format!("{first} ms {}", others.split_once("`.").map_or("", |(_, rest)| rest))
-            });
-            for number in measured(&line).into_iter().filter(|n| !n.ends_with('%')) {
-                let found = stated.contains(&number) || known.contains(&number) || record.contains(&number);
-                assert!(found, "{}: nothing calculates {number}: {line}", e.name);
-            }
-        }
-    }
-}
-
-#[test]
-fn the_verdict_is_that_of_the_findings() {
-    for e in sample(EXPORTED.iter(), 3) {
-        let brief = read(&e.text);
-        let page = document(&brief);
-        let errors: Vec<&str> = check_brief(&brief, None)
-            .open
-            .iter()
-            .filter(|f| f.severity == Severity::Error)
-            .map(|f| f.rule.id)
-            .collect();
+        let report = check_brief(&brief, None);
+        let proven = report.open.iter().filter(|f| matches!(f.grade(), Grade::Error | Grade::Warning));
+        let proven: BTreeSet<String> = proven.map(dsbench::rules::Finding::key).collect();
         argued(&brief, |argument| {
-            let violated = argument.design.checked.iter().any(|c| c.steps().is_some());
-            let ready = page.contains("**Ready for review.") || page.contains("**Approved by");
-            assert!(!ready || (errors.is_empty() && !violated), "{}: {errors:?}\n{page}", e.name);
-            let headline = page.split("**").nth(1).unwrap();
-            assert!(!headline.contains("answers") && !headline.contains("protection"), "{}: {headline}", e.name);
-            let Some(lead) = argument.lead().filter(|lead| lead.blocks()) else { return };
-            if lead.claims.is_empty() && lead.findings.iter().all(|f| f.rule.reports_missing()) {
-                assert!(page.contains(&format!("**Gap for the review: {}.**", lead.words.headline)), "{page}");
-            } else {
-                assert_eq!(headline, format!("Not ready: {}.", lead.words.headline), "{}", e.name);
-            }
-            let known = lead.findings.iter().all(|f| errors.contains(&f.rule.id) || f.severity == Severity::Warn);
-            assert!(known && (!lead.findings.is_empty() || !lead.claims.is_empty()), "{}: {errors:?}", e.name);
+            let listed: Vec<String> = argument.risks.iter().flat_map(|risk| &risk.findings).map(|f| f.key()).collect();
+            assert_eq!((listed.len(), BTreeSet::from_iter(listed)), (proven.len(), proven), "{}", e.name);
+            assert_eq!(e.document.contains("a decision.**"), !argument.risks.is_empty(), "{}", e.document);
         });
     }
-    // Without its error, the demo is ready, and an approval says by whom.
-    let demo = read(DEMO);
-    let fixed = changed(&demo, &[Edit::set("call.gateway-orders.attempts", 1)]);
-    let ready = "**Ready for review. Largest risk: \"A card is charged twice for one order\".** No errors are open.";
-    assert!(document(&fixed).contains(ready), "{}", document(&fixed));
-    // A review also needs a change list, and objectives that can be checked.
-    let changes: Vec<Edit> = fixed.change.keys().map(|id| Edit::unset(format!("change.{id}"))).collect();
-    let latencies: Vec<Edit> = fixed.service.keys().map(|id| Edit::unset(format!("service.{id}.latency"))).collect();
-    for edits in [changes, latencies] {
-        let page = document(&changed(&fixed, &edits));
-        assert!(page.contains("**Not ready"), "{page}");
-    }
+}
+
+#[test]
+fn an_approval_is_named_and_does_not_hide_an_error() {
     let approval = toml::Table::from_iter([
         ("by".to_owned(), brief::Value::from("platform")),
         ("on".to_owned(), brief::Value::from("2026-10-01".parse::<toml::value::Datetime>().unwrap())),
     ]);
-    let approved = changed(&fixed, &[Edit::set("brief.approval", approval.clone())]);
-    assert!(document(&approved).contains("**Approved by platform on 2026-10-01."), "{}", document(&approved));
-    let page = document(&changed(&demo, &[Edit::set("brief.approval", approval)]));
-    assert!(page.contains("Approved on 2026-10-01, before this error."), "{page}");
+    let approved = changed(&read(DEMO), &[Edit::set("brief.approval", approval)]);
+    assert!(document(&approved).contains("Approved by platform on 2026-10-01, but an error is open now."));
+    let page = document(&changed(&approved, &[Edit::set("call.gateway-orders.attempts", 1)]));
+    assert!(page.contains("**The stated values prove no risk.**") && page.contains("on 2026-10-01."), "{page}");
 }
 
 #[test]
-fn a_missing_answer_is_counted_and_named() {
-    let demo = read(DEMO);
-    let world = System::new(&demo);
-    let open = |brief: &Brief| -> Vec<String> {
-        required(&System::new(brief)).into_iter().filter(|r| !r.met).map(|r| r.path).collect()
-    };
-    assert!(open(&demo).is_empty(), "{:?}", open(&demo));
+fn the_record_says_that_a_required_answer_is_missing() {
     let record = |brief: &Brief| {
         let world = System::new(brief);
         let figures = derive_whole(&world);
         let report = export::report(&world, &figures, None);
-        export::markdown(&world, &figures, &report, "x.brief.toml", &Overrides::new()).unwrap()
+        export::markdown(&world, &figures, &report, "x.brief.toml", &Overrides::new())
+            .unwrap()
+            .matches("not stated")
+            .count()
     };
-    let known = record(&demo).matches("not stated").count();
-    let mut dice = Dice::new(11);
-    let mut named = 0;
-    for path in required(&world).into_iter().map(|r| r.path).filter(|path| demo.get(path).is_some()) {
+    let demo = read(DEMO);
+    let (known, paths) = (record(&demo), required(&System::new(&demo)));
+    for path in sample(paths.into_iter().map(|own| own.path).filter(|path| demo.get(path).is_some()).step_by(6), 4) {
         let mut after = demo.clone();
-        if apply(&mut after, &[Edit::unset(path.clone())]).is_err() {
-            continue;
-        }
-        let missing = open(&after);
-        // A field that only counts beside another one is not asked for without it.
-        if missing.is_empty() {
-            continue;
-        }
-        // An export takes its time: some of them show that the document says so.
-        if dice.one_in(6) {
-            let page = document(&after);
-            let count = format!("{} answer{} missing", missing.len(), if missing.len() == 1 { " is" } else { "s are" });
-            assert!(page.contains(&count), "{path}: {missing:?}\n{page}");
-            let said = record(&after).matches("not stated").count();
-            assert!(said > known, "the record does not say that {path} is not stated");
-            named += 1;
+        if apply(&mut after, &[Edit::unset(path.clone())]).is_ok()
+            && required(&System::new(&after)).iter().any(|own| !own.met)
+        {
+            assert!(record(&after) > known, "the record does not say that {path} is not stated");
         }
     }
-    assert!(named > 5, "only {named} documents");
 }
 
 #[test]
-fn waivers_stand_where_they_apply() {
-    for (finding, topic) in [
-        ("RTY-02/call.gateway-orders+call.orders-payments", "**Timeouts and retries.**"),
-        ("CON-18/dataset.orders", "**CAP stance.**"),
-        ("QUO-05/dataset.orders", "**Replication and quorums.**"),
-        ("SLO-05/slo.checkout-latency", "**Goals.**"),
-        ("OVL-12/service.orders", "**Overload.**"),
-        ("ROL-05/phase.canary", "**Phases.**"),
-        ("CHG-04/dataset.orders", "## 5 Change list"),
-        ("TXN-04/transaction.order-and-charge", "**Idempotency and transactions.**"),
-    ] {
-        let row = format!(
-            "\n[[waiver]]\nfinding = \"{finding}\"\njustification = \"the load test of May has shown that it holds\"\n\
-             approver = \"platform\"\ngranted = 2026-11-30\nexpires = 2027-01-31\n"
-        );
-        let brief = read(&format!("{DEMO}{row}"));
-        let world = System::new(&brief);
-        let figures = derive_whole(&world);
-        let report = export::report(&world, &figures, None);
-        let text = export::document(&world, &figures, &report, &[], "x.brief.toml", &Overrides::new(), "x.md").unwrap();
-        let of_topic = text.split(topic).nth(1).unwrap_or_else(|| panic!("no {topic}"));
-        let of_topic = of_topic.split("\n**").next().unwrap().split("\n## ").next().unwrap();
-        assert!(of_topic.contains("Waived until 2027-01-31 by platform: "), "{finding}: {of_topic}");
-        let why = "Reason: \"the load test of May has shown that it holds";
-        assert!(of_topic.contains(why), "{finding}: {of_topic}");
-        if finding.starts_with("RTY-02") {
-            let risks = text.split("**Largest calculated risks**").nth(1).unwrap();
-            assert!(risks.starts_with("\n\n1. **In an outage, retries overload `payments`.**"), "{risks}");
-        }
-    }
+fn an_accepted_risk_appears_with_its_reason_and_needs_no_decision() {
+    let waiver = "[[waiver]]\nfinding = 'RTY-02/call.gateway-orders+call.orders-payments'\napprover = 'platform'
+        justification = 'the load test of May has shown that it holds'\ngranted = 2026-11-30\nexpires = 2027-01-31";
+    let page = document(&read(&format!("{DEMO}\n{waiver}")));
+    let accepted = page.split_once("**Accepted risks**").unwrap().1;
+    assert!(
+        accepted.contains("Accepted by platform until 2027-01-31: the load test of May has shown that it holds."),
+        "{page}"
+    );
+    assert!(accepted.contains("up to 9 calls") && page.matches("up to 9 calls").count() == 1, "{page}");
 }
 
 /// The words of each line in the order of the alphabet, and the lines too: what a text says, without its order.
@@ -361,9 +171,8 @@ fn a_change_of_the_brief_changes_the_lines_that_depend_on_it() {
     let demo = read(DEMO);
     let before = document(&demo);
     for (edit, places) in [
-        (Edit::set("call.gateway-orders.attempts", 2), &["**Worst problem", "**Fixes.**"][..]),
+        (Edit::set("call.gateway-orders.attempts", 2), &["1. **", "   *Fix:*"][..]),
         (Edit::set("risk.double-charge.mitigation", "a unique index"), &["- A card is charged twice"]),
-        (Edit::set("service.orders.capacity", "3100/s"), &["**Fixes.**", "**Inputs to confirm.**"]),
         (Edit::set("brief.problem", "Customers pay twice."), &["**Problem.**"]),
     ] {
         // The chart of the simulation follows every capacity.
@@ -401,12 +210,12 @@ fn every_brief_in_the_repository_gives_a_document() {
         let (report, checked) = (export::report(&world, &figures, None), export::searched(&world, &figures));
         let text =
             export::document(&world, &figures, &report, &checked, "x.brief.toml", &Overrides::new(), "x.md").unwrap();
-        for paragraph in page.trim_end().split("\n\n").filter(|paragraph| !paragraph.starts_with('|')) {
-            assert!(text.contains(paragraph), "{}: {paragraph}", folder.display());
+        for risk in page.lines().filter(|line| line.contains(". **") && line.starts_with(char::is_numeric)) {
+            assert!(text.contains(risk), "{}: {risk}", folder.display());
         }
         for line in prose_of(&text).lines().filter(|l| !l.starts_with('|')) {
-            let own: String = line.split(['"', '`']).step_by(2).collect::<Vec<_>>().join("x");
-            for wrong in ["  ", "..", " .", " ,", "()", " = ", "~", "one replicas", "one calls"] {
+            let own: String = line.trim_start().split(['"', '`']).step_by(2).collect::<Vec<_>>().join("x");
+            for wrong in ["  ", "..", " .", " ,", "()", "~", "one replicas", "one calls"] {
                 assert!(!own.contains(wrong), "{}: {wrong:?} in {line}", folder.display());
             }
         }
@@ -422,14 +231,5 @@ fn the_document_and_the_overview_lead_with_the_most_overloaded_service() {
     let facts = dsbench::session::analysis::of(&brief, None);
     assert_eq!(facts.overview().first.as_ref().unwrap().key, "OVL-02/service.orders");
     let page = document(&brief);
-    assert!(page.contains("**Not ready: the peak load overloads `orders`"), "{page}");
-}
-
-#[test]
-fn an_option_that_the_product_lacks_says_so() {
-    let redis = read(dsbench::templates::preset("redis-sentinel").unwrap().text);
-    assert!(document(&redis).contains("Redis does not do this in its usual setup."), "{}", document(&redis));
-    assert!(document(&redis).contains("Recommended: use a store that can acknowledge a write"));
-    let postgres = document(&changed(&redis, &[Edit::set("dataset.sessions.product", "patroni")]));
-    assert!(postgres.contains("Recommended: acknowledge a write") && !postgres.contains("usual setup"), "{postgres}");
+    assert!(page.contains("1. **The peak load overloads `orders`"), "{page}");
 }

@@ -35,81 +35,59 @@ fn row<'a>(document: &'a str, with: &str) -> &'a str {
         .unwrap_or_else(|| panic!("{with}\n{document}"))
 }
 
+/// The first word of the result of a goal.
+fn state(document: &str, target: &str) -> String {
+    let result = row(document, target).split('|').nth(3).unwrap().trim();
+    result.split([':', ' ', '.']).next().unwrap().to_owned()
+}
+
 #[test]
-fn a_key_prevents_a_second_effect_only_where_that_promise_is_kept() {
+fn a_key_prevents_a_second_effect_only_where_it_is_stored_with_the_effect() {
     let kept = SHOP.replace(r#"mode = "keyed""#, r#"mode = "keyed", atomic_with_effect = true, window = "30d""#);
-
     let (open, kept) = (exported(&with(SHOP)), exported(&with(&kept)));
-
-    assert!(row(&open, "1. `web` to `orders`").contains("not stated: the atomic storage of the key"), "{open}");
-    assert!(!open.contains("is not stored together"), "{open}");
-    assert!(row(&kept, "1. `web` to `orders`").contains("prevents a second effect"), "{kept}");
+    assert!(row(&open, "call from `web` to `orders`").contains("the atomic storage of the key"), "{open}");
+    assert_eq!([&open, &kept].map(|text| state(text, "call from `web` to `orders`")), ["Open", "Kept"]);
 }
 
 #[test]
 fn a_key_that_expires_before_the_last_redelivery_keeps_no_promise() {
-    let state = |retention: &str| {
+    let after = |retention: &str| {
         let key = "idempotency = { mode = 'keyed', atomic_with_effect = true, window = '30d' }";
         let call = format!(
             "service.post.external = true\ncall.send = {{ from = 'mail', to = 'post', timeout = '1s', {key} }}"
         );
         let text = SHOP.replace("rate_out =", &format!("max_age = '{retention}', rate_out ="));
-        row(&exported(&with(&format!("{text}{call}"))), "call from mail to post")
-            .split('|')
-            .nth(2)
-            .unwrap()
-            .trim()
-            .to_owned()
+        state(&exported(&with(&format!("{text}{call}"))), "call from `mail` to `post`")
     };
 
-    assert_eq!(["7d", "60d"].map(state), ["kept", "**broken**"]);
+    assert_eq!(["7d", "60d"].map(after), ["Kept", "**Broken**"]);
 }
 
 #[test]
-fn a_phase_says_whether_an_alert_or_its_gate_notices_a_failure() {
+fn a_phase_costs_the_error_budget_until_an_alert_or_its_gate_stops_it() {
     let phase = |id: &str, share: &str| {
         format!("phase.{id} = {{ share = '{share}', bake = '30min', rollback = {{ time = '1min' }} }}\n")
     };
 
     let document = exported(&with(&format!("{SHOP}{}{}", phase("few", "1%"), phase("all", "100%"))));
 
-    assert!(row(&document, "`few`").contains("30 min (exit gate)"), "{document}");
-    assert!(row(&document, "`all`").contains("52 s (burn-rate alert)"), "{document}");
-}
-
-#[test]
-fn no_service_is_called_the_busiest_of_equals() {
-    let unequal = SHOP.replacen("40%", "50%", 1);
-
-    let (equal, unequal) = (exported(&with(SHOP)), exported(&with(&unequal)));
-
-    assert!(equal.contains("no service runs above 40%") && !equal.contains("highest utilisation"), "{equal}");
-    assert!(unequal.contains("`web` has the highest utilisation: 50%"), "{unequal}");
+    // 1% for 30 + 1 min, and all for 52 s + 1 min, of 43.2 min.
+    assert!(row(&document, "`few`").contains("| 0.72% of the error budget"), "{document}");
+    assert!(row(&document, "`all`").contains("| 4.3% of the error budget"), "{document}");
 }
 
 #[test]
 fn the_replicas_of_a_broker_decide_whether_the_loss_of_a_zone_is_tolerated() {
-    let state = |answer: Option<&str>| {
+    let after = |answer: Option<&str>| {
         let w = with(SHOP);
         if let Some(answer) = answer {
             let answers = format!(r#"{{"answers": {{"How are the messages in kafka replicated?": "{answer}"}}}}"#);
             w.run_with(&["answer", "shop.brief.toml", "-"], &answers).ok();
         }
-        let document = exported(&w);
-        row(&document, "tolerates the loss of one zone").split('|').nth(2).unwrap().trim().to_owned()
+        state(&exported(&w), "The loss of one zone")
     };
 
-    assert_eq!([None, Some("Three replicas"), Some("One instance")].map(state), ["open", "kept", "**broken**"]);
-}
-
-#[test]
-fn the_title_is_not_about_the_store_of_a_lock() {
-    let etcd =
-        "dataset.etcd = { product = 'etcd', class = 'identity', replication = { scheme = 'raft', replicas = 5 } }";
-
-    let document = exported(&with(&format!("{}{etcd}", SHOP.replace("money", "user_content"))));
-
-    assert!(document.contains("`db` has three replicas in three zones"), "{document}");
+    assert_eq!([None, Some("Three replicas"), Some("One instance")].map(after), ["Open", "Kept", "**Broken**"]);
 }
 
 #[test]
@@ -139,29 +117,15 @@ fn plan_without_flags_takes_the_only_brief() {
 
 const PROVIDER: &str = "service.psp = { external = true, availability = '99.99%' }\n";
 
-/// The arrows of the sequence diagram of a payment with these saga steps, as `from>to`.
-fn arrows_of_saga(steps: &str) -> Vec<String> {
-    let call = "call.charge = { from = 'orders', to = 'psp', timeout = '500ms' }";
-    let saga = format!(
-        "transaction.pay = {{ protocol = 'saga_orchestrated', participants = ['orders', 'psp'], steps = [{steps}] }}"
-    );
-    let document = exported(&with(&format!("{SHOP}{PROVIDER}{call}\n{saga}")));
-    let name = |alias: &str| {
-        document.lines().find_map(|line| line.trim().strip_prefix(&format!("participant {alias} as "))).unwrap()
-    };
-    let arrows = document.lines().filter_map(|line| line.trim().split_once(':')?.0.split_once("->>"));
-    arrows.map(|(from, to)| format!("{}>{}", name(from), name(to))).collect()
-}
-
 #[test]
-fn the_sequence_diagram_follows_the_steps_of_a_saga_or_is_left_out() {
-    let [intent, charge, credit] = [("intent", "orders"), ("charge", "psp"), ("credit", "orders")]
-        .map(|(id, on)| format!("{{ id = '{id}', on = '{on}' }}"));
-
-    assert_eq!(arrows_of_saga(&format!("{charge}, {credit}")), ["web>orders", "orders>psp", "orders>db"]);
-    let all = arrows_of_saga(&format!("{intent}, {charge}, {credit}"));
-    assert_eq!(all, ["web>orders", "orders>db", "orders>psp", "orders>db"]);
-    assert_eq!(arrows_of_saga("{ id = 'intent' }, { id = 'charge' }"), [""; 0]);
+fn a_saga_shows_its_steps_in_order_with_their_compensations() {
+    let steps = "[{ id = 'hold', compensation = 'release the stock' }, { id = 'charge' }]";
+    let saga = format!(
+        "protocol = 'saga_orchestrated', participants = ['orders', 'psp'], steps = {steps}, pivot_step = 'charge'"
+    );
+    let document = exported(&with(&format!("{SHOP}{PROVIDER}transaction.pay = {{ {saga} }}")));
+    let steps = "| `hold` (undone by: release the stock), `charge` (no way back after it) |";
+    assert!(row(&document, "orchestrated saga").ends_with(steps), "{document}");
 }
 
 /// The output of `check` for a consumer whose provider keeps its keys for this long.

@@ -38,16 +38,16 @@ const LAYERS: &[(&str, &str)] = &[
     ("diagnose", "brief system numbers traces"),
     ("coverage", "brief system rules promises"),
     ("whatif", "templates brief system numbers rules"),
-    ("assessment", "flows templates brief system numbers simulation rules promises plan questions model_check/claims"),
-    ("scan", "brief system rules secrets import assessment"),
     (
-        "decision",
-        "brief formulas model_check/models system numbers simulation rules promises model_check/claims assessment",
+        "assessment",
+        "flows templates brief formulas system numbers simulation rules promises plan questions model_check/claims",
     ),
+    ("scan", "brief system rules secrets import assessment"),
+    ("decision", "brief formulas system numbers simulation rules promises model_check/claims assessment"),
     (
         "export",
         "flows brief formulas model_check/models system numbers reference rules promises questions diagnose coverage \
-         model_check/claims assessment decision map plan",
+         model_check/claims simulation assessment decision map plan",
     ),
     ("generate", "brief formulas model_check/models system numbers rules assessment decision export"),
     ("review/handoff", "brief model_check/models system numbers rules promises coverage model_check/claims"),

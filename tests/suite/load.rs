@@ -32,7 +32,7 @@ fn the_check_the_map_and_the_document_agree() {
         world.run(&["export", "a.brief.toml", "--with", "svg"]).ok();
         let (map, document) = (world.read("docs/a/calls.svg"), world.read("docs/a.md"));
         assert!(map.contains(share) && !map.contains("500%"), "{map}");
-        assert!(document.contains(&format!("utilisation: {share} of its capacity")), "{document}");
+        assert!(document.contains("The peak load overloads `index`") == is_overloaded, "{document}");
     }
 }
 

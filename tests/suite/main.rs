@@ -33,6 +33,7 @@ mod diagnose;
 mod diagnose_cli;
 mod document;
 mod document_claims;
+mod examples;
 mod explore;
 mod export;
 #[cfg(feature = "tui")]
@@ -107,6 +108,7 @@ mod rule_edges;
 mod rule_edges_running;
 mod rule_keys;
 mod rule_pages;
+mod rule_texts;
 mod rules;
 mod rules_flow;
 #[cfg(feature = "tui")]

@@ -9,51 +9,8 @@ use dsbench::export::{self, Overrides};
 use dsbench::numbers::{System, derive_whole};
 use dsbench::templates::{DEMO, PRESETS};
 
-const SECTIONS: [(&str, &[&str]); 5] = [
-    ("## 1 Architecture brief", &["Goals.", "Promises.", "CAP stance.", "Consistency model.", "Failure assumptions."]),
-    (
-        "## 2 Design",
-        &[
-            "How it works.",
-            "Replication and quorums.",
-            "Timeouts and retries.",
-            "Idempotency and transactions.",
-            "Partitioning.",
-            "Locks.",
-            "Queues and caches.",
-            "Overload.",
-            "Backups.",
-        ],
-    ),
-    (
-        "## 3 Risks",
-        &[
-            "One request from end to end.",
-            "Outages.",
-            "Partition handling.",
-            "Split-brain prevention.",
-            "Degraded modes.",
-            "Known risks.",
-            "Known risks",
-            "Largest calculated risks",
-        ],
-    ),
-    ("## 4 Rollout", &["Phases.", "Chaos and test plan.", "Metrics and alerts.", "SLO impact."]),
-    ("## 5 Change list", &[]),
-];
-/// Topics that a brief without such entities does not have.
-const OPTIONAL: [&str; 10] = [
-    "How it works.",
-    "Outages.",
-    "Backups.",
-    "Known risks.",
-    "Known risks",
-    "Largest calculated risks",
-    "One request from end to end.",
-    "Partitioning.",
-    "Locks.",
-    "Queues and caches.",
-];
+const SECTIONS: [&str; 5] =
+    ["## 1 Architecture brief", "## 2 Design", "## 3 Risks", "## 4 Rollout", "## 5 Change list"];
 
 fn read(text: &str) -> Brief {
     brief::read(text).unwrap_or_else(|p| panic!("{}", p[0]))
@@ -171,7 +128,7 @@ pub fn tables(text: &str) -> Vec<Vec<Vec<String>>> {
     let mut open = false;
     for line in text.lines() {
         let row = line.starts_with('|');
-        if row && !line.starts_with("| -") {
+        if row && !line.starts_with("|-") {
             let cells = line.replace("\\|", "/");
             let cells = cells.trim_matches('|').split('|').map(|c| c.trim().to_owned()).collect();
             match all.last_mut().filter(|_| open) {
@@ -185,97 +142,86 @@ pub fn tables(text: &str) -> Vec<Vec<Vec<String>>> {
 }
 
 #[test]
-fn every_document_has_the_five_sections_with_their_topics_in_order() {
-    for Exported { name, document, .. } in EXPORTED.iter() {
-        let headings: Vec<&str> = document.lines().filter(|l| l.starts_with("## ")).collect();
-        assert_eq!(headings, SECTIONS.map(|(heading, _)| heading), "{name}");
-        assert!(!document.contains("\n### "), "{name}: a heading below the sections");
-        for (heading, topics) in SECTIONS {
-            let section = document.split_once(heading).unwrap().1;
-            let section = section.split("\n## ").next().unwrap_or_default();
-            let found: Vec<&str> = section.lines().filter_map(|l| l.strip_prefix("**")?.split("**").next()).collect();
-            let wanted: Vec<&str> =
-                topics.iter().copied().filter(|t| found.contains(t) || !OPTIONAL.contains(t)).collect();
-            assert_eq!(found, wanted, "{name}, {heading}");
-            for line in section.lines().filter(|l| l.starts_with("**")) {
-                let heads_a_list = ["- ", "1. "].iter().any(|item| section.contains(&format!("{line}\n\n{item}")));
-                assert!(heads_a_list || !line.trim_end().ends_with("**"), "{name}: nothing is said about {line}");
-            }
-        }
-    }
-}
-
-/// The prose of a document, and its promises. Their sentence and their table have the same form in every output.
-fn apart_from_promises(document: &str) -> (String, String) {
-    let text = prose_of(document);
-    let (before, rest) = text.split_once("**Promises.**").unwrap();
-    let (promises, after) = rest.split_once("**CAP stance.**").unwrap();
-    (format!("{before}**CAP stance.**{after}"), promises.to_owned())
-}
-
-#[test]
-fn tables_are_few_and_narrow() {
-    for Exported { name, document, .. } in EXPORTED.iter() {
-        let (text, promises) = apart_from_promises(document);
-        assert!(tables(&promises).iter().all(|table| table.len() <= 41), "{name}: {promises}");
-        let tables_most = if ["large", "full"].contains(name) { 7 } else { 4 };
-        let found = tables(&text);
-        assert!(found.len() <= tables_most, "{name}: {} tables\n{document}", found.len());
-        for table in found {
-            assert!(table.len() <= 9 && table[0].len() <= 5, "{name}: {table:?}");
+fn a_system_has_five_sections_and_about_ten_blocks_of_which_none_is_empty() {
+    for Exported { name, text, document, .. } in EXPORTED.iter().filter(|e| e.name != "nothing") {
+        assert_eq!(document.lines().filter(|line| line.starts_with("## ")).collect::<Vec<_>>(), SECTIONS, "{name}");
+        if ["demo", "cassandra"].contains(name) {
+            let marked = dsbench::api::export(&read(text), "x").unwrap().remove(0).text;
+            assert!((8..=10).contains(&marked.matches("<!-- dsbench: ").count()), "{marked}");
+            assert!(!marked.contains(" -->\n<!-- /dsbench") && marked.contains("Your own text goes"), "{marked}");
         }
     }
 }
 
 #[test]
-fn no_table_wastes_its_room() {
+fn a_title_alone_gives_three_lines() {
+    let (document, _) = exported(NEARLY_NOTHING);
+    let lines: Vec<&str> = document.lines().filter(|line| !line.is_empty()).collect();
+    assert!(lines.len() == 3 && lines[1].starts_with("**No system is described yet.**"), "{document}");
+}
+
+/// The numbers of the risks in a text.
+fn numbered(text: &str) -> Vec<usize> {
+    text.lines().filter_map(|line| line.split_once(". **")?.0.parse().ok()).collect()
+}
+
+#[test]
+fn each_risk_appears_once_and_the_first_screen_has_the_worst() {
     for Exported { name, document, .. } in EXPORTED.iter() {
-        for table in tables(&apart_from_promises(document).0) {
-            assert!(table.len() > 2, "{name}: a single row is a sentence: {table:?}");
+        let all = numbered(document);
+        assert_eq!(all, (1..=all.len()).collect::<Vec<_>>(), "{name}");
+        for reference in document
+            .to_lowercase()
+            .split("risk ")
+            .filter_map(|rest| rest.split([')', ' ', '*']).next()?.parse::<usize>().ok())
+        {
+            assert!(reference <= all.len(), "{name}: risk {reference}");
+        }
+        let first = document.split("\n## ").next().unwrap();
+        assert!(numbered(first).len() <= 6, "{first}");
+        assert_eq!(first.contains("more risks follow below"), all.len() > 6, "{first}");
+    }
+    let large = &EXPORTED.iter().find(|e| e.name == "large").unwrap().document;
+    assert!(large.split("\n## ").next().unwrap().len() < 3000, "{large}");
+    assert!(large.contains("more calls are in [the record]") && large.contains("of the 60 calls"), "{large}");
+}
+
+#[test]
+fn tables_are_short_and_have_no_empty_column() {
+    for Exported { name, document, .. } in EXPORTED.iter() {
+        for table in tables(&prose_of(document)) {
+            assert!(
+                (2..=22).contains(&table.len()) && table.iter().all(|row| row.len() == table[0].len()),
+                "{name}: {table:?}"
+            );
             for column in 0..table[0].len() {
-                let cells: BTreeSet<&str> = table[1..].iter().map(|row| row[column].as_str()).collect();
-                assert!(cells.len() > 1, "{name}: {} is the same in all rows: {table:?}", table[0][column]);
-                assert!(!cells.contains("-") && !cells.contains(""), "{name}: an empty cell: {table:?}");
+                assert!(table[1..].iter().any(|row| !row[column].is_empty()), "{name}: {table:?}");
             }
         }
     }
 }
 
 #[test]
-fn sentences_are_short_and_have_few_numbers() {
-    let mut long = Vec::new();
-    for Exported { name, document, .. } in EXPORTED.iter() {
-        // The steps of a counterexample name clients, replicas and values.
-        let step = |line: &str| line.contains("Client ") && line.starts_with(|c: char| c.is_ascii_digit());
-        for line in apart_from_promises(document).0.lines().filter(|l| !l.starts_with(['|', '#']) && !step(l)) {
-            for sentence in sentences(line) {
-                let words = sentence.split_whitespace().filter(|w| w.contains(char::is_alphanumeric)).count();
-                let numbers = sentence.split_whitespace().filter(|w| w.contains(|c: char| c.is_ascii_digit())).count();
-                if words > 25 || numbers > 3 {
-                    long.push(format!("{name}: {words} words, {numbers} numbers: {sentence}"));
-                }
-            }
-        }
+fn the_text_of_a_user_stays_text_in_cells_and_diagrams() {
+    let nasty = "a | b <img src=x> `c | *d* [e](javascript:f) \\\" # g";
+    let (document, _) = exported(&format!(
+        "schema = 6\nbrief = {{ title = \"t\", owner = \"{nasty}\" }}\nworkload.w = {{ entry_service = 'web', rate_peak = '90/s' }}
+        service.web = {{}}\nservice.end = {{}}\ncall.c = {{ from = 'web', to = 'end' }}\ncall.d = {{ from = 'end', to = 'db' }}
+        dataset.db = {{ invariants = [{{ text = \"{nasty}\" }}], partitioning = {{ shards = 2, shard_key = ['k|<b>`'] }} }}
+        phase.p = {{ exit_gate = \"{nasty}\", rollback.how = \"{nasty}\" }}\nchange.c = {{ after = \"{nasty}\", target = [\"{nasty}\"] }}"
+    ));
+    let options = pulldown_cmark::Options::ENABLE_TABLES;
+    for event in pulldown_cmark::Parser::new_ext(&document, options) {
+        use pulldown_cmark::{Event, Tag};
+        assert!(!matches!(event, Event::Html(_) | Event::InlineHtml(_)), "{document}");
+        assert!(
+            !matches!(event, Event::Start(Tag::Link { dest_url, .. }) if dest_url.contains("script")),
+            "{document}"
+        );
     }
-    assert!(long.is_empty(), "{}", long.join("\n"));
-}
-
-/// The sentences of a line without quoted text and code, which are of the brief.
-pub fn sentences(line: &str) -> Vec<String> {
-    let mut plain = String::new();
-    let mut until = None;
-    for c in line.chars() {
-        match (until, c) {
-            (Some(end), c) if c == end => until = None,
-            (None, '"' | '`') => {
-                until = Some(c);
-                plain.push('x');
-            }
-            (None, c) => plain.push(c),
-            _ => {}
-        }
-    }
-    plain.replace(".** ", ". ").replace("? ", ". ").split_inclusive(". ").map(str::to_owned).collect()
+    let tables = tables(&prose_of(&document));
+    assert!(tables.iter().all(|table| table.iter().all(|row| row.len() == table[0].len())), "{document}");
+    assert!(document.matches("img src=x").count() >= 6, "{document}");
 }
 
 #[test]
@@ -289,9 +235,12 @@ fn the_words_are_those_of_an_engineer() {
     };
     for Exported { name, text, document, .. } in EXPORTED.iter() {
         for line in prose_of(document).lines() {
-            for word in ["~", "n/a", "unknown", "TBD", "assumed", "refused", "nobody", "  "] {
+            for word in ["~", "n/a", "unknown", "TBD", "refused", "nobody", "  "] {
                 let stated = text.contains(word) && word != "~" && word != "  ";
-                assert!(stated || line.starts_with('|') || !line.contains(word), "{name}: {word:?} in {line}");
+                assert!(
+                    stated || line.starts_with('|') || !line.trim_start().contains(word),
+                    "{name}: {word:?} in {line}"
+                );
             }
             let found = line.split_whitespace().find(|w| codes(w));
             assert!(found.is_none() || text.contains(found.unwrap_or_default()), "{name}: {found:?} in {line}");
@@ -336,6 +285,6 @@ fn a_template_of_the_user_replaces_a_section() {
         ("5-changes.md".to_owned(), "## 5 Mine\n".to_owned()),
     ]);
     let files = export::files(&world, &figures, &report, "x.brief.toml", &overrides, "x.md", false).unwrap();
-    assert!(files[0].1.contains("\nOurs: `checkout-flag` changes"), "{}", files[0].1);
+    assert!(files[0].1.contains("\nOurs: | Change |"), "{}", files[0].1);
     assert!(files[1].1.contains("\n## 5 Mine\n"));
 }

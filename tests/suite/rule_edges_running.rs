@@ -191,7 +191,7 @@ fn survivors_are_counted_in_what_is_lost() {
         ],
     );
     let text = says("PRT-09", &of("region_loss", "placement = [\"eu/*\"]\nutil_peak = 0.1"));
-    assert!(text[0].contains("leaves no instance") && !text[0].contains("inf"), "{text:?}");
+    assert!(text[0].contains("runs in only 1 region") && !text[0].contains("inf"), "{text:?}");
 }
 
 #[test]

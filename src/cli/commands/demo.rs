@@ -1,22 +1,19 @@
-//! `dsbench demo`: shows the answers, numbers, findings, fix and document of an embedded example. On a terminal it
+//! `dsbench demo`: shows the goals, risks, fix and document of an embedded example. On a terminal it
 //! opens the example in the session.
 
 use crate::app::store::create_new;
 use crate::app::store::export_target::OutDir;
 use crate::app::tasks::files;
-use crate::cli::asking::known;
+use crate::cli::output::wrapped;
 use crate::cli::prelude::*;
+use crate::evaluation::assessment::risks::Risk;
+use crate::evaluation::assessment::tables::goals::goals;
 use crate::evaluation::assessment::{self, Assessment};
-use crate::evaluation::questions::{Route, State, Walk};
+use crate::evaluation::rules::Listed;
 use crate::model::brief::Date;
 use crate::model::templates::{DEMO, EXAMPLE_FILE};
 
-/// The numbers that the demo shows, in this order.
-const KEY_NUMBERS: [&str; 9] = ["D01", "D04", "D08", "D10", "D12", "D14", "D20", "D24", "D28"];
-/// The most values that are shown for one number.
-const MOST_OF_ONE: usize = 3;
-
-/// Show an example: questions, numbers, findings and the exported document
+/// Show an example: its goals, its risks, a fix and the exported document
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// Output folder; by default a new temporary folder.
@@ -34,14 +31,14 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let loaded = load(&path)?;
     let before = assessment::of(&loaded.brief, Some(today));
     let out = &mut context.out;
-    intro(&loaded, &path, &before, out)?;
-    answers(&loaded, &before, out)?;
-    numbers(&before, out)?;
-    findings(&before, out)?;
-    the_fix(&loaded, &before, today, out)?;
+    let risks = before.risks(&before.report().open);
+    intro(&loaded, &path, out)?;
+    list_risks(&before, &risks, out)?;
+    list_goals(&before, out)?;
+    the_fix(&loaded, &before, &risks, today, out)?;
     let planned = super::export::planned(&loaded, &path, &dir.path, false)?;
     let written = files::write(&planned, &dir.path, true, &mut Vec::<String>::new())?;
-    heading("5. The exported document", out)?;
+    heading("4. The exported document", out)?;
     for (file, _) in &written {
         writeln!(out, "{}", shown(file))?;
     }
@@ -104,69 +101,44 @@ fn heading(text: &str, out: &mut Out) -> io::Result<()> {
     writeln!(out, "\n{text}")
 }
 
-fn intro(loaded: &Loaded, path: &Path, facts: &Assessment, out: &mut Out) -> io::Result<()> {
+fn say(indent: usize, text: &str, out: &mut Out) -> io::Result<()> {
+    wrapped(indent, text.split(' ')).iter().try_for_each(|line| writeln!(out, "{line}"))
+}
+
+fn intro(loaded: &Loaded, path: &Path, out: &mut Out) -> io::Result<()> {
     let title = loaded.brief.brief.as_ref().and_then(|b| b.title.as_deref()).unwrap_or("Untitled");
     let title = out.paint(Style::Bold, title);
     writeln!(out, "{title}: {}", shown(path))?;
-    writeln!(out, "A shop that takes orders and charges cards, with one deliberate mistake.")?;
-    let Some((found, _)) = facts.lead(&facts.system()) else { return Ok(()) };
-    writeln!(out, "  {}", clean(found.text.lines().next().unwrap_or_default()))?;
-    found.fix.iter().try_for_each(|fix| writeln!(out, "  fix: {}", clean(&fix.text)))
+    writeln!(out, "A shop that takes orders and charges cards, with one deliberate mistake.")
 }
 
-fn answers(loaded: &Loaded, facts: &Assessment, out: &mut Out) -> Result<(), Failure> {
-    let figure = |id: &str, place: &str| facts.figure(id, place);
-    let known = known(&loaded.brief, facts, &figure);
-    let route = Route::new(&known, &Walk::default(), "quick").map_err(Failure::new)?;
-    heading("1. Questions and answers", out)?;
-    for step in route.steps.iter().filter(|s| !matches!(s.state, State::Moot(_)) && !s.is_follow_up()) {
-        let answer = step.shown_answer(&known);
-        writeln!(out, "  {}", clean(&step.text(&loaded.brief)))?;
-        let answer = if answer.is_empty() { "not stated" } else { &answer };
-        let answer = out.paint(Style::Cyan, answer);
-        writeln!(out, "    {answer}")?;
+fn list_risks(facts: &Assessment, risks: &[Risk], out: &mut Out) -> io::Result<()> {
+    heading("1. Risks", out)?;
+    let system = facts.system();
+    for risk in risks {
+        let lead = risk.lead();
+        let label = out.paint(super::check::style(lead.severity), &format!("{} {}", lead.grade().word(), lead.rule.id));
+        writeln!(out, "  {label}: {}", clean(&risk.headline(&system)))?;
+        say(4, risk.consequence(&system), out)?;
+        risk.fix.iter().try_for_each(|fix| say(4, &format!("fix: {}", fix.says()), out))?;
     }
     Ok(())
 }
 
-fn numbers(facts: &Assessment, out: &mut Out) -> io::Result<()> {
-    heading("2. Calculated numbers", out)?;
-    let mut table = Table::new();
-    for id in KEY_NUMBERS {
-        for n in facts.figures.iter().filter(|f| f.id == id).take(MOST_OF_ONE).map(assessment::number) {
-            table.row([n.id.as_str(), &n.place, &n.name, &n.value]);
-        }
+fn list_goals(facts: &Assessment, out: &mut Out) -> io::Result<()> {
+    heading("2. Goals", out)?;
+    for goal in goals(&facts.system(), &facts.figures, facts.promises()) {
+        say(2, &format!("{}: {}", goal.name, goal.target), out)?;
+        say(4, format!("{}: {}", goal.state().words(), goal.reason).trim_end_matches([':', ' ']), out)?;
     }
-    table.write(out, 2, Some((3, Style::Cyan)))?;
-    writeln!(out, "  {} in total: dsbench derive", facts.figures.len())
+    say(0, &format!("Design: {}", facts.verdict()), out)
 }
 
-fn findings(facts: &Assessment, out: &mut Out) -> io::Result<()> {
-    heading("3. Findings", out)?;
-    let (missing, others): (Vec<_>, Vec<_>) =
-        facts.report().open.iter().partition(|f| f.rule.id == crate::evaluation::rules::UNSTATED);
-    for f in others.into_iter().filter(|f| f.rule.id != crate::evaluation::rules::UNPLANNED) {
-        let word = out.paint(super::check::style(f.severity), f.severity.word());
-        writeln!(out, "  {word} {}: {}", clean(&f.key()), clean(f.rule.title))?;
-        if f.severity == crate::evaluation::rules::Severity::Error {
-            for line in f.text.lines() {
-                writeln!(out, "    {}", clean(line))?;
-            }
-        }
-    }
-    if !missing.is_empty() {
-        writeln!(out, "  error MET-02: {} required answers missing", missing.len())?;
-    }
-    Ok(())
-}
-
-/// Prints the first automatic fix and its effect.
-fn the_fix(loaded: &Loaded, before: &Assessment, today: Date, out: &mut Out) -> Result<(), Failure> {
-    let report = before.offered();
-    let fix = report.open.iter().find_map(|f| f.fixes.iter().find(|x| !x.edits.is_empty()).map(|x| (f, x)));
+/// Prints the effect of the first fix that has edits.
+fn the_fix(loaded: &Loaded, before: &Assessment, risks: &[Risk], today: Date, out: &mut Out) -> Result<(), Failure> {
+    let fix = risks.iter().find_map(|risk| Some((risk.lead(), risk.fix.as_ref().filter(|fix| !fix.edits.is_empty())?)));
     let Some((finding, fix)) = fix else { return Ok(()) };
-    heading("4. The suggested fix", out)?;
-    writeln!(out, "  {}: {}", clean(&finding.key()), clean(&fix.text))?;
+    heading(&format!("3. After the fix of {}", finding.rule.id), out)?;
     let after = loaded.edited(&fix.edits)?;
     effects::write(&assessment::difference(before, &assessment::of(&after.brief, Some(today))), out)?;
     writeln!(out, "  to apply it: dsbench fix {} --rule {}", clean(&loaded.name), finding.rule.id)?;

@@ -1,24 +1,19 @@
-//! The key decisions of a design with their reasons. A reason is found by trial: each decision is weakened by one step,
-//! and the requirement that is then violated is the reason for it.
+//! The decisions of a design for its decision records, each with the weaker variants that show its reason.
 
-use super::case::{Case, tolerance};
 use super::design::Design;
-use super::fixes::Fix;
-use super::headlines::{Headline, of_rule, rank};
-use super::prose::{self, capital, count};
-use super::risks::Risk;
+use super::prose::{self, count};
 use super::sides::{allowed, needs_quorum, session_limit};
+use super::typeset::typeset;
 use super::variants::other_system;
 use crate::evaluation::rules::Judged;
-use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary, Rule, Topic, Touches};
-use crate::model::brief::escape::{code, markdown};
+use crate::evaluation::rules::{CONTRADICTED, Finding, FindingSummary, Topic};
+use crate::model::brief::escape::code;
 use crate::model::brief::{
-    AckLevel, CapStance, Edit, FailureMode, IdempotencyMode, NoteSource, RetryOn, Scheme, Stance, TxnProtocol,
-    UnderPartition, Value,
+    AckLevel, CapStance, Edit, FailureMode, IdempotencyMode, RetryOn, Scheme, Stance, TxnProtocol, UnderPartition,
+    Value,
 };
 use crate::model::system::facts::{CallView, DatasetView, OperationView, region_of};
 use crate::model::system::{FieldRef, Provenance, System};
-use crate::order::Order;
 
 #[derive(Debug, Default)]
 pub struct Choice {
@@ -34,55 +29,21 @@ pub struct Choice {
     pub(crate) changes: bool,
     /// The fallback reason, used if weakening it violates no requirement.
     pub(crate) otherwise: String,
-    /// The requirements that weakening it violates.
-    pub reasons: Vec<String>,
 }
 
-impl Choice {
-    /// "Acknowledged writes must not be lost, and ...".
-    pub fn why(&self) -> String {
-        if self.changes {
-            return "This is the decision to change.".to_owned();
-        }
-        if let Some(stated) = &self.stated {
-            return format!("Reason: \"{}\".", markdown(stated.trim_end_matches('.')));
-        }
-        match self.reasons.as_slice() {
-            [] if self.otherwise.is_empty() => String::new(),
-            [] => format!("{}.", capital(&self.otherwise)),
-            all => format!("{}.", capital(&all.join(", and "))),
-        }
-    }
-}
-
-/// The key decisions: replication and partition behaviour of the main dataset, retries, transactions and locks.
-pub fn choices(design: &Design<'_>) -> Vec<Choice> {
-    let mut all: Vec<Choice> = Vec::new();
-    if let Some(d) = &design.data {
-        // That a provider replicates its store is no decision, unless the brief gives a reason.
-        all.extend(replicas(d).filter(|choice| !d.is_managed() || choice.stated.is_some()));
-        all.extend(partition(d));
-    }
-    all.extend(retries(design));
-    all.extend(transactions(design.system()));
-    all.extend(deliveries(design.system()));
-    all
-}
-
-/// The decisions about all datasets, retries, transactions and locks, without the reasons that are found by trial.
-pub(crate) fn every_choice(design: &Design<'_>, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Vec<Choice> {
+/// The decisions about all datasets, retries, transactions and locks.
+pub(crate) fn every_choice(design: &Design<'_>) -> Vec<Choice> {
     let data = design.system().datasets().flat_map(|d| replicas(&d).into_iter().chain(partition(&d)));
     let all = data.chain(retries(design)).chain(transactions(design.system()));
-    all.map(|choice| Choice { changes: to_change(&choice, lead, fixes), ..choice }).collect()
+    all.map(|choice| Choice { changes: to_change(design, &choice), ..choice }).collect()
 }
 
 /// Whether the recommended change sets one of the fields of a decision.
-fn to_change(choice: &Choice, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> bool {
-    let Some(fix) = fixes.first().filter(|f| f.touches != Touches::Promise) else { return false };
+fn to_change(design: &Design<'_>, choice: &Choice) -> bool {
+    let Some((risk, fix)) = design.risks().first().zip(design.recommended()) else { return false };
     let holds = |path: &str| choice.fields.iter().any(|field| path.starts_with(field.as_str()));
     if fix.edits.is_empty() {
-        let finding = lead.and_then(|l| l.findings.first()).filter(|f| !f.rule.reports_missing());
-        return finding.is_some_and(|f| f.paths.first().is_some_and(|at| holds(&at.to_string())));
+        return risk.lead().paths.first().is_some_and(|at| holds(&at.to_string()));
     }
     fix.edits.iter().any(|edit| holds(edit.path()))
 }
@@ -164,9 +125,12 @@ fn tolerated_loss(d: &DatasetView<'_>, n: u64) -> String {
         stance.filter(|s| stated && matches!(s, Stance::TolerateTransparent | Stance::TolerateDegraded))
     };
     let found = places.into_iter().find_map(|(mode, name)| Some((name, tolerated(mode)?)));
-    found
-        .filter(|_| n > 1)
-        .map_or_else(String::new, |(name, stance)| format!("the loss of a {name} must be {}", tolerance(Some(stance))))
+    found.filter(|_| n > 1).map_or_else(String::new, |(name, stance)| {
+        format!(
+            "the loss of a {name} must be {}",
+            if stance == Stance::TolerateTransparent { "invisible apart from a failover" } else { "tolerated" }
+        )
+    })
 }
 
 /// The design with weaker acknowledgements, and with fewer replicas.
@@ -317,20 +281,6 @@ fn retries(design: &Design<'_>) -> Option<Choice> {
     Some(Choice { text, weaker: vec![weaker], fields, ..Choice::default() })
 }
 
-/// The consumers that recognise a repeated message.
-fn deliveries(system: &System<'_>) -> Option<Choice> {
-    let is_keyed = |mode: Option<IdempotencyMode>| mode == Some(IdempotencyMode::Keyed);
-    let keyed: Vec<_> =
-        system.queues().filter(|q| is_keyed(q.stated().idempotency().as_ref().and_then(|i| i.mode))).collect();
-    let names: Vec<&str> = keyed.iter().map(|q| q.id.text()).collect();
-    (!keyed.is_empty()).then(|| Choice {
-        text: format!("The consumers of {} check the id of each message for duplicates.", prose::names(&names, 3)),
-        fields: keyed.iter().map(|q| q.at.field("idempotency").to_string()).collect(),
-        otherwise: "a message is delivered again if its consumer fails before it acknowledges it".to_owned(),
-        ..Choice::default()
-    })
-}
-
 /// Transactions across services, sagas first, and locks.
 fn transactions(system: &System<'_>) -> Vec<Choice> {
     let name = |id: &str| code(id.rsplit_once('.').map_or(id, |(_, id)| id));
@@ -370,73 +320,19 @@ fn justification(system: &System<'_>, at: &FieldRef) -> Option<String> {
     row.justification.clone()
 }
 
-/// A rule with the places that one of its findings is about.
-type RuleAt = (&'static Rule, Vec<FieldRef>);
-
-/// The requirements violated by the new findings of a changed brief.
-pub(crate) fn violated(tried: &Judged<'_>, before: &FindingSummaries, edits: &[Edit]) -> Vec<String> {
-    let system = &tried.system;
-    let mut groups: Vec<(&Headline, Vec<RuleAt>)> = Vec::new();
+/// The promises of a design that the new findings of a changed brief break, each in quotation marks.
+pub(crate) fn violated(design: &Design<'_>, tried: &Judged<'_>, edits: &[Edit]) -> Vec<String> {
     // Values that the change itself sets are not requirements of the brief.
-    let asked = |at: &FieldRef| edits.iter().any(|e| e.path() == at.field("under_partition").to_string());
-    let own = |k: &FindingSummary| k.rule.topic == Topic::NeedsQuorum && k.at.iter().any(asked);
-    let mut new: Vec<&FindingSummary> = tried.new_problems(before).filter(|k| !k.guessed && !own(k)).collect();
-    new.order_by_key(|k| (crate::evaluation::rules::rank(*k), rank(k.rule)));
-    for key in new {
-        let Some(headline) = of_rule(key.rule) else { continue };
-        let found = (key.rule, key.at.to_vec());
-        match groups.iter_mut().find(|(name, _)| name.topics == headline.topics) {
-            Some((_, all)) => all.push(found),
-            None => groups.push((headline, vec![found])),
-        }
-    }
-    let mut all = Vec::new();
-    for (name, found) in groups {
-        let case = Case { system, figures: tried.figures(), found };
-        let words = (name.text)(&case);
-        if let Some(words) = words.filter(|w| !w.requirement.is_empty() && !all.contains(&w.requirement)) {
-            all.push(words.requirement);
-        }
-    }
-    all
-}
-
-/// The decisions of a draft in one paragraph.
-pub fn so_far(design: &Design<'_>) -> Option<String> {
-    let mut said: Vec<String> = Vec::new();
-    let mut paths: Vec<FieldRef> = Vec::new();
-    if let Some(d) = &design.data {
-        let r = d.replication();
-        if r.scheme().stated() && r.n().stated() {
-            paths.push(r.scheme().at);
-            said.extend(replicas(d).map(|choice| choice.text));
-        }
-        said.extend(partition(d).filter(|_| d.cap_on_partition().stated()).map(|c| c.text));
-    }
-    let calls: Vec<CallView<'_>> = design.system().calls().collect();
-    // With more than two calls, details of single calls are noise.
-    let few = if calls.len() > 2 { &[] } else { calls.as_slice() };
-    for c in few.iter().filter(|c| c.attempts().stated()) {
-        let (Some(from), Some(to)) = (c.caller(), c.callee()) else { continue };
-        paths.push(c.attempts().at);
-        let attempts = prose::counted(c.retry().attempts.into(), "attempt");
-        let up_to = if c.retry().attempts > 1 { "up to " } else { "" };
-        let (verb, to) = c.broker().map_or(("call", to.id), |queue| ("send to", queue.id));
-        said.push(format!("{} makes {up_to}{attempts} to {verb} {}.", code(from.id), code(to)));
-    }
-    if said.is_empty() {
-        return None;
-    }
-    let notes = design.system().stated().notes();
-    let proposed = |at: &FieldRef| {
-        notes.get(&at.to_string()).is_some_and(|n| n.source == Some(NoteSource::Preset) && n.text.is_none())
-    };
-    let suggested = |kind: &str| paths.iter().any(|at| at.kind == kind && proposed(at));
-    let unconfirmed =
-        [("dataset", "the replication"), ("call", "the attempts")].into_iter().filter(|(kind, _)| suggested(kind));
-    let unconfirmed: Vec<&str> = unconfirmed.map(|(_, name)| name).collect();
-    if !unconfirmed.is_empty() {
-        said.push(format!("The guide suggested {}; the author has yet to confirm that.", prose::list(&unconfirmed)));
-    }
-    Some(said.join(" "))
+    let is_set = |at: &FieldRef| edits.iter().any(|edit| edit.path() == at.field("under_partition").to_string());
+    let is_own = |key: &FindingSummary| key.rule.topic == Topic::NeedsQuorum && key.at.iter().any(is_set);
+    let new: Vec<&FindingSummary> =
+        tried.new_problems(design.findings()).filter(|key| !key.guessed && !is_own(key)).collect();
+    let broken = design.promises().all().iter().filter(|promise| {
+        let is_entity = |at: &FieldRef| (at.kind, at.id) == (promise.at.kind, promise.at.id);
+        new.iter().any(|key| match key.rule {
+            rule if rule == &CONTRADICTED => key.at.contains(&promise.at),
+            rule => rule.breaks.contains(&promise.kind) && key.at.iter().any(is_entity),
+        })
+    });
+    broken.map(|promise| format!("\"{}\"", typeset(design.system(), &promise.text))).collect()
 }

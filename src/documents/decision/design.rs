@@ -1,17 +1,20 @@
-//! A brief with the results that its opening page is based on.
+//! A brief with the results that its document prints.
 
 use std::cell::{Cell, OnceCell};
 
-use crate::evaluation::assessment::Assessment;
+use super::options::{Options, options};
+use crate::evaluation::assessment::risks::{Risk, risks};
+use crate::evaluation::assessment::{Assessment, failures};
 use crate::evaluation::model_check::claims::Checked;
 use crate::evaluation::numbers::Figure;
 use crate::evaluation::promises::Promises;
 use crate::evaluation::rules::required::{Awaited, unanswered};
 use crate::evaluation::rules::{FindingSummaries, Judged, Method, Report, for_variants, try_change};
+use crate::evaluation::rules::{Fix, Touches};
 use crate::model::brief::{Brief, CapStance, DataClass, Date, Edit, Sli, with_edits};
-use crate::model::system::facts::{CallView, DatasetView, ServiceView, SloView, WorkloadView, region_of};
+use crate::model::system::facts::{CallView, DatasetView, ServiceView, SloView, WorkloadView};
 use crate::model::system::resolved::Simulates;
-use crate::model::system::{FieldRef, Origin, Provenance, System};
+use crate::model::system::{FieldRef, Origin, System};
 
 #[derive(Debug)]
 pub struct Design<'a> {
@@ -34,6 +37,10 @@ pub struct Design<'a> {
     /// Those of the assessment, unless a client of the library has made the design without one.
     findings: Option<&'a FindingSummaries>,
     promises: OnceCell<Promises>,
+    own_findings: OnceCell<FindingSummaries>,
+    risks: OnceCell<Vec<Risk>>,
+    failures: OnceCell<Vec<failures::Row>>,
+    options: OnceCell<Options>,
     variants: Cell<usize>,
     simulates: OnceCell<Simulates>,
 }
@@ -65,6 +72,10 @@ impl<'a> Design<'a> {
             missing: unanswered(system, &awaited(report)).0,
             findings: None,
             promises: OnceCell::new(),
+            own_findings: OnceCell::new(),
+            risks: OnceCell::new(),
+            failures: OnceCell::new(),
+            options: OnceCell::new(),
             variants: Cell::new(0),
             simulates: OnceCell::new(),
         }
@@ -122,9 +133,26 @@ impl<'a> Design<'a> {
             || undecided
     }
 
-    /// The claims that a model check has violated with stated values.
-    pub(crate) fn violated(&self) -> impl Iterator<Item = &'a Checked> {
-        self.checked.iter().filter(|c| c.steps().is_some() && c.inputs(self.system()).is_proven())
+    /// The errors and warnings with their fixes, the worst first.
+    pub(crate) fn risks(&self) -> &[Risk] {
+        self.risks.get_or_init(|| risks(self.system().written(), &self.report.open, self.findings(), self.today))
+    }
+
+    /// The fix of the worst risk, unless it only weakens a promise.
+    pub(crate) fn recommended(&self) -> Option<&Fix> {
+        self.risks().first()?.fix.as_ref().filter(|fix| fix.touches != Touches::Promise)
+    }
+
+    /// The main rows of the table of failures.
+    pub(crate) fn failures(&self) -> &[failures::Row] {
+        self.failures.get_or_init(|| failures::main_rows(self.system()))
+    }
+
+    /// The main dataset beside its variants and the options of the brief.
+    pub(crate) fn options(&self) -> &Options {
+        self.options.get_or_init(|| {
+            self.data.as_ref().filter(|_| !self.is_draft()).map(|data| options(self, data)).unwrap_or_default()
+        })
     }
 
     /// The same brief after some edits; None where they cannot be applied.
@@ -156,10 +184,14 @@ impl<'a> Design<'a> {
 
     /// The findings of the brief itself, comparable with those of a changed one.
     pub fn keys(&self) -> FindingSummaries {
+        self.findings().clone()
+    }
+
+    pub(crate) fn findings(&self) -> &FindingSummaries {
         let judged = || {
             Judged::new(self.system().written(), Method::new(self.today, self.system().simulates)).findings().clone()
         };
-        self.findings.map_or_else(judged, Clone::clone)
+        self.findings.unwrap_or_else(|| self.own_findings.get_or_init(judged))
     }
 }
 
@@ -188,7 +220,7 @@ const CLASSES: [DataClass; 11] = [
 ];
 
 /// The position of the dataset's class in `CLASSES`; last if the class is not stated.
-pub(crate) fn class_rank(d: &DatasetView<'_>) -> usize {
+fn class_rank(d: &DatasetView<'_>) -> usize {
     d.stated().class().and_then(|class| CLASSES.iter().position(|c| *c == class)).unwrap_or(CLASSES.len())
 }
 
@@ -249,42 +281,6 @@ fn main_path<'a>(system: &'a System<'a>, workload: &WorkloadView<'a>) -> Vec<Cal
         if longer { b } else { a }
     });
     longest.unwrap_or_default().into_iter().filter_map(|n| system.call_at(n)).collect()
-}
-
-/// A region or zone whose loss leaves a dataset without a quorum.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Place {
-    /// "region" or "zone".
-    pub kind: &'static str,
-    pub name: String,
-    /// Replicas in this place; `of` is the total, and `need` the quorum.
-    pub here: u64,
-    pub of: u64,
-    pub need: u64,
-}
-
-/// The regions, then the zones, whose loss leaves too few replicas of a dataset. Several zones of one region count as
-/// one place.
-pub fn decisive_places(d: &DatasetView<'_>) -> Vec<Place> {
-    let mut t = Provenance::new();
-    let r = d.replication();
-    let quorum = d.quorums(&mut t).and_then(|q| q.most()).or_else(|| r.scheme().value.map(|_| 1));
-    let (Some(need), Some(Ok(zones))) = (quorum, r.zones(&mut t)) else { return Vec::new() };
-    let of = zones.len() as u64;
-    let holding = |kind: &'static str, names: Vec<&str>| -> Vec<Place> {
-        let mut seen: Vec<&str> = Vec::new();
-        for name in &names {
-            if !seen.contains(name) {
-                seen.push(name);
-            }
-        }
-        let here = |name: &str| names.iter().filter(|n| **n == name).count() as u64;
-        let all = seen.into_iter().map(|name| Place { kind, name: name.to_owned(), here: here(name), of, need });
-        all.filter(|p| p.of - p.here < p.need).collect()
-    };
-    let mut found = holding("region", zones.iter().map(|z| region_of(z)).collect());
-    found.extend(holding("zone", zones.iter().map(AsRef::as_ref).collect()));
-    found
 }
 
 /// The fields that the open points of a report depend on.

@@ -1,20 +1,16 @@
 //! Sensitivity of the verdict: each uncertain input is moved to both ends of its plausible range, and the brief is
 //! checked again.
 
-use super::case::Case;
 use super::design::Design;
-use super::headlines::of_rule;
 use super::prose::{self, Number, Stated};
+use super::typeset::typeset;
 use crate::evaluation::rules::Judged;
 use crate::evaluation::rules::{FindingSummary, Severity, Topic};
-use crate::model::brief::escape::code;
-use crate::model::brief::{Confidence, Edit, FailureMode, NoteSource, Value};
+use crate::model::brief::{Confidence, Edit, NoteSource, Value};
 use crate::model::system::resolved::Simulates;
 use crate::model::system::{FieldRef, System};
 use crate::order::Order;
 
-/// The most inputs that the opening page names.
-const SHOWN: usize = 3;
 /// Bisection steps, enough to settle the two printed digits of a turning point.
 const STEPS: usize = 11;
 
@@ -73,8 +69,8 @@ struct UncertainValue {
     stated: bool,
 }
 
-/// The source of a value as a verb phrase, in singular and plural.
-type Source = (&'static str, &'static str);
+/// The source of a value as a verb phrase.
+type Source = &'static str;
 
 /// An uncertain input and its effect on the verdict.
 #[derive(Debug, Clone)]
@@ -87,8 +83,6 @@ pub struct Input {
     pub range: [Number; 2],
     /// Where the verdict changes, if it does.
     pub turn: Option<TurningPoint>,
-    /// For a capacity: the peak demand with one zone down, if that loss must be tolerated.
-    zone_down: Option<Number>,
 }
 
 /// The value of an input at which the verdict changes.
@@ -122,7 +116,7 @@ impl Input {
 
     /// "has no stated source".
     pub fn source(&self) -> &'static str {
-        self.source.0
+        self.source
     }
 }
 
@@ -139,22 +133,18 @@ impl TurningPoint {
     fn consequence(&self) -> String {
         if self.appears { self.headline.clone() } else { format!("it is no longer true that {}", self.headline) }
     }
-
-    /// "If it is below 900 requests/s, the peak load overloads `orders`."
-    fn in_a_sentence(&self, subject: &str, value: &Stated, zone_down: Option<&Number>) -> String {
-        let reserve =
-            zone_down.map_or_else(String::new, |needed| format!(", or {} with one zone down", needed.beside(value)));
-        format!("If {subject} {} {}{reserve}, {}.", self.side.to_lowercase(), self.at.beside(value), self.consequence())
-    }
 }
 
-/// The uncertain inputs, each with its plausible range; those that can change the verdict first. `fix` is applied
-/// before.
-pub fn inputs(design: &Design<'_>, fix: &[Edit]) -> Vec<Input> {
+/// The uncertain inputs, each with its plausible range; those that can change the verdict first. The recommended fix is
+/// applied before. A draft has none.
+pub(crate) fn inputs(design: &Design<'_>) -> Vec<Input> {
+    if design.is_draft() {
+        return Vec::new();
+    }
     let system = design.system();
     // A stated utilisation would hide a change of the capacity.
     let measured = system.services().filter(|s| s.stated().capacity().is_some() && s.stated().util_peak().is_some());
-    let mut basis: Vec<Edit> = fix.to_vec();
+    let mut basis: Vec<Edit> = design.recommended().map(|fix| fix.edits.clone()).unwrap_or_default();
     basis.extend(measured.map(|s| Edit::unset(s.at.field("util_peak").to_string())));
     let Some(stated) = verdict(design, &basis) else { return Vec::new() };
     let mut left = variant_limit(system);
@@ -187,7 +177,6 @@ pub fn inputs(design: &Design<'_>, fix: &[Edit]) -> Vec<Input> {
         let end = |factor: f64| fact.unit.number(fact.unit.scaled(fact.value, factor), 1.0 - fact.value);
         found.push(Input {
             range: [end(1.0 / fact.factor), end(fact.factor)],
-            zone_down: zone_down(design, &fact),
             what: fact.what,
             names: fact.names,
             shown: fact.shown,
@@ -198,13 +187,6 @@ pub fn inputs(design: &Design<'_>, fix: &[Edit]) -> Vec<Input> {
     let margin = |i: &Input| i.turn.as_ref().map_or(f64::INFINITY, |t| t.margin);
     found.order_by(|a, b| margin(a).total_cmp(&margin(b)));
     found
-}
-
-fn zone_down(design: &Design<'_>, fact: &UncertainValue) -> Option<Number> {
-    let [name] = fact.names.as_slice() else { return None };
-    let service = design.system().service(name).filter(|_| fact.what == "capacity")?;
-    let needed = service.load().admitted? * design.number("D19", "factor", &service.at)?;
-    design.system().tolerates(FailureMode::ZoneLoss, &service.at).then(|| fact.unit.number(needed, 0.0))
 }
 
 /// The findings that decide the verdict: serious findings in stated and in default values.
@@ -252,12 +234,10 @@ fn first_difference(design: &Design<'_>, before: &Verdict, tried: &Judged<'_>) -
     let new = tried.findings().open.iter().find(|k| decides(k) && !before.iter().any(|b| same(b, k)));
     let gone = before.iter().find(|b| !tried.findings().open.iter().any(|k| same(b, k)));
     let (key, appears) = new.map(|k| (k, true)).or_else(|| gone.map(|k| (k, false)))?;
-    let words = |system: &System<'_>, figures: &[crate::evaluation::numbers::Figure]| {
-        let case = Case { system, figures, found: vec![(key.rule, key.at.to_vec())] };
-        of_rule(key.rule).and_then(|h| (h.text)(&case)).map(|w| w.headline)
-    };
-    let headline = if appears { words(&tried.system, tried.figures()) } else { words(design.system(), design.figures) };
-    Some(VerdictChange { headline: headline.unwrap_or_else(|| key.rule.title.to_owned()), appears })
+    Some(VerdictChange {
+        headline: typeset(design.system(), &key.rule.headline_for(&key.at, design.system())),
+        appears,
+    })
 }
 
 fn turning_point(
@@ -292,27 +272,21 @@ fn turning_point(
 /// The factor of a value's plausible range, and its source.
 fn certainty(design: &Design<'_>, at: &FieldRef, stated: bool) -> (f64, Source) {
     if !stated {
-        return (5.0, ("is a default", "are defaults"));
+        return (5.0, "is a default");
     }
     let notes = design.system().stated().notes();
     let Some(note) = notes.get(&at.to_string()) else {
-        return (3.0, ("has no stated source", "have no stated source"));
+        return (3.0, "has no stated source");
     };
     match (note.source, note.confidence) {
-        (Some(NoteSource::Measured), Some(Confidence::High)) => (1.25, ("was measured", "were measured")),
-        (Some(NoteSource::Measured), Some(Confidence::Med)) => {
-            (2.0, ("was measured with medium confidence", "were measured with medium confidence"))
-        }
-        (Some(NoteSource::Measured), _) => {
-            (3.0, ("was measured with low confidence", "were measured with low confidence"))
-        }
-        (Some(NoteSource::Vendor), Some(Confidence::High)) => {
-            (2.0, ("is promised by the vendor", "are promised by the vendor"))
-        }
-        (Some(NoteSource::Vendor), _) => (3.0, ("is an estimate of the vendor", "are estimates of the vendor")),
-        (Some(NoteSource::Preset), _) => (5.0, ("is a suggested value", "are suggested values")),
-        (Some(NoteSource::Agent), _) => (3.0, ("was suggested by an agent", "were suggested by an agent")),
-        _ => (3.0, ("has no stated source", "have no stated source")),
+        (Some(NoteSource::Measured), Some(Confidence::High)) => (1.25, "was measured"),
+        (Some(NoteSource::Measured), Some(Confidence::Med)) => (2.0, "was measured with medium confidence"),
+        (Some(NoteSource::Measured), _) => (3.0, "was measured with low confidence"),
+        (Some(NoteSource::Vendor), Some(Confidence::High)) => (2.0, "is promised by the vendor"),
+        (Some(NoteSource::Vendor), _) => (3.0, "is an estimate of the vendor"),
+        (Some(NoteSource::Preset), _) => (5.0, "is a suggested value"),
+        (Some(NoteSource::Agent), _) => (3.0, "was suggested by an agent"),
+        _ => (3.0, "has no stated source"),
     }
 }
 
@@ -395,58 +369,4 @@ fn uncertain_values(design: &Design<'_>) -> Vec<UncertainValue> {
         }
     }
     inputs
-}
-
-/// The inputs that the page names, those with the same consequence together.
-fn shown<'i>(all: &'i [Input], lead: Option<&str>) -> Vec<Vec<&'i Input>> {
-    let mut groups: Vec<Vec<(&Input, &TurningPoint)>> = Vec::new();
-    for input in all {
-        let Some(turn) = &input.turn else { continue };
-        // A resolved finding changes the verdict only if it is the leading one.
-        if !turn.appears && lead != Some(turn.headline.as_str()) {
-            continue;
-        }
-        // The peak rate and the capacity have the same turning point, so name only one.
-        if groups.iter().flatten().any(|(_, known)| known.headline == turn.headline) {
-            continue;
-        }
-        let same = |(other, known): &(&Input, &TurningPoint)| {
-            (other.what, other.source, known.side) == (input.what, input.source, turn.side)
-                && known.at.same(&turn.at)
-                && general_headline(other, known, "it") == general_headline(input, turn, "it")
-        };
-        match groups.iter_mut().find(|g| g.first().is_some_and(&same)) {
-            Some(group) => group.push((input, turn)),
-            None => groups.push(vec![(input, turn)]),
-        }
-    }
-    groups.truncate(SHOWN);
-    groups.into_iter().map(|g| g.into_iter().map(|(input, _)| input).collect()).collect()
-}
-
-/// The consequence with a pronoun for the entity of an input.
-fn general_headline(input: &Input, turn: &TurningPoint, pronoun: &str) -> String {
-    input.names.iter().fold(turn.headline.clone(), |text, name| text.replace(&code(name), pronoun))
-}
-
-/// The paragraph "Inputs to confirm" of the opening page.
-pub fn paragraph(all: &[Input], lead: Option<&str>) -> Option<String> {
-    let mut text = prose::Paragraph::default();
-    for group in shown(all, lead) {
-        let [first, others @ ..] = group.as_slice() else { continue };
-        let Some(turn) = &first.turn else { continue };
-        if others.is_empty() {
-            let each = if first.names.len() > 1 { " each" } else { "" };
-            text.say(format!("The {} ({}{each}) {}.", first.name(), first.shown, first.source.0));
-            let zone_down = first.zone_down.as_ref().filter(|_| turn.side == BELOW);
-            text.say(turn.in_a_sentence("it is", &first.shown, zone_down));
-            continue;
-        }
-        let named: Vec<String> = group.iter().map(|i| format!("{} ({})", prose::names(&i.names, 3), i.shown)).collect();
-        let what = crate::text::plural(first.what);
-        text.say(format!("The {what} of {} {}.", prose::list(&named), first.source.1));
-        let them = general_headline(first, turn, "them");
-        text.say(TurningPoint { headline: them, ..turn.clone() }.in_a_sentence("they are", &first.shown, None));
-    }
-    (!text.is_empty()).then(|| format!("**Inputs to confirm.** {}", text.end()))
 }

@@ -5,13 +5,12 @@ use std::cmp::Ordering;
 
 use super::choices::violated;
 use super::design::{Design, number};
-use super::fixes::{Fix, resolves};
-use super::headlines::NO_LOSS;
 use super::prose::{self, OtherRows, count};
-use super::risks::Risk;
+use super::typeset::task;
 use super::variants::{Side, Variant, label, replaced, variants};
+use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::rules::Judged;
-use crate::evaluation::rules::{FindingSummaries, Touches};
+use crate::evaluation::rules::{FindingSummaries, Listed, Touches};
 use crate::model::brief::escape::{code, markdown};
 use crate::model::brief::{CapStance, DesignOption, Edit, OptionVerdict, PromoteRule, Scheme};
 use crate::model::system::System;
@@ -26,8 +25,8 @@ const NO_DIFFERENCE: &str = "no calculated difference";
 /// The columns in order of importance.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Column {
-    /// The requirement that the worst finding violates.
-    Requirement,
+    /// Whether the worst risk remains.
+    Risk,
     Latency,
     Partition,
     Lost,
@@ -39,7 +38,7 @@ enum Column {
 }
 
 const ALL: [Column; 8] = [
-    Column::Requirement,
+    Column::Risk,
     Column::Latency,
     Column::Partition,
     Column::Lost,
@@ -70,7 +69,7 @@ struct Row {
 }
 
 /// The options that were compared.
-#[derive(Debug, Default)]
+#[derive(Debug, Default, Clone)]
 pub struct Options {
     /// The rows of the opening page, the present design first.
     shown: Vec<Row>,
@@ -126,26 +125,20 @@ fn own_options<'a>(design: &Design<'a>) -> impl Iterator<Item = &'a DesignOption
     design.system().stated().option().iter().filter(move |o| !are_listed && !is_of_another(o))
 }
 
-/// Compares the design of the main dataset with small variants and with the options of the brief.
-pub fn options(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Options {
-    compared(design, before, lead, fixes).unwrap_or_default()
+/// Compares the design of a dataset with small variants and with the options of the brief.
+pub(crate) fn options(design: &Design<'_>, data: &DatasetView<'_>) -> Options {
+    compared(design, data).unwrap_or_default()
 }
 
-fn compared(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Risk<'_>>, fixes: &[Fix]) -> Option<Options> {
-    let data = design.data.as_ref()?;
-    let about = lead.filter(|l| {
-        let named = |at: &crate::model::system::FieldRef| at.kind == "dataset" && at.id.as_ref() == Some(data.id);
-        let claims = l.claims.iter().any(|c| named(&c.claim.at));
-        claims || l.findings.first().is_some_and(|f| f.at.first().is_some_and(named) && !f.rule.reports_missing())
-    });
-    let mut compare = Compare { design, before, lead: about, present: None };
+fn compared(design: &Design<'_>, data: &DatasetView<'_>) -> Option<Options> {
+    let about = design.risks().first().filter(|risk| risk.concerns(&data.at, |finding| finding == risk.lead()));
+    let mut compare = Compare { design, data, before: design.findings(), lead: about, present: None };
     let mut own = compare.row(label(data), &[], None)?;
-    let assessment = if about.is_some() { "current design, violates a requirement" } else { "chosen" };
+    let assessment = if about.is_some() { "current design, with risk 1" } else { "chosen" };
     assessment.clone_into(&mut own.assessment);
     compare.present = Some(own.clone());
     let mut rows = vec![own];
-    let keeps = |f: &&Fix| !f.edits.is_empty() && f.touches != Touches::Promise;
-    let recommended = about.and_then(|_| fixes.first()).filter(keeps);
+    let recommended = about.and(design.recommended()).filter(|fix| !fix.edits.is_empty());
     let all = variants(data);
     let tried: Vec<(&Variant, Row)> =
         all.iter().filter_map(|v| Some((v, compare.variant(data, Some(v), &v.edits, &v.task)?))).collect();
@@ -156,7 +149,7 @@ fn compared(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Risk<'
             None => String::new(),
         };
         let known = tried.iter().find(|(v, _)| v.edits == fix.edits).map(|(_, row)| row.clone());
-        if let Some(mut row) = known.or_else(|| compare.variant(data, None, &fix.edits, &fix.text)) {
+        if let Some(mut row) = known.or_else(|| compare.variant(data, None, &fix.edits, &task(design.system(), fix))) {
             row.assessment = format!("recommended{condition}");
             rows.push(row);
         }
@@ -179,13 +172,14 @@ fn compared(design: &Design<'_>, before: &FindingSummaries, lead: Option<&Risk<'
     // Variants that only dsbench has considered belong to the record.
     rows.retain(|row| row.stated || row.edits.is_empty());
     considered.extend(tried.into_iter().map(|(_, row)| row).filter(|row| rows.iter().all(|r| r.edits != row.edits)));
-    Some(Options { shown: rows, all: considered, head: heads(data, about) })
+    Some(Options { shown: rows, all: considered, head: heads(data) })
 }
 
 struct Compare<'a> {
     design: &'a Design<'a>,
+    data: &'a DatasetView<'a>,
     before: &'a FindingSummaries,
-    lead: Option<&'a Risk<'a>>,
+    lead: Option<&'a Risk>,
     /// The row of the unchanged design.
     present: Option<Row>,
 }
@@ -216,7 +210,7 @@ impl Compare<'_> {
         if o.verdict == Some(OptionVerdict::Chosen) {
             return None;
         }
-        let mut row = self.row(name, &set.edits(), self.design.data.as_ref())?;
+        let mut row = self.row(name, &set.edits(), Some(self.data))?;
         row.stated = true;
         let because = o.because.as_deref().map(|b| markdown(b.trim_end_matches('.')));
         match (o.verdict, because) {
@@ -234,8 +228,8 @@ impl Compare<'_> {
     }
 
     fn row_of(&self, tried: &Judged<'_>, name: String, edits: &[Edit], own: Option<&DatasetView<'_>>) -> Option<Row> {
-        let data = tried.system.dataset(self.design.data.as_ref()?.id)?;
-        let cells: Vec<Option<Cell>> = ALL.iter().map(|c| self.cell(*c, &data, tried, edits)).collect();
+        let data = tried.system.dataset(self.data.id)?;
+        let cells: Vec<Option<Cell>> = ALL.iter().map(|c| self.cell(*c, &data, tried)).collect();
         let replicas = data.replication().n().value.unwrap_or(1);
         let mut new: Vec<&str> = tried.new_problems(self.before).map(|k| k.rule.id).collect();
         new.dedup();
@@ -247,21 +241,18 @@ impl Compare<'_> {
         Some(row)
     }
 
-    fn cell(&self, column: Column, d: &DatasetView<'_>, tried: &Judged<'_>, edits: &[Edit]) -> Option<Cell> {
+    fn cell(&self, column: Column, d: &DatasetView<'_>, tried: &Judged<'_>) -> Option<Cell> {
         let value = |id: &str, part: &str| number(tried.figures(), id, part, &d.at);
         let cell = |text: String, rank: f64| Some(Cell { text, rank });
         match column {
-            Column::Requirement => {
-                let lead = self.lead?;
-                let solved = if lead.claims.is_empty() {
-                    let stays = |f: &crate::evaluation::rules::Finding| {
-                        tried.findings().open.iter().any(|k| k.rule == f.rule && *k.at == *f.at)
-                    };
-                    !lead.findings.iter().any(|f| stays(f))
-                } else {
-                    !edits.is_empty() && resolves(self.design, lead, edits)
-                };
-                cell(if solved { "met" } else { "violated" }.to_owned(), if solved { 0.0 } else { 1.0 })
+            Column::Risk => {
+                let lead = self.lead?.lead();
+                let remains = tried
+                    .findings()
+                    .open
+                    .iter()
+                    .any(|key| key.id() == (lead.rule.id, &lead.at[..]) && key.grade().is_proven());
+                cell(if remains { "remains" } else { "removed" }.to_owned(), f64::from(remains))
             }
             Column::Latency => {
                 let ms = value("D12", "commit")?;
@@ -309,10 +300,10 @@ impl Compare<'_> {
     /// The advantage of a variant and its cost.
     fn assessment(&self, tried: &Judged<'_>, row: &Row, own: &DatasetView<'_>) -> String {
         let system = &tried.system;
-        let broken = violated(tried, self.before, &row.edits);
+        let broken = violated(self.design, tried, &row.edits);
         let error = tried.findings().errors_since(self.before).next();
-        if let Some(first) = broken.iter().find(|r| *r == NO_LOSS).or(broken.first()) {
-            return format!("{}: {first}", if error.is_some() { "rejected" } else { "insufficient" });
+        if let Some(first) = broken.first() {
+            return format!("{}: it breaks {first}", if error.is_some() { "rejected" } else { "insufficient" });
         }
         if let Some(error) = error {
             return format!("rejected: {}", error.rule.title);
@@ -359,8 +350,8 @@ impl Compare<'_> {
 /// A difference in words, with both values.
 fn difference(column: Column, new: &Cell, old: &Cell) -> Option<String> {
     Some(match column {
-        Column::Requirement if new.rank < old.rank => "meets this requirement".to_owned(),
-        Column::Requirement => return None,
+        Column::Risk if new.rank < old.rank => "removes risk 1".to_owned(),
+        Column::Risk => return None,
         Column::Latency => format!("a write takes {} instead of {}", new.text, old.text),
         Column::Degraded => format!("with one replica down, a write takes {} instead of {}", new.text, old.text),
         Column::Partition => format!("{} during a partition", new.text),
@@ -386,12 +377,9 @@ fn failover_loses_writes(d: &DatasetView<'_>) -> Option<bool> {
     })
 }
 
-fn heads(data: &DatasetView<'_>, lead: Option<&Risk<'_>>) -> Vec<String> {
+fn heads(data: &DatasetView<'_>) -> Vec<String> {
     let head = |column: &Column| match column {
-        Column::Requirement => {
-            let stated = lead.map(|l| l.words.requirement.as_str()).filter(|words| !words.is_empty());
-            prose::capital(stated.unwrap_or("requirement"))
-        }
+        Column::Risk => "Risk 1".to_owned(),
         Column::Latency => "Write latency".to_owned(),
         Column::Degraded => "Write latency, one replica down".to_owned(),
         Column::Partition => "During a partition".to_owned(),
@@ -417,10 +405,7 @@ impl Options {
             let mut cells = rows.iter().filter_map(|r| r.cells[*i].as_ref());
             rows[0].cells[*i].as_ref().is_some_and(|own| cells.any(|cell| cell.text != own.text))
         };
-        // The first column may already say whether writes are lost.
-        let lost = self.head[0] == prose::capital(NO_LOSS);
-        let columns: Vec<usize> =
-            (0..ALL.len()).filter(|i| differs(i) && !(lost && ALL[*i] == Column::Lost)).take(COLUMNS).collect();
+        let columns: Vec<usize> = (0..ALL.len()).filter(differs).take(COLUMNS).collect();
         if columns.is_empty() {
             return None;
         }

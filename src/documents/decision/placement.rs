@@ -14,7 +14,7 @@ fn is_placed(d: &DatasetView<'_>) -> bool {
 }
 
 /// "A write takes about 14 ms from `us-east-1` and 90 ms from `eu-west-1`."
-pub(super) fn price(d: &DatasetView<'_>) -> Option<String> {
+pub(crate) fn price(d: &DatasetView<'_>) -> Option<String> {
     is_placed(d).then_some(())?;
     let clients = if d.workloads().any(|x| x.stated().client_regions().is_some()) {
         clients(d)

@@ -24,13 +24,6 @@ pub struct PhaseCost {
     pub spent: f64,
 }
 
-impl PhaseCost {
-    /// Whether an alert fires before the bake time ends.
-    pub(crate) fn is_alerted(&self, slo: &SloView<'_>) -> bool {
-        first_alert(slo, self.hit).is_some_and(|ms| ms <= self.noticed)
-    }
-}
-
 /// The time until an alert fires while a share of the requests fails, ms.
 fn first_alert(slo: &SloView<'_>, share: f64) -> Option<f64> {
     let objective = slo.objective().value?.get();

@@ -1,14 +1,12 @@
-//! Small variants of a dataset's replication, for the table of options and as fixes for violated claims.
+//! Small variants of a dataset's replication, for the table of options.
 
-use super::prose::{capital, count, names};
-use crate::evaluation::rules::Touches;
+use super::prose::{capital, count};
 use crate::model::brief::StoreProduct;
 use crate::model::brief::{
     AckLevel, ConcurrentWriters, ConflictPolicy, DegradedMode, Edit, Scheme, UnderPartition, Value,
 };
 use crate::model::system::System;
 use crate::model::system::facts::{DatasetView, OperationView, region_of};
-use crate::text::agree;
 
 /// Whether a variant gives stronger or weaker guarantees than the design.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -24,10 +22,6 @@ pub struct Variant {
     /// The change as an instruction: "allow one writer per key".
     pub task: String,
     pub edits: Vec<Edit>,
-    /// Whether it changes the design, states how the application behaves, or weakens a requirement.
-    pub touches: Touches,
-    /// The requirement that it weakens, as a consequence.
-    pub price: String,
     /// The distinguishing phrase if the label is the same as that of the design: "one writer per key".
     pub with: &'static str,
 }
@@ -89,20 +83,14 @@ fn in_turn(d: &DatasetView<'_>) -> Vec<String> {
     (0..longest).flat_map(|i| regions.iter().filter_map(move |zones| zones.get(i).cloned())).collect()
 }
 
-/// The edits that make the minority side reject requests, and a sentence on the operations that then fail.
-fn rejecting(d: &DatasetView<'_>) -> (Vec<Edit>, String) {
+/// The edits that make the minority side reject requests.
+fn rejecting(d: &DatasetView<'_>) -> Vec<Edit> {
     if !d.replication().scheme().value.is_some_and(Scheme::is_multi_writer) {
-        return (Vec::new(), String::new());
+        return Vec::new();
     }
     let mut edits = vec![Edit::set(d.at.field("cap_on_partition").to_string(), "CP")];
     edits.extend(d.operations().map(|o| Edit::set(o.at.field("under_partition").to_string(), "fail")));
-    let both = d.operations().filter(|o| *o.stated().under_partition() == Some(UnderPartition::AcceptDiverge));
-    let both: Vec<&str> = both.map(|o| o.id.text()).collect();
-    if both.is_empty() {
-        return (edits, String::new());
-    }
-    let fail = agree(both.len(), "fails", "fail");
-    (edits, format!("During a network partition, {} then {fail} on the minority side.", names(&both, 3)))
+    edits
 }
 
 /// Unsets the product, whose defaults do not apply to another replication scheme.
@@ -117,19 +105,6 @@ pub fn replaced(system: &System<'_>, edits: &[Edit]) -> Option<&'static str> {
     data.product_title().split(" with ").next()
 }
 
-/// A round-robin placement over all regions and zones of the brief. `None` with too few of them.
-pub fn everywhere(d: &DatasetView<'_>) -> Option<Edit> {
-    let regions = d.system().stated().region();
-    let zones: Vec<Vec<String>> =
-        regions.iter().map(|(region, r)| r.zone.keys().map(|z| format!("{region}/{z}")).collect()).collect();
-    let longest = zones.iter().map(Vec::len).max().unwrap_or(0);
-    let turn = (0..longest).flat_map(|i| zones.iter().filter_map(move |of| of.get(i)));
-    let n = usize::try_from(d.replication().n().value?).ok()?;
-    let placed: Vec<Value> = turn.cycle().take(n).map(|z| Value::from(z.as_str())).collect();
-    let edit = Edit::set(d.at.field("replication.placement").to_string(), Value::Array(placed));
-    (zones.len() > 2 || (zones.len() == 1 && longest > 2)).then_some(edit)
-}
-
 /// The variants of a dataset: of each kind the stronger ones, then the weaker ones.
 pub fn variants(d: &DatasetView<'_>) -> Vec<Variant> {
     let r = d.replication();
@@ -138,7 +113,7 @@ pub fn variants(d: &DatasetView<'_>) -> Vec<Variant> {
     let field = |name: &str, value: Value| Edit::set(format!("dataset.{}.{name}", d.id), value);
     let number = |n: u64| Value::from(i64::try_from(n).unwrap_or(3));
     let mut add = |side: Side, task: String, edits: Vec<Edit>| {
-        all.push(Variant { side, task, edits, touches: Touches::Design, price: String::new(), with: "" });
+        all.push(Variant { side, task, edits, with: "" });
     };
     let placed = |n: u64| -> Option<Edit> {
         let zones = in_turn(d);
@@ -192,20 +167,12 @@ pub fn variants(d: &DatasetView<'_>) -> Vec<Variant> {
                 vec![field("replication.w", number(w - 1))],
             );
         }
-        let (rejecting, price) = rejecting(d);
-        let touches = if price.is_empty() { Touches::Design } else { Touches::Promise };
+        let rejecting = rejecting(d);
         if *r.stated().sloppy_quorum() == Some(true) {
             let mut edits = vec![field("replication.sloppy_quorum", Value::from(false))];
             edits.extend(rejecting.iter().cloned());
             let task = "use a strict quorum, without fallback nodes".to_owned();
-            all.push(Variant {
-                side: Side::Stronger,
-                task,
-                edits,
-                touches,
-                price: price.clone(),
-                with: "a strict quorum",
-            });
+            all.push(Variant { side: Side::Stronger, task, edits, with: "a strict quorum" });
         }
         let voters = if n % 2 == 1 { n.min(7) } else { (n - 1).clamp(3, 7) };
         let mut edits = vec![field("replication.scheme", Value::from("consensus_raft"))];
@@ -242,8 +209,6 @@ pub fn variants(d: &DatasetView<'_>) -> Vec<Variant> {
             side: Side::Stronger,
             task: format!("replicate by consensus with {} replicas", count(voters)),
             edits,
-            touches,
-            price,
             with: "",
         });
     }
@@ -252,8 +217,7 @@ pub fn variants(d: &DatasetView<'_>) -> Vec<Variant> {
             side: Side::Stronger,
             task: "allow one writer per key".to_owned(),
             edits: vec![field("concurrent_writers", Value::from("one_per_key"))],
-            touches: Touches::Fact,
-            price: String::new(),
+
             with: "one writer per key",
         };
         all.insert(0, first);

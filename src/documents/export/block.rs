@@ -40,6 +40,18 @@ impl Table {
         }
     }
 
+    /// Markdown without padding, for cells that hold sentences. Empty columns are left out, and so is a table without rows.
+    pub(crate) fn compact(&self) -> String {
+        let used: Vec<usize> =
+            (0..self.head.len()).filter(|c| self.rows.iter().any(|row| !row[*c].is_empty())).collect();
+        let line = |row: &Vec<String>| {
+            used.iter().fold("|".to_owned(), |line, c| format!("{line} {} |", row[*c]).replace("|  |", "| |"))
+        };
+        let lines =
+            [line(&self.head), format!("|{}", "---|".repeat(used.len()))].into_iter().chain(self.rows.iter().map(line));
+        if used.is_empty() { String::new() } else { lines.collect::<Vec<_>>().join("\n") }
+    }
+
     /// Renders Markdown without empty columns. Padding is limited so that the raw text stays readable.
     pub fn render(&self) -> String {
         let used: Vec<usize> = (0..self.head.len())

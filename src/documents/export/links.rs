@@ -1,14 +1,12 @@
 //! The links of the document to the files that `generate` has written.
 
-use std::collections::BTreeMap;
-
 use crate::model::brief::escape::{markdown, url};
 
 /// The most files that one paragraph links to.
 const MOST: usize = 8;
 
 /// The files of one kind.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Link {
     /// The topic behind which the links are placed.
     pub topic: &'static str,
@@ -18,15 +16,13 @@ pub(crate) struct Link {
     pub paths: Vec<String>,
 }
 
-/// Adds one paragraph for each kind to its topic.
-pub(super) fn add(topics: &mut BTreeMap<&'static str, String>, links: &[Link]) {
-    for link in links {
+impl Link {
+    pub(super) fn paragraph(&self) -> String {
         let name = |path: &str| markdown(path.rsplit('/').next().unwrap_or(path));
-        let files = link.paths.iter().take(MOST).map(|path| format!("[{}]({})", name(path), url(path)));
-        let more = link.paths.len().saturating_sub(MOST);
+        let files = self.paths.iter().take(MOST).map(|path| format!("[{}]({})", name(path), url(path)));
+        let more = self.paths.len().saturating_sub(MOST);
         let more = if more == 0 { String::new() } else { format!(" and {more} more") };
-        let paragraph = format!("\nGenerated {}: {}{more}.\n", link.title, files.collect::<Vec<_>>().join(", "));
-        topics.entry(link.topic).or_default().push_str(&paragraph);
+        format!("Generated {}: {}{more}.", self.title, files.collect::<Vec<_>>().join(", "))
     }
 }
 

@@ -14,7 +14,7 @@ mod front;
 mod links;
 mod name;
 mod overview;
-pub mod page;
+pub(crate) mod page;
 mod plain;
 pub(crate) mod promises;
 mod record;
@@ -28,7 +28,7 @@ use std::collections::BTreeMap;
 use minijinja::syntax::SyntaxConfig;
 use minijinja::{AutoEscape, Environment, UndefinedBehavior, Value, context};
 
-use crate::documents::decision::{Argument, Design};
+use crate::documents::decision::Design;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::model_check::claims::Checked;
 use crate::evaluation::numbers::Figure;
@@ -109,18 +109,18 @@ impl Parts {
         Self::for_export(system, figures, report, &[], &[], None)
     }
 
-    /// Renders all parts, including links to pictures, model check results and the analysis behind the verdict.
+    /// Renders all parts, including links to pictures, model check results, options and uncertain inputs.
     fn for_export(
         system: &System<'_>,
         figures: &[Figure],
         report: &Report,
         pictures: &[Beside],
         checked: &[Checked],
-        argument: Option<&Argument<'_>>,
+        design: Option<&Design<'_>>,
     ) -> Self {
         let required = asked(system);
         let mut source = record::Source::new(system, figures, report, &required, pictures, checked);
-        source.argument = argument;
+        source.design = design;
         let parts = record::all(&source);
         let title = system.stated().brief().as_ref().and_then(|b| b.title.as_deref()).unwrap_or("Untitled");
         Self { title: title.to_owned(), parts }
@@ -168,7 +168,7 @@ pub fn document(
     name: &str,
 ) -> Result<String, TemplateError> {
     let design = Design::new(system, figures, report, checked, None);
-    render_document(&Argument::new(&design), source, overrides, name)
+    render_document(&design, source, overrides, name)
 }
 
 fn record_of(name: &str) -> String {
@@ -177,35 +177,33 @@ fn record_of(name: &str) -> String {
 
 /// The document without markers.
 fn render_document(
-    argument: &Argument<'_>,
+    design: &Design<'_>,
     source: &str,
     overrides: &Overrides,
     name: &str,
 ) -> Result<String, TemplateError> {
     let record = record_of(name);
-    let page = page::Page::new(argument, source, &record);
-    from_templates(&page, &Contents::new(&page, &[]), overrides, false)
+    from_templates(&page::Page::new(design, source, &record), &[], overrides, false)
 }
 
 fn from_templates(
     page: &page::Page<'_>,
-    contents: &Contents<'_>,
+    links: &[Link],
     overrides: &Overrides,
     with_markers: bool,
 ) -> Result<String, TemplateError> {
     // A variable is not updated in an edited file, so a document with one gets no markers and stays protected as a whole.
     let has_variables = overrides.values().any(|template| template.contains("topics"));
-    let mut topics = BTreeMap::new();
-    if has_variables {
-        topics.extend(contents.topics.iter().map(|(name, text)| (*name, Value::from_safe_string(text.clone()))));
-        topics.insert(page::OPENING, Value::from_safe_string(page::opening::opening(page) + "\n"));
-    }
-    contents.filled(&rendered("page.md", overrides, context! { topics })?, with_markers && !has_variables).map_err(
-        |problems| {
-            let what = problems.into_iter().map(|problem| problem.text).collect::<Vec<_>>().join("; ");
-            TemplateError { name: "of the document".to_owned(), line: None, what }
-        },
-    )
+    let topics = if has_variables { Contents::topics(page, links) } else { BTreeMap::new() };
+    let topics: BTreeMap<&str, Value> =
+        topics.into_iter().map(|(name, text)| (name, Value::from_safe_string(text))).collect();
+    let (sections, invitation) =
+        (Contents::sections(page, links), Value::from_safe_string(blocks::INVITATION.to_owned()));
+    let template = rendered("page.md", overrides, context! { topics, sections, invitation })?;
+    Contents::new(page, links, &template).filled(&template, with_markers && !has_variables).map_err(|problems| {
+        let what = problems.into_iter().map(|problem| problem.text).collect::<Vec<_>>().join("; ");
+        TemplateError { name: "of the document".to_owned(), line: None, what }
+    })
 }
 
 /// The blocks of a file that has no record beside it, such as an RFC.
@@ -213,8 +211,7 @@ pub(crate) fn update_of(assessment: &Assessment, source: &str, text: &str) -> Re
     let system = assessment.system();
     let report = assessment.first_of_each_rule(&system, LISTED);
     let design = Design::of(assessment, &system, &report);
-    let argument = Argument::new(&design);
-    blocks::update(text, &Contents::new(&page::Page::new(&argument, source, ""), &[]))
+    blocks::update(text, &Contents::new(&page::Page::new(&design, source, ""), &[], text))
 }
 
 /// An author's file with its blocks up to date, as its readers see it; `None` if its markers have a fault.
@@ -289,7 +286,7 @@ pub(crate) fn document_of(
     name: &str,
 ) -> Result<String, TemplateError> {
     let report = assessment.for_paper(system);
-    render_document(&Argument::new(&Design::of(assessment, system, &report)), source, overrides, name)
+    render_document(&Design::of(assessment, system, &report), source, overrides, name)
 }
 
 /// The findings of one rule that a document prints.
@@ -315,16 +312,15 @@ fn files_for(
     let pictures = if pictures { svg::pictures(system) } else { Vec::new() };
     let beside: Vec<Beside> =
         pictures.iter().map(|p| Beside { path: escape::url(&p.name), alt: p.alt.clone() }).collect();
-    let argument = Argument::new(design);
-    let mut parts = Parts::for_export(system, design.figures, design.report, &beside, design.checked, Some(&argument));
+    let mut parts = Parts::for_export(system, design.figures, design.report, &beside, design.checked, Some(design));
     let back = format!("This is the record of [{}](../{}).", escape::markdown(&parts.title), escape::url(name));
     parts.title.push_str(": the record");
     let record = format!("{back}\n\n{}", parts.body(overrides)?);
     let (brief, record_path) = (system.written(), record_of(name));
-    let page = page::Page::new(&argument, source, &record_path);
-    let contents = Contents::new(&page, links);
-    let document = from_templates(&page, &contents, overrides, true)?;
-    let update = authored.map(|text| blocks::update(&front::renewed(text, brief, source), &contents));
+    let page = page::Page::new(design, source, &record_path);
+    let document = from_templates(&page, links, overrides, true)?;
+    let update =
+        authored.map(|text| blocks::update(&front::renewed(text, brief, source), &Contents::new(&page, links, text)));
     let mut files = vec![
         (name.to_owned(), front::of_export(brief, source, &document, "document")),
         (format!("{folder}/{RECORD}"), front::of_export(brief, source, &record, "record")),
@@ -355,7 +351,7 @@ fn environment(overrides: &Overrides) -> Result<Environment<'_>, TemplateError> 
     env.set_undefined_behavior(UndefinedBehavior::Strict);
     env.set_auto_escape_callback(|_| AutoEscape::Custom("markdown".into()));
     env.set_formatter(|out, state, value| {
-        if value.is_safe() || value.is_number() {
+        if value.is_safe() {
             return minijinja::escape_formatter(out, state, value);
         }
         out.write_str(&escape::markdown(&value.to_string()))?;

@@ -1,4 +1,4 @@
-//! The diagram of the document in Mermaid: services with their load, and databases, caches and queues with their purpose.
+//! The diagram of the document in Mermaid: services, stores and queues, and the calls with their timeouts.
 
 use std::collections::HashMap;
 use std::fmt::Write;
@@ -7,13 +7,16 @@ use indexmap::{IndexMap, IndexSet};
 
 use super::call_graph::LONGEST_HORIZONTAL;
 use super::escape::mermaid as label;
-use crate::documents::decision::prose::{OtherRows, plain_rate, stated_plain_rate, stated_rate, stated_share};
-use crate::model::brief::Delivery;
-use crate::model::system::System;
+use crate::documents::decision::prose::{stated_rate, stated_share, stated_time};
+use crate::model::brief::{Or, StoreProduct};
+use crate::model::system::callees::EdgeKind;
 use crate::model::system::facts::{CacheView, CallView, DatasetView, QueueView, ServiceView};
+use crate::model::system::{Origin, System};
+use crate::text::count;
+use crate::text::number::{percent, show_short};
 
 /// The most calls that stay readable.
-const MOST_CALLS: usize = 12;
+const MOST_CALLS: usize = 16;
 /// Stores are drawn until the diagram has this many nodes.
 const MOST_NODES: usize = 22;
 
@@ -37,7 +40,7 @@ impl Chart {
     }
 
     fn dataset(&mut self, d: &DatasetView<'_>) -> usize {
-        self.node('d', d.id.text(), || format!("[(\"{}\")]", lines(d.id, Some(dataset_text(d)))))
+        self.node('d', d.id.text(), || format!("[(\"{}\")]", lines(d.id, dataset_text(d))))
     }
 
     fn cache(&mut self, c: &CacheView<'_>) -> usize {
@@ -46,8 +49,8 @@ impl Chart {
     }
 
     fn queue(&mut self, q: &QueueView<'_>) -> usize {
-        let delivery = q.stated().delivery().map(Delivery::in_prose);
-        let text = delivery.map_or_else(|| "queue".to_owned(), |delivery| format!("queue, {delivery}"));
+        let broker = q.system().dataset(q.id).and_then(|d| dataset_text(&d));
+        let text = broker.unwrap_or_else(|| "queue".to_owned());
         self.node('q', q.id.text(), || format!("[[\"{}\"]]", lines(q.id, Some(text))))
     }
 
@@ -78,12 +81,10 @@ impl Chart {
         let from = self.service(&caller);
         let queue = call.stated().queue().as_ref().and_then(|q| call.system().queue(q)).map(|q| self.queue(&q));
         let Some(to) = self.callee(&callee) else { return };
-        let attempts = call.stated_retries();
-        let attempts = attempts.map_or_else(String::new, |n| format!("{n} attempts"));
         let arrow = if call.is_awaited() { "-->" } else { "-.->" };
-        self.edge(from, arrow, &attempts, queue.unwrap_or(to));
+        self.edge(from, arrow, &call_text(call), queue.unwrap_or(to));
         if let Some(queue) = queue.filter(|queue| *queue != to) {
-            self.edge(queue, arrow, "", to);
+            self.edge(queue, "-.->", "", to);
         }
     }
 
@@ -138,36 +139,80 @@ fn lines(name: &str, below: Option<String>) -> String {
     below.map_or_else(|| label(name), |below| format!("{}<br/>{}", label(name), label(&below)))
 }
 
+/// "2%, 80 s, 3 attempts": the share of the requests that make a call, its timeout and its attempts.
+fn call_text(call: &CallView<'_>) -> String {
+    if call.kind() == EdgeKind::Webhook {
+        return "webhook".to_owned();
+    }
+    // The defaults of a client are left to the table of calls.
+    let Some(written) = call.system().written().call.get(call.id) else { return String::new() };
+    let share = written
+        .per_request
+        .filter(|times| *times != 1.0)
+        .map(|times| if times < 1.0 { percent(times) } else { format!("{} calls", show_short(times)) });
+    let timeout = written.timeout.as_ref().and_then(Or::value).map(|timeout| stated_time(*timeout).cell().to_owned());
+    let attempts = match (timeout, call.stated_retries().filter(|_| written.attempts.is_some())) {
+        (Some(timeout), Some(n)) => Some(format!("{timeout}, {n} attempts")),
+        (timeout, n) => timeout.or(n.map(|n| format!("{n} attempts"))),
+    };
+    share.into_iter().chain(attempts).collect::<Vec<_>>().join(", ")
+}
+
 fn service_text(s: &ServiceView<'_>) -> Option<String> {
     if s.is_external() {
         let up = s.stated().availability().map_or_else(String::new, |up| format!(", {}", stated_share(up)));
         return Some(format!("external{up}"));
     }
-    let rated = s.system().workloads().all(|x| x.stated().rate_peak().is_some());
-    let load = plain_rate(s.load().admitted.filter(|load| *load > 0.0 && rated)?);
-    let bound = if s.load_is_upper_bound() { "up to " } else { "" };
-    let of = s.stated().capacity().map_or_else(String::new, |most| format!(" of {}", stated_plain_rate(most)));
-    Some(format!("{bound}{}{of}/s", load.beside(&OtherRows)))
+    let standby: u64 = s
+        .stated()
+        .sites()
+        .iter()
+        .flatten()
+        .filter(|site| site.standby == Some(true))
+        .filter_map(|site| site.replicas)
+        .sum();
+    let standby = if standby > 0 { format!(", {standby} on standby") } else { String::new() };
+    s.stated().replicas().map(|instances| count(instances, "instance") + &standby)
 }
 
-/// "money, 3 replicas".
-fn dataset_text(d: &DatasetView<'_>) -> String {
+/// "PostgreSQL, 3 replicas".
+fn dataset_text(d: &DatasetView<'_>) -> Option<String> {
     let r = d.replication();
-    let holds = d.stated().class().map_or_else(|| "database".to_owned(), crate::model::brief::DataClass::in_prose);
-    let replicas = r.n().value.filter(|_| r.n().stated());
-    replicas.map_or_else(|| holds.clone(), |n| format!("{holds}, {}", crate::text::count(n, "replica")))
+    let product = d.stated().product().filter(|product| *product != StoreProduct::Other).map(StoreProduct::title);
+    let product = product.filter(|title| !title.to_lowercase().ends_with(d.id.text())).map(str::to_owned);
+    let nodes = d.partitioning().stated().nodes().map(|nodes| count(nodes, "node"));
+    let partitions = d
+        .partitioning()
+        .stated()
+        .shards()
+        .filter(|all| *all > 1)
+        .map(|all| count(all, if d.is_broker() { "partition" } else { "shard" }));
+    let size = partitions.or(nodes).or(r
+        .n()
+        .value
+        .filter(|_| r.n().origin == Origin::Stated)
+        .map(|n| if n == 1 { "single copy".to_owned() } else { count(n, "replica") }));
+    let text = product.into_iter().chain(size).collect::<Vec<_>>().join(", ");
+    Some(text).filter(|text| !text.is_empty())
 }
 
 /// A fenced Mermaid block. Empty for fewer than three parts, which need no diagram.
 pub(super) fn overview(system: &System<'_>) -> String {
     let mut chart = Chart::default();
-    for call in drawn_calls(system).into_iter().filter_map(|position| system.call_at(position)) {
+    let drawn = drawn_calls(system);
+    for call in drawn.iter().copied().filter_map(|position| system.call_at(position)) {
         chart.call(&call);
     }
     let few = system.stated().service().len() <= MOST_CALLS;
     for s in system.services() {
         if chart.nodes.contains_key(&('s', s.id.text())) || (few && s.stated().datasets().is_some()) {
             chart.stores(&s);
+        }
+    }
+    for q in system.queues().filter(|_| few) {
+        if let Some(consumer) = q.worker() {
+            let (queue, consumer) = (chart.queue(&q), chart.service(&consumer));
+            chart.edge(queue, "-.->", "", consumer);
         }
     }
     if chart.nodes.len() < 3 {
@@ -183,7 +228,9 @@ pub(super) fn overview(system: &System<'_>) -> String {
         let rate = x.stated().rate_peak().map_or_else(String::new, |rate| stated_rate(rate, "requests").to_string());
         chart.edge(from, "-->", &rate, entry);
     }
-    format!("```mermaid\n{}```", chart.source())
+    let all = system.stated().call().len();
+    let omitted = (drawn.len() < all).then(|| format!("\n\nThe diagram shows {} of the {all} calls.", drawn.len()));
+    format!("```mermaid\n{}```{}", chart.source(), omitted.unwrap_or_default())
 }
 
 /// All calls if they fit, otherwise whole paths, the highest retry amplification first.
@@ -199,5 +246,8 @@ fn drawn_calls(system: &System<'_>) -> Vec<usize> {
             chosen.extend(path);
         }
     }
-    chosen
+    // Without retries no path stands out, so the calls nearest to the clients fill the diagram.
+    let nearest = system.graph.links.iter().map(|link| link.call).filter(|call| !chosen.contains(call));
+    let nearest: Vec<usize> = nearest.take((MOST_CALLS / 2).saturating_sub(chosen.len())).collect();
+    [chosen, nearest].concat()
 }

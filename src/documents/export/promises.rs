@@ -13,7 +13,7 @@ pub(super) fn table<'a>(promises: impl Iterator<Item = &'a Promise>, reason: fn(
             [] => typeset(&reason(promise)),
             fields => {
                 let paths: Vec<String> = fields.iter().map(ToString::to_string).collect();
-                format!("not stated: {}", crate::documents::decision::fields_in_words(&paths))
+                format!("not stated: {}", typeset(&crate::model::brief::field_names::fields_in_words(&paths)))
             }
         };
         table.row(vec![

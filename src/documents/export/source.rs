@@ -5,7 +5,7 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::{HashMap, HashSet};
 
 use super::Beside;
-use crate::documents::decision::Argument;
+use crate::documents::decision::Design;
 use crate::evaluation::model_check::claims::Checked;
 use crate::evaluation::numbers::Figure;
 use crate::evaluation::promises::Promises;
@@ -25,8 +25,8 @@ pub struct Source<'a> {
     pub pictures: &'a [Beside],
     /// Claims that were searched for violations.
     pub checked: &'a [Checked],
-    /// The analysis behind the verdict; `None` if only the record is exported.
-    pub argument: Option<&'a Argument<'a>>,
+    /// `None` if only the record is exported.
+    pub design: Option<&'a Design<'a>>,
     promises: OnceCell<Promises>,
     /// The fields of `required` that are not stated.
     unmet: HashSet<&'a str>,
@@ -61,7 +61,7 @@ impl<'a> Source<'a> {
             required,
             pictures,
             checked,
-            argument: None,
+            design: None,
             promises: OnceCell::new(),
             unmet,
             printed: RefCell::default(),
@@ -70,7 +70,7 @@ impl<'a> Source<'a> {
 
     pub(super) fn promises(&self) -> &Promises {
         let own = || self.promises.get_or_init(|| Promises::of_report(self.system, self.figures, self.report));
-        self.argument.map_or_else(own, |argument| argument.design.promises())
+        self.design.map_or_else(own, Design::promises)
     }
 
     /// Marks a field or a whole table as printed.

@@ -2,6 +2,7 @@
 //!
 //! Shells and the document format an [`Assessment`]. Its expensive parts are calculated on first use.
 
+pub(crate) mod assumptions;
 pub(crate) mod claims;
 mod designs;
 pub mod difference;
@@ -11,7 +12,10 @@ mod field_effects;
 pub mod fixing;
 pub(crate) mod lead;
 pub mod losses;
+pub(crate) mod open_questions;
+pub(crate) mod risks;
 pub mod rows;
+pub(crate) mod tables;
 
 use std::fmt::Write;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
@@ -26,7 +30,7 @@ use crate::evaluation::numbers::sizing::{Sizing, sizing};
 use crate::evaluation::numbers::staleness::{self, Question};
 use crate::evaluation::numbers::{self, Figure};
 use crate::evaluation::promises::Promises;
-use crate::evaluation::rules::{self, Finding, FindingSummaries, FindingSummary, Report, UNSTATED};
+use crate::evaluation::rules::{self, Finding, FindingSummaries, FindingSummary, Report};
 use crate::evaluation::simulation::evidence::{Evidence, evidence};
 use crate::model::brief::{Brief, Date};
 use crate::model::system::graph::CallGraph;
@@ -276,6 +280,11 @@ impl Assessment {
         rules::in_full(system, &self.figures, self.today, &self.keys, wanted)
     }
 
+    /// The risks among some of its findings.
+    pub(crate) fn risks<'f>(&self, findings: impl IntoIterator<Item = &'f Finding>) -> Vec<risks::Risk> {
+        risks::risks(&self.brief, findings, &self.keys, self.today)
+    }
+
     /// The table of failures, calculated on first use.
     pub(crate) fn failures(&self) -> &[failures::Row] {
         self.failures.get_or_init(|| failures::table(&self.system()))
@@ -345,9 +354,14 @@ impl Assessment {
         })
     }
 
-    /// Open findings of a severity, required answers not counted.
+    /// The errors, the warnings or the advice, as `check` counts them: without open points and gaps of the review.
     pub fn count(&self, severity: rules::Severity) -> usize {
-        self.keys.open.iter().filter(|k| k.severity == severity && k.rule.id != UNSTATED).count()
+        let n = rules::Counts::of(&self.keys.open);
+        match severity {
+            rules::Severity::Error => n.errors,
+            rules::Severity::Warn => n.warnings,
+            rules::Severity::Info => n.advice,
+        }
     }
 
     /// Required answers that are not stated.

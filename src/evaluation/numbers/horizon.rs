@@ -51,7 +51,9 @@ impl RepeatSources<'_> {
                 _ => return Err("no window is long enough: messages can wait indefinitely".to_owned()),
             }
         }
-        if self.counts(&receives) {
+        if q.stated().retry_span().is_some() {
+            self.parts.queue_age_ms += self.ms(q.retry_span());
+        } else if self.counts(&receives) {
             match self.t.take(receives) {
                 Some(Or::A(n)) => self.parts.redeliveries = n.saturating_sub(1) as f64,
                 // A message that has expired is not delivered again.

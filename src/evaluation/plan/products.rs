@@ -43,17 +43,7 @@ impl Family {
 
     /// The settings of the product for the values that were judged.
     pub fn settings(&self, judged: &Brief, dataset: &str) -> String {
-        let plain = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-        let setting = |(key, words): (&String, &String)| {
-            let (field, wanted) =
-                key.split_once('=').map_or((key.as_str(), None), |(field, value)| (field, Some(value)));
-            let value = match judged.get(&format!("dataset.{dataset}.replication.{field}"))? {
-                Value::Array(all) => crate::text::join(all.iter().map(plain), "and"),
-                one => plain(&one),
-            };
-            wanted.is_none_or(|wanted| wanted == value).then(|| words.replace("{}", &value))
-        };
-        self.record.setup.iter().filter_map(setting).collect::<Vec<_>>().join(", ")
+        crate::model::brief::catalogue::product_words(&self.record.setup, judged, dataset).join(", ")
     }
 }
 

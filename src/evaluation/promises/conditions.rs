@@ -61,8 +61,8 @@ pub(super) fn backlog(w: &System<'_>, failure: FieldRef) -> Option<Evidence> {
     own.find_map(of_row).map(Evidence::Gap)
 }
 
-/// "holds if each instance of chat handles 225/s; state service.chat.instance_capacity".
-pub(super) fn reason(w: &System<'_>, subject: &Subject, fields: &[FieldRef]) -> String {
+/// "holds if each instance of chat handles 225/s; state service.chat.instance_capacity", and its conditions alone.
+pub(super) fn reason(w: &System<'_>, subject: &Subject, fields: &[FieldRef]) -> (String, Vec<String>) {
     let (mut conditions, mut is_complete) = (indexmap::IndexSet::new(), true);
     let rows: foldhash::HashMap<FieldRef, &Row> =
         sizing(w).rows.iter().rev().filter(|row| is_rate(row)).map(|row| (row.at, row)).collect();
@@ -90,7 +90,7 @@ pub(super) fn reason(w: &System<'_>, subject: &Subject, fields: &[FieldRef]) -> 
     let raised: Vec<String> = raised.filter_map(|row| of_rate(row, subject)).collect();
     conditions.extend(raised);
     if conditions.is_empty() {
-        return format!("state {}", some_of(fields, NAMED));
+        return (format!("state {}", some_of(fields, NAMED)), Vec::new());
     }
     let more = (conditions.len() > NAMED + 1)
         .then(|| format!("{} more conditions hold (dsbench derive)", conditions.len() - NAMED));
@@ -100,7 +100,8 @@ pub(super) fn reason(w: &System<'_>, subject: &Subject, fields: &[FieldRef]) -> 
     let is_sufficient =
         subject.kind != PromiseKind::Recovery && !(matches!(subject.at.kind, "workload" | "failure") && has_threads());
     let only = if is_complete && is_sufficient { "" } else { "only " };
-    format!("holds {only}if {}; state {}", join(shown, "and"), some_of(named, NAMED))
+    let text = format!("holds {only}if {}; state {}", join(shown, "and"), some_of(named, NAMED));
+    (text, conditions.into_iter().collect())
 }
 
 fn is_rate(row: &Row) -> bool {

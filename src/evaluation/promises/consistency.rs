@@ -77,6 +77,13 @@ pub(super) fn operations(judge: &mut Judge<'_>) {
                 Some(caches::old_entry(&cache))
             });
         let evidence = evidence.over(is_ordered.then_some(&o), |o| unrefreshed(o).or_else(|| by_lagging_index(o)));
+        let is_pinned = slug == "session"
+            && o.dataset.replication().counts_in_region()
+            && o.dataset.workloads().any(|x| x.pinned().value == Some(true));
+        let evidence = evidence
+            .over(is_pinned.then_some("as long as a user is not rerouted to another region"), |limit| {
+                Some(Evidence::Shown(limit.to_owned(), Provenance::new()))
+            });
         let subject = Subject {
             kind: PromiseKind::Consistency,
             slug,

@@ -8,7 +8,7 @@ use crate::evaluation::rules::{FindingSummary, PromiseKind, STOPPED};
 use crate::text::some_of;
 
 /// The beginning of each promise about a failure.
-pub(super) const TOLERATES: &str = "the system tolerates ";
+pub(crate) const TOLERATES: &str = "the system tolerates ";
 
 pub(super) fn failures(judge: &mut Judge<'_>) {
     let w = judge.system;

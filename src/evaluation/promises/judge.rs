@@ -12,6 +12,9 @@ use crate::evaluation::rules::{
 use crate::model::system::{FieldRef, Provenance, System};
 use crate::text::number::thousands;
 
+/// The beginning of the evidence of a model check, which its bounds follow.
+pub(crate) const MODEL_HOLDS: &str = "no violation in a model with";
+
 /// The result of a method, whatever the findings say.
 #[derive(Debug)]
 pub(super) enum Evidence {
@@ -117,7 +120,7 @@ impl<'a> Judge<'a> {
     pub fn searched(&self, at: &FieldRef, wanted: impl Fn(&Checked) -> bool) -> Option<Evidence> {
         let one = |c: &&Checked| match (&c.found, &c.claim.case) {
             (Some((Verdict::Held, states)), Ok(case)) => Evidence::Shown(
-                format!("no violation in a model with {} ({} states)", case.bounds, thousands(*states as f64)),
+                format!("{MODEL_HOLDS} {} ({} states)", case.bounds, thousands(*states as f64)),
                 c.inputs(self.system),
             ),
             (Some((Verdict::Broken(run), _)), _) => Evidence::Refuted {
@@ -153,7 +156,7 @@ impl<'a> Judge<'a> {
             findings.splice(..0, self.reporting(rule, entities, true));
         }
         let refuted = matches!(&evidence, Evidence::Refuted { inputs, .. } if inputs.is_proven());
-        let mut waits_for = Vec::new();
+        let (mut waits_for, mut conditions) = (Vec::new(), Vec::new());
         let (state, evidence) = if refuted || is_proven(&findings) {
             findings.retain(|(f, _)| f.grade().is_proven());
             match evidence {
@@ -171,7 +174,11 @@ impl<'a> Judge<'a> {
                 Evidence::Gap(gap) if findings.is_empty() => (State::Open, gap),
                 Evidence::NoMethod(why) if findings.is_empty() => (State::NotChecked, why),
                 Evidence::Shown(text, _) if waits_for.is_empty() && findings.is_empty() => (State::Kept, text),
-                _ => (State::Open, super::conditions::reason(self.system, &subject, &waits_for)),
+                _ => {
+                    let reason;
+                    (reason, conditions) = super::conditions::reason(self.system, &subject, &waits_for);
+                    (State::Open, reason)
+                }
             }
         };
         let Subject { kind, slug, at, text } = subject;
@@ -187,6 +194,7 @@ impl<'a> Judge<'a> {
             evidence,
             findings,
             waits_for,
+            conditions,
             is_waived,
         });
     }

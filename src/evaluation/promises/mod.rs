@@ -21,6 +21,8 @@ mod staleness;
 mod stores;
 mod tally;
 
+pub(crate) use failures::TOLERATES;
+pub(crate) use judge::MODEL_HOLDS;
 pub(crate) use tally::Tally;
 
 use crate::evaluation::model_check::claims::{Checked, bounded};
@@ -73,20 +75,13 @@ pub(crate) struct Promise {
     pub findings: Vec<FindingSummary>,
     /// The fields that an open promise waits for.
     pub waits_for: Vec<FieldRef>,
+    /// The conditions under which it then holds, where they are known: "a restore takes at most 1h".
+    pub conditions: Vec<String>,
     /// Whether waivers accept all findings that break it.
     pub is_waived: bool,
 }
 
 impl Promise {
-    /// The texts of several promises as one, in which tolerated failures share their beginning.
-    pub fn together(all: &[Self]) -> String {
-        let texts = all.iter().map(|promise| promise.text.as_str());
-        match texts.clone().map(|text| text.strip_prefix(failures::TOLERATES)).collect::<Option<Vec<_>>>() {
-            Some(events) => format!("{}{}", failures::TOLERATES, crate::text::join(&events, "and")),
-            None => texts.collect::<Vec<_>>().join("; "),
-        }
-    }
-
     /// The evidence, and for a broken promise the rule that reports it.
     pub fn reason(&self) -> String {
         match self.findings.first().filter(|_| self.state == State::Broken) {

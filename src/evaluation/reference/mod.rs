@@ -170,7 +170,7 @@ pub static PAGES: &[Page] = pages! {
         "MET-01", "MET-02", "MET-03", "MET-04",
         "OBS-01", "OBS-02", "OBS-03", "OBS-04", "OBS-05",
         "OVL-01", "OVL-02", "OVL-03", "OVL-04", "OVL-05", "OVL-06", "OVL-07", "OVL-08", "OVL-09", "OVL-10", "OVL-11",
-        "OVL-12", "OVL-13", "OVL-14", "OVL-15", "OVL-16", "OVL-17", "OVL-18", "OVL-19", "OVL-20", "OVL-21", "OVL-22", "OVL-23", "OVL-24",
+        "OVL-12", "OVL-13", "OVL-14", "OVL-15", "OVL-16", "OVL-17", "OVL-18", "OVL-19", "OVL-20", "OVL-21", "OVL-22", "OVL-23", "OVL-24", "OVL-25",
         "PRM-01", "PRM-02", "PRM-03", "PRM-04",
         "PRT-01", "PRT-02", "PRT-03", "PRT-04", "PRT-05", "PRT-06", "PRT-07", "PRT-08", "PRT-09", "PRT-10", "PRT-11",
         "PRT-12", "PRT-13", "PRT-14",

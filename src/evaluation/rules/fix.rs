@@ -159,7 +159,9 @@ fn product_settings(edits: &[Edit], system: &System<'_>) -> String {
         let product = (*system.dataset(path.strip_prefix("dataset.")?.split('.').next()?)?.stated().product())?;
         crate::evaluation::reference::terms::setting_of(product.title(), path, value.as_str())
     };
-    let names: indexmap::IndexSet<&str> = edits.iter().filter_map(setting).collect();
+    // Another scheme is another setup, which no setting describes.
+    let keeps_scheme = edits.iter().all(|edit| !edit.path().ends_with("replication.scheme"));
+    let names: indexmap::IndexSet<&str> = edits.iter().filter(|_| keeps_scheme).filter_map(setting).collect();
     if names.is_empty() { String::new() } else { format!(" (settings: {})", Vec::from_iter(names).join(", ")) }
 }
 

@@ -45,6 +45,7 @@ mod transactions;
 mod trial;
 mod unchecked;
 mod verdict;
+pub(crate) mod wording;
 
 pub use breaks::PromiseKind;
 pub(crate) use breaks::disproves;

@@ -77,6 +77,13 @@ pub struct Rule {
     pub slug: &'static str,
     /// The problem, in one line.
     pub title: &'static str,
+    /// The harm of a proven finding, as the first words of a risk; empty where the title says it. `{part}` stands for its
+    /// first entity, and `{caller}` and `{callee}` for the ends of its calls or the consumer of its queue.
+    #[doc(hidden)]
+    pub headline: &'static str,
+    /// The question that settles an open point, with the same names, `{parts}` for the entities of all findings, and `{condition}`; may be empty.
+    #[doc(hidden)]
+    pub question: &'static str,
     /// The worst severity of its findings.
     pub severity: Severity,
     /// The harm that it reports.
@@ -146,18 +153,21 @@ impl PartialEq for Rule {
 
 /// Declares the rule of a file as `RULE`, with its function `check`: `rule!("RTY-02" "retries-multiply" Error Justified
 /// Overload, "title")`, with `suppressed_by ["ID"]`, `reads ["D04"]`, `topic Retries`, `scan IN_FILES`,
-/// `breaks [NoLoss]` and
+/// `breaks [NoLoss]`, `headline "..."`, `asks "..."` and
 /// `; looks_back` behind it where they apply.
 /// `check` takes the whole brief, or one entity: then it is called for each of that kind.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! rule {
-    ($id:literal $slug:literal $severity:ident $waivable:ident $concern:ident, $title:literal $(, suppressed_by [$($by:literal),*])? $(, reads [$($number:literal),*])? $(, topic $topic:ident)? $(, scan $scan:ident)? $(, breaks [$($kind:ident),*])? $(; $flag:ident)?) => {
+    ($id:literal $slug:literal $severity:ident $waivable:ident $concern:ident, $title:literal $(, suppressed_by [$($by:literal),*])? $(, reads [$($number:literal),*])? $(, topic $topic:ident)? $(, scan $scan:ident)? $(, breaks [$($kind:ident),*])?
+     $(, headline $headline:literal)? $(, asks $question:literal)? $(; $flag:ident)?) => {
         /// The rule of this file.
         pub static RULE: $crate::rules::Rule = $crate::rules::Rule {
             id: $id,
             slug: $slug,
             title: $title,
+            headline: concat!($($headline)?),
+            question: concat!($($question)?),
             severity: $crate::rules::Severity::$severity,
             concern: $crate::rules::Concern::$concern,
             topic: $crate::record!(@or $crate::rules::Topic::Changes $(, $crate::rules::Topic::$topic)?),

@@ -11,6 +11,7 @@ pub mod effect;
 pub mod entry;
 mod error;
 pub mod escape;
+pub(crate) mod field_names;
 pub(crate) mod flows;
 pub mod format;
 pub mod links;

@@ -47,6 +47,11 @@ impl std::hash::Hash for FieldRef {
 }
 
 impl FieldRef {
+    /// The name of its entity; empty for a table that has only one.
+    pub(crate) fn name(&self) -> &'static str {
+        self.id.map_or("", |id| id.text())
+    }
+
     #[inline]
     pub fn entity(kind: &'static str, id: &Id) -> Self {
         Self { kind, id: Some(*id), sub: None, field: "" }

@@ -127,7 +127,9 @@ impl<'a> Links<'a> {
             while let Some(at) = open.pop() {
                 if let Entry::Vacant(unseen) = seen.entry(at) {
                     unseen.insert(value);
-                    let awaited = self.calls_from(at).filter(|(_, call)| is_awaited(call));
+                    // A webhook of a provider starts a new request.
+                    let awaited =
+                        self.calls_from(at).filter(|(_, call)| is_awaited(call) && !is_external(self.brief, &at));
                     open.extend(awaited.filter_map(|(_, call)| Some(ends(call)?.1)));
                 }
             }
@@ -191,13 +193,20 @@ pub(crate) fn repeated_effects(brief: &Brief) -> Vec<RepeatedEffect> {
     if !brief.call.values().any(effect) {
         return Vec::new();
     }
-    let redelivery = |call: &Call| {
-        let (id, queue) = call.queue.as_ref().and_then(|q| Some((q.id, brief.queue.get(&q.id)?)))?;
+    let delivers_again = |id: Id| {
+        let queue = brief.queue.get(&id)?;
         let again = queue.delivery.map_or(queue.kind != Some(QueueKind::InMemory), |d| d == Delivery::AtLeastOnce);
-        (again && !is_awaited(call)).then_some(Repeat::Redelivery(id))
+        again.then_some(Repeat::Redelivery(id))
+    };
+    let redelivery = |call: &Call| delivers_again(call.queue.as_ref().filter(|_| !is_awaited(call))?.id);
+    // A call may also end at the queue, which then names its consumer.
+    let consumer = |call: &Call| {
+        let id = Some(ends(call)?.1).filter(|id| !brief.service.contains_key(id))?;
+        Some((brief.queue.get(&id)?.on.as_ref()?.id, delivers_again(id)?))
     };
     let retry = |id: &Id, call: &Call| retries_blindly(call).then_some(Repeat::Retry(*id));
-    let redelivered = brief.call.values().filter_map(|call| Some((ends(call)?.1, redelivery(call)?)));
+    let redelivered =
+        brief.call.values().filter_map(|call| consumer(call).or_else(|| Some((ends(call)?.1, redelivery(call)?))));
     // A callee that recognises repetitions does not pass them on.
     let passed_on = brief.call.iter().filter(|(_, call)| call.idempotency.as_ref().is_none_or(|i| i.mode.is_none()));
     let retried = passed_on.filter_map(|(id, call)| Some((ends(call)?.1, retry(id, call)?)));

@@ -30,6 +30,7 @@ mod partition;
 pub mod product_defaults;
 mod product_facts;
 pub mod provenance;
+pub(crate) mod providers;
 pub mod replicas;
 pub mod resolved;
 pub(crate) mod resources;

@@ -174,6 +174,9 @@ impl QueueView<'_> {
 
     /// The time until a message that keeps failing leaves the queue, ms; None unless its deliveries are limited.
     pub(crate) fn redelivery_ms(&self, t: &mut Provenance) -> Option<f64> {
+        if self.raw.retry_span.is_some() {
+            return t.num(self.retry_span());
+        }
         let Or::A(deliveries) = self.raw.max_receives? else { return None };
         t.take(self.max_receives());
         Some(deliveries as f64 * t.num(self.visibility())?)
@@ -181,6 +184,7 @@ impl QueueView<'_> {
 
     /// The same if stated values then move it to a dead-letter queue.
     pub(crate) fn dead_letter_ms(&self) -> Option<f64> {
-        self.redelivery_ms(&mut Provenance::new()).filter(|_| self.raw.dlq == Some(true) && self.visibility().stated())
+        let is_timed = self.visibility().stated() || self.raw.retry_span.is_some();
+        self.redelivery_ms(&mut Provenance::new()).filter(|_| self.raw.dlq == Some(true) && is_timed)
     }
 }

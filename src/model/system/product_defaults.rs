@@ -72,6 +72,13 @@ pub struct Running {
     pub(super) to_brokers: foldhash::HashSet<Id>,
 }
 
+/// The library of a broker, for a call that names its queue and says nothing about its own timing.
+fn usual_client(brief: &Brief, call: &Call) -> Option<brief::ClientProduct> {
+    let is_open = call.via.is_none() && call.timeout.is_none() && call.attempts.is_none() && call.deadline.is_none();
+    let ("queue", queue) = brief.callee(call.to.as_ref().filter(|_| is_open)?)? else { return None };
+    Some(brief.dataset.get(&queue)?.product?.facts().find_map(|fact| fact.client)?.0)
+}
+
 impl Running {
     /// None where the brief needs nothing filled in.
     pub fn new(brief: &Brief) -> Option<Self> {
@@ -93,12 +100,15 @@ impl Running {
         if has_totals {
             running.resolve_totals(brief);
         }
-        for (id, call) in brief.call.iter().filter(|(_, call)| named(call)) {
-            let via: Vec<&Product> = call.via.iter().flatten().filter_map(|p| product(p.word())).collect();
+        for (id, call) in &brief.call {
+            let usual = usual_client(brief, call);
+            let via: Vec<&Product> =
+                call.via.iter().flatten().chain(&usual).filter_map(|p| product(p.word())).collect();
             let Some((first, others)) = via.split_first() else { continue };
             let servers = call.to.as_ref().and_then(|to| brief.service.get(&to.id)?.replicas);
             if let Some(call) = running.brief.call.get_mut(id) {
                 let mut fill = Fill { id, filled: &mut running.filled };
+                fill.set(&mut call.via, usual.map(|client| vec![client]), "via", first);
                 fill.call(call, first, servers);
                 // A proxy's deadline for the whole call ends one attempt of the caller.
                 let shortest = others.iter().filter(|p| p.defaults.deadline_ms.is_some());

@@ -26,6 +26,14 @@ impl DatasetView<'_> {
         [self.raw.product, self.raw.engine].into_iter().find_map(|product| product?.ability(ability))
     }
 
+    /// The values of its replication in the words of its product: `acks=all`.
+    pub(crate) fn settings(&self) -> Vec<String> {
+        let record = self.raw.product.and_then(|product| product.records().find(|record| !record.settings.is_empty()));
+        record.map_or_else(Vec::new, |record| {
+            crate::model::brief::catalogue::product_words(&record.settings, self.system().used(), self.id)
+        })
+    }
+
     /// The title of its product, or else its own name.
     pub(crate) fn product_title(&self) -> &'static str {
         self.raw.product.filter(|product| *product != StoreProduct::Other).map_or(self.id.text(), StoreProduct::title)

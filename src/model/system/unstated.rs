@@ -54,6 +54,7 @@ impl Unstated {
                 | "backup.kind"
                 | "partitioning.hot_key",
             )
+            | ("workload", "pinned")
             | ("lock", "fencing.token" | "client_margin")
             | ("transaction", "locking_reads")
             | ("cache", "stampede_guard" | "cold_tested" | "invalidation")

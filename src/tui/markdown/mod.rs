@@ -92,7 +92,7 @@ impl<'a> Writer<'a> {
             Event::Text(t) if self.code => self.code_lines(&t, at),
             Event::Code(t) => self.inline.styled(&t, at, self.theme.style(Role::Code)),
             Event::Text(t) | Event::InlineMath(t) | Event::DisplayMath(t) | Event::InlineHtml(t) => {
-                self.inline.push(&t, at);
+                self.inline.push(&t.replace('→', self.theme.glyphs.arrow), at);
             }
             Event::Html(t) => self.html_block(&t, at),
             Event::SoftBreak => self.inline.push(" ", at),

@@ -82,7 +82,8 @@ pub(super) fn draw_export(app: &mut App, frame: &mut Frame, panel: &Panel) {
     let (_, rest) = layout::cut_top(rest, 1);
     let Some(target) = panel.targets.get(panel.cursor) else { return };
     let filter = &app.session.over_filter;
-    let shown: Vec<&str> = target.difference.lines().filter(|line| matches(filter, &[line])).collect();
+    let difference = target.difference.replace('→', t.glyphs.arrow);
+    let shown: Vec<&str> = difference.lines().filter(|line| matches(filter, &[line])).collect();
     let top = panel.top.min(shown.len().saturating_sub(1));
     let lines = match &target.there {
         There::Same => wrapped("No changes.", rest.width, Role::Muted, t),

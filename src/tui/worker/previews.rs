@@ -144,7 +144,7 @@ mod tests {
         previews.submit(&mut app);
         assert_eq!(receiver.recv(), Ok(Event::Worker(Source::Previews)));
         previews.receive(&mut app);
-        assert!(screen(&mut app).contains("payments-platform") && app.paper_missed.is_none());
+        assert!(screen(&mut app).contains(" a decision.") && app.paper_missed.is_none());
         let first = app.session.markdown();
         let first = crate::documents::export::unwrapped(&first);
         assert!(app.preview.as_ref().is_some_and(|p| p.source == first), "the worker writes what would be exported");
@@ -155,7 +155,7 @@ mod tests {
         assert_eq!(previews.rendering, None, "the results come first");
         let changed = app.session.changed().unwrap();
         assert!(app.session.take_results(changed.state, changed.results()));
-        assert!(screen(&mut app).contains("payments-platform"), "the one before stands until the new one is there");
+        assert!(screen(&mut app).contains(" a decision."), "the one before stands until the new one is there");
         previews.submit(&mut app);
         assert_eq!(receiver.recv(), Ok(Event::Worker(Source::Previews)));
         previews.receive(&mut app);

@@ -174,7 +174,7 @@ fn autoscaling_raises_the_first_limit_only_if_its_target_leaves_room_for_the_fai
 fn bulk_work_has_to_fit_on_its_broker_and_reaches_the_next_queue() {
     let bulk = changed(HOOKS, "= 360", "= 360, bulk = 18000");
     let broker = "dataset.hooks = { product = 'redis', item_bytes.p50 = '100 kB', memory = '1 GB' }";
-    has_finding(&format!("{bulk}{broker}"), "warn SIZ-04 hooks, backlog after a burst: needs 18,000, has 10,000");
+    has_finding(&format!("{bulk}{broker}"), "warn SIZ-04 hooks needs 18,000 (backlog after a burst), but has 10,000");
     assert_eq!(promise(&format!("{bulk}{broker}"), "objective/slo.age").1, "a burst does not fit in hooks");
     // The first queue passes on 720/s for 25s.
     for (each, rate, wait, state) in [(1.0, 320, "31.3s", "open"), (1.0, 600, "5s", "kept"), (2.0, 720, "25s", "kept")]
@@ -216,7 +216,7 @@ fn a_burst_that_consumers_process_in_time_is_only_advice() {
     );
     let with = |capacity: &str| changed(&brief, "service_time.mean = '500ms'", &format!("capacity = '{capacity}'"));
     has_finding(&with("500/s"), "advice OVL-16 sender");
-    has_finding(&with("380/s"), "warn SIZ-04 hooks, wait after a burst");
+    has_finding(&with("380/s"), "warn SIZ-04 for hooks, the wait after a burst");
     has_finding(&with("380/s"), "advice OVL-16 sender");
 }
 

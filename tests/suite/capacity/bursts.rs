@@ -40,7 +40,7 @@ fn one_warning_has_the_fewest_instances_that_meet_the_objective() {
     ] {
         let brief = changed(MAILS, from, to);
         let found = problems(&brief);
-        assert!(found.len() == 1 && found[0].starts_with("warn SIZ-04 mails"), "{found:#?}");
+        assert!(found.len() == 1 && found[0].starts_with("warn SIZ-04 for mails"), "{found:#?}");
         let better = fixed(&brief, "SIZ-04");
         assert_eq!(problems(&better), [""; 0]);
         assert_eq!(row(&table(&changed(&better, enough, fewer)), "mails, wait")["verdict"], "short");

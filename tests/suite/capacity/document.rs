@@ -23,12 +23,16 @@ fn a_shortage_is_named_with_its_own_resource_and_numbers() {
     let threads = changed(PARCELS, " max_concurrency = 4,", "")
         + "limiter.slots = { on = 'tracker', kind = 'token_bucket', scope = 'instance', limit = '150/s' }\n";
     let uneven = include_str!("../../data/rules/SIZ-01/fires.brief.toml");
-    for (brief, numbers) in [(PARCELS, "needs 5, has 4"), (&threads, "1,350/s"), (uneven, "needs 334/s, has 300/s")] {
+    for (brief, numbers) in [
+        (PARCELS, "needs 5 connections in its pool for `parcels`, but has 4"),
+        (&threads, "1,350/s"),
+        (uneven, "gets 334/s, but handles 300/s"),
+    ] {
         let text = document(brief);
-        assert!(text.contains(numbers) && !text.contains("the peak load overloads"), "{text}");
+        assert!(text.contains(numbers) && !text.contains("The peak load overloads"), "{text}");
     }
     let text = document(&changed(PARCELS, "'600/s'", "'100/s'"));
-    assert!(text.contains("It receives 1,800 requests/s and can handle 900 requests/s."), "{text}");
+    assert!(text.contains("receives 1,800/s at the peak with a capacity of 900/s"), "{text}");
 }
 
 #[test]
@@ -42,21 +46,17 @@ fn a_slow_restore_is_no_slow_failover() {
 
 #[test]
 fn a_failure_is_not_tolerated_only_if_its_promise_is_broken() {
-    let is_missed = |stance| document(&changed(PARCELS, "degraded", stance)).contains("Required, but not tolerated");
+    let is_missed =
+        |stance| document(&changed(PARCELS, "degraded", stance)).contains("The loss of one zone | **Broken**");
     assert_eq!(["degraded", "transparent"].map(is_missed), [false, true]);
-}
-
-#[test]
-fn it_denies_no_retention_of_a_broker_and_ranks_no_unknown_utilisation() {
-    let text = document(&format!(
-        "{PARCELS}service.mailer = {{}}\ndataset.mail = {{ product = 'sqs', retention = '4d' }}
-         queue.mail = {{ on = 'mailer', kind = 'broker_queue' }}\ncall.send = {{ from = 'tracker', to = 'mail' }}"
-    ));
-    assert!(text.contains("`tracker` has a utilisation of 33%") && !text.contains("the retention of `mail`"), "{text}");
 }
 
 #[test]
 fn the_sender_of_a_message_does_not_call_its_consumer() {
     let text = document(super::bursts::MAILS);
-    assert!(text.contains("to send to `mails`") && !text.contains("to call `mailer`"), "{text}");
+    assert!(
+        text.contains("→ `mails` ")
+            && text.matches("→ `mailer` ").count() == text.matches("`mails` → `mailer` ").count(),
+        "{text}"
+    );
 }

@@ -52,7 +52,7 @@ fn threads_limit_the_time_of_a_request_and_pools_add_up() {
     has_row(&t, "stripe, calls: needs 6/s", "open", "3/s from rails + 3/s from sidekiq");
     assert!(t["first_limit"].as_str().unwrap().contains("postgres runs out of connections first, at 5 times"));
     let scaled = changed(INVOICING, "replicas = 6", "replicas = 6\nmax_replicas = 40");
-    has_finding(&scaled, "error SIZ-02 postgres, connections: needs 420, has 400");
+    has_finding(&scaled, "error SIZ-02 the callers of postgres can open 420 connections, but it accepts 400");
     assert_eq!(promise(&scaled, "peak/workload.customers").0, "broken");
 }
 
@@ -67,7 +67,7 @@ fn a_stream_is_sized_by_its_hot_partition_and_its_retention() {
     has_row(&t, "kafka, backlog after 1h: needs 54 million", "enough", "drains in 26min");
     has_row(&t, "kafka, time to fill a batch: 5s", "enough", "10,000 messages / 2,000/s");
     has_row(&t, "clickhouse, data of each node: needs 512 TB", "open", "15,000/s x 1 kB = 1.3 TB a day, x 395d");
-    has_finding(ANALYTICS, "warn SIZ-03 kafka");
+    has_finding(ANALYTICS, "warn SIZ-03 the busiest partition of kafka");
     let measured = changed(ANALYTICS, "replicas = 6", "replicas = 6\ninstance_capacity = '20000/s'");
     assert!(findings(&measured).iter().all(|own| !own.contains(" SIZ-")), "a stated capacity ends the risk");
 }

@@ -18,8 +18,8 @@ fn a_small_standby_region_recovers_only_once_it_has_scaled() {
     );
     has_row(&t, "aurora, time to recover (zone): 30s", "enough", "error budget of 21.6min");
     has_row(&t, "aurora, data lost in a failover: 1s (RPO 1min)", "enough", "= 200 writes");
-    has_finding(PORTAL, "error SIZ-05 aurora, time to recover");
-    has_finding(PORTAL, "warn SIZ-05 aurora, time to restore: 2h (RTO 5min)");
+    has_finding(PORTAL, "error SIZ-05 for aurora, the time to recover");
+    has_finding(PORTAL, "warn SIZ-05 for aurora, the time to restore is 2h (RTO 5min)");
     assert_eq!(promise(PORTAL, "back-within/dataset.aurora").0, "broken");
     let warm = changed(PORTAL, "replicas = 2,", "replicas = 10,");
     assert_eq!(promise(&warm, "back-within/dataset.aurora").0, "broken", "the restore is still too slow");
@@ -94,7 +94,7 @@ fn a_longest_lag_above_the_rpo_is_a_finding_and_a_promotion_adds_to_a_failover()
     let brief = "schema = 6\nregion.eu.zones = ['a', 'b']\nfailure.node = { mode = 'node_loss', stance = 'tolerate_degraded' }
         dataset.db = { rto = '5min', rpo = '10s', replication = { scheme = 'single_leader_async', n = 2, placement = ['eu/a', 'eu/b'], \
         async_lag = { p99 = '1s', max = '30s' }, failover = { detect = '30s', promotion = '10min', fence_old = true } } }\n";
-    has_finding(brief, "warn SIZ-05 db, data lost in a failover: 30s (RPO 10s)");
+    has_finding(brief, "warn SIZ-05 for db, the data lost in a failover is 30s (RPO 10s)");
     has_row(&table(brief), "db, time to recover (node): 10.5min", "short", "failover");
     assert_eq!(promise(brief, "back-within/dataset.db").0, "broken");
 }

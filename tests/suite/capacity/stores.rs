@@ -114,7 +114,7 @@ fn a_limit_on_connections_keeps_no_promise_until_the_pools_are_stated() {
             .replace("capacity = '100000/s',", "replicas = 10, capacity = '100000/s',")
     };
     assert_eq!(promise(&pooled(10), "peak/workload.web").0, "kept");
-    has_finding(&pooled(11), "error SIZ-02 db, connections: needs 110, has 100");
+    has_finding(&pooled(11), "error SIZ-02 the callers of db can open 110 connections, but it accepts 100");
 }
 
 #[test]

@@ -141,12 +141,12 @@ fn an_agent_gets_the_rollout_and_writes_it() {
 }
 
 #[test]
-fn the_document_names_the_topics_without_values_once() {
+fn the_document_has_the_phases_and_no_topic_without_values() {
     let folder = Sandbox::new();
     assert_eq!(folder.write("a.brief.toml", LAUNCH).run(&["export"]).code, 0);
     let text = folder.read("docs/a.md");
-    assert!(text.contains("no values for network partitions, consistency") && !text.contains("**CAP stance"), "{text}");
-    assert!(text.contains("**Overload.**") && text.contains("`grow`: change the service api"), "{text}");
+    assert!(!text.contains("Replication") && !text.contains("**CAP stance"), "{text}");
+    assert!(text.contains("### Capacity") && text.contains("| `grow` | Change the service `api`"), "{text}");
 }
 
 #[test]

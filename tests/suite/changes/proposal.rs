@@ -77,9 +77,9 @@ fn the_document_of_the_example_in_the_manual_is_about_the_change() {
     folder.run(&["export", "a.brief.toml"]).ok();
     let document = folder.read("docs/a.md");
     let (rest, list) = document.split_once("## 5 Change list").unwrap();
-    assert!(list.contains("remove the store mongo") && !list.contains("set up"), "{list}");
+    assert!(list.contains("Remove the store `mongo`") && !list.contains("set up"), "{list}");
     assert!(!rest.contains("a rollback is not stated"), "{rest}");
-    assert!(rest.contains("The point of no return is the phase cleanup"), "{rest}");
+    assert!(rest.contains("The point of no return is the phase `cleanup`"), "{rest}");
 }
 
 #[test]

@@ -117,8 +117,7 @@ fn the_document_draws_the_steps_and_keeps_their_text_as_text() {
     let document = folder.read("docs/a.md");
     let diagram = "  alt if 1 = 1\n  critical transaction db\n  a0->>a1: pay(n = #39;#60;b#62;#59;#37;#37;#123;init#125;#39;)\n  end\n  \
         else otherwise\n  Note over a0: #96;#96;#96; end\n  end\n```";
-    for part in [diagram, "holds a transaction on `db` until `bank` answers", "This is **violated** without any fault"]
-    {
+    for part in [diagram, "holds a transaction on `db` until `bank` answers", "is violated without any fault"] {
         assert!(document.contains(part), "{part} in {document}");
     }
 }

@@ -46,23 +46,23 @@ fn each_decision_of_each_dataset_has_a_record() {
     }
     assert!(
         run.text("0001-replication-of-parcels.md")
-            .contains("violates a requirement: acknowledged writes must not be lost")
+            .contains("breaks the promise \"`parcels` loses no acknowledged write\"")
     );
 }
 
 #[test]
 fn an_open_error_is_a_proposed_decision_until_it_is_fixed() {
     let run = Run::of("adr", DEMO);
-    let name = run.files().into_iter().find(|name| name.ends_with("which-service-should-retry.md")).unwrap();
+    let name = run.files().into_iter().find(|name| name.ends_with("retries-multiply-the-load-on-payments.md")).unwrap();
     let text = run.text(name);
     assert_eq!(assert_madr(&text), "proposed");
     assert!(
-        text.contains("Chosen option: \"Retry only in `orders`")
+        text.contains("Chosen option: \"Retry only at `orders` → `payments`")
             && text.contains("| 1200/s | 810/s | 810/s | 2430/s |"),
         "{text}"
     );
     let fixed = Run::of("adr", &DEMO.replacen("attempts = 3", "attempts = 1", 1));
-    assert!(fixed.files().iter().all(|name| !name.contains("should-retry")));
+    assert!(fixed.files().iter().all(|name| !name.contains("retries-multiply")));
 }
 
 #[test]

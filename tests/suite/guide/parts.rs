@@ -58,15 +58,12 @@ fn the_end_of_the_guide_shows_a_utilisation_only_if_one_was_answered() {
 fn enter_alone_reaches_a_document_that_names_the_hazards() {
     let text = document(&session(NEW, &[(PARTS, Text(SHOP))]));
     let opening = text.split("## 1 ").next().unwrap();
-    assert!(opening.contains("**Not ready. Largest risk: "), "{opening}");
-    let risks = text.split("**Largest calculated risks**").nth(1).unwrap();
-    assert!(risks.contains("`stripe` can execute one request twice"), "{text}");
-    assert!(risks.contains("`orders` can store a change and lose its message"), "{text}");
-    for part in ["sequenceDiagram", "no idempotency key is stated", "no outbox is stated", "[(\"postgres", "[[\"kafka"]
-    {
-        assert!(text.contains(part), "no {part}:\n{text}");
-    }
-    for invented in ["is fenced.", "deadline is passed on", "dead-letter"] {
+    assert!(opening.contains("needs a decision.**"), "{opening}");
+    let questions = text.split("**Open questions**").nth(1).unwrap();
+    assert!(questions.contains("billing sends stripe the same request twice?"), "{text}");
+    assert!(questions.contains("its write to postgres and its message to kafka in step?"), "{text}");
+    assert!(text.contains("[(\"postgres") && text.contains("[[\"kafka"), "{text}");
+    for invented in ["is fenced.", "deadline is passed on", "then a dead-letter"] {
         assert!(!text.contains(invented), "{invented}:\n{text}");
     }
 }
@@ -78,7 +75,7 @@ fn protections_that_the_user_states_remove_the_hazards() {
     let open = check_brief(app.session.doc.brief(), None).open;
     assert!(!open.iter().any(|f| ["TXN-10", "IDM-08"].contains(&f.rule.id)), "{open:#?}");
     let text = document(&app);
-    assert!(text.contains("stays in the outbox") && text.contains("repeat carries the same idempotency key"), "{text}");
+    assert!(text.contains("| An outbox") && text.contains("| With a key |"), "{text}");
 }
 
 #[test]
@@ -107,11 +104,14 @@ fn one_answer_says_what_follows_a_charge_without_a_record() {
 fn kinds_of_request_divide_the_load_at_a_fork() {
     let line = "app -> menu, orders; orders -> stripe";
     let undivided = document(&session(NEW, &[(PARTS, Text(line)), ("peak request rate", Text("1000/s"))]));
-    assert!(undivided.contains("orders<br/>up to 1,000/s"), "{undivided}");
+    assert!(undivided.contains("| `app` → `orders` | Up to 1,000/s |"), "{undivided}");
     let kinds = Text("browse 85%: menu; order 15%: orders");
     let divided =
         document(&session(NEW, &[(PARTS, Text(line)), ("peak request rate", Text("1000/s")), ("divide", kinds)]));
-    assert!(divided.contains("orders<br/>150/s") && divided.contains("`browse` (850 requests/s"), "{divided}");
+    assert!(
+        divided.contains("| `app` → `orders` | 150/s |") && divided.contains("850 requests/s for `browse`"),
+        "{divided}"
+    );
 }
 
 fn missing(brief: &Brief) -> Vec<String> {

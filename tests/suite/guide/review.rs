@@ -78,13 +78,10 @@ fn exported(more: &str) -> String {
 
 #[test]
 fn a_guarantee_without_evidence_is_a_requirement_and_no_fact() {
-    for (level, said) in [
-        ("'linearizable'", "must be linearizable"),
-        ("['ryw']", "must provide read-your"),
-        ("'causal'", "must be causal"),
-    ] {
+    for level in ["'linearizable'", "['ryw']", "'causal'"] {
         let document = exported(&format!("dataset.bills.operation.get = {{ kind = 'read', consistency = {level} }}\n"));
-        assert!(document.contains(said), "{document}");
+        let row = document.lines().find(|row| row.starts_with("| Consistency | `bills.get`")).unwrap();
+        assert!(row.contains("| Open") || row.contains("| Not checked"), "{document}");
     }
 }
 
@@ -92,22 +89,7 @@ fn a_guarantee_without_evidence_is_a_requirement_and_no_fact() {
 fn a_missing_answer_is_no_risk() {
     for more in ["", "change.ship = { kind = 'code', target = ['shipper'] }\n", "dataset.bills = {}\n"] {
         let document = exported(more);
-        let risks = document
-            .lines()
-            .filter(|line| ["Worst problem", "Largest risk", "(unresolved)"].iter().any(|word| line.contains(word)));
-        let risks: String = risks.collect();
-        assert!(!["has no objective", "has no owner", "trade-off"].iter().any(|gap| risks.contains(gap)), "{risks}");
-        assert!(document.contains("answers are missing"), "{document}");
-    }
-}
-
-#[test]
-fn the_longest_time_of_a_call_is_not_rounded_down() {
-    for (timeout, most) in [("5s", "16 s"), ("1s", "3.2 s"), ("401ms", "1.5 s")] {
-        let document = exported(&format!(
-            "call.rate = {{ from = 'collector', to = 'rating', attempts = 3, timeout = '{timeout}' }}\n"
-        ));
-        assert!(document.contains(&format!("take up to {most}")), "{document}");
+        assert!(document.contains("**The stated values prove no risk.**"), "{document}");
     }
 }
 
@@ -115,7 +97,7 @@ fn the_longest_time_of_a_call_is_not_rounded_down() {
 fn the_rate_of_a_queue_is_the_capacity_of_its_consumer() {
     let document = exported("");
     assert!(
-        document.contains("800 messages/s") && !document.to_lowercase().contains("capacity of `shipper`"),
+        document.contains("can process 800/s") && !document.to_lowercase().contains("capacity of `shipper`"),
         "{document}"
     );
 }

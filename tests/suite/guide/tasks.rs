@@ -21,7 +21,7 @@ fn a_provider_below_the_objective() {
         &mut app,
         &["x an objective exceeds", "promises only 99.9%", "21.6 min too much downtime", "queue the call to stripe"],
     );
-    assert!(document(&app).contains("second provider"), "{}", document(&app));
+    assert!(document(&app).contains("*Fix:* queue the call to `stripe`"), "{}", document(&app));
 }
 
 #[test]
@@ -29,7 +29,12 @@ fn own_writes_with_quorums_that_do_not_overlap() {
     let mut app = session(NEW, &[(PARTS, Text("api -> cassandra")), ("replication scheme", Other("N3 R1 W1"))]);
     assert_shows(
         &mut app,
-        &["x clients can miss their own writes", "66.7% of reads", "r = 2, w = 2", "waits for 2 of 3 replicas"],
+        &[
+            "x clients can miss their own writes",
+            "66.7% of reads",
+            "quorums of 2 for reads and writes",
+            "waits for 2 of 3 replicas",
+        ],
     );
 }
 

@@ -91,7 +91,7 @@ fn a_store_in_three_regions_is_drawn_in_all_of_them() {
 failure.region = { mode = 'region_loss', stance = 'tolerate_degraded' }\nservice.api = { datasets = ['data'], placement = ['*/*'] }
 dataset.data = { product = 'spanner', replication = { scheme = 'external_managed', placement = ['*/*'] } }\n";
     let mut app = crate::support::app::app_with(brief);
-    assert!(app.session.markdown().contains("writes continue"), "{}", app.session.markdown());
+    assert!(app.session.markdown().contains("in `east`, `west` and `north`"), "{}", app.session.markdown());
     crate::support::app::press(&mut app, "<f1>vLL");
     let screen = crate::support::app::shown(&mut app, 120, 40);
     assert!(

@@ -158,8 +158,8 @@ fn the_map_and_the_document_show_what_the_cut_off_leader_does() {
     ] {
         let mut app = app_with(&format!("schema = 5\nservice.api.datasets = ['data']\n{}", cluster(design, 5.0, 60.0)));
         press(&mut app, "<f1>vc");
-        for output in [shown(&mut app, 80, 24), app.session.markdown()] {
-            assert!(output.contains(said) && output.contains("new leader"), "{output}");
-        }
+        let (screen, document) = (shown(&mut app, 80, 24), app.session.markdown());
+        assert!(screen.contains(said) && screen.contains("new leader"), "{screen}");
+        assert_eq!(document.contains("a leader that is cut off still acknowledges"), design.0 != "etcd", "{document}");
     }
 }

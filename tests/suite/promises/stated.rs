@@ -60,7 +60,7 @@ fn a_new_timeout_covers_the_p99_of_the_round_trip() {
         );
         let verdict = Verdict::of(&brief);
         assert!(
-            verdict.fixes().iter().any(|fix| fix.starts_with(&format!("timeout = {timeout}"))),
+            verdict.fixes().iter().any(|fix| fix.starts_with(&format!("raise the timeout to {timeout}"))),
             "{:?}",
             verdict.fixes()
         );

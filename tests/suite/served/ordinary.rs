@@ -156,7 +156,10 @@ fn deliveries_that_end_before_an_outage_break_its_tolerance() {
     assert!(state == "broken" && evidence.contains("jobs drops messages after 5min"), "{state} {evidence}");
     assert_eq!(promise(&brief(true), "survives/failure.mail").0, "kept");
     assert!(row(&brief(false), "service.mail", "is down").ends_with("is deleted after 5 deliveries"));
-    assert!(row(&brief(true), "service.mail", "is down").ends_with("goes to the dead-letter queue after 5 deliveries"));
+    assert!(
+        row(&brief(true), "service.mail", "is down")
+            .ends_with("goes to the dead-letter queue after 5 deliveries (about 5min)")
+    );
 }
 
 #[test]

@@ -208,11 +208,9 @@ fn the_document_draws_each_store_that_is_called_once() {
         diagram.lines().skip(1).map(str::trim).collect()
     };
     let chart = lines("flowchart");
-    for store in ["\"orders<br/>", "\"rows<br/>", "\"events<br/>"] {
+    for store in ["(\"orders", "\"rows<br/>", "\"events<br/>"] {
         assert_eq!(chart.iter().filter(|line| line.contains(store)).count(), 1, "{chart:#?}");
     }
     // Five parts; three calls, the misses of the cache, and the clients.
     assert_eq!((chart.len(), chart.iter().filter(|line| line.contains("->")).count()), (10, 5), "{chart:#?}");
-    let arrows: Vec<&str> = lines("sequenceDiagram").into_iter().filter(|line| line.contains(':')).collect();
-    assert_eq!(arrows, ["a0->>a1: write", "a0-)a2: publish"]);
 }

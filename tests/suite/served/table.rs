@@ -64,7 +64,7 @@ fn analytics_through_a_log() {
     has_rows(
         ANALYTICS,
         &[
-            ["a machine of kafka fails", "writes to kafka resume after a failover", "no loss"],
+            ["a machine of kafka fails", "up to 47% of the writes to kafka resume after about 9s", "no loss"],
             ["two machines of kafka fail", "all requests of events fail", ""],
             ["an instance of ingester fails", "some messages of kafka are late", "can take effect twice"],
             [

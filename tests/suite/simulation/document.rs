@@ -13,7 +13,7 @@ fn main_risks(brief: &str) -> String {
     sandbox.write("x.brief.toml", brief).run(&["export", "x.brief.toml"]).ok();
     let document = sandbox.read("docs/x.md");
     let block = |start| document.split_once(start).unwrap().1.split("<!--").next().unwrap();
-    ["dsbench: worst-problem -->", "dsbench: calculated-risks -->"].map(block).concat()
+    ["dsbench: status -->", "dsbench: failure-modes -->"].map(block).concat()
 }
 
 #[test]
@@ -28,15 +28,14 @@ fn the_mistake_of_the_demo_fails_and_its_fix_holds() {
     assert_eq!(simulated(&brief, "capacity:payments", &options).verdict, Verdict::Recovers);
 
     let risks = main_risks(DEMO);
-    let first = risks.lines().find(|line| line.starts_with("**Worst problem")).unwrap();
-    let result =
-        "does not recover after `payments` is down for ten seconds. With the recommended change, the system recovers.";
+    let first = risks.lines().find(|line| line.starts_with("**Risk 1 in a simulation")).unwrap();
+    let result = "does not recover after `payments` is down for ten seconds. With the fix, it recovers.";
     assert!(first.ends_with(result), "{risks}");
     let last_bar = |design: &str| {
         let row = risks.lines().find(|line| line.starts_with(design)).unwrap();
         row.chars().rfind(|c| ('▁'..='█').contains(c)).unwrap()
     };
-    assert!(last_bar("as designed") < '█' && last_bar("with the change") == '█', "{risks}");
+    assert!(last_bar("as designed") < '█' && last_bar("with the fix") == '█', "{risks}");
 }
 
 #[test]

@@ -52,7 +52,7 @@ fn the_minimum_of_a_budget_counts_for_each_client() {
             &budget(minimum),
             "RTY-05",
             Error,
-            "from 60% to 120%, even within their budget: its min_rate allows 100/s",
+            "from 60% to 120%, even within their budget: its minimum rate allows 100/s",
         );
     }
     assert_eq!(found(&budget(", min_rate = \"0.1/s\"")), []);

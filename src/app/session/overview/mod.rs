@@ -9,7 +9,7 @@ pub use load::{Measured, Service};
 
 use foldhash::{HashMap, HashSet};
 
-use crate::documents::decision::{Design, largest_risk, most_important};
+use crate::documents::decision::{Design, lost_at_once, most_important};
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::assessment::difference::Delta;
 use crate::evaluation::assessment::rows::Found;
@@ -48,7 +48,7 @@ pub struct Overview {
     pub open_points: usize,
     pub unchecked: String,
     pub next: Option<Next>,
-    /// The largest risk as the document names it, shown when there is nothing to fix.
+    /// The place whose loss stops the main dataset, shown when there is nothing to fix.
     pub risk: Option<String>,
     /// The service that retries endanger most.
     pub amplified: Option<FieldRef>,
@@ -109,7 +109,7 @@ pub fn of(facts: &Assessment) -> Overview {
         risk: design
             .as_ref()
             .filter(|_| first.is_none())
-            .and_then(largest_risk)
+            .and_then(lost_at_once)
             .map(|text| text.replace(['`', '\\'], "")),
     }
 }

@@ -6,6 +6,7 @@ pub(super) mod junit;
 mod page;
 mod plan;
 mod summary;
+mod tables;
 mod text;
 
 pub use page::style;
@@ -35,7 +36,7 @@ pub struct Args {
     #[arg(long, conflicts_with = "format")]
     pub json: bool,
 
-    /// List every finding with its inputs and fixes, and the table of failures.
+    /// List every finding with its inputs and fixes, and the tables of the document.
     #[arg(long)]
     pub all: bool,
 
@@ -156,7 +157,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let denied = args.deny.severity();
     let out = &mut context.out;
     match format {
-        Format::Text => Progress::during("trying fixes", || text::page(run, args.all, today)).print(out)?,
+        Format::Text => Progress::during("trying fixes", || text::page(run, args.all, denied, today)).print(out)?,
         Format::Json if args.all => out.json(&json::report(run).with_failures(run))?,
         Format::Json => out.json(&json::report(run))?,
         Format::Github => github::write(run, out)?,

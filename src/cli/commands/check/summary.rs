@@ -4,7 +4,6 @@ use super::page::Page;
 use crate::cli::prelude::*;
 
 use crate::app::report::check::CheckedBrief;
-use crate::evaluation::assessment::failures::Row;
 use crate::evaluation::promises::{Promises, State};
 use crate::evaluation::rules::{Counts, Unchecked};
 use crate::text::agree;
@@ -62,27 +61,4 @@ pub(super) fn review(page: &mut Page, n: &Counts, (invalid_waivers, known): (usi
         (false, _) => (parts.join(", and "), format!("dsbench ask {file}")),
     };
     page.wrap(0, format!("Review: {text}").split(' ').chain([format!("({next}).").as_str()]));
-}
-
-/// The table of failures.
-pub(super) fn failures(page: &mut Page, rows: &[Row]) {
-    if rows.is_empty() {
-        return;
-    }
-    page.say(0, "Failures:");
-    for row in rows {
-        let effect = &row.effect;
-        page.say(2, &format!("If {}{}", row.condition(), if effect.is_tolerated { " (to be tolerated)" } else { "" }));
-        let open = (!row.waits_for.is_empty()).then(|| crate::text::some_of(&row.waits_for, 3));
-        let cells = [
-            ("users see", Some(&effect.users)),
-            ("because", effect.because.as_ref()),
-            ("data", Some(&effect.data)),
-            ("not stated", open.as_ref()),
-        ];
-        for (label, text) in cells.into_iter().filter_map(|(label, text)| Some((label, text?))) {
-            page.labelled(&format!("  {label}"), text, "");
-        }
-    }
-    page.gap();
 }

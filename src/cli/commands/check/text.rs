@@ -5,14 +5,18 @@ use indexmap::{IndexMap, IndexSet};
 use super::page::Page;
 use super::plan::Plan;
 use super::summary;
+use super::tables;
 use crate::app::report::check::{CheckRun, CheckedBrief};
 use crate::app::report::finding::position;
 use crate::cli::output::{WIDTH, clipped};
 use crate::cli::prelude::*;
+use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::numbers::{Figure, by_distance, changes};
+use crate::evaluation::rules::Severity;
 use crate::evaluation::rules::{Counts, Finding, Fix, Grade, Listed, Touches, UNSTATED, by_rule};
 use crate::model::brief::Date;
 use crate::model::system::Certainty;
+use crate::text::agree;
 use crate::text::some_of;
 
 /// Findings of one rule that the short text prints; the others are counted.
@@ -29,7 +33,7 @@ const LARGE_BRIEF_CALLS: usize = 200;
 const INVALID_WAIVER: &str = "MET-01";
 
 /// With several files, each section starts with the file name, and a total ends the text.
-pub(super) fn page(run: CheckRun<'_>, all: bool, today: Date) -> Page {
+pub(super) fn page(run: CheckRun<'_>, all: bool, denied: Severity, today: Date) -> Page {
     let files = run.briefs.len() + run.unreadable.len();
     let (mut page, mut every) = (Page::default(), Vec::new());
     for c in run.briefs {
@@ -40,7 +44,7 @@ pub(super) fn page(run: CheckRun<'_>, all: bool, today: Date) -> Page {
         if all {
             file.everything(&mut page, &findings);
         } else {
-            file.short(&mut page, &findings);
+            file.short(&mut page, &findings, denied);
         }
         file.missing_targets(&mut page);
         let spellings = c.facts.system().spellings();
@@ -55,7 +59,9 @@ pub(super) fn page(run: CheckRun<'_>, all: bool, today: Date) -> Page {
             }
             page.gap();
         }
-        summary::failures(&mut page, if all { c.facts.failures() } else { &[] });
+        if all {
+            tables::write(&mut page, &c.facts);
+        }
         summary::promises(&mut page, &c.promises, all);
         if let Some(limit) = &c.facts.capacity().first_limit {
             page.say(0, &format!("Capacity: {limit}"));
@@ -106,33 +112,80 @@ struct FileText<'a> {
 }
 
 impl FileText<'_> {
-    fn short(&self, page: &mut Page, findings: &[&Finding]) {
+    fn short(&self, page: &mut Page, findings: &[&Finding], denied: Severity) {
         let problems: Vec<&Finding> = findings.iter().copied().filter(|f| f.grade().is_problem()).collect();
-        let rules = by_rule(problems.iter().copied());
+        let risks = self.brief.facts.risks(problems.iter().copied());
+        for (i, risk) in risks.iter().enumerate() {
+            self.risk(page, risk, i == 0 || problems.len() <= FEW);
+        }
         if problems.first().is_some_and(|f| f.certainty() == Certainty::Product) {
             page.say(0, "No problem is proven. These points depend on products that are not named:");
         }
-        for (i, group) in rules.iter().enumerate() {
-            let in_full = (i == 0 || problems.len() <= FEW) && group[0].certainty() != Certainty::Product;
+        for (i, group) in by_rule(problems.iter().copied().filter(|f| !f.grade().is_proven())).iter().enumerate() {
+            let in_full = (i + risks.len() == 0 || problems.len() <= FEW) && group[0].certainty() != Certainty::Product;
             if in_full {
                 page.say(0, &format!("{} {}", label(group[0]), group[0].rule.title));
                 self.in_full(page, &group[..1]);
             }
-            let printed =
-                if group[0].grade() == Grade::Open && group.len() > NAMED { 1 } else { group.len().min(MAX_PER_RULE) };
-            for f in &group[usize::from(in_full)..printed] {
-                page.say(0, &format!("{} {}", label(f), f.text));
-                self.condition(page, f);
-            }
-            if let rest @ [first, ..] = &group[printed..] {
-                page.say(0, &format!("{} the same for {} (--all)", label(first), entities(rest)));
-            }
+            let printed = if group.len() > NAMED { 1 } else { group.len() };
+            self.in_short(page, &group[usize::from(in_full)..], printed - usize::from(in_full));
         }
-        for group in by_rule(findings.iter().copied().filter(|f| f.grade() == Grade::Advice)) {
-            let names = Some(entities(&group)).filter(|names| !names.is_empty()).map(|names| format!(" ({names})"));
-            page.say(0, &format!("{} {}{}", label(group[0]), group[0].rule.title, names.unwrap_or_default()));
+        let advice: Vec<&Finding> = findings.iter().copied().filter(|f| f.grade() == Grade::Advice).collect();
+        if denied == Severity::Info {
+            for group in by_rule(advice) {
+                let names = Some(entities(&group)).filter(|names| !names.is_empty()).map(|names| format!(" ({names})"));
+                page.say(0, &format!("{} {}{}", label(group[0]), group[0].rule.title, names.unwrap_or_default()));
+            }
+        } else if !advice.is_empty() {
+            page.say(
+                0,
+                &format!(
+                    "Advice: {} (--all lists {}).",
+                    count(advice.len(), "point"),
+                    agree(advice.len(), "it", "them")
+                ),
+            );
         }
         page.gap();
+    }
+
+    /// A risk in the words of the document, then the other findings that it stands for.
+    fn risk(&self, page: &mut Page, risk: &Risk, in_full: bool) {
+        let (lead, system) = (risk.lead(), self.brief.facts.system());
+        let is_repeated = risk.consequence(&system).is_empty();
+        page.say(
+            0,
+            &format!(
+                "{} {}",
+                label(lead),
+                if is_repeated { lead.rule.title.to_owned() } else { risk.headline(&system) }
+            ),
+        );
+        if in_full {
+            self.in_full(page, &[lead]);
+        } else {
+            page.say(2, &lead.text);
+            risk.fix.iter().for_each(|fix| page.say(2, &format!("fix: {}", fix.says())));
+        }
+        for group in by_rule(&risk.findings[1..]) {
+            self.in_short(page, &group, MAX_PER_RULE - usize::from(group[0].rule == lead.rule));
+            if group[0].rule != lead.rule {
+                page.say(2, &format!("fix: that of {}", lead.rule.id));
+            }
+        }
+        page.gap();
+    }
+
+    /// The messages of the first findings of one rule, and the entities of the others.
+    fn in_short(&self, page: &mut Page, group: &[&Finding], most: usize) {
+        let (printed, rest) = group.split_at(most.min(group.len()));
+        for f in printed {
+            page.say(0, &format!("{} {}", label(f), f.text));
+            self.condition(page, f);
+        }
+        if let Some(first) = rest.first() {
+            page.say(0, &format!("{} the same for {} (--all)", label(first), entities(rest)));
+        }
     }
 
     fn everything(&self, page: &mut Page, findings: &[&Finding]) {

@@ -2,7 +2,6 @@
 
 mod number;
 
-pub(crate) use number::time_at_most;
 pub use number::{
     Number, OtherRows, Second, Stated, availability, beside, plain_rate, rate, share, stated_plain_rate, stated_rate,
     stated_share, stated_time, time, times,

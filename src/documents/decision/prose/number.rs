@@ -118,14 +118,6 @@ pub fn time(ms: f64) -> Number {
     Number(in_unit(two_digits(ms / unit.0), unit))
 }
 
-/// An upper bound, which is never rounded down.
-pub(crate) fn time_at_most(ms: f64) -> Number {
-    let unit = UNITS.iter().rev().find(|unit| ms >= unit.3).unwrap_or(&UNITS[0]);
-    let (exact, near) = (ms / unit.0, two_digits(ms / unit.0));
-    let step = if near < exact * (1.0 - 1e-9) { 10_f64.powf(exact.log10().floor() - 1.0) } else { 0.0 };
-    Number(in_unit(two_digits(near + step), unit))
-}
-
 /// Two calculated times for a comparison: different ones are never printed alike.
 pub fn times(a: f64, b: f64) -> (Number, Number) {
     let digits = |ms: f64, n: i32| {

@@ -2,6 +2,7 @@
 
 mod checksum;
 mod examples;
+mod kinds;
 mod markers;
 mod parts;
 mod stated;
@@ -17,95 +18,16 @@ pub(super) use stated::stated;
 pub(super) use update::update;
 pub(crate) use update::{ChangedBlock, Update};
 
-use super::links::{self, Link};
-use super::page::{self, Page, opening, words};
+pub(super) use kinds::BLOCKS;
+
+use super::links::Link;
+use super::page::{Page, paragraphs};
 use crate::model::brief::reader::did_you_mean;
-use Origin::{OnlyOfPart, Topic, Writer};
+use kinds::{BlockKind, Content, named};
 
-/// One kind of block.
-pub(super) struct BlockKind {
-    pub name: &'static str,
-    /// The words in bold at its start.
-    label: &'static str,
-    origin: Origin,
-    /// The content for one part of the system, such as `call.shop-orders`.
-    of_part: Option<fn(&Page<'_>, &str) -> String>,
-    /// Whether an export names it where a file lacks it.
-    is_expected: bool,
-}
-
-enum Origin {
-    /// One of `page::TOPICS`, which are also the variables of templates.
-    Topic(&'static str),
-    Writer(fn(&Page<'_>) -> String),
-    /// Too costly for a document that does not place it.
-    OnRequest(fn(&Page<'_>) -> String),
-    OnlyOfPart,
-}
-
-const fn block(name: &'static str, label: &'static str, origin: Origin) -> BlockKind {
-    BlockKind { name, label, origin, of_part: None, is_expected: true }
-}
-
-impl BlockKind {
-    const fn optional(self) -> Self {
-        Self { is_expected: false, ..self }
-    }
-
-    const fn of_part(self, write: fn(&Page<'_>, &str) -> String) -> Self {
-        Self { of_part: Some(write), ..self }
-    }
-
-    fn is_named(&self, name: &str) -> bool {
-        name.replace('_', "-").eq_ignore_ascii_case(self.name)
-    }
-}
-
-/// In the order of a new document.
-pub(super) static BLOCKS: &[BlockKind] = &[
-    block("title", "", Writer(opening::title)).optional(),
-    block("incident", "", Writer(opening::incident)),
-    block("status", "", Writer(opening::status)),
-    block("problem", "", Writer(words::problem)),
-    block("summary", "", Writer(words::summary)),
-    block("change", "", Writer(super::page::course::change)),
-    block("decisions", "", Writer(opening::decisions)),
-    block("worst-problem", "", Writer(opening::worst_problem)),
-    block("alternatives", "", Writer(words::alternatives)),
-    block("inputs", "", Writer(opening::inputs)),
-    block("record", "", Writer(opening::record)).optional(),
-    block("goals", "Goals", Topic("goals")),
-    block("promises", "Promises", Topic("promises")).of_part(parts::promises),
-    block("cap-stance", "CAP stance", Topic("cap_stance")),
-    block("consistency", "Consistency model", Topic("consistency_model")),
-    block("failures", "Failure assumptions", Topic("failure_assumptions")),
-    block("diagram", "", Topic("diagram")),
-    block("flows", "How it works", Topic("flows")),
-    block("replication", "Replication and quorums", Topic("replication")).of_part(parts::replication),
-    block("sites", "", Topic("sites")),
-    block("timeouts", "Timeouts and retries", Topic("timeouts_retries")).of_part(parts::timeouts),
-    block("proposed-calls", "", Origin::OnRequest(super::page::proposals::calls)),
-    block("idempotency", "Idempotency and transactions", Topic("idempotency_transactions")),
-    block("partitioning", "Partitioning", Topic("partitioning")),
-    block("shard-keys", "Shard keys", Writer(super::page::proposals::shard_keys)),
-    block("locks", "Locks", Topic("locks")),
-    block("queues", "Queues and caches", Topic("queues_caches")),
-    block("overload", "Overload", Topic("overload")),
-    block("backups", "Backups", Writer(words::backups)),
-    block("request", "One request from end to end", Topic("request")),
-    block("outages", "Outages", Writer(page::outages::outages)).of_part(page::outages::of_part),
-    block("partitions", "Partition handling", Topic("partition_handling")),
-    block("split-brain", "Split-brain prevention", Topic("split_brain")),
-    block("degraded-modes", "Degraded modes", Topic("degraded_modes")),
-    block("risks", "", Writer(words::risks)),
-    block("calculated-risks", "", Writer(opening::calculated_risks)),
-    block("phases", "Phases", Topic("phases")),
-    block("tests", "Chaos and test plan", Topic("test_plan")),
-    block("alerts", "Metrics and alerts", Topic("metrics_alerts")),
-    block("slo-impact", "SLO impact", Topic("slo_impact")),
-    block("changes", "", Topic("change_list")),
-    block("numbers", "", OnlyOfPart).of_part(parts::numbers),
-];
+/// The comment of a new document that invites the text of its author.
+pub(super) const INVITATION: &str =
+    "<!-- Your own text goes between the marked blocks: context, reasons, answers. An export keeps it. -->";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Form {
@@ -115,34 +37,72 @@ enum Form {
     Inline,
 }
 
-/// The content of every block for one brief.
-pub(super) struct Contents<'a> {
-    page: &'a Page<'a>,
-    pub topics: BTreeMap<&'static str, String>,
-    blocks: BTreeMap<&'static str, String>,
+/// The content of the blocks of one file.
+pub(crate) struct Contents<'a> {
+    page: Page<'a>,
+    links: Vec<Link>,
 }
 
 impl<'a> Contents<'a> {
-    pub(super) fn new(page: &'a Page<'a>, generated: &[Link]) -> Self {
-        let mut topics = page::sections(page);
-        links::add(&mut topics, generated);
-        let mut blocks = BTreeMap::new();
-        for kind in BLOCKS {
-            let text = match kind.origin {
-                Topic(name) => topics.get(name).cloned().unwrap_or_default(),
-                Writer(write) => write(page),
-                OnlyOfPart | Origin::OnRequest(_) => continue,
-            };
-            let is_labelled = !kind.label.is_empty() && !text.trim().is_empty();
-            let text = if is_labelled { format!("**{}.** {text}", kind.label) } else { text };
-            let text = if matches!(kind.origin, Topic(_)) { super::tidy(&text) } else { text };
-            blocks.insert(kind.name, text.trim().to_owned());
-        }
-        Self { page, topics, blocks }
+    /// For a file with these markers.
+    pub(super) fn new(page: &Page<'a>, links: &[Link], text: &str) -> Self {
+        let all = markers::pairs(text, &mut Vec::new());
+        let placed = all.iter().filter_map(|(open, _)| named(open.argument.trim())).map(|kind| kind.name);
+        Self { page: page.with(placed.collect()), links: links.to_vec() }
     }
 
-    fn whole(&self, kind: &BlockKind) -> &str {
-        self.blocks.get(kind.name).map_or("", String::as_str)
+    /// The variables `topics` of a template.
+    pub(crate) fn topics(page: &Page<'a>, links: &[Link]) -> BTreeMap<&'static str, String> {
+        let kinds = || BLOCKS.iter().filter(|kind| !kind.variable.is_empty());
+        let contents =
+            Self { page: page.with(kinds().map(|kind| kind.name).chain(["status"]).collect()), links: links.to_vec() };
+        let opening = ["title", "introduction", "status", "problem", "alternatives", "risks", "inputs", "record"];
+        let opening = paragraphs(opening.into_iter().filter_map(named).map(|kind| contents.whole(kind)));
+        let all = kinds().map(|kind| (kind.variable, contents.bare(kind))).chain([("opening", opening)]);
+        all.map(|(name, text)| (name, if text.is_empty() { text } else { text + "\n" })).collect()
+    }
+
+    /// The sections of a new document, each with its number. A system gets all five; a flow or a lock, those with content.
+    pub(super) fn sections(page: &Page<'a>, links: &[Link]) -> BTreeMap<String, usize> {
+        let contents = Self { page: page.with(vec!["status", "failure-modes"]), links: links.to_vec() };
+        let has = |name: &str| named(name).is_some_and(|kind| !contents.bare(kind).is_empty());
+        let is_system = !page.system().stated().call().is_empty() || !page.system().stated().workload().is_empty();
+        let numbered = BLOCKS.iter().filter(|kind| !kind.if_empty.is_empty() && (is_system || has(kind.name)));
+        let mut all: BTreeMap<String, usize> = numbered.map(|kind| kind.name.replace('-', "_")).zip(1..).collect();
+        all.extend(["introduction", "diagram"].into_iter().filter(|name| has(name)).map(|name| (name.to_owned(), 1)));
+        all
+    }
+
+    /// Without its label.
+    fn bare(&self, kind: &BlockKind) -> String {
+        let text = match kind.content {
+            Content::Own(write) => write(&self.page),
+            Content::Section(members) => {
+                let members = members.iter().filter(|name| !self.page.places(name)).filter_map(|name| named(name));
+                paragraphs(members.map(|member| member.inside_section(self.bare(member))))
+            }
+            Content::OnlyOfPart => String::new(),
+        };
+        let links = self.links.iter().filter(|link| link.topic == kind.variable).map(Link::paragraph);
+        paragraphs([text.trim().to_owned()].into_iter().chain(links))
+    }
+
+    fn whole(&self, kind: &BlockKind) -> String {
+        let text = self.bare(kind);
+        if text.is_empty() { kind.if_empty.to_owned() } else { kind.labelled(text) }
+    }
+
+    /// The blocks with content that the file lacks: a section, or its missing members if the file has others of them.
+    fn absent(&self) -> Vec<&'static str> {
+        let places = |name: &&str| self.page.places(name);
+        let missing = |kind: &'static BlockKind| match kind.content {
+            Content::Section(members) if members.iter().any(places) => {
+                members.iter().filter_map(|name| named(name)).collect()
+            }
+            _ => vec![kind],
+        };
+        let expected = BLOCKS.iter().filter(|kind| kind.is_expected && !places(&kind.name)).flat_map(missing);
+        expected.filter(|kind| !places(&kind.name) && !self.bare(kind).is_empty()).map(|kind| kind.name).collect()
     }
 
     /// The content for the argument of a marker, or the fault of that argument with its repair.
@@ -150,9 +110,9 @@ impl<'a> Contents<'a> {
         let (name, part) =
             argument.split_once(char::is_whitespace).map_or((argument, ""), |(name, part)| (name, part.trim()));
         if name.contains(['/', '.']) {
-            return values::value(self.page, argument, form);
+            return values::value(&self.page, argument, form);
         }
-        let Some(kind) = BLOCKS.iter().find(|kind| kind.is_named(name)) else {
+        let Some(kind) = named(name) else {
             let near = did_you_mean(name, BLOCKS.iter().map(|kind| kind.name));
             return Err(format!(
                 "there is no block `{name}`; {}",
@@ -163,18 +123,14 @@ impl<'a> Contents<'a> {
             return Err(format!("`{name}` cannot be inside a line. Put each of its markers on a separate line"));
         }
         match (part, kind.of_part) {
-            ("", _) if matches!(kind.origin, OnlyOfPart) => {
+            ("", _) if matches!(kind.content, Content::OnlyOfPart) => {
                 Err(format!("`{name}` needs a part, as in `{name} dataset.orders`"))
             }
-            ("", _) => Ok(if let Origin::OnRequest(write) = kind.origin {
-                write(self.page)
-            } else {
-                self.whole(kind).to_owned()
-            }),
+            ("", _) => Ok(self.whole(kind)),
             (_, None) => Err(format!("`{name}` takes no part. Delete `{part}`, or use `numbers {part}`")),
             (_, Some(write)) => {
-                values::require(self.page, part)?;
-                let text = write(self.page, part);
+                values::require(&self.page, part)?;
+                let text = write(&self.page, part);
                 if text.is_empty() {
                     return Err(format!("{part} has no {name}. Name another part, or delete the block"));
                 }
@@ -205,7 +161,7 @@ fn without_markers(text: &str) -> String {
         copied = text.len() - if is_alone { rest.trim_start_matches('\n') } else { rest }.len();
     }
     out += &text[copied..];
-    format!("{}\n", out.trim_end())
+    format!("{}\n", out.replace(&format!("{INVITATION}\n\n"), "").trim_end())
 }
 
 #[cfg(test)]
@@ -213,19 +169,36 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_manual_lists_every_block_and_a_new_document_has_each_once() {
+    fn the_manual_lists_every_block() {
         let manual = include_str!("../../../../reference/blocks.md");
-        let table = manual.split_once("| block |").unwrap().1.split("\n\n").next().unwrap();
-        let listed = table.lines().filter_map(|row| row.split('`').nth(1));
-        let usage = |kind: &BlockKind| match (&kind.origin, kind.of_part) {
-            (OnlyOfPart, _) => format!("{} PART", kind.name),
-            (_, Some(_)) => format!("{} [PART]", kind.name),
-            _ => kind.name.to_owned(),
-        };
-        assert_eq!(listed.collect::<Vec<_>>(), BLOCKS.iter().map(usage).collect::<Vec<_>>());
-        let templates: String = crate::documents::export::TEMPLATES.iter().map(|(_, text)| *text).collect();
-        for kind in BLOCKS.iter().filter(|kind| matches!(kind.origin, Topic(_) | Writer(_))) {
-            assert_eq!(templates.matches(&format!("dsbench: {} -->", kind.name)).count(), 1, "{}", kind.name);
+        for kind in BLOCKS {
+            let argument = match (kind.content, kind.of_part) {
+                (Content::OnlyOfPart, _) => " PART",
+                (_, Some(_)) => " [PART]",
+                _ => "",
+            };
+            assert!(manual.contains(&format!("| `{}{argument}` |", kind.name)), "{}", kind.name);
+        }
+    }
+
+    #[test]
+    fn the_manual_lists_the_members_of_each_section() {
+        let manual = include_str!("../../../../reference/blocks.md");
+        for kind in BLOCKS {
+            let Content::Section(members) = kind.content else { continue };
+            let members: Vec<String> =
+                members.iter().filter(|name| **name != "diagram").map(|name| format!("`{name}`")).collect();
+            assert!(manual.contains(&format!("| `{}` | {} |", kind.name, members.join(", "))), "{}", kind.name);
+        }
+    }
+
+    #[test]
+    fn each_member_of_a_section_is_a_block_and_in_no_other_section() {
+        let of_section = |kind: &BlockKind| if let Content::Section(members) = kind.content { members } else { &[] };
+        let members: Vec<&str> = BLOCKS.iter().flat_map(of_section).copied().collect();
+        for name in &members {
+            assert!(matches!(named(name).unwrap().content, Content::Own(_)), "{name}");
+            assert_eq!(members.iter().filter(|other| *other == name).count(), 1, "{name}");
         }
     }
 }

@@ -4,32 +4,26 @@ use super::values::shown;
 use crate::documents::decision::prose::typeset;
 use crate::documents::export::block::Table;
 use crate::documents::export::escape::{code, markdown};
-use crate::documents::export::page::{Page, calls, design};
-use crate::documents::export::promises::table;
+use crate::documents::export::page::{Page, design, failures, goals};
 use crate::evaluation::numbers::Figure;
-use crate::evaluation::promises::Promise;
 
 pub(super) fn promises(page: &Page<'_>, part: &str) -> String {
     let below = format!("{part}.");
-    let all = page.argument.design.promises().all().iter();
-    rendered(&table(all.filter(|promise| format!("{}.", promise.at).starts_with(&below)), Promise::reason))
+    goals::of(page, |goal| goal.promises.iter().any(|promise| format!("{}.", promise.at).starts_with(&below)))
 }
 
 /// Of a call, or of the calls that a service makes.
 pub(super) fn timeouts(page: &Page<'_>, part: &str) -> String {
-    let own: Vec<_> = match part.split_once('.') {
-        Some(("call", id)) => page.system().call(id).into_iter().collect(),
-        Some(("service", id)) => {
-            page.system().calls().filter(|call| call.stated().from().as_deref() == Some(id)).collect()
-        }
-        _ => Vec::new(),
-    };
-    calls::times_of(page, &own)
+    design::calls(page, |row| row.at.reads(part) || row.from.reads(part))
 }
 
 pub(super) fn replication(page: &Page<'_>, part: &str) -> String {
-    let dataset = part.strip_prefix("dataset.").and_then(|id| page.system().dataset(id));
-    dataset.map(|dataset| design::replication_of(page, dataset)).unwrap_or_default()
+    design::stores(page, |store| store.at.reads(part))
+}
+
+/// The failures of a part, and those of the zones and regions that it may be in.
+pub(super) fn outages(page: &Page<'_>, part: &str) -> String {
+    failures::failures(page, |row| row.causes.iter().any(|(_, at)| at.is_none_or(|at| at.reads(part))))
 }
 
 pub(super) fn numbers(page: &Page<'_>, part: &str) -> String {
@@ -45,9 +39,5 @@ pub(super) fn numbers(page: &Page<'_>, part: &str) -> String {
         table.row(vec![markdown(figure.label), shown(figure), target, code(&figure.key())]);
     }
     let has_defaults = figures.iter().any(|figure| figure.assumed());
-    rendered(&table) + if has_defaults { "\n`~` marks values based on defaults." } else { "" }
-}
-
-fn rendered(table: &Table) -> String {
-    if table.rows.is_empty() { String::new() } else { table.render() }
+    table.render() + if has_defaults { "\n`~` marks values based on defaults." } else { "" }
 }

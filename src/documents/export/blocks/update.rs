@@ -2,7 +2,7 @@
 
 use super::checksum::{checksum, is_replaceable};
 use super::markers::{Marker, MarkerProblem, closing, code_ranges, is_within, pairs, skipped};
-use super::{BLOCKS, Contents, Form};
+use super::{Contents, Form};
 
 const PLACEHOLDER_CHARACTERS: usize = 24;
 const PLACEHOLDER_WORDS: usize = 2;
@@ -73,12 +73,7 @@ pub(in crate::documents::export) fn update(text: &str, contents: &Contents<'_>) 
     out.skipped = skipped(text);
     // A marker inside a block comes from a text of the brief, where it is always an example.
     out.skipped.retain(|marker| !all.iter().any(|(open, close)| (open.line..close.line).contains(&marker.line)));
-    for block in BLOCKS.iter().filter(|block| block.is_expected && !contents.whole(block).is_empty()) {
-        if !all.iter().any(|(open, _)| open.argument.split_whitespace().next().is_some_and(|name| block.is_named(name)))
-        {
-            out.absent.push(block.name);
-        }
-    }
+    out.absent = contents.absent();
     Ok(out)
 }
 

@@ -43,7 +43,7 @@ fn topics(document: &str) -> Vec<(String, Vec<String>)> {
         if diagram || fence || head || line.is_empty() {
             continue;
         }
-        if let Some(heading) = line.strip_prefix("## ") {
+        if let Some(heading) = line.strip_prefix("## ").or_else(|| line.strip_prefix("### ")) {
             let name = heading.trim_start_matches(|c: char| c.is_ascii_digit() || c == ' ');
             out.push((name.to_owned(), Vec::new()));
             opening = false;

@@ -1,32 +1,37 @@
-//! Section 2, the mechanism: each flow as a sequence diagram, and its invariants with their holes.
+//! Section 2, the mechanism: each flow as a sequence diagram, and the accepted ways to fail.
 
 use dsbench_core::flows::syntax::flatten;
 
 use super::Page;
-use super::sequence::wrapped_at;
-use crate::documents::decision::prose::{Paragraph, codes, sentence};
+use crate::documents::decision::prose::{Paragraph, codes, quoted};
 use crate::documents::export::escape::{code, markdown, mermaid};
 use crate::evaluation::flows::sequence::{Frame, Sequence, Shape};
 use crate::evaluation::flows::{Judged, bounded};
 use crate::model::brief::{FlowSteps, Id};
-use crate::text::{agree, some_of};
+use crate::text::agree;
 
 /// The most flows that are drawn.
 const MOST: usize = 6;
 const LABEL_WIDTH: usize = 48;
 
-pub(super) fn flows(p: &Page<'_>) -> String {
+pub(in crate::documents::export) fn flows(p: &Page<'_>) -> String {
     let (all, searched) = (&p.system().written().flow, bounded(p.system()));
     let mut parts = Vec::new();
     for (id, flow) in all.iter().take(MOST) {
         parts.extend([introduction(p, *id, flow), diagram(&Sequence::of_flow(*id, flow))]);
     }
-    parts.push(p.more(all.len().saturating_sub(MOST), "flow", "flows", "flows"));
-    if !searched.invariants.is_empty() {
-        parts.push("A search tried the orders of these steps, with faults. It says nothing about the code.".to_owned());
-        parts.push(searched.invariants.iter().map(|own| invariant(p, own)).collect::<Vec<_>>().join("\n"));
-    } else if !all.is_empty() {
-        parts.push("No invariant says what these steps must keep.".to_owned());
+    parts.push(p.more(all.len().saturating_sub(MOST), "flow", "flows"));
+    if let Some(first) = searched.invariants.first() {
+        let bounds = p.text(&first.bounds);
+        let scope = if searched.invariants.iter().all(|own| own.bounds == first.bounds) {
+            format!(" with {bounds}")
+        } else {
+            String::new()
+        };
+        parts.push(format!(
+            "A search tried the orders of these steps{scope}. It checks the steps as written, not the code."
+        ));
+        parts.extend(searched.invariants.iter().flat_map(|own| accepted(p, own)));
     }
     parts.retain(|part| !part.is_empty());
     parts.join("\n\n")
@@ -86,28 +91,24 @@ fn diagram(sequence: &Sequence) -> String {
     format!("```mermaid\nsequenceDiagram\n  {}\n```", lanes.chain(rows).collect::<Vec<_>>().join("\n  "))
 }
 
-fn invariant(p: &Page<'_>, own: &Judged) -> String {
-    let mut out = Paragraph::default();
-    out.say(sentence(&own.text));
-    let (open, accepted): (Vec<_>, Vec<_>) =
-        own.ways().iter().partition(|way| p.report.open.iter().any(|f| f.at == [own.at, way.key]));
-    out.say(match (own.reservation(), &open[..], &accepted[..]) {
-        (Some(why), ..) => format!("This is open: {}.", markdown(why)),
-        (_, [], []) => format!("This holds with {}.", own.bounds),
-        (_, [], _) => String::new(),
-        _ => format!("This is **violated** {}.", markdown(&some_of(open.iter().map(|way| &way.cause), 2))),
+/// The ways to violate an invariant that the author has accepted, each with its reason.
+fn accepted(p: &Page<'_>, own: &Judged) -> Vec<String> {
+    let told = own.ways().iter().filter_map(|way| {
+        let waiver = own.waiver(way, p.system().written())?;
+        let what = format!("{} is violated {}.", quoted(&own.text), markdown(&way.cause));
+        Some(format!("{what} {}", super::words::terms(waiver)))
     });
-    for way in accepted {
-        let waiver = own.waiver(way, p.system().written());
-        let by = waiver.and_then(|own| own.approver.as_deref()).map(|by| format!(" by {}", markdown(by)));
-        let until = waiver.and_then(|own| own.expires).map(|day| format!(" until {day}"));
-        out.say(format!(
-            "Accepted{}{}: it is violated {}.",
-            by.unwrap_or_default(),
-            until.unwrap_or_default(),
-            markdown(&way.cause)
-        ));
-        out.say(waiver.and_then(|own| own.justification.as_deref()).map(sentence).unwrap_or_default());
+    told.collect()
+}
+
+/// A label with line breaks, so that a long step does not widen the diagram.
+fn wrapped_at(text: &str, width: usize) -> String {
+    let mut lines = vec![String::new()];
+    for word in text.split(' ') {
+        match lines.last_mut().filter(|line| line.is_empty() || line.len() + word.len() < width) {
+            Some(line) => line.extend([if line.is_empty() { "" } else { " " }, word]),
+            None => lines.push(word.to_owned()),
+        }
     }
-    format!("- {}", out.end())
+    lines.iter().map(|line| mermaid(line)).collect::<Vec<_>>().join("<br/>")
 }

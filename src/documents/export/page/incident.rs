@@ -8,7 +8,7 @@ use crate::evaluation::diagnose::situation::Situation;
 use crate::evaluation::diagnose::{Answer, Asked, Ranking, incident as stored};
 
 /// None unless the brief describes an incident.
-pub(super) fn note(p: &Page<'_>) -> Option<String> {
+pub(in crate::documents::export) fn note(p: &Page<'_>) -> Option<String> {
     let brief = p.system().written();
     let incident = stored::incident(brief)?;
     let symptoms: Vec<String> = incident.symptoms.iter().flatten().map(|s| s.in_prose()).collect();

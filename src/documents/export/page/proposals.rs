@@ -17,5 +17,5 @@ pub fn calls(p: &Page<'_>) -> String {
 
 pub fn shard_keys(p: &Page<'_>) -> String {
     let compared = p.system().datasets().filter(|d| d.partitioning().stated().candidates().is_some());
-    super::opening::paragraphs(compared.map(|d| shown(plan::shard_keys::shard_keys(p.system().written(), Some(d.id)))))
+    super::paragraphs(compared.map(|d| shown(plan::shard_keys::shard_keys(p.system().written(), Some(d.id)))))
 }

@@ -1,12 +1,11 @@
 //! The blocks with the words of the author. Nothing that is stated is left out or shortened.
 
-use super::Page;
-use super::opening::{is_only_an_incident, paragraphs};
-use crate::documents::decision::prose::{Paragraph, stated_time};
-use crate::documents::decision::system_summary;
+use super::{Page, line, paragraphs};
+use crate::documents::decision::prose::sentence;
 use crate::documents::export::blocks::stated;
 use crate::documents::export::escape::{code, markdown};
-use crate::model::brief::{BackupKind, DesignOption, Head, Or, Risk};
+use crate::evaluation::rules::{Listed, VIOLATED};
+use crate::model::brief::{DesignOption, Head, Risk, Waiver};
 
 fn head<'a>(p: &Page<'a>) -> Option<&'a Head> {
     p.system().written().brief.as_ref()
@@ -16,21 +15,34 @@ pub fn problem(p: &Page<'_>) -> String {
     head(p).and_then(|head| head.problem.as_deref()).map(|text| stated("**Problem.**", text)).unwrap_or_default()
 }
 
+pub fn title(p: &Page<'_>) -> String {
+    format!("# {}", markdown(head(p).and_then(|head| head.title.as_deref()).unwrap_or("Untitled")))
+}
+
 pub fn summary(p: &Page<'_>) -> String {
-    const LABEL: &str = "**What we build.**";
-    let has_design = (!p.draft() || p.system().calls().next().is_some()) && !is_only_an_incident(p);
-    let calculated = if has_design { system_summary::calculated(p.argument.design) } else { String::new() };
-    match head(p).filter(|head| head.purpose != head.title).and_then(|head| head.purpose.as_deref()) {
-        Some(purpose) => paragraphs([stated(LABEL, &ended(purpose)), calculated]),
-        None if calculated.is_empty() => calculated,
-        None => format!("{LABEL} {calculated}"),
-    }
+    let purpose = head(p).filter(|head| head.purpose != head.title).and_then(|head| head.purpose.as_deref());
+    purpose.map(|purpose| stated("", &ended(purpose))).unwrap_or_default()
+}
+
+/// The owner and the reviewers.
+pub fn people(p: &Page<'_>) -> String {
+    let reviewers =
+        head(p).and_then(|head| head.reviewers.as_ref()).filter(|all| !all.is_empty()).map(|all| all.join(", "));
+    let named = [("Owner", head(p).and_then(|head| head.owner.clone())), ("Reviewers", reviewers)];
+    line(named.into_iter().filter_map(|(role, names)| Some(format!("{role}: {}.", markdown(&names?)))))
 }
 
 pub fn alternatives(p: &Page<'_>) -> String {
     let own = head(p).and_then(|head| head.alternatives.as_deref());
     let options = p.system().written().option.iter().map(option).collect();
-    paragraphs([with_items("Alternatives", own, options), p.argument.options.table().unwrap_or_default()])
+    paragraphs([
+        with_items("Alternatives", own, options),
+        if p.system().written().option.is_empty() {
+            String::new()
+        } else {
+            p.design.options().table().unwrap_or_default()
+        },
+    ])
 }
 
 fn option(option: &DesignOption) -> String {
@@ -44,7 +56,35 @@ fn option(option: &DesignOption) -> String {
 
 pub fn risks(p: &Page<'_>) -> String {
     let own = head(p).and_then(|head| head.risks.as_deref());
-    with_items("Known risks", own, p.system().written().risk.iter().map(|(id, one)| risk(id, one)).collect())
+    let known =
+        with_items("Known risks", own, p.system().written().risk.iter().map(|(id, one)| risk(id, one)).collect());
+    let waivers = p.system().stated().waiver().iter().enumerate().filter_map(|(row, waiver)| accepted(p, row, waiver));
+    paragraphs([known, with_items("Accepted risks", None, waivers.collect())])
+}
+
+/// A waiver with the finding that it accepts. An accepted way to fail stands beside its flow instead.
+fn accepted(p: &Page<'_>, row: usize, waiver: &Waiver) -> Option<String> {
+    let key = waiver.finding.as_ref().filter(|key| !key.starts_with(VIOLATED.id))?;
+    let waived = p.design.report.waived.iter().find(|(_, own)| *own == row).map(|(finding, _)| finding);
+    let what = match waived {
+        Some(finding) if finding.grade().is_proven() || !finding.text.is_empty() => p.sentence(&finding.text),
+        _ => {
+            let rule = key.split('/').next().and_then(crate::evaluation::rules::rule);
+            let is_open = p.design.report.open.iter().any(|finding| finding.key() == **key);
+            let state = if is_open { " This waiver is not valid." } else { "" };
+            rule.map_or_else(|| format!("{}.", code(key)), |rule| p.sentence(rule.title)) + state
+        }
+    };
+    Some(line([what, terms(waiver)]))
+}
+
+/// "Accepted by ops until 2027-03-01: ...".
+pub(super) fn terms(waiver: &Waiver) -> String {
+    let by = waiver.approver.as_deref().map_or_else(String::new, |by| format!(" by {}", markdown(by)));
+    let until = waiver.expires.map_or_else(String::new, |day| format!(" until {day}"));
+    let reason =
+        waiver.justification.as_deref().map_or_else(|| ".".to_owned(), |reason| format!(": {}", sentence(reason)));
+    format!("Accepted{by}{until}{reason}")
 }
 
 fn risk(id: &str, risk: &Risk) -> String {
@@ -82,30 +122,4 @@ fn ended(text: &str) -> String {
     let text = text.trim();
     let is_open = !text.contains('\n') && text.ends_with(|c: char| c.is_alphanumeric() || ")`%".contains(c));
     format!("{text}{}", if is_open { "." } else { "" })
-}
-
-pub fn backups(p: &Page<'_>) -> String {
-    let mut out = Paragraph::default();
-    for (id, dataset) in &p.system().written().dataset {
-        let Some(backup) = &dataset.backup else { continue };
-        let kind = match backup.kind {
-            Some(BackupKind::None) => {
-                out.say(format!("{} has no backup.", code(id)));
-                continue;
-            }
-            Some(BackupKind::Snapshot) => "a snapshot",
-            Some(BackupKind::Incremental) => "an incremental backup",
-            Some(BackupKind::Pitr) => "a backup for point-in-time recovery",
-            None => "a backup",
-        };
-        let interval = backup.interval.map_or_else(String::new, |span| format!(" every {}", stated_time(span)));
-        out.say(format!("{} gets {kind}{interval}.", code(id)));
-        out.say(match backup.restore_tested {
-            Some(Or::A(date)) => format!("Its restore was tested on {date}."),
-            Some(Or::B(true)) => "Its restore was tested.".to_owned(),
-            Some(Or::B(false)) => "Its restore is not tested.".to_owned(),
-            None => String::new(),
-        });
-    }
-    out.end()
 }

@@ -18,6 +18,7 @@ mod reviews;
 mod risks;
 mod rollout;
 mod searches;
+mod tables;
 
 use std::collections::BTreeMap;
 
@@ -45,8 +46,10 @@ pub static PARTS: &[(&str, Part)] = &[
     ("flows", flows::flows),
     ("locks", calls::locks),
     ("overload", overload::overload),
+    ("capacity", tables::capacity),
     ("options", options::options),
     ("inputs", options::inputs),
+    ("failures", tables::failures),
     ("partition_handling", risks::partition_handling),
     ("split_brain", risks::split_brain),
     ("degraded_modes", risks::degraded_modes),

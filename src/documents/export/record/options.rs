@@ -35,7 +35,7 @@ pub fn options(s: &Source<'_>) -> Block {
     if !options.is_empty() {
         block.table(&table);
     }
-    if let Some([head, rows @ ..]) = s.argument.map(|a| a.options.rows()).as_deref() {
+    if let Some([head, rows @ ..]) = s.design.map(|design| design.options().rows()).as_deref() {
         let head: Vec<&str> = head.iter().map(String::as_str).collect();
         let mut table = Table::new(&head).caption("Variants of how the main dataset is replicated:");
         for row in rows {
@@ -49,16 +49,16 @@ pub fn options(s: &Source<'_>) -> Block {
 /// The uncertain inputs, each with its source, its plausible range and its turning point.
 pub fn inputs(s: &Source<'_>) -> Block {
     let mut block = Block::new();
-    let Some(argument) = s.argument else { return block };
+    let Some(design) = s.design else { return block };
     let mut table = Table::new(&["Input", "Value", "Source", "Plausible range", "Change of the verdict"]);
-    for input in &argument.inputs {
+    for input in &crate::documents::decision::inputs::inputs(design) {
         let [from, to] = &input.range;
         let turn = input.turn.as_ref().map_or_else(|| "none in this range".to_owned(), |turn| turn.says(input.value()));
         let range = format!("{} to {}", from.beside(to), to.beside(from));
         table.row(vec![input.name(), input.value().to_string(), input.source().to_owned(), range, turn]);
     }
     if !table.rows.is_empty() {
-        if !argument.fixes.is_empty() {
+        if design.recommended().is_some() {
             block.text("Each value is tried together with the recommended change.");
         }
         block.table(&table);

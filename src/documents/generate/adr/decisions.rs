@@ -1,9 +1,12 @@
 //! The decisions of a design: the one that its worst finding calls for, its key decisions, and its stated options.
 
 use super::options::{Considered, change, compare};
+use crate::documents::decision::options::options;
 use crate::documents::decision::prose::{capital, list, sentence};
-use crate::documents::decision::{Argument, Choice, Design, every_choice, options};
+use crate::documents::decision::typeset::{self, consequence};
+use crate::documents::decision::{Choice, Design, every_choice};
 use crate::evaluation::model_check::models::Verdict;
+use crate::evaluation::rules::{Fix, Trial};
 use crate::model::brief::escape::{code, markdown};
 use crate::model::brief::{DesignOption, Edit, OptionVerdict, TxnProtocol};
 
@@ -40,12 +43,11 @@ pub(super) struct Decision {
     pub confirmation: Vec<String>,
 }
 
-pub(super) fn all(argument: &Argument<'_>) -> Vec<Decision> {
-    let design = argument.design;
-    let choices = every_choice(design, argument.lead(), &argument.fixes);
-    let mut all: Vec<Decision> = choices.iter().filter_map(|choice| of_choice(argument, choice)).collect();
-    all.extend(needed(argument));
-    all.extend(design.system().stated().option().iter().filter_map(|option| of_option(argument, option)));
+pub(super) fn all(design: &Design<'_>) -> Vec<Decision> {
+    let choices = every_choice(design);
+    let mut all: Vec<Decision> = choices.iter().filter_map(|choice| of_choice(design, choice)).collect();
+    all.extend(needed(design));
+    all.extend(design.system().stated().option().iter().filter_map(|option| of_option(design, option)));
     for decision in &mut all {
         compare(&mut decision.options);
     }
@@ -140,16 +142,16 @@ fn price_of(protocol: TxnProtocol) -> &'static str {
     }
 }
 
-fn of_choice(argument: &Argument<'_>, choice: &Choice) -> Option<Decision> {
-    let topic = topic(argument.design, choice)?;
-    let mut all = vec![Considered::tried(argument, topic.chosen, &[], None)?];
+fn of_choice(design: &Design<'_>, choice: &Choice) -> Option<Decision> {
+    let topic = topic(design, choice)?;
+    let mut all = vec![Considered::tried(design, topic.chosen, &[], None)?];
     if topic.weaker.is_empty() {
-        replication(argument, &topic.entity, &mut all);
+        replication(design, &topic.entity, &mut all);
     } else if choice.weaker.is_empty() {
-        all.extend(one_side(argument, &topic.entity));
+        all.extend(one_side(design, &topic.entity));
     } else {
         all.extend(
-            choice.weaker.iter().filter_map(|edits| Considered::tried(argument, topic.weaker.to_owned(), edits, None)),
+            choice.weaker.iter().filter_map(|edits| Considered::tried(design, topic.weaker.to_owned(), edits, None)),
         );
     }
     let mut drivers: Vec<String> = Vec::new();
@@ -165,10 +167,15 @@ fn of_choice(argument: &Argument<'_>, choice: &Choice) -> Option<Decision> {
     let because = match (&choice.stated, drivers.as_slice()) {
         (Some(stated), _) => markdown(stated.trim_end_matches('.')),
         (None, []) => "the brief states it; no stated requirement excludes the other options".to_owned(),
-        (None, reasons) => reasons[..reasons.len().min(2)].join(", and "),
+        (None, [only]) if *only == choice.otherwise => only.clone(),
+        (None, reasons) => {
+            let promises: Vec<&String> = reasons.iter().filter(|reason| **reason != choice.otherwise).take(2).collect();
+            format!("a weaker option breaks {}", list(&promises))
+        }
     };
-    let warning = argument.lead().filter(|_| choice.changes).map(|lead| {
-        format!("\n\n**This decision should change: {}.** {}", lead.words.headline, lead.words.consequence)
+    let warning = design.risks().first().filter(|_| choice.changes).map(|risk| {
+        let headline = typeset::typeset(design.system(), &risk.headline(design.system()));
+        format!("\n\n**This decision should change: {headline}.** {}", consequence(design.system(), risk))
     });
     Some(Decision {
         title: topic.title,
@@ -179,16 +186,14 @@ fn of_choice(argument: &Argument<'_>, choice: &Choice) -> Option<Decision> {
         because,
         details: choice.text.clone() + &warning.unwrap_or_default(),
         price: topic.price,
-        confirmation: confirmation(argument, &topic.entity),
+        confirmation: confirmation(design, &topic.entity),
     })
 }
 
 /// Names the present replication, and adds the variants that the document compares it with.
-fn replication(argument: &Argument<'_>, entity: &str, all: &mut Vec<Considered>) {
-    let present = argument.design;
-    let mut design = Design::new(present.system(), present.figures, present.report, present.checked, None);
-    design.data = present.system().datasets().find(|data| data.at.reads(entity));
-    let compared = options(&design, &argument.before, argument.lead(), &argument.fixes);
+fn replication(design: &Design<'_>, entity: &str, all: &mut Vec<Considered>) {
+    let Some(data) = design.system().datasets().find(|data| data.at.reads(entity)) else { return };
+    let compared = options(design, &data);
     let rows = compared.rows();
     if let (Some(first), Some(row)) = (all.first_mut(), rows.get(1)) {
         first.name.clone_from(&row[0]);
@@ -196,22 +201,22 @@ fn replication(argument: &Argument<'_>, entity: &str, all: &mut Vec<Considered>)
     for (edits, assessment) in compared.assessed().take(VARIANTS) {
         let listed = edits.iter().map(|edit| code(&edit.to_string())).collect::<Vec<_>>().join(", ");
         let Some(row) = rows.iter().find(|row| row[1] == listed) else { continue };
-        all.extend(Considered::tried(argument, row[0].clone(), edits, Some(format!("Assessment: {assessment}."))));
+        all.extend(Considered::tried(design, row[0].clone(), edits, Some(format!("Assessment: {assessment}."))));
     }
 }
 
 /// The alternative to accepting writes on both sides.
-fn one_side(argument: &Argument<'_>, entity: &str) -> Option<Considered> {
-    let data = argument.design.system().datasets().find(|data| data.at.reads(entity))?;
+fn one_side(design: &Design<'_>, entity: &str) -> Option<Considered> {
+    let data = design.system().datasets().find(|data| data.at.reads(entity))?;
     let mut edits = vec![Edit::set(data.at.field("cap_on_partition").to_string(), "CP")];
     edits.extend(data.operations().map(|o| Edit::set(o.at.field("under_partition").to_string(), "fail")));
-    Considered::tried(argument, ONE_SIDE.to_owned(), &edits, None)
+    Considered::tried(design, ONE_SIDE.to_owned(), &edits, None)
 }
 
 /// The results of the model check for an entity, and the check that keeps the decision.
-fn confirmation(argument: &Argument<'_>, entity: &str) -> Vec<String> {
+fn confirmation(design: &Design<'_>, entity: &str) -> Vec<String> {
     let about = |at: String| at == entity || at.starts_with(&format!("{entity}."));
-    let claims = argument.design.checked.iter().filter(|checked| about(checked.claim.at.to_string()));
+    let claims = design.checked.iter().filter(|checked| about(checked.claim.at.to_string()));
     let (mut hold, mut broken) = (Vec::new(), Vec::new());
     for checked in claims {
         match &checked.found {
@@ -227,7 +232,7 @@ fn confirmation(argument: &Argument<'_>, entity: &str) -> Vec<String> {
     if !hold.is_empty() {
         all.push(format!("A check of a small model (`dsbench verify`) found no violation of: {}.", hold.join("; ")));
     }
-    let system = argument.design.system();
+    let system = design.system();
     let names = |target: &str| target == entity || entity.split_once('.').is_some_and(|(_, id)| id == target);
     let tests = system.experiments().filter(|e| e.target().value.is_some_and(|target| names(&target)));
     let tests: Vec<String> = tests.map(|experiment| code(experiment.id)).collect();
@@ -239,32 +244,36 @@ fn confirmation(argument: &Argument<'_>, entity: &str) -> Vec<String> {
 }
 
 /// The decision that the worst finding calls for, with the recommended fix as the chosen option.
-fn needed(argument: &Argument<'_>) -> Option<Decision> {
-    let lead = argument.lead().filter(|lead| !lead.findings.iter().any(|finding| finding.rule.reports_missing()))?;
-    let fix = argument.fixes.first()?;
-    let fixes = argument.fixes.iter().take(2).map(|fix| {
-        let (name, effect) = (capital(&fix.says()), Some(fix.effect.clone()).filter(|effect| !effect.is_empty()));
-        let tried =
-            (!fix.edits.is_empty()).then(|| Considered::tried(argument, name.clone(), &fix.edits, effect.clone()));
-        tried.flatten().unwrap_or_else(|| Considered::in_words(name, effect))
-    });
-    let mut all: Vec<Considered> = fixes.collect();
-    all.extend(Considered::tried(argument, PRESENT.to_owned(), &[], Some(sentence_of(&lead.words.headline))));
-    let words = &lead.words;
-    let drivers: Vec<String> = Some(words.requirement.clone()).filter(|text| !text.is_empty()).into_iter().collect();
+fn needed(design: &Design<'_>) -> Option<Decision> {
+    let (w, risk) = (design.system(), design.risks().first()?);
+    let (fix, headline) = (risk.fix.as_ref()?, typeset::sentence(w, &risk.headline(w)));
+    let offered = Trial::new(w.written(), design.findings(), design.today).offered(risk.lead());
+    let other = offered.iter().find(|other| other.text != fix.text && !other.edits.is_empty());
+    let considered = |fix: &Fix| {
+        let name = capital(&typeset::task(w, fix));
+        let price = fix.says().split_once("; ").map(|(_, price)| typeset::sentence(w, price));
+        let tried = (!fix.edits.is_empty()).then(|| Considered::tried(design, name.clone(), &fix.edits, price.clone()));
+        tried.flatten().unwrap_or_else(|| Considered::in_words(name, price))
+    };
+    let mut all: Vec<Considered> = [fix].into_iter().chain(other).map(considered).collect();
+    let details = [
+        Some("This is a recommendation; the brief does not contain it yet.".to_owned()),
+        all[0].remark.clone(),
+        Some(change(&fix.edits)),
+    ];
+    all.extend(Considered::tried(design, PRESENT.to_owned(), &[], Some(headline.clone())));
+    let broken = design.promises().broken_by(risk.lead().rule.id, &risk.lead().at);
+    let drivers: Vec<String> = broken.map(|promise| format!("\"{}\"", typeset::typeset(w, &promise.text))).collect();
     Some(Decision {
-        title: capital(if words.task.is_empty() { &words.headline } else { &words.task }),
+        title: headline.trim_end_matches('.').to_owned(),
         status: Status::Open,
-        problem: format!("{} {} {}", sentence_of(&words.headline), words.consequence, words.question),
-        because: drivers.first().map_or("it resolves this problem".to_owned(), Clone::clone),
+        problem: format!("{headline} {}", consequence(w, risk)),
+        because: drivers
+            .first()
+            .map_or("it resolves this problem".to_owned(), |promise| format!("it keeps the promise {promise}")),
         drivers,
         options: all,
-        details: format!(
-            "This is a recommendation; the brief does not contain it yet. {} {}",
-            fix.effect,
-            change(&fix.edits)
-        )
-        .replace("  ", " "),
+        details: details.into_iter().flatten().collect::<Vec<_>>().join(" "),
         price: "",
         confirmation: vec![
             "`dsbench check` no longer reports the problem once the brief contains the change.".to_owned(),
@@ -272,22 +281,18 @@ fn needed(argument: &Argument<'_>) -> Option<Decision> {
     })
 }
 
-fn sentence_of(markdown: &str) -> String {
-    format!("{}.", capital(markdown))
-}
-
 /// An option of the brief against the present design.
-fn of_option(argument: &Argument<'_>, stated: &DesignOption) -> Option<Decision> {
+fn of_option(design: &Design<'_>, stated: &DesignOption) -> Option<Decision> {
     let name = capital(&markdown(stated.name.as_deref()?));
     let reason = stated.because.as_deref().map(|because| markdown(because.trim_end_matches('.')));
     let chosen = stated.verdict == Some(OptionVerdict::Chosen);
     let remark =
         stated.because.as_deref().filter(|_| !chosen).map(|because| format!("The brief says: {}", sentence(because)));
     let edits = stated.set.as_ref().map(crate::model::brief::Changes::edits).unwrap_or_default();
-    let tried = (!edits.is_empty()).then(|| Considered::tried(argument, name.clone(), &edits, remark.clone()));
+    let tried = (!edits.is_empty()).then(|| Considered::tried(design, name.clone(), &edits, remark.clone()));
     let option = tried.flatten().unwrap_or_else(|| Considered::in_words(name.clone(), remark));
     let drivers = option.violates.clone();
-    let present = Considered::tried(argument, PRESENT.to_owned(), &[], None)?;
+    let present = Considered::tried(design, PRESENT.to_owned(), &[], None)?;
     let unexplained = || "the brief states this verdict, without a reason".to_owned();
     let (status, options, because) = match stated.verdict {
         // The brief contains a chosen option, so there is nothing to calculate against it.

@@ -8,9 +8,10 @@ use serde_json::{Map, Value};
 use super::syntax::{line, yaml_value};
 use super::{Input, Kind, Output, Question};
 use crate::documents::decision;
-use crate::documents::decision::{Argument, Design, system_summary};
+use crate::documents::decision::Design;
 use crate::documents::export;
 use crate::evaluation::assessment;
+use crate::evaluation::assessment::tables::goals::goals;
 use crate::model::brief::escape::markdown;
 use crate::model::system::System;
 use decisions::{Decision, Status};
@@ -29,8 +30,7 @@ fn write(input: &Input<'_>, out: &mut Output) {
     let assessment = assessment::of(system.written(), None);
     let report = assessment.first_of_each_rule(system, export::LISTED);
     let design = Design::of(&assessment, system, &report);
-    let argument = Argument::new(&design);
-    let decisions = decisions::all(&argument);
+    let decisions = decisions::all(&design);
     if decisions.is_empty() {
         let question = "Which decisions does the design contain? State the replication of a dataset, a transaction, a \
                         lock, or an option that you considered.";
@@ -45,7 +45,7 @@ fn write(input: &Input<'_>, out: &mut Output) {
         .filter_map(|(n, rest)| Some((n.parse().ok()?, rest)))
         .collect();
     let mut last = numbered.iter().map(|(number, _)| *number).max().unwrap_or(0);
-    let (context, mut slugs) = (system_summary(&design), Vec::<String>::new());
+    let (context, mut slugs) = (context(&design), Vec::<String>::new());
     for decision in &decisions {
         let first = export::document_name(&decision.title);
         let mut names = (1..=slugs.len() + 1)
@@ -67,6 +67,16 @@ fn write(input: &Input<'_>, out: &mut Output) {
         );
         slugs.push(slug);
     }
+}
+
+/// The purpose of the system, and its load and objectives.
+fn context(design: &Design<'_>) -> String {
+    let w = design.system();
+    let goals = goals(w, design.figures, design.promises());
+    let goals = goals.iter().filter(|goal| matches!(goal.name, "Peak load" | "Availability" | "Latency")).take(4);
+    let goals = goals.map(|goal| decision::typeset::sentence(w, &format!("{}: {}", goal.name, goal.target)));
+    let purpose = w.head().stated().purpose().as_deref().map(decision::prose::sentence);
+    purpose.into_iter().chain(goals).collect::<Vec<_>>().join(" ")
 }
 
 /// A decision is accepted once the brief is approved.

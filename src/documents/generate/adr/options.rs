@@ -2,7 +2,7 @@
 
 use indexmap::{IndexMap, IndexSet};
 
-use crate::documents::decision::{Argument, violated};
+use crate::documents::decision::{Design, violated};
 use crate::evaluation::numbers::{Amount, Figure, changes};
 use crate::evaluation::rules::{FindingSummaries, FindingSummary, Severity, moved};
 use crate::model::brief::Edit;
@@ -49,9 +49,9 @@ impl Considered {
     }
 
     /// The design after some edits; `None` if they do not fit the brief.
-    pub(super) fn tried(argument: &Argument<'_>, name: String, edits: &[Edit], remark: Option<String>) -> Option<Self> {
-        argument.design.try_change(edits, Simulates::Fully, |tried| {
-            let violates = violated(&tried, &argument.before, edits);
+    pub(super) fn tried(design: &Design<'_>, name: String, edits: &[Edit], remark: Option<String>) -> Option<Self> {
+        design.try_change(edits, Simulates::Fully, |tried| {
+            let violates = violated(design, &tried, edits);
             let findings = tried.findings().clone();
             let results = Some((tried.into_figures(), findings));
             Self { edits: edits.to_vec(), violates, results, ..Self::in_words(name, remark) }
@@ -77,8 +77,8 @@ pub(super) fn compare(options: &mut [Considered]) {
             reversed: format!("it avoids the finding {title}"),
         };
         let violates = |r: &String| Point {
-            text: format!("it violates a requirement: {r}"),
-            reversed: format!("it meets a requirement: {r}"),
+            text: format!("it breaks the promise {r}"),
+            reversed: format!("it keeps the promise {r}"),
         };
         let mut good: Vec<Point> = titles(&go).into_iter().map(removes).collect();
         let mut bad: Vec<Point> = option.violates.iter().map(violates).collect();

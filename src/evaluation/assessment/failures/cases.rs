@@ -7,7 +7,7 @@ use crate::model::system::callees::EdgeKind;
 use crate::model::system::loss::{Part, regions, zones};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub(super) enum Kind {
+pub(crate) enum Kind {
     Instance,
     Machine,
     TwoMachines,
@@ -51,10 +51,13 @@ impl Kind {
     }
 }
 
+#[derive(Clone)]
 pub(super) struct Case {
     pub kind: Kind,
     pub name: String,
     pub path: String,
+    /// `None` for a zone or a region.
+    pub part: Option<FieldRef>,
     pub world: World,
     pub is_tolerated: bool,
 }
@@ -81,7 +84,7 @@ pub(super) fn all(w: &System<'_>) -> Vec<Case> {
                 _ => World { events: vec![(Event::Machines(lost), Some(vec![*at]))], ..World::default() },
             };
             let is_tolerated = tolerates(kind, &|f| f.strikes(at) && f.stated().concurrent_max().unwrap_or(1) >= lost);
-            all.push(Case { kind, name: name.clone(), path: at.to_string(), world, is_tolerated });
+            all.push(Case { kind, name: name.clone(), path: at.to_string(), part: Some(*at), world, is_tolerated });
         }
     }
     let (mut zones, regions) = (zones(w), regions(w));
@@ -94,7 +97,14 @@ pub(super) fn all(w: &System<'_>) -> Vec<Case> {
             let event = if is_cut { Event::cut(w, place.clone()) } else { Event::Places(vec![place.clone()]) };
             let path = format!("{}.{}", if matches!(place, Part::Zone(_)) { "zone" } else { "region" }, place.id());
             let is_tolerated = tolerates(kind, &|f| f.reaches(place));
-            all.push(Case { kind, name: place.id().to_owned(), path, world: World::after(event), is_tolerated });
+            all.push(Case {
+                kind,
+                name: place.id().to_owned(),
+                path,
+                part: None,
+                world: World::after(event),
+                is_tolerated,
+            });
         }
     }
     all

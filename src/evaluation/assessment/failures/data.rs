@@ -12,26 +12,34 @@ use crate::text::number::roughly;
 /// The most effects of one row.
 const LISTED: usize = 3;
 
+const DESTROYED: &str = " if the outage destroys its disks";
 const IN_DOUBT: &str = "no loss, but a write without a reply may have happened";
 
-/// An effect, and whether acknowledged data is lost or applied twice.
-type Stake = (String, bool);
+/// The harm to acknowledged data, with the dataset, queue or call that it strikes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) enum Harm {
+    Lost(FieldRef),
+    Twice(FieldRef),
+}
+
+/// An effect in words, with its harm if it does any.
+type Stake = (String, Option<Harm>);
 
 fn name(part: &FieldRef) -> &'static str {
     part.id.map_or("", |id| id.text())
 }
 
-pub(super) fn at_stake(w: &System<'_>, world: &World, result: &Served) -> Stake {
+pub(super) fn at_stake(w: &System<'_>, world: &World, result: &Served) -> (String, Vec<Harm>) {
     let all: IndexSet<Stake> =
         stored(w, result).into_iter().chain(in_flight(w, result)).chain(queued(w, world, result)).collect();
     let is_alone = all.len() == 1;
     let (harms, others): (Vec<_>, Vec<_>) =
-        all.into_iter().filter(|(text, _)| is_alone || text != IN_DOUBT).partition(|(_, is_harm)| *is_harm);
-    let is_harmed = !harms.is_empty();
-    let texts: Vec<String> = harms.into_iter().chain(others).map(|(text, _)| text).collect();
+        all.into_iter().filter(|(text, _)| is_alone || text != IN_DOUBT).partition(|(_, harm)| harm.is_some());
+    let harmed = harms.iter().filter_map(|(_, harm)| *harm).collect();
+    let texts: IndexSet<String> = harms.into_iter().chain(others).map(|(text, _)| text).collect();
     let more = (texts.len() > LISTED + 1).then(|| format!("and {} more", texts.len() - LISTED));
     let texts: Vec<String> = texts.into_iter().take(LISTED + usize::from(more.is_none())).chain(more).collect();
-    (if texts.is_empty() { "no loss".to_owned() } else { texts.join("; ") }, is_harmed)
+    (if texts.is_empty() { "no loss".to_owned() } else { texts.join("; ") }, harmed)
 }
 
 /// The writes that datasets lose.
@@ -45,37 +53,61 @@ fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
             && d.write_majority(&mut Provenance::new()).is_none();
         Some(match outcome.lost {
             _ if d.is_cache() && !is_broker => return None,
-            Lost::All if is_broker => (format!("all messages that wait in {} are lost", d.id), true),
+            Lost::All if is_broker => {
+                let may_return = matches!(struck.event, Event::Places(_)) && d.medium() != "memory";
+                let unless = if may_return { DESTROYED } else { "" };
+                (format!("all messages that wait in {} are lost{unless}", d.id), Some(Harm::Lost(d.at)))
+            }
+            Lost::Recent if struck.event == Event::Machines(1) && d.replication().waits_for_all_in_sync() => {
+                let harm = (*d.stated().system_of_record() != Some(false)).then_some(Harm::Lost(d.at));
+                (format!("{} can lose writes, if no other replica was in sync", d.id), harm)
+            }
             Lost::All if d.backup_kind().value.is_some_and(|kind| kind != BackupKind::None) => {
-                (format!("{} has only its backup left", d.id), true)
+                (format!("{} has only its backup left", d.id), Some(Harm::Lost(d.at)))
+            }
+            Lost::Recent if matches!(struck.event, Event::Machines(2..)) => {
+                (format!("{} can lose the writes that only these machines have", d.id), Some(Harm::Lost(d.at)))
             }
             Lost::All | Lost::Recent => {
                 let may_return = outcome.lost == Lost::All && matches!(struck.event, Event::Places(_));
-                let unless = if may_return { " unless its machines come back" } else { "" };
+                let unless = if may_return { DESTROYED } else { "" };
                 (
                     format!("{} loses {}{unless}", d.id, outcome.loss_in_words(&d)),
-                    *d.stated().system_of_record() != Some(false),
+                    (*d.stated().system_of_record() != Some(false)).then_some(Harm::Lost(d.at)),
                 )
             }
             _ if is_split && d.replication().scheme().value.is_some_and(Scheme::is_multi_writer) => {
                 match d.conflict_policy().value {
                     policy if policy == Some(ConflictPolicy::Lww) || !d.can_keep_versions() => {
-                        (format!("of two writes to one item of {}, the later timestamp wins", d.id), false)
+                        (format!("of two writes to one item of {}, the later timestamp wins", d.id), None)
                     }
-                    _ => (format!("writes to {} on both sides can conflict", d.id), false),
+                    _ => (format!("writes to {} on both sides can conflict", d.id), None),
                 }
             }
-            Lost::Unknown => (format!("not known for {}", d.id), false),
-            Lost::Nothing if outcome.writes == Writes::AfterFailover => (IN_DOUBT.to_owned(), false),
-            Lost::Nothing => return None,
+            Lost::Unknown => (format!("not known for {}", d.id), None),
+            Lost::Nothing if outcome.writes == Writes::AfterFailover => (IN_DOUBT.to_owned(), None),
+            Lost::Nothing => (hints(&d).filter(|_| struck.event == Event::Machines(1))?, None),
         })
     };
     result.state.datasets.iter().filter_map(of_dataset).collect()
 }
 
+/// The time for which the other nodes keep the writes that a lost one misses.
+fn hints(d: &DatasetView<'_>) -> Option<String> {
+    let (r, kept) = (d.replication(), d.replication().hinted_handoff_max());
+    let applies = kept.stated() && r.scheme().value == Some(Scheme::LeaderlessQuorum);
+    let ms = kept.value.filter(|_| applies)?.get();
+    Some(format!("no loss; after {}, hints stop and the node needs a repair", show_ms(ms)))
+}
+
 /// Whether a queue delivers a message again that its consumer has not finished, and that consumer applies it again.
 fn repeats(q: &QueueView<'_>) -> bool {
     q.delivery().value == Some(Delivery::AtLeastOnce) && q.idempotency_mode().value == Some(IdempotencyMode::None)
+}
+
+/// The end of an effect that a deduplication which the brief does not mention would prevent.
+fn unless_deduplicated(mode: &Known<IdempotencyMode>) -> &'static str {
+    if mode.stated() { "" } else { ", unless duplicates are recognised" }
 }
 
 /// The calls that end without a result.
@@ -90,24 +122,32 @@ fn in_flight(w: &System<'_>, result: &Served) -> Vec<Stake> {
         let Edge { from, to, kind, call } = network.edges[failing.edge];
         let (call, callee, condition) = (w.call_at(call?)?, name(&network.parts[to]), result.state.conditions[to]);
         if kind == EdgeKind::Message {
-            return condition
-                .stop
-                .map(|_| (format!("messages from {} to {callee} are lost", name(&network.parts[from])), true));
+            return condition.stop.map(|_| {
+                (
+                    format!("messages from {} to {callee} are lost", name(&network.parts[from])),
+                    Some(Harm::Lost(call.at)),
+                )
+            });
         }
         // A caller that can do without the response has only asked a question.
         let may_write =
             model.writes(failing.edge) && network.parts[to].kind != "cache" && !model.is_optional(failing.edge);
         (failing.times_out && condition.slow.is_some() && may_write).then_some(())?;
         let is_repeated = model.repeats_after_timeout(failing.edge) || queues_of(from).any(|q| repeats(&q));
-        Some(if is_repeated && call.idempotency_mode().value == Some(IdempotencyMode::None) {
-            (format!("calls to {callee} can take effect twice"), true)
+        let writes_once =
+            call.client().is_some_and(|client| client.setting.writes_once) && !call.idempotency_mode().stated();
+        Some(if is_repeated && !writes_once && call.idempotency_mode().value == Some(IdempotencyMode::None) {
+            (
+                format!("calls to {callee} can take effect twice{}", unless_deduplicated(&call.idempotency_mode())),
+                Some(Harm::Twice(call.at)),
+            )
         } else {
-            ("a write that timed out may still take effect".to_owned(), false)
+            ("a write that timed out may still take effect".to_owned(), None)
         })
     };
     let mut all: Vec<Stake> = result.failing_calls.iter().filter_map(of_call).collect();
-    if all.iter().any(|(_, is_harm)| *is_harm) {
-        all.retain(|(_, is_harm)| *is_harm);
+    if all.iter().any(|(_, harm)| harm.is_some()) {
+        all.retain(|(_, harm)| harm.is_some());
     }
     all
 }
@@ -118,7 +158,7 @@ fn queued(w: &System<'_>, world: &World, result: &Served) -> Vec<Stake> {
     for (backlog, q) in result.backlogs.iter().filter_map(|backlog| Some((backlog, w.queue(name(&backlog.queue))?))) {
         all.extend(match (*q.stated().max_receives(), backlog.lasts(&q, &mut Provenance::new())) {
             _ if backlog.is_redelivered && q.delivery().value == Some(Delivery::AtMostOnce) => {
-                Some((format!("the failed messages of {} are lost", q.id), true))
+                Some((format!("the failed messages of {} are lost", q.id), Some(Harm::Lost(q.at))))
             }
             (Some(Or::A(deliveries)), _) if backlog.is_redelivered => {
                 let (fate, is_lost) = match q.stated().dlq() {
@@ -126,16 +166,23 @@ fn queued(w: &System<'_>, world: &World, result: &Served) -> Vec<Stake> {
                     Some(false) => ("is deleted", true),
                     None => ("is given up", false),
                 };
-                Some((format!("a message of {} {fate} after {deliveries} deliveries", q.id), is_lost))
+                let time = q.dead_letter_ms().map_or_else(String::new, |ms| format!(" (about {})", roughly(ms)));
+                Some((
+                    format!("a message of {} {fate} after {deliveries} deliveries{time}", q.id),
+                    is_lost.then_some(Harm::Lost(q.at)),
+                ))
             }
-            (_, Some((_, ..=0.0))) => Some((format!("{} can be full already", q.id), true)),
+            (_, Some((_, ..=0.0))) => Some((format!("{} can be full already", q.id), Some(Harm::Lost(q.at)))),
             (_, Some((field, ms))) => {
                 let load = q.arrivals().filter(|load| field.field == "bound" && load.proven > load.average);
                 let sooner =
                     load.filter(|_| backlog.share >= 1.0 && world.load == 1.0).map_or_else(String::new, |load| {
                         format!(", or {} at the peak", roughly(ms * load.average / load.proven))
                     });
-                Some((format!("no loss in {} unless it lasts {}{sooner}", q.id, roughly(ms)), false))
+                Some((format!("no loss in {} unless it lasts {}{sooner}", q.id, roughly(ms)), None))
+            }
+            (None, _) if backlog.is_redelivered => {
+                Some(("no loss, if a message that fails is delivered again".to_owned(), None))
             }
             _ => None,
         });
@@ -149,9 +196,13 @@ fn queued(w: &System<'_>, world: &World, result: &Served) -> Vec<Stake> {
             continue;
         };
         if !q.is_durable() || *q.stated().kind() == Some(QueueKind::InMemory) {
-            all.push((format!("the unfinished messages of {} are lost", q.id), true));
+            all.push((format!("the unfinished messages of {} are lost", q.id), Some(Harm::Lost(q.at))));
         } else if repeats(&q) {
-            all.push((format!("the unfinished messages of {} can take effect twice", q.id), true));
+            let unless = unless_deduplicated(&q.idempotency_mode());
+            all.push((
+                format!("the unfinished messages of {} can take effect twice{unless}", q.id),
+                Some(Harm::Twice(q.at)),
+            ));
         }
     }
     all

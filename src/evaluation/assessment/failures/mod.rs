@@ -2,6 +2,7 @@
 
 mod cases;
 pub(super) mod data;
+mod main;
 pub(super) mod users;
 
 use indexmap::{IndexMap, IndexSet};
@@ -10,7 +11,10 @@ use crate::evaluation::numbers::served::{Served, World, healthy, served};
 use crate::model::system::{FieldRef, System};
 use crate::order::Order;
 use crate::text::join;
-use cases::{Case, Kind};
+use cases::Case;
+pub(crate) use cases::Kind;
+pub(crate) use data::Harm;
+pub(crate) use main::main_rows;
 
 /// The effect of a failure. Failures with the same one share a row.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -41,18 +45,25 @@ pub(crate) struct Row {
     pub pause_ms: Option<f64>,
     /// The fields that are not stated and can make it worse.
     pub waits_for: Vec<FieldRef>,
+    /// Its failures, each with the part that it strikes unless that is a place.
+    pub causes: Vec<(Kind, Option<FieldRef>)>,
+    pub harms: Vec<Harm>,
+    /// Whether some workload is still served, and whether messages pile up meanwhile.
+    serves_some: bool,
+    has_backlog: bool,
+    is_unknown: bool,
 }
 
 /// The names of one clause.
 const NAMED: usize = 6;
 
 fn row(w: &System<'_>, world: &World, result: &Served, is_tolerated: bool) -> Row {
-    let (seen, (data, is_lost)) = (users::seen(w, world, result), data::at_stake(w, world, result));
+    let (seen, (data, harms)) = (users::seen(w, world, result), data::at_stake(w, world, result));
     let effect = Effect {
         users: seen.text,
         data,
         because: seen.because,
-        is_harmful: seen.is_harmful || is_lost,
+        is_harmful: seen.is_harmful || !harms.is_empty(),
         is_tolerated,
         fails_requests: seen.is_harmful,
     };
@@ -63,60 +74,85 @@ fn row(w: &System<'_>, world: &World, result: &Served, is_tolerated: bool) -> Ro
         good: seen.good,
         pause_ms: seen.pause_ms,
         waits_for: seen.waits_for,
+        causes: Vec::new(),
+        harms,
+        serves_some: result.requests.iter().any(|own| own.good > 1e-3),
+        has_backlog: !result.backlogs.is_empty(),
+        is_unknown: seen.is_unknown,
     }
 }
 
-/// The harmful rows come first: those that fail requests although they are to be tolerated, then those that fail most.
-pub(super) fn table(w: &System<'_>) -> Vec<Row> {
-    // A system that fails at its peak would do so in every row, so its failures are then shown at a low load.
-    let is_overloaded = healthy(w).deciding().iter().any(|limit| limit.is_of_load());
-    let (cases, load) = (cases::all(w), if is_overloaded { 0.0 } else { 1.0 });
+/// Every failure. The harmful rows come first.
+pub(crate) fn table(w: &System<'_>) -> Vec<Row> {
+    let cases = cases::all(w);
+    let rows = judged(w, &cases).into_iter().zip(&cases).collect();
+    peak(w).into_iter().chain(merged(rows, &cases, &|_| "")).collect()
+}
+
+/// A system that fails at its peak would do so in every row, so its failures are then shown at a low load.
+fn is_overloaded(w: &System<'_>) -> bool {
+    healthy(w).deciding().iter().any(|limit| limit.is_of_load())
+}
+
+/// One row for each case, without its name.
+fn judged(w: &System<'_>, cases: &[Case]) -> Vec<Row> {
+    let is_overloaded = is_overloaded(w);
     let judge = |place: usize| {
-        let world = World { load, ..cases[place].world.clone() };
+        let world = World { load: if is_overloaded { 0.0 } else { 1.0 }, ..cases[place].world.clone() };
         let mut result = served(w, &world);
         let usual = |queue| healthy(w).backlogs.iter().find(|own| own.queue == queue).map_or(0.0, |own| own.share);
         result.backlogs.retain(|own| is_overloaded || own.share > 1.001 * usual(own.queue));
         row(w, &world, &result, cases[place].is_tolerated)
     };
     let threads = if w.alone || cases.len() < 100 { 1 } else { crate::parallel::PAIR };
-    let mut merged: IndexMap<Effect, (Row, Vec<&Case>)> = IndexMap::new();
-    for (own, case) in crate::parallel::map(cases.len(), threads, judge).into_iter().zip(&cases) {
-        let (known, alike) = merged
-            .entry(own.effect.clone())
-            .or_insert_with(|| (Row { waits_for: Vec::new(), ..own.clone() }, Vec::new()));
+    crate::parallel::map(cases.len(), threads, judge)
+}
+
+/// The row of the peak itself, if that fails requests or leaves a backlog.
+fn peak(w: &System<'_>) -> Option<Row> {
+    let title =
+        if is_overloaded(w) { format!("{AT_PEAK} (the other rows are for a low load)") } else { AT_PEAK.to_owned() };
+    (is_overloaded(w) || !healthy(w).backlogs.is_empty())
+        .then(|| Row { failures: vec![title], ..row(w, &World::default(), healthy(w), false) })
+}
+
+const AT_PEAK: &str = "the load is at its peak";
+
+/// Joins the rows with the same effect. Those that fail requests although they are to be tolerated come first, then
+/// those that fail most. `remark` follows the clause of a case.
+fn merged(rows: Vec<(Row, &Case)>, all: &[Case], remark: &dyn Fn(&Case) -> &'static str) -> Vec<Row> {
+    let mut by_effect: IndexMap<Effect, (Row, Vec<&Case>)> = IndexMap::new();
+    for (own, case) in rows {
+        let (known, alike) = by_effect.entry(own.effect.clone()).or_insert_with(|| (own.clone(), Vec::new()));
         known.waits_for.extend(own.waits_for);
+        known.harms.extend(own.harms);
         alike.push(case);
     }
-    let mut rows: Vec<Row> = merged.into_values().map(|(row, alike)| named(row, &alike, &cases)).collect();
+    let mut rows: Vec<Row> = by_effect.into_values().map(|(row, alike)| named(row, &alike, all, remark)).collect();
     rows.order_by(|a, b| {
         let good = |row: &Row| row.good.map_or(1.0, |[least, _]| least);
         let rank = |row: &Row| (row.effect.is_harmful, row.effect.fails_requests && row.effect.is_tolerated);
         rank(b).cmp(&rank(a)).then(good(a).total_cmp(&good(b)))
     });
-    let title =
-        if is_overloaded { format!("{AT_PEAK} (the other rows are for a low load)") } else { AT_PEAK.to_owned() };
-    let peak = (is_overloaded || !healthy(w).backlogs.is_empty())
-        .then(|| Row { failures: vec![title], ..row(w, &World::default(), healthy(w), false) });
-    peak.into_iter().chain(rows).collect()
+    rows
 }
 
-const AT_PEAK: &str = "the load is at its peak";
-
-fn named(row: Row, alike: &[&Case], all: &[Case]) -> Row {
-    let mut by_kind: IndexMap<Kind, Vec<&str>> = IndexMap::new();
+fn named(row: Row, alike: &[&Case], all: &[Case], remark: &dyn Fn(&Case) -> &'static str) -> Row {
+    let mut by_kind: IndexMap<(Kind, &str), Vec<&str>> = IndexMap::new();
     for case in alike {
-        by_kind.entry(case.kind).or_default().push(&case.name);
+        by_kind.entry((case.kind, remark(case))).or_default().push(&case.name);
     }
-    let clause = |(kind, names): (Kind, Vec<&str>)| {
+    let clause = |((kind, remark), names): ((Kind, &str), Vec<&str>)| {
         let is_any = names.len() > 1 && names.len() == all.iter().filter(|case| case.kind == kind).count();
         let others = (names.len() > NAMED).then(|| format!("any of {} others", names.len() - NAMED + 1));
         let shown = names.into_iter().take(NAMED - usize::from(others.is_some())).chain(others.as_deref());
-        kind.clause((!is_any).then(|| join(shown, "or")).as_deref())
+        kind.clause((!is_any).then(|| join(shown, "or")).as_deref()) + remark
     };
     Row {
         failures: by_kind.into_iter().map(clause).collect(),
         parts: alike.iter().map(|case| case.path.clone()).collect::<IndexSet<_>>().into_iter().collect(),
         waits_for: row.waits_for.iter().copied().collect::<IndexSet<_>>().into_iter().collect(),
+        causes: alike.iter().map(|case| (case.kind, case.part)).collect(),
         ..row
     }
 }

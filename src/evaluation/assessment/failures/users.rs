@@ -18,6 +18,8 @@ pub(in crate::evaluation::assessment) struct Seen {
     pub text: String,
     pub because: Option<String>,
     pub is_harmful: bool,
+    /// Whether the brief states too little for any result.
+    pub is_unknown: bool,
     /// Whether only the keys on the lost machines are struck, whose share is not known.
     is_partial: bool,
     pub good: Option<[f64; 2]>,
@@ -67,6 +69,7 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
         parts.extend(later(w, world, result));
     }
     parts.extend(datasets(w, result, &mut own));
+    parts.extend(lost_locks(w, world));
     if own.is_partial {
         (parts, own.because) = (vec!["errors for the keys that lose their quorum".to_owned()], None);
     }
@@ -82,6 +85,7 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
     let is_known = own.waits_for.is_empty() && !result.requests.is_empty();
     let is_placed = open_answers(w, world, result, &mut own.waits_for);
     if parts.is_empty() {
+        own.is_unknown = !is_known || !is_placed;
         parts.push(
             match () {
                 () if result.requests.is_empty() => "not known without a workload",
@@ -120,7 +124,7 @@ pub(in crate::evaluation::assessment) fn failing(w: &System<'_>, world: &World, 
         let is_chance = limits.is_empty() && !result.failing_calls.iter().any(is_needed) && own.least_good > 0.9;
         if before - own.least_good >= NOTICEABLE && !is_chance {
             let limits = if is_doomed(w, result, own) { &[] } else { &limits[..] };
-            by_effect.entry(of_workload(own, limits)).or_default().push(name(&own.workload));
+            by_effect.entry(of_workload(w, own, limits)).or_default().push(name(&own.workload));
         }
     }
     let clause = |((amount, verb), names): ((String, String), Vec<&str>)| {
@@ -138,7 +142,7 @@ fn is_doomed(w: &System<'_>, result: &Served, own: &Requests) -> bool {
 }
 
 /// The subject and the verb for one workload.
-fn of_workload(own: &Requests, limits: &[&Limit]) -> (String, String) {
+fn of_workload(w: &System<'_>, own: &Requests, limits: &[&Limit]) -> (String, String) {
     let (least, most) = (1.0 - own.good, 1.0 - own.least_good);
     if let Some(ms) = limits.iter().filter_map(|limit| limit.exhausted_after()).reduce(f64::min).filter(|_| most > 0.5)
     {
@@ -152,6 +156,12 @@ fn of_workload(own: &Requests, limits: &[&Limit]) -> (String, String) {
     };
     let verb = match own.stalled {
         (stalled, ms) if stalled < 0.5 * most || least < most || ms < 100.0 => "fail".to_owned(),
+        (_, f64::INFINITY)
+            if w.calls().next().is_some()
+                && w.calls().all(|call| matches!(call.stated().timeout(), Some(Or::A(_)))) =>
+        {
+            "fail".to_owned()
+        }
         (_, f64::INFINITY) => "wait without a timeout".to_owned(),
         (_, ms) => format!("fail after {}", show_ms(ms)),
     };
@@ -178,6 +188,17 @@ fn later(w: &System<'_>, world: &World, result: &Served) -> impl Iterator<Item =
     breaker.into_iter().chain(expiry)
 }
 
+/// The locks whose store is down or hangs, so that no holder can renew its lease.
+fn lost_locks<'a>(w: &'a System<'a>, world: &'a World) -> impl Iterator<Item = String> + 'a {
+    w.locks().filter_map(|lock| {
+        let store = w
+            .dataset(lock.stated().store().as_ref()?)
+            .filter(|store| world.down.contains(&store.at) || world.slow.iter().any(|(part, _)| *part == store.at))?;
+        let ttl = lock.stated().ttl().as_ref()?.value()?;
+        Some(format!("within {ttl} no client holds the lock `{}` of {}, and its work stops", lock.id, store.id))
+    })
+}
+
 /// The failovers and the stopped writes of the datasets that requests need.
 fn datasets(w: &System<'_>, result: &Served, own: &mut Seen) -> Vec<String> {
     let (model, parts, mut all) = (Model::of(w), &w.network().parts, Vec::new());
@@ -189,7 +210,11 @@ fn datasets(w: &System<'_>, result: &Served, own: &mut Seen) -> Vec<String> {
         if let Some(outcome) = without_leader(&d, struck) {
             let (requests, resume) = (interrupted(&d, &outcome).0, outcome.writes_in_words(&d));
             own.pause(&d, &outcome);
-            all.push(format!("if {} has a leader there, {requests} {resume}", d.id));
+            all.push(if *d.partitioning().stated().shards() > Some(1) {
+                format!("for the shards of {} whose leader is there, {requests} {resume}", d.id)
+            } else {
+                format!("if {} has a leader there, {requests} {resume}", d.id)
+            });
             continue;
         }
         let is_cut = matches!(struck.event, Event::Partition(..)) && result.state.one_sided.is_none();
@@ -220,11 +245,28 @@ fn datasets(w: &System<'_>, result: &Served, own: &mut Seen) -> Vec<String> {
                 own.is_harmful |= outcome.writes == Writes::ByHand;
                 own.pause(&d, outcome);
                 let (requests, of) = interrupted(&d, outcome);
-                all.push(format!("{requests} {of} {} {}", d.id, outcome.writes_in_words(&d)));
+                let led = led_by_one_machine(&d).filter(|_| struck.event == Event::Machines(1));
+                let is_one_shard = led.is_none()
+                    && struck.event == Event::Machines(1)
+                    && *d.partitioning().stated().shards() > Some(1);
+                let some = if is_one_shard {
+                    "for the shards that it leads, ".to_owned()
+                } else {
+                    led.map_or_else(String::new, |part| format!("up to {} of the ", share(part)))
+                };
+                all.push(format!("{some}{requests} {of} {} {}", d.id, outcome.writes_in_words(&d)));
             }
         }
     }
     all
+}
+
+/// The largest share of the requests whose leader is on one machine, where shards spread the leaders.
+fn led_by_one_machine(d: &DatasetView<'_>) -> Option<f64> {
+    let p = d.partitioning().stated();
+    let (shards, nodes) = p.shards().zip(*p.nodes()).filter(|(shards, nodes)| *shards > 1 && *nodes > 1)?;
+    let hot = crate::evaluation::numbers::served::hot_share(crate::evaluation::numbers::served::workloads_of(d));
+    Some(hot + (1.0 - hot) * shards.div_ceil(nodes) as f64 / shards as f64)
 }
 
 /// The requests that wait for a failover, and the word between them and their dataset.
@@ -319,7 +361,17 @@ fn delayed(w: &System<'_>, result: &Served) -> Option<String> {
         .filter(|edge| conditions[edge.to].left < 1.0 && conditions[edge.from].stop.is_none())
         .map(|edge| name(&network.parts[edge.from]))
         .collect();
-    (!late.is_empty()).then(|| format!("some messages of {} are late", some_of(late, 3)))
+    let by = late.first().filter(|_| late.len() == 1).and_then(|id| takeover_delay(&w.queue(id)?)).unwrap_or_default();
+    (!late.is_empty()).then(|| format!("some messages of {} are late{by}", some_of(late, 3)))
+}
+
+/// The time until another consumer gets the messages of a lost one, as the end of a clause.
+fn takeover_delay(q: &QueueView<'_>) -> Option<String> {
+    if let Some(hidden) = q.stated().visibility() {
+        return Some(format!(" by up to {hidden}"));
+    }
+    let (timeout, setting) = q.topic()?.replication().fact(|fact| fact.consumer_timeout.as_ref())?;
+    Some(format!(" by {} or more (`{setting}`)", show_ms(timeout.ms())))
 }
 
 /// Adds the fields that can make the result worse. Returns whether the instances that are left are known.

@@ -261,7 +261,7 @@ impl Subject<'_> {
         match [PhaseKind::SwitchReads, PhaseKind::SwitchWrites].into_iter().find(|kind| self.first(*kind).is_none()) {
             Some(kind) => Shown::Gap(format!("no phase has the kind {}", kind.word())),
             None => Shown::Holds(
-                "no order of two writes or deletes, the copy and the phases loses one".to_owned(),
+                "a model check finds no lost write in these phases, if the move ends in time".to_owned(),
                 Provenance::new(),
             ),
         }

@@ -35,6 +35,8 @@ pub(super) fn quorum(
     let (Some(asked), Some(w)) = (asked, t.take(s.w.clone())) else {
         return Err(NoModel::NotStated("a read or write quorum"));
     };
+    // A write that a small read quorum misses is stale, and not lost.
+    let asked = if asked_for == Property::NoLoss { asked.max((n + 1).saturating_sub(w)) } else { asked };
     let (n, asked, w) = reduced(n, asked, w, most)
         .ok_or_else(|| NoModel::TooLarge { size: format!("{n} replicas with R {asked} and W {w}"), most })?;
     let one_writer = t.take(d.concurrent_writers()) == Some(ConcurrentWriters::OnePerKey);

@@ -9,7 +9,7 @@ mod replicas;
 
 pub(crate) use events::{Event, events};
 
-use super::failover::{Takeover, lag_of, takeover_after};
+use super::failover::{Takeover, lag_of, takeover_after, unplaced_takeover_ms};
 use super::prelude::*;
 use crate::model::system::loss::Exposure;
 
@@ -146,7 +146,12 @@ impl Outcome {
                 )
             }
             (Writes::Continue, _) => "continue".to_owned(),
-            (Writes::AfterFailover, _) => "resume after a failover, whose time is not stated".to_owned(),
+            (Writes::AfterFailover, _) => {
+                match unplaced_takeover_ms(d, &mut Provenance::new()).filter(|_| has_timers(d)) {
+                    Some(ms) => format!("resume after about {}", show_ms(ms)),
+                    None => "resume after a failover, whose time is not stated".to_owned(),
+                }
+            }
             (Writes::ByHand, _) => "stop until a person promotes a replica".to_owned(),
             (Writes::Stop { text, .. }, _) => format!("stop; {text}"),
             (Writes::Unknown | Writes::Uncovered(_), _) => "may stop".to_owned(),

@@ -153,7 +153,11 @@ impl Count<'_, '_> {
 
     fn no_quorum(&self, left: u64, all: u64, field: &'static str) -> Writes {
         Writes::Stop {
-            text: format!("{} has no quorum: {left} of {all} replicas are left", self.d.id),
+            text: format!(
+                "{} has no quorum: {left} of {all} replicas {} left",
+                self.d.id,
+                crate::text::agree(left, "is", "are")
+            ),
             field,
             lack: Lack::Quorum,
         }

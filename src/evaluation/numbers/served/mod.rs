@@ -28,7 +28,7 @@ pub(crate) use model::Model;
 pub(crate) use state::{State, Stop, Struck, instance_inputs, losses, still_reads};
 pub(crate) use stores::{
     Division, LostReplicas, MODEST_RATE, NodeShare, division, hot_share, item_ceiling, peak_writes, shards_of_a_node,
-    spread_reads,
+    spread_reads, workloads_of,
 };
 pub(crate) use walk::Demand;
 pub(crate) use world::{Slowdown, World};

@@ -331,3 +331,11 @@ pub(crate) fn peak_writes(d: &DatasetView<'_>, t: &mut Provenance) -> f64 {
     };
     d.workloads().filter_map(of_workload).sum()
 }
+
+/// The workloads whose requests reach a dataset, also as messages of the queue of that name.
+pub(crate) fn workloads_of<'a>(d: &'a DatasetView<'a>) -> impl Iterator<Item = WorkloadView<'a>> {
+    let w = d.system();
+    let queue = w.queue(d.id).and_then(|q| w.network().part(&q.at));
+    let is_direct = |x: &WorkloadView<'_>| d.workloads().any(|own| own.at == x.at);
+    w.workloads().filter(move |x| is_direct(x) || queue.is_some_and(|part| super::Model::of(w).reaches(&x.at, part)))
+}

@@ -30,6 +30,8 @@ use cases::Cases;
 /// The name of the table among those of the numbers.
 pub(crate) const CAPACITY: &str = "capacity";
 
+/// The remark of a row that knows no size of an item.
+pub(crate) const ITEM_AS_REQUEST: &str = "an item is taken to be as large as a request";
 /// The note that goes with the table.
 pub(crate) const MINIMUMS: &str = "Needs are minimums at full utilisation, without retries. Add headroom.";
 

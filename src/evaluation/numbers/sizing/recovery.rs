@@ -129,7 +129,8 @@ impl Steps {
             let most =
                 most.map(|((most, now), all)| all * most as f64 / now as f64).filter(|most| exceeds(load, *most));
             let later = most.map_or_else(String::new, |most| format!(", and only {} afterwards", rate(most)));
-            let text = format!("{} carries {} of {} until it has scaled{later}", s.id, rate(carried), rate(load));
+            let text =
+                format!("{} carries {} of {} until it has more instances{later}", s.id, rate(carried), rate(load));
             Some((s.scale_up_ms(&mut Provenance::new()), s.at, text))
         };
         let is_unproven = |(part, s): &(usize, ServiceView<'_>)| {
@@ -152,7 +153,8 @@ impl Steps {
             let moved = if self.all.is_empty() {
                 String::new()
             } else {
-                format!("requests resume after {}, but ", Measure::Time.show(self.ms()))
+                let least = if self.lacks.is_some() { " at the earliest" } else { "" };
+                format!("requests resume after {}{least}, but ", Measure::Time.show(self.ms()))
             };
             self.remarks.push(format!("{moved}{text}"));
             self.stated(ms.map(Span::base), at.field("scaling.delay"), Step::ScalingUp);

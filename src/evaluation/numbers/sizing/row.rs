@@ -135,6 +135,10 @@ pub(crate) struct Row {
     /// Whether some of its backlog is never worked off.
     pub is_endless: bool,
     pub needed_rate: Option<NeededRate>,
+    /// For the busiest partition, the load of the average one.
+    pub mean: Option<f64>,
+    /// For a backlog, the time in which it is worked off, ms.
+    pub drains_in: Option<f64>,
     /// The known steps of a recovery, in their order.
     pub steps: Vec<Step>,
     pub trace: Provenance,
@@ -174,6 +178,8 @@ impl Row {
             medium: "disk",
             is_endless: false,
             needed_rate: None,
+            drains_in: None,
+            mean: None,
             steps: Vec::new(),
             trace: Provenance::new(),
         }
@@ -226,6 +232,11 @@ impl Row {
         let needed = self.need.zip(self.has).map(|(need, has)| (running * need / has - 1e-9).ceil());
         let needed = needed.filter(|needed| needed.is_finite() && self.is_exceeded());
         self.remarks.extend(needed.map(|needed| format!("that takes {} running instances", number(needed))));
+    }
+
+    /// Whether steps that are not stated add to its time.
+    pub fn is_lower_bound(&self) -> bool {
+        self.resource == Resource::Recovery && self.doubt.is_some()
     }
 
     /// Whether it is a recovery from a backup.
@@ -345,6 +356,32 @@ impl Row {
     /// "rails, each instance: needs 38/s, has 50/s".
     pub fn comparison(&self) -> String {
         format!("{}{}", self.title(), self.amounts())
+    }
+
+    /// The same as a clause: "each instance of rails gets 38/s, but handles 30/s".
+    pub fn statement(&self) -> String {
+        let ([_, need, has], name, subject) = (self.cells(), self.name(), self.subject);
+        let but = |verb: &str| if has.is_empty() { String::new() } else { format!(", but {verb} {has}") };
+        match (subject, self.measure) {
+            _ if need.is_empty() || name.is_empty() => self.comparison(),
+            (Subject::Each(_), Measure::Rate) => format!("{subject} of {name} gets {need}{}", but("handles")),
+            (Subject::Busiest(_), Measure::Rate) => format!("the {subject} of {name} gets {need}{}", but("handles")),
+            (Subject::Plain(label), Measure::Rate) if label.contains(" of the busiest ") => {
+                format!("the {label} of {name} reach {need}{}", but("it handles"))
+            }
+            (Subject::Gate { noun, callee, is_each }, Measure::Count) => {
+                let owner = if is_each { format!("each instance of {name}") } else { name.to_owned() };
+                let noun = if noun == "pool" { "connections in its pool" } else { noun };
+                let purpose = callee.map_or_else(String::new, |callee| format!(" for {callee}"));
+                format!("{owner} needs {need} {noun}{purpose}{}", but("has"))
+            }
+            _ if self.resource == Resource::Connections => {
+                format!("the callers of {name} can open {need} connections{}", but("it accepts"))
+            }
+            (_, Measure::Time) if has.is_empty() => format!("for {name}, the {subject} is {need}"),
+            (_, Measure::Time) => format!("for {name}, the {subject} is {need} ({has})"),
+            _ => format!("{name} needs {need} ({subject}){}", but("has")),
+        }
     }
 
     /// "each instance: needs 38/s, has 50/s: enough".

@@ -26,7 +26,13 @@ fn nodes_with(d: &DatasetView<'_>, copies: Option<f64>) -> Option<f64> {
 
 /// The same, or those of one copy: further replicas of a known product add nodes, and leave the data of each as it is.
 fn disks(d: &DatasetView<'_>) -> Option<f64> {
-    nodes_with(d, copies(d).or(d.stated().product().map(|_| 1.0)))
+    // Each replica of an analytical store is a server with all data of its shard.
+    let is_analytical =
+        d.stated().product().is_some_and(|own| own.kind() == crate::model::brief::catalogue::Kind::Analytics);
+    let servers = copies(d)
+        .filter(|_| is_analytical)
+        .map(|copies| copies * d.partitioning().stated().shards().unwrap_or(1) as f64);
+    nodes_with(d, copies(d).or(d.stated().product().map(|_| 1.0))).or(servers)
 }
 
 /// The stated replicas that its owner provides disks for.
@@ -95,7 +101,7 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
 pub(super) fn name_item_size(d: &DatasetView<'_>, row: &mut Row) {
     let is_in_bytes = matches!(row.measure, Measure::Bytes | Measure::Bandwidth);
     if is_in_bytes && row.trace.inputs.iter().any(|input| input.at.field.starts_with("req_bytes")) {
-        row.remarks.push("an item is taken to be as large as a request".to_owned());
+        row.remarks.push(super::ITEM_AS_REQUEST.to_owned());
         if row.is_exceeded() {
             row.trace.wait_for(d.at.field("item_bytes"));
             row.runs_out_at = None;

@@ -37,11 +37,18 @@ pub(super) fn load(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
     }
     let counts: indexmap::IndexSet<_> = cases.all.iter().map(|case| lost(case, part)).collect();
     let store = Store { cases, part, d, divisions: counts.into_iter().map(|lost| (lost, division(d, lost))).collect() };
+    // A search without a routing key asks every shard, so its load does not divide.
+    let is_search =
+        d.stated().product().is_some_and(|product| product.kind() == crate::model::brief::catalogue::Kind::Search);
+    let asks_all =
+        is_search && d.partitioning().stated().shard_key().is_none() && d.partitioning().stated().shards() > &Some(1);
     let is_mixed = cases.unstated_mix(part).is_none();
-    let node = is_mixed.then(|| store.node()).flatten();
+    // The measured capacity of a node includes its part in the searches of others.
+    let node = (is_mixed && (!asks_all || d.stated().node_capacity().is_some())).then(|| store.node()).flatten();
     let whole = (node.is_none() || d.stated().capacity().is_some()).then(|| store.whole(node.is_none())).flatten();
     let split = [store.shard(0), store.shard(1), store.item(), store.network(), super::quotas::readers(cases, part, d)];
-    let split = split.into_iter().flatten().chain(super::quotas::units(cases, part, d)).filter(|_| is_mixed);
+    let split =
+        split.into_iter().flatten().chain(super::quotas::units(cases, part, d)).filter(|_| is_mixed && !asks_all);
     whole.into_iter().chain(node).chain(split).collect()
 }
 
@@ -207,6 +214,7 @@ impl Store<'_> {
         let is_hot =
             hot[kind] > 0.0 && exceeds(hot[kind] * shards + 1.0 - hot[kind], HOT) && worst.case.kind != Kind::Cold;
         let mut row = row.needing(worst, has, &arithmetic);
+        row.mean = Some(all / shards);
         row.remarks.extend(is_keyed.then(|| format!("{} times the mean", number(rounded(times, 2)))));
         row.remarks.extend((has.is_some() && cap.origin != Origin::Stated).then(|| self.documented()));
         let consumer = cases.w.queue(d.id).and_then(|q| q.worker());

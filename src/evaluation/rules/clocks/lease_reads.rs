@@ -55,6 +55,6 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         }
         let places = whole.then_some(&d.at).into_iter().chain(own.iter().map(|o| &o.at));
         let index = places.map(|at| set(at, "replication.read_path", "read_index")).collect();
-        finding.fix(1, "use read_index: confirm leadership with a quorum before each read", index)
+        finding.fix(1, "confirm leadership with a quorum before each read", index)
     });
 }

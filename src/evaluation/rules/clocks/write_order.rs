@@ -5,7 +5,9 @@ use crate::evaluation::rules::prelude::*;
 
 rule!(
     "CLK-01" "time-decides-between-writes" Error Justified Data,
-    "the order of writes depends on inaccurate clocks", reads ["D35"], topic Clocks, breaks [NoLoss, Consistency]
+    "the order of writes depends on inaccurate clocks", reads ["D35"], topic Clocks, breaks [NoLoss, Consistency],
+    headline "an older write to {part} can win",
+    asks "Can two clients write one item of {part} at about the same time? Then their clocks decide which write is lost"
 );
 
 /// Highest acceptable `2 x clock skew x writes per second of the hottest key`.

@@ -2,7 +2,10 @@
 
 use crate::evaluation::rules::prelude::*;
 
-rule!("CON-19" "cache-before-fresh-reads" Error Justified Data, "a cache returns older data than its reads allow", topic Consistency, breaks [Consistency, Staleness]);
+rule!(
+    "CON-19" "cache-before-fresh-reads" Error Justified Data, "a cache returns older data than its reads allow", topic Consistency, breaks [Consistency, Staleness],
+    headline "a cache serves stale data"
+);
 
 /// A stated limit on staleness.
 struct Promise {
@@ -115,6 +118,6 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
         };
         finding
             .set(2, words, "invalidation", value)
-            .advise("send this read to the store, and list the others in `operations`")
+            .advise("send this read to the store, and use the cache only for the others")
     });
 }

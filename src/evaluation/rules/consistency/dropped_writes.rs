@@ -2,7 +2,10 @@
 
 use crate::evaluation::rules::prelude::*;
 
-rule!("CON-15" "acknowledged-write-dropped" Error Never Data, "an RPO of 0 is claimed, but writes can be dropped", topic Conflicts, breaks [NoLoss]);
+rule!(
+    "CON-15" "acknowledged-write-dropped" Error Never Data, "an RPO of 0 is claimed, but writes can be dropped", topic Conflicts, breaks [NoLoss],
+    headline "{part} can drop acknowledged writes"
+);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();

@@ -2,7 +2,10 @@
 
 use crate::evaluation::rules::prelude::*;
 
-rule!("CON-12" "last-writer-wins-on-value" Error Justified Data, "last write wins can lose updates", suppressed_by ["CON-15"], reads ["D42"], topic Conflicts, breaks [NoLoss, Invariant]);
+rule!(
+    "CON-12" "last-writer-wins-on-value" Error Justified Data, "last write wins can lose updates", suppressed_by ["CON-15"], reads ["D42"], topic Conflicts, breaks [NoLoss, Invariant],
+    headline "{part} can lose updates"
+);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

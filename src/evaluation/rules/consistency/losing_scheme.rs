@@ -2,7 +2,10 @@
 
 use crate::evaluation::rules::prelude::*;
 
-rule!("CON-02" "linearizable-on-losing-scheme" Error Never Data, "a linearizable operation can lose or fork writes", topic MissedWrites, breaks [Consistency]);
+rule!(
+    "CON-02" "linearizable-on-losing-scheme" Error Never Data, "a linearizable operation can lose or fork writes", topic MissedWrites, breaks [Consistency],
+    headline "{part} can miss acknowledged writes"
+);
 
 fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

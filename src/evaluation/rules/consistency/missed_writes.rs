@@ -39,7 +39,7 @@ fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
             Err(_) => "reads can miss the latest write".to_owned(),
         };
         let m = majority(n);
-        finding
+        let finding = finding
             .says(format!("{} claims {}, but {text} (R={reads}, W={writes}, N={n})", named(o), claim.in_prose()))
             .because(r.at.field("replication.r"))
             .because(r.at.field("replication.w"))
@@ -47,11 +47,15 @@ fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
             .fields(["consistency"])
             .fix(
                 1,
-                format!("use overlapping quorums: r = {m}, w = {m}; each request then waits for {m} of {n} replicas and fails if {} are down", n - m + 1),
+                format!("use overlapping quorums of {m} for reads and writes; each request then waits for {m} of {n} replicas and fails if {} are down", n - m + 1),
                 vec![counted(o, "replication.r", m), counted(o, "replication.w", m)],
-            )
-            .set(2, "send a session token with each request", "replication.session_token", "epoch_index")
-            .set(2, "claim eventual consistency", "consistency", "eventual")
+            );
+        // No named store without a leader has session tokens.
+        let finding = match o.dataset.stated().product() {
+            None => finding.set(2, "send a session token with each request", "replication.session_token", "epoch_index"),
+            Some(_) => finding,
+        };
+        finding.set(2, "claim eventual consistency", "consistency", "eventual")
     });
 }
 

@@ -3,7 +3,10 @@
 use super::{latest, read_path_of};
 use crate::evaluation::rules::prelude::*;
 
-rule!("CON-03" "linearizable-but-stale-reads" Error Never Data, "linearizable reads can return stale data", topic MissedWrites, breaks [Consistency]);
+rule!(
+    "CON-03" "linearizable-but-stale-reads" Error Never Data, "linearizable reads can return stale data", topic MissedWrites, breaks [Consistency],
+    headline "{part} can return stale data"
+);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for o in w.datasets().flat_map(|d| d.operations()).filter(looks) {

@@ -5,7 +5,7 @@ mod joining;
 mod summary;
 
 pub(super) use joining::join;
-pub(crate) use summary::{PhaseSummary, Summary, phase_words};
+pub(crate) use summary::{REMAINING, Summary, phase_words};
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -152,7 +152,19 @@ impl Course {
             let passing: Vec<_> = passing.into_iter().filter(|key| key.grade().is_proven()).collect();
             for mut finding in worded(&states[place + 1], simulates, &passing) {
                 finding.fixes.iter_mut().for_each(|fix| fix.edits = timeline.file.filed_in(phase, &fix.edits));
-                course.pass(finding.in_phase(phase).advise("or reorder the phases, as `dsbench plan --rollout` does"));
+                // A state has all its calls in full, but a canary divides the requests between an old and a new path.
+                let is_partial =
+                    timeline.file.phase.get(&phase).and_then(|own| own.share).is_some_and(|share| share.get() < 1.0);
+                let has_new_call = states[place + 1].call.keys().any(|id| !states[place].call.contains_key(id));
+                if is_partial
+                    && has_new_call
+                    && matches!(finding.rule.topic, super::Topic::OverCapacity | super::Topic::Shortage)
+                {
+                    finding.trace.wait_for(FieldRef::entity("phase", &phase).field("share"));
+                    finding.severity = finding.severity.min(super::Severity::Warn);
+                    finding = finding.condition("the old and the new path both get every request");
+                }
+                course.pass(finding.in_phase(phase).advise("reorder the phases, as `dsbench plan --rollout` does"));
             }
             orphans[place + 1].iter().for_each(|orphan| course.orphan(phase, orphan, false));
             for half in timeline.halfway(place, &states[place], &states[place + 1]) {

@@ -149,8 +149,11 @@ impl Summary {
                 .as_ref()
                 .map(|own| format!("The point of no return is the phase {}: {}.", own.phase, own.why)),
             list("It repairs these problems of today", repaired),
-            list("These problems of today remain", remaining),
+            list(REMAINING, remaining),
         ];
         all.into_iter().flatten().collect()
     }
 }
+
+/// The start of the sentence about the problems that a change does not repair.
+pub(crate) const REMAINING: &str = "These problems of today remain";

@@ -5,7 +5,10 @@ use super::{checks_remaining, waits};
 use crate::evaluation::rules::prelude::*;
 use crate::model::system::wait::{Wait, left_for, waits as waits_of};
 
-rule!("DDL-02" "attempts-exceed-deadline" Error Justified Latency, "the attempts take longer than the deadline", suppressed_by ["DDL-01"], topic LongWait, scan IN_FILES);
+rule!(
+    "DDL-02" "attempts-exceed-deadline" Error Justified Latency, "the attempts take longer than the deadline", suppressed_by ["DDL-01"], topic LongWait, scan IN_FILES,
+    headline "the attempts to reach {callee} take longer than the deadline"
+);
 
 const IN_FILES: InFiles = InFiles::new(170, Proof::Stated);
 

@@ -17,7 +17,7 @@ pub(super) fn with_fixes(finding: Finding, w: &System<'_>, c: &CallView<'_>, own
     let (edits, raised) = longer(w, c, own);
     let fewer = fewer_attempts(w, c, own);
     let text = match (fewer, raised) {
-        (Some(n), None) => Some((0, format!("attempts = {n}"))),
+        (Some(n), None) => Some((0, format!("make {}", crate::text::count(n, "attempt")))),
         (Some(_), Some(raised)) => Some((1, format!("make one attempt, and {raised}"))),
         (None, raised) => raised.map(|text| (1, text)),
     };
@@ -83,13 +83,13 @@ fn shorter(w: &System<'_>, c: &CallView<'_>, own: f64) -> Vec<(String, Vec<Edit>
         && let Some(each) = down(each).filter(suits)
     {
         let edits = vec![set(&c.at, "timeout", each.to_string())];
-        out.push((format!("timeout = {each}, so that all {attempts} attempts fit"), edits));
+        out.push((format!("set the timeout to {each}, so that all {attempts} attempts fit"), edits));
     }
     // The caller gives up before this timeout anyway, so only a callee that is known to be slower rules it out.
     if let Some(one) = down(room).filter(|one| own >= left && one.get() > healthy(w, c)) {
         let timeout = set(&c.at, "timeout", one.to_string());
         out.push(match attempts {
-            1 => (format!("timeout = {one}"), vec![timeout]),
+            1 => (format!("set the timeout to {one}"), vec![timeout]),
             _ => (format!("make one attempt of {one}"), vec![set(&c.at, "attempts", 1), timeout]),
         });
     }

@@ -4,7 +4,10 @@ use super::fit::with_fixes;
 use super::{callee_p99, meet, source, timeout_ms, waits};
 use crate::evaluation::rules::prelude::*;
 
-rule!("DDL-01" "call-outlives-caller" Error Justified Latency, "a call can take longer than its caller waits", topic LongWait, scan IN_FILES);
+rule!(
+    "DDL-01" "call-outlives-caller" Error Justified Latency, "a call can take longer than its caller waits", topic LongWait, scan IN_FILES,
+    headline "{caller} can wait for {callee} after its own caller has given up"
+);
 
 const IN_FILES: InFiles = InFiles::new(160, Proof::Stated);
 

@@ -5,7 +5,10 @@ use super::healthy::round_trip;
 use super::{timeout_ms, waits};
 use crate::evaluation::rules::prelude::*;
 
-rule!("DDL-04" "timeout-below-normal-latency" Error Justified Outage, "the timeout cuts off healthy calls", topic Deadlines);
+rule!(
+    "DDL-04" "timeout-below-normal-latency" Error Justified Outage, "the timeout cuts off healthy calls", topic Deadlines,
+    headline "healthy calls to {callee} time out"
+);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for c in w.calls().filter(waits) {
@@ -42,7 +45,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 .fields(["timeout"])
                 .because(callee.at.field("latency.p99"))
                 .condition(format!("the timeout is below {}", show_ms(p99 + rtt)))
-                .set(0, format!("timeout = {longer} ({why})"), "timeout", longer.to_string())
+                .set(0, format!("raise the timeout to {longer} ({why})"), "timeout", longer.to_string())
                 .advise("reduce the tail latency of the callee, or hedge reads at its p95 with a budget")
         });
     }

@@ -29,7 +29,7 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
             .about(text)
             .fields(["deadline.form", "deadline.reserve"])
             .because(FieldRef::single("clock", "skew_bound"))
-            .set(0, format!("reserve = {more}"), "deadline.reserve", more.to_string())
+            .set(0, format!("reserve {more} of the deadline"), "deadline.reserve", more.to_string())
             .set(1, "send the remaining time instead", "deadline.form", "remaining")
     });
 }

@@ -4,7 +4,11 @@ use super::fit::{fewer_attempts, suggested};
 use super::waits;
 use crate::evaluation::rules::prelude::*;
 use crate::model::system::wait::left_for;
-rule!("DDL-03" "call-without-timeout" Error Never Outage, "a call has no timeout", topic LongWait);
+rule!(
+    "DDL-03" "call-without-timeout" Error Never Outage, "a call has no timeout", topic LongWait,
+    headline "if {callee} hangs, it blocks {caller}",
+    asks "Which timeout applies to {parts}? Without one, a hang blocks the caller"
+);
 
 /// Whether a deadline limits the call with all its attempts: its own, or an inherited one.
 fn has_deadline(w: &System<'_>, c: &CallView<'_>) -> bool {
@@ -39,10 +43,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 _ => " and can wait forever".to_owned(),
             };
             let (timeout, why) = suggested(w, &c);
-            let mut text = format!("timeout = {timeout} ({why})");
+            let mut text = format!("set a timeout of {timeout} ({why})");
             let mut edits = vec![set(&c.at, "timeout", timeout.to_string())];
             if let Some(n) = fewer_attempts(w, &c, timeout.get()) {
-                text = format!("attempts = {n}, {text}");
+                text = format!("make {}, and {text}", crate::text::count(n, "attempt"));
                 edits.push(set(&c.at, "attempts", i64::from(n)));
             }
             finding

@@ -3,7 +3,10 @@
 use super::{flushed, volatile_ack};
 use crate::evaluation::rules::prelude::*;
 
-rule!("DUR-06" "acknowledged-from-memory" Error Justified Data, "writes are acknowledged before they are on disk", topic PowerFailure, breaks [NoLoss]);
+rule!(
+    "DUR-06" "acknowledged-from-memory" Error Justified Data, "writes are acknowledged before they are on disk", topic PowerFailure, breaks [NoLoss],
+    headline "{part} can lose acknowledged writes"
+);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
@@ -47,6 +50,6 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             }
             finding = finding.fix(2, "let replicas vote only after they have caught up (may block writes)", edits);
         }
-        finding.set(1, "accept the loss: rpo = 5s", "rpo", "5s")
+        finding.set(1, "accept the loss with an RPO of 5s", "rpo", "5s")
     });
 }

@@ -3,7 +3,10 @@
 use super::messages::{Leak, destinations, leak};
 use crate::evaluation::rules::prelude::*;
 
-rule!("DUR-09" "messages-lost-on-the-way" Error Justified Data, "a queue can lose writes that must not be lost", topic Queues, breaks [NoLoss]);
+rule!(
+    "DUR-09" "messages-lost-on-the-way" Error Justified Data, "a queue can lose writes that must not be lost", topic Queues, breaks [NoLoss],
+    headline "messages of {part} can be lost"
+);
 
 /// Why no write to a dataset may be lost.
 fn requirement(d: &DatasetView<'_>, t: &mut Provenance) -> Option<String> {

@@ -12,7 +12,8 @@ use crate::text::{agree, join};
 
 rule!(
     "DUR-08" "writes-lost-with-one-place" Error Justified Data, "acknowledged writes are lost with one zone or region",
-    suppressed_by ["FLV-02", "SLO-15", "CON-15", "DUR-04", "QUO-03", "QUO-04"], topic Replication, breaks [NoLoss]
+    suppressed_by ["FLV-02", "SLO-15", "CON-15", "DUR-04", "QUO-03", "QUO-04"], topic Replication, breaks [NoLoss],
+    headline "{part} can lose acknowledged writes"
 );
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {

@@ -2,7 +2,10 @@
 
 use crate::evaluation::rules::prelude::*;
 
-rule!("DUR-03" "no-backup" Error Justified Data, "the system of record has no backup", topic Backup, scan IN_FILES);
+rule!(
+    "DUR-03" "no-backup" Error Justified Data, "the system of record has no backup", topic Backup, scan IN_FILES,
+    headline "a mistake can destroy the data of {part}"
+);
 
 const IN_FILES: InFiles = InFiles {
     one: "the backups of {} are turned off",
@@ -44,6 +47,11 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             .about(format!("{missing}; accidentally deleted or corrupted data would be lost"))
             .fields(["backup.kind", "system_of_record"])
             .fix(1, "archive the log and take base backups; test a restore every quarter", edits)
-            .set(1, "set system_of_record to false, if another store can rebuild the data", "system_of_record", false)
+            .set(
+                1,
+                "state that it is no system of record, if another store can rebuild the data",
+                "system_of_record",
+                false,
+            )
     });
 }

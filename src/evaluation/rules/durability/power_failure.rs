@@ -3,7 +3,10 @@
 use super::{flushed, volatile_ack};
 use crate::evaluation::rules::prelude::*;
 
-rule!("DUR-01" "power-loss-loses-writes" Error Justified Data, "a power failure can lose acknowledged writes", suppressed_by ["DUR-06"], topic PowerFailure, breaks [NoLoss]);
+rule!(
+    "DUR-01" "power-loss-loses-writes" Error Justified Data, "a power failure can lose acknowledged writes", suppressed_by ["DUR-06"], topic PowerFailure, breaks [NoLoss],
+    headline "{part} can lose acknowledged writes"
+);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let w = d.system();
@@ -26,7 +29,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             .because(place)
             .fields(["replication.placement"])
             .fix(1, "flush to disk before acknowledging", vec![Edit::set(place.to_string(), flushed(level))])
-            .set(1, "accept the loss: rpo = 5s", "rpo", "5s");
+            .set(1, "accept the loss with an RPO of 5s", "rpo", "5s");
         let all: Vec<String> =
             w.stated().region().iter().flat_map(|(r, x)| x.zone.keys().map(move |z| format!("{r}/{z}"))).collect();
         if all.len() < 2 || replicas < 2 {

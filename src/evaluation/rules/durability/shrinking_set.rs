@@ -2,7 +2,10 @@
 
 use crate::evaluation::rules::prelude::*;
 
-rule!("DUR-04" "in-sync-set-shrinks" Error Justified Data, "the in-sync set can shrink to a single replica", suppressed_by ["FLV-02"], topic InSyncSet, breaks [NoLoss]);
+rule!(
+    "DUR-04" "in-sync-set-shrinks" Error Justified Data, "the in-sync set can shrink to a single replica", suppressed_by ["FLV-02"], topic InSyncSet, breaks [NoLoss],
+    headline "{part} can lose acknowledged writes"
+);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();
@@ -50,6 +53,6 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             .fold(finding.about(text), |finding, (_, at, _)| finding.because(*at))
             .fields(["rpo"])
             .fix(1, "require two in-sync replicas, and reject writes otherwise", edits)
-            .set(1, "accept the loss: rpo = 10s", "rpo", "10s")
+            .set(1, "accept the loss with an RPO of 10s", "rpo", "10s")
     });
 }

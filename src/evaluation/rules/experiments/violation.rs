@@ -5,7 +5,10 @@ use crate::evaluation::model_check::claims::{Checked, Size, bounded};
 use crate::evaluation::model_check::models::Property;
 use crate::evaluation::rules::prelude::*;
 
-rule!("CHA-06" "model-check-contradicts" Warn Never Data, "the model check found a violation of a claim", topic Experiments; looks_back);
+rule!(
+    "CHA-06" "model-check-contradicts" Warn Never Data, "the model check found a violation of a claim", topic Experiments,
+    headline "{part} can violate its guarantee"; looks_back
+);
 
 /// The kinds of promise whose findings can have the same cause as a violation.
 fn same_cause(property: Property) -> &'static [PromiseKind] {
@@ -80,7 +83,7 @@ pub fn counterexamples(checked: &[Checked]) -> Vec<Finding> {
 fn with_fixes(mut finding: Finding, shortest: &Checked, first: &Checked) -> Finding {
     finding.paths.extend(&shortest.claim.paths);
     for remedy in &first.remedies {
-        let says = format!("{}: no violation in all {} states", remedy.text(), remedy.states);
+        let says = format!("{}; the model then has no violation", field_names::edits_in_words(&remedy.edits));
         finding = finding.fix(1, says, remedy.edits.clone());
     }
     if first.claim.at.sub.is_some() {

@@ -2,7 +2,7 @@
 
 use crate::evaluation::rules::prelude::*;
 
-rule!("FLV-05" "dirty-reads-before-failover" Warn Justified Data, "reads return writes that a failover can still discard", topic Failover);
+rule!("FLV-05" "dirty-reads-before-failover" Warn Justified Data, "reads return writes that a failover can still discard", topic Failover, headline "a read of {part} can return a write that is later undone");
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();
@@ -30,16 +30,18 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         for o in d.operations().filter(own) {
             let mut t = t.clone();
             t.take(o.dirty_reads());
-            found.push((o.at, named(&o), t));
+            found.push((o.at, format!("{}: reads", named(&o)), t));
         }
     }
     for (at, reads, t) in found {
         out.report(rule, &[&at], t, |finding| {
             finding
-                .says(format!("{reads} can return writes that are not acknowledged yet; a failover can discard them"))
+                .says(format!(
+                    "{reads} see a write before enough replicas have it, and a failover can still discard it"
+                ))
                 .fields(["replication.dirty_reads"])
                 .because(d.at.field("replication.failover.mode"))
-                .set(1, "return only acknowledged writes", "replication.dirty_reads", false)
+                .set(1, "return only writes that a majority has", "replication.dirty_reads", false)
         });
     }
 }

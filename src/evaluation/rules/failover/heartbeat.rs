@@ -33,10 +33,10 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             (rounded_up(rtt.max(1.0)), Some(rounded_up((10.0 * rtt).max(10.0))))
         };
         let mut edits = vec![set(&d.at, "replication.heartbeat", interval.to_string())];
-        let mut words = format!("heartbeat = {interval}");
+        let mut words = format!("send a heartbeat every {interval}");
         if let Some(longer) = longer {
             edits.push(set(&d.at, "replication.election_timeout", longer.to_string()));
-            words = format!("{words}, election_timeout = {longer}");
+            words = format!("{words}, and raise the election timeout to {longer}");
         }
         finding
             .about(format!("the heartbeat interval of {} is {why}", show_ms(beat)))

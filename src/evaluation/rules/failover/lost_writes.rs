@@ -5,7 +5,10 @@ use crate::evaluation::numbers::failover::lag_of;
 use crate::evaluation::rules::prelude::*;
 use crate::text::agree;
 
-rule!("FLV-02" "zero-rpo-not-kept" Error Never Data, "acknowledged writes can be lost although the RPO is 0", topic LostInFailover, breaks [NoLoss]);
+rule!(
+    "FLV-02" "zero-rpo-not-kept" Error Never Data, "acknowledged writes can be lost although the RPO is 0", topic LostInFailover, breaks [NoLoss],
+    headline "{part} can lose acknowledged writes"
+);
 
 /// How many nodes may be lost at the same time, as far as that is tolerated; at least one.
 fn losses(w: &System<'_>, d: &DatasetView<'_>, t: &mut Provenance) -> u64 {
@@ -116,6 +119,9 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
     let r = d.replication();
     let Some(scheme) = t.take(r.scheme()) else { return };
+    if scheme == Scheme::LeaderlessQuorum {
+        return on_one_replica(rule, d, t, out);
+    }
     if !scheme.is_single_leader() && !scheme.is_consensus() || !zero_rpo(d, &mut t) {
         return;
     }
@@ -135,7 +141,29 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         let lag = lag_of(d, &mut Provenance::new()).map_or(2500.0, |(lag, _)| lag);
         let accepted = Span::natural((2.0 * lag).max(1000.0));
         let accept = vec![set(&d.at, "rpo", accepted.to_string())];
-        with_fix(finding, d.system(), d, n).fix(1, format!("accept the loss: rpo = {accepted}"), accept)
+        with_fix(finding, d.system(), d, n).fix(1, format!("accept the loss with an RPO of {accepted}"), accept)
+    });
+}
+
+/// Without a leader, a write that one replica acknowledges is lost with its disk.
+fn on_one_replica(rule: &'static Rule, d: &DatasetView<'_>, mut t: Provenance, out: &mut Out<'_>) {
+    let r = d.replication();
+    if !zero_rpo(d, &mut t) || r.stated().quorum().is_some() || t.take(r.w()) != Some(1) {
+        return;
+    }
+    let Some(n) = t.take(r.n()).filter(|n| *n > 1) else { return };
+    out.report(rule, &[&d.at], t, |finding| {
+        let (mut words, mut edits) = ("wait for 2 replicas".to_owned(), vec![set(&d.at, "replication.w", 2)]);
+        if n == 2 {
+            words += ", and add a third so that writes continue while one is down";
+            edits.push(set(&d.at, "replication.n", 3));
+        }
+        finding
+            .says(format!("a write to {} waits for 1 of {n} replicas, and is lost with that disk; the RPO is 0", d.id))
+            .fields(["replication.w", "rpo"])
+            .condition("one replica acknowledges a write")
+            .fix(1, words, edits)
+            .set(1, "accept the loss with an RPO of 5s", "rpo", "5s")
     });
 }
 

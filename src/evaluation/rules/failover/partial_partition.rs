@@ -17,8 +17,8 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     t.take(stance);
     out.report(rule, &[&d.at], t, |finding| {
         let off = [
-            (prevote, "replication.prevote", "prevote", "one member can force repeated elections"),
-            (quorum, "replication.check_quorum", "check_quorum", "a leader without a quorum does not step down"),
+            (prevote, "replication.prevote", "PreVote", "one member can force repeated elections"),
+            (quorum, "replication.check_quorum", "CheckQuorum", "a leader without a quorum does not step down"),
         ];
         let off: Vec<_> = off.into_iter().filter(|(on, ..)| !on).collect();
         let effects: Vec<&str> = off.iter().map(|(.., effect)| *effect).collect();

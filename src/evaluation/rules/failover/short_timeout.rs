@@ -36,6 +36,11 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         if need.get() > LONGEST_TIMEOUT {
             return finding.advise("keep the voters close together, and add distant replicas as learners");
         }
-        finding.set(0, format!("election_timeout = {need}"), "replication.election_timeout", need.to_string())
+        finding.set(
+            0,
+            format!("raise the election timeout to {need}"),
+            "replication.election_timeout",
+            need.to_string(),
+        )
     });
 }

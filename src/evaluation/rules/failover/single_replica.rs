@@ -5,7 +5,8 @@ use crate::evaluation::rules::losses::Loss;
 use crate::evaluation::rules::prelude::*;
 
 rule!(
-    "FLV-09" "single-copy-expected-to-survive" Error Justified Outage, "a single replica cannot tolerate the loss of its node", topic LostMachine, scan IN_FILES, breaks [Recovery, MachineLoss]
+    "FLV-09" "single-copy-expected-to-survive" Error Justified Outage, "a single replica cannot tolerate the loss of its node", topic LostMachine, scan IN_FILES, breaks [Recovery, MachineLoss],
+    headline "{part} is a single point of failure"
 );
 
 const IN_FILES: InFiles = InFiles {

@@ -5,7 +5,10 @@ use crate::evaluation::numbers::served::rediscovery;
 use crate::evaluation::rules::prelude::*;
 use crate::text::number::seconds;
 
-rule!("FLV-06" "failover-longer-than-rto" Error Justified Outage, "failover takes longer than the RTO", topic SlowFailover, breaks [Recovery]);
+rule!(
+    "FLV-06" "failover-longer-than-rto" Error Justified Outage, "failover takes longer than the RTO", topic SlowFailover, breaks [Recovery],
+    headline "a failover of {part} misses the RTO"
+);
 
 /// The longest time without a leader, ms; None if there is no failover.
 fn leaderless(w: &System<'_>, d: &DatasetView<'_>, t: &mut Provenance) -> Option<f64> {
@@ -80,14 +83,14 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             let ttl = Span::natural(room.min(5000.0).floor());
             let shorter = vec![set(&topology, "traffic_steering.ttl", ttl.to_string())];
             let client = vec![set(&topology, "traffic_steering.kind", "client")];
-            finding = finding.fix(0, format!("traffic steering with a TTL of {ttl}"), shorter).fix(
+            finding = finding.fix(0, format!("steer traffic with a TTL of {ttl}"), shorter).fix(
                 1,
                 "give clients the full member list, and let them follow the leader",
                 client,
             );
         }
         let realistic = rounded_up(total);
-        finding.set(1, format!("rto = {realistic}"), "rto", realistic.to_string())
+        finding.set(1, format!("accept it with an RTO of {realistic}"), "rto", realistic.to_string())
     });
 }
 

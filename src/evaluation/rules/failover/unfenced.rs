@@ -4,7 +4,11 @@ use crate::evaluation::numbers::outcome::{Event, Lost, Outcome};
 use crate::evaluation::rules::prelude::*;
 use crate::model::system::loss::Part;
 
-rule!("FLV-01" "failover-without-fence" Error Never Data, "failover does not fence the old leader", topic Fencing, scan IN_FILES, breaks [NoLoss, Consistency, Invariant, Partition]);
+rule!(
+    "FLV-01" "failover-without-fence" Error Never Data, "failover does not fence the old leader", topic Fencing, scan IN_FILES, breaks [NoLoss, Consistency, Invariant, Partition],
+    headline "{part} can have two leaders",
+    asks "Is the old leader of {part} fenced in a failover? Otherwise both leaders can accept writes"
+);
 
 const IN_FILES: InFiles = InFiles {
     one: "after a failover of {}, the old primary still takes writes",
@@ -70,7 +74,7 @@ fn satisfied_in(d: &DatasetView<'_>) -> Option<Part> {
 fn repaired(finding: Finding, d: &DatasetView<'_>, replicas: u64) -> Finding {
     let product = *d.stated().product();
     let finding = if let Some(setting) = d.replication().fact(|fact| fact.minimum_setting.as_ref()) {
-        let words = format!("set {setting} 1, which is in_sync.min = 2 with the leader");
+        let words = format!("set {setting} 1, so that a leader without a replica rejects writes");
         let mut edits = vec![set(&d.at, "replication.in_sync.min", 2)];
         if d.replication().stated().in_sync().as_ref().is_some_and(|s| s.set == Some(InSyncSet::Fixed)) {
             edits.push(set(&d.at, "replication.in_sync.set", "dynamic"));

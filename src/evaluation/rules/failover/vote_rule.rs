@@ -2,7 +2,10 @@
 
 use crate::evaluation::rules::prelude::*;
 
-rule!("FLV-10" "vote-ignores-the-log" Error Never Data, "the election ignores which node has the acknowledged writes", topic Elections, breaks [NoLoss, Consistency]);
+rule!(
+    "FLV-10" "vote-ignores-the-log" Error Never Data, "the election ignores which node has the acknowledged writes", topic Elections, breaks [NoLoss, Consistency],
+    headline "{part} can lose acknowledged writes"
+);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();

@@ -21,7 +21,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             f.about(words)
                 .quoting(Excerpt { spot, story: None })
                 .because(field)
-                .advise(format!("{repair}, or correct {field}"))
+                .advise(format!("{repair}, or correct {}", crate::model::brief::field_names::fields_in_words([field])))
         });
     }
 }

@@ -6,13 +6,17 @@ use crate::formulas::dedup::{Redelivery, window_ms};
 use crate::model::system::Input;
 use crate::model::system::wait::waits;
 
-rule!("IDM-01" "dedup-window-too-short" Error Justified Data, "idempotency keys expire before the last possible retry", topic AppliedTwice, breaks [Once]);
+rule!(
+    "IDM-01" "dedup-window-too-short" Error Justified Data, "idempotency keys expire before the last possible retry", topic AppliedTwice, breaks [Once],
+    headline "a late retry can take effect twice"
+);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let short = |ms: &Horizon, window: Span| ms.as_ref().map_or(true, |ms| *ms > window.get());
     for (c, plan) in w.calls().zip(waits(w)) {
         let keys = c.stated().idempotency().as_ref();
-        let Some(window) = keys.and_then(|i| i.window).filter(|_| keyed(keys, || c.idempotency_mode())) else {
+        let window = keys.and_then(|i| i.window).or_else(|| documented_window(&c));
+        let Some(window) = window.filter(|_| keyed(keys, || c.idempotency_mode())) else {
             continue;
         };
         let mut t = out.trace();
@@ -35,6 +39,12 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     }
 }
 
+/// The time for which a known provider keeps keys, where the brief says how long its jobs are retried.
+fn documented_window(c: &CallView<'_>) -> Option<Span> {
+    consumed_queue(c)?.stated().retry_span().as_ref()?;
+    c.callee()?.provider()?.keys_ms.map(Span::natural)
+}
+
 /// Reports that keys are kept for less time than a retry can take to arrive.
 fn report(
     rule: &'static Rule,
@@ -48,9 +58,11 @@ fn report(
     let field = known.at;
     let at = FieldRef { field: "", ..field };
     t.missing.clear();
-    t.take(known);
+    // A provider documents only the least time, so its keys may well last longer.
+    let severity = if known.stated() { rule.severity } else { Severity::Warn };
+    t.mention(known);
     // The fields that make the time long.
-    let long = ["max_age", "dlq_replay", "client_offline", "max_receives"];
+    let long = ["max_age", "dlq_replay", "client_offline", "max_receives", "retry_span"];
     let causes: Vec<FieldRef> =
         t.inputs.iter().map(|i| i.at).filter(|x| long.contains(&x.field) && *x != field).collect();
     // One stated time that is longer than the window is enough.
@@ -63,14 +75,15 @@ fn report(
     if t.inputs.iter().any(enough) {
         t.settle();
     }
-    out.report(rule, &[&at], t, |finding| {
+    out.report_at(severity, rule, &[&at], t, |finding| {
         let finding = finding.condition(format!("a retry or a redelivery can arrive more than {window} later"));
         let why = match need {
             Ok(ms) => format!("a retry can arrive up to {} later", show_ms(*ms)),
             Err(why) => why.clone(),
         };
         let name = at.id.as_ref().map_or(at.kind, |id| id);
-        let text = format!("{name}: idempotency keys expire after {window}, but {why}");
+        let expire = if severity == Severity::Warn { "can expire" } else { "expire" };
+        let text = format!("{name}: idempotency keys {expire} after {window}, but {why}");
         let finding = causes.iter().fold(finding.says(text).because(field), |finding, at| finding.because(*at));
         let call = at.id.filter(|_| at.kind == "call").and_then(|id| w.call(&id));
         match call.and_then(|c| Some((c.callee().filter(ServiceView::is_external)?, consumed_queue(&c)?))) {

@@ -5,7 +5,9 @@ use crate::model::system::hazards::{Repeat, repeated_effects};
 
 rule!(
     "IDM-08" "repeated-external-effect" Error Justified Data,
-    "an external service can be called twice for one request", suppressed_by ["RTY-01"], topic CalledTwice, breaks [Once]
+    "an external service can be called twice for one request", suppressed_by ["RTY-01"], topic CalledTwice, breaks [Once],
+    headline "a call to {callee} can take effect twice",
+    asks "Is a repeated call to {callee} harmless, such as by an idempotency key? Otherwise it takes effect twice"
 );
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
@@ -32,7 +34,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 if q.idempotency_mode().value != Some(IdempotencyMode::None) {
                     severity = if stated { Severity::Warn } else { Severity::Info };
                 }
-                format!("{queue} delivers a message again")
+                let retries = c
+                    .stated_retries()
+                    .map_or_else(String::new, |n| format!(" or it repeats an attempt that timed out (up to {n})"));
+                format!("{queue} delivers a message again{}{retries}", deliveries(&q))
             }
             Repeat::Retry(call) => {
                 let Some(retried) = w.call(&call) else { continue };
@@ -50,11 +55,38 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 vec![set(&c.at, "idempotency.mode", "keyed"), set(&c.at, "idempotency.atomic_with_effect", true)];
             let condition =
                 if stated { "timeouts are retried" } else { "the call has an effect and no idempotency key" };
+            let unprotected = if stated { ", and the call has no idempotency key" } else { "" };
+            let mut fix = format!("send {} one idempotency key for all attempts", callee.id);
+            if let Some((provider, ms)) = forgetful_provider(&c, effect.cause) {
+                fix += &format!(
+                    "; {provider} may forget it after {}, so a later attempt has to look for the first result",
+                    show_ms(ms)
+                );
+            }
+            if callee.provider().is_none_or(|provider| provider.keys_ms.is_none()) {
+                fix += "; if it takes none, record each call and look it up before a repeat";
+            }
             finding
-                .says(format!("{} can call {} twice for one request when {cause}", caller.id, callee.id))
+                .says(format!("{} can call {} twice for one request when {cause}{unprotected}", caller.id, callee.id))
                 .fields(["idempotency.mode"])
                 .condition(condition)
-                .fix(2, format!("send {} an idempotency key that is the same for each repetition", callee.id), keyed)
+                .fix(2, fix, keyed)
         });
     }
+}
+
+/// " (up to 26 deliveries over 20d)", as far as it is stated.
+fn deliveries(q: &QueueView<'_>) -> String {
+    let over = q.stated().retry_span().map_or_else(String::new, |span| format!(" over {span}"));
+    match *q.stated().max_receives() {
+        Some(Or::A(most)) => format!(" (up to {}{over})", crate::text::count(most, "delivery")),
+        _ => String::new(),
+    }
+}
+
+/// The provider with the time for which it keeps a key, unless all redeliveries are known to come sooner.
+fn forgetful_provider(c: &CallView<'_>, cause: Repeat) -> Option<(&'static str, f64)> {
+    let (Repeat::Redelivery(queue), provider) = (cause, c.callee()?.provider()?) else { return None };
+    let span = *c.system().queue(&queue)?.stated().retry_span();
+    provider.keys_ms.filter(|kept| span.is_none_or(|span| span.get() > *kept)).map(|kept| (provider.title, kept))
 }

@@ -4,7 +4,11 @@ use super::relies_on_keys;
 use crate::evaluation::rules::prelude::*;
 use crate::evaluation::rules::retries::key_store;
 
-rule!("IDM-02" "check-and-effect-not-atomic" Error Never Data, "the idempotency check and the effect are not atomic", topic AppliedTwice, breaks [Once]);
+rule!(
+    "IDM-02" "check-and-effect-not-atomic" Error Never Data, "the idempotency check and the effect are not atomic", topic AppliedTwice, breaks [Once],
+    headline "concurrent attempts can take effect twice",
+    asks "Is the idempotency key of {part} stored in the same transaction as the effect? Otherwise two attempts at the same time can both succeed"
+);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let fresh = out.trace();

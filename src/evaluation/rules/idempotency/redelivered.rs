@@ -3,7 +3,11 @@
 use crate::evaluation::rules::prelude::*;
 use crate::evaluation::rules::retries::{harmful, key_store};
 
-rule!("IDM-05" "redelivery-not-idempotent" Error Never Data, "redelivered messages are applied again", topic AppliedTwice, breaks [Once]; looks_back);
+rule!(
+    "IDM-05" "redelivery-not-idempotent" Error Never Data, "redelivered messages are applied again", topic AppliedTwice, breaks [Once],
+    headline "messages of {part} can take effect twice",
+    asks "Does {callee} recognise a message of {part} that arrives again? Otherwise its writes happen twice"; looks_back
+);
 
 /// Whether RTY-01 already reports the call that fills a queue.
 fn found_on_call(rule: &Rule, w: &System<'_>, q: &QueueView<'_>, grade: Grade, out: &Out<'_>) -> bool {
@@ -21,6 +25,11 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
     let once = *q.stated().kind() == Some(QueueKind::InMemory) && !q.delivery().stated();
     if once || t.take(q.delivery()) != Some(Delivery::AtLeastOnce) {
         return;
+    }
+    if q.stated().operations().is_none()
+        && let Some(store) = unprotected_store(q)
+    {
+        return report_store(rule, q, &store, t, out);
     }
     if out.needed(t.take(q.operations()), rule, &q.at, &t).is_none() {
         return;
@@ -62,5 +71,53 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
                 "at_most_once",
             )
             .fix(2, "store the message id in the same transaction as the effect", edits)
+    });
+}
+
+/// A dataset that a consumer writes for each message, although the brief says that it recognises no duplicate.
+fn unprotected_store<'a>(q: &QueueView<'a>) -> Option<DatasetView<'a>> {
+    let (w, mode) = (q.system(), q.stated().idempotency().as_ref()?.mode?);
+    let consumer = q.worker().filter(|_| mode == IdempotencyMode::None)?;
+    let is_unprotected = |c: &CallView<'_>| {
+        c.idempotency_mode().value == Some(IdempotencyMode::None)
+            && (c.stated().operations().is_none() || !harmful(c.carried()).is_empty())
+    };
+    let callees = w.calls_from(consumer.id).filter(is_unprotected).filter_map(|c| c.callee());
+    callees.filter(|to| to.at.kind == "dataset").filter_map(|to| w.dataset(to.at.name())).find(|d| !d.is_cache())
+}
+
+/// Without operations, the harm of a second write is not known, so this is only a warning.
+fn report_store(rule: &'static Rule, q: &QueueView<'_>, store: &DatasetView<'_>, mut t: Provenance, out: &mut Out<'_>) {
+    t.take(q.idempotency_mode());
+    if is_left_to_steps(q.system(), &q.at, &t) {
+        return;
+    }
+    out.report_at(Severity::Warn, rule, &[&q.at], t, |finding| {
+        let repeated = match *q.stated().batch() {
+            Some(size @ 2..) => format!("that batch of {size}"),
+            _ => "that message".to_owned(),
+        };
+        let text = format!(
+            "if {} stops between its write to {} and its acknowledgement, {} delivers {repeated} again",
+            q.worker().map_or("", |s| s.id.text()),
+            store.id,
+            q.id
+        );
+        let finding =
+            finding.says(text).fields(["idempotency.mode", "delivery"]).condition("the queue delivers at least once");
+        if store.ability(catalogue::Ability::UniqueColumns) == Some(false) {
+            let merge = store.replication().fact(|fact| fact.deduplicates.as_deref());
+            let how =
+                merge.map_or_else(|| "so that id has to be the key of the row".to_owned(), |how| format!("but {how}"));
+            let words =
+                format!("deduplicate by the id of the message; {} has no unique index, {how}", store.product_title());
+            return finding.set(2, words, "idempotency.mode", "natural");
+        }
+        let edits = vec![
+            set(&q.at, "idempotency.mode", "keyed"),
+            set(&q.at, "idempotency.atomic_with_effect", true),
+            set(&q.at, "idempotency.store", store.id.text()),
+        ];
+        finding.fix(2, format!("store the id of the message in {} together with its effect", store.id), edits)
     });
 }

@@ -36,6 +36,6 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
             .fields(["connect_timeout"])
             .because(FieldRef::single("topology", "rtt"))
             .condition(format!("a round trip takes {} or longer", show_ms(timeout)))
-            .set(0, format!("connect_timeout = {longer}"), "connect_timeout", longer.to_string())
+            .set(0, format!("raise the connect timeout to {longer}"), "connect_timeout", longer.to_string())
     });
 }

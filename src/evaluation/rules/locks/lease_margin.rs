@@ -58,7 +58,12 @@ fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
             ));
             let needed = needed.ceil();
             if needed < ttl.get() {
-                finding = finding.set(0, format!("client_margin = {needed}ms"), "client_margin", format!("{needed}ms"));
+                finding = finding.set(
+                    0,
+                    format!("let the holder stop {needed}ms before its lease ends"),
+                    "client_margin",
+                    format!("{needed}ms"),
+                );
             }
         } else {
             let unbounded = [

@@ -37,10 +37,10 @@ fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
             format!("{}: the work takes {hold}, but another holder can start after {ttl}", l.id)
         };
         let longer = rounded_up(1.5 * hold.get() + margin);
-        finding.says(text).fields(["ttl", "hold_p99"]).set(0, format!("ttl = {longer}"), "ttl", longer.to_string()).fix(
-            1,
-            "renew the lock while the work goes on",
-            renewed(l, ttl.get()),
-        )
+        finding
+            .says(text)
+            .fields(["ttl", "hold_p99"])
+            .set(0, format!("raise the TTL to {longer}"), "ttl", longer.to_string())
+            .fix(1, "renew the lock while the work goes on", renewed(l, ttl.get()))
     });
 }

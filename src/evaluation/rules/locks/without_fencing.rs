@@ -3,7 +3,10 @@
 use super::{fence, for_correctness, for_efficiency, protected};
 use crate::evaluation::rules::prelude::*;
 
-rule!("LCK-01" "lock-without-fence" Error Never Data, "a correctness lock has no fencing token", topic TwoHolders, breaks [Exclusion]);
+rule!(
+    "LCK-01" "lock-without-fence" Error Never Data, "a correctness lock has no fencing token", topic TwoHolders, breaks [Exclusion],
+    headline "two holders of {part} can write at the same time"
+);
 
 fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

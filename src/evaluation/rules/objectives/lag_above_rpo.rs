@@ -3,7 +3,10 @@
 use crate::evaluation::rules::prelude::*;
 use crate::model::system::admitted::exceeds;
 
-rule!("SLO-15" "lag-exceeds-rpo" Error Justified Data, "the replication lag exceeds the RPO", reads ["D16"], topic Objectives, breaks [NoLoss]);
+rule!(
+    "SLO-15" "lag-exceeds-rpo" Error Justified Data, "the replication lag exceeds the RPO", reads ["D16"], topic Objectives, breaks [NoLoss],
+    headline "{part} can lose more than its RPO allows"
+);
 
 /// Whether MET-04 compares the same two values.
 fn is_contradiction(r: &ReplicationView<'_>) -> bool {

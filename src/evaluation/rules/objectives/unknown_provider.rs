@@ -3,7 +3,10 @@
 use super::availability;
 use crate::evaluation::rules::prelude::*;
 
-rule!("SLO-16" "provider-without-availability" Warn Justified Outage, "a provider may be weaker than the objective", topic UnknownProvider, breaks [Objective]);
+rule!(
+    "SLO-16" "provider-without-availability" Warn Justified Outage, "a provider may be weaker than the objective", topic UnknownProvider, breaks [Objective],
+    asks "Which availability does {part} promise? The objective is missed if {condition}"
+);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     if !w.services().any(|s| s.is_external() && !s.availability().stated()) {

@@ -6,7 +6,8 @@ use crate::evaluation::rules::prelude::*;
 
 rule!(
     "OVL-16" "burst-not-absorbed" Error Justified Overload,
-    "a burst exceeds what a service or queue absorbs", suppressed_by ["OVL-02"], reads ["D59"], topic Protection
+    "a burst exceeds what a service or queue absorbs", suppressed_by ["OVL-02"], reads ["D59"], topic Protection,
+    headline "a burst overloads {part}"
 );
 
 /// The value and the target of a number that misses it.

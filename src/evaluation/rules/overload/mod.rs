@@ -7,6 +7,7 @@ mod dead_letters;
 mod expiring_backlog;
 mod expiring_together;
 mod fails_at_peak;
+mod hanging_provider;
 mod hot_consumer;
 mod idle_protection;
 mod narrow_limit;
@@ -56,6 +57,7 @@ pub(super) const RULES: &[&Rule] = &[
     &throttled_consumer::RULE,
     &unnoticed_backlog::RULE,
     &hot_consumer::RULE,
+    &hanging_provider::RULE,
     &fails_at_peak::RULE,
     &no_recovery::RULE,
 ];

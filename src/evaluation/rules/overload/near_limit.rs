@@ -258,7 +258,10 @@ impl Resource<'_> {
             let (call, timeout) = (&stall.call, allotment::by_threads(self.l.system(), &stall.call));
             found.repair = Some(match timeout.filter(|_| call.callee().is_some_and(|to| !to.latency_p99().stated())) {
                 Some(timeout) => (
-                    format!("timeout of {} = {timeout}, at which it holds a quarter of the threads", call.id),
+                    format!(
+                        "lower the timeout of {} to {timeout}, at which it holds a quarter of the threads",
+                        call.id
+                    ),
                     vec![set(&call.at, "timeout", timeout.to_string())],
                 ),
                 // Calls that wait for the pool would hold their threads too.

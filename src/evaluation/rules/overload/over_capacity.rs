@@ -5,7 +5,10 @@ use crate::evaluation::numbers::capacity::{UtilisationCheck, beside, busiest_fir
 use crate::evaluation::rules::partitioning::highest_safe_utilisation;
 use crate::evaluation::rules::prelude::*;
 
-rule!("OVL-02" "utilisation-of-one" Error Never Overload, "peak load exceeds the capacity", topic OverCapacity, breaks [Load]);
+rule!(
+    "OVL-02" "utilisation-of-one" Error Never Overload, "peak load exceeds the capacity", topic OverCapacity, breaks [Load],
+    headline "the peak load overloads {part}"
+);
 
 /// The utilisation that a fix plans for a service, with the reason where it is lower than usual.
 fn planned(w: &System<'_>, s: &ServiceView<'_>) -> (f64, &'static str) {
@@ -94,6 +97,9 @@ fn service(rule: &'static Rule, w: &System<'_>, s: &ServiceView<'_>, out: &mut O
                 .fields(["util_peak"])
                 .set(1, format!("add capacity until peak utilisation is {percent}%{why}"), "util_peak", most)
         };
+        if s.is_external() {
+            return finding.advise(format!("ask {} for a higher limit, or send the urgent calls first", s.id));
+        }
         finding.advise("shed the lowest priority first")
     });
 }
@@ -115,7 +121,7 @@ fn contradicted(w: &System<'_>, s: &ServiceView<'_>, rates: &UtilisationCheck, f
         .because(s.at.field("capacity"))
         .fix(
             1,
-            format!("remove util_peak, and provide capacity for {percent}% utilisation{why}: {need}"),
+            format!("remove the stated utilisation, and provide capacity for {percent}% utilisation{why}: {need}"),
             vec![Edit::unset(s.at.field("util_peak").to_string()), set(&s.at, "capacity", need)],
         );
     if rates.stated > 0.0 {
@@ -126,5 +132,5 @@ fn contradicted(w: &System<'_>, s: &ServiceView<'_>, rates: &UtilisationCheck, f
             vec![set(&s.at, "capacity", meant)],
         );
     }
-    finding.advise("remove util_peak if the rates are correct; otherwise correct the rates")
+    finding.advise("remove the stated utilisation if the rates are correct; otherwise correct the rates")
 }

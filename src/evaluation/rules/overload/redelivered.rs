@@ -61,7 +61,7 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
                 ))
                 .fields(["visibility"])
                 .because(s.at.field("time_limit"))
-                .set(0, format!("visibility = {enough}"), "visibility", enough.to_string())
+                .set(0, format!("raise the visibility timeout to {enough}"), "visibility", enough.to_string())
         });
     } else if let Some((call, worst)) =
         slowest_call(q.system(), &s, &mut t).filter(|(_, worst)| *worst > visibility.get())
@@ -75,11 +75,13 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
             finding
                 .says(format!(
                     "{} redelivers messages after {visibility}, but {} can wait for {} for up to {worst}",
-                    q.id, s.id, call.id
+                    q.id,
+                    s.id,
+                    call.callee().map_or(call.id, |callee| callee.id)
                 ))
                 .fields(["visibility"])
                 .because(call.at.field("timeout"))
-                .set(0, format!("visibility = {enough}"), "visibility", enough.to_string())
+                .set(0, format!("raise the visibility timeout to {enough}"), "visibility", enough.to_string())
                 .advise("extend the visibility of a message while it is being processed")
         });
         return;
@@ -105,7 +107,7 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
             .says(format!("{} redelivers messages after {visibility}, but {why}", q.id))
             .fields(["visibility"])
             .because(s.at.field(if timed { "service_time" } else { "latency" }))
-            .set(0, format!("visibility = {enough}"), "visibility", enough.to_string())
+            .set(0, format!("raise the visibility timeout to {enough}"), "visibility", enough.to_string())
             .advise("extend the visibility of a message while it is being processed")
     });
 }

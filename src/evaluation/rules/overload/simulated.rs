@@ -39,6 +39,7 @@ pub(super) fn is_explained(rule: &Rule, w: &System<'_>, out: &Out<'_>, collapse:
 pub(super) fn worded(finding: Finding, w: &System<'_>, result: &str, fault: &Fault, collapse: &Collapse) -> Finding {
     let finding = finding.says(format!("{result}. {}", collapse.cause.trim_end_matches('.')));
     let changes = collapse.changes(w, fault).into_iter();
-    let finding = changes.fold(finding, |finding, (weight, words, edits)| finding.fix(weight, words, edits));
+    let finding = changes
+        .fold(finding, |finding, (weight, words, edits)| finding.fix(weight, format!("change to {words}"), edits));
     finding.advise("run `dsbench simulate` for the highest load that works, and for other changes")
 }

@@ -24,7 +24,7 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
             .fields(["util_peak", "capacity"])
             .fix(
                 1,
-                "remove util_peak: it then follows from load and capacity",
+                "remove the stated utilisation: it then follows from load and capacity",
                 vec![Edit::unset(s.at.field("util_peak").to_string())],
             )
             .advise("measure both at the same time, then correct the wrong one")

@@ -44,6 +44,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             text = format!("{text}; {}", rest.join(", "));
         }
         let finding = open.iter().fold(finding, |finding, (_, s)| finding.because(s.at.field("capacity")));
-        finding.says(text).condition(condition).advise("state the capacity from a load test, or the measured util_peak")
+        finding
+            .says(text)
+            .condition(condition)
+            .advise("state the capacity from a load test, or the measured peak utilisation")
     });
 }

@@ -6,7 +6,8 @@ use crate::evaluation::rules::prelude::*;
 
 rule!(
     "PRT-11" "single-instance" Error Justified Outage,
-    "a service on the request path has one instance", suppressed_by ["PRT-09"], topic Partitioning, scan IN_FILES, breaks [MachineLoss, ZoneLoss]
+    "a service on the request path has one instance", suppressed_by ["PRT-09"], topic Partitioning, scan IN_FILES, breaks [MachineLoss, ZoneLoss],
+    headline "{part} is a single point of failure"
 );
 
 const IN_FILES: InFiles = InFiles {

@@ -6,8 +6,13 @@ use super::node_use;
 use crate::evaluation::numbers::capacity::{MAX_AFTER_FAILURE, busiest_first};
 use crate::evaluation::rules::prelude::*;
 use crate::model::system::loss::{Unit, tolerated_losses, utilisation_after};
+use crate::text::number::whole_percent;
+use crate::text::{agree, count};
 
-rule!("PRT-09" "survivors-overloaded" Error Justified Overload, "too little capacity remains after a tolerated failure", suppressed_by ["OVL-02"], topic Survivors, breaks [MachineLoss, ZoneLoss, RegionLoss]);
+rule!(
+    "PRT-09" "survivors-overloaded" Error Justified Overload, "too little capacity remains after a tolerated failure", suppressed_by ["OVL-02"], topic Survivors, breaks [MachineLoss, ZoneLoss, RegionLoss],
+    headline "{part} lacks the headroom for a failure"
+);
 
 /// A tolerated loss and the utilisation after it.
 struct Loss {
@@ -40,8 +45,9 @@ impl Loss {
             let (now, after) = (show_short(now * 100.0), show_short(after * 100.0));
             format!("losing {lost} of {of} {units} raises utilisation from {now}% to {after}%")
         } else {
-            let left = if *unit == Unit::Node { "node" } else { "instance" };
-            format!("losing {lost} of {of} {units} leaves no {left}, although this failure is tolerated")
+            let (all, them) = (count(*of, &units[..units.len() - 1]), agree(*of, "its", "their"));
+            let verb = if matches!(unit, Unit::Zone | Unit::Region) { "runs in" } else { "has" };
+            format!("it {verb} only {all}, but {them} loss must be tolerated")
         }
     }
 }
@@ -190,7 +196,8 @@ fn check_service(
         }
         finding = finding.because(worst.at.field("stance"));
         if !worst.after.is_finite() {
-            return finding.advise("spread the instances over more zones");
+            let place = if worst.unit == Unit::Region { "another region" } else { "more zones" };
+            return finding.advise(format!("run instances of {} in {place}", s.id));
         }
         // A consumer that sheds would drop messages which their queue can hold.
         let consumes = w.queues().any(|q| !q.is_awaited() && q.worker().is_some_and(|own| own.id == s.id));
@@ -208,7 +215,18 @@ fn check_service(
         let visible: Vec<String> = accepted.map(|f| f.at.field("stance").to_string()).collect();
         edits.extend(stances.filter(|at| visible.contains(at)).map(|at| Edit::set(at, "tolerate_degraded")));
         let words = if edits.len() > 3 { ", and accept that users notice the failure" } else { "" };
-        finding.fix(1, format!("shed the lowest priority from 90% utilisation{words}"), edits)
+        // Shedding is the smaller change only against an overload in which most requests are still served.
+        let shed = 1.0 - 0.9 / worst.after;
+        let price = if shed > 0.0 {
+            format!("; up to {} of the requests are then rejected", whole_percent(shed))
+        } else {
+            String::new()
+        };
+        finding.fix(
+            if shed > 1.0 / 3.0 || worst.after <= 1.0 { 4 } else { 1 },
+            format!("shed the lowest priority from 90% utilisation{words}{price}"),
+            edits,
+        )
     });
     true
 }

@@ -3,7 +3,10 @@
 use super::majorities;
 use crate::evaluation::rules::prelude::*;
 
-rule!("QUO-01" "quorums-do-not-meet" Error Never Data, "the write and election quorums may not overlap", topic Elections, breaks [NoLoss, Consistency]);
+rule!(
+    "QUO-01" "quorums-do-not-meet" Error Never Data, "the write and election quorums may not overlap", topic Elections, breaks [NoLoss, Consistency],
+    headline "{part} can lose acknowledged writes"
+);
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();

@@ -2,7 +2,10 @@
 
 use crate::evaluation::rules::prelude::*;
 
-rule!("QUO-10" "local-quorums-across-regions" Error Justified Data, "local quorums do not overlap across regions", topic QuorumOverlap, breaks [Consistency]);
+rule!(
+    "QUO-10" "local-quorums-across-regions" Error Justified Data, "local quorums do not overlap across regions", topic QuorumOverlap, breaks [Consistency],
+    headline "users can miss their own writes when they change region"
+);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for d in w.datasets().filter(|d| *d.replication().stated().quorum_scope() == Some(QuorumScope::Local)) {
@@ -13,22 +16,29 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         t.take(r.quorum_scope());
         let Some(placement) = out.needed(t.take(r.placement()), rule, &d.at, &t) else { continue };
-        let clients = d.workloads().find(|x| {
-            x.stated().client_regions().as_ref().is_some_and(|c| c.0.values().filter(|s| s.get() > 0.0).count() > 1)
-        });
-        let Some(clients) = clients.map(|x| x.at.field("client_regions")) else { continue };
         if placement.iter().all(|z| region_of(z) == region_of(&placement[0])) {
             continue;
         }
         let claims: Vec<_> = d.operations().filter(|o| o.claimed().value.is_some_and(|c| own_writes(&c))).collect();
         let Some(first) = claims.first() else { continue };
+        // A region of their own gives users their own writes, but not those of others.
+        let is_of_session = claims.iter().all(|o| o.claimed().value.is_some_and(|claim| !needs_contact(&claim)));
+        let is_exposed = |x: &WorkloadView<'_>| !is_of_session || x.pinned().value != Some(true);
+        let roaming: Vec<FieldRef> = d.workloads().filter(is_exposed).filter_map(|x| in_several_regions(&x)).collect();
+        let Some(&clients) = roaming.first() else { continue };
         let claim = t.take(first.claimed()).unwrap_or(Consistency::Session(Vec::new()));
-        out.report(rule, &[&d.at], t, |finding| {
+        out.report(rule, &[&d.at], t, |mut finding| {
             let text = format!(
-                "{} claims {}, but reads in one region can miss writes in another",
+                "{} claims {}, but a write waits for {} in one region, and a read in another asks none of them",
                 named(first),
-                claim.in_prose()
+                claim.in_prose(),
+                crate::text::count(r.w().value.unwrap_or(1), "replica")
             );
+            if is_of_session {
+                let pinned = d.workloads().map(|x| set(&x.at, "pinned", true)).collect();
+                let words = "pin each user to one region; they can then miss a write only when they are rerouted";
+                finding = finding.fix(1, words, pinned);
+            }
             let m = majority(r.n().value.unwrap_or(3));
             let global = vec![
                 set(&d.at, "replication.quorum_scope", "global"),
@@ -50,7 +60,19 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     "claim eventual consistency",
                     claims.iter().map(|o| set(&o.at, "consistency", "eventual")).collect(),
                 )
-                .advise("give each key or user a home region, and route requests there")
+                .advise("give each key a home region, and route requests there")
         });
     }
+}
+
+/// The field by which requests of a workload arrive in more than one region.
+fn in_several_regions(x: &WorkloadView<'_>) -> Option<FieldRef> {
+    if let Some(clients) = x.stated().client_regions() {
+        let used = clients.0.values().filter(|share| share.get() > 0.0).count();
+        return (used > 1).then(|| x.at.field("client_regions"));
+    }
+    let entry = x.system().service(x.stated().entry_service().as_ref()?)?;
+    let has_standby = entry.stated().sites().iter().flatten().any(|site| site.standby == Some(true));
+    let zones = entry.zones(&mut Provenance::new()).filter(|_| entry.placement().stated() && !has_standby)?;
+    zones.iter().any(|zone| region_of(zone) != region_of(&zones[0])).then(|| entry.at.field("placement"))
 }

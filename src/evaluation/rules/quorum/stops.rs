@@ -66,7 +66,7 @@ fn repaired(finding: Finding, d: &DatasetView<'_>, quorum: &Quorum, lost: u64) -
     let m = majority(n);
     if scheme == Scheme::LeaderlessQuorum && n - m >= lost {
         let edits = vec![set(&d.at, "replication.w", whole(m)), set(&d.at, "replication.r", whole(m))];
-        return finding.fix(1, format!("use majorities: w = {m}, r = {m}"), edits);
+        return finding.fix(1, format!("use majorities of {m} for reads and writes"), edits);
     }
     let stated = majorities(d);
     if scheme.is_consensus() && *of >= m + lost && !stated.is_empty() {

@@ -76,7 +76,7 @@ pub(super) fn unplaced(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
 
 fn mended(w: &System<'_>, finding: Finding, case: &Case<'_>, scheme: Scheme) -> Finding {
     let at = &case.dataset.at;
-    let (field, name) = if scheme.is_consensus() { ("replication.voters", "voters") } else { ("replication.n", "n") };
+    let field = if scheme.is_consensus() { "replication.voters" } else { "replication.n" };
     let mut finding = finding.because(at.field(field));
     if let Some(zones) = case.complete(w) {
         let words = format!("state the placement of all {}: {}", case.copies, zones.join(", "));
@@ -84,8 +84,7 @@ fn mended(w: &System<'_>, finding: Finding, case: &Case<'_>, scheme: Scheme) -> 
         finding = finding.fix(0, words, vec![Edit::set(at.field("replication.placement").to_string(), places)]);
     }
     if let Some(fewer) = case.fewer(scheme).and_then(|n| i64::try_from(n).ok()) {
-        finding =
-            finding.fix(1, format!("use as many replicas as zones: {name} = {fewer}"), vec![set(at, field, fewer)]);
+        finding = finding.fix(1, format!("use as many replicas as zones: {fewer}"), vec![set(at, field, fewer)]);
     }
     finding
 }

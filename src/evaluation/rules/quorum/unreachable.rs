@@ -22,7 +22,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             Purpose::Election => ("an election", "no leader is elected"),
         };
         let of = worst.setting.at.sub.map_or_else(String::new, |operation| format!(" of {operation}"));
-        let setting = format!("{}{of} is {}", name(worst), worst.setting.value.unwrap_or(0));
+        let setting = format!("the {}{of} is {}", name(worst), worst.setting.value.unwrap_or(0));
         let witnessed = worst.replicas.at.field == "replication.voters" && d.replication().n().value > Some(replicas);
         let with_data = if witnessed { " with data" } else { "" };
         let exist = format!("there {} only {replicas}{with_data}", agree(replicas, "is", "are"));
@@ -38,8 +38,8 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     });
 }
 
-fn name(u: &Unreachable) -> &'static str {
-    u.setting.at.field.trim_start_matches("replication.")
+fn name(u: &Unreachable) -> String {
+    field_names::field_in_words(&u.setting.at.to_string())
 }
 
 /// Adds more replicas, and as an alternative lower settings.
@@ -61,7 +61,7 @@ fn repaired(mut finding: Finding, d: &DatasetView<'_>, all: &[Unreachable]) -> F
         Some(majority(u.replicas.value?) - leader).filter(|value| *value > 0)
     };
     let Some(values) = all.iter().map(lower).collect::<Option<Vec<u64>>>() else { return finding };
-    let words: Vec<String> = all.iter().zip(&values).map(|(u, value)| format!("{} = {value}", name(u))).collect();
+    let words: Vec<String> = all.iter().zip(&values).map(|(u, value)| format!("{value} as the {}", name(u))).collect();
     let edits = all.iter().zip(&values).map(|(u, value)| Edit::set(u.setting.at.to_string(), whole(*value)));
     finding.fix(2, format!("require a majority of the replicas: {}", words.join(", ")), edits.collect())
 }

@@ -5,7 +5,8 @@ use super::unplaced::unplaced;
 use crate::evaluation::rules::prelude::*;
 
 rule!(
-    "QUO-04" "zone-holds-quorum" Error Justified Outage, "the loss of a zone can remove the quorum", suppressed_by ["QUO-03", "QUO-07"], topic LostPlace, breaks [Recovery, ZoneLoss]
+    "QUO-04" "zone-holds-quorum" Error Justified Outage, "the loss of a zone can remove the quorum", suppressed_by ["QUO-03", "QUO-07"], topic LostPlace, breaks [Recovery, ZoneLoss],
+    headline "the loss of a zone can stop {part}"
 );
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {

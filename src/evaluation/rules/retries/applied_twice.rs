@@ -3,7 +3,10 @@
 use super::{key_store, repeated, without};
 use crate::evaluation::rules::prelude::*;
 
-rule!("RTY-01" "retry-without-idempotency" Error Never Data, "a retry can apply a write more than once", topic RetriedWrite, breaks [Once]);
+rule!(
+    "RTY-01" "retry-without-idempotency" Error Never Data, "a retry can apply a write more than once", topic RetriedWrite, breaks [Once],
+    headline "a retry can take effect at {callee} twice"
+);
 
 /// After these errors the request may have been executed.
 const UNSURE: [RetryOn; 2] = [RetryOn::Timeout, RetryOn::UnavailableAfterSend];
@@ -13,7 +16,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         // The default retries only requests that were certainly not executed.
         let on = c.retry_on();
         let stated = if on.stated() { on.value.clone().unwrap_or_default() } else { continue };
-        let risky: Vec<&str> = stated.iter().filter(|r| UNSURE.contains(r)).map(|r| r.word()).collect();
+        let risky: Vec<String> = stated.iter().filter(|r| UNSURE.contains(r)).map(|r| r.in_prose()).collect();
         // Configured retries may include writes; the default of such a product does not.
         let spared = on.origin != Origin::Stated && c.client().is_some_and(|p| p.setting.writes_once);
         if risky.is_empty() || spared {
@@ -43,7 +46,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 ))
                 .fields(["retry_on", "idempotency.mode"])
                 .set(0, "retry only requests that were certainly not executed", "retry_on", without(&stated, &UNSURE))
-                .set(0, "attempts = 1", "attempts", 1)
+                .set(0, "make one attempt", "attempts", 1)
                 .fix(2, "add an idempotency key, created once per user action and stored with the effect", keyed)
         });
     }

@@ -30,6 +30,6 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
             .says(text)
             .fields(["backoff.kind", "attempts"])
             .set(0, "use exponential backoff with a cap", "backoff.kind", "exponential")
-            .set(0, "attempts = 1", "attempts", 1)
+            .set(0, "make one attempt", "attempts", 1)
     });
 }

@@ -5,7 +5,10 @@ use indexmap::IndexSet;
 use super::storm;
 use crate::evaluation::rules::prelude::*;
 
-rule!("RTY-02" "retries-multiply" Error Justified Overload, "retries multiply across layers", topic MultipliedRetries, scan IN_FILES, breaks [Disruption]);
+rule!(
+    "RTY-02" "retries-multiply" Error Justified Overload, "retries multiply across layers", topic MultipliedRetries, scan IN_FILES, breaks [Disruption],
+    headline "retries multiply the load on {callee}"
+);
 
 const IN_FILES: InFiles = InFiles { worse: &[(".attempts", 1.0)], ..InFiles::new(190, Proof::Stated) };
 
@@ -173,6 +176,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             if fan > 1.0 {
                 text = format!("{text}, multiplied by a fan-out of {}", show_short(fan));
             }
+            let load = calls.last().and_then(|call| stated_load(&w.call_at(*call)?));
+            if let Some(load) = load.filter(|_| factor >= at_once && at_once == product) {
+                text = format!("{text}, which turns {} into {}", per_s(load), per_s(load * at_once));
+            }
             match callee {
                 Some(callee) if factor > 3.0 => text = format!("{text}; {}", simulated.clause(callee.id, factor, peak)),
                 _ if factor < at_once => text = format!("{text}; only retry budgets keep it at {}", show_short(factor)),
@@ -183,6 +190,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             };
             let last = found.len() - 1;
             let mut finding = found.iter().fold(finding.says(text), |finding, layer| finding.because(layer.at));
+            // Clients that have just started ignore a budget, so it is no repair for a callee that they can overload.
+            finding.fixes.extend(with_budgets(w, &found, load).filter(|_| peak.is_none()));
             // The layer closest to the failure knows best whether a retry helps; the edge knows how long the user
             // waits.
             for (keep, place) in [(last, "closest to the failing service"), (0, "at the edge")] {
@@ -203,4 +212,33 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
 
 fn times<'a>(layers: impl Iterator<Item = &'a Layer>) -> f64 {
     layers.map(|l| l.factor as f64).product()
+}
+
+/// The peak rate of a call, if stated rates give it.
+fn stated_load(c: &CallView<'_>) -> Option<f64> {
+    c.admitted().filter(|load| load.trace.is_proven()).map(|load| load.proven).filter(|per_s| *per_s > 0.0)
+}
+
+/// The retries that a budget allows for each first attempt, as in the Google SRE book.
+const BUDGET: f64 = 0.1;
+
+/// The fix that gives each layer a retry budget, where the brief states that they have none. It comes first, because it
+/// keeps the retries that hide the loss of an instance.
+fn with_budgets(w: &System<'_>, layers: &[&Layer], load: Option<f64>) -> Option<Fix> {
+    let call_of = |layer: &&Layer| {
+        w.call(layer.at.name()).filter(|c| layer.at == c.at.field("attempts") && c.retry().budget.is_none())
+    };
+    let calls: Vec<CallView<'_>> = layers.iter().map(call_of).collect::<Option<_>>()?;
+    let limited = load.map(|load| per_s(load * (1.0 + BUDGET).powi(calls.len() as i32)));
+    let effect = limited.map_or_else(String::new, |rate| format!("; that limits the load to {rate}"));
+    let whose = if calls.len() == 2 { "both calls" } else { "each of these calls" };
+    let budget =
+        |c: &CallView<'_>| [set(&c.at, "retry_budget.kind", "ratio"), set(&c.at, "retry_budget.fraction", BUDGET)];
+    let fix = Fix {
+        text: format!("set a retry budget of 10% on {whose}{effect}"),
+        edits: calls.iter().flat_map(budget).collect(),
+        weight: 0,
+        touches: crate::evaluation::rules::Touches::Design,
+    };
+    calls.iter().all(|c| c.retry_budget_kind().origin == Origin::Stated).then_some(fix)
 }

@@ -49,7 +49,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         out.report_at(severity, rule, &[&c.at], t, |finding| {
             let least = least_min_rate(&c).filter(|_| is_stuck || c.retry_budget_min_rate().stated());
             let why = minimum(&c).filter(|_| least.is_some());
-            let why = why.map(|all| format!(": its min_rate allows {}/s for all clients together", show_short(all)));
+            let why =
+                why.map(|all| format!(": its minimum rate allows {}/s for all clients together", show_short(all)));
             let result = match simulated {
                 Simulated::Unknown => String::new(),
                 _ if reached < 1.0 && simulated != Simulated::NearTheLimit => String::new(),
@@ -68,14 +69,19 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 .because(callee.at.field("util_peak"))
                 .condition(format!("{} runs above {} at the peak", callee.id, percent(FULL / factor)));
             if let Some(least) = least {
-                finding = finding.set(0, format!("lower its min_rate to {least}"), "retry_budget.min_rate", least);
+                finding = finding.set(
+                    0,
+                    format!("lower the minimum rate of its budget to {least}"),
+                    "retry_budget.min_rate",
+                    least,
+                );
             }
             if let Some(room) = w.graph.room_for_retries(w.stated().call().get_index_of(c.id), FULL / peak) {
                 finding =
                     finding.set(0, format!("set a retry budget of {}", percent(room)), "retry_budget.fraction", room);
             }
             if is_stuck {
-                finding = finding.set(0, "attempts = 1", "attempts", 1);
+                finding = finding.set(0, "make one attempt", "attempts", 1);
             }
             finding.advise(format!("add capacity to {}, or shed load before retries arrive", callee.id))
         });

@@ -18,7 +18,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             finding
                 .says(format!("{} retries permanent errors up to {retries} times, although no retry can succeed", c.id))
                 .fields(["retry_on"])
-                .set(0, "remove `permanent` from retry_on", "retry_on", without(&on, &[RetryOn::Permanent]))
+                .set(0, "do not retry permanent errors", "retry_on", without(&on, &[RetryOn::Permanent]))
         });
     }
 }

@@ -5,7 +5,11 @@ use super::storm;
 use crate::evaluation::rules::prelude::*;
 use crate::formulas::retry::product::Product;
 
-rule!("RTY-04" "retries-without-budget" Error Justified Overload, "retries have no budget", topic RetryLoad, breaks [Disruption]);
+rule!(
+    "RTY-04" "retries-without-budget" Error Justified Overload, "retries have no budget", topic RetryLoad, breaks [Disruption],
+    headline "retries can keep {callee} overloaded",
+    asks "Can {callee} absorb the retries of an outage? It can stay overloaded if {condition}"
+);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for c in w.calls().filter(|c| c.retries() && c.retry().budget.is_none()) {
@@ -39,7 +43,15 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         };
         let simulated = storm::Simulated::of(w, callee.as_ref());
         let severity = simulated.severity(severity, !layered && storm::persists(factor, peak) == Some(true));
+        // A sender repeats what its broker fails, so the state of the consumer does not cause these retries.
+        let severity = if c.is_to_broker() { Severity::Info } else { severity };
         out.report_at(severity, rule, &[&c.at], t, |finding| {
+            // Several callers each multiply their own share.
+            let is_shared = |callee: &&ServiceView<'_>| w.calls_to(callee.id).count() > 1;
+            let worst = callee
+                .as_ref()
+                .filter(is_shared)
+                .and_then(|callee| w.graph.loads.as_ref()?.worst.get(*w.graph.index.get(callee.id)?).copied());
             let (name, load) =
                 callee.map_or(("the callee", None), |callee| (callee.id.as_ref(), callee.load().admitted));
             let text = format!(
@@ -50,7 +62,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             );
             let finding = finding.condition(match (peak, load.filter(|load| *load > 0.0)) {
                 (Some(peak), _) => format!("the call makes {} attempts or more", (1.0 / peak).ceil().max(2.0)),
-                (None, Some(load)) => format!("the capacity of {name} is below {}", Amount::PerSecond(load * factor)),
+                (None, Some(load)) => {
+                    format!("the capacity of {name} is below {}", Amount::PerSecond(worst.unwrap_or(load * factor)))
+                }
                 (None, None) => format!("{name} runs above {}% at the peak", show_short(100.0 / factor)),
             });
             let budget = vec![set(&c.at, "retry_budget.kind", "ratio"), set(&c.at, "retry_budget.fraction", 0.1)];
@@ -62,7 +76,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 }
                 None => finding.fix(0, "set a retry budget of 10% of first attempts", budget),
             };
-            finding.set(0, "attempts = 1", "attempts", 1)
+            finding.set(0, "make one attempt", "attempts", 1)
         });
     }
 }

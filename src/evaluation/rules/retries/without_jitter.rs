@@ -29,7 +29,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 .about(format!("after a failure, {clients} retry at the same time, because jitter is off"))
                 .fields(["backoff.jitter", "attempts"])
                 .fix(0, "use full jitter", spread)
-                .set(0, "attempts = 1", "attempts", 1)
+                .set(0, "make one attempt", "attempts", 1)
         });
     }
 }

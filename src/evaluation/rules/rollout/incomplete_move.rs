@@ -11,7 +11,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         if let Shown::Fails(failure) = &own.complete {
             out.report(rule, &[&own.at], failure.inputs.clone(), |f| {
                 super::of_failure(f, failure)
-                    .advise("take the proposed phases, in the guide or with dsbench plan --rollout")
+                    .advise("take the proposed phases, in the guide or with `dsbench plan --rollout`")
                     .condition("reads must see the latest write")
             });
         }

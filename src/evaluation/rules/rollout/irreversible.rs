@@ -2,7 +2,7 @@
 
 use crate::evaluation::rules::prelude::*;
 
-rule!("ROL-02" "one-way-without-rehearsal" Error Justified Data, "an irreversible step has no backup or rehearsal", topic PhaseRollback);
+rule!("ROL-02" "one-way-without-rehearsal" Error Justified Data, "an irreversible step has no backup or rehearsal", topic PhaseRollback, asks "Is the phase {part} rehearsed, and is a backup taken before it? It cannot be undone");
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let phases = super::in_order(w);

@@ -4,7 +4,7 @@ use crate::evaluation::flows::moves::Shown;
 use crate::evaluation::rules::course;
 use crate::evaluation::rules::prelude::*;
 
-rule!("ROL-10" "move-too-slow" Error Justified Outage, "a move of data does not fit its time or its rates", topic Rollout, breaks [Move]);
+rule!("ROL-10" "move-too-slow" Error Justified Outage, "a move of data does not fit its time or its rates", topic Rollout, breaks [Move], headline "the move cannot go as planned");
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for own in course(w).iter().flat_map(|course| &course.moves) {

@@ -18,7 +18,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         t.take(phase.rollback_data_safe());
         out.report(rule, &[at, &phase.at], t, |f| {
             super::of_failure(f.because(phase.at.field("rollback.data_safe")), failure)
-                .advise("or state it as the `point_of_no_return`")
+                .advise("state that this phase is the point of no return")
         });
     }
 }

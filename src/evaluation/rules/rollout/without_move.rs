@@ -14,7 +14,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             f.says(text)
                 .in_phase(phase)
                 .condition("nothing keeps both places in step")
-                .advise("add `[move.NAME]` with `from` and `to`; its phases are then searched")
+                .advise("describe it as a move of data, whose phases are then searched")
         });
     };
     let moving = w.phases().filter_map(|phase| Some(((*phase.stated().kind())?, phase)));

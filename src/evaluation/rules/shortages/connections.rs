@@ -3,7 +3,10 @@
 use crate::evaluation::numbers::sizing::{Resource, sizing};
 use crate::evaluation::rules::prelude::*;
 
-rule!("SIZ-02" "too-many-connections" Error Justified Overload, "clients can open more connections than a store accepts", topic Protection, breaks [Load]);
+rule!(
+    "SIZ-02" "too-many-connections" Error Justified Overload, "clients can open more connections than a store accepts", topic Protection, breaks [Load],
+    headline "{part} can run out of connections"
+);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     // OVL-09 reports the limits of services.

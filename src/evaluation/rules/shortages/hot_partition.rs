@@ -3,7 +3,10 @@
 use crate::evaluation::numbers::sizing::{Resource, sizing};
 use crate::evaluation::rules::prelude::*;
 
-rule!("SIZ-03" "uneven-partition" Warn Justified Overload, "one partition gets several times the mean load", topic Partitioning; looks_back);
+rule!(
+    "SIZ-03" "uneven-partition" Warn Justified Overload, "one partition gets several times the mean load", topic Partitioning,
+    headline "one partition of {part} gets several times the mean load"; looks_back
+);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let mut known = super::reported(rule, out, |other| matches!(other.id, "PRT-01" | "PRT-02" | "PRT-03" | "OVL-22"));
@@ -13,13 +16,19 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         known.insert(row.at, Grade::Warning);
         super::report(rule, row, out, |finding| {
-            let consumer = w.queue(row.name()).and_then(|q| q.worker());
-            let field = consumer.map_or(row.field, |s| {
-                s.at.field(if s.stated().replicas().is_some() { "instance_capacity" } else { "capacity" })
-            });
+            let p = w.dataset(row.name()).map(|d| d.partitioning());
+            let key = p.as_ref().and_then(|p| p.stated().shard_key().as_ref());
+            let key = key.map_or_else(String::new, |columns| format!(" than `{}`", columns.join(", ")));
+            let mean = row.mean.map(|mean| row.measure.show(mean));
+            let gain = mean.map_or_else(String::new, |mean| format!("each partition then gets about {mean}, but "));
+            let price = if w.queue(row.name()).is_some() {
+                "the items of today's key lose their order"
+            } else {
+                "a query for today's key reads several"
+            };
             finding
-                .advise("use a key with more values; only the items of one key keep their order")
-                .advise(format!("state {field}, if it handles that load"))
+                .advise(format!("use a finer key{key}; {gain}{price}"))
+                .advise("state the capacity of that partition or of its consumer, if it handles this load")
         });
     }
 }

@@ -15,7 +15,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     .advise("copy faster, or start from a snapshot")
             }
             None => finding
-                .advise("limit the log, such as with max_slot_wal_keep_size, and alert on the lag of each reader"),
+                .advise("limit the log, such as with `max_slot_wal_keep_size`, and alert on the lag of each reader"),
         });
     }
 }

@@ -4,7 +4,10 @@ use crate::evaluation::numbers::failover::lag_of;
 use crate::evaluation::numbers::sizing::{Resource, Row, Step, Subject, Weight, sizing};
 use crate::evaluation::rules::prelude::*;
 
-rule!("SIZ-05" "recovery-too-slow" Error Justified Outage, "a recovery takes too long or loses too much", topic Recovery, breaks [Recovery]; looks_back);
+rule!(
+    "SIZ-05" "recovery-too-slow" Error Justified Outage, "a recovery takes too long or loses too much", topic Recovery, breaks [Recovery],
+    headline "the recovery of {part} misses its target"; looks_back
+);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let failovers = super::reported(rule, out, |other| matches!(other.id, "FLV-06" | "FLV-12" | "SLO-14"));

@@ -4,7 +4,10 @@ use crate::evaluation::numbers::sizing::{Resource, Row, Subject, sizing};
 use crate::evaluation::rules::overload::PLANNED;
 use crate::evaluation::rules::prelude::*;
 
-rule!("SIZ-01" "less-than-needed" Warn Justified Overload, "a part has less capacity than it needs", topic Shortage; looks_back);
+rule!(
+    "SIZ-01" "less-than-needed" Warn Justified Overload, "a part has less capacity than it needs", topic Shortage,
+    headline "{part} has less capacity than it needs"; looks_back
+);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     use Resource as R;

@@ -5,7 +5,10 @@ use foldhash::HashSet;
 use super::outbox;
 use crate::evaluation::rules::prelude::*;
 
-rule!("TXN-02" "dual-write" Error Never Data, "one change is written to two stores without an outbox", topic TornChange, breaks [Atomicity]);
+rule!(
+    "TXN-02" "dual-write" Error Never Data, "one change is written to two stores without an outbox", topic TornChange, breaks [Atomicity],
+    headline "a crash can leave a change half done"
+);
 
 fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     let w = x.system();
@@ -61,6 +64,20 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
                 ))
                 .fields(["protocol", "participants"])
                 .advise(format!("store the intent before the call, and reconcile open intents with {provider}"));
+        }
+        if let [store, broker] = pair[..]
+            && w.dataset(store).is_some()
+            && w.queue(broker).is_some()
+        {
+            let text = format!("{} writes to {store} and sends to {broker} separately", x.id);
+            return finding
+                .says(format!("{text}; after a crash in between, only one of the two has happened"))
+                .fields(["protocol", "participants"])
+                .fix(
+                    2,
+                    format!("store the message in {store} in the same transaction, and relay it (outbox)"),
+                    outbox(x),
+                );
         }
         let stores = match pair.as_slice() {
             [one, other] => format!("{one} and {other}"),

@@ -4,7 +4,10 @@ use crate::evaluation::rules::prelude::*;
 use crate::model::system::hazards::shared_datasets;
 use crate::text::listed;
 
-rule!("TXN-11" "several-writers" Warn Justified Data, "several services write one database", topic SeveralWriters);
+rule!(
+    "TXN-11" "several-writers" Warn Justified Data, "several services write one database", topic SeveralWriters,
+    asks "Can two services change the same item of {part}? Without a lock or a version check, one overwrites the other"
+);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for (dataset, writers) in shared_datasets(w.written()) {

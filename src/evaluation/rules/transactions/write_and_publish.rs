@@ -4,7 +4,10 @@ use crate::evaluation::rules::prelude::*;
 use crate::model::system::hazards::publishers;
 use crate::text::join;
 
-rule!("TXN-10" "write-and-publish" Warn Justified Data, "a write and its message may not commit together", topic LostMessage);
+rule!(
+    "TXN-10" "write-and-publish" Warn Justified Data, "a write and its message may not commit together", topic LostMessage,
+    asks "Does {part} commit its write and its message together, as with an outbox? Otherwise a crash between them loses the message"
+);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for publisher in publishers(w.written()) {

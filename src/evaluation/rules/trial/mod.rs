@@ -112,8 +112,12 @@ impl<'a> Trial<'a> {
         } else if after
             .open
             .iter()
-            // A proven finding is settled once only a default keeps it open.
-            .filter(|k| k.grade() != Grade::Open || finding.grade() == Grade::Open)
+            // A proven finding is settled once it is advice, or only a default keeps it open.
+            .filter(|k| {
+                k.grade().is_proven()
+                    || !finding.grade().is_proven() && k.grade() != Grade::Open
+                    || k.grade() == finding.grade()
+            })
             .any(|k| k.id() == finding.id() || k.grade() == finding.grade() && k.is_merged_into(finding))
         {
             Outcome::Remains
@@ -131,13 +135,6 @@ impl<'a> Trial<'a> {
         }
     }
 
-    /// Whether a redesign causes no error, and leaves none of the rule `cleared`. It can affect any rule, so all of them run.
-    pub(crate) fn is_harmless(&self, redesigned: &Judged<'_>, cleared: Option<&Rule>) -> bool {
-        let findings = redesigned.findings();
-        findings.errors_since(self.before).next().is_none()
-            && findings.contradictions().all(|key| Some(key.rule) != cleared)
-    }
-
     /// The first fix that settles a finding, with the numbers after it.
     pub fn first<'f>(&self, finding: &'f Finding) -> Option<(&'f Fix, Vec<Figure>)> {
         let key = FindingSummary::of(finding);
@@ -151,6 +148,30 @@ impl<'a> Trial<'a> {
     /// requirement.
     pub fn offered(&self, finding: &Finding) -> Vec<Fix> {
         self.up_to(usize::MAX, finding)
+    }
+
+    /// The first of the usable fixes, with as few trials as that takes.
+    pub(crate) fn recommended(&self, finding: &Finding) -> Option<Fix> {
+        let first = self.up_to(1, finding).into_iter().next()?;
+        // A later repair can be better than one that breaks another promise.
+        if first.touches == Touches::Promise { self.offered(finding).into_iter().next() } else { Some(first) }
+    }
+
+    /// Whether each of some other findings is gone after the edits of a fix, or is no longer proven.
+    pub(crate) fn removes(&self, finding: &Finding, edits: &[Edit], others: &[&Finding]) -> Vec<bool> {
+        let runs = self.runs_for(&FindingSummary::of(finding));
+        let tried = try_change(self.brief, edits, Method::new(self.today, runs), |changed| {
+            let proven = changed.findings().open.iter().filter(|key| key.grade().is_proven());
+            let proven: Vec<&FindingSummary> = proven.collect();
+            let is_removed = |other: &&Finding| {
+                let other = FindingSummary::of(other);
+                // Without a simulation, its findings vanish whatever the edits do.
+                let is_judged = runs == Simulates::WithoutReasons || !other.rule.topic.is_simulated();
+                is_judged && !proven.iter().any(|key| key.id() == other.id() || other.is_merged_into(key))
+            };
+            others.iter().map(is_removed).collect()
+        });
+        tried.unwrap_or_else(|_| vec![false; others.len()])
     }
 
     /// Stops trying once `most` fixes have settled the finding.

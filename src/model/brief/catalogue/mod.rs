@@ -7,7 +7,7 @@ mod record;
 use std::sync::OnceLock;
 
 pub(crate) use condition::Deployment;
-pub(crate) use record::{Ability, Design, Fact, Kind, Product};
+pub(crate) use record::{Ability, Design, Fact, Kind, Product, product_words};
 
 use super::{Scheme, StoreProduct};
 

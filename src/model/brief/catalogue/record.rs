@@ -8,6 +8,8 @@ use serde::Deserialize;
 use super::condition::Condition;
 use crate::model::brief::{Arbiter, Fraction, Isolation, LockProvider, Rate, Scheme, Span, StoreProduct};
 
+use crate::model::brief::{Brief, Value};
+
 /// A value that is written as in a brief.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Parsed<T>(pub T);
@@ -49,6 +51,9 @@ pub(crate) struct Product {
     /// The words of the product for `field` or `field=value` of a replication; `{}` is the value.
     #[serde(default)]
     pub setup: IndexMap<String, String>,
+    /// Like `setup`, but only the words that are true of every deployment with that value. Documents show these.
+    #[serde(default)]
+    pub settings: IndexMap<String, String>,
     #[serde(default, rename = "design")]
     pub designs: Vec<Design>,
 }
@@ -135,6 +140,12 @@ pub(crate) struct Fact {
     /// The time until a leader notices that it has too few replicas, and the setting for their number.
     pub minimum_binds_after: Option<Parsed<Span>>,
     pub minimum_setting: Option<String>,
+    /// How a store without a unique index drops duplicates; it follows "but".
+    pub deduplicates: Option<String>,
+    /// The library whose defaults a call to its queue has, unless the call states another or its own values.
+    pub client: Option<Parsed<crate::model::brief::ClientProduct>>,
+    /// The time until the messages of a lost consumer go to another, and the setting for it.
+    pub consumer_timeout: Option<(Parsed<Span>, String)>,
     pub limit: Option<Limit>,
     pub sla: Option<Parsed<Fraction>>,
 }
@@ -187,4 +198,18 @@ pub(crate) struct Design {
     /// The regions among which it can choose freely; empty for all.
     pub among: Vec<String>,
     pub longest_round_trip: Option<Parsed<Span>>,
+}
+
+/// The entries of a table such as `setup` that fit the replication of a dataset, with its values.
+pub(crate) fn product_words(table: &IndexMap<String, String>, brief: &Brief, dataset: &str) -> Vec<String> {
+    let plain = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+    let setting = |(key, words): (&String, &String)| {
+        let (field, wanted) = key.split_once('=').map_or((key.as_str(), None), |(field, value)| (field, Some(value)));
+        let value = match brief.get(&format!("dataset.{dataset}.replication.{field}"))? {
+            Value::Array(all) => crate::text::join(all.iter().map(plain), "and"),
+            one => plain(&one),
+        };
+        wanted.is_none_or(|wanted| wanted == value).then(|| words.replace("{}", &value))
+    };
+    table.iter().filter_map(setting).collect()
 }

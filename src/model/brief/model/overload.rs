@@ -63,6 +63,8 @@ record! {
         /// Maximum number of deliveries before a message is moved to the dead-letter queue.
         max_receives: Or<u64, UnboundedWord> = H when "if at_least_once" range (1.0, f64::INFINITY) unstated "5" remark "OVL-10 fires without it" default "5" suggest "5" effect Simulated
             served Read;
+        /// Time from the first delivery of a failing message to its last, with all delays between them.
+        retry_span: Span = O since 6 range (0.0, f64::INFINITY) unstated "max_receives x visibility" served Correctness;
         /// Whether messages that keep failing go to a dead-letter queue.
         dlq: bool = D unstated "true" remark "OVL-10 fires without it" default "true" suggest "true"
             served Read;

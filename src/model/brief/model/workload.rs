@@ -146,6 +146,8 @@ record! {
         /// Share of clients per region.
         client_regions: Shares<true> = D unstated "the first region 1.0" suggest "home region 1.0"
             served ByRule;
+        /// Whether all requests of one user go to the same region, as long as that region is up.
+        pinned: bool = O since 6 unstated "false" default "false" served Correctness;
         /// Maximum time after which an offline client may resend a request.
         client_offline: Span = D range (0.0, f64::INFINITY) unstated "0s" remark "24h if a service of role client can reach it" default r#""0s""# suggest "0s for servers, 24h for mobile clients"
             served Correctness;

@@ -14,6 +14,7 @@ facts! { QueueView of Queue {
     backlog: u64 = {backlog} "backlog";
     delivery: Delivery = {delivery} "delivery";
     visibility: Span = {visibility} "visibility";
+    retry_span: Span = {retry_span} "retry_span";
     max_receives: Or<u64, UnboundedWord> = {max_receives} "max_receives";
     dlq: bool = {dlq} "dlq";
     ordering: QueueOrdering = {ordering} "ordering";

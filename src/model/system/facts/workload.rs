@@ -5,6 +5,7 @@ use super::prelude::*;
 facts! { WorkloadView of Workload {
     entry_service: Ref<ToService> = {entry_service} "entry_service";
     growth: Growth = {growth} "growth";
+    pinned: bool = {pinned} "pinned";
     req_bytes_p50: Size = {req_bytes[SizePair].p50} "req_bytes.p50";
     req_bytes_p99: Size = {req_bytes[SizePair].p99} "req_bytes.p99";
     resp_bytes_p50: Size = {resp_bytes[SizePair].p50} "resp_bytes.p50";

@@ -285,6 +285,9 @@ impl<'a> Flow<'a> {
             field: has.map_or(row.field, |(_, at)| at),
             because: format!("while {down} is down, {sum}"),
             failure: stated.map(|(_, at, _)| at),
+            drains_in: Some(self.done.unwrap_or(self.peak))
+                .filter(|per_s| exceeds(*per_s, self.mean) && self.busiest.is_none())
+                .map(|per_s| 1000.0 * need / (per_s - self.mean)),
             is_endless: is_averaged && self.busiest.or(self.done).is_some_and(|done| !exceeds(done, self.mean)),
             weight: if stated.is_some() { Weight::Warning } else { Weight::Advice },
             ..row

@@ -83,11 +83,19 @@ pub(super) fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 Repair::Swap => finding.fix(0, "swap them", vec![write(&short, b), write(&long, a)]),
                 Repair::Raise => {
                     let longer = rounded_up(2.0 * a.get());
-                    finding.fix(0, format!("{} = {longer}", long.field), vec![write(&long, longer)])
+                    finding.fix(
+                        0,
+                        format!("raise the {} to {longer}", field_names::field_in_words(&long.to_string())),
+                        vec![write(&long, longer)],
+                    )
                 }
                 Repair::Lower | Repair::Halve => {
                     let shorter = if repair == Repair::Lower { b } else { Span::natural(b.get() / 2.0) };
-                    finding.fix(0, format!("{} = {shorter}", short.field), vec![write(&short, shorter)])
+                    finding.fix(
+                        0,
+                        format!("lower the {} to {shorter}", field_names::field_in_words(&short.to_string())),
+                        vec![write(&short, shorter)],
+                    )
                 }
             }
         });

@@ -235,6 +235,12 @@ impl ReplicationView<'_> {
         }
         let n = self.n();
         let scheme = self.scheme();
+        // The write concern of a product such as MongoDB may be stated as its acknowledgements.
+        if let (Some(Or::A(acks)), Origin::Product(_)) = (self.raw.acks, scheme.origin)
+            && scheme.value.is_some_and(Scheme::is_consensus)
+        {
+            return Known::derived(acks, at);
+        }
         // A value derived from a stated scheme and a stated count is not a default.
         let origin = if n.origin.assumed() || scheme.origin.assumed() { Origin::Assumed } else { Origin::Derived };
         let Some(n) = n.value else { return Known { value: None, at, origin: Origin::Missing } };

@@ -1,0 +1,62 @@
+//! The tables of the document for a terminal: each row as a heading with labelled cells.
+
+use super::page::Page;
+use crate::evaluation::assessment::Assessment;
+use crate::evaluation::assessment::failures::Row;
+use crate::evaluation::assessment::tables::{calls, capacity, quorums, stores};
+
+pub(super) fn write(page: &mut Page, facts: &Assessment) {
+    let w = facts.system();
+    let store = |own: stores::Store| {
+        let cells = [
+            ("runs as", own.runs_as),
+            ("waits for", own.write_waits_for),
+            ("node lost", own.machine_loss),
+            ("backup", own.backup),
+        ];
+        let compared = quorums::comparisons(&w).into_iter().find(|quorums| quorums.at == own.at);
+        let overlap = compared.map(|mut quorums| ("overlap", quorums.rows.swap_remove(0).swap_remove(1)));
+        (own.at.name().to_owned(), cells.into_iter().chain(overlap).collect())
+    };
+    table(page, "Stores:", stores::stores(&w).into_iter().map(store));
+    let call = |own: calls::CallRow| {
+        let cells = [
+            ("peak", own.peak),
+            ("timeout", own.timeout),
+            ("attempts", own.attempts),
+            ("amplified", own.amplification),
+            ("safe twice", own.is_safe),
+        ];
+        (format!("{} > {}", own.from.name(), own.to.name()), cells.into())
+    };
+    table(page, "Calls:", calls::calls(&w).into_iter().map(call));
+    let needs = capacity::main_rows(&w).into_iter().map(|row| (row.comparison(), vec![("because", row.arithmetic())]));
+    table(page, "Needs:", needs);
+    table(page, "Failures:", facts.failures().iter().map(failure));
+}
+
+type Cells = (String, Vec<(&'static str, String)>);
+
+fn failure(row: &Row) -> Cells {
+    let effect = row.effect.clone();
+    let cells = vec![
+        ("users see", effect.users),
+        ("because", effect.because.unwrap_or_default()),
+        ("data", effect.data),
+        ("not stated", crate::text::some_of(&row.waits_for, 3)),
+    ];
+    (format!("If {}{}", row.condition(), if effect.is_tolerated { " (to be tolerated)" } else { "" }), cells)
+}
+
+fn table(page: &mut Page, heading: &str, rows: impl Iterator<Item = Cells>) {
+    for (place, (name, cells)) in rows.enumerate() {
+        if place == 0 {
+            page.say(0, heading);
+        }
+        page.say(2, &name);
+        for (label, text) in cells.into_iter().filter(|(_, text)| !text.is_empty()) {
+            page.labelled(&format!("  {label}"), &text.replace('`', ""), "");
+        }
+    }
+    page.gap();
+}

@@ -1,0 +1,57 @@
+//! Section 3: the table of failures and the open questions.
+
+use super::{Page, line, paragraphs, table};
+use crate::documents::decision::prose::sentence;
+use crate::documents::export::escape::{code, markdown};
+use crate::evaluation::assessment::failures::Row;
+use crate::evaluation::assessment::open_questions::open_questions;
+use crate::model::brief::OpenQuestion;
+use crate::model::brief::field_names::fields_in_words;
+use crate::order::Order;
+
+const ROWS: usize = 10;
+
+/// The main failures that are `wanted`. A long table keeps those with a risk, then the harmful ones.
+pub(in crate::documents::export) fn failures(p: &Page<'_>, wanted: impl Fn(&Row) -> bool) -> String {
+    let w = p.system();
+    let mut shown: Vec<(usize, &Row)> = p.design.failures().iter().filter(|row| wanted(row)).enumerate().collect();
+    let omitted = if shown.len() > ROWS + 1 { shown.len() - ROWS } else { 0 };
+    let has_risk =
+        |row: &Row| p.design.risks().iter().any(|risk| risk.harms_data_in(row) || risk.harms_users_in(row, w));
+    shown.order_by_cached_key(|(_, row)| (!has_risk(row), !row.effect.is_tolerated, !row.effect.is_harmful));
+    shown.truncate(shown.len() - omitted);
+    shown.order_by_key(|(place, _)| *place);
+    let rows = shown.iter().map(|(_, row)| {
+        // A risk has its own arithmetic.
+        let because =
+            row.effect.because.as_ref().filter(|_| !p.design.risks().iter().any(|risk| risk.harms_users_in(row, w)));
+        let because = because.map_or_else(String::new, |why| format!(". {}", p.cell(why)));
+        [
+            p.cell(&row.condition()),
+            p.marked(p.cell(&row.effect.users), |risk| risk.harms_users_in(row, w)) + &because,
+            p.marked(p.cell(&row.effect.data), |risk| risk.harms_data_in(row)),
+        ]
+    });
+    paragraphs([table(["If", "Users see", "Data"], rows), p.more(omitted, "row", "failures")])
+}
+
+/// The questions of the author, then the few that decide a result.
+pub(in crate::documents::export) fn questions(p: &Page<'_>) -> String {
+    let own = p.system().stated().open_question().iter().map(|question| of_author(p, question));
+    let calculated = open_questions(p.system(), &p.design.report.open, p.design.risks());
+    let all = own.chain(calculated.iter().map(|text| p.sentence(text))).filter(|text| !text.is_empty());
+    all.map(|text| format!("- {text}")).collect::<Vec<_>>().join("\n")
+}
+
+fn of_author(p: &Page<'_>, question: &OpenQuestion) -> String {
+    let about_field =
+        || Some(p.sentence(&format!("the author is unsure about {}", fields_in_words([&question.path.as_ref()?.id]))));
+    let details = [
+        question.default_used.as_deref().map(|value| format!("Assumed until then: {}", sentence(value))),
+        question.cost_if_wrong.as_deref().map(|cost| format!("At stake: {}", sentence(cost))),
+        question.asked_of.as_deref().map(|who| format!("Asked of {}.", markdown(who))),
+        question.due.map(|day| format!("Due on {day}.")),
+        question.blocks.as_ref().map(|phase| format!("The phase {} waits for it.", code(phase))),
+    ];
+    line(question.text.as_deref().map(sentence).or_else(about_field).into_iter().chain(details.into_iter().flatten()))
+}

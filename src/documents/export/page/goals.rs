@@ -1,0 +1,112 @@
+//! Section 1: the table of goals, the goals in the author's words, and the CAP stance.
+
+use super::{Page, line, paragraphs, table};
+use crate::documents::decision::prose::sentence;
+use crate::documents::export::escape::markdown;
+use crate::evaluation::assessment::risks::Risk;
+use crate::evaluation::assessment::tables::goals::{Goal, goals};
+use crate::evaluation::assessment::tables::partitions::stances;
+use crate::evaluation::promises::State;
+use crate::evaluation::rules::PromiseKind as Kind;
+use crate::model::brief::{GoalPriority, Stance};
+use crate::order::Order;
+use crate::text::join;
+
+const ROWS: usize = 20;
+const STANCES: usize = 5;
+
+fn all<'a>(p: &Page<'a>) -> Vec<Goal<'a>> {
+    goals(p.system(), p.design.figures, p.design.promises())
+}
+
+/// The table of the goals that are `wanted`. A long one keeps the broken goals.
+pub(in crate::documents::export) fn of(p: &Page<'_>, wanted: impl Fn(&Goal<'_>) -> bool) -> String {
+    let mut shown: Vec<(usize, Goal<'_>)> = all(p).into_iter().filter(wanted).enumerate().collect();
+    let omitted = shown.len().saturating_sub(ROWS);
+    shown.order_by_key(|(_, goal)| goal.state() != State::Broken);
+    shown.truncate(ROWS);
+    shown.order_by_key(|(place, _)| *place);
+    let rows = shown.iter().map(|(_, goal)| [goal.name.to_owned(), p.cell(&goal.target), result(p, goal)]);
+    paragraphs([table(["Goal", "Target", "Result"], rows), p.more(omitted, "goal", "promises")])
+}
+
+fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
+    let with_reason = |state: &str| {
+        if goal.reason.is_empty() { state.to_owned() } else { format!("{state}: {}", p.text(&goal.reason)) }
+    };
+    let capacities = if p.places("design") && !p.places("overload") {
+        "[these capacities](#capacity)"
+    } else {
+        "the calculated capacities"
+    };
+    let needs = if goal.needs_capacity { format!("Needs {capacities}") } else { String::new() };
+    let sentences = |state: &str| {
+        [state.to_owned(), p.cell(&goal.reason), needs.clone()]
+            .into_iter()
+            .filter(|text| !text.is_empty())
+            .collect::<Vec<_>>()
+            .join(". ")
+    };
+    match goal.state() {
+        State::Broken => {
+            let keys = goal.promises.iter().flat_map(|promise| &promise.findings);
+            let is_behind =
+                |risk: &Risk| risk.findings.iter().any(|f| keys.clone().any(|key| key.id() == (f.rule.id, &f.at[..])));
+            let risks = p.risks_named(is_behind).or_else(|| goal.promises[0].is_waived.then(|| "accepted".to_owned()));
+            // A risk has its own arithmetic; only the case that breaks a tolerated failure is news.
+            let state = if goal.name == "Survives" || risks.as_ref().is_none_or(|risks| risks == "accepted") {
+                with_reason("**Broken**")
+            } else {
+                "**Broken**".to_owned()
+            };
+            state + &risks.map_or_else(String::new, |risks| format!(" ({risks})"))
+        }
+        State::Kept => with_reason("Kept"),
+        State::Open | State::NotChecked if goal.kind() == Kind::Objective => sentences("Not measured"),
+        State::Open if goal.kind() == Kind::Invariant && goal.promises[0].at.kind == "dataset" => {
+            sentences("Not checked")
+        }
+        State::Open if goal.needs_capacity => sentences(""),
+        State::Open => with_reason("Open"),
+        State::NotChecked => with_reason("Not checked"),
+    }
+}
+
+/// The goals and the limits of scope that the author has written. As a block of its own, also the objectives.
+pub(in crate::documents::export) fn stated(p: &Page<'_>) -> String {
+    let w = p.system();
+    let mut goals: Vec<_> = w.stated().goal().values().collect();
+    goals.order_by_key(|goal| goal.priority.map_or(0, |priority| priority as u8));
+    let items = goals.iter().filter_map(|goal| {
+        let aim: Vec<String> = [&goal.measure, &goal.target].into_iter().flatten().map(|text| markdown(text)).collect();
+        let priority =
+            goal.priority.filter(|priority| *priority != GoalPriority::Must).map(|priority| priority.word().to_owned());
+        let details =
+            priority.into_iter().chain((!aim.is_empty()).then(|| aim.join(": "))).collect::<Vec<_>>().join("; ");
+        let text = goal.text.as_deref()?;
+        Some(if details.is_empty() {
+            sentence(text)
+        } else {
+            format!("{} ({details}).", markdown(text.trim_end_matches('.')))
+        })
+    });
+    let non_goals = w.head().stated().non_goals().iter().flatten().map(|text| sentence(text));
+    let excluded = w.failures().filter(|failure| *failure.stated().stance() == Some(Stance::OutOfScope));
+    let excluded: Vec<String> = excluded
+        .filter_map(|failure| Some(failure.stated().mode().as_ref()?.event(&|noun| format!("a {noun}"))))
+        .collect();
+    let excluded = (!excluded.is_empty()).then(|| format!("Tolerating {}.", join(excluded, "or")));
+    let labelled = |label: &str, text: String| if text.is_empty() { text } else { format!("**{label}.** {text}") };
+    let objectives = if p.places("goals") {
+        of(p, |goal| matches!(goal.kind(), Kind::Objective | Kind::Load))
+    } else {
+        String::new()
+    };
+    paragraphs([labelled("Goals", line(items)), labelled("Non-goals", line(non_goals.chain(excluded))), objectives])
+}
+
+pub(in crate::documents::export) fn cap_stance(p: &Page<'_>) -> String {
+    let all = stances(p.system());
+    let more = p.more(all.len().saturating_sub(STANCES), "store", "partition-handling");
+    line(all.iter().take(STANCES).map(|(_, text)| p.sentence(text)).chain([more]))
+}

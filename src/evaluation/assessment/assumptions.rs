@@ -1,0 +1,55 @@
+//! The assumptions behind the results that the brief does not state, in one list.
+
+use indexmap::IndexSet;
+
+use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::sizing::{ITEM_AS_REQUEST, Subject, sizing};
+use crate::text::listed;
+
+/// The most products that are named.
+const NAMED: usize = 5;
+
+pub(crate) fn assumptions(w: &System<'_>) -> Vec<String> {
+    let mut all = Vec::new();
+    let stores = w.datasets().filter(|d| d.replication().is_described()).filter_map(|d| *d.stated().product());
+    // A title such as "Amazon RDS, Multi-AZ" would read as two products in a list.
+    let mut products: IndexSet<String> = stores
+        .filter(|product| *product != StoreProduct::Other)
+        .map(|product| product.title().replace(',', ""))
+        .collect();
+    products.extend(w.calls().filter_map(|call| call.client()).map(|client| client.title.to_owned()));
+    products.extend(w.services().filter_map(|s| s.provider()).map(|provider| provider.title.to_owned()));
+    if !products.is_empty() {
+        all.push(format!("the defaults of {}", listed(products, NAMED)));
+    }
+    let has_load = w.workloads().any(|x| x.stated().rate_peak().is_some());
+    let is_unshared =
+        |call: CallView<'_>| call.stated().per_request().is_none() && call.stated().operations().is_none();
+    if has_load && w.calls().any(is_unshared) {
+        all.push("a request makes each call once, unless a share is stated".to_owned());
+    }
+    if w.calls()
+        .any(|call| call.attempts().stated() && call.client().is_none() && call.stated().hidden_retries().is_none())
+    {
+        all.push("no further retries inside client libraries".to_owned());
+    }
+    if w.calls().any(|call| call.broker().is_some()) {
+        all.push("senders wait for their broker".to_owned());
+    }
+    if w.written().as_filed().r#move.values().any(|own| own.apply_rate.is_some())
+        && w.workloads().any(|x| x.stated().rate_avg().is_some())
+    {
+        all.push("a move catches up against the mean rate of writes".to_owned());
+    }
+    if sizing(w).rows.iter().flat_map(|row| &row.remarks).any(|remark| remark == ITEM_AS_REQUEST) {
+        all.push("a stored item is as large as a request".to_owned());
+    }
+    if sizing(w).rows.iter().any(|row| matches!(row.subject, Subject::Each(_) | Subject::Busiest(_))) {
+        let has_hot_key = w.workloads().any(|x| x.stated().skew().is_some());
+        all.push(
+            if has_hot_key { "apart from the stated skew, load spreads evenly" } else { "load spreads evenly" }
+                .to_owned(),
+        );
+    }
+    all
+}

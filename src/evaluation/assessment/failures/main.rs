@@ -1,0 +1,124 @@
+//! The failures that a reviewer asks about: stores, providers, sites, harmed data and the first loss of a quorum.
+
+use super::cases::{self, Case, Kind};
+use super::{Row, judged, merged, peak};
+use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::served::Model;
+use crate::order::Order;
+
+/// The most cases that are calculated; each takes a walk through the whole system.
+const MOST_CASES: usize = 150;
+
+/// Whether a case can be of interest, before its effect is known.
+fn is_candidate(w: &System<'_>, case: &Case) -> bool {
+    let Some(part) = case.part else { return case.kind != Kind::ZoneCut || case.is_tolerated };
+    // Without requests or messages that reach it, nothing is known about its loss.
+    let reaches = |x: WorkloadView<'_>| {
+        w.network().parts.iter().enumerate().any(|(place, at)| at.id == part.id && Model::of(w).reaches(&x.at, place))
+    };
+    if w.workloads().next().is_some() && !w.workloads().any(reaches) && case.kind != Kind::Machine {
+        return false;
+    }
+    let Some(s) = w.service(part.name()).filter(|s| s.at == part && !s.is_external()) else {
+        return case.is_tolerated || case.kind != Kind::Down || part.kind != "queue";
+    };
+    match case.kind {
+        Kind::Instance => {
+            *s.stated().replicas() == Some(1) || w.queues().any(|q| q.worker().is_some_and(|own| own.at == part))
+        }
+        // Its callers may do without it.
+        _ => {
+            case.is_tolerated
+                || case.kind == Kind::Down && w.calls_to(s.id).any(|call| call.is_awaited() && call.is_optional())
+        }
+    }
+}
+
+/// Whether some caller of a part has no stated timeout.
+fn is_untimed(w: &System<'_>, case: &Case) -> bool {
+    let network = w.network();
+    let mut edges = network.edges.iter().filter(|edge| Some(network.parts[edge.to]) == case.part);
+    case.kind == Kind::Hangs
+        && edges.any(|edge| edge.call.and_then(|call| w.call_at(call)).is_none_or(|call| call.timeout().absent()))
+}
+
+fn has_more_nodes_than_replicas(d: &DatasetView<'_>) -> bool {
+    let (p, r) = (d.partitioning().stated(), d.replication());
+    let is_led = r.scheme().value.is_some_and(Scheme::has_leader);
+    is_led && *p.shards() > Some(1) && p.nodes().is_none_or(|nodes| Some(nodes) > r.n().value)
+}
+
+/// Whether a row says more than its condition does.
+fn is_informative(w: &System<'_>, row: &Row, case: &Case) -> bool {
+    let is_provider = case.part.is_some_and(|part| part.kind == "service");
+    match case.kind {
+        _ if row.is_unknown && !row.has_backlog && row.harms.is_empty() => false,
+        // The usual setup of a product says nothing about this store.
+        Kind::Machine
+            if case.part.and_then(|part| w.dataset(part.name())).is_some_and(|d| !d.replication().is_described()) =>
+        {
+            false
+        }
+        // Its customers never see the machines of a provider.
+        Kind::Machine
+            if row.pause_ms.is_none()
+                && !row.effect.is_harmful
+                && case.part.and_then(|part| w.dataset(part.name())).is_some_and(|d| d.is_opaque()) =>
+        {
+            false
+        }
+        // The two machines would have to hold the same shard.
+        Kind::TwoMachines
+            if case.part.and_then(|part| w.dataset(part.name())).is_some_and(|d| has_more_nodes_than_replicas(&d)) =>
+        {
+            false
+        }
+        Kind::Instance | Kind::TwoMachines => row.effect.is_harmful,
+        Kind::Down => case.is_tolerated || is_provider || row.serves_some,
+        // Without a timeout or a number of threads, all that is known is that callers wait.
+        Kind::Hangs => !is_untimed(w, case) || row.effect.because.is_some(),
+        _ => true,
+    }
+}
+
+/// The rows in the order of their cause: machines, dependencies, places, and last those that are no goal.
+pub(crate) fn main_rows(w: &System<'_>) -> Vec<Row> {
+    let all = cases::all(w);
+    let mut chosen: Vec<Case> = all.iter().filter(|case| is_candidate(w, case)).cloned().collect();
+    chosen.order_by_key(|case| case.part.is_some());
+    chosen.truncate(MOST_CASES);
+    let has_goals = w.failures().any(|failure| failure.is_tolerated());
+    let is_no_goal = |case: &Case| {
+        has_goals && !case.is_tolerated && matches!(case.kind, Kind::TwoMachines | Kind::Zone | Kind::Region)
+    };
+    let mut rows = Vec::new();
+    for (mut row, case) in judged(w, &chosen).into_iter().zip(&chosen) {
+        if is_informative(w, &row, case) {
+            row.effect.is_tolerated = !is_no_goal(case);
+            // When all fails, one cause among many would mislead.
+            row.effect.because.take_if(|_| case.kind == Kind::Region && !row.serves_some);
+            rows.push((row, case));
+        }
+    }
+    let remark = |case: &Case| match case.kind {
+        _ if is_no_goal(case) => " (not a goal)",
+        Kind::Hangs if is_untimed(w, case) => " (no timeout is stated)",
+        Kind::RegionCut => " from the other regions",
+        Kind::ZoneCut => " from the other zones",
+        _ => "",
+    };
+    let mut rows = merged(rows, &all, &remark);
+    let first_kind = |row: &Row| row.causes.iter().map(|(kind, _)| *kind as u8).min();
+    rows.order_by_key(|row| {
+        (!row.effect.is_tolerated, first_kind(row), row.effect.because.is_none(), row.pause_ms.is_none())
+    });
+    // The zones differ in little, so the worst one stands for those without a cause of their own.
+    let mut has_zone = false;
+    rows.retain(|row| {
+        let is_zone = row.causes.iter().all(|(kind, _)| *kind == Kind::Zone) && row.effect.is_tolerated;
+        !is_zone || !std::mem::replace(&mut has_zone, true) || row.effect.is_harmful && row.effect.because.is_some()
+    });
+    // One failure beyond the goals shows where they end.
+    rows.truncate(rows.iter().filter(|row| row.effect.is_tolerated).count() + 1);
+    peak(w).into_iter().chain(rows).collect()
+}

@@ -1,0 +1,208 @@
+//! The few answers that can change the result most, each as a question with the value that decides it.
+
+use super::risks::Risk;
+use super::tables::calls::{CallRow, calls};
+use super::tables::{NOT_STATED, error_budget};
+use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::sizing::{Resource, Row, Subject, Verdict, Weight, sizing};
+use crate::evaluation::rules::wording::question_for;
+use crate::evaluation::rules::{Concern, Finding, Grade, Listed, PromiseKind, Topic, by_rule};
+use crate::model::system::Certainty;
+use crate::model::system::callees::EdgeKind;
+
+const MOST: usize = 5;
+/// From this size of a node on, compression decides whether a design is affordable.
+const LARGE_BYTES: f64 = 10e12;
+
+/// Each question ends without a full stop. Those about data come first.
+pub(crate) fn open_questions(w: &System<'_>, findings: &[Finding], risks: &[Risk]) -> Vec<String> {
+    let is_asked = |finding: &&Finding| finding.grade() == Grade::Open && is_worth_asking(w, finding, risks);
+    let (of_data, others): (Vec<_>, Vec<_>) =
+        by_rule(findings.iter().filter(is_asked)).into_iter().partition(|group| group[0].rule.concern == Concern::Data);
+    let of_rule = |group: &Vec<&Finding>| question_for(group, w);
+    let mut all = Vec::from_iter(hot_partition(w, risks));
+    all.extend(of_data.iter().filter_map(of_rule));
+    all.extend([shortage(w), repeated_write(w, risks), pause(w), webhook(w), moving_traffic(w)].into_iter().flatten());
+    all.extend(others.iter().filter_map(of_rule));
+    all.extend([restore(w), repair(w), compression(w), poison(w)].into_iter().flatten());
+    all.truncate(MOST);
+    all
+}
+
+/// A risk or a question of the author needs no twin.
+fn is_worth_asking(w: &System<'_>, finding: &Finding, risks: &[Risk]) -> bool {
+    let fields = finding.waits_for();
+    let is_of_author = |field: &FieldRef| {
+        w.stated().open_question().iter().any(|own| own.path.as_ref().is_some_and(|path| field.reads(path)))
+    };
+    let is_in_risk = finding.rule.topic.is_simulated()
+        && finding.at.iter().any(|at| risks.iter().any(|risk| risk.concerns(at, |own| own.rule.topic.is_simulated())));
+    finding.certainty() != Certainty::Product && !is_in_risk && !fields.iter().any(is_of_author)
+}
+
+fn hot_partition(w: &System<'_>, risks: &[Risk]) -> Option<String> {
+    let rows = &sizing(w).rows;
+    let hot = rows.iter().find(|row| row.resource == Resource::Partition && row.is_risk)?;
+    let number = 1 + risks
+        .iter()
+        .position(|risk| risk.concerns(&hot.at, |finding| finding.rule.topic == Topic::Partitioning))?;
+    let consumer = w.queue(hot.name()).and_then(|q| q.worker());
+    let busiest =
+        consumer.and_then(|s| rows.iter().find(|row| row.at == s.at && matches!(row.subject, Subject::Busiest(_))));
+    let (unit, row) = busiest.map_or(("partition", hot), |row| ("instance", row));
+    // A shard has one row for its reads and one for its writes.
+    let alike = rows.iter().filter(|other| {
+        (other.at, other.resource) == (row.at, row.resource) && (busiest.is_none() || other.subject == row.subject)
+    });
+    let load = row.measure.show(row.measure.at_least(alike.filter_map(|other| other.need).sum()));
+    Some(format!("Can one {unit} of {} handle {load}? If so, risk {number} does no harm", row.name()))
+}
+
+/// A stated supply that falls short in a case which the brief does not promise to tolerate, such as an empty cache.
+fn shortage(w: &System<'_>) -> Option<String> {
+    let is_short = |row: &&Row| {
+        row.weight == Weight::Advice && row.verdict() == Verdict::Short && row.resource == Resource::Requests
+    };
+    let row = sizing(w).rows.iter().find(is_short)?;
+    Some(format!(
+        "Does {} have to survive this? {}, and it handles {}",
+        row.name(),
+        crate::text::capital(&row.because),
+        row.cells()[2]
+    ))
+}
+
+/// A write with several attempts that is not known to be safe, where no risk says so yet.
+fn repeated_write(w: &System<'_>, risks: &[Risk]) -> Option<String> {
+    let is_told = |at: &FieldRef| {
+        risks.iter().any(|risk| risk.concerns(at, |finding| finding.rule.breaks.contains(&PromiseKind::Once)))
+    };
+    let is_doubtful =
+        |row: &CallRow| matches!(&*row.is_safe, "no" | NOT_STATED) && row.remark.is_empty() && !is_told(&row.at);
+    let writes = w
+        .workloads()
+        .any(|x| x.stated().mix().as_ref().is_none_or(|mix| mix.read.is_none_or(|reads| reads.get() < 1.0)));
+    let is_covered = |row: &CallRow| {
+        w.queues().any(|q| {
+            q.worker().is_some_and(|s| s.at == row.from) && q.idempotency_mode().value != Some(IdempotencyMode::None)
+        })
+    };
+    let retries = |row: &CallRow| {
+        w.call(row.at.name()).is_some_and(|call| {
+            call.callee().is_some_and(|callee| !callee.is_external())
+                && !call.retry_on().stated()
+                && call.stated_retries().is_some()
+        })
+    };
+    let rows: Vec<CallRow> =
+        calls(w).into_iter().filter(|row| writes && is_doubtful(row) && retries(row) && !is_covered(row)).collect();
+    if let Some(row) = rows.iter().find(|row| row.is_safe == "no") {
+        return Some(format!(
+            "Does {} retry after a timeout? It is not safe to repeat, so each retry could take effect again",
+            row.at.name()
+        ));
+    }
+    let names = crate::text::listed(rows.iter().map(|row| row.at.name()), 3);
+    (!rows.is_empty()).then(|| {
+        format!("Are the writes over {names} safe to repeat? Otherwise each retry after a timeout takes effect again")
+    })
+}
+
+/// The pause of a move, unless its length is stated.
+fn pause(w: &System<'_>) -> Option<String> {
+    let (id, _) = w
+        .written()
+        .as_filed()
+        .phase
+        .iter()
+        .find(|(_, phase)| phase.kind == Some(PhaseKind::PauseWrites) && phase.bake.is_none())?;
+    let budget = error_budget(w).map_or_else(String::new, |(allowed, window)| {
+        format!(", and the error budget is {}", show_ms(allowed * window))
+    });
+    Some(format!(
+        "How long do writes pause from the phase {id} until the switch? All of them fail or wait meanwhile{budget}"
+    ))
+}
+
+fn webhook(w: &System<'_>) -> Option<String> {
+    let call = w.calls().find(|call| call.kind() == EdgeKind::Webhook && !call.idempotency_mode().stated())?;
+    let sender = call.caller()?;
+    let known = sender.provider().map_or_else(String::new, |provider| format!(" {} does both", provider.title));
+    Some(format!("Is the webhook of {} safe to receive twice, and out of order?{known}", sender.id))
+}
+
+/// The time in which traffic has to leave a lost region.
+fn moving_traffic(w: &System<'_>) -> Option<String> {
+    let is_steered = w.stated().topology().as_ref().is_some_and(|topology| topology.traffic_steering.is_some());
+    w.failures().find(|failure| {
+        failure.is_tolerated() && *failure.stated().mode() == Some(FailureMode::RegionLoss) && !is_steered
+    })?;
+    let (allowed, window) = error_budget(w)?;
+    let x = w.workloads().next()?;
+    let entry = w.service(x.stated().entry_service().as_ref()?).filter(|s| s.placement().stated())?;
+    let zones = entry.zones(&mut Provenance::new())?;
+    let regions = zones.iter().map(|zone| region_of(zone)).collect::<indexmap::IndexSet<_>>().len();
+    let stated =
+        x.stated().client_regions().as_ref().and_then(|all| all.0.values().map(|share| share.get()).reduce(f64::max));
+    let has_standby = entry.stated().sites().iter().flatten().any(|site| site.standby == Some(true));
+    let lost = if has_standby { 1.0 } else { stated.unwrap_or(1.0 / regions as f64) };
+    (regions > 1).then(|| {
+        format!(
+            "How long does traffic take to leave a failed region? A move of {} uses up the error budget",
+            show_ms(allowed * window / lost)
+        )
+    })
+}
+
+fn restore(w: &System<'_>) -> Option<String> {
+    let row = sizing(w).rows.iter().find(|row| row.doubt.is_some_and(|field| field.field == "backup.restore_time"))?;
+    let d = w.dataset(row.name())?;
+    let (size, rto) = ((*d.stated().size())?, *d.stated().rto().as_ref()?.value()?);
+    Some(format!(
+        "How long does a restore of {} take ({size})? Replicas do not undo a bad delete, and the RTO is {rto}",
+        d.id
+    ))
+}
+
+fn repair(w: &System<'_>) -> Option<String> {
+    let of = |d: DatasetView<'_>| {
+        let (r, grace) = (d.replication(), d.replication().tombstone_grace());
+        let is_open =
+            grace.stated() && !r.anti_entropy_interval().stated() && r.is_described() && r.n().value > Some(1);
+        let grace = grace.value.filter(|_| is_open)?;
+        Some(format!(
+            "Does a repair of {} finish within {grace}, the life of a tombstone? Otherwise deleted rows can return",
+            d.id
+        ))
+    };
+    w.datasets().find_map(of)
+}
+
+fn compression(w: &System<'_>) -> Option<String> {
+    // A stated size is that on disk.
+    let is_calculated = |name: &str| w.dataset(name).is_some_and(|d| d.stated().size().is_none());
+    let disks = sizing(w)
+        .rows
+        .iter()
+        .filter(|row| row.resource == Resource::Disk && row.has.is_none() && is_calculated(row.name()));
+    let (bytes, row) = disks.filter_map(|row| Some((row.need?, row))).max_by(|a, b| a.0.total_cmp(&b.0))?;
+    (bytes >= LARGE_BYTES).then(|| {
+        let holder = if row.subject == Subject::Plain("data") { "it still takes" } else { "each node still holds" };
+        format!(
+            "How well does the data of {} compress? At 10 to 1, {holder} {}",
+            row.name(),
+            row.measure.show(bytes / 10.0)
+        )
+    })
+}
+
+fn poison(w: &System<'_>) -> Option<String> {
+    let is_open = |q: &QueueView<'_>| {
+        q.is_log() && q.worker().is_some() && q.stated().dlq().is_none() && q.stated().max_receives().is_none()
+    };
+    let q = w.queues().find(|q| is_open(q) && q.delivery().value == Some(Delivery::AtLeastOnce))?;
+    Some(format!(
+        "Where does a message of {} go that always fails? Without a dead-letter queue, it blocks its partition",
+        q.id
+    ))
+}

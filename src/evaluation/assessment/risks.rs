@@ -1,0 +1,205 @@
+//! Risks: the errors and warnings of a design, each with the fix to recommend. Findings that one fix removes are one risk.
+
+use super::failures::{Harm, Kind, Row};
+use crate::evaluation::rules::wording::{deepest_call, name_of};
+use crate::evaluation::rules::{
+    Concern, Finding, FindingSummaries, Fix, Listed, PromiseKind, Topic, Touches, Trial, VIOLATED, by_rule,
+};
+use crate::model::brief::{Brief, Date, Edit, OptionVerdict};
+use crate::model::system::{FieldRef, System};
+
+/// A rule with more findings than this gives one risk for all of them.
+const APART: usize = 3;
+
+#[derive(Debug, Clone)]
+pub(crate) struct Risk {
+    /// Never empty. The first one gives the risk its words.
+    pub findings: Vec<Finding>,
+    pub fix: Option<Fix>,
+}
+
+impl Risk {
+    pub fn lead(&self) -> &Finding {
+        &self.findings[0]
+    }
+
+    pub fn headline(&self, w: &System<'_>) -> String {
+        let lead = self.lead();
+        // The message of a violated invariant is a headline by itself.
+        if lead.rule == &VIOLATED { lead.text.clone() } else { lead.rule.headline_for(&lead.at, w) }
+    }
+
+    /// The harm with its arithmetic, without a name in front that the headline has already.
+    pub fn consequence(&self, w: &System<'_>) -> &str {
+        let (lead, headline) = (self.lead(), self.headline(w));
+        if headline == lead.text {
+            return "";
+        }
+        let name = lead.at.first().and_then(name_of).filter(|name| headline.split(' ').any(|word| word == name));
+        name.and_then(|name| lead.text.strip_prefix(&format!("{name}: "))).unwrap_or(&lead.text)
+    }
+
+    /// The other entities that the rule of its first finding reports.
+    pub fn elsewhere(&self) -> indexmap::IndexSet<String> {
+        let (lead, others) = (self.lead(), &self.findings[1..]);
+        let alike = others.iter().filter(|finding| finding.rule == lead.rule);
+        // Paths of calls often share their beginning.
+        let place = |finding: &Finding| {
+            name_of(finding.at.iter().find(|at| !lead.at.contains(at) && at.kind == lead.at[0].kind)?)
+        };
+        alike.filter_map(place).collect()
+    }
+
+    /// The headlines of the findings of other rules that its fix removes too.
+    pub fn further_harms(&self, w: &System<'_>) -> indexmap::IndexSet<String> {
+        let others = self.findings.iter().filter(|finding| finding.rule != self.lead().rule);
+        others
+            .map(|finding| finding.rule.headline_for(&finding.at, w))
+            .filter(|text| *text != self.headline(w))
+            .collect()
+    }
+
+    /// Whether one of its findings is about an entity, or about an operation of it, and is `wanted`.
+    pub fn concerns(&self, entity: &FieldRef, wanted: impl Fn(&Finding) -> bool) -> bool {
+        let is_entity = |at: &FieldRef| (at.kind, at.id) == (entity.kind, entity.id);
+        self.findings.iter().any(|finding| wanted(finding) && finding.at.iter().any(is_entity))
+    }
+
+    /// Whether a row of the table of failures shows its harm to data.
+    pub fn harms_data_in(&self, row: &Row) -> bool {
+        let repeats = |finding: &Finding| finding.rule.breaks.contains(&PromiseKind::Once);
+        let loses = |finding: &Finding| {
+            let is_of_place = matches!(finding.rule.topic, Topic::LostMachine | Topic::LostPlace);
+            is_of_place || finding.rule.breaks.contains(&PromiseKind::NoLoss)
+        };
+        row.effect.is_tolerated
+            && row.harms.iter().any(|harm| match harm {
+                Harm::Lost(at) => self.concerns(at, loses),
+                Harm::Twice(at) => self.concerns(at, repeats),
+            })
+    }
+
+    /// Whether such a row shows its harm to requests: a dependency hangs, or a store loses a machine.
+    pub fn harms_users_in(&self, row: &Row, w: &System<'_>) -> bool {
+        let ends_at = |finding: &Finding, part: &FieldRef| {
+            let call = deepest_call(&finding.at, w);
+            let is_of_wait =
+                matches!(finding.rule.topic, Topic::MultipliedRetries | Topic::RetryLoad | Topic::LongWait);
+            is_of_wait && call.and_then(|call| call.callee()).is_some_and(|callee| callee.at.id == part.id)
+        };
+        row.causes.iter().any(|cause| match cause {
+            (Kind::Hangs, Some(part)) => self.findings.iter().any(|finding| ends_at(finding, part)),
+            (Kind::Machine, Some(part)) => {
+                row.effect.is_harmful
+                    && self.concerns(part, |finding| {
+                        finding.rule.concern == Concern::Outage && !finding.rule.breaks.is_empty()
+                    })
+            }
+            _ => false,
+        })
+    }
+}
+
+/// Each trial checks the whole brief, so a large one gets few; the fixes of its other risks are those of their rules.
+fn most_trials(brief: &Brief) -> usize {
+    (600 / (brief.call.len() + brief.service.len() + 50)).min(8)
+}
+
+/// Whether the author has rejected an option that a fix contains.
+fn is_rejected(brief: &Brief, fix: &Fix) -> bool {
+    let rejected = brief.option.iter().filter(|option| option.verdict == Some(OptionVerdict::Rejected));
+    let mut changes = rejected.filter_map(|option| Some(option.set.as_ref()?.edits()));
+    changes.any(|edits| !edits.is_empty() && edits.iter().all(|edit| fix.edits.contains(edit)))
+}
+
+/// Whether a fix turns off the last retries of a path, where those of the earlier risks keep them.
+fn ends_all_retries(risks: &[Risk], place: usize, fix: &Fix) -> bool {
+    let earlier = || risks[..place].iter().filter_map(|risk| risk.fix.as_ref()).flat_map(|fix| &fix.edits);
+    let is_off = |at: &FieldRef, edit: &Edit| *edit == Edit::set(at.field("attempts").to_string(), 1);
+    let mut paths = risks.iter().map(Risk::lead).filter(|finding| finding.rule.topic == Topic::MultipliedRetries);
+    paths.any(|path| {
+        let is_kept = |at: &&FieldRef| !earlier().any(|edit| is_off(at, edit));
+        let kept: Vec<&FieldRef> = path.at.iter().filter(is_kept).collect();
+        kept.len() < path.at.len()
+            && !kept.is_empty()
+            && kept.iter().all(|at| fix.edits.iter().any(|edit| is_off(at, edit)))
+    })
+}
+
+/// The risks among some findings, in the order of those. `all` holds every finding of the brief.
+pub(crate) fn risks<'f>(
+    brief: &Brief,
+    findings: impl IntoIterator<Item = &'f Finding>,
+    all: &FindingSummaries,
+    today: Option<Date>,
+) -> Vec<Risk> {
+    let mut risks = Vec::new();
+    for group in by_rule(findings.into_iter().filter(|finding| finding.grade().is_proven())) {
+        let size = if group.len() > APART { group.len() } else { 1 };
+        let risk = |alike: &[&Finding]| Risk { findings: alike.iter().copied().cloned().collect(), fix: None };
+        risks.extend(group.chunks(size).map(risk));
+    }
+    let (trial, mut place) = (Trial::new(brief, all, today), 0);
+    while place < risks.len() {
+        let mut lead = risks[place].lead().clone();
+        lead.fixes.retain(|fix| !is_rejected(brief, fix));
+        if lead.fixes.iter().any(|fix| !ends_all_retries(&risks, place, fix)) {
+            lead.fixes.retain(|fix| !ends_all_retries(&risks, place, fix));
+        }
+        // The worst risk is always tried.
+        let is_tried = place <= most_trials(brief);
+        risks[place].fix = if is_tried { trial.recommended(&lead) } else { lead.fixes.first().cloned() };
+        if !is_tried || !absorb(&mut risks, place, &trial) {
+            place += 1;
+        }
+    }
+    merge_twins(&mut risks);
+    risks
+}
+
+/// Findings of one rule whose fixes have the same words are one risk, and its fix has the edits of all.
+fn merge_twins(risks: &mut Vec<Risk>) {
+    risks.dedup_by(|later, first| {
+        let fixes = first.fix.as_mut().zip(later.fix.as_mut()).filter(|(a, b)| a.text == b.text);
+        let Some((own, other)) =
+            fixes.filter(|_| first.findings[0].rule == later.findings[0].rule && first.findings[0].story().is_none())
+        else {
+            return false;
+        };
+        own.edits.append(&mut other.edits);
+        first.findings.append(&mut later.findings);
+        true
+    });
+}
+
+/// Merges the risks that the fix of one removes. Returns whether that risk went into an earlier one.
+fn absorb(risks: &mut Vec<Risk>, place: usize, trial: &Trial<'_>) -> bool {
+    let Some(fix) = risks[place].fix.clone().filter(|fix| !fix.edits.is_empty() && fix.touches != Touches::Promise)
+    else {
+        return false;
+    };
+    // An earlier risk that has a repair keeps it.
+    let lacks_repair = |risk: &Risk| risk.fix.as_ref().is_none_or(|fix| fix.edits.is_empty());
+    let candidates: Vec<usize> =
+        (0..risks.len()).filter(|other| *other > place || *other < place && lacks_repair(&risks[*other])).collect();
+    if candidates.is_empty() {
+        return false;
+    }
+    let findings: Vec<&Finding> = candidates.iter().flat_map(|other| &risks[*other].findings).collect();
+    let mut answers = trial.removes(risks[place].lead(), &fix.edits, &findings).into_iter();
+    let mut removed = Vec::new();
+    for other in candidates {
+        let stay = answers.by_ref().take(risks[other].findings.len()).filter(|is_removed| !is_removed).count();
+        removed.extend((stay == 0).then_some(other));
+    }
+    let first = removed.first().copied().filter(|other| *other < place).unwrap_or(place);
+    removed.retain(|other| *other > place);
+    removed.extend((first < place).then_some(place));
+    removed.sort_unstable();
+    for (gone, other) in removed.into_iter().enumerate() {
+        let merged = risks.remove(other - gone);
+        risks[first].findings.extend(merged.findings);
+    }
+    risks[first].fix = Some(fix);
+    first < place
+}

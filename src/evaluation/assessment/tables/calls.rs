@@ -1,0 +1,268 @@
+//! The table of calls: the load of each, its timeout and attempts, the retry amplification, and whether a repeat is safe.
+
+use super::NOT_STATED;
+use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::served::Model;
+use crate::formulas::retry::product::Product;
+use crate::model::system::callees::EdgeKind;
+use crate::model::system::network::Edge;
+use crate::text::number::per_s;
+
+#[derive(Debug)]
+pub(crate) struct CallRow {
+    /// The call, or the queue that delivers.
+    pub at: FieldRef,
+    pub from: FieldRef,
+    pub to: FieldRef,
+    /// "webhook", "message", "optional" or nothing.
+    pub remark: &'static str,
+    pub peak: String,
+    pub timeout: String,
+    pub attempts: String,
+    pub amplification: String,
+    pub is_safe: String,
+}
+
+/// The retries above a part, as far as they are stated.
+#[derive(Debug, Clone, Default)]
+struct Above {
+    /// The attempts of each layer on the path that multiplies most.
+    factors: Vec<u32>,
+    /// The peak rate, and the same when every attempt fails: without and with the retry budgets.
+    rates: [f64; 3],
+    /// Whether a queue delivers its work again.
+    is_redelivered: bool,
+}
+
+fn product(factors: &[u32]) -> f64 {
+    factors.iter().map(|factor| f64::from(*factor)).product()
+}
+
+/// In the order in which requests reach them.
+pub(crate) fn calls(w: &System<'_>) -> Vec<CallRow> {
+    let network = w.network();
+    let (mut above, mut rows) = (vec![Above::default(); network.parts.len()], Vec::new());
+    // The parts of a cycle are in no order.
+    let parts: indexmap::IndexSet<usize> = network.order.iter().copied().chain(0..network.parts.len()).collect();
+    for place in parts.into_iter().flat_map(|part| network.leaving(part)) {
+        let edge = network.edges[place];
+        let (from, to) = (network.parts[edge.from], network.parts[edge.to]);
+        match edge.call.and_then(|call| w.call_at(call)) {
+            Some(_) if edge.kind == EdgeKind::Webhook => {}
+            Some(call) => {
+                let here = through(&call, &above[edge.from]);
+                rows.push(of_call(&call, place, &here));
+                if to.kind != "queue" {
+                    above[edge.to].add(here);
+                }
+            }
+            None => {
+                let Some(q) = w.queue(from.name()).filter(|q| q.at == from) else { continue };
+                above[edge.to].is_redelivered |= q.delivery().value == Some(Delivery::AtLeastOnce);
+                rows.push(delivery(&q, to));
+            }
+        }
+    }
+    // A column of ones says nothing.
+    if rows.iter().all(|row| matches!(&*row.amplification, "" | "1x")) {
+        for row in &mut rows {
+            row.amplification.clear();
+        }
+    }
+    let webhooks = w.calls().filter(|call| call.kind() == EdgeKind::Webhook);
+    rows.extend(webhooks.filter_map(|call| Some(webhook(&call, call.caller()?.at, call.callee()?.at))));
+    rows
+}
+
+impl Above {
+    fn add(&mut self, other: Self) {
+        if product(&other.factors) > product(&self.factors) {
+            self.factors = other.factors;
+        }
+        self.rates = [0, 1, 2].map(|place| self.rates[place] + other.rates[place]);
+        self.is_redelivered |= other.is_redelivered;
+    }
+}
+
+/// The peak rate of a call, unless it depends on the default rate of a workload.
+fn peak(call: &CallView<'_>) -> Option<f64> {
+    let is_rated = |x: WorkloadView<'_>| x.stated().rate_peak().is_some();
+    call.admitted_peak().filter(|rate| *rate > 0.0 && call.system().workloads().all(is_rated))
+}
+
+/// Whether its client retries until a time is up, and not a number of times.
+fn retries_by_time(call: &CallView<'_>) -> bool {
+    let by_time = |client: &Product| client.defaults.attempts.is_none() && client.defaults.deadline_ms.is_some();
+    call.attempts().origin != Origin::Stated && call.client().is_some_and(by_time)
+}
+
+/// The retries that reach the callee of a call.
+fn through(call: &CallView<'_>, caller: &Above) -> Above {
+    let (retry, rate) = (call.retry(), peak(call).unwrap_or(0.0));
+    let is_counted = call.attempts().stated() && !retries_by_time(call);
+    let (most, budgeted) = if is_counted { (retry.requests, retry.within_budget()) } else { (1, 1.0) };
+    let inherited = |place: usize| if caller.rates[0] > 0.0 { caller.rates[place] / caller.rates[0] } else { 1.0 };
+    Above {
+        factors: caller.factors.iter().copied().chain((most > 1).then_some(most)).collect(),
+        rates: [rate, rate * inherited(1) * f64::from(most), rate * inherited(2) * budgeted],
+        is_redelivered: caller.is_redelivered,
+    }
+}
+
+fn by_default<T>(known: &Known<T>) -> &'static str {
+    if known.origin == Origin::Stated { "" } else { " (default)" }
+}
+
+fn of_call(call: &CallView<'_>, place: usize, here: &Above) -> CallRow {
+    let network = call.system().network();
+    let Edge { from, to, kind, .. } = network.edges[place];
+    let is_waiting = kind == EdgeKind::Waits;
+    let batch =
+        call.stated().batch().filter(|size| *size > 1).map_or_else(String::new, |size| format!(", batches of {size}"));
+    let is_behind_cache =
+        call.admitted().is_some_and(|load| load.trace.deciding().iter().any(|input| input.at.kind == "cache"));
+    let bound =
+        if is_behind_cache || call.callee().is_some_and(|callee| callee.load_is_upper_bound()) { "up to " } else { "" };
+    CallRow {
+        at: call.at,
+        from: network.parts[from],
+        to: network.parts[to],
+        remark: match () {
+            () if !is_waiting => "message",
+            () if call.is_optional() && call.is_awaited() => "optional",
+            () => "",
+        },
+        peak: peak(call).map_or_else(String::new, |rate| format!("{bound}{}{batch}", per_s(rate))),
+        timeout: timeout(call).unwrap_or_else(|| if is_waiting { NOT_STATED.to_owned() } else { String::new() }),
+        attempts: attempts(call),
+        amplification: amplification(call, here),
+        is_safe: is_safe(call, place, here).to_owned(),
+    }
+}
+
+fn timeout(call: &CallView<'_>) -> Option<String> {
+    let (timeout, deadline) = (call.timeout(), call.deadline_value());
+    let is_fixed = deadline.stated() && call.deadline_source().value == Some(DeadlineSource::Fixed);
+    let total = deadline
+        .value
+        .filter(|_| is_fixed)
+        .map(|limit| format!("{} in all{}", show_ms(limit.get()), by_default(&deadline)));
+    let each = timeout.value.filter(|_| timeout.stated() && !retries_by_time(call)).map(|limit| match limit {
+        Or::A(limit) if timeout.origin == Origin::Stated => limit.to_string(),
+        Or::A(limit) => format!("{} (default)", show_ms(limit.get())),
+        Or::B(_) => "none".to_owned(),
+    });
+    let inherited =
+        (call.deadline_source().value == Some(DeadlineSource::Inherit)).then(|| "the rest of the deadline".to_owned());
+    match (each, total) {
+        (Some(each), Some(total)) => Some(format!("{each}; {total}")),
+        (each, total) => each.or(total).or(inherited),
+    }
+}
+
+fn attempts(call: &CallView<'_>) -> String {
+    let (known, retry) = (call.attempts(), call.retry());
+    let mut text = match () {
+        () if retries_by_time(call) => return "until the timeout".to_owned(),
+        () if !known.stated() => return NOT_STATED.to_owned(),
+        () => format!("{}{}", retry.attempts, by_default(&known)),
+    };
+    text.extend((retry.behind > 1).then(|| format!(", each {} times by a proxy", retry.behind)));
+    text.extend(call.stated().hedge().as_ref().map(|_| ", hedged"));
+    let budget = retry.budget.filter(|share| *share > 0.0 && retry.attempts > 1);
+    text.extend(budget.map(|share| format!(", budget {}", crate::text::number::percent(share))));
+    text.extend(call.breaker_kind().value.filter(|kind| *kind != BreakerKind::None).map(|_| ", breaker"));
+    text
+}
+
+/// "3 x 2 = 6x, 120000/s".
+fn amplification(call: &CallView<'_>, here: &Above) -> String {
+    let times = show_short(product(&here.factors));
+    let mut text = match &here.factors[..] {
+        [] if call.attempts().stated() && !retries_by_time(call) => return "1x".to_owned(),
+        [] => return String::new(),
+        [_] if call.stated_retries().is_none() => format!("{times}x by its callers"),
+        [_] => format!("{times}x"),
+        several => format!("{} = {times}x", several.iter().map(u32::to_string).collect::<Vec<_>>().join(" x ")),
+    };
+    let [rate, worst, budgeted] = here.rates;
+    if rate > 0.0 {
+        text += &format!(", {}", per_s(worst));
+        text.extend((budgeted < 0.99 * worst).then(|| format!("; {} within the budgets", per_s(budgeted))));
+    }
+    text
+}
+
+/// The answer for a stated or derived way to handle duplicates; `None` if it is not known.
+fn handling(mode: &Known<IdempotencyMode>) -> Option<&'static str> {
+    match mode.value? {
+        IdempotencyMode::Natural => Some("yes, as stated"),
+        IdempotencyMode::Keyed => Some("with a key"),
+        IdempotencyMode::None => mode.stated().then_some("no"),
+    }
+}
+
+fn is_safe(call: &CallView<'_>, edge: usize, here: &Above) -> &'static str {
+    let w = call.system();
+    let to = w.network().parts[w.network().edges[edge].to];
+    let has_operations = call.stated().operations().as_ref().is_some_and(|all| !all.is_empty());
+    let only_reads = if has_operations {
+        !call.carried().iter().any(OperationView::writes)
+    } else {
+        // The mix of a workload says nothing about the effect of a call to another service.
+        let is_mixed = w.workloads().all(|x| x.stated().mix().is_some()) && peak(call).is_some();
+        to.kind == "dataset" && is_mixed && !here.is_redelivered && !Model::of(w).writes(edge)
+    };
+    let is_repeated = here.is_redelivered || !here.factors.is_empty() || !call.attempts().stated();
+    match handling(&call.idempotency_mode()) {
+        _ if only_reads => "yes: it only reads",
+        Some(answer) => answer,
+        None if retries_by_time(call) && call.client().is_some_and(|client| client.setting.writes_once) => {
+            "yes (default)"
+        }
+        None if is_repeated && to.kind != "cache" && !call.is_optional() => NOT_STATED,
+        None => "",
+    }
+}
+
+fn delivery(q: &QueueView<'_>, consumer: FieldRef) -> CallRow {
+    let stated = q.stated();
+    let over = stated.retry_span().map_or_else(String::new, |span| format!(" over {span}"));
+    let mut attempts = match (*stated.delivery(), *stated.max_receives()) {
+        (Some(Delivery::AtMostOnce), _) => "at most once".to_owned(),
+        (_, Some(Or::A(most))) => format!("{most}{over}"),
+        (_, Some(Or::B(_))) => format!("unlimited{over}"),
+        (Some(delivery), None) => delivery.in_prose() + &over,
+        (None, None) => NOT_STATED.to_owned(),
+    };
+    attempts.extend((*stated.dlq() == Some(true)).then_some(", then a dead-letter queue"));
+    let is_repeated = *stated.delivery() != Some(Delivery::AtMostOnce);
+    let rate = q.arrivals().filter(|load| load.trace.is_proven() && load.proven > 0.0);
+    CallRow {
+        at: q.at,
+        from: q.at,
+        to: consumer,
+        remark: "message",
+        peak: rate.map_or_else(String::new, |load| per_s(load.proven)),
+        timeout: stated.visibility().map_or_else(String::new, |hidden| format!("{hidden} (visibility)")),
+        attempts,
+        amplification: String::new(),
+        is_safe: handling(&q.idempotency_mode()).unwrap_or(if is_repeated { NOT_STATED } else { "" }).to_owned(),
+    }
+}
+
+fn webhook(call: &CallView<'_>, from: FieldRef, to: FieldRef) -> CallRow {
+    let documented = call.caller().and_then(|s| s.provider()?.webhooks_ms).filter(|_| !call.attempts().stated());
+    CallRow {
+        at: call.at,
+        from,
+        to,
+        remark: "webhook",
+        peak: String::new(),
+        timeout: timeout(call).unwrap_or_default(),
+        attempts: documented
+            .map_or_else(|| attempts(call), |ms| format!("repeated for up to {}, in any order", show_ms(ms))),
+        amplification: String::new(),
+        is_safe: handling(&call.idempotency_mode()).unwrap_or(NOT_STATED).to_owned(),
+    }
+}

@@ -1,0 +1,111 @@
+//! The tables of transactions and of locks.
+
+use super::NOT_STATED;
+use crate::evaluation::numbers::prelude::*;
+use crate::text::join;
+
+#[derive(Debug)]
+pub(crate) struct Transaction {
+    pub at: FieldRef,
+    pub participants: String,
+    pub protocol: String,
+    pub steps: Vec<Step>,
+}
+
+/// A step of a saga, in the words of the author.
+#[derive(Debug)]
+pub(crate) struct Step {
+    pub name: String,
+    pub compensation: Option<String>,
+    pub is_pivot: bool,
+}
+
+#[derive(Debug)]
+pub(crate) struct Lock {
+    pub at: FieldRef,
+    pub protects: String,
+    pub store: String,
+    pub lease: String,
+    pub fencing: String,
+}
+
+/// The name of a part that may be written with its kind.
+fn part(id: &str) -> String {
+    format!("`{}`", id.rsplit_once('.').map_or(id, |(_, name)| name))
+}
+
+pub(crate) fn transactions(w: &System<'_>) -> Vec<Transaction> {
+    let row = |t: TransactionView<'_>| {
+        let stated = t.stated();
+        let step = |step: &crate::model::brief::Step| {
+            let name = step.id.clone()?;
+            let is_pivot = stated.pivot_step().as_ref().is_some_and(|pivot| pivot.id.text() == name);
+            Some(Step { name, compensation: step.compensation.clone().filter(|how| how != "none"), is_pivot })
+        };
+        let isolation = stated.isolation().map_or_else(String::new, |level| format!(", {}", level.in_prose()));
+        Transaction {
+            at: t.at,
+            participants: join(stated.participants().iter().flatten().map(|own| part(own)), "and"),
+            protocol: stated.protocol().map_or(NOT_STATED, protocol_name).to_owned() + &isolation,
+            steps: stated.steps().iter().flatten().filter_map(step).collect(),
+        }
+    };
+    w.transactions().map(row).collect()
+}
+
+fn protocol_name(protocol: TxnProtocol) -> &'static str {
+    match protocol {
+        TxnProtocol::Cas => "compare-and-set",
+        TxnProtocol::LocalAcid => "a local transaction",
+        TxnProtocol::TwoPcDbInternal => "the two-phase commit of its store",
+        TxnProtocol::TwoPcXa => "two-phase commit (XA)",
+        TxnProtocol::Percolator => "Percolator",
+        TxnProtocol::Calvin => "Calvin",
+        TxnProtocol::SagaOrchestrated => "an orchestrated saga",
+        TxnProtocol::SagaChoreo => "a choreographed saga",
+        TxnProtocol::Tcc => "try, confirm and cancel (TCC)",
+        TxnProtocol::Outbox => "an outbox",
+        TxnProtocol::ListenToYourself => "events that the writer also consumes",
+        TxnProtocol::Custom => "a custom protocol",
+        TxnProtocol::None => "none",
+    }
+}
+
+pub(crate) fn locks(w: &System<'_>, figures: &[Figure]) -> Vec<Lock> {
+    let row = |l: LockView<'_>| {
+        let stated = l.stated();
+        let needed = figures.iter().find(|f| (f.id, f.part, f.at) == ("D40", "needed", l.at) && !f.assumed());
+        let needed = needed
+            .and_then(|f| f.amount.number())
+            .map_or_else(String::new, |ms| format!(", of {} needed", show_ms(ms)));
+        let lease = [
+            Some(stated.ttl().as_ref().map_or_else(
+                || NOT_STATED.to_owned(),
+                |ttl| ttl.value().map_or("unlimited".to_owned(), ToString::to_string),
+            )),
+            stated.hold_p99().map(|held| format!("held for {held} (p99)")),
+            stated.client_margin().map(|margin| format!("margin {margin}{needed}")),
+        ];
+        let fencing = stated.fencing().as_ref().and_then(|fencing| {
+            let checkers = join(fencing.checked_by.iter().flatten().map(|own| part(own)), "and");
+            Some(match fencing.token? {
+                FencingToken::None => "none".to_owned(),
+                FencingToken::Monotonic if checkers.is_empty() => "a token".to_owned(),
+                FencingToken::Monotonic => format!("a token, checked by {checkers}"),
+            })
+        });
+        Lock {
+            at: l.at,
+            protects: join(stated.protects().iter().flatten().map(|own| part(own)), "and"),
+            store: stated
+                .store()
+                .as_ref()
+                .map(|store| part(store))
+                .or(stated.provider().map(LockProvider::in_prose))
+                .unwrap_or_default(),
+            lease: lease.into_iter().flatten().collect::<Vec<_>>().join("; "),
+            fencing: fencing.unwrap_or_else(|| NOT_STATED.to_owned()),
+        }
+    };
+    w.locks().map(row).collect()
+}

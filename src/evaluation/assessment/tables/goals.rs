@@ -1,0 +1,287 @@
+//! The table of goals: each promise as a target, with its state and the reason for that.
+
+use crate::evaluation::numbers::dependencies;
+use crate::evaluation::numbers::outcome::{Event, Outcome, Writes, cases, has_timers};
+use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::served::{Model, rediscovery};
+use crate::evaluation::numbers::sizing::sizing;
+use crate::evaluation::promises::{MODEL_HOLDS, Promise, Promises, State, TOLERATES};
+use crate::evaluation::rules::PromiseKind as Kind;
+use crate::model::brief::field_names::fields_in_words;
+use crate::order::Order;
+use crate::text::number::{percent, whole_percent};
+use crate::text::{capital, join};
+
+/// Longer evidence for a broken promise is left to the finding.
+const LONGEST_EVIDENCE: usize = 110;
+
+#[derive(Debug)]
+pub(crate) struct Goal<'a> {
+    pub name: &'static str,
+    pub target: String,
+    /// It follows the state: the evidence, or the conditions of an open promise. May be empty.
+    pub reason: String,
+    /// Whether it is open for want of the capacities that the table of capacity asks for.
+    pub needs_capacity: bool,
+    /// Never empty. All have the same state and the same reason.
+    pub promises: Vec<&'a Promise>,
+}
+
+impl Goal<'_> {
+    pub fn state(&self) -> State {
+        self.promises[0].state
+    }
+
+    pub fn kind(&self) -> Kind {
+        self.promises[0].kind
+    }
+}
+
+/// The name of a goal, and its place in the table.
+fn name(promise: &Promise, w: &System<'_>) -> (u8, &'static str) {
+    match promise.kind {
+        Kind::Load => (0, "Peak load"),
+        Kind::Objective => match w.slo(promise.at.name()).and_then(|slo| slo.sli().value) {
+            Some(Sli::Availability) | None => (1, "Availability"),
+            Some(Sli::Latency) => (2, "Latency"),
+            Some(Sli::Freshness | Sli::QueueAge) => (3, "Freshness"),
+            Some(_) => (3, "Objective"),
+        },
+        Kind::Consistency | Kind::Staleness => (4, "Consistency"),
+        Kind::NoLoss => (6, "Data loss"),
+        Kind::Recovery => (7, "Recovery"),
+        Kind::Invariant => (8, "Invariant"),
+        Kind::Once => (9, "No duplicates"),
+        Kind::Exclusion => (10, "Lock"),
+        Kind::Atomicity => (11, "Atomicity"),
+        Kind::Residency => (12, "Residency"),
+        Kind::Move => (13, "Move"),
+        _ => (5, "Survives"),
+    }
+}
+
+pub(crate) fn goals<'a>(w: &System<'_>, figures: &[Figure], promises: &'a Promises) -> Vec<Goal<'a>> {
+    let mut sorted: Vec<&Promise> = promises.all().iter().collect();
+    sorted.order_by_cached_key(|promise| name(promise, w).0);
+    let mut all: Vec<Goal<'a>> = Vec::new();
+    for promise in sorted {
+        let (reason, needs_capacity) = reason(w, figures, promise);
+        let goal = Goal {
+            name: name(promise, w).1,
+            target: target(w, promise),
+            reason,
+            needs_capacity,
+            promises: vec![promise],
+        };
+        match all.last_mut().filter(|last| is_alike(last, &goal)) {
+            Some(last) => {
+                last.target += &format!("; {}", goal.target);
+                last.promises.push(promise);
+            }
+            None => all.push(goal),
+        }
+    }
+    all
+}
+
+fn is_alike(a: &Goal<'_>, b: &Goal<'_>) -> bool {
+    const IN_A_ROW: usize = 3;
+    let key = |goal: &Goal<'_>| (goal.name, goal.state(), goal.needs_capacity, goal.promises[0].is_waived);
+    key(a) == key(b) && a.reason == b.reason && a.promises.len() < IN_A_ROW
+}
+
+fn target(w: &System<'_>, promise: &Promise) -> String {
+    let own = match promise.at.kind {
+        "workload" => w.workload(promise.at.name()).and_then(|x| load(&x)),
+        "slo" => w.slo(promise.at.name()).and_then(|slo| objective(&slo)),
+        // The sentence of an author follows the name of its dataset.
+        "dataset" if promise.kind == Kind::Invariant => {
+            promise.text.split_once(": ").map(|(_, text)| format!("\"{text}\""))
+        }
+        "invariant" => Some(format!("\"{}\"", promise.text)),
+        _ => None,
+    };
+    own.unwrap_or_else(|| promise.text.strip_prefix(TOLERATES).unwrap_or(&promise.text).to_owned())
+}
+
+/// " for `checkout`", where there are several workloads.
+fn for_workload(w: &System<'_>, id: &str) -> String {
+    if w.stated().workload().len() > 1 { format!(" for `{id}`") } else { String::new() }
+}
+
+/// "20000 requests/s of 1 kB, 80% reads; mean 15000/s".
+fn load(x: &WorkloadView<'_>) -> Option<String> {
+    let stated = x.stated();
+    let mut text = stated.rate_peak().as_ref()?.to_string().replacen('/', " requests/", 1);
+    text.extend(stated.req_bytes().as_ref().and_then(|size| size.p50).map(|size| format!(" of {size}")));
+    text += &for_workload(x.system(), x.id);
+    let reads = stated.mix().as_ref().and_then(|mix| mix.read).filter(|reads| reads.get() > 0.0 && reads.get() < 1.0);
+    text.extend(reads.map(|reads| format!(", {} reads", percent(reads.get()))));
+    text.extend(stated.rate_avg().map(|mean| format!(", mean {mean}")));
+    let hot = crate::evaluation::numbers::served::hot_share(std::iter::once(x.clone()));
+    text.extend((hot >= 0.01).then(|| format!(", {} for one key", percent(crate::text::number::rounded(hot, 2)))));
+    if let Some(Burst { ratio: Some(ratio), length: Some(length), .. }) = stated.burst() {
+        text += &format!(", bursts of {} times that for {length}", show_short(*ratio));
+    }
+    Some(text)
+}
+
+fn objective(slo: &SloView<'_>) -> Option<String> {
+    let (share, limit) = ((*slo.stated().objective())?, *slo.stated().threshold());
+    let of = slo.stated().workload().as_ref().map_or_else(String::new, |id| for_workload(slo.system(), id));
+    Some(match (slo.sli().value?, limit) {
+        (Sli::Availability, _) => {
+            let window = slo.window().value?;
+            format!("{share}{of}, or {} in {window}", show_ms((1.0 - share.get()) * window.get()))
+        }
+        (Sli::Latency, Some(limit)) => format!("{share} of the requests{of} within {limit}"),
+        (Sli::Freshness, Some(limit)) => format!("{share} of the writes{of} are processed and visible within {limit}"),
+        (Sli::QueueAge, Some(limit)) => format!("{share} of the messages{of} wait at most {limit}"),
+        _ => return None,
+    })
+}
+
+/// Whether a field states the supply that a row of the table of capacity asks for.
+fn is_supply(field: &FieldRef) -> bool {
+    matches!(field.field, "capacity" | "instance_capacity" | "node_capacity" | "util_peak" | "rate_out")
+        || field.field.starts_with("partitioning.shard_cap")
+}
+
+/// The reason for the state of a promise, and whether it needs the table of capacity.
+fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (String, bool) {
+    let mut sentences = Vec::new();
+    let (supplies, others): (Vec<FieldRef>, Vec<FieldRef>) =
+        promise.waits_for.iter().partition(|field| is_supply(field));
+    let needs_capacity = promise.state == State::Open && !supplies.is_empty() && !sizing(w).rows.is_empty();
+    let others = if needs_capacity { others } else { promise.waits_for.clone() };
+    match promise.state {
+        State::Broken => {
+            // The steps of a counterexample belong to its risk.
+            let is_title = promise.findings.first().is_some_and(|finding| finding.rule.title == promise.evidence)
+                || promise.evidence.starts_with("client ")
+                || promise.kind == Kind::Invariant;
+            let is_short = promise.evidence.len() <= LONGEST_EVIDENCE || promise.findings.is_empty();
+            return (if is_short && !is_title { promise.evidence.clone() } else { String::new() }, false);
+        }
+        State::Kept => return (kept(&promise.evidence), false),
+        State::Open if promise.kind == Kind::Invariant && promise.at.kind == "dataset" && !others.is_empty() => {
+            sentences.push("write its steps as a flow to check it".to_owned());
+        }
+        State::Open if needs_capacity => {
+            sentences.extend(quorums_hold(w, promise));
+            sentences.extend((!others.is_empty()).then(|| not_stated(&others)));
+        }
+        State::Open if !promise.conditions.is_empty() => {
+            sentences.push(format!("it holds only if {}", join(&promise.conditions, "and")));
+        }
+        State::Open if !others.is_empty() => sentences.push(not_stated(&others)),
+        State::Open | State::NotChecked => sentences.push(promise.evidence.clone()),
+    }
+    if let Some(known) =
+        w.slo(promise.at.name()).filter(|slo| slo.at == promise.at).map(|slo| about_objective(&slo, figures))
+    {
+        // A condition that only repeats the target gives room to the facts.
+        let is_timed = name(promise, w).1 != "Availability";
+        if !known.is_empty() || is_timed && (others.is_empty() || !promise.conditions.is_empty()) {
+            sentences.clear();
+        }
+        sentences.extend(known);
+    }
+    let mut sentences = sentences.into_iter();
+    let first = sentences.next().unwrap_or_default();
+    (sentences.fold(first, |text, next| format!("{text}. {}", capital(&next))), needs_capacity)
+}
+
+fn not_stated(fields: &[FieldRef]) -> String {
+    format!(
+        "it depends on {}, which {} not stated",
+        fields_in_words(fields),
+        crate::text::agree(fields.len(), "is", "are")
+    )
+}
+
+/// The evidence without the bounds of a model check, which the record has.
+fn kept(evidence: &str) -> String {
+    let plain: Vec<&str> = evidence.split("; ").filter(|clause| !clause.starts_with(MODEL_HOLDS)).collect();
+    if plain.is_empty() { "a model check of its replication finds no violation".to_owned() } else { plain.join("; ") }
+}
+
+/// The words for stores that all take writes in a tolerated failure, if stated values show that and some count replicas.
+fn quorums_hold(w: &System<'_>, promise: &Promise) -> Option<String> {
+    let datasets: Vec<DatasetView<'_>> = w.datasets().filter(|d| !d.is_cache()).collect();
+    let outcomes: Vec<&Outcome> =
+        datasets.iter().flat_map(cases).filter(|case| case.failure == promise.at).map(|case| &case.outcome).collect();
+    let goes_on = |outcome: &&Outcome| {
+        outcome.inputs.is_proven() && matches!(outcome.writes, Writes::Continue | Writes::AfterFailover)
+    };
+    let has_failover = outcomes.iter().any(|outcome| outcome.writes == Writes::AfterFailover);
+    let words = if has_failover { "the stores go on after a failover, which users notice" } else { "the quorums hold" };
+    (outcomes.iter().any(|outcome| outcome.left.is_some()) && outcomes.iter().all(goes_on)).then(|| words.to_owned())
+}
+
+/// The stated facts that bear on an objective which is not calculated.
+fn about_objective(slo: &SloView<'_>, figures: &[Figure]) -> Vec<String> {
+    let w = slo.system();
+    let (Some(x), Some(share)) =
+        (slo.stated().workload().as_ref().and_then(|id| w.workload(id)), *slo.stated().objective())
+    else {
+        return Vec::new();
+    };
+    let (model, parts) = (Model::of(w), &w.network().parts);
+    let needed = || (0..parts.len()).filter(|part| model.needs(&x.at, *part));
+    let stores =
+        || w.datasets().filter(|d| needed().any(|part| parts[part].id == d.at.id && parts[part].kind != "service"));
+    let mut facts = Vec::new();
+    match (slo.sli().value, *slo.stated().threshold()) {
+        (Some(Sli::Availability), _) => {
+            let names: indexmap::IndexSet<&str> = needed().map(|part| parts[part].name()).collect();
+            facts.extend(
+                (names.len() > 1)
+                    .then(|| format!("the outages of {} share this budget", crate::text::listed(names, 7))),
+            );
+            let pause = |d: DatasetView<'_>| {
+                Some((Outcome::of(&d, &Event::Machines(1)).shown_pause(&d).filter(|_| has_timers(&d))?.longest, *d.id))
+            };
+            let longest = stores().filter_map(pause).max_by(|a, b| a.0.total_cmp(&b.0));
+            let search = match rediscovery(w, &mut Provenance::new()) {
+                0.0 => String::new(),
+                ms => format!(", and clients need up to {} more to find the new leader", show_ms(ms)),
+            };
+            facts.extend(longest.map(|(ms, id)| format!("a failover of {id} takes up to {}{search}", show_ms(ms))));
+        }
+        (Some(Sli::Latency), Some(limit)) => {
+            let providers =
+                dependencies(w, &x).into_iter().flat_map(|all| all.services).filter(|need| need.service.is_external());
+            let (allowed, shares) = (1.0 - share.get(), providers.map(|need| (need.share, need.service.id.text())));
+            // Every request that calls a provider is at least as slow as that call.
+            if let Some((calling, provider)) =
+                shares.filter(|(calling, _)| *calling > allowed && *calling < 1.0).max_by(|a, b| a.0.total_cmp(&b.0))
+            {
+                facts.push(format!(
+                    "{} of the requests call {provider}, so it is missed if over {} of these calls exceed {limit}",
+                    percent(calling),
+                    whole_percent(allowed / calling)
+                ));
+            }
+            facts.extend(stores().filter_map(|d| between_regions(&d, figures)).take(1));
+        }
+        _ => {
+            let waits =
+                sizing(w).rows.iter().filter(|row| row.field == slo.at.field("threshold") && row.need.is_some());
+            facts.extend(waits.map(|row| format!("for {}, the {} is {}", row.name(), row.subject, row.cells()[1])));
+        }
+    }
+    facts
+}
+
+/// The share of the distance between regions in a write.
+fn between_regions(d: &DatasetView<'_>, figures: &[Figure]) -> Option<String> {
+    let (r, trip) = (d.replication(), super::longest_round_trip(d.system())?);
+    let smallest = super::replicas_by_region(d).into_values().min().filter(|_| r.spans_regions())?;
+    if r.counts_in_region() && r.w().value.max(r.r().value) <= Some(smallest) {
+        return Some(format!("the local quorums of {} do not wait for the {trip} between regions", d.id));
+    }
+    let commit = figures.iter().find(|f| (f.id, f.part, f.at) == ("D12", "commit", d.at))?.amount.number()?;
+    (commit > 0.2 * trip.get())
+        .then(|| format!("a write to {} waits for another region, and takes about {}", d.id, show_ms(commit.round())))
+}

@@ -1,0 +1,71 @@
+//! The guardrail and the rollback to suggest with the fix of a risk.
+
+use super::NOT_STATED;
+use crate::evaluation::assessment::risks::Risk;
+use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::rules::{PromiseKind, Topic, Touches};
+use crate::model::brief::Edit;
+
+/// The measurement that the fix must not worsen, and the way back.
+pub(crate) fn of(w: &System<'_>, risk: &Risk) -> (String, String) {
+    let Some(fix) = risk.fix.as_ref().filter(|fix| fix.touches != Touches::Promise) else { return Default::default() };
+    let unknown = || NOT_STATED.to_owned();
+    (guardrail(w, risk, &fix.edits).unwrap_or_else(unknown), rollback(w, risk, &fix.edits).unwrap_or_else(unknown))
+}
+
+/// The kind of entity that an edit changes, its name and the field.
+fn split(edit: &Edit) -> Option<(&str, &str, &str)> {
+    let mut steps = edit.path().splitn(3, '.');
+    Some((steps.next()?, steps.next()?, steps.next().unwrap_or_default()))
+}
+
+fn guardrail(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<String> {
+    let at = risk.lead().at.first()?;
+    let (kind, id, field) = edits.first().and_then(split).unwrap_or((at.kind, at.name(), ""));
+    Some(match kind {
+        "call" if field == "timeout" => "timeouts of this call".to_owned(),
+        "call" if field.starts_with("idempotency") => "errors of this call".to_owned(),
+        "call" => format!("error rate of {}", w.call(id)?.caller()?.id),
+        "workload" if field == "pinned" => "load of each region".to_owned(),
+        "queue" if risk.lead().rule.breaks.contains(&PromiseKind::Once) => {
+            "each message has exactly one effect".to_owned()
+        }
+        "queue" => format!("age of the oldest message in {id}"),
+        "transaction" => "age of the oldest unfinished change".to_owned(),
+        "dataset" if risk.lead().rule.topic == Topic::Partitioning => "load of each partition".to_owned(),
+        "dataset" if field.starts_with("backup") => "age of the latest backup".to_owned(),
+        "dataset" if field.contains("read") => format!("read latency and load of {id}"),
+        "dataset" => format!("errors and latency of writes to {id}"),
+        "lock" => "rejected writes of its holders".to_owned(),
+        "flow" | "invariant" => "no violation of the invariant in the data".to_owned(),
+        "move" if field == "log_retention" => "free space for the log".to_owned(),
+        "service" | "shed" => format!("errors and latency of {id}"),
+        _ => return None,
+    })
+}
+
+fn rollback(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<String> {
+    let (kind, _, field) = edits.first().and_then(split).unwrap_or((risk.lead().at.first()?.kind, "", ""));
+    let old = |edit: &Edit| {
+        w.written().get(edit.path()).filter(|old| old.as_str().is_some_and(|text| text.starts_with(char::is_numeric)))
+    };
+    Some(match edits {
+        _ if kind == "transaction" => "drain the outbox, then revert the code".to_owned(),
+        _ if field.starts_with("idempotency") || matches!(kind, "flow" | "invariant" | "lock") => {
+            "revert the code".to_owned()
+        }
+        // A new key or another store moves data, which has no general way back.
+        _ if kind == "phase"
+            || edits.iter().any(|edit| {
+                ["product", "scheme", "shard_key", "shards"].iter().any(|end| edit.path().ends_with(end))
+            }) =>
+        {
+            return None;
+        }
+        [] => return None,
+        [only] if old(only).is_some() => {
+            format!("restore {}", old(only)?.as_str()?)
+        }
+        _ => "restore the present settings".to_owned(),
+    })
+}

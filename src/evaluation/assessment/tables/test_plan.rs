@@ -1,0 +1,251 @@
+//! Suggested tests with their alerts: one for each risk that a test can show, then one for each main failure.
+
+use super::error_budget;
+use crate::evaluation::assessment::failures::{Kind, Row};
+use crate::evaluation::assessment::risks::Risk;
+use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes, has_timers};
+use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::served::{Model, hot_share, rediscovery, workloads_of};
+use crate::evaluation::numbers::sizing::{Subject, sizing};
+use crate::evaluation::rules::wording::deepest_call;
+use crate::evaluation::rules::{Finding, PromiseKind, Topic};
+use crate::text::number::{per_s, percent, whole_percent};
+
+const MOST: usize = 6;
+/// The share of a limit at which an alert is suggested.
+const NEARLY: f64 = 0.8;
+/// The first alert of the Google SRE workbook fires when an hour has used this share of the error budget.
+const BURNT: f64 = 0.02;
+const HOUR_MS: f64 = 3_600_000.0;
+
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct Test {
+    pub action: String,
+    pub passes_if: String,
+    /// May be empty.
+    pub alert: String,
+    /// The failure that it injects.
+    mode: FailureMode,
+}
+
+fn test(mode: FailureMode, action: String, passes_if: impl Into<String>, alert: impl Into<String>) -> Test {
+    Test { action, passes_if: passes_if.into(), alert: alert.into(), mode }
+}
+
+/// Failures for which the brief has an experiment get no suggestion.
+pub(crate) fn suggested(w: &System<'_>, risks: &[Risk], failures: &[Row]) -> Vec<Test> {
+    let of_risks = risks.iter().filter_map(|risk| of_finding(w, risk.lead()));
+    let causes = failures.iter().flat_map(|row| &row.causes);
+    let of_failures = causes.filter_map(|(kind, part)| of_failure(w, *kind, (*part)?));
+    let mut all: Vec<Test> = Vec::new();
+    for test in of_move(w).into_iter().chain(of_risks).chain(of_place(w)).chain(of_failures) {
+        if all.len() < MOST && !has_experiment(w, test.mode) && all.iter().all(|known| known.action != test.action) {
+            all.push(test);
+        }
+    }
+    // Any failure of requests shows in the burn rate, so this alert goes to the first such test without its own.
+    let mut without = all.iter_mut().filter(|test| test.alert.is_empty() && test.mode != FailureMode::MsgDup);
+    if let Some((test, alert)) = without.next().zip(burn_alert(w)) {
+        test.alert = alert;
+    }
+    all
+}
+
+fn has_experiment(w: &System<'_>, mode: FailureMode) -> bool {
+    let tested = w
+        .experiments()
+        .filter_map(|e| e.stated().failure().as_ref())
+        .flat_map(crate::evaluation::rules::required::tests_of);
+    tested.filter_map(|id| w.failure(&id)).any(|failure| *failure.stated().mode() == Some(mode))
+}
+
+fn burn_alert(w: &System<'_>) -> Option<String> {
+    let (allowed, window) = error_budget(w).filter(|_| w.slos().all(|slo| slo.stated().alert_pairs().is_none()))?;
+    let rate = Some(allowed * BURNT * window / HOUR_MS).filter(|rate| *rate < 1.0)?;
+    Some(format!("errors above {} for 1h (2% of the budget)", percent(rate)))
+}
+
+fn threshold(w: &System<'_>, kinds: &[Sli]) -> Option<(Fraction, Span)> {
+    let mut objectives = w.slos().filter(|slo| slo.sli().value.is_some_and(|sli| kinds.contains(&sli)));
+    objectives.find_map(|slo| slo.stated().objective().zip(*slo.stated().threshold()))
+}
+
+fn latency_holds(w: &System<'_>) -> String {
+    threshold(w, &[Sli::Latency]).map_or_else(
+        || "errors and latency stay as they are".to_owned(),
+        |(share, limit)| format!("{share} of the requests end within {limit}"),
+    )
+}
+
+fn of_finding(w: &System<'_>, finding: &Finding) -> Option<Test> {
+    let (at, topic) = (*finding.at.first().filter(|_| !finding.is_passing())?, finding.rule.topic);
+    let call = deepest_call(&finding.at, w);
+    let ends = call.as_ref().and_then(|call| Some((call.caller()?, call.callee()?)));
+    let is_once = finding.rule.breaks.contains(&PromiseKind::Once);
+    Some(match (ends, at.kind) {
+        (Some((from, to)), _) if is_once => test(
+            FailureMode::MsgDup,
+            format!("drop the reply of {} to {}", to.id, from.id),
+            "the call takes effect once",
+            "",
+        ),
+        (Some((_, to)), _) if matches!(topic, Topic::MultipliedRetries | Topic::RetryLoad) => test(
+            FailureMode::DepSlow,
+            format!("stall {} for 1min at the peak", to.id),
+            "errors end with the stall",
+            "retries above 10% of the calls",
+        ),
+        (Some((from, to)), _) if topic == Topic::LongWait => {
+            let is_rare = call
+                .as_ref()
+                .is_some_and(|call| call.stated().per_request().is_some_and(|share| share < 1.0) || call.is_optional());
+            let passes = if is_rare {
+                "requests that do not call it keep their objectives"
+            } else {
+                "its callers give up in time, and recover when it returns"
+            };
+            test(
+                FailureMode::DepSlow,
+                format!("let {} hang for 2min", to.id),
+                passes,
+                busy_threads(&from).unwrap_or_default(),
+            )
+        }
+        (None, "queue") if is_once => {
+            let action = format!("kill {} before it acknowledges its work", w.queue(at.name())?.worker()?.id);
+            test(FailureMode::MsgDup, action, "each message takes effect once", "")
+        }
+        (None, "transaction") if topic == Topic::TornChange => test(
+            FailureMode::MsgDup,
+            format!("crash the sender between the two steps of `{}`", at.name()),
+            "both steps take effect, or neither",
+            "",
+        ),
+        (None, "dataset") if finding.rule.breaks.contains(&PromiseKind::NoLoss) || topic == Topic::LostMachine => {
+            return of_machine(&w.dataset(at.name())?);
+        }
+        (None, "dataset" | "queue") if topic == Topic::Partitioning => return of_hot_key(&w.dataset(at.name())?),
+        _ => return None,
+    })
+}
+
+fn busy_threads(s: &ServiceView<'_>) -> Option<String> {
+    let mut limits =
+        s.system().limits_of(s.id).filter(|limit| *limit.stated().kind() == Some(ResourceLimitKind::Threads));
+    let limit = limits.next()?;
+    let instances = if *limit.stated().scope() == Some(LimitScope::Instance) { (*s.stated().replicas())? } else { 1 };
+    let all = limit.stated().limit().as_ref()?.value()? * instances;
+    Some(format!("more than {} of {all} threads busy", (NEARLY * all as f64).floor()))
+}
+
+fn of_hot_key(d: &DatasetView<'_>) -> Option<Test> {
+    let (w, hot) = (d.system(), Some(hot_share(workloads_of(d))).filter(|hot| *hot > 0.0)?);
+    let peak: f64 = workloads_of(d).map(|x| x.stated().rate_peak().map(Rate::get)).sum::<Option<f64>>()?;
+    let action = format!("send {}, {} with one key", per_s(peak), whole_percent(hot));
+    Some(match threshold(w, &[Sli::Freshness, Sli::QueueAge]).filter(|_| w.queue(d.id).is_some()) {
+        Some((_, limit)) => {
+            let alert = format!("lag of any partition above {} (half the target)", show_ms(limit.get() / 2.0));
+            test(FailureMode::Overload, action, format!("the lag stays below {limit}"), alert)
+        }
+        None => test(FailureMode::Overload, action, latency_holds(w), ""),
+    })
+}
+
+/// The rehearsal of a move of data.
+fn of_move(w: &System<'_>) -> Option<Test> {
+    w.written().as_filed().r#move.values().next()?;
+    let (action, passes) =
+        ("rehearse the switch and its rollback on a copy, under load", "both stores agree, and no write is missing");
+    Some(test(FailureMode::MsgLoss, action.to_owned(), passes, "lag of the target above half the retention of the log"))
+}
+
+/// The loss of the largest place that has to be tolerated.
+fn of_place(w: &System<'_>) -> Option<Test> {
+    let is_tolerated =
+        |mode| w.failures().any(|failure| failure.is_tolerated() && *failure.stated().mode() == Some(mode));
+    let places = [(FailureMode::RegionLoss, "region"), (FailureMode::ZoneLoss, "zone")];
+    let (mode, place) = places.into_iter().find(|(mode, _)| is_tolerated(*mode))?;
+    let has_standby = w
+        .services()
+        .flat_map(|s| s.stated().sites().clone().unwrap_or_default())
+        .any(|site| site.standby == Some(true));
+    let which = if has_standby && mode == FailureMode::RegionLoss { "the active" } else { "one" };
+    let rto = w
+        .datasets()
+        .filter_map(|d| d.stated().rto().as_ref()?.value().copied())
+        .max_by(|a, b| a.get().total_cmp(&b.get()));
+    let after = rto.map_or_else(|| "after the switch".to_owned(), |rto| format!("after at most {rto}"));
+    Some(test(mode, format!("take {which} {place} out at the peak"), format!("{after}, {}", latency_holds(w)), ""))
+}
+
+fn of_failure(w: &System<'_>, kind: Kind, part: FieldRef) -> Option<Test> {
+    match kind {
+        Kind::Machine => of_machine(&w.dataset(part.name())?),
+        Kind::Down if part.kind == "dataset" => of_backlog(w, part),
+        _ => None,
+    }
+}
+
+fn of_machine(d: &DatasetView<'_>) -> Option<Test> {
+    let (r, id, outcome) = (d.replication(), d.id, Outcome::of(d, &Event::Machines(1)));
+    let is_broker = d.system().queue(id).is_some();
+    if !r.is_described() || d.is_cache() && !is_broker {
+        return None;
+    }
+    let kept = if is_broker { "no acknowledged message is missing" } else { "no acknowledged write is missing" };
+    let promises_all = matches!(d.stated().rpo(), Some(Or::A(rpo)) if rpo.get() == 0.0);
+    let (action, passes, alert) = match outcome.writes {
+        Writes::Stop { .. } if outcome.lost == Lost::All && is_broker => (
+            format!("replace the node of {id} while messages wait"),
+            "every message is processed".to_owned(),
+            "age of the oldest message".to_owned(),
+        ),
+        Writes::AfterFailover if is_broker => {
+            let least = r.in_sync_min().value.filter(|least| r.waits_for_all_in_sync() && r.n().value > Some(*least));
+            let alert = least.map_or_else(String::new, |least| {
+                format!("a partition has only {}", crate::text::count(least, "in-sync replica"))
+            });
+            (format!("stop one node of {id}"), kept.to_owned(), alert)
+        }
+        Writes::AfterFailover | Writes::ByHand => {
+            let search = rediscovery(d.system(), &mut Provenance::new());
+            let pause = outcome.shown_pause(d).filter(|_| has_timers(d)).map(|time| show_ms(time.longest + search));
+            let limit = pause.or_else(|| d.stated().rto().as_ref().and_then(Or::value).map(ToString::to_string));
+            let ends = limit.map_or_else(|| "writes resume".to_owned(), |limit| format!("errors end within {limit}"));
+            let passes = if promises_all { format!("{ends}, and {kept}") } else { ends };
+            (format!("force a failover of {id}"), passes, String::new())
+        }
+        // The machines of a provider cannot be stopped.
+        Writes::Continue if !d.is_opaque() => {
+            let hints = r.hinted_handoff_max().value.filter(|_| r.hinted_handoff_max().stated());
+            let alert =
+                hints.map_or_else(String::new, |kept| format!("a node is down for over {}", show_ms(kept.get() / 3.0)));
+            (format!("stop one node of {id}"), if promises_all { kept } else { "no request fails" }.to_owned(), alert)
+        }
+        _ => return None,
+    };
+    Some(test(FailureMode::NodeLoss, action, passes, alert))
+}
+
+/// The outage of a store that a consumer writes, so that its queue fills.
+fn of_backlog(w: &System<'_>, store: FieldRef) -> Option<Test> {
+    let feeds = |q: &QueueView<'_>| q.worker().is_some_and(|s| s.calls_dataset(Id::from(store.name())));
+    let q = w.queues().find(feeds)?;
+    let is_needed = |x: WorkloadView<'_>| {
+        let needs = |at: &FieldRef| w.network().part(at).is_some_and(|part| Model::of(w).needs(&x.at, part));
+        needs(&store) && needs(&q.at)
+    };
+    // No backlog builds up if the senders need the store too.
+    let mut rows = sizing(w).rows.iter().filter(|row| row.at == q.at && !w.workloads().any(is_needed));
+    let (ms, drain) =
+        rows.find_map(|row| if let Subject::Outage(ms) = row.subject { Some((ms, row.drains_in)) } else { None })?;
+    let passes = drain.map_or_else(
+        || "the backlog drains".to_owned(),
+        |ms| format!("the backlog drains in {}", crate::text::number::roughly(ms)),
+    );
+    let kept = q.retention().and_then(|kept| kept.value);
+    let alert = kept.map_or_else(String::new, |kept| {
+        format!("oldest message above {} (half the retention)", show_ms(kept.get() / 2.0))
+    });
+    Some(test(FailureMode::DepDown, format!("stop {} for {}", store.name(), show_ms(ms)), passes, alert))
+}
