@@ -206,7 +206,11 @@ fn with_fix(finding: Finding, w: &System<'_>, d: &DatasetView<'_>, n: u64) -> Fi
     if asynchronous {
         edits.push(set(&d.at, "replication.scheme", "single_leader_semisync"));
         let followers = if f == 1 { "one follower".to_owned() } else { format!("{f} followers") };
-        words = format!("wait for {followers} before acknowledging, {words}");
+        let is_stated_safe = r.stated().failover().as_ref().is_some_and(|failover| {
+            failover.fence_old == Some(true) && failover.promote_rule == Some(PromoteRule::MostAdvancedAfterFence)
+        });
+        let promotion = if is_stated_safe { String::new() } else { format!(", {words}") };
+        words = format!("wait for {followers} before acknowledging{promotion}");
     }
     if asynchronous || scheme == Some(Scheme::SingleLeaderSemisync) && r.k().value.is_none_or(|k| k < f) {
         edits.push(set(&d.at, "replication.k", whole(f)));
