@@ -273,7 +273,7 @@ pub struct ExportedFile {
 /// let brief = api::read("schema = 2\nbrief.title = 'Checkout'")?;
 /// let files = api::export(&brief, "checkout")?;
 /// assert_eq!([&files[0].path, &files[1].path], ["checkout.md", "checkout/record.md"]);
-/// assert!(files[0].text.contains("<!-- dsbench: status -->\n\n**Not ready"));
+/// assert!(files[0].text.contains("<!-- dsbench: status -->\n\n**No system is described yet."));
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 pub fn export(brief: &Brief, name: &str) -> Result<Vec<ExportedFile>, TemplateError> {
