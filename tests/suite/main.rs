@@ -79,6 +79,7 @@ mod mouse;
 mod numbers;
 mod numbers_wide;
 mod opening;
+mod ordinary_documents;
 #[cfg(feature = "tui")]
 mod overview;
 mod page;

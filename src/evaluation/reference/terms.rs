@@ -82,8 +82,12 @@ pub(crate) fn setting_of(title: &str, path: &str, value: Option<&str>) -> Option
                 .map_or(term.product, |(of, _)| of),
         )
     };
+    // A name in capitals, such as the level `ONE`, is a value of a setting.
+    let is_setting = |term: &Term| term.names.contains(char::is_lowercase);
     let fits = |term: &Term| {
-        term.names.starts_with('`') && term.leads_to(path) && term.value.is_none_or(|own| Some(own) == value)
+        term.names.starts_with('`')
+            && term.leads_to(path)
+            && term.value.map_or(is_setting(term), |own| Some(own) == value)
     };
     all().filter(fits).find(applies)?.names().next()
 }

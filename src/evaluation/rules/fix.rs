@@ -2,7 +2,7 @@
 //! order, smallest first, so that keeping a promise comes before weakening it.
 
 use crate::model::brief::{Brief, Edit};
-use crate::model::system::{System, Unavailable, totals};
+use crate::model::system::{System, Unavailable, consistency_levels, totals};
 use crate::order::Order;
 
 /// One way to resolve a finding, as edits of the brief.
@@ -101,6 +101,15 @@ impl Fix {
         format!("{}{}", self.text, self.touches.says())
     }
 
+    /// Drops the edits that state what the brief states already. Without any edit, it would count as mere advice.
+    fn drop_idle_edits(&mut self, brief: &Brief) {
+        let changes =
+            |edit: &Edit| !matches!(edit, Edit::Set { path, value } if brief.get(path).as_ref() == Some(value));
+        if self.edits.iter().any(changes) {
+            self.edits.retain(changes);
+        }
+    }
+
     /// The most serious thing that it changes in a brief. A promise that is not stated yet is a decision for its owner.
     fn most_serious(&self, brief: &Brief) -> Touches {
         let one = |edit: &Edit| {
@@ -137,8 +146,10 @@ pub(super) fn order(fixes: &mut Vec<Fix>, system: &System<'_>) {
     fixes.retain(|fix| obstacle(fix).is_none());
     for fix in fixes.iter_mut() {
         totals::in_stated_terms(system.written(), &mut fix.edits);
+        consistency_levels::in_stated_levels(system.written(), &mut fix.edits);
+        fix.drop_idle_edits(system.written());
         fix.touches = fix.most_serious(system.written());
-        fix.text += &product_settings(&fix.edits, system);
+        fix.text += &product_settings(fix, system);
     }
     if let Some(obstacle) = dropped.filter(|_| fixes.iter().all(|fix| fix.touches == Touches::Promise)) {
         let text = match obstacle {
@@ -152,12 +163,13 @@ pub(super) fn order(fixes: &mut Vec<Fix>, system: &System<'_>) {
     fixes.order_by_key(|f| (f.touches == Touches::Promise, f.edits.is_empty(), f.touches, f.weight));
 }
 
-/// " (settings: acks, min.insync.replicas)": the settings of the named product that some edits stand for.
-fn product_settings(edits: &[Edit], system: &System<'_>) -> String {
+/// " (settings: acks, min.insync.replicas)": the settings of the named product that a fix changes and does not name.
+fn product_settings(Fix { edits, text, .. }: &Fix, system: &System<'_>) -> String {
     let setting = |edit: &Edit| {
         let Edit::Set { path, value } = edit else { return None };
         let product = (*system.dataset(path.strip_prefix("dataset.")?.split('.').next()?)?.stated().product())?;
         crate::evaluation::reference::terms::setting_of(product.title(), path, value.as_str())
+            .filter(|name| !text.contains(name))
     };
     // Another scheme is another setup, which no setting describes.
     let keeps_scheme = edits.iter().all(|edit| !edit.path().ends_with("replication.scheme"));

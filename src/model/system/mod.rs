@@ -9,6 +9,7 @@ pub(crate) mod backing;
 mod call_shares;
 pub(crate) mod callees;
 pub(crate) mod clients;
+pub(crate) mod consistency_levels;
 pub(crate) mod consumers;
 pub mod fact;
 pub mod facts;

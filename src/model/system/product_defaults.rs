@@ -1,15 +1,15 @@
 //! The defaults of the products that a brief names. They are in effect, so they count as stated.
 
-use foldhash::{HashMap, HashSet};
+use foldhash::HashMap;
 
 use super::fact::FieldRef;
-use super::facts::{CallView, majority, region_of};
+use super::facts::CallView;
 use crate::formulas::backoff::{Backoff, Growth, Jitter};
 use crate::formulas::retry::product::{Budget, PRODUCTS, Product, product};
 use crate::model::brief::catalogue::Deployment;
 use crate::model::brief::{
-    self, BackoffKind, Brief, Call, Deadline, DeadlineSource, Edit, Id, Or, QuorumScope, RetryBudget, RetryBudgetKind,
-    Span, StoreProduct, Value, apply,
+    self, BackoffKind, Brief, Call, Deadline, DeadlineSource, Edit, Id, Or, RetryBudget, RetryBudgetKind, Span,
+    StoreProduct, Value, apply,
 };
 
 /// A product whose default is used, by its place in its table.
@@ -137,21 +137,6 @@ impl Running {
         Some(running)
     }
 
-    /// Resolves consistency levels such as `QUORUM` that are stated in place of a quorum expression.
-    fn resolve_consistency_levels(&mut self, brief: &Brief) {
-        for dataset in self.brief.dataset.values_mut() {
-            let Some(r) = &mut dataset.replication else { continue };
-            let regions: HashSet<&str> = r.placement.iter().flatten().map(|z| region_of(&z.id)).collect();
-            let regions = if regions.is_empty() { brief.region.len() } else { regions.len() }.max(1) as u64;
-            let Some((n, pair)) = r.n.zip(r.quorum.as_ref()) else { continue };
-            let found = [&pair.reads, &pair.writes].map(|text| level(&text.as_ref()?.0, n, n.div_ceil(regions)));
-            if let [Some((reads, near)), Some((writes, also))] = found {
-                (r.r, r.w, r.quorum) = (Some(reads), Some(writes), None);
-                r.quorum_scope = Some(if near || also { QuorumScope::Local } else { QuorumScope::Global });
-            }
-        }
-    }
-
     /// Resolves isolation levels by their behaviour, because products use one name for different levels.
     fn resolve_isolation_levels(&mut self, brief: &Brief) {
         for transaction in self.brief.transaction.values_mut() {
@@ -220,20 +205,6 @@ impl CallView<'_> {
         let others = self.raw.via.iter().flatten().skip(1).filter_map(|p| product(p.word()));
         others.map(|p| (p, attempts(p, servers))).filter(|(_, attempts)| *attempts > 1).collect()
     }
-}
-
-/// The replicas that a consistency level of Cassandra asks for, and whether they are those of one region.
-fn level(word: &str, n: u64, in_region: u64) -> Option<(u64, bool)> {
-    Some(match word.trim().to_ascii_uppercase().as_str() {
-        "ONE" => (1, false),
-        "LOCAL_ONE" => (1, true),
-        "TWO" => (2, false),
-        "THREE" => (3, false),
-        "QUORUM" => (majority(n), false),
-        "LOCAL_QUORUM" => (majority(in_region), true),
-        "ALL" => (n, false),
-        _ => return None,
-    })
 }
 
 /// The attempts of a product that is not configured.

@@ -1,13 +1,16 @@
 //! Section 5: the changes of the author, and a proposed one for each risk that none of them resolves.
 
+use indexmap::IndexSet;
+
 use super::{Page, course, table};
 use crate::documents::decision::typeset::task;
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::assessment::tables::{NOT_STATED, safeguards};
+use crate::evaluation::rules::Fix;
 use crate::model::brief::{Change, Id};
 use crate::order::Order;
-use crate::text::capital;
+use crate::text::{capital, join};
 
 /// The most risks that get a row.
 const PROPOSED: usize = 10;
@@ -19,6 +22,20 @@ fn resolves(change: &Change, risk: &Risk) -> bool {
         .iter()
         .flatten()
         .any(|key| risk.findings.iter().any(|finding| finding.key() == **key || finding.rule.id == &**key))
+}
+
+/// A row has to be understood without its risk, so it names the parts that a fix changes.
+fn proposal(p: &Page<'_>, fix: &Fix) -> String {
+    const NAMED: usize = 2;
+    let task = task(p.system(), fix);
+    let ids: IndexSet<&str> = fix.edits.iter().filter_map(|edit| edit.path().split('.').nth(1)).collect();
+    let names: Vec<String> = ids.iter().map(|id| p.text(id)).filter(|name| name.starts_with('`')).collect();
+    let is_named = |name: &String| name.split(" → ").last().is_some_and(|part| task.contains(part));
+    if names.is_empty() || names.len() > NAMED || names.iter().any(is_named) {
+        format!("Proposed: {task}")
+    } else {
+        format!("Proposed for {}: {task}", join(names, "and"))
+    }
 }
 
 pub(in crate::documents::export) fn changes(p: &Page<'_>) -> String {
@@ -49,7 +66,7 @@ pub(in crate::documents::export) fn changes(p: &Page<'_>) -> String {
         let fix = risk.fix.as_ref()?;
         let (guardrail, rollback) = safeguards::of(w, risk);
         Some([
-            format!("Proposed: {}", task(w, fix)),
+            proposal(p, fix),
             String::new(),
             format!("Risk {number}"),
             String::new(),

@@ -8,7 +8,10 @@ use crate::model::brief::Edit;
 
 /// The measurement that the fix must not worsen, and the way back.
 pub(crate) fn of(w: &System<'_>, risk: &Risk) -> (String, String) {
-    let Some(fix) = risk.fix.as_ref().filter(|fix| fix.touches != Touches::Promise) else { return Default::default() };
+    // A target changes nothing in the running system.
+    let is_target = |edits: &[Edit]| matches!(edits, [only] if matches!(split(only), Some((.., "rto" | "rpo"))));
+    let fix = risk.fix.as_ref().filter(|fix| fix.touches != Touches::Promise && !is_target(&fix.edits));
+    let Some(fix) = fix else { return Default::default() };
     let unknown = || NOT_STATED.to_owned();
     (guardrail(w, risk, &fix.edits).unwrap_or_else(unknown), rollback(w, risk, &fix.edits).unwrap_or_else(unknown))
 }
@@ -35,6 +38,7 @@ fn guardrail(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<String> {
         "dataset" if risk.lead().rule.topic == Topic::Partitioning => "load of each partition".to_owned(),
         "dataset" if field.starts_with("backup") => "age of the latest backup".to_owned(),
         "dataset" if field.contains("read") => format!("read latency and load of {id}"),
+        "dataset" if risk.lead().at[0].sub.is_some() => format!("errors and latency of {id}"),
         "dataset" => format!("errors and latency of writes to {id}"),
         "lock" => "rejected writes of its holders".to_owned(),
         "flow" | "invariant" => "no violation of the invariant in the data".to_owned(),
@@ -54,18 +58,32 @@ fn rollback(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<String> {
         _ if field.starts_with("idempotency") || matches!(kind, "flow" | "invariant" | "lock") => {
             "revert the code".to_owned()
         }
-        // A new key or another store moves data, which has no general way back.
-        _ if kind == "phase"
-            || edits.iter().any(|edit| {
-                ["product", "scheme", "shard_key", "shards"].iter().any(|end| edit.path().ends_with(end))
-            }) =>
-        {
-            return None;
-        }
+        _ if kind == "phase" || edits.iter().any(|edit| moves_data(w, edit)) => return None,
         [] => return None,
+        _ if edits.iter().any(|edit| adds_replicas(w, edit)) => {
+            "restore the present settings, then remove the new replicas".to_owned()
+        }
         [only] if old(only).is_some() => {
             format!("restore {}", old(only)?.as_str()?)
         }
         _ => "restore the present settings".to_owned(),
     })
+}
+
+/// A new key or another store moves data, which has no general way back. One leader can change how long it waits.
+fn moves_data(w: &System<'_>, edit: &Edit) -> bool {
+    let Some((_, id, field)) = split(edit) else { return false };
+    if field != "replication.scheme" {
+        return ["product", "scheme", "shard_key", "shards"].iter().any(|end| field.ends_with(end));
+    }
+    let old = w.dataset(id).and_then(|d| d.replication().scheme().value);
+    let has_leader =
+        matches!(edit, Edit::Set { value, .. } if value.as_str().is_some_and(|new| new.starts_with("single_leader")));
+    !(has_leader && old.is_some_and(|old| old.is_single_leader() || old == Scheme::None))
+}
+
+fn adds_replicas(w: &System<'_>, edit: &Edit) -> bool {
+    let (Some((_, id, "replication.n")), Edit::Set { value, .. }) = (split(edit), edit) else { return false };
+    let old = w.dataset(id).and_then(|d| d.replication().n().value);
+    value.as_integer().and_then(|n| u64::try_from(n).ok()) > old
 }

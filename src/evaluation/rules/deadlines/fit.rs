@@ -25,7 +25,11 @@ pub(super) fn with_fixes(finding: Finding, w: &System<'_>, c: &CallView<'_>, own
     // Dropping attempts that cannot finish changes least; a longer wait above comes last.
     let place = if matches!(text, Some((0, _))) { 0 } else { fixes.len() };
     fixes.splice(place..place, text.map(|(weight, text)| (weight, text, edits)));
-    let finding = fixes.into_iter().fold(finding, |finding, (weight, text, edits)| finding.fix(weight, text, edits));
+    let retries_conflicts = c.stated().retry_on().as_ref().is_some_and(|on| on.contains(&RetryOn::Conflict));
+    let finding = fixes.into_iter().fold(finding, |finding, (weight, text, edits)| {
+        let loses_them = retries_conflicts && edits.contains(&set(&c.at, "attempts", 1));
+        finding.fix(weight, text + if loses_them { "; a conflict then fails the call" } else { "" }, edits)
+    });
     finding.fix(2, "propagate the remaining time, and start no attempt too late", inherited(w, c))
 }
 
@@ -132,12 +136,16 @@ fn longer(w: &System<'_>, c: &CallView<'_>, own: f64) -> (Vec<Edit>, Option<Stri
             open.extend(caller(w, &above).map(|service| (service, ms)));
         }
     }
+    let timeouts = edits.iter().filter(|(at, _)| at.field == "timeout");
+    let timeouts = timeouts.filter_map(|(_, value)| value.as_str()?.parse::<Span>().ok());
+    let longest = timeouts.max_by(|a, b| a.get().total_cmp(&b.get()));
+    let longest = longest.map_or_else(String::new, |time| format!(", up to {time}"));
     let mut limits = edits.keys().filter(|at| at.field != "attempts");
     let words = limits.next().map(|first| {
         let name = first.id.map_or_else(String::new, |id| id.to_string());
         let more = if limits.any(|at| at.id != first.id) { " and its callers" } else { "" };
         match first.field {
-            "timeout" => format!("let {name}{more} wait longer"),
+            "timeout" => format!("let {name}{more} wait longer{longest}"),
             _ => format!("extend the deadline of {name}{more}"),
         }
     });

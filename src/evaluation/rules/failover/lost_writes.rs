@@ -215,5 +215,23 @@ fn with_fix(finding: Finding, w: &System<'_>, d: &DatasetView<'_>, n: u64) -> Fi
     if asynchronous || scheme == Some(Scheme::SingleLeaderSemisync) && r.k().value.is_none_or(|k| k < f) {
         edits.push(set(&d.at, "replication.k", whole(f)));
     }
-    finding.fix(1, words, edits)
+    // The only follower would have to confirm every write, so its loss would stop them.
+    let Some(third) = (asynchronous && n == 2).then(|| third_replica(d)).flatten() else {
+        return finding.fix(1, words, edits);
+    };
+    let with_third = format!("add a third replica, {words}");
+    finding.fix(1, words, edits.clone()).fix(3, with_third, [edits, third].concat())
+}
+
+/// The edits that add a replica, in a further zone of the same region where the zones are listed.
+fn third_replica(d: &DatasetView<'_>) -> Option<Vec<Edit>> {
+    let mut edits = vec![set(&d.at, "replication.n", 3)];
+    if let Some([first, second]) = d.replication().stated().placement().as_deref() {
+        let region = region_of(first);
+        let zones = d.system().stated().region().get(region)?.zone.keys().map(|zone| format!("{region}/{zone}"));
+        let spare = zones.into_iter().find(|zone| **zone != **first && **zone != **second)?;
+        let placement = [first.to_string(), second.to_string(), spare].map(Value::from);
+        edits.push(set(&d.at, "replication.placement", Value::Array(placement.into())));
+    }
+    Some(edits)
 }

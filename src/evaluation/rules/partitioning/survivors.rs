@@ -11,7 +11,7 @@ use crate::text::{agree, count};
 
 rule!(
     "PRT-09" "survivors-overloaded" Error Justified Overload, "too little capacity remains after a tolerated failure", suppressed_by ["OVL-02"], topic Survivors, breaks [MachineLoss, ZoneLoss, RegionLoss],
-    headline "{part} lacks the headroom for a failure"
+    headline "{part} has too little capacity left after a failure"
 );
 
 /// A tolerated loss and the utilisation after it.
@@ -187,11 +187,9 @@ fn check_service(
                 (None, Some(capacity)) => set(&s.at, "capacity", per_s_at_least(capacity.get() * growth)),
                 _ => set(&s.at, "util_peak", then),
             }];
-            let mut words = format!("add capacity for at most {}% utilisation at the peak", show_short(then * 100.0));
-            if let Some(more) = more {
-                edits.push(set(&s.at, "replicas", more as i64));
-                words = format!("{words}: {more} instances");
-            }
+            edits.extend(more.map(|more| set(&s.at, "replicas", more as i64)));
+            let step = more.map_or_else(|| "add capacity".to_owned(), |more| format!("run {more} instances"));
+            let words = format!("{step}, for at most {}% utilisation at the peak", show_short(then * 100.0));
             finding = finding.fix(3, words, edits).fields(["replicas"]);
         }
         finding = finding.because(worst.at.field("stance"));
