@@ -1,5 +1,6 @@
 //! The documents of ordinary systems. Each test varies the product, a field or a number of one small brief.
 
+mod failover;
 mod fixes;
 
 use crate::page::exported;

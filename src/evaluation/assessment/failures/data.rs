@@ -51,6 +51,10 @@ fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
         let is_split = matches!(struck.event, Event::Partition(..))
             && outcome.writes == Writes::Continue
             && d.write_majority(&mut Provenance::new()).is_none();
+        let is_gone = match &struck.event {
+            Event::Places(_) => !struck.event.has_region(),
+            other => *other == Event::Machines(1),
+        };
         Some(match outcome.lost {
             _ if d.is_cache() && !is_broker => return None,
             Lost::All if is_broker => {
@@ -58,7 +62,7 @@ fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
                 let unless = if may_return { DESTROYED } else { "" };
                 (format!("all messages that wait in {} are lost{unless}", d.id), Some(Harm::Lost(d.at)))
             }
-            Lost::Recent if struck.event == Event::Machines(1) && d.replication().waits_for_all_in_sync() => {
+            Lost::Recent if is_gone && d.replication().waits_for_all_in_sync() => {
                 let harm = (*d.stated().system_of_record() != Some(false)).then_some(Harm::Lost(d.at));
                 (format!("{} can lose writes, if no other replica was in sync", d.id), harm)
             }

@@ -3,8 +3,8 @@
 use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{
-    Cause, FailingCall, Limit, Model, Requests, Served, Stop, Struck, World, healthy, instance_inputs, misdirected,
-    steering_ms, still_reads,
+    Cause, FailingCall, Limit, Model, Requests, Served, Stop, Struck, World, healthy, hot_share, instance_inputs,
+    misdirected, steering_ms, still_reads, workloads_of,
 };
 use crate::model::system::callees::EdgeKind;
 use crate::text::number::{per_s, roughly, whole_percent};
@@ -79,6 +79,9 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
         let lacking = one_sided.map(|part| format!("one side cannot use {}", name(&network.parts[part])));
         own.because = own.because.or(lacking);
         parts.push(moving);
+    }
+    if parts.is_empty() {
+        parts.extend(cache_failover(w, result));
     }
     let opening = if parts.is_empty() { "no errors: " } else { "" };
     parts.extend(degraded(w, result).filter(|_| !own.is_harmful).map(|text| format!("{opening}{text}")));
@@ -245,33 +248,50 @@ fn datasets(w: &System<'_>, result: &Served, own: &mut Seen) -> Vec<String> {
                 own.is_harmful |= outcome.writes == Writes::ByHand;
                 own.pause(&d, outcome);
                 let (requests, of) = interrupted(&d, outcome);
-                let led = led_by_one_machine(&d).filter(|_| struck.event == Event::Machines(1));
-                let is_one_shard = led.is_none()
-                    && struck.event == Event::Machines(1)
-                    && *d.partitioning().stated().shards() > Some(1);
-                let some = if is_one_shard {
-                    "for the shards that it leads, ".to_owned()
-                } else {
-                    led.map_or_else(String::new, |part| format!("up to {} of the ", share(part)))
-                };
-                all.push(format!("{some}{requests} {of} {} {}", d.id, outcome.writes_in_words(&d)));
+                let is_machine = struck.event == Event::Machines(1);
+                let words = format!("{requests} {of} {} {}", d.id, outcome.writes_in_words(&d));
+                all.push(match led_by_one_machine(&d).filter(|_| is_machine) {
+                    Some((part, arithmetic)) => format!("up to {} of the {words} ({arithmetic})", share(part)),
+                    None if is_machine && *d.partitioning().stated().shards() > Some(1) => {
+                        format!("for the shards that it leads, {words}")
+                    }
+                    None => words,
+                });
             }
         }
     }
     all
 }
 
-/// The largest share of the requests whose leader is on one machine, where shards spread the leaders.
-fn led_by_one_machine(d: &DatasetView<'_>) -> Option<f64> {
-    let p = d.partitioning().stated();
+/// The failover of a cache. Requests go on without it, and its misses are those of its outage.
+fn cache_failover(w: &System<'_>, result: &Served) -> Option<String> {
+    let fails_over = |struck: &&Struck| struck.outcome.writes == Writes::AfterFailover;
+    let struck = result.state.datasets.iter().filter(fails_over);
+    let cache =
+        struck.filter_map(|struck| w.dataset(name(&w.network().parts[struck.part]))).find(DatasetView::is_cache)?;
+    Some(format!("no errors after a failover of {}; until then it is down", cache.id))
+}
+
+/// The largest share of the requests whose leader is on one machine, with its arithmetic, where shards spread the leaders.
+/// A batch has items of nearly every shard.
+fn led_by_one_machine(d: &DatasetView<'_>) -> Option<(f64, String)> {
+    let (p, is_batched) =
+        (d.partitioning().stated(), d.system().calls_to(d.id).any(|call| *call.stated().batch() > Some(1)));
     let (shards, nodes) = p.shards().zip(*p.nodes()).filter(|(shards, nodes)| *shards > 1 && *nodes > 1)?;
-    let hot = crate::evaluation::numbers::served::hot_share(crate::evaluation::numbers::served::workloads_of(d));
-    Some(hot + (1.0 - hot) * shards.div_ceil(nodes) as f64 / shards as f64)
+    let (hot, led) = (hot_share(workloads_of(d)), shards.div_ceil(nodes));
+    let of_key = if hot >= 0.01 {
+        format!("{} of one key + {} x ", whole_percent(hot), whole_percent(1.0 - hot))
+    } else {
+        String::new()
+    };
+    (!is_batched).then(|| (hot + (1.0 - hot) * led as f64 / shards as f64, format!("{of_key}{led} / {shards} leaders")))
 }
 
 /// The requests that wait for a failover, and the word between them and their dataset.
 fn interrupted(d: &DatasetView<'_>, outcome: &Outcome) -> (&'static str, &'static str) {
-    let are_writes = d.system().queue(d.id).is_some() || still_reads(d, outcome);
+    // Any copy of a shard answers a search.
+    let is_search = d.stated().product().is_some_and(|product| product.kind() == catalogue::Kind::Search);
+    let are_writes = d.system().queue(d.id).is_some() || is_search || still_reads(d, outcome);
     if are_writes { ("writes", "to") } else { ("reads and writes", "of") }
 }
 

@@ -1,7 +1,8 @@
 //! The table of goals: each promise as a target, with its state and the reason for that.
 
 use crate::evaluation::numbers::dependencies;
-use crate::evaluation::numbers::outcome::{Event, Outcome, Writes, cases, has_timers};
+use crate::evaluation::numbers::failover::leader_search_ms;
+use crate::evaluation::numbers::outcome::{Event, Outcome, Writes, cases, search_in_words};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Model, rediscovery};
 use crate::evaluation::numbers::sizing::sizing;
@@ -209,14 +210,33 @@ fn kept(evidence: &str) -> String {
 /// The words for stores that all take writes in a tolerated failure, if stated values show that and some count replicas.
 fn quorums_hold(w: &System<'_>, promise: &Promise) -> Option<String> {
     let datasets: Vec<DatasetView<'_>> = w.datasets().filter(|d| !d.is_cache()).collect();
-    let outcomes: Vec<&Outcome> =
-        datasets.iter().flat_map(cases).filter(|case| case.failure == promise.at).map(|case| &case.outcome).collect();
-    let goes_on = |outcome: &&Outcome| {
+    let of_dataset = |d| cases(d).iter().filter(|case| case.failure == promise.at).map(move |case| (d, &case.outcome));
+    let outcomes: Vec<(&DatasetView<'_>, &Outcome)> = datasets.iter().flat_map(of_dataset).collect();
+    let goes_on = |outcome: &Outcome| {
         outcome.inputs.is_proven() && matches!(outcome.writes, Writes::Continue | Writes::AfterFailover)
     };
-    let has_failover = outcomes.iter().any(|outcome| outcome.writes == Writes::AfterFailover);
-    let words = if has_failover { "the stores go on after a failover, which users notice" } else { "the quorums hold" };
-    (outcomes.iter().any(|outcome| outcome.left.is_some()) && outcomes.iter().all(goes_on)).then(|| words.to_owned())
+    (outcomes.iter().any(|(_, own)| own.left.is_some()) && outcomes.iter().all(|(_, own)| goes_on(own)))
+        .then_some(())?;
+    let pauses = outcomes.iter().filter(|(_, own)| own.writes == Writes::AfterFailover);
+    let pauses = pauses.map(|(d, own)| {
+        let search = if own.is_of_region {
+            rediscovery(w, &mut Provenance::new())
+        } else {
+            leader_search_ms(d, &mut Provenance::new())
+        };
+        (d, own.longest_pause(d).map(|ms| ms + search))
+    });
+    // A time that is not known can be the longest.
+    let longest = pauses.max_by(|a, b| a.1.unwrap_or(f64::INFINITY).total_cmp(&b.1.unwrap_or(f64::INFINITY)));
+    Some(match longest {
+        None => "the quorums hold".to_owned(),
+        Some((d, None)) => format!("{} goes on after a failover", d.id),
+        Some((d, Some(ms))) => {
+            let is_accepted = matches!(d.stated().rto(), Some(Or::A(rto)) if ms <= rto.get());
+            let accepted = if is_accepted { ", which its RTO allows" } else { "" };
+            format!("{} goes on after a failover of up to {}{accepted}", d.id, show_ms(ms))
+        }
+    })
 }
 
 /// The stated facts that bear on an objective which is not calculated.
@@ -239,15 +259,13 @@ fn about_objective(slo: &SloView<'_>, figures: &[Figure]) -> Vec<String> {
                 (names.len() > 1)
                     .then(|| format!("the outages of {} share this budget", crate::text::listed(names, 7))),
             );
-            let pause = |d: DatasetView<'_>| {
-                Some((Outcome::of(&d, &Event::Machines(1)).shown_pause(&d).filter(|_| has_timers(&d))?.longest, *d.id))
-            };
+            let pause = |d| Some((Outcome::of(&d, &Event::Machines(1)).longest_pause(&d)?, d));
             let longest = stores().filter_map(pause).max_by(|a, b| a.0.total_cmp(&b.0));
-            let search = match rediscovery(w, &mut Provenance::new()) {
-                0.0 => String::new(),
-                ms => format!(", and clients need up to {} more to find the new leader", show_ms(ms)),
-            };
-            facts.extend(longest.map(|(ms, id)| format!("a failover of {id} takes up to {}{search}", show_ms(ms))));
+            facts.extend(
+                longest.map(|(ms, d)| {
+                    format!("a failover of {} takes up to {}{}", d.id, show_ms(ms), search_in_words(&d))
+                }),
+            );
         }
         (Some(Sli::Latency), Some(limit)) => {
             let providers =

@@ -3,6 +3,7 @@
 use crate::evaluation::numbers::outcome::{Event, Lost, Outcome};
 use crate::evaluation::numbers::prelude::*;
 use crate::model::brief::catalogue::Kind;
+use crate::model::system::loss::regions;
 use crate::text::join;
 
 /// One or two sentences for each store whose behaviour is known, without the last full stop.
@@ -49,10 +50,13 @@ fn calculated(d: &DatasetView<'_>) -> Option<String> {
     if d.is_opaque() && r.arbiter() != Some(Arbiter::Provider) {
         return None;
     }
-    let cut = Outcome::of(d, &Event::Isolated);
-    if !cut.loss_inputs.is_proven()
-        || cut.lost == Lost::Nothing && Outcome::of(d, &Event::Machines(1)).lost == Lost::Unknown
-    {
+    let (cut, machine) = (Outcome::of(d, &Event::Isolated), Outcome::of(d, &Event::Machines(1)));
+    let loses_lag = format!("{id} keeps one leader{each}, but a failover loses the writes that are not yet replicated");
+    if !cut.loss_inputs.is_proven() {
+        let is_fenced = r.failover_fence_old().stated() && r.failover_fence_old().value == Some(true);
+        return (scheme == Scheme::SingleLeaderAsync && is_fenced).then_some(loses_lag);
+    }
+    if cut.lost == Lost::Nothing && machine.lost == Lost::Unknown {
         return None;
     }
     let least = r.in_sync_min().value.filter(|least| *least > 1 && r.waits_for_all_in_sync());
@@ -68,14 +72,15 @@ fn calculated(d: &DatasetView<'_>) -> Option<String> {
                 "{id} can lose writes: a leader that is cut off still acknowledges them{time}, and a failover discards them"
             )
         }
-        (Lost::Recent, _) => {
-            format!("{id} keeps one leader{each}, but a failover loses the writes that are not yet replicated")
-        }
+        (Lost::Recent, _) => loses_lag,
         (Lost::Nothing, Some(least)) => format!(
             "{id} stays consistent: it rejects writes with fewer than {least} in-sync replicas, so a replaced leader acknowledges nothing"
         ),
         (Lost::Nothing, None) => {
-            let fence = if r.arbiter() == Some(Arbiter::Provider) && !r.spans_regions() {
+            let loses = |region| Outcome::of(d, &Event::Places(vec![region])).lost == Lost::Recent;
+            let fence = if r.spans_regions() && regions(d.system()).into_iter().any(loses) {
+                ". A failover to another region loses the writes that are not yet replicated"
+            } else if r.arbiter() == Some(Arbiter::Provider) && !r.spans_regions() {
                 ". Its provider prevents a second leader"
             } else {
                 ""

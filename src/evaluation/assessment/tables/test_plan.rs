@@ -3,9 +3,10 @@
 use super::error_budget;
 use crate::evaluation::assessment::failures::{Kind, Row};
 use crate::evaluation::assessment::risks::Risk;
-use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes, has_timers};
+use crate::evaluation::numbers::failover::leader_search_ms;
+use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::{Model, hot_share, rediscovery, workloads_of};
+use crate::evaluation::numbers::served::{Model, hot_share, workloads_of};
 use crate::evaluation::numbers::sizing::{Subject, sizing};
 use crate::evaluation::rules::wording::deepest_call;
 use crate::evaluation::rules::{Finding, PromiseKind, Topic};
@@ -208,8 +209,8 @@ fn of_machine(d: &DatasetView<'_>) -> Option<Test> {
             (format!("stop one node of {id}"), kept.to_owned(), alert)
         }
         Writes::AfterFailover | Writes::ByHand => {
-            let search = rediscovery(d.system(), &mut Provenance::new());
-            let pause = outcome.shown_pause(d).filter(|_| has_timers(d)).map(|time| show_ms(time.longest + search));
+            let search = leader_search_ms(d, &mut Provenance::new());
+            let pause = outcome.longest_pause(d).map(|ms| show_ms(ms + search));
             let limit = pause.or_else(|| d.stated().rto().as_ref().and_then(Or::value).map(ToString::to_string));
             let ends = limit.map_or_else(|| "writes resume".to_owned(), |limit| format!("errors end within {limit}"));
             let passes = if promises_all { format!("{ends}, and {kept}") } else { ends };

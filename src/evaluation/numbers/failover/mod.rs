@@ -11,7 +11,7 @@ mod yearly_cost;
 use super::Number;
 pub(crate) use lag::lag_of;
 pub(crate) use manual::manual_failover_ms;
-pub(crate) use takeover::{Takeover, takeover, takeover_after, unplaced_takeover_ms};
+pub(crate) use takeover::{Takeover, leader_search_ms, takeover, takeover_after, unplaced_takeover_ms};
 pub(super) use yearly_cost::NUMBER as YEARLY_COST;
 
 /// The heading of these numbers in lists.

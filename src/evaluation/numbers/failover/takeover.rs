@@ -2,6 +2,7 @@
 
 use crate::evaluation::numbers::distance::between;
 use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::served::rediscovery;
 use crate::formulas::failover as model;
 use crate::formulas::failover::Election;
 
@@ -39,17 +40,12 @@ pub(crate) fn takeover_after(
     let earlier = r.fact(|fact| Some(fact.failover_earlier?.ms())).unwrap_or(0.0);
     let later = r.fact(|fact| Some(fact.failover_later?.ms())).unwrap_or(0.0);
     // With replicas in several regions, the stated promotion is that of a move between them, which a local replica avoids.
-    let has_local = || {
-        let zones = r.zones(&mut Provenance::new()).and_then(Result::ok).unwrap_or_default();
-        let regions: foldhash::HashSet<&str> = zones.iter().map(|zone| region_of(zone)).collect();
-        d.is_opaque() || regions.len() < zones.len()
-    };
     let promotion = r
         .stated()
         .failover()
         .as_ref()
         .and_then(|own| own.promotion)
-        .filter(|_| is_region || !r.spans_regions() || !has_local());
+        .filter(|_| is_region || !r.spans_regions() || !has_local_standby(d));
     if let Some(time) = promotion {
         t.note(d.at.field("replication.failover.promotion"), Origin::Stated, Shown::Ms(time.get()));
     }
@@ -66,6 +62,20 @@ pub(crate) fn takeover_after(
         Takeover { shortest, longest, rare, mean: (timed.mean + (later - earlier) / 2.0).max(shortest), ..timed }
     };
     Some(by_timers(w, d, t)?.map(promoted).map(with_product))
+}
+
+/// Whether some region has a second replica, so that the loss of a machine need not move the leader to another one.
+fn has_local_standby(d: &DatasetView<'_>) -> bool {
+    let zones = d.replication().zones(&mut Provenance::new()).and_then(Result::ok).unwrap_or_default();
+    let regions: foldhash::HashSet<&str> = zones.iter().map(|zone| region_of(zone)).collect();
+    d.is_opaque() || regions.len() < zones.len()
+}
+
+/// The time in which clients find the new leader after the loss of a machine, ms. For a dataset in several regions,
+/// traffic steering chooses the region, so it does not delay a failover that stays in one.
+pub(crate) fn leader_search_ms(d: &DatasetView<'_>, t: &mut Provenance) -> f64 {
+    let is_local = d.replication().spans_regions() && has_local_standby(d);
+    if is_local { 0.0 } else { rediscovery(d.system(), t) }
 }
 
 /// The longest failover of a dataset whose zones are not known, ms. A round trip is the only part that is missing.

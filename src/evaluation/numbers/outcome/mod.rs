@@ -9,7 +9,7 @@ mod replicas;
 
 pub(crate) use events::{Event, events};
 
-use super::failover::{Takeover, lag_of, takeover_after, unplaced_takeover_ms};
+use super::failover::{Takeover, lag_of, leader_search_ms, takeover_after, unplaced_takeover_ms};
 use super::prelude::*;
 use crate::model::system::loss::Exposure;
 
@@ -96,10 +96,18 @@ impl Outcome {
             .flatten()
     }
 
-    /// The same for readers. The default timer of an election says nothing about a controller or a provider.
+    /// The same for readers. The default timer of an election says nothing about a controller or a named product.
     pub fn shown_pause(&self, d: &DatasetView<'_>) -> Option<Takeover> {
-        self.pause(d, &mut Provenance::new())
-            .filter(|_| has_timers(d) || d.replication().scheme().value.is_some_and(Scheme::is_consensus))
+        let is_plain_election = d.replication().scheme().value.is_some_and(Scheme::is_consensus)
+            && (d.stated().product().is_none_or(|product| product == StoreProduct::Other)
+                || d.replication().leader_lease().stated());
+        self.pause(d, &mut Provenance::new()).filter(|_| has_timers(d) || is_plain_election)
+    }
+
+    /// The longest pause by stated timers or those of the product, also where the zones are not known, ms.
+    pub fn longest_pause(&self, d: &DatasetView<'_>) -> Option<f64> {
+        (self.writes == Writes::AfterFailover && has_timers(d)).then_some(())?;
+        self.shown_pause(d).map(|time| time.longest).or_else(|| unplaced_takeover_ms(d, &mut Provenance::new()))
     }
 
     /// The span of the writes that are lost, ms; a lag that is not stated counts as none.
@@ -130,6 +138,18 @@ impl Outcome {
 
     /// "resume after 20s to 40s"; it follows "writes".
     pub fn writes_in_words(&self, d: &DatasetView<'_>) -> String {
+        let mut words = self.resumption(d);
+        if self.writes == Writes::AfterFailover {
+            let arbiter = d.at.field("replication.failover.arbiter_placement");
+            let is_in_doubt = self.left.is_some_and(|(left, all)| 2 * left <= all)
+                && self.inputs.deciding().iter().any(|input| input.at == arbiter);
+            words.extend(is_in_doubt.then_some(", if a majority is left to decide it"));
+            words.extend((!self.is_of_region).then(|| search_in_words(d)));
+        }
+        words
+    }
+
+    fn resumption(&self, d: &DatasetView<'_>) -> String {
         match (&self.writes, self.shown_pause(d)) {
             (_, Some(time)) => {
                 let (least, most) = (show_ms(time.shortest), show_ms(time.longest));
@@ -146,16 +166,22 @@ impl Outcome {
                 )
             }
             (Writes::Continue, _) => "continue".to_owned(),
-            (Writes::AfterFailover, _) => {
-                match unplaced_takeover_ms(d, &mut Provenance::new()).filter(|_| has_timers(d)) {
-                    Some(ms) => format!("resume after about {}", show_ms(ms)),
-                    None => "resume after a failover, whose time is not stated".to_owned(),
-                }
-            }
+            (Writes::AfterFailover, _) => match self.longest_pause(d) {
+                Some(ms) => format!("resume after about {}", show_ms(ms)),
+                None => "resume after a failover, whose time is not stated".to_owned(),
+            },
             (Writes::ByHand, _) => "stop until a person promotes a replica".to_owned(),
             (Writes::Stop { text, .. }, _) => format!("stop; {text}"),
             (Writes::Unknown | Writes::Uncovered(_), _) => "may stop".to_owned(),
         }
+    }
+}
+
+/// The time that traffic steering adds to the failover of a machine, as the end of a sentence.
+pub(crate) fn search_in_words(d: &DatasetView<'_>) -> String {
+    match leader_search_ms(d, &mut Provenance::new()) {
+        0.0 => String::new(),
+        ms => format!(", and clients need up to {} more to find the new leader", show_ms(ms)),
     }
 }
 

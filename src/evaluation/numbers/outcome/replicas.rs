@@ -34,10 +34,12 @@ impl Count<'_, '_> {
             return Some(Writes::Stop { text, field: "replication.failover.arbiter_placement", lack: Lack::Quorum });
         }
         // Monitors usually run beside the replicas, where half of them is no majority.
-        if self.r.arbiter() == Some(Arbiter::Monitors)
-            && 2 * (all - lost) <= all
-            && self.r.failover_mode().value == Some(FailoverMode::Auto)
-        {
+        let may_lack_majority = match self.r.arbiter() {
+            Some(Arbiter::Monitors) => 2 * (all - lost) <= all,
+            None => 2 * (all - lost) < all && self.scheme.is_single_leader(),
+            Some(_) => false,
+        };
+        if may_lack_majority && self.r.failover_mode().value == Some(FailoverMode::Auto) {
             self.out.inputs.require(self.r.failover_arbiter_placement());
         }
         self.new_leader()

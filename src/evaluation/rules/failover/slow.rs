@@ -1,7 +1,6 @@
 //! FLV-06: failover takes longer than the RTO.
 
-use crate::evaluation::numbers::failover::takeover;
-use crate::evaluation::numbers::served::rediscovery;
+use crate::evaluation::numbers::failover::{leader_search_ms, takeover};
 use crate::evaluation::rules::prelude::*;
 use crate::text::number::seconds;
 
@@ -55,7 +54,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     };
     let Or::A(rto) = rto else { return };
     let mut steering = out.trace();
-    let steered = rediscovery(d.system(), &mut steering);
+    let steered = leader_search_ms(d, &mut steering);
     t.include(&steering, elected <= rto.get());
     if let Some(least) = stated_part(d, rto.get() - if steering.is_proven() { steered } else { 0.0 }) {
         let all = std::mem::replace(&mut t, least);

@@ -1,5 +1,6 @@
 //! FLV-13: the loss of a machine must be invisible, but a failover takes longer than a request waits.
 
+use crate::evaluation::numbers::outcome::{Event, Outcome};
 use crate::evaluation::rules::prelude::*;
 
 rule!("FLV-13" "visible-failover" Warn Justified Outage, "users notice a failover that must be invisible", topic Failover, breaks [MachineLoss]);
@@ -20,13 +21,14 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let failure = stance.at;
     t.take(stance);
     out.report(rule, &[&d.at], t, |finding| {
-        let bound = if r.arbiter() == Some(Arbiter::Provider) { "up to" } else { "at least" };
-        let rto = rounded_up(2.0 * detect);
+        let outcome = Outcome::of(d, &Event::Machines(1));
+        let longest = outcome.longest_pause(d);
+        let time =
+            longest.map_or_else(|| format!("at least {}", show_ms(detect)), |ms| format!("up to {}", show_ms(ms)));
+        let rare = outcome.shown_pause(d).map(|time| time.exception()).unwrap_or_default();
+        let rto = rounded_up((2.0 * detect).max(longest.unwrap_or(0.0)));
         finding
-            .about(format!(
-                "writes stop for {bound} {} in a failover, but the loss of a machine must be invisible",
-                show_ms(detect)
-            ))
+            .about(format!("a failover stops writes for {time}{rare}, but the loss of a machine must be invisible"))
             .fields(["replication.failover.detect"])
             .because(failure)
             .set(1, format!("accept the interruption with an RTO of {rto}"), "rto", rto.to_string())

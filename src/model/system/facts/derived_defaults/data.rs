@@ -193,10 +193,19 @@ impl ReplicationView<'_> {
         })
     }
 
+    /// Whether `n` alone gives the size of a group that is known to use consensus.
+    fn is_counted_by_n(&self) -> bool {
+        let voters = self.at.field("replication.voters");
+        self.raw.n.is_some_and(|n| n > self.raw.witnesses.unwrap_or(0))
+            && self.raw.voters.is_none()
+            && self.scheme().stated()
+            && self.system().set_aside(&voters).is_none()
+    }
+
     /// The number of replicas: voters and witnesses for consensus, else n; one for scheme none.
     pub fn n(&self) -> Known<u64> {
         let scheme = self.scheme_used();
-        if scheme.is_consensus() {
+        if scheme.is_consensus() && !self.is_counted_by_n() {
             let voters = self.voters();
             let witnesses = self.raw.witnesses.unwrap_or(0);
             return voters.map(|v| v + witnesses);
@@ -216,7 +225,11 @@ impl ReplicationView<'_> {
 
     /// Replicas that hold data: n without the witnesses.
     pub fn data_copies(&self) -> Known<u64> {
-        if self.scheme_used().is_consensus() { self.voters() } else { self.n() }
+        match self.scheme_used().is_consensus() {
+            true if self.is_counted_by_n() => self.n().map(|n| n - self.raw.witnesses.unwrap_or(0)),
+            true => self.voters(),
+            false => self.n(),
+        }
     }
 
     /// The read quorum: stated, else a majority without a leader, else the leader alone.

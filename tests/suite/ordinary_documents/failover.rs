@@ -1,0 +1,109 @@
+//! The sentences about a failover, which have to agree wherever they stand.
+
+use super::{FAILOVER, SCHEME, document};
+use crate::examples::{assert_has, assert_lacks};
+
+const INVISIBLE: (&str, &str) =
+    ("\"zone_loss\", stance = \"tolerate_degraded\"", "'node_loss', stance = 'tolerate_transparent'");
+
+#[test]
+fn the_replicas_of_a_consensus_group_count_without_its_voters() {
+    for (product, scheme) in [("mongodb", ""), ("cockroachdb", ""), ("other", "scheme = 'consensus_raft'")] {
+        let text = document(&[("postgresql", product), (SCHEME, scheme), (FAILOVER, "")], "");
+        assert_has(&text, &["2 of 3; overlap with an election: 2 + 2 - 3 = 1", "write | Kept"]);
+        assert_lacks(&text, &["voters"]);
+    }
+    let text = document(&[("postgresql", "mongodb"), (SCHEME, "acks = 1"), (FAILOVER, "")], "");
+    assert_has(&text, &["| The leader only |", "loses no acknowledged write | **Broken**"]);
+}
+
+#[test]
+fn steering_delays_a_failover_only_if_it_has_to_find_the_leader() {
+    const SEARCH: &str = "clients need up to 5 min more";
+    let steering = "[topology]\ntraffic_steering = { kind = 'dns', ttl = '5min' }";
+    let regions = format!("{steering}\n[region.us]\nzones = ['a']");
+    for product in ["aurora", "patroni", "redis_sentinel"] {
+        let text = |zones, more| {
+            let rto = ("rpo = \"0s\"", "rto = '3min'");
+            document(&[("postgresql", product), (SCHEME, ""), (FAILOVER, ""), ("\"eu/c\"]", zones), rto], more)
+        };
+        assert_lacks(&text("'us/a']", &regions), &[SEARCH, "misses the RTO"]);
+        let alone = text("'eu/c']", steering);
+        assert!(alone.lines().any(|row| row.starts_with("| `parcels` |") && row.contains(SEARCH)), "{alone}");
+    }
+}
+
+#[test]
+fn a_risk_gives_the_time_of_the_table_of_stores() {
+    let text = |product| {
+        document(&[("postgresql", product), (SCHEME, ""), (FAILOVER, ""), ("rpo = \"0s\"", ""), INVISIBLE], "")
+    };
+    assert_has(
+        &text("redis_sentinel"),
+        &["stops writes for up to 34 s, or 6.57 min if", "after 29 s to 34 s, or 6.57 min"],
+    );
+    assert_lacks(&text("patroni"), &["at least 30 s"]);
+}
+
+#[test]
+fn a_goal_names_the_failover_that_its_rto_allows() {
+    for product in ["rds_multi_az", "aurora", "cockroachdb"] {
+        let changes =
+            [("postgresql", product), (SCHEME, ""), (FAILOVER, ""), ("rpo = \"0s\"", "rto = '5min'"), INVISIBLE];
+        assert_has(&document(&changes, ""), &["`parcels` goes on after a failover of up to", "which its RTO allows"]);
+    }
+}
+
+#[test]
+fn the_default_timer_of_an_election_is_not_that_of_a_product() {
+    let text =
+        |product| document(&[("postgresql", product), (SCHEME, "scheme = 'consensus_raft'"), (FAILOVER, "")], "");
+    assert_lacks(&text("rabbitmq"), &["default timers"]);
+    assert_has(&text("other"), &["default timers"]);
+}
+
+#[test]
+fn one_machine_of_three_may_not_decide_a_failover() {
+    for product in ["postgresql", "mysql", "other"] {
+        let text = document(&[("postgresql", product)], "");
+        let is_in_doubt =
+            |start| text.lines().any(|row| row.starts_with(start) && row.contains("if a majority is left"));
+        assert_eq!([is_in_doubt("| Two machines"), is_in_doubt("| A machine")], [true, false], "{text}");
+        assert_has(&text, &["**CAP stance.** `parcels` keeps one leader, but a failover loses the writes"]);
+    }
+}
+
+#[test]
+fn a_failover_between_regions_is_not_called_consistent() {
+    let text = |zones| {
+        document(
+            &[("postgresql", "aurora"), (SCHEME, ""), (FAILOVER, ""), ("\"eu/c\"]", zones)],
+            "[region.us]\nzones = ['a']",
+        )
+    };
+    assert_has(&text("'us/a']"), &["A failover to another region loses the writes"]);
+    assert_lacks(&text("'eu/c']"), &["A failover to another region"]);
+}
+
+#[test]
+fn searches_do_not_wait_for_a_new_primary() {
+    let shards = "partitioning = { shards = 12, nodes = 6 }";
+    for product in ["elasticsearch", "opensearch"] {
+        let mut changes = vec![("postgresql", product), (SCHEME, ""), (FAILOVER, ""), ("rpo = \"0s\"", shards)];
+        let text = document(&changes, "");
+        assert_has(&text, &["Up to 17% of the writes to `parcels`", "(2 / 12 leaders)"]);
+        assert_lacks(&text, &["reads and writes", "`parcels` loses the writes"]);
+        changes.push(("attempts = 1", "attempts = 1, batch = 500"));
+        assert_lacks(&document(&changes, ""), &["17%"]);
+    }
+}
+
+#[test]
+fn a_cache_is_down_until_its_failover_ends() {
+    for product in ["elasticache", "redis_sentinel", "memorystore"] {
+        let cache = format!(
+            "[dataset.hot]\nproduct = '{product}'\nclass = 'cache'\nreplication.n = 3\n[call.get]\nfrom = 'tracker'\nto = 'hot'"
+        );
+        assert_has(&document(&[], &cache), &["No errors after a failover of `hot`; until then it is down"]);
+    }
+}
