@@ -94,7 +94,7 @@ impl Chart {
         for c in system.caches().filter(|c| c.stated().on().as_ref().is_some_and(|on| on.id == *s.id)) {
             let cache = self.cache(&c);
             self.implied(from, "", cache);
-            if let Some(store) = c.stated().store().as_ref().and_then(|store| system.dataset(store)) {
+            if let Some(store) = c.named_store().and_then(|store| system.dataset(store)) {
                 let store = self.dataset(&store);
                 self.edge(cache, "-->", "misses", store);
             }

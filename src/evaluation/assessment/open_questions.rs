@@ -22,7 +22,11 @@ pub(crate) fn open_questions(w: &System<'_>, findings: &[Finding], risks: &[Risk
     let of_rule = |group: &Vec<&Finding>| question_for(group, w);
     let mut all = Vec::from_iter(hot_partition(w, risks));
     all.extend(of_data.iter().filter_map(of_rule));
-    all.extend([shortage(w), repeated_write(w, risks), pause(w), webhook(w), moving_traffic(w)].into_iter().flatten());
+    all.extend(
+        [second_cache(w), shortage(w), repeated_write(w, risks), pause(w), webhook(w), moving_traffic(w)]
+            .into_iter()
+            .flatten(),
+    );
     all.extend(others.iter().filter_map(of_rule));
     all.extend([restore(w), repair(w), compression(w), poison(w)].into_iter().flatten());
     all.truncate(MOST);
@@ -58,6 +62,17 @@ fn hot_partition(w: &System<'_>, risks: &[Risk]) -> Option<String> {
     Some(format!("Can one {unit} of {} handle {load}? If so, risk {number} does no harm", row.name()))
 }
 
+/// A cache whose misses go to another cache. That is rare, and authors often mean the place where it runs.
+fn second_cache(w: &System<'_>) -> Option<String> {
+    let (cache, store) = w
+        .caches()
+        .find_map(|cache| Some((*cache.id, w.dataset(cache.named_store()?).filter(DatasetView::is_cache)?)))?;
+    Some(format!(
+        "Is {cache} a second cache, in front of {0}? All loads assume so. If it runs on {0}, its `store` has to name the database",
+        store.id
+    ))
+}
+
 /// A stated supply that falls short in a case which the brief does not promise to tolerate, such as an empty cache.
 fn shortage(w: &System<'_>) -> Option<String> {
     let is_short = |row: &&Row| {
@@ -65,10 +80,10 @@ fn shortage(w: &System<'_>) -> Option<String> {
     };
     let row = sizing(w).rows.iter().find(is_short)?;
     Some(format!(
-        "Does {} have to survive this? {}, and it handles {}",
+        "Does {} have to carry more than its {}? {}",
         row.name(),
-        crate::text::capital(&row.because),
-        row.cells()[2]
+        row.cells()[2],
+        crate::text::capital(&row.because)
     ))
 }
 

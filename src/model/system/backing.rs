@@ -4,6 +4,7 @@ use super::admitted::Load;
 use super::fact::FieldRef;
 use super::facts::{CacheView, CallView, DatasetView, OperationView, ServiceView};
 use super::provenance::Provenance;
+use crate::model::brief::refs::{Ref, ToResource};
 use crate::model::brief::{Id, LimiterKind, Or, Rate, StampedeGuard};
 
 /// The store that handles the misses of a cache.
@@ -106,6 +107,16 @@ pub(crate) fn dataset_capacity(d: &DatasetView<'_>) -> Option<Capacity> {
 }
 
 impl<'a> CacheView<'a> {
+    /// Its stated store. Another cache that its call does not lead to cannot get its misses, so that is where it runs.
+    pub(crate) fn named_store(&self) -> Option<&'a Ref<ToResource>> {
+        let w = self.system();
+        let callee = self.raw.on.as_ref().and_then(|on| w.call(on)?.callee());
+        let is_host = |store: &Ref<ToResource>| {
+            w.dataset(store).is_some_and(|d| d.is_cache() && callee.as_ref().is_some_and(|callee| callee.id != d.id))
+        };
+        self.raw.store.as_ref().filter(|store| !is_host(store))
+    }
+
     /// Its store: stated, else the callee, else the only dataset or callee of its service.
     pub(crate) fn backing(&self) -> Option<Backing<'a>> {
         let w = self.system();
@@ -119,7 +130,7 @@ impl<'a> CacheView<'a> {
                     .filter(|made| made.is_awaited() && made.callee().is_none_or(|to| to.at.kind != "cache")),
             )
             .collect();
-        let named = self.raw.store.as_ref();
+        let named = self.named_store();
         let own = || only(host.as_ref()?.raw.datasets.iter().flatten());
         let dataset = named.map_or_else(|| w.dataset(own()?), |store| w.dataset(store));
         let holds = |s: &ServiceView<'_>| {
@@ -181,7 +192,7 @@ impl<'a> CacheView<'a> {
             return (named.iter().filter_map(|o| w.operation(o)).collect(), true);
         }
         let Some(backing) = self.backing() else { return (Vec::new(), false) };
-        let store = self.raw.store.as_ref().and_then(|store| w.dataset(store));
+        let store = self.named_store().and_then(|store| w.dataset(store));
         let named = !backing.calls.is_empty() && backing.calls.iter().all(|c| c.raw.operations.is_some());
         let mut all: Vec<_> = backing.calls.iter().flat_map(CallView::carried).collect();
         all.retain(|o| store.as_ref().is_none_or(|d| d.id == o.dataset.id));

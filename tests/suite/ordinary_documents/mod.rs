@@ -1,5 +1,7 @@
 //! The documents of ordinary systems. Each test varies the product, a field or a number of one small brief.
 
+mod calls;
+mod changes;
 mod failover;
 mod fixes;
 

@@ -1,5 +1,6 @@
 //! The parts of the document whose subject is the change of a running system.
 
+use super::rollout::rollback;
 use super::{Page, paragraphs, table};
 use crate::documents::decision::prose::{count, counted};
 use crate::documents::export::escape::{code, markdown};
@@ -7,7 +8,7 @@ use crate::documents::export::overview::overview;
 use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::rules::course::{REMAINING, Summary, course};
 use crate::model::brief::states::{Row, Timeline};
-use crate::model::brief::{Change, Id, PhaseKind};
+use crate::model::brief::{Change, Id, PhaseKind, Rollback};
 use crate::model::system::System;
 use crate::text::join;
 use crate::text::number::roughly;
@@ -94,11 +95,13 @@ pub(in crate::documents::export) fn diagrams(p: &Page<'_>) -> String {
 pub(super) fn phases(p: &Page<'_>) -> Option<String> {
     let summary = Summary::new(p.system(), &p.design.report.open).filter(|own| !own.phases.is_empty())?;
     let rows = summary.phases.iter().map(|phase| {
-        let [gate, mut back] =
-            [&phase.gate, &phase.rollback].map(|text| text.as_deref().map(markdown).unwrap_or_default());
-        if summary.point_of_no_return.as_ref().is_some_and(|own| own.phase == phase.id) {
-            back += if back.is_empty() { "**Point of no return**" } else { " (**point of no return**)" };
-        }
+        let stated = p.system().written().as_filed().phase.get(phase.id).cloned().unwrap_or_default();
+        let [entry, exit] =
+            [&stated.entry_gate, &phase.gate].map(|text| text.as_deref().map(markdown).unwrap_or_default());
+        let is_final = summary.point_of_no_return.as_ref().is_some_and(|own| own.phase == phase.id);
+        // Whether a rollback loses data is calculated here, and not taken from the author.
+        let back =
+            Rollback { data_safe: None, point_of_no_return: Some(is_final), ..stated.rollback.unwrap_or_default() };
         let is_here = |risk: &Risk| {
             risk.findings.iter().any(|finding| {
                 // A problem of the target only becomes visible in some phase.
@@ -108,9 +111,19 @@ pub(super) fn phases(p: &Page<'_>) -> Option<String> {
         };
         let risks = p.risks_named(is_here).map(|risks| format!("**{}**", crate::text::capital(&risks)));
         let time = phase.duration_ms.map(|ms| p.cell(&roughly(ms)));
-        [code(phase.id), p.cell(&phase.does), time.unwrap_or_default(), gate, back, risks.unwrap_or_default()]
+        let (step, flag) = (p.cell(&phase.does), stated.flag.as_deref().map(code).unwrap_or_default());
+        [
+            code(phase.id),
+            step,
+            flag,
+            time.unwrap_or_default(),
+            entry,
+            exit,
+            rollback(p, &back),
+            risks.unwrap_or_default(),
+        ]
     });
-    Some(table(["Phase", "Step", "Takes", "Exit gate", "Rollback", "Risk"], rows))
+    Some(table(["Phase", "Step", "Flag", "Takes", "Entry gate", "Exit gate", "Rollback", "Risk"], rows))
 }
 
 /// Each difference between today and the target as a change. A stated change of the same part and phase is taken out of

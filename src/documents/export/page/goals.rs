@@ -62,7 +62,8 @@ fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
             state + &risks.map_or_else(String::new, |risks| format!(" ({risks})"))
         }
         State::Kept => with_reason("Kept"),
-        State::Open | State::NotChecked if goal.kind() == Kind::Objective => sentences("Not measured"),
+        State::Open if goal.kind() == Kind::Objective => sentences("Not measured"),
+        State::NotChecked if goal.kind() == Kind::Objective => sentences("Not checked"),
         State::Open if goal.kind() == Kind::Invariant && goal.promises[0].at.kind == "dataset" => {
             sentences("Not checked")
         }

@@ -33,16 +33,17 @@ pub(in crate::documents::export) fn phases(p: &Page<'_>) -> String {
         [
             code(phase.id),
             p.cell(&traffic.into_iter().flatten().collect::<Vec<_>>().join(" ")),
+            stated.flag().as_deref().map(code).unwrap_or_default(),
             words(stated.entry_gate().as_deref()),
             words(stated.exit_gate().as_deref()),
             stated.rollback().as_ref().map_or_else(|| NOT_STATED.to_owned(), |back| rollback(p, back)),
             cost.unwrap_or_default(),
         ]
     });
-    table(["Phase", "Traffic", "Entry gate", "Exit gate", "Rollback", "A total failure uses"], rows)
+    table(["Phase", "Traffic", "Flag", "Entry gate", "Exit gate", "Rollback", "A total failure uses"], rows)
 }
 
-fn rollback(p: &Page<'_>, back: &Rollback) -> String {
+pub(super) fn rollback(p: &Page<'_>, back: &Rollback) -> String {
     let parts = [
         back.how.as_deref().map(|how| markdown(how.trim_end_matches('.'))),
         back.time.map(|time| p.text(&format!("within {time}"))),

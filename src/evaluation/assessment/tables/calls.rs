@@ -6,6 +6,7 @@ use crate::evaluation::numbers::served::Model;
 use crate::formulas::retry::product::Product;
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::network::Edge;
+use crate::text::join;
 use crate::text::number::per_s;
 
 #[derive(Debug)]
@@ -32,6 +33,8 @@ struct Above {
     rates: [f64; 3],
     /// Whether a queue delivers its work again.
     is_redelivered: bool,
+    /// The stated deliveries of that queue; 0 if they are not limited or not stated.
+    deliveries: u64,
 }
 
 fn product(factors: &[u32]) -> f64 {
@@ -59,6 +62,11 @@ pub(crate) fn calls(w: &System<'_>) -> Vec<CallRow> {
             None => {
                 let Some(q) = w.queue(from.name()).filter(|q| q.at == from) else { continue };
                 above[edge.to].is_redelivered |= q.delivery().value == Some(Delivery::AtLeastOnce);
+                if let (Some(Delivery::AtLeastOnce), Some(Or::A(most))) =
+                    (q.delivery().value, *q.stated().max_receives())
+                {
+                    above[edge.to].deliveries = most.max(above[edge.to].deliveries);
+                }
                 rows.push(delivery(&q, to));
             }
         }
@@ -81,6 +89,7 @@ impl Above {
         }
         self.rates = [0, 1, 2].map(|place| self.rates[place] + other.rates[place]);
         self.is_redelivered |= other.is_redelivered;
+        self.deliveries = self.deliveries.max(other.deliveries);
     }
 }
 
@@ -105,7 +114,7 @@ fn through(call: &CallView<'_>, caller: &Above) -> Above {
     Above {
         factors: caller.factors.iter().copied().chain((most > 1).then_some(most)).collect(),
         rates: [rate, rate * inherited(1) * f64::from(most), rate * inherited(2) * budgeted],
-        is_redelivered: caller.is_redelivered,
+        ..*caller
     }
 }
 
@@ -167,6 +176,13 @@ fn attempts(call: &CallView<'_>) -> String {
         () if !known.stated() => return NOT_STATED.to_owned(),
         () => format!("{}{}", retry.attempts, by_default(&known)),
     };
+    // Without timeouts among them, these retries do not add to a stall.
+    let causes = call
+        .stated()
+        .retry_on()
+        .as_ref()
+        .filter(|_| retry.attempts > 1 && call.retry_on().origin == Origin::Stated && !call.repeats_requests());
+    text.extend(causes.map(|causes| format!(", only on {}", join(causes.iter().map(|cause| cause.in_prose()), "or"))));
     text.extend((retry.behind > 1).then(|| format!(", each {} times by a proxy", retry.behind)));
     text.extend(call.stated().hedge().as_ref().map(|_| ", hedged"));
     let budget = retry.budget.filter(|share| *share > 0.0 && retry.attempts > 1);
@@ -190,6 +206,9 @@ fn amplification(call: &CallView<'_>, here: &Above) -> String {
         text += &format!(", {}", per_s(worst));
         text.extend((budgeted < 0.99 * worst).then(|| format!("; {} within the budgets", per_s(budgeted))));
     }
+    // Deliveries are spread over time, so they add to the calls of a message and not to the rate.
+    let in_all = show_short(product(&here.factors) * here.deliveries as f64);
+    text.extend((here.deliveries > 1).then(|| format!("; {in_all}x over {} deliveries", here.deliveries)));
     text
 }
 

@@ -154,7 +154,9 @@ fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (String, boo
     let (supplies, others): (Vec<FieldRef>, Vec<FieldRef>) =
         promise.waits_for.iter().partition(|field| is_supply(field));
     let needs_capacity = promise.state == State::Open && !supplies.is_empty() && !sizing(w).rows.is_empty();
-    let others = if needs_capacity { others } else { promise.waits_for.clone() };
+    let mut others = if needs_capacity { others } else { promise.waits_for.clone() };
+    // The share of a phase is stated, but no calculation divides the requests by it.
+    others.retain(|field| field.kind != "phase" || !w.written().as_filed().has(&field.to_string()));
     match promise.state {
         State::Broken => {
             // The steps of a counterexample belong to its risk.
@@ -194,11 +196,7 @@ fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (String, boo
 }
 
 fn not_stated(fields: &[FieldRef]) -> String {
-    format!(
-        "it depends on {}, which {} not stated",
-        fields_in_words(fields),
-        crate::text::agree(fields.len(), "is", "are")
-    )
+    format!("it depends on {}, which the brief does not state", fields_in_words(fields))
 }
 
 /// The evidence without the bounds of a model check, which the record has.

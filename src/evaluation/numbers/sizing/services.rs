@@ -9,7 +9,7 @@ use crate::evaluation::numbers::served::{Gate, Unit, hot_share, losses};
 use crate::model::system::admitted::exceeds;
 use crate::model::system::consumers::Bottleneck;
 use crate::text::number::whole_percent;
-use crate::text::{agree, count, plural};
+use crate::text::{agree, count, plural, some_of};
 
 /// The partitions that the instances of a consumer divide among them.
 #[derive(Debug, Clone, Copy)]
@@ -257,8 +257,12 @@ fn of_provider(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> Option<Ro
 pub(super) fn from_callers(cases: &Cases<'_>, case: &Case, part: usize) -> String {
     const NAMED: usize = 4;
     let network = cases.w.network();
-    let edges = std::iter::once(part).chain(cases.held_by(part)).flat_map(|part| &cases.incoming[part]);
-    let rates: Vec<(f64, usize)> = edges
+    let edges = || std::iter::once(part).chain(cases.held_by(part)).flat_map(|part| &cases.incoming[part]);
+    let callers = edges().map(|edge| network.edges[*edge].from);
+    let unrated =
+        callers.filter(|from| cases.model.sources_of(*from).next().is_none()).map(|from| network.parts[from].name());
+    let unrated: indexmap::IndexSet<&str> = unrated.collect();
+    let rates: Vec<(f64, usize)> = edges()
         .map(|edge| (case.demand.edges[*edge].0, network.edges[*edge].from))
         .filter(|(per_s, _)| *per_s > 0.0)
         .collect();
@@ -275,5 +279,6 @@ pub(super) fn from_callers(cases: &Cases<'_>, case: &Case, part: usize) -> Strin
         let name = network.parts[*from].id.map_or("", |id| id.text());
         format!("{} from {name}{}", rate(*per_s), if is_behind { " (which falls behind)" } else { "" })
     });
-    named.collect::<Vec<_>>().join(" + ")
+    let unrated = (!unrated.is_empty()).then(|| format!("an unknown rate from {}", some_of(unrated, 2)));
+    named.chain(unrated).collect::<Vec<_>>().join(" + ")
 }

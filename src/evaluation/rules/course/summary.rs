@@ -106,11 +106,13 @@ impl Summary {
         let is_marked =
             |id: &&Id| timeline.file.get(&format!("phase.{id}.rollback.point_of_no_return")) == Some(true.into());
         let stated = course.phases.iter().find(is_marked).map(|id| (*id, "the brief states so"));
+        let before = std::cell::LazyCell::new(|| System::new(&course.states[0]));
         let today = course.today.iter().map(|(key, phase)| {
-            let part = key.at.first().and_then(|at| at.id).map(|id| format!(" ({id})")).unwrap_or_default();
+            let headline = key.rule.headline_for(&key.at, &before);
+            let part = key.at.first().and_then(|at| at.id).filter(|_| headline == key.rule.title);
             ProblemOfToday {
                 key: key.text(),
-                text: format!("{}{part}", key.rule.title),
+                text: headline + &part.map(|id| format!(" ({id})")).unwrap_or_default(),
                 repaired_in: phase.map(|id| id.text()),
             }
         });

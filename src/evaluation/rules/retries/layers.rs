@@ -180,6 +180,11 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             if let Some(load) = load.filter(|_| factor >= at_once && at_once == product) {
                 text = format!("{text}, which turns {} into {}", per_s(load), per_s(load * at_once));
             }
+            let is_for_conflicts =
+                |c: &CallView<'_>| c.retries() && c.stated().retry_on().as_deref() == Some(&[RetryOn::Conflict]);
+            if let Some(c) = calls.iter().filter_map(|call| w.call_at(*call)).find(is_for_conflicts) {
+                text = format!("{text}, if each attempt of {} ends in a conflict", c.id);
+            }
             match callee {
                 Some(callee) if factor > 3.0 => text = format!("{text}; {}", simulated.clause(callee.id, factor, peak)),
                 _ if factor < at_once => text = format!("{text}; only retry budgets keep it at {}", show_short(factor)),

@@ -1,0 +1,63 @@
+//! The load of calls behind queues and caches.
+
+use super::document;
+use crate::examples::{assert_has, assert_lacks};
+
+#[test]
+fn deliveries_multiply_the_calls_of_a_message() {
+    for (attempts, deliveries, wanted) in [
+        (3, "5", "3x, 2,400/s; 15x over 5 deliveries"),
+        (2, "26", "2x, 1,600/s; 52x over 26"),
+        (4, "'unbounded'", "4x, 3,200/s"),
+    ] {
+        let more = format!(
+            "[service.mailer]\n[service.smtp]\n[call.send]\nfrom = 'tracker'\nto = 'mails'\n\
+             [queue.mails]\non = 'mailer'\nkind = 'broker_queue'\ndelivery = 'at_least_once'\nmax_receives = {deliveries}\n\
+             [call.deliver]\nfrom = 'mailer'\nto = 'smtp'\ntimeout = '1s'\nattempts = {attempts}"
+        );
+        let text = document(&[], &more);
+        assert_has(&text, &[wanted]);
+        assert_eq!(text.contains("x over"), deliveries.parse::<u32>().is_ok(), "{text}");
+    }
+}
+
+#[test]
+fn retries_that_leave_out_timeouts_say_so() {
+    let edge = "[service.gateway]\n[call.edge]\nfrom = 'gateway'\nto = 'tracker'\ntimeout = '5s'\nattempts = 2";
+    let text = |causes: &str| {
+        let retries = format!("attempts = 3, retry_on = [{causes}]");
+        document(&[("entry_service = \"tracker\"", "entry_service = 'gateway'"), ("attempts = 1", &retries)], edge)
+    };
+    assert_has(
+        &text("'conflict'"),
+        &["| 3, only on conflict |", "if each attempt of `tracker` → `parcels` ends in a conflict"],
+    );
+    assert_lacks(&text("'conflict', 'timeout'"), &["only on", "ends in a conflict"]);
+}
+
+#[test]
+fn a_caller_without_a_workload_is_not_left_out_of_a_sum() {
+    for (name, product) in [("indexer", "elasticsearch"), ("cron", "postgresql"), ("loader", "mysql")] {
+        let more = format!("[service.{name}]\n[call.load]\nfrom = '{name}'\nto = 'parcels'");
+        let wanted = format!("800/s from `tracker` + an unknown rate from `{name}`");
+        assert_has(&document(&[("postgresql", product)], &more), &[&wanted]);
+    }
+    assert_lacks(&document(&[], ""), &["unknown rate"]);
+}
+
+#[test]
+fn the_store_of_a_cache_may_name_where_it_runs() {
+    const QUESTION: &str = "Is `page` a second cache, in front of `hot`?";
+    for product in ["redis", "elasticache", "memorystore"] {
+        let text = |on: &str| {
+            let more = format!(
+                "[dataset.hot]\nproduct = '{product}'\nclass = 'cache'\n[call.get]\nfrom = 'tracker'\nto = 'hot'\n\
+                 [cache.page]\non = '{on}'\nstore = 'hot'\nhit_ratio = '90%'\nttl = '5min'"
+            );
+            document(&[], &more)
+        };
+        assert_has(&text("store"), &["more fail as the entries of `page` expire within 5 min"]);
+        assert_lacks(&text("store"), &[QUESTION]);
+        assert_has(&text("tracker"), &[QUESTION]);
+    }
+}
