@@ -196,7 +196,10 @@ fn consensus_is_not_rejected_for_the_defaults_of_another_product() {
 #[test]
 fn a_tolerated_failure_that_overloads_a_service_is_a_risk_and_breaks_its_goal() {
     let (text, _) = exported(&system(&mysql(), "").replace("[service.store]", "[service.store]\nutil_peak = 0.8"));
-    assert!(line(&text, "**`store` lacks the headroom for a failure.**").contains("from 80% to 120%"), "{text}");
+    assert!(
+        line(&text, "**`store` has too little capacity left after a failure.**").contains("from 80% to 120%"),
+        "{text}"
+    );
     assert!(text.lines().any(|row| row.contains("loss of one zone") && row.contains("**Broken**")), "{text}");
 }
 

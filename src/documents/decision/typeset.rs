@@ -67,7 +67,7 @@ pub(crate) fn sentence(w: &System<'_>, text: &str) -> String {
 
 /// The harm and the arithmetic of a risk, without its headline.
 pub(crate) fn consequence(w: &System<'_>, risk: &Risk) -> String {
-    let others = risk.elsewhere();
+    let others = risk.elsewhere(w);
     let have = agree(others.len(), "has", "have");
     let more = (!others.is_empty())
         .then(|| format!(" {}", sentence(w, &format!("{} {have} the same problem", listed(others, 4)))));

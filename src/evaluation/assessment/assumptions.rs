@@ -33,6 +33,22 @@ pub(crate) fn assumptions(w: &System<'_>) -> Vec<String> {
     {
         all.push("no further retries inside client libraries".to_owned());
     }
+    let is_repeated =
+        |call: CallView<'_>| *call.stated().per_request() > Some(1.0) && call.stated().operations().is_none();
+    let is_mixed = |x: WorkloadView<'_>| {
+        x.stated().mix().is_some() && x.mix_writes().value.is_some_and(|share| share.get() > 0.0 && share.get() < 1.0)
+    };
+    if w.calls().any(is_repeated) && w.workloads().any(is_mixed) {
+        all.push("the share of writes applies to each call of a request".to_owned());
+    }
+    let grows = |call: &CallView<'_>| {
+        call.attempts().value > Some(3)
+            && call.backoff_kind().origin == Origin::Stated
+            && call.backoff_kind().value == Some(BackoffKind::Exponential)
+    };
+    let cap =
+        w.calls().filter(grows).map(|call| call.backoff_cap()).find(|cap| !cap.stated()).and_then(|cap| cap.value);
+    all.extend(cap.map(|cap| format!("a backoff grows to at most {cap}")));
     if w.calls().any(|call| call.broker().is_some()) {
         all.push("senders wait for their broker".to_owned());
     }

@@ -23,7 +23,7 @@ pub(crate) fn open_questions(w: &System<'_>, findings: &[Finding], risks: &[Risk
     let mut all = Vec::from_iter(hot_partition(w, risks));
     all.extend(of_data.iter().filter_map(of_rule));
     all.extend(
-        [second_cache(w), shortage(w), repeated_write(w, risks), pause(w), webhook(w), moving_traffic(w)]
+        [second_cache(w), shortage(w, risks), repeated_write(w, risks), pause(w), webhook(w), moving_traffic(w)]
             .into_iter()
             .flatten(),
     );
@@ -74,7 +74,9 @@ fn second_cache(w: &System<'_>) -> Option<String> {
 }
 
 /// A stated supply that falls short in a case which the brief does not promise to tolerate, such as an empty cache.
-fn shortage(w: &System<'_>) -> Option<String> {
+fn shortage(w: &System<'_>, risks: &[Risk]) -> Option<String> {
+    let mut findings = risks.iter().flat_map(|risk| &risk.findings);
+    findings.all(|finding| finding.rule.topic != Topic::ColdCache).then_some(())?;
     let is_short = |row: &&Row| {
         row.weight == Weight::Advice && row.verdict() == Verdict::Short && row.resource == Resource::Requests
     };
@@ -109,8 +111,8 @@ fn repeated_write(w: &System<'_>, risks: &[Risk]) -> Option<String> {
                 && call.stated_retries().is_some()
         })
     };
-    let rows: Vec<CallRow> =
-        calls(w).into_iter().filter(|row| writes && is_doubtful(row) && retries(row) && !is_covered(row)).collect();
+    let rows: Vec<&CallRow> =
+        calls(w).iter().filter(|row| writes && is_doubtful(row) && retries(row) && !is_covered(row)).collect();
     if let Some(row) = rows.iter().find(|row| row.is_safe == "no") {
         return Some(format!(
             "Does {} retry after a timeout? It is not safe to repeat, so each retry could take effect again",

@@ -3,9 +3,9 @@
 use super::failures::{Harm, Kind, Row};
 use crate::evaluation::rules::wording::{deepest_call, name_of};
 use crate::evaluation::rules::{
-    Concern, Finding, FindingSummaries, Fix, Listed, PromiseKind, Topic, Touches, Trial, VIOLATED, by_rule,
+    Concern, Finding, FindingSummaries, Fix, Listed, PromiseKind, Recommender, Topic, Touches, Trial, VIOLATED, by_rule,
 };
-use crate::model::brief::{Brief, Date, Edit, OptionVerdict};
+use crate::model::brief::{Brief, Date, Edit, Id, OptionVerdict};
 use crate::model::system::{FieldRef, System};
 
 /// A rule with more findings than this gives one risk for all of them.
@@ -16,6 +16,8 @@ pub(crate) struct Risk {
     /// Never empty. The first one gives the risk its words.
     pub findings: Vec<Finding>,
     pub fix: Option<Fix>,
+    /// The places of the findings about each entity, by its kind and name.
+    by_entity: foldhash::HashMap<(&'static str, Option<Id>), Vec<usize>>,
 }
 
 impl Risk {
@@ -40,11 +42,14 @@ impl Risk {
     }
 
     /// The other entities that the rule of its first finding reports.
-    pub fn elsewhere(&self) -> indexmap::IndexSet<String> {
+    pub fn elsewhere(&self, w: &System<'_>) -> indexmap::IndexSet<String> {
         let (lead, others) = (self.lead(), &self.findings[1..]);
         let alike = others.iter().filter(|finding| finding.rule == lead.rule);
-        // Paths of calls often share their beginning.
+        // Paths of calls often share their beginning, and retries add up at their end.
         let place = |finding: &Finding| {
+            if lead.rule.topic == Topic::MultipliedRetries {
+                return name_of(&deepest_call(&finding.at, w)?.at);
+            }
             name_of(finding.at.iter().find(|at| !lead.at.contains(at) && at.kind == lead.at[0].kind)?)
         };
         alike.filter_map(place).collect()
@@ -61,8 +66,8 @@ impl Risk {
 
     /// Whether one of its findings is about an entity, or about an operation of it, and is `wanted`.
     pub fn concerns(&self, entity: &FieldRef, wanted: impl Fn(&Finding) -> bool) -> bool {
-        let is_entity = |at: &FieldRef| (at.kind, at.id) == (entity.kind, entity.id);
-        self.findings.iter().any(|finding| wanted(finding) && finding.at.iter().any(is_entity))
+        let mut places = self.by_entity.get(&(entity.kind, entity.id)).into_iter().flatten();
+        places.any(|place| wanted(&self.findings[*place]))
     }
 
     /// Whether a row of the table of failures shows its harm to data.
@@ -92,7 +97,9 @@ impl Risk {
             (Kind::Machine, Some(part)) => {
                 row.effect.is_harmful
                     && self.concerns(part, |finding| {
-                        finding.rule.concern == Concern::Outage && !finding.rule.breaks.is_empty()
+                        let is_of_restore =
+                            finding.trace.inputs.iter().any(|input| input.at.field == "backup.restore_time");
+                        finding.rule.concern == Concern::Outage && !finding.rule.breaks.is_empty() && !is_of_restore
                     })
             }
             _ => false,
@@ -136,24 +143,34 @@ pub(crate) fn risks<'f>(
     let mut risks = Vec::new();
     for group in by_rule(findings.into_iter().filter(|finding| finding.grade().is_proven())) {
         let size = if group.len() > APART { group.len() } else { 1 };
-        let risk = |alike: &[&Finding]| Risk { findings: alike.iter().copied().cloned().collect(), fix: None };
+        let risk = |alike: &[&Finding]| Risk {
+            findings: alike.iter().copied().cloned().collect(),
+            fix: None,
+            by_entity: foldhash::HashMap::default(),
+        };
         risks.extend(group.chunks(size).map(risk));
     }
-    let (trial, mut place) = (Trial::new(brief, all, today), 0);
+    // The worst risk is always tried.
+    let tried: Vec<&Finding> = risks.iter().take(1 + most_trials(brief)).map(Risk::lead).collect();
+    let (trial, mut place) = (Recommender::new(Trial::new(brief, all, today), &tried), 0);
     while place < risks.len() {
         let mut lead = risks[place].lead().clone();
         lead.fixes.retain(|fix| !is_rejected(brief, fix));
         if lead.fixes.iter().any(|fix| !ends_all_retries(&risks, place, fix)) {
             lead.fixes.retain(|fix| !ends_all_retries(&risks, place, fix));
         }
-        // The worst risk is always tried.
         let is_tried = place <= most_trials(brief);
-        risks[place].fix = if is_tried { trial.recommended(&lead) } else { lead.fixes.first().cloned() };
+        risks[place].fix = if is_tried { trial.fix(&lead) } else { lead.fixes.first().cloned() };
         if !is_tried || !absorb(&mut risks, place, &trial) {
             place += 1;
         }
     }
     merge_twins(&mut risks);
+    for risk in &mut risks {
+        for (place, finding) in risk.findings.iter().enumerate() {
+            finding.at.iter().for_each(|at| risk.by_entity.entry((at.kind, at.id)).or_default().push(place));
+        }
+    }
     risks
 }
 
@@ -173,7 +190,7 @@ fn merge_twins(risks: &mut Vec<Risk>) {
 }
 
 /// Merges the risks that the fix of one removes. Returns whether that risk went into an earlier one.
-fn absorb(risks: &mut Vec<Risk>, place: usize, trial: &Trial<'_>) -> bool {
+fn absorb(risks: &mut Vec<Risk>, place: usize, trial: &Recommender<'_>) -> bool {
     let Some(fix) = risks[place].fix.clone().filter(|fix| !fix.edits.is_empty() && fix.touches != Touches::Promise)
     else {
         return false;

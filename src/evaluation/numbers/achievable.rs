@@ -420,11 +420,7 @@ fn wait_in(
         t.wait_for(delay);
     }
     let burst = burst.and_then(|row| row.need);
-    let when = if burst.is_some() {
-        "after a burst"
-    } else {
-        "at its peak rate, estimated for random arrivals and no failure"
-    };
+    let when = if burst.is_some() { "after a burst" } else { "at its peak rate (estimated, without a failure)" };
     match spare.map(|rates| wait_at_peak(q, x, objective, rates).max(burst.unwrap_or(0.0))) {
         Some(ms) if ms <= threshold => Ok((ms, format!("the wait in {} {when}", q.id))),
         Some(ms) if burst == Some(ms) => {

@@ -1,7 +1,7 @@
 //! Suggested fixes and their order. A fix changes the design, a stated fact or a promise. Fixes are listed in that
 //! order, smallest first, so that keeping a promise comes before weakening it.
 
-use crate::model::brief::{Brief, Edit};
+use crate::model::brief::{Brief, Edit, Value};
 use crate::model::system::{System, Unavailable, consistency_levels, totals};
 use crate::order::Order;
 
@@ -110,6 +110,19 @@ impl Fix {
         }
     }
 
+    /// Its edits, with the values that it sets in a phase as edits of their own fields.
+    pub(crate) fn plain_edits(&self, brief: &Brief) -> Vec<Edit> {
+        let of_phase = |edit: &Edit| {
+            let Edit::Set { path, value } = edit else { return None };
+            let new = value.as_table().filter(|_| path.starts_with("phase.") && path.ends_with(".set"))?;
+            let old = brief.as_filed().get(path);
+            let is_new =
+                |(field, value): &(&String, &Value)| old.as_ref().and_then(|old| old.get(field)) != Some(value);
+            Some(new.iter().filter(is_new).map(|(field, value)| Edit::set(field.clone(), value.clone())).collect())
+        };
+        self.edits.iter().flat_map(|edit| of_phase(edit).unwrap_or_else(|| vec![edit.clone()])).collect()
+    }
+
     /// The most serious thing that it changes in a brief. A promise that is not stated yet is a decision for its owner.
     fn most_serious(&self, brief: &Brief) -> Touches {
         let one = |edit: &Edit| {
@@ -130,7 +143,7 @@ impl Fix {
                 () => Touches::Design,
             }
         };
-        self.edits.iter().map(one).max().unwrap_or(Touches::Design)
+        self.plain_edits(brief).iter().map(one).max().unwrap_or(Touches::Design)
     }
 }
 

@@ -72,6 +72,7 @@ pub(crate) use run::check_only;
 pub use run::{MAX_WAIVER_DAYS, MIN_JUSTIFICATION, Report, check, check_brief, difference, unmerged, waiver_defects};
 pub use topic::Topic;
 pub(crate) use trial::batch;
+pub(crate) use trial::recommend::Recommender;
 pub(crate) use trial::variant::{Judged, Method, try_change};
 pub use trial::{Trial, best_fix, keep_working, new_errors};
 pub(crate) use unchecked::{Unchecked, unchecked};

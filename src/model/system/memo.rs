@@ -94,6 +94,8 @@ pub(crate) struct Memo {
     pub admitted: OnceLock<super::admitted::Admitted>,
     /// The load of each service against its capacity.
     pub loads: OnceLock<Vec<super::load::ServiceLoad>>,
+    /// The table of calls.
+    pub call_rows: AnyCell,
     /// The table of capacity.
     pub sizing: AnyCell,
     /// The zones of each service.

@@ -226,7 +226,11 @@ fn the_freshness_of_a_store_depends_on_the_queue_that_feeds_it() {
     let fed =
         format!("{fresh}dataset.index = {{ capacity = '5000/s' }}\ncall.put = {{ from = 'sender', to = 'index' }}\n");
     let judged = |brief: &str| promise(brief, "objective/slo.age");
-    assert!(judged(&fed).1.contains("the wait in hooks at its peak rate is at most"), "{:?}", judged(&fed));
+    assert!(
+        judged(&fed).1.contains("the wait in hooks at its peak rate (estimated, without a failure) is at most"),
+        "{:?}",
+        judged(&fed)
+    );
     for (from, to) in [("= 360", "= 40"), ("consumers = 360", "rate_out = '90/s'"), ("5000/s", "50/s")] {
         let (state, evidence) = judged(&changed(&fed, from, to));
         assert!(state == "broken" && evidence.contains("never drains"), "{to}: {state}, {evidence}");

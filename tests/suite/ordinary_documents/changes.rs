@@ -1,9 +1,11 @@
 //! The phases of a change.
 
 use super::document;
+use crate::cli_support::Sandbox;
 use crate::examples::{assert_has, assert_lacks};
+use crate::page::exported;
 
-/// A call to a provider that is too small gives way to a queue.
+/// A queue replaces the call to a provider that is too small.
 fn queued(share: &str, phase: &str) -> String {
     let more = format!(
         "[service.carrier]\nexternal = true\ncapacity = '1000/s'\n[service.sender]\nadded = 'build'\n\
@@ -34,4 +36,40 @@ fn a_phase_shows_its_flag_its_entry_gate_and_the_time_of_its_rollback() {
         &["| `async_labels` |", "| The queue is empty |", "| Turn the flag off, within 5 min |"],
     );
     assert_lacks(&queued("5%", ""), &["| Flag |", "Entry gate"]);
+}
+
+/// A second caller of the store starts before the first one stops.
+fn pooled(accepted: u32, rpo: &str) -> String {
+    let more = "[service.pooler]\nreplicas = 2\nadded = 'pooler'\n\
+        [call.pooled]\nfrom = 'pooler'\nto = 'parcels'\nmax_concurrency = 30\nadded = 'pooler'\n\
+        [call.new]\nfrom = 'tracker'\nto = 'pooler'\nadded = 'switch'\n\
+        [phase.standby]\norder = 1\nset = { 'dataset.parcels.replication.n' = 2 }\n\
+        [phase.pooler]\norder = 2\n[phase.switch]\norder = 3";
+    let changes = [
+        ("schema = 6", "schema = 6\nbrief.trigger = 'change'"),
+        ("attempts = 1", "attempts = 1, max_concurrency = 50, removed = 'switch'"),
+        ("rpo = \"0s\"", &format!("rpo = '{rpo}'\nmax_connections = {accepted}")),
+        ("n = 3", "n = 1"),
+        ("placement = [\"eu/a\", \"eu/b\", \"eu/c\"]", ""),
+        ("zone_loss", "node_loss"),
+    ];
+    super::brief(&changes, more)
+}
+
+#[test]
+fn a_problem_of_one_phase_is_prevented_in_the_phase_before() {
+    for accepted in [310, 330, 350] {
+        let text = exported(&pooled(accepted, "1min")).0;
+        assert_has(&text, &["**Broken** during the rollout", "*Fix:* already in phase `standby`, limit the pool"]);
+        assert_lacks(&text, &["not enough", "contradict"]);
+    }
+}
+
+#[test]
+fn a_weaker_requirement_in_a_phase_is_no_change_of_the_design() {
+    let (sandbox, brief) = (Sandbox::new(), pooled(500, "0s"));
+    let report = sandbox.write("a.brief.toml", &brief).run(&["check", "a.brief.toml", "--all"]).out;
+    assert_has(&report, &["accept the loss with an RPO of 5s (weakens a requirement)"]);
+    let applied = sandbox.run(&["fix", "a.brief.toml", "--dry-run"]).out;
+    assert_lacks(&applied, &["accept the loss"]);
 }

@@ -4,6 +4,7 @@ mod calls;
 mod changes;
 mod failover;
 mod fixes;
+mod limits;
 
 use crate::page::exported;
 

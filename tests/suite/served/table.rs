@@ -66,7 +66,7 @@ fn analytics_through_a_log() {
         &[
             ["a machine of kafka fails", "up to 47% of the writes to kafka resume after about 9s", "no loss"],
             ["two machines of kafka fail", "all requests of events fail", ""],
-            ["an instance of ingester fails", "some messages of kafka are late", "can take effect twice"],
+            ["an instance of ingester fails", "unfinished messages of kafka are late", "can take effect twice"],
             [
                 "clickhouse is down",
                 "all requests of queries fail; messages wait in kafka",

@@ -29,7 +29,7 @@ pub(super) fn write(page: &mut Page, facts: &Assessment) {
         ];
         (format!("{} > {}", own.from.name(), own.to.name()), cells.into())
     };
-    table(page, "Calls:", calls::calls(&w).into_iter().map(call));
+    table(page, "Calls:", calls::calls(&w).iter().cloned().map(call));
     let needs = capacity::main_rows(&w).into_iter().map(|row| (row.comparison(), vec![("because", row.arithmetic())]));
     table(page, "Needs:", needs);
     table(page, "Failures:", facts.failures().iter().map(failure));

@@ -28,7 +28,8 @@ fn resolves(change: &Change, risk: &Risk) -> bool {
 fn proposal(p: &Page<'_>, fix: &Fix) -> String {
     const NAMED: usize = 2;
     let task = task(p.system(), fix);
-    let ids: IndexSet<&str> = fix.edits.iter().filter_map(|edit| edit.path().split('.').nth(1)).collect();
+    let edits = fix.plain_edits(p.system().written());
+    let ids: IndexSet<&str> = edits.iter().filter_map(|edit| edit.path().split('.').nth(1)).collect();
     let names: Vec<String> = ids.iter().map(|id| p.text(id)).filter(|name| name.starts_with('`')).collect();
     let is_named = |name: &String| name.split(" → ").last().is_some_and(|part| task.contains(part));
     if names.is_empty() || names.len() > NAMED || names.iter().any(is_named) {

@@ -67,7 +67,8 @@ fn quorums(p: &Page<'_>, own: &Comparison, is_named: bool) -> String {
 
 /// The calls that are `wanted`.
 pub(in crate::documents::export) fn calls(p: &Page<'_>, wanted: impl Fn(&CallRow) -> bool) -> String {
-    let (shown, omitted) = worst(p, calls::calls(p.system()).into_iter().filter(wanted).collect(), CALLS, |row| row.at);
+    let (shown, omitted) =
+        worst(p, calls::calls(p.system()).iter().filter(|row| wanted(row)).cloned().collect(), CALLS, |row| row.at);
     let rows = shown.iter().map(|row| {
         let remark = if row.remark.is_empty() { String::new() } else { format!(" ({})", row.remark) };
         let is_twin = |other: &CallRow| (other.from, other.to) == (row.from, row.to) && other.at != row.at;

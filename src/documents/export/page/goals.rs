@@ -7,6 +7,7 @@ use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::assessment::tables::goals::{Goal, goals};
 use crate::evaluation::assessment::tables::partitions::stances;
 use crate::evaluation::promises::State;
+use crate::evaluation::rules::Finding;
 use crate::evaluation::rules::PromiseKind as Kind;
 use crate::model::brief::{GoalPriority, Stance};
 use crate::order::Order;
@@ -59,6 +60,10 @@ fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
             } else {
                 "**Broken**".to_owned()
             };
+            let findings = p.design.risks().iter().flat_map(|risk| &risk.findings);
+            let mut causes = findings.filter(|f| keys.clone().any(|key| key.id() == (f.rule.id, &f.at[..]))).peekable();
+            let is_passing = goal.kind() != Kind::Move && causes.peek().is_some() && causes.all(Finding::is_passing);
+            let state = if is_passing && state == "**Broken**" { state + " during the rollout" } else { state };
             state + &risks.map_or_else(String::new, |risks| format!(" ({risks})"))
         }
         State::Kept => with_reason("Kept"),

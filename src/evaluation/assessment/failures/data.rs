@@ -67,14 +67,22 @@ fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
                 (format!("{} can lose writes, if no other replica was in sync", d.id), harm)
             }
             Lost::All if d.backup_kind().value.is_some_and(|kind| kind != BackupKind::None) => {
-                (format!("{} has only its backup left", d.id), Some(Harm::Lost(d.at)))
+                let is_elsewhere = !struck.event.has_region() || d.backup_off_site().value == Some(true);
+                let condition = if is_elsewhere { "" } else { ", if that is in another region" };
+                (format!("{} has only its backup left{condition}", d.id), Some(Harm::Lost(d.at)))
             }
             Lost::Recent if matches!(struck.event, Event::Machines(2..)) => {
                 (format!("{} can lose the writes that only these machines have", d.id), Some(Harm::Lost(d.at)))
             }
             Lost::All | Lost::Recent => {
                 let may_return = outcome.lost == Lost::All && matches!(struck.event, Event::Places(_));
-                let unless = if may_return { DESTROYED } else { "" };
+                let (r, is_lag) = (d.replication(), outcome.lost == Lost::Recent && outcome.old_leader_ms == 0.0);
+                let is_p99 = is_lag && r.async_lag_p99().stated() && !matches!(r.async_lag_max().value, Some(Or::A(_)));
+                let unless = match () {
+                    () if may_return => DESTROYED,
+                    () if is_p99 => " at the p99 lag",
+                    () => "",
+                };
                 (
                     format!("{} loses {}{unless}", d.id, outcome.loss_in_words(&d)),
                     (*d.stated().system_of_record() != Some(false)).then_some(Harm::Lost(d.at)),

@@ -382,7 +382,7 @@ fn delayed(w: &System<'_>, result: &Served) -> Option<String> {
         .map(|edge| name(&network.parts[edge.from]))
         .collect();
     let by = late.first().filter(|_| late.len() == 1).and_then(|id| takeover_delay(&w.queue(id)?)).unwrap_or_default();
-    (!late.is_empty()).then(|| format!("some messages of {} are late{by}", some_of(late, 3)))
+    (!late.is_empty()).then(|| format!("unfinished messages of {} are late{by}", some_of(late, 3)))
 }
 
 /// The time until another consumer gets the messages of a lost one, as the end of a clause.

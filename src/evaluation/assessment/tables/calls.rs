@@ -9,7 +9,7 @@ use crate::model::system::network::Edge;
 use crate::text::join;
 use crate::text::number::per_s;
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct CallRow {
     /// The call, or the queue that delivers.
     pub at: FieldRef,
@@ -42,8 +42,14 @@ fn product(factors: &[u32]) -> f64 {
 }
 
 /// In the order in which requests reach them.
-pub(crate) fn calls(w: &System<'_>) -> Vec<CallRow> {
+pub(crate) fn calls<'a>(w: &'a System<'_>) -> &'a [CallRow] {
+    w.memo.call_rows.get_or_init::<Vec<CallRow>>(|| rows(w))
+}
+
+fn rows(w: &System<'_>) -> Vec<CallRow> {
     let network = w.network();
+    // Each answer walks the graph, and many calls share a callee.
+    let mut is_bound = vec![None; network.parts.len()];
     let (mut above, mut rows) = (vec![Above::default(); network.parts.len()], Vec::new());
     // The parts of a cycle are in no order.
     let parts: indexmap::IndexSet<usize> = network.order.iter().copied().chain(0..network.parts.len()).collect();
@@ -54,7 +60,9 @@ pub(crate) fn calls(w: &System<'_>) -> Vec<CallRow> {
             Some(_) if edge.kind == EdgeKind::Webhook => {}
             Some(call) => {
                 let here = through(&call, &above[edge.from]);
-                rows.push(of_call(&call, place, &here));
+                let is_bound = *is_bound[edge.to]
+                    .get_or_insert_with(|| call.callee().is_some_and(|callee| callee.load_is_upper_bound()));
+                rows.push(of_call(&call, place, &here, is_bound));
                 if to.kind != "queue" {
                     above[edge.to].add(here);
                 }
@@ -122,7 +130,8 @@ fn by_default<T>(known: &Known<T>) -> &'static str {
     if known.origin == Origin::Stated { "" } else { " (default)" }
 }
 
-fn of_call(call: &CallView<'_>, place: usize, here: &Above) -> CallRow {
+/// `is_bound` says that the load of its callee is only an upper bound.
+fn of_call(call: &CallView<'_>, place: usize, here: &Above, is_bound: bool) -> CallRow {
     let network = call.system().network();
     let Edge { from, to, kind, .. } = network.edges[place];
     let is_waiting = kind == EdgeKind::Waits;
@@ -130,8 +139,7 @@ fn of_call(call: &CallView<'_>, place: usize, here: &Above) -> CallRow {
         call.stated().batch().filter(|size| *size > 1).map_or_else(String::new, |size| format!(", batches of {size}"));
     let is_behind_cache =
         call.admitted().is_some_and(|load| load.trace.deciding().iter().any(|input| input.at.kind == "cache"));
-    let bound =
-        if is_behind_cache || call.callee().is_some_and(|callee| callee.load_is_upper_bound()) { "up to " } else { "" };
+    let bound = if is_behind_cache || is_bound { "up to " } else { "" };
     CallRow {
         at: call.at,
         from: network.parts[from],

@@ -5,7 +5,7 @@ use crate::evaluation::numbers::failover::leader_search_ms;
 use crate::evaluation::numbers::outcome::{Event, Outcome, Writes, cases, search_in_words};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Model, rediscovery};
-use crate::evaluation::numbers::sizing::sizing;
+use crate::evaluation::numbers::sizing::{Row, sizing};
 use crate::evaluation::promises::{MODEL_HOLDS, Promise, Promises, State, TOLERATES};
 use crate::evaluation::rules::PromiseKind as Kind;
 use crate::model::brief::field_names::fields_in_words;
@@ -166,7 +166,11 @@ fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (String, boo
             let is_short = promise.evidence.len() <= LONGEST_EVIDENCE || promise.findings.is_empty();
             return (if is_short && !is_title { promise.evidence.clone() } else { String::new() }, false);
         }
-        State::Kept => return (kept(&promise.evidence), false),
+        State::Kept => {
+            let lacks_restore = |row: &Row| row.doubt == Some(promise.at.field("backup.restore_time"));
+            let is_partial = promise.kind == Kind::Recovery && sizing(w).rows.iter().any(lacks_restore);
+            return (kept(&promise.evidence) + if is_partial { "; a restore is not counted" } else { "" }, false);
+        }
         State::Open if promise.kind == Kind::Invariant && promise.at.kind == "dataset" && !others.is_empty() => {
             sentences.push("write its steps as a flow to check it".to_owned());
         }

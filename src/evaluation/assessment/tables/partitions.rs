@@ -73,6 +73,7 @@ fn calculated(d: &DatasetView<'_>) -> Option<String> {
             )
         }
         (Lost::Recent, _) => loses_lag,
+        (Lost::Nothing, _) if scheme == Scheme::SingleLeaderAsync && machine.lost == Lost::Recent => loses_lag,
         (Lost::Nothing, Some(least)) => format!(
             "{id} stays consistent: it rejects writes with fewer than {least} in-sync replicas, so a replaced leader acknowledges nothing"
         ),

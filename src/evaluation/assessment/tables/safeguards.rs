@@ -13,7 +13,8 @@ pub(crate) fn of(w: &System<'_>, risk: &Risk) -> (String, String) {
     let fix = risk.fix.as_ref().filter(|fix| fix.touches != Touches::Promise && !is_target(&fix.edits));
     let Some(fix) = fix else { return Default::default() };
     let unknown = || NOT_STATED.to_owned();
-    (guardrail(w, risk, &fix.edits).unwrap_or_else(unknown), rollback(w, risk, &fix.edits).unwrap_or_else(unknown))
+    let edits = fix.plain_edits(w.written());
+    (guardrail(w, risk, &edits).unwrap_or_else(unknown), rollback(w, risk, &edits).unwrap_or_else(unknown))
 }
 
 /// The kind of entity that an edit changes, its name and the field.
@@ -40,6 +41,7 @@ fn guardrail(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<String> {
         "dataset" if field.contains("read") => format!("read latency and load of {id}"),
         "dataset" if risk.lead().at[0].sub.is_some() => format!("errors and latency of {id}"),
         "dataset" => format!("errors and latency of writes to {id}"),
+        "cache" => format!("load of the store behind {id}"),
         "lock" => "rejected writes of its holders".to_owned(),
         "flow" | "invariant" => "no violation of the invariant in the data".to_owned(),
         "move" if field == "log_retention" => "free space for the log".to_owned(),

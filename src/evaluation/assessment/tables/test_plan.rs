@@ -175,7 +175,16 @@ fn of_place(w: &System<'_>) -> Option<Test> {
         .datasets()
         .filter_map(|d| d.stated().rto().as_ref()?.value().copied())
         .max_by(|a, b| a.get().total_cmp(&b.get()));
-    let after = rto.map_or_else(|| "after the switch".to_owned(), |rto| format!("after at most {rto}"));
+    // Within a region, the stores fail over by themselves, and their RTO is too lenient.
+    let pause = |d: DatasetView<'_>| {
+        Some(Outcome::of(&d, &Event::Machines(1)).longest_pause(&d)? + leader_search_ms(&d, &mut Provenance::new()))
+    };
+    let limit = if mode == FailureMode::RegionLoss {
+        rto.map(|rto| rto.to_string())
+    } else {
+        w.datasets().filter_map(pause).reduce(f64::max).map(show_ms)
+    };
+    let after = limit.map_or_else(|| "after the switch".to_owned(), |limit| format!("after at most {limit}"));
     Some(test(mode, format!("take {which} {place} out at the peak"), format!("{after}, {}", latency_holds(w)), ""))
 }
 

@@ -4,6 +4,9 @@ use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Demand, Model, World, burst_demand, demand, load_inputs, mean_demand};
 use crate::model::system::admitted::exceeds;
 
+/// The limit of Amazon SQS, and about the default of Kafka's `message.max.bytes`.
+const LARGEST_MESSAGE: f64 = 1_048_576.0;
+
 /// More caches than these are emptied together, and not one by one.
 const MOST_CACHES: usize = 12;
 /// Requests can wait through a shorter burst, which D59 calculates.
@@ -264,6 +267,9 @@ impl<'a> Cases<'a> {
     pub fn item_bytes(&self, part: usize, d: &DatasetView<'_>, t: &mut Provenance) -> Option<f64> {
         let sizes: Vec<_> = self.workloads(part).map(|x| x.req_bytes_p50()).filter(Known::stated).collect();
         let agreed = sizes.first().filter(|first| sizes.iter().all(|size| size.value == first.value)).cloned();
+        // Brokers reject larger messages by default, so those carry a reference.
+        let agreed =
+            agreed.filter(|size| !d.is_broker() || size.value.is_some_and(|size| size.get() <= LARGEST_MESSAGE));
         t.num(Some(d.item_bytes_p50()).filter(Known::stated).or(agreed)?).filter(|bytes| *bytes > 0.0)
     }
 }

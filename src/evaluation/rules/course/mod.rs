@@ -10,9 +10,11 @@ pub(crate) use summary::{REMAINING, Summary, phase_words};
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use super::Fix;
 use super::keys::in_full;
 use super::{Finding, FindingSummary, Grade, Judged, Listed, Method, VIOLATED};
 use crate::evaluation::flows::moves::{Failure, Move};
+use crate::model::brief::Edit;
 use crate::model::brief::states::{Alteration, Halfway, Orphan, Stage, Timeline};
 use crate::model::brief::{Brief, Id};
 use crate::model::system::resolved::Simulates;
@@ -125,6 +127,15 @@ fn worded(brief: &Brief, simulates: Simulates, keys: &[&FindingSummary]) -> Vec<
     in_full(&judged.system, judged.figures(), None, judged.findings(), keys)
 }
 
+/// A fix of a phase whose edits of running parts take effect one phase earlier, so that they hold throughout it.
+fn prepared(timeline: &Timeline<'_>, place: usize, before: &Brief, fix: &Fix) -> Option<Fix> {
+    let (earlier, phase) = (timeline.phases[place.checked_sub(1)?], timeline.phases[place]);
+    let (old, new): (Vec<Edit>, Vec<Edit>) = fix.edits.iter().cloned().partition(|edit| before.has(edit.path()));
+    let first = Some(timeline.file.filed_in(earlier, &old)).filter(|edits| !edits.is_empty())?;
+    let edits = [first, timeline.file.filed_in(phase, &new)].concat();
+    Some(Fix { text: format!("already in phase {earlier}, {}", fix.text), edits, ..fix.clone() })
+}
+
 impl Course {
     fn new(target: &Brief, simulates: Simulates) -> Self {
         let timeline = Timeline::new(target);
@@ -151,7 +162,10 @@ impl Course {
             course.since.extend(lasting.iter().map(|key| (key.text(), phase)));
             let passing: Vec<_> = passing.into_iter().filter(|key| key.grade().is_proven()).collect();
             for mut finding in worded(&states[place + 1], simulates, &passing) {
+                let early = finding.fixes.iter().filter_map(|fix| prepared(&timeline, place, &states[place], fix));
+                let early: Vec<Fix> = early.collect();
                 finding.fixes.iter_mut().for_each(|fix| fix.edits = timeline.file.filed_in(phase, &fix.edits));
+                finding.fixes.extend(early);
                 // A state has all its calls in full, but a canary divides the requests between an old and a new path.
                 let is_partial =
                     timeline.file.phase.get(&phase).and_then(|own| own.share).is_some_and(|share| share.get() < 1.0);

@@ -135,6 +135,8 @@ impl Summary {
         let known = self.phases.iter().filter_map(|phase| phase.duration_ms).reduce(|a, b| a + b);
         let least = if self.phases.iter().all(|phase| phase.duration_ms.is_some()) { "" } else { "at least " };
         let (repaired, remaining): (Vec<_>, Vec<_>) = self.today.iter().partition(|own| own.repaired_in.is_some());
+        // A contradiction in the brief is no problem of the system.
+        let repaired = repaired.into_iter().filter(|own| !own.key.starts_with("MET-")).collect();
         let list = |label: &str, all: Vec<&ProblemOfToday>| {
             (!all.is_empty()).then(|| {
                 format!(

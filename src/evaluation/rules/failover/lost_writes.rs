@@ -223,13 +223,16 @@ fn with_fix(finding: Finding, w: &System<'_>, d: &DatasetView<'_>, n: u64) -> Fi
     finding.fix(1, words, edits.clone()).fix(3, with_third, [edits, third].concat())
 }
 
-/// The edits that add a replica, in a further zone of the same region where the zones are listed.
+/// The edits that add a replica, in a further zone of the same region if there is one.
 fn third_replica(d: &DatasetView<'_>) -> Option<Vec<Edit>> {
     let mut edits = vec![set(&d.at, "replication.n", 3)];
     if let Some([first, second]) = d.replication().stated().placement().as_deref() {
         let region = region_of(first);
         let zones = d.system().stated().region().get(region)?.zone.keys().map(|zone| format!("{region}/{zone}"));
-        let spare = zones.into_iter().find(|zone| **zone != **first && **zone != **second)?;
+        let spare = zones
+            .into_iter()
+            .find(|zone| **zone != **first && **zone != **second)
+            .unwrap_or_else(|| second.to_string());
         let placement = [first.to_string(), second.to_string(), spare].map(Value::from);
         edits.push(set(&d.at, "replication.placement", Value::Array(placement.into())));
     }

@@ -51,10 +51,12 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
         // Writes pass the cache, so the load that the store has is more than the misses.
         let served = backing.service.as_ref().and_then(ServiceView::load_peak).filter(|warm| *warm < load);
         let warm = hits.map(|_| instead_of(load, served.unwrap_or_else(|| load * c.passing_share())));
+        let at_best =
+            if capacity.at.field == "node_capacity" { " even if all its nodes share that evenly" } else { "" };
         let (store, most) = (capacity.of, per_s(capacity.per_s));
         let finding = finding
             .says(format!(
-                "while {} is cold, {store} receives {}{}, but can handle only {most}",
+                "while {} is cold, {store} receives {}{}, but can handle only {most}{at_best}",
                 c.id,
                 per_s(load),
                 warm.unwrap_or_default()

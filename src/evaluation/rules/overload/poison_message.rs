@@ -3,7 +3,8 @@
 use super::error_if;
 use crate::evaluation::rules::prelude::*;
 
-rule!("OVL-10" "poison-message" Error Justified Outage, "one poison message can block the queue", topic Queues, scan IN_FILES);
+rule!("OVL-10" "poison-message" Error Justified Outage, "one poison message can block the queue", topic Queues, scan IN_FILES,
+    headline "{part} cannot set a failing message aside");
 
 const IN_FILES: InFiles = InFiles {
     one: "{} cannot set a failing message aside",
@@ -49,14 +50,21 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
             edits.push(set(&q.at, "dlq", true));
             words.push("add a dead-letter queue");
         }
+        // With a visibility timeout and no order, other messages pass one that fails.
+        let is_passed = q.stated().visibility().is_some()
+            && *q.stated().kind() == Some(QueueKind::BrokerQueue)
+            && q.stated().ordering().is_none_or(|order| order == QueueOrdering::None);
+        let harm = if is_passed { "each of them takes consumers until it expires" } else { "one of them can block it" };
         let id = q.id;
         let text = match (endless, parked) {
             (false, _) if unparked => format!("{id} has no dead-letter queue, so a message that keeps failing is lost"),
-            (false, _) => format!("{id} states no dead-letter queue; without one, a message that keeps failing blocks it or is lost"),
-            (true, true) => format!("{id} redelivers failed messages without limit, so one of them can block it"),
-            (true, false) => format!(
-                "{id} redelivers failed messages without limit and has no dead-letter queue, so one of them can block it"
+            (false, _) => format!(
+                "{id} states no dead-letter queue; without one, a message that keeps failing blocks it or is lost"
             ),
+            (true, true) => format!("{id} redelivers failed messages without limit, so {harm}"),
+            (true, false) => {
+                format!("{id} redelivers failed messages without limit and has no dead-letter queue, so {harm}")
+            }
         };
         finding.says(text).fix(1, words.join(", and "), edits)
     });

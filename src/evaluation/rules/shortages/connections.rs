@@ -27,8 +27,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 let edits =
                     pools.iter().zip(&sizes).map(|(pool, size)| set(&pool.at, pool.at.field, *size as i64)).collect();
                 let is_alike = sizes.iter().all(|size| *size == sizes[0]);
-                let sizes = if is_alike { &sizes[..1] } else { &sizes };
-                finding.fix(1, format!("limit the pool of each instance to {}", crate::text::join(sizes, "and")), edits)
+                let named = pools.iter().zip(&sizes).map(|(pool, size)| format!("{size} for {}", pool.at.name()));
+                let sizes = if is_alike { sizes[0].to_string() } else { crate::text::join(named, "and") };
+                finding.fix(1, format!("limit the pool of each instance to {sizes}"), edits)
             };
             let more = (need / 0.9).ceil();
             finding

@@ -2,8 +2,10 @@
 //! error.
 
 pub(crate) mod batch;
+pub(crate) mod recommend;
 pub(super) mod variant;
 
+use std::borrow::Cow;
 use std::sync::OnceLock;
 
 use super::keys::{FindingSummaries, FindingSummary, Ids};
@@ -16,7 +18,7 @@ use crate::model::brief::{Brief, Date, Edit};
 use crate::model::system::System;
 use crate::model::system::resolved::Simulates;
 use crate::order::Order;
-use variant::{Judged, Method, try_change};
+use variant::{Method, try_change};
 
 /// The events of the runs for one fix of each problem.
 const SIMULATED_EVENTS: u64 = 2_000_000;
@@ -96,16 +98,18 @@ impl<'a> Trial<'a> {
     fn outcome(&self, finding: &FindingSummary, edits: &[Edit], with_promises: bool) -> (Outcome, Vec<Figure>) {
         let method = Method::new(self.today, self.runs_for(finding)).with_samples();
         let tried = try_change(self.brief, edits, method, |changed| {
-            (self.judge(finding, edits, with_promises, &changed), changed.into_figures())
+            let after = changed.errors_and(finding.rule, with_promises);
+            (self.judge(finding, edits, &after, evidence(&changed.system).is_pending), changed.into_figures())
         });
         tried.unwrap_or((Outcome::Harms, Vec::new()))
     }
 
-    fn judge(&self, finding: &FindingSummary, edits: &[Edit], with_promises: bool, changed: &Judged<'_>) -> Outcome {
-        let mut after = changed.errors_and(finding.rule, with_promises);
-        if evidence(&changed.system).is_pending {
+    /// `is_pending` says that a simulation of the changed brief has not run.
+    fn judge(&self, finding: &FindingSummary, edits: &[Edit], after: &FindingSummaries, is_pending: bool) -> Outcome {
+        let mut after = Cow::Borrowed(after);
+        if is_pending {
             // Arithmetic alone would bring back the errors that the simulation has refuted.
-            after.open.retain(|k| !k.rule.topic.is_simulated() || k.id() == finding.id());
+            after.to_mut().open.retain(|k| !k.rule.topic.is_simulated() || k.id() == finding.id());
         }
         if !new_errors(self.before, &after, finding.rule, edits).is_empty() {
             Outcome::Harms
@@ -150,33 +154,13 @@ impl<'a> Trial<'a> {
         self.up_to(usize::MAX, finding)
     }
 
-    /// The first of the usable fixes, with as few trials as that takes.
-    pub(crate) fn recommended(&self, finding: &Finding) -> Option<Fix> {
-        let first = self.up_to(1, finding).into_iter().next()?;
-        // A later repair can be better than one that breaks another promise.
-        if first.touches == Touches::Promise { self.offered(finding).into_iter().next() } else { Some(first) }
-    }
-
-    /// Whether each of some other findings is gone after the edits of a fix, or is no longer proven.
-    pub(crate) fn removes(&self, finding: &Finding, edits: &[Edit], others: &[&Finding]) -> Vec<bool> {
-        let runs = self.runs_for(&FindingSummary::of(finding));
-        let tried = try_change(self.brief, edits, Method::new(self.today, runs), |changed| {
-            let proven = changed.findings().open.iter().filter(|key| key.grade().is_proven());
-            let proven: Vec<&FindingSummary> = proven.collect();
-            let is_removed = |other: &&Finding| {
-                let other = FindingSummary::of(other);
-                // Without a simulation, its findings vanish whatever the edits do.
-                let is_judged = runs == Simulates::WithoutReasons || !other.rule.topic.is_simulated();
-                is_judged && !proven.iter().any(|key| key.id() == other.id() || other.is_merged_into(key))
-            };
-            others.iter().map(is_removed).collect()
-        });
-        tried.unwrap_or_else(|_| vec![false; others.len()])
-    }
-
     /// Stops trying once `most` fixes have settled the finding.
     fn up_to(&self, most: usize, finding: &Finding) -> Vec<Fix> {
         let key = FindingSummary::of(finding);
+        Self::usable(most, finding, &|edits| self.outcome(&key, edits, true).0)
+    }
+
+    fn usable(most: usize, finding: &Finding, outcome: &dyn Fn(&[Edit]) -> Outcome) -> Vec<Fix> {
         let (mut working, mut advice) = (Vec::new(), Vec::new());
         for fix in &finding.fixes {
             if working.len() == most {
@@ -186,7 +170,7 @@ impl<'a> Trial<'a> {
                 advice.push(fix.clone());
                 continue;
             }
-            match self.outcome(&key, &fix.edits, true).0 {
+            match outcome(&fix.edits) {
                 Outcome::Settles(None) => working.push(fix.clone()),
                 Outcome::Settles(Some(rule)) => {
                     let text = format!("{}; this breaks another promise: {}", fix.text, rule.title);
