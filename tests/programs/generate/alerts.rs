@@ -100,12 +100,13 @@ fn outage(healthy: u64, down: u64) -> (String, String) {
 }
 
 #[test]
-fn after_six_healthy_hours_the_demo_pages_when_its_document_says() {
+fn after_six_healthy_hours_the_demo_pages_when_its_record_says() {
     let folder = Folder::with(dsbench::templates::DEMO);
     folder.generate("alerts");
     let dsbench = env!("CARGO_BIN_EXE_dsbench");
     folder.ok(dsbench, &["export", "s.brief.toml"]);
-    assert!(folder.read("docs/s.md").contains("A full outage triggers a page after 52 s"));
+    let record = folder.read("docs/s/record.md");
+    assert!(record.lines().any(|row| row.starts_with("| alert 1 detection time") && row.contains("| 51.8s ")));
     let series = |reporter: &str, service: &str, code: &str| {
         format!(
             r#"istio_requests_total{{reporter="{reporter}",destination_service_name="{service}",response_code="{code}"}}"#
