@@ -114,7 +114,8 @@ impl Fix {
     pub(crate) fn plain_edits(&self, brief: &Brief) -> Vec<Edit> {
         let of_phase = |edit: &Edit| {
             let Edit::Set { path, value } = edit else { return None };
-            let new = value.as_table().filter(|_| path.starts_with("phase.") && path.ends_with(".set"))?;
+            let new =
+                value.as_table().filter(|_| path.starts_with("phase.") && path.rsplit('.').next() == Some("set"))?;
             let old = brief.as_filed().get(path);
             let is_new =
                 |(field, value): &(&String, &Value)| old.as_ref().and_then(|old| old.get(field)) != Some(value);

@@ -58,7 +58,7 @@ pub(crate) fn in_stated_levels(brief: &Brief, edits: &mut Vec<Edit>) {
                 _ => None,
             })
         };
-        let Some(r) = brief.dataset.get(&*id).and_then(|dataset| dataset.replication.as_ref()) else { continue };
+        let Some(r) = brief.dataset.get(&id).and_then(|dataset| dataset.replication.as_ref()) else { continue };
         let n = new("n").and_then(|n| u64::try_from(n.as_integer()?).ok()).or(r.n);
         let Some((old, all)) = stated(brief, r).zip(levels(brief, &Replication { n, ..r.clone() })) else { continue };
         let is_local = new("quorum_scope").map_or(old[0].1 || old[1].1, |scope| scope.as_str() == Some("local"));
