@@ -1,6 +1,7 @@
 //! A brief with the results that its document prints.
 
-use std::cell::{Cell, OnceCell};
+use std::sync::OnceLock;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::options::{Options, options};
 use crate::evaluation::assessment::risks::{Risk, risks};
@@ -36,13 +37,13 @@ pub struct Design<'a> {
     pub missing: Vec<String>,
     /// Those of the assessment, unless a client of the library has made the design without one.
     findings: Option<&'a FindingSummaries>,
-    promises: OnceCell<Promises>,
-    own_findings: OnceCell<FindingSummaries>,
-    risks: OnceCell<Vec<Risk>>,
-    failures: OnceCell<Vec<failures::Row>>,
-    options: OnceCell<Options>,
-    variants: Cell<usize>,
-    simulates: OnceCell<Simulates>,
+    promises: OnceLock<Promises>,
+    own_findings: OnceLock<FindingSummaries>,
+    risks: OnceLock<Vec<Risk>>,
+    failures: OnceLock<Vec<failures::Row>>,
+    options: OnceLock<Options>,
+    variants: AtomicUsize,
+    simulates: OnceLock<Simulates>,
 }
 
 impl<'a> Design<'a> {
@@ -71,13 +72,13 @@ impl<'a> Design<'a> {
             workload,
             missing: unanswered(system, &awaited(report)).0,
             findings: None,
-            promises: OnceCell::new(),
-            own_findings: OnceCell::new(),
-            risks: OnceCell::new(),
-            failures: OnceCell::new(),
-            options: OnceCell::new(),
-            variants: Cell::new(0),
-            simulates: OnceCell::new(),
+            promises: OnceLock::new(),
+            own_findings: OnceLock::new(),
+            risks: OnceLock::new(),
+            failures: OnceLock::new(),
+            options: OnceLock::new(),
+            variants: AtomicUsize::new(0),
+            simulates: OnceLock::new(),
         }
     }
 
@@ -157,7 +158,7 @@ impl<'a> Design<'a> {
 
     /// The same brief after some edits; None where they cannot be applied.
     pub fn after(&self, edits: &[Edit]) -> Option<Brief> {
-        self.variants.set(self.variants.get() + 1);
+        self.variants.fetch_add(1, Ordering::Relaxed);
         with_edits(self.system().written(), edits).ok()
     }
 
@@ -168,7 +169,7 @@ impl<'a> Design<'a> {
         simulates: Simulates,
         read: impl FnOnce(Judged<'_>) -> T,
     ) -> Option<T> {
-        self.variants.set(self.variants.get() + 1);
+        self.variants.fetch_add(1, Ordering::Relaxed);
         try_change(self.system().written(), edits, Method::new(self.today, simulates), read).ok()
     }
 
@@ -179,7 +180,7 @@ impl<'a> Design<'a> {
 
     /// How many variants of the brief have been made.
     pub fn variants(&self) -> usize {
-        self.variants.get()
+        self.variants.load(Ordering::Relaxed)
     }
 
     /// The findings of the brief itself, comparable with those of a changed one.

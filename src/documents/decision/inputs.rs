@@ -10,9 +10,12 @@ use crate::model::brief::{Confidence, Edit, NoteSource, Value};
 use crate::model::system::resolved::Simulates;
 use crate::model::system::{FieldRef, System};
 use crate::order::Order;
+use crate::parallel::{self, PAIR};
 
 /// Bisection steps, enough to settle the two printed digits of a turning point.
 const STEPS: usize = 11;
+/// The most variants of one value: its default written out, and both ends with their bisections.
+const MOST_OF_ONE: usize = 1 + 2 * (1 + STEPS);
 
 /// The most variants to calculate; fewer for a large brief, because each is a full check.
 fn variant_limit(system: &System<'_>) -> usize {
@@ -147,46 +150,61 @@ pub(crate) fn inputs(design: &Design<'_>) -> Vec<Input> {
     let mut basis: Vec<Edit> = design.recommended().map(|fix| fix.edits.clone()).unwrap_or_default();
     basis.extend(measured.map(|s| Edit::unset(s.at.field("util_peak").to_string())));
     let Some(stated) = verdict(design, &basis) else { return Vec::new() };
-    let mut left = variant_limit(system);
-    let mut found: Vec<Input> = Vec::new();
-    for fact in uncertain_values(design) {
-        if left < STEPS + 3 {
-            break;
+    let (values, mut left, mut found) = (uncertain_values(design), variant_limit(system), Vec::new());
+    let mut rest = &values[..];
+    while left >= STEPS + 3 && !rest.is_empty() {
+        // As many run side by side as fit the limit in the worst case, so that the result does not depend on the threads.
+        let (batch, later) = rest.split_at((left / MOST_OF_ONE).clamp(1, rest.len()));
+        let varied = parallel::map(batch.len(), PAIR, |i| varied(design, &basis, &stated, &batch[i], left));
+        for (input, variants) in varied {
+            found.extend(input);
+            left -= variants;
         }
-        // Stating a default can resolve findings by itself, so compare with the default written out.
-        let before = if fact.stated {
-            stated.clone()
-        } else {
-            left -= 1;
-            let value = fact.unit.written(fact.value);
-            let written: Vec<Edit> = fact.paths.iter().map(|path| Edit::set(path, value.clone())).collect();
-            let Some(before) = verdict(design, &[basis.as_slice(), &written].concat()) else { continue };
-            before
-        };
-        let mut turn: Option<TurningPoint> = None;
-        for up in [false, true] {
-            if left < STEPS + 1 {
-                break;
-            }
-            left -= 1;
-            let Some(end) = verdict_change(design, &basis, &fact, up, fact.factor, &before) else { continue };
-            left -= STEPS;
-            let point = turning_point(design, &basis, &fact, up, &before, end);
-            turn = point.into_iter().chain(turn).min_by(|a, b| a.margin.total_cmp(&b.margin));
-        }
-        let end = |factor: f64| fact.unit.number(fact.unit.scaled(fact.value, factor), 1.0 - fact.value);
-        found.push(Input {
-            range: [end(1.0 / fact.factor), end(fact.factor)],
-            what: fact.what,
-            names: fact.names,
-            shown: fact.shown,
-            source: fact.source,
-            turn,
-        });
+        rest = later;
     }
     let margin = |i: &Input| i.turn.as_ref().map_or(f64::INFINITY, |t| t.margin);
     found.order_by(|a, b| margin(a).total_cmp(&margin(b)));
     found
+}
+
+/// The effect of one value on the verdict, and the variants that this took: at most `limit`.
+fn varied(
+    design: &Design<'_>,
+    basis: &[Edit],
+    stated: &Verdict,
+    fact: &UncertainValue,
+    limit: usize,
+) -> (Option<Input>, usize) {
+    // Stating a default can resolve findings by itself, so compare with the default written out.
+    let (before, mut variants) = if fact.stated {
+        (Some(stated.clone()), 0)
+    } else {
+        let value = fact.unit.written(fact.value);
+        let written: Vec<Edit> = fact.paths.iter().map(|path| Edit::set(path, value.clone())).collect();
+        (verdict(design, &[basis, &written].concat()), 1)
+    };
+    let Some(before) = before else { return (None, variants) };
+    let mut turn: Option<TurningPoint> = None;
+    for up in [false, true] {
+        if variants + STEPS >= limit {
+            break;
+        }
+        variants += 1;
+        let Some(end) = verdict_change(design, basis, fact, up, fact.factor, &before) else { continue };
+        variants += STEPS;
+        let point = turning_point(design, basis, fact, up, &before, end);
+        turn = point.into_iter().chain(turn).min_by(|a, b| a.margin.total_cmp(&b.margin));
+    }
+    let end = |factor: f64| fact.unit.number(fact.unit.scaled(fact.value, factor), 1.0 - fact.value);
+    let input = Input {
+        range: [end(1.0 / fact.factor), end(fact.factor)],
+        what: fact.what,
+        names: fact.names.clone(),
+        shown: fact.shown.clone(),
+        source: fact.source,
+        turn,
+    };
+    (Some(input), variants)
 }
 
 /// The findings that decide the verdict: serious findings in stated and in default values.

@@ -15,6 +15,7 @@ use crate::model::brief::escape::{code, markdown};
 use crate::model::brief::{CapStance, DesignOption, Edit, OptionVerdict, PromoteRule, Scheme};
 use crate::model::system::System;
 use crate::model::system::facts::DatasetView;
+use crate::parallel::{self, PAIR};
 
 /// The most columns between the name and the assessment.
 const COLUMNS: usize = 3;
@@ -140,8 +141,8 @@ fn compared(design: &Design<'_>, data: &DatasetView<'_>) -> Option<Options> {
     let mut rows = vec![own];
     let recommended = about.and(design.recommended()).filter(|fix| !fix.edits.is_empty());
     let all = variants(data);
-    let tried: Vec<(&Variant, Row)> =
-        all.iter().filter_map(|v| Some((v, compare.variant(data, Some(v), &v.edits, &v.task)?))).collect();
+    let judged = parallel::map(all.len(), PAIR, |i| compare.variant(data, Some(&all[i]), &all[i].edits, &all[i].task));
+    let tried: Vec<(&Variant, Row)> = all.iter().zip(judged).filter_map(|(v, row)| Some((v, row?))).collect();
     if let Some(fix) = recommended {
         let condition = match replaced(design.system(), &fix.edits) {
             Some(product) => format!(", but replaces {product}"),

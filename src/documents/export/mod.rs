@@ -24,6 +24,7 @@ mod source;
 pub mod svg;
 
 use std::collections::BTreeMap;
+use std::sync::OnceLock;
 
 use minijinja::syntax::SyntaxConfig;
 use minijinja::{AutoEscape, Environment, UndefinedBehavior, Value, context};
@@ -312,13 +313,19 @@ fn files_for(
     let pictures = if pictures { svg::pictures(system) } else { Vec::new() };
     let beside: Vec<Beside> =
         pictures.iter().map(|p| Beside { path: escape::url(&p.name), alt: p.alt.clone() }).collect();
-    let mut parts = Parts::for_export(system, design.figures, design.report, &beside, design.checked, Some(design));
+    let (brief, record_path) = (system.written(), record_of(name));
+    let page = page::Page::new(design, source, &record_path);
+    let (parts, of_record) = (OnceLock::new(), || {
+        Parts::for_export(system, design.figures, design.report, &beside, design.checked, Some(design))
+    });
+    // Most of the record does not need the fixes that the document tries.
+    let document =
+        crate::parallel::beside(|| _ = parts.set(of_record()), || from_templates(&page, links, overrides, true));
+    let mut parts = parts.into_inner().unwrap_or_else(of_record);
     let back = format!("This is the record of [{}](../{}).", escape::markdown(&parts.title), escape::url(name));
     parts.title.push_str(": the record");
     let record = format!("{back}\n\n{}", parts.body(overrides)?);
-    let (brief, record_path) = (system.written(), record_of(name));
-    let page = page::Page::new(design, source, &record_path);
-    let document = from_templates(&page, links, overrides, true)?;
+    let document = document?;
     let update =
         authored.map(|text| blocks::update(&front::renewed(text, brief, source), &Contents::new(&page, links, text)));
     let mut files = vec![
@@ -357,10 +364,11 @@ fn environment(overrides: &Overrides) -> Result<Environment<'_>, TemplateError> 
         out.write_str(&escape::markdown(&value.to_string()))?;
         Ok(())
     });
-    for (name, text) in TEMPLATES {
-        let text = overrides.get(*name).map_or(*text, String::as_str);
+    // A user's template is compiled even if it is not used, so that its errors are reported.
+    for (name, text) in TEMPLATES.iter().filter_map(|(name, _)| Some((*name, overrides.get(*name)?))) {
         env.add_template(name, text).map_err(|e| template_error(&e))?;
     }
+    env.set_loader(|wanted| Ok(TEMPLATES.iter().find(|(name, _)| *name == wanted).map(|(_, text)| *text)));
     Ok(env)
 }
 

@@ -2,6 +2,8 @@
 //!
 //! Stored documents hold these sums: another sum for the same text would make their blocks look edited.
 
+use std::ops::Range;
+
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 
 use super::markers::parser;
@@ -23,12 +25,13 @@ pub(in crate::documents::export) fn checksum(markdown: &str) -> String {
     if markdown.trim().is_empty() {
         return String::new();
     }
-    digest(&[rendered(markdown), unrendered(markdown), layout(markdown)].concat())
+    let parsed = Parsed::new(markdown);
+    digest(&[rendered(&parsed), unrendered(&parsed), layout(&parsed)].concat())
 }
 
 /// Whether `stored` is the sum that earlier releases gave this text. It covers only the rendered words.
 pub(in crate::documents::export) fn is_earlier_checksum(markdown: &str, stored: &str) -> bool {
-    digest(&rendered(markdown)) == stored
+    digest(&rendered(&Parsed::new(markdown))) == stored
 }
 
 /// Whether a text has the form of a checksum.
@@ -38,7 +41,29 @@ pub(in crate::documents::export) fn is_checksum(text: &str) -> bool {
 
 /// Whether `new` can replace `old`, which was exported with the checksum `stored`, without the loss of an edit.
 pub(super) fn is_replaceable(old: &str, stored: &str, new: &str) -> bool {
-    checksum(old) == stored || is_earlier_checksum(old, stored) && unrendered(old) == unrendered(new)
+    let dropped = |markdown| unrendered(&Parsed::new(markdown));
+    checksum(old) == stored || is_earlier_checksum(old, stored) && dropped(old) == dropped(new)
+}
+
+/// A text with its events, which the three parts of a checksum share.
+struct Parsed<'a> {
+    markdown: &'a str,
+    events: Vec<(Event<'a>, Range<usize>)>,
+    /// The link definitions that a link or an image uses.
+    used_definitions: Vec<Range<usize>>,
+}
+
+impl<'a> Parsed<'a> {
+    fn new(markdown: &'a str) -> Self {
+        let mut source = parser(markdown).into_offset_iter();
+        let events: Vec<_> = source.by_ref().collect();
+        let used = events.iter().filter_map(|(event, _)| match event {
+            Event::Start(Tag::Link { id, .. } | Tag::Image { id, .. }) => source.reference_definitions().get(id),
+            _ => None,
+        });
+        let used_definitions = used.map(|definition| definition.span.clone()).collect();
+        Self { markdown, events, used_definitions }
+    }
 }
 
 fn digest(text: &str) -> String {
@@ -50,21 +75,21 @@ fn is_among(languages: &str, language: &str) -> bool {
 }
 
 /// The words, link targets and emphasis that a reader gets.
-fn rendered(markdown: &str) -> String {
+fn rendered(parsed: &Parsed<'_>) -> String {
     let (mut content, mut is_formatted) = (String::new(), false);
-    for event in parser(markdown) {
+    for (event, _) in &parsed.events {
         match event {
             Event::Text(text) if is_formatted => {
                 content.extend(text.chars().filter(|c| !c.is_whitespace() && !"\"',;()".contains(*c)));
             }
-            Event::Text(text) | Event::Html(text) | Event::InlineHtml(text) => content += &text,
-            Event::Code(text) => content.extend(["`", &text, "`"]),
+            Event::Text(text) | Event::Html(text) | Event::InlineHtml(text) => content += text,
+            Event::Code(text) => content.extend(["`", text, "`"]),
             Event::Start(Tag::Link { dest_url, title, .. } | Tag::Image { dest_url, title, .. }) => {
-                content.extend(["[", &dest_url, " ", &title, "]"]);
+                content.extend(["[", dest_url, " ", title, "]"]);
             }
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))) => {
-                is_formatted = is_among(FORMATTED, &language);
-                content.extend([" ```", &language, " "]);
+                is_formatted = is_among(FORMATTED, language);
+                content.extend([" ```", language, " "]);
             }
             Event::End(TagEnd::CodeBlock) => is_formatted = false,
             Event::Start(Tag::Strong | Tag::Emphasis) | Event::End(TagEnd::Strong | TagEnd::Emphasis) => content += "*",
@@ -79,9 +104,9 @@ fn rendered(markdown: &str) -> String {
 }
 
 /// Where lists, quotes and paragraphs begin and end, and how code is indented. Empty for a single paragraph.
-fn layout(markdown: &str) -> String {
+fn layout(parsed: &Parsed<'_>) -> String {
     let (mut marks, mut letters, mut depth) = (String::new(), 0, 0);
-    let mut events = parser(markdown);
+    let mut events = parsed.events.iter().map(|(event, _)| event);
     while let Some(event) = events.next() {
         let mark = match event {
             Event::Text(text) | Event::Code(text) => {
@@ -103,9 +128,9 @@ fn layout(markdown: &str) -> String {
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))) => {
                 let mut code = String::new();
                 while let Some(Event::Text(text)) = events.next() {
-                    code += &text;
+                    code += text;
                 }
-                layout_of_code(&language, &code)
+                layout_of_code(language, &code)
             }
             _ => continue,
         };
@@ -135,23 +160,19 @@ fn layout_of_code(language: &str, code: &str) -> String {
 }
 
 /// The text that Markdown drops, such as cells beyond the last column and link definitions that no link uses.
-fn unrendered(markdown: &str) -> String {
+fn unrendered(Parsed { markdown, events, used_definitions }: &Parsed<'_>) -> String {
     let mut is_rendered = vec![false; markdown.len()];
-    let mut events = parser(markdown).into_offset_iter();
-    while let Some((event, range)) = events.next() {
+    for range in used_definitions {
+        is_rendered[range.clone()].fill(true);
+    }
+    for (event, range) in events {
         match event {
             Event::Text(_)
             | Event::Code(_)
             | Event::Html(_)
             | Event::InlineHtml(_)
-            | Event::Start(Tag::CodeBlock(_)) => {
-                is_rendered[range].fill(true);
-            }
-            Event::Start(Tag::Link { id, .. } | Tag::Image { id, .. }) => {
-                is_rendered[range].fill(true);
-                if let Some(definition) = events.reference_definitions().get(&id) {
-                    is_rendered[definition.span.clone()].fill(true);
-                }
+            | Event::Start(Tag::CodeBlock(_) | Tag::Link { .. } | Tag::Image { .. }) => {
+                is_rendered[range.clone()].fill(true);
             }
             Event::Start(Tag::Item) => {
                 // A formatter may renumber a list.
@@ -204,9 +225,9 @@ mod tests {
     #[test]
     fn only_text_that_markdown_drops_is_unrendered() {
         let whole = "# A &amp; b #\n\n9. [a][] ![b](c \"d\") <http://e> \\~\n10) `f`\n\n> ```sh\n> g\n> ```\n\n***\n\n[A]: h.md 'i'\n\n|j|\n|:-|\n|k|";
-        assert_eq!(unrendered(whole), "");
+        assert_eq!(unrendered(&Parsed::new(whole)), "");
         for (more, dropped) in [(" why?", "why?"), ("\n\n[a]: second", "asecond"), ("\n\n[^1]: ✓", "^1✓")] {
-            assert_eq!(unrendered(&format!("{whole}{more}")), dropped);
+            assert_eq!(unrendered(&Parsed::new(&format!("{whole}{more}"))), dropped);
         }
     }
 }
