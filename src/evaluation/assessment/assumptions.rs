@@ -4,6 +4,7 @@ use indexmap::IndexSet;
 
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::sizing::{ITEM_AS_REQUEST, Subject, sizing};
+use crate::model::system::loss::zones;
 use crate::text::listed;
 
 /// The most products that are named.
@@ -41,6 +42,19 @@ pub(crate) fn assumptions(w: &System<'_>) -> Vec<String> {
     if w.calls().any(is_repeated) && w.workloads().any(is_mixed) {
         all.push("the share of writes applies to each call of a request".to_owned());
     }
+    let is_unplaced = |d: &DatasetView<'_>| {
+        let (r, placement) = (d.replication(), d.replication().placement());
+        r.is_described() && !d.is_opaque() && placement.value.is_some() && !placement.stated()
+    };
+    let unplaced: Vec<&str> = w.datasets().filter(is_unplaced).map(|d| d.id.text()).collect();
+    if !unplaced.is_empty() && zones(w).len() > 1 {
+        all.push(format!("the replicas of {} take the zones of the first region in turn", listed(unplaced, NAMED)));
+    }
+    let unshared = w.caches().filter(|cache| has_load && cache.lacks_shares());
+    all.extend(
+        unshared
+            .map(|cache| format!("the hit ratio of {} applies to all reads, whose shares are not stated", cache.id)),
+    );
     let grows = |call: &CallView<'_>| {
         call.attempts().value > Some(3)
             && call.backoff_kind().origin == Origin::Stated

@@ -196,23 +196,32 @@ fn caches(brief: &Brief) -> Caches<'_> {
     all.filter_map(|c| Some((&c.on.as_ref()?.id, c.store.as_ref().map(|s| &s.id), c))).collect()
 }
 
-/// The share of the reads of a call, or else of its dataset, that a cache answers. Its hit ratio holds only for the
-/// operations that it names.
+/// The share of the reads of a call, or else of its dataset, that a cache answers. Where the shares of the operations are
+/// missing, its hit ratio is taken to hold for all reads.
 fn answered(brief: &Brief, cache: &Cache, call: Option<&Call>) -> f64 {
-    let covered = || {
-        let named = cache.operations.as_deref()?;
-        let (dataset, _) = named.first()?.split_once('.')?;
-        let (mut cached, mut all) = (0.0, 0.0);
-        for (id, o) in brief.dataset.get(dataset)?.operation.iter().filter(|(_, o)| !o.kind.is_some_and(writes)) {
-            let name = format!("{dataset}.{id}");
-            if call.and_then(|call| call.operations.as_ref()).is_none_or(|own| own.iter().any(|own| **own == *name)) {
-                all += o.share?.get();
-                cached += if named.iter().any(|own| **own == *name) { o.share?.get() } else { 0.0 };
-            }
-        }
-        (all > 0.0).then(|| cached / all)
+    cache.hit_ratio.map_or(0.0, Fraction::get) * covered(brief, cache, call).unwrap_or(1.0)
+}
+
+/// The share of those reads that the cache is asked for; `None` if it names only some, and their shares are not stated.
+fn covered(brief: &Brief, cache: &Cache, call: Option<&Call>) -> Option<f64> {
+    let named = cache.operations.as_deref().unwrap_or_default();
+    let Some((_, id, dataset)) = named.first().and_then(|name| brief.dataset.get_full(name.split_once('.')?.0)) else {
+        return Some(1.0);
     };
-    cache.hit_ratio.map_or(0.0, Fraction::get) * covered().unwrap_or(1.0)
+    let carried = call.and_then(|call| call.operations.as_ref());
+    let (mut cached, mut others) = (Vec::new(), Vec::new());
+    for (operation, o) in dataset.operation.iter().filter(|(_, o)| !o.kind.is_some_and(writes)) {
+        let name = format!("{id}.{operation}");
+        if carried.is_none_or(|own| own.iter().any(|own| **own == *name)) {
+            if named.iter().any(|own| **own == *name) { &mut cached } else { &mut others }.push(o.share);
+        }
+    }
+    if others.is_empty() || cached.is_empty() {
+        return Some(if others.is_empty() { 1.0 } else { 0.0 });
+    }
+    let sum = |shares: &[Option<Fraction>]| shares.iter().map(|share| share.map(Fraction::get)).sum::<Option<f64>>();
+    let (cached, others) = (sum(&cached)?, sum(&others)?);
+    Some(if cached + others > 0.0 { cached / (cached + others) } else { 1.0 })
 }
 
 /// The share of a call's reads that caches answer: those at the call, and those at the caller that are backed by the callee.
@@ -266,7 +275,16 @@ impl CallView<'_> {
 impl CacheView<'_> {
     /// The share of the reads of its store that it answers.
     pub(crate) fn answered(&self) -> f64 {
-        answered(self.system().brief, self.raw, self.raw.on.as_ref().and_then(|on| self.system().brief.call.get(on)))
+        answered(self.system().brief, self.raw, self.own_call())
+    }
+
+    /// Whether its hit ratio is applied to reads that it does not name, because the shares of the operations are missing.
+    pub(crate) fn lacks_shares(&self) -> bool {
+        self.raw.hit_ratio.is_some() && covered(self.system().brief, self.raw, self.own_call()).is_none()
+    }
+
+    fn own_call(&self) -> Option<&Call> {
+        self.system().brief.call.get(self.raw.on.as_ref()?)
     }
 
     /// The share of its requests that reach the store while it is warm: the misses, and the stated writes.

@@ -4,7 +4,7 @@ use foldhash::HashSet;
 
 use super::facts::{CallView, ServiceView};
 
-impl ServiceView<'_> {
+impl<'a> ServiceView<'a> {
     /// Whether its load counts requests that may take another branch of a fork above it.
     pub(crate) fn load_is_upper_bound(&self) -> bool {
         let w = self.system();
@@ -12,19 +12,20 @@ impl ServiceView<'_> {
         if w.brief.call.values().any(|call| call.workloads.is_some() || call.per_request.is_some()) {
             return false;
         }
-        let (mut seen, mut open) = (HashSet::default(), vec![*self.id]);
-        while let Some(service) = open.pop() {
-            for call in w.calls_to(&service) {
-                let Some(caller) = call.caller() else { continue };
-                if is_branch(&call) && caller.forks_undivided() {
-                    return true;
-                }
-                if seen.insert(*caller.id) {
-                    open.push(*caller.id);
-                }
+        self.calls_above().any(|call| is_branch(&call) && call.caller().is_some_and(|caller| caller.forks_undivided()))
+    }
+
+    /// The calls on all paths that end here.
+    pub(crate) fn calls_above(&self) -> impl Iterator<Item = CallView<'a>> + use<'a> {
+        let (w, mut seen) = (self.system(), HashSet::default());
+        let mut open: Vec<_> = w.calls_to(self.id).collect();
+        std::iter::from_fn(move || {
+            let call = open.pop()?;
+            if let Some(caller) = call.caller().filter(|caller| seen.insert(*caller.id)) {
+                open.extend(w.calls_to(caller.id));
             }
-        }
-        false
+            Some(call)
+        })
     }
 
     /// Whether it has several branches and each of them gets its whole load.

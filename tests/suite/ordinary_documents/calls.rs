@@ -61,3 +61,39 @@ fn the_store_of_a_cache_may_name_where_it_runs() {
         assert_has(&text("tracker"), &[QUESTION]);
     }
 }
+
+#[test]
+fn a_hit_ratio_for_some_reads_needs_their_shares() {
+    const ASSUMED: &str = "the hit ratio of `page` applies to all reads";
+    let text = |carried: &str, cached: &str, [track, audit]: [&str; 2]| {
+        let more = format!(
+            "[dataset.parcels.operation]\ntrack = {{ kind = 'read'{track} }}\naudit = {{ kind = 'read'{audit} }}\n\
+             [cache.page]\non = 'store'\nhit_ratio = '90%'\noperations = [{cached}]"
+        );
+        document(&[("attempts = 1", &format!("attempts = 1{carried}"))], &more)
+    };
+    assert_has(&text("", "'parcels.track'", ["", ""]), &["| 260/s |", ASSUMED]);
+    for (text, load) in [
+        (text("", "'parcels.track', 'parcels.audit'", ["", ""]), "| 260/s |"),
+        (text("", "'parcels.track'", [", share = 0.5", ", share = 0.25"]), "| 440/s |"),
+        (text(", operations = ['parcels.audit']", "'parcels.track'", ["", ""]), "| 600/s |"),
+    ] {
+        assert_has(&text, &[load]);
+        assert_lacks(&text, &[ASSUMED]);
+    }
+}
+
+#[test]
+fn a_threshold_names_the_attempts_that_it_assumes() {
+    const ASSUMED: &str = ", counting 3 attempts where none are stated";
+    let text = |attempts: &str| {
+        let more = format!(
+            "[service.maps]\n[call.route]\nfrom = 'tracker'\nto = 'maps'\ntimeout = '1s'\nattempts = 2\n\
+             [workload.nightly]\nentry_service = 'cron'\nrate_peak = '100/s'\n[service.cron]\n\
+             [call.plan]\nfrom = 'cron'\nto = 'maps'\ntimeout = '1s'\n{attempts}"
+        );
+        document(&[], &more)
+    };
+    assert_has(&text(""), &[&format!("is below 1,900/s{ASSUMED}")]);
+    assert_has(&text("attempts = 1"), &["is below 1,700/s."]);
+}

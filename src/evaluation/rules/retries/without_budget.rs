@@ -53,7 +53,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 .filter(is_shared)
                 .and_then(|callee| w.graph.loads.as_ref()?.worst.get(*w.graph.index.get(callee.id)?).copied());
             let (name, load) =
-                callee.map_or(("the callee", None), |callee| (callee.id.as_ref(), callee.load().admitted));
+                callee.as_ref().map_or(("the callee", None), |callee| (callee.id.as_ref(), callee.load().admitted));
             let text = format!(
                 "{}: retries multiply the load by {} in an outage, and {}",
                 c.id,
@@ -63,7 +63,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let finding = finding.condition(match (peak, load.filter(|load| *load > 0.0)) {
                 (Some(peak), _) => format!("the call makes {} attempts or more", (1.0 / peak).ceil().max(2.0)),
                 (None, Some(load)) => {
-                    format!("the capacity of {name} is below {}", Amount::PerSecond(worst.unwrap_or(load * factor)))
+                    let needed = Amount::PerSecond(worst.unwrap_or(load * factor));
+                    let assumed = callee.as_ref().map(assumed_attempts).unwrap_or_default();
+                    format!("the capacity of {name} is below {needed}{assumed}")
                 }
                 (None, None) => format!("{name} runs above {}% at the peak", show_short(100.0 / factor)),
             });
@@ -79,6 +81,16 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             finding.set(0, "make one attempt", "attempts", 1)
         });
     }
+}
+
+/// The end of a clause on the load of a service, if that counts the default attempts of a call on the way to it.
+fn assumed_attempts(service: &ServiceView<'_>) -> String {
+    // Each of thousands of findings would otherwise walk the whole graph.
+    const MOST_CALLS: usize = 200;
+    let above = service.calls_above().take(MOST_CALLS);
+    let mut unstated = above.map(|call| call.attempts()).filter(|attempts| !attempts.stated());
+    let assumed = unstated.find_map(|attempts| attempts.value.filter(|attempts| *attempts > 1));
+    assumed.map_or_else(String::new, |attempts| format!(", counting {attempts} attempts where none are stated"))
 }
 
 /// Whether the brief promises that a service comes back from an outage or an overload.
