@@ -67,6 +67,13 @@ pub(crate) fn sentence(w: &System<'_>, text: &str) -> String {
 
 /// The harm and the arithmetic of a risk, without its headline.
 pub(crate) fn consequence(w: &System<'_>, risk: &Risk) -> String {
+    consequence_before(w, risk, &[])
+}
+
+/// The same in front of a list of steps, which it does not repeat.
+pub(crate) fn consequence_before(w: &System<'_>, risk: &Risk, steps: &[String]) -> String {
+    let harm = risk.consequence(w);
+    let harm = harm.strip_suffix(&format!(": {}", steps.join("; "))).unwrap_or(harm);
     let others = risk.elsewhere(w);
     let have = agree(others.len(), "has", "have");
     let more = (!others.is_empty())
@@ -74,9 +81,7 @@ pub(crate) fn consequence(w: &System<'_>, risk: &Risk) -> String {
     let further = risk.further_harms(w).into_iter().take(2).collect::<Vec<_>>();
     let further =
         (!further.is_empty()).then(|| format!(" {}", sentence(w, &format!("also, {}", further.join(", and ")))));
-    (sentence(w, risk.consequence(w)) + &more.unwrap_or_default() + &further.unwrap_or_default())
-        .trim_start()
-        .to_owned()
+    (sentence(w, harm) + &more.unwrap_or_default() + &further.unwrap_or_default()).trim_start().to_owned()
 }
 
 /// A fix with its price. That it waits for a fact matters only for an edit of the brief.

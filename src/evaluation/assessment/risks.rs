@@ -191,12 +191,10 @@ fn merge_twins(risks: &mut Vec<Risk>) {
 
 /// Merges the risks that the fix of one removes. Returns whether that risk went into an earlier one.
 fn absorb(risks: &mut Vec<Risk>, place: usize, trial: &Recommender<'_>) -> bool {
-    let Some(fix) = risks[place].fix.clone().filter(|fix| !fix.edits.is_empty() && fix.touches != Touches::Promise)
-    else {
-        return false;
-    };
+    let is_repair = |fix: &Fix| !fix.edits.is_empty() && fix.touches != Touches::Promise;
+    let Some(fix) = risks[place].fix.clone().filter(is_repair) else { return false };
     // An earlier risk that has a repair keeps it.
-    let lacks_repair = |risk: &Risk| risk.fix.as_ref().is_none_or(|fix| fix.edits.is_empty());
+    let lacks_repair = |risk: &Risk| !risk.fix.as_ref().is_some_and(is_repair);
     let candidates: Vec<usize> =
         (0..risks.len()).filter(|other| *other > place || *other < place && lacks_repair(&risks[*other])).collect();
     if candidates.is_empty() {

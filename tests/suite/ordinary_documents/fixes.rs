@@ -75,3 +75,20 @@ fn a_fix_of_quorums_changes_the_levels_that_the_brief_states() {
         assert_has(&sandbox.read("a.brief.toml"), &[wanted]);
     }
 }
+
+#[test]
+fn the_repair_of_a_later_risk_replaces_a_weaker_claim() {
+    for (product, kind) in [("postgresql", "write"), ("other", "write"), ("postgresql", "cas")] {
+        let claim = format!("rpo = '0s'\noperation.put = {{ kind = '{kind}', consistency = 'linearizable' }}");
+        let changes = [
+            ("postgresql", product),
+            ("n = 3", "n = 2"),
+            (", \"eu/c\"]", "]"),
+            ("\"zone_loss\", stance = \"tolerate_degraded\"", "'node_loss', stance = 'tolerate_transparent'"),
+            ("rpo = \"0s\"", &claim),
+        ];
+        let text = document(&changes, "");
+        assert_has(&text, &["**One risk needs", "*Fix:* add a third replica, wait for one follower"]);
+        assert_lacks(&text, &["claim eventual consistency"]);
+    }
+}

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::{Page, line, paragraphs};
 use crate::documents::decision::prose::{capital, count, counted};
-use crate::documents::decision::typeset::{consequence, fix_in_full};
+use crate::documents::decision::typeset::{consequence_before, fix_in_full};
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::open_questions::open_questions;
 use crate::evaluation::assessment::risks::Risk;
@@ -92,8 +92,9 @@ fn list(p: &Page<'_>, places: Range<usize>) -> String {
     let item = |place: usize| {
         let (risk, number) = (&risks[place], format!("{}. ", place + 1));
         let fix = risk.fix.as_ref().map_or_else(String::new, |fix| format!("*Fix:* {}.", fix_in_full(p.system(), fix)));
-        let first = line([format!("**{}**", p.sentence(&risk.headline(p.system()))), consequence(p.system(), risk)]);
-        let story = if told.contains(&place) { itemised(p, &steps(p, risk)) } else { String::new() };
+        let steps = if told.contains(&place) { steps(p, risk) } else { Vec::new() };
+        let headline = format!("**{}**", p.sentence(&risk.headline(p.system())));
+        let (first, story) = (line([headline, consequence_before(p.system(), risk, &steps)]), itemised(p, &steps));
         let body = if story.is_empty() { format!("{first}\n{fix}") } else { paragraphs([first, story, fix]) };
         let indent = format!("\n{}", " ".repeat(number.len()));
         number + &body.trim_end().replace('\n', &indent).replace(&format!("{indent}\n"), "\n\n")
