@@ -63,7 +63,7 @@ fn no_fix_adds_instances_that_another_limit_leaves_idle() {
 #[test]
 fn the_first_limit_begins_with_a_wait_that_is_too_long_today() {
     for (from, to, start) in [
-        ("= 6,", "= 6,", "mails drains too slowly for today's bursts: messages wait 12.7min. Other limits: shop"),
+        ("= 6,", "= 6,", "mails drains too slowly after a burst: messages wait 12.7min. Other limits: shop"),
         ("= 6,", "= 15,", "mails reaches its limit on the wait after a burst first, at 1.3 times"),
         ("= 6,", "= 40,", "shop runs out of capacity first, at 2 times"),
         ("'200/s'", "'10/s'", "shop runs out of capacity first, at 10%"),

@@ -22,7 +22,7 @@ pub(super) fn sentence(cases: &Cases<'_>, rows: &[Row]) -> Option<String> {
         return of_resources(cases, rows);
     };
     let [_, wait, _] = late.cells();
-    let today = format!("{} drains too slowly for today's bursts: messages wait {wait}.", late.name());
+    let today = format!("{} drains too slowly after a burst: messages wait {wait}.", late.name());
     Some(today + &of_resources(cases, rows).map_or_else(String::new, |text| format!(" Other limits: {text}")))
 }
 
