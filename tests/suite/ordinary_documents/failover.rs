@@ -107,3 +107,61 @@ fn a_cache_is_down_until_its_failover_ends() {
         assert_has(&document(&[], &cache), &["No errors after a failover of `hot`; until then it is down"]);
     }
 }
+
+#[test]
+fn a_failover_follows_the_loss_of_the_leader_and_not_of_any_machine() {
+    let text = |product, more| document(&[("postgresql", product), (SCHEME, ""), (FAILOVER, "")], more);
+    for product in ["patroni", "mongodb", "rds_multi_az", "redis_sentinel"] {
+        assert_has(&text(product, ""), &["| The leader of `parcels` fails |"]);
+    }
+    // Each of their machines leads some of the data, or none does.
+    for (product, more) in
+        [("cockroachdb", ""), ("cassandra", ""), ("mongodb", "[dataset.parcels.partitioning]\nshards = 4")]
+    {
+        assert_has(&text(product, more), &["| A machine of `parcels` fails |"]);
+    }
+}
+
+#[test]
+fn the_only_replica_is_lost_with_its_place_wherever_that_is() {
+    const UNPLACED: (&str, &str) = ("n = 3\nplacement = [\"eu/a\", \"eu/b\", \"eu/c\"]", "");
+    let text = |product, scheme, failure| {
+        document(&[("postgresql", product), (SCHEME, scheme), UNPLACED, (FAILOVER, ""), ("\"zone_loss\"", failure)], "")
+    };
+    for (product, scheme, place) in [
+        ("postgresql", "scheme = 'none'", "zone"),
+        ("mysql", "scheme = 'none'", "region"),
+        ("other", "scheme = 'single_leader_async'\nn = 1", "zone"),
+    ] {
+        let failure = if place == "zone" { "'zone_loss'" } else { "'region_loss'" };
+        let lost = format!("Its only replica can be lost with its {place}, but the RPO is 0");
+        assert_has(&text(product, scheme, failure), &[&lost, "loses no acknowledged write | **Broken**"]);
+    }
+    // The standbys of MySQL keep an RPO of 0 only without its fallback.
+    assert_has(
+        &text("mysql", "scheme = 'none'", "'zone_loss'"),
+        &["one of them without a fallback", "the replicas of `parcels` take the zones of the first region in turn"],
+    );
+    assert_lacks(&text("postgresql", "scheme = 'none'", "'zone_loss'"), &["without a fallback", "number of replicas"]);
+    // It may be in another zone than the one that has to be tolerated.
+    assert_lacks(&text("postgresql", "scheme = 'none'", "'zone_loss', scope = ['eu/a']"), &["lost with its zone"]);
+}
+
+#[test]
+fn a_short_placement_is_not_called_missing() {
+    for product in ["postgresql", "mysql", "redis"] {
+        let text = document(&[("postgresql", product), ("n = 3\n", ""), (", \"eu/c\"]", "]")], "");
+        assert_has(&text, &["placement of `parcels`", "which the brief does not state in full."]);
+        assert_lacks(&text, &["does not state.", "take the zones"]);
+    }
+}
+
+#[test]
+fn the_steps_of_a_counterexample_stand_once() {
+    for product in ["postgresql", "mysql", "other"] {
+        let claim = ("rpo = \"0s\"", "operation.read = { kind = 'read', consistency = ['ryw'] }");
+        let text = document(&[("postgresql", product), claim, ("\"tolerate_degraded\"", "'out_of_scope'")], "");
+        assert_has(&text, &["provides read-your-writes\" is violated.\n", "- Client 1 writes value 1"]);
+        assert_eq!(text.matches("writes value 1").count(), 1, "{text}");
+    }
+}

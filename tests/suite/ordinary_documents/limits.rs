@@ -55,7 +55,7 @@ fn a_restore_is_kept_apart_from_a_failover() {
     let manual = "failover = { mode = 'manual', promotion = '15min' }";
     let slow =
         document(&[(FAILOVER, manual), (RPO, "rto = '30min'\nbackup = { kind = 'pitr', restore_time = '2h' }")], "");
-    assert!(slow.lines().any(|row| row.contains(" machine of `parcels` fails") && !row.contains("(risk")), "{slow}");
+    assert!(slow.lines().any(|row| row.contains("the leader of `parcels` fails") && !row.contains("(risk")), "{slow}");
     assert_has(&slow, &["**One risk needs", "keeps one leader, but a failover loses"]);
 }
 

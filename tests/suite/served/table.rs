@@ -44,7 +44,7 @@ fn invoicing_with_jobs_and_a_provider() {
         INVOICING,
         &[
             [
-                "a machine of postgres fails",
+                "the leader of postgres fails",
                 "resume after 1min to 2min",
                 "no loss, but a write without a reply may have happened",
             ],

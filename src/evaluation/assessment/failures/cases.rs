@@ -1,6 +1,6 @@
 //! The failures that the table lists: each part down, each dependency hanging, each zone, region and partition.
 
-use crate::evaluation::numbers::outcome::Event;
+use crate::evaluation::numbers::outcome::{Event, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Slowdown, World};
 use crate::model::system::callees::EdgeKind;
@@ -21,8 +21,9 @@ pub(crate) enum Kind {
 
 impl Kind {
     /// The failure of some parts or places; without names, of any.
-    pub fn clause(self, names: Option<&str>) -> String {
+    pub fn clause(self, strikes_leader: bool, names: Option<&str>) -> String {
         let (pattern, any) = match self {
+            Self::Machine if strikes_leader => ("the leader of {} fails", "any dataset"),
             Self::Instance => ("an instance of {} fails", "any service"),
             Self::Machine => ("a machine of {} fails", "any dataset"),
             Self::TwoMachines => ("two machines of {} fail", "any dataset"),
@@ -60,6 +61,19 @@ pub(super) struct Case {
     pub part: Option<FieldRef>,
     pub world: World,
     pub is_tolerated: bool,
+    /// Whether the lost machine is the only leader. The loss of a follower does less harm.
+    pub strikes_leader: bool,
+}
+
+/// Whether one machine leads all of a dataset, and another one has to take over from it.
+fn has_one_leader(d: &DatasetView<'_>) -> bool {
+    use catalogue::Kind::{DistributedSql, Log, Search};
+    let is_split = *d.partitioning().stated().shards() > Some(1)
+        || *d.partitioning().stated().nodes() > d.replication().n().value
+        || d.stated().product().is_some_and(|product| matches!(product.kind(), DistributedSql | Log | Search));
+    !is_split
+        && !d.replication().scheme().value.is_some_and(Scheme::is_multi_writer)
+        && matches!(Outcome::of(d, &Event::Machines(1)).writes, Writes::AfterFailover | Writes::ByHand)
 }
 
 pub(super) fn all(w: &System<'_>) -> Vec<Case> {
@@ -84,7 +98,9 @@ pub(super) fn all(w: &System<'_>) -> Vec<Case> {
                 _ => World { events: vec![(Event::Machines(lost), Some(vec![*at]))], ..World::default() },
             };
             let is_tolerated = tolerates(kind, &|f| f.strikes(at) && f.stated().concurrent_max().unwrap_or(1) >= lost);
-            all.push(Case { kind, name: name.clone(), path: at.to_string(), part: Some(*at), world, is_tolerated });
+            let strikes_leader = kind == Kind::Machine && w.dataset(id).is_some_and(|d| has_one_leader(&d));
+            let (name, path) = (name.clone(), at.to_string());
+            all.push(Case { kind, name, path, part: Some(*at), world, is_tolerated, strikes_leader });
         }
     }
     let (mut zones, regions) = (zones(w), regions(w));
@@ -104,6 +120,7 @@ pub(super) fn all(w: &System<'_>) -> Vec<Case> {
                 part: None,
                 world: World::after(event),
                 is_tolerated,
+                strikes_leader: false,
             });
         }
     }

@@ -138,15 +138,15 @@ fn merged(rows: Vec<(Row, &Case)>, all: &[Case], remark: &dyn Fn(&Case) -> &'sta
 }
 
 fn named(row: Row, alike: &[&Case], all: &[Case], remark: &dyn Fn(&Case) -> &'static str) -> Row {
-    let mut by_kind: IndexMap<(Kind, &str), Vec<&str>> = IndexMap::new();
+    let mut by_kind: IndexMap<(Kind, bool, &str), Vec<&str>> = IndexMap::new();
     for case in alike {
-        by_kind.entry((case.kind, remark(case))).or_default().push(&case.name);
+        by_kind.entry((case.kind, case.strikes_leader, remark(case))).or_default().push(&case.name);
     }
-    let clause = |((kind, remark), names): ((Kind, &str), Vec<&str>)| {
+    let clause = |((kind, strikes_leader, remark), names): ((Kind, bool, &str), Vec<&str>)| {
         let is_any = names.len() > 1 && names.len() == all.iter().filter(|case| case.kind == kind).count();
         let others = (names.len() > NAMED).then(|| format!("any of {} others", names.len() - NAMED + 1));
         let shown = names.into_iter().take(NAMED - usize::from(others.is_some())).chain(others.as_deref());
-        kind.clause((!is_any).then(|| join(shown, "or")).as_deref()) + remark
+        kind.clause(strikes_leader, (!is_any).then(|| join(shown, "or")).as_deref()) + remark
     };
     Row {
         failures: by_kind.into_iter().map(clause).collect(),

@@ -176,12 +176,12 @@ fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (String, boo
         }
         State::Open if needs_capacity => {
             sentences.extend(quorums_hold(w, promise));
-            sentences.extend((!others.is_empty()).then(|| not_stated(&others)));
+            sentences.extend((!others.is_empty()).then(|| not_stated(w, &others)));
         }
         State::Open if !promise.conditions.is_empty() => {
             sentences.push(format!("it holds only if {}", join(&promise.conditions, "and")));
         }
-        State::Open if !others.is_empty() => sentences.push(not_stated(&others)),
+        State::Open if !others.is_empty() => sentences.push(not_stated(w, &others)),
         State::Open | State::NotChecked => sentences.push(promise.evidence.clone()),
     }
     if let Some(known) =
@@ -199,8 +199,11 @@ fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (String, boo
     (sentences.fold(first, |text, next| format!("{text}. {}", capital(&next))), needs_capacity)
 }
 
-fn not_stated(fields: &[FieldRef]) -> String {
-    format!("it depends on {}, which the brief does not state", fields_in_words(fields))
+fn not_stated(w: &System<'_>, fields: &[FieldRef]) -> String {
+    // A placement can name fewer zones than there are replicas.
+    let is_partial = fields.iter().any(|field| w.written().has(&field.to_string()));
+    let in_full = if is_partial { " in full" } else { "" };
+    format!("it depends on {}, which the brief does not state{in_full}", fields_in_words(fields))
 }
 
 /// The evidence without the bounds of a model check, which the record has.

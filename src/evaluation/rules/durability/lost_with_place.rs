@@ -6,7 +6,7 @@ use crate::evaluation::numbers::outcome::{Case, Event, exposed};
 use crate::evaluation::rules::prelude::*;
 use crate::evaluation::rules::quorum::place::{regions, round_robin};
 use crate::model::brief::with_edits;
-use crate::model::system::loss::{Exposure, Part, is_zone_up};
+use crate::model::system::loss::{self, Exposure, Part, is_zone_up};
 use crate::order::Order;
 use crate::text::{agree, join};
 
@@ -22,7 +22,18 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let (Some(exposure), Some(failure)) = (outcome.exposure, d.system().failures().find(|f| f.at == *failure)) else {
         return;
     };
-    let mut t = outcome.loss_inputs.clone();
+    let (w, is_region) = (d.system(), matches!(places[..], [Part::Region(_), ..]));
+    let (lost, alike) = if is_region { ("region", loss::regions(w)) } else { ("zone", loss::zones(w)) };
+    // If any place may be lost, it does not matter which one has the only replica.
+    let is_anywhere = d.replication().n().value == Some(1)
+        && !d.replication().placement().stated()
+        && alike.iter().all(|place| failure.reaches(place));
+    let mut t = Provenance::new();
+    if is_anywhere {
+        t.extend_without(&outcome.loss_inputs, &["replication.placement"]);
+    } else {
+        t.extend(&outcome.loss_inputs);
+    }
     // Replicas elsewhere receive the writes later, which a larger RPO can allow.
     if rpo.get() > 0.0 && lag_of(d, &mut t).is_none_or(|(lag, _)| lag <= rpo.get()) {
         return;
@@ -33,17 +44,24 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         let place = join(places.iter().map(Part::id), "and");
         let (needed, there) = (exposure.acknowledging.min(exposure.lost), exposure.lost);
         let is = if d.replication().waits_for_all_in_sync() { "can be" } else { "is" };
-        let text = format!(
-            "a write {is} acknowledged by {}, and {there} {} in {place}; it can be lost with {place}, but the RPO is {rpo}",
-            crate::text::count(needed, "replica"),
-            agree(there, "is", "are"),
-        );
+        let text = if is_anywhere {
+            format!("its only replica can be lost with its {lost}, but the RPO is {rpo}")
+        } else {
+            format!(
+                "a write {is} acknowledged by {}, and {there} {} in {place}; it can be lost with {place}, but the RPO is {rpo}",
+                crate::text::count(needed, "replica"),
+                agree(there, "is", "are"),
+            )
+        };
+        let condition = match there.saturating_sub(1) {
+            0 => format!("the replica that acknowledges a write is in {place}"),
+            others => format!("the leader and {} are in {place}", crate::text::count(others, "other replica")),
+        };
         let finding = finding
             .about(text)
             .fields(["replication.placement", "rpo"])
             .because(failure.at.field("stance"))
-            .condition(format!("the leader and {} are in {place}", crate::text::count(there.saturating_sub(1), "other replica")));
-        let lost = if matches!(places[..], [Part::Region(_), ..]) { "region" } else { "zone" };
+            .condition(condition);
         repairs(d, places, exposure)
             .into_iter()
             .fold(finding, |finding, (weight, words, edits)| finding.fix(weight, format!("{words}{}", price(d, &edits)), edits))

@@ -3,6 +3,7 @@
 use super::safe_promotion;
 use crate::evaluation::rules::losses::Loss;
 use crate::evaluation::rules::prelude::*;
+use crate::model::brief::with_edits;
 
 rule!(
     "FLV-09" "single-copy-expected-to-survive" Error Justified Outage, "a single replica cannot tolerate the loss of its node", topic LostMachine, scan IN_FILES, breaks [Recovery, MachineLoss],
@@ -61,6 +62,13 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         if r.stated().w().is_some() {
             standby.push(Edit::unset(d.at.field("replication.w").to_string()));
         }
+        let keeps_waiting = matches!(d.stated().rpo(), Some(Or::A(rpo)) if rpo.get() == 0.0) && falls_back(d, &standby);
+        standby.extend(keeps_waiting.then(|| set(&d.at, "replication.sync_degrade", false)));
+        let words = if keeps_waiting {
+            "add two standbys, wait for one of them without a fallback, and fence the old leader before promotion"
+        } else {
+            words
+        };
         let effect =
             if loss.tolerated { "but must tolerate the loss of a node" } else { "so one lost machine stops it" };
         let finding = finding
@@ -69,4 +77,12 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             .fix(3, words, standby);
         loss.accepted(d.system(), finding, format!("accept that {} stops when its node is lost", d.id))
     });
+}
+
+/// Whether the product would stop waiting for its standbys after some edits.
+fn falls_back(d: &DatasetView<'_>, edits: &[Edit]) -> bool {
+    with_edits(d.system().written(), edits).is_ok_and(|brief| {
+        let changed = System::new(&brief);
+        changed.dataset(d.id).is_some_and(|d| d.replication().sync_degrade().value == Some(true))
+    })
 }

@@ -210,6 +210,9 @@ impl ReplicationView<'_> {
             let witnesses = self.raw.witnesses.unwrap_or(0);
             return voters.map(|v| v + witnesses);
         }
+        if self.raw.n.is_none() && self.raw.scheme == Some(Scheme::None) && self.scheme().stated() {
+            return Known::derived(1, self.at.field("replication.n"));
+        }
         resolve(self.system(), self.at.field("replication.n"), self.raw.n, || {
             Some(if scheme == Scheme::None { 1 } else { 3 })
         })
