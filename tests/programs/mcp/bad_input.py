@@ -92,7 +92,9 @@ async def the_work_of_a_person_is_never_overwritten():
         assert (await server.call("handoff", brief=BRIEF, about="algorithm"))["folder"] == "handoff/shop"
         assert "planner" in Path("handoff/shop/clink.json").read_text()
         document = Path("docs/shop.md")
-        document.write_text(document.read_text().replace("**Goals.**", "**My goals.**"))
+        exported = document.read_text()
+        assert "| Goal |" in exported
+        document.write_text(exported.replace("| Goal |", "| My goal |"))
         Path("docs/prompt.txt").write_text("Mine.")
         before = files()
         assert "edited by hand" in await server.fails("export", brief=BRIEF)
