@@ -135,7 +135,9 @@ impl Window<'_> {
             format!("{name} receives {} messages/s, and its consumers can do {}/s.", amount(load), amount(capacity))
         } else {
             let (load, capacity) = (amount(load), amount(capacity));
-            format!("{name} can do {capacity} {unit}/s. Its load exceeds that even without retries: {load}/s.")
+            let by_threads = model.threads.is_some() && model.thread_capacity() == model.capacity();
+            let with = if by_threads { " with its threads" } else { "" };
+            format!("{name} can do {capacity} {unit}/s{with}. Its load exceeds that even without retries: {load}/s.")
         };
         let others = design.reached().filter(|i| *i != station && design.utilisation(*i) > 1.0);
         Cause { culprit: Culprit::Overloaded(std::iter::once(station).chain(others).collect()), text }

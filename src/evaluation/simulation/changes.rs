@@ -5,8 +5,8 @@ use dsbench_core::simulation::engine::model::{Budget, Dependency, NEVER, SECOND,
 use super::build::Design;
 use super::cause::Culprit;
 use super::fault::Fault;
-use crate::model::brief::units::show_ms;
 use crate::model::brief::{Edit, Id, Value};
+use crate::model::brief::{ResourceLimitKind, units::show_ms};
 use crate::model::system::System;
 use crate::text::number::{show_number, significant};
 
@@ -90,6 +90,12 @@ impl Candidates<'_> {
         self.stations.iter().filter_map(bound).collect()
     }
 
+    fn threads(&self, service: &str, factor: f64) -> Option<Edit> {
+        let limit = self.w.limits_of(service).find(|l| *l.stated().kind() == Some(ResourceLimitKind::Threads))?;
+        let count = *limit.stated().limit().as_ref()?.value()?;
+        Some(Edit::set(limit.at.field("limit").to_string(), (count as f64 * factor).ceil() as i64))
+    }
+
     fn capacities(&self, factor: f64) -> Vec<Edit> {
         let mut edits = Vec::new();
         for &i in self.stations {
@@ -100,7 +106,15 @@ impl Candidates<'_> {
                 edits.push(Edit::set(format!("dataset.{}.partitioning.shards", d.id), whole((shards * factor).ceil())));
             }
             if let Some(s) = part.service.and_then(|id| self.w.service(&id)).filter(|_| !part.is_external) {
-                let is_limit = s.capacity().value.map_or(!part.is_broker, |stated| stated.get() < wanted);
+                let of_consumers = || Some(self.w.queue(&part.queue?)?.thread_rate()?.per_s);
+                let of_requests =
+                    self.design.model.stations[i].thread_capacity().map(|per_s| per_s * self.design.scale);
+                let by_threads = of_requests.or_else(of_consumers);
+                edits.extend(
+                    by_threads.filter(|per_s| *per_s < wanted).and_then(|per_s| self.threads(s.id, wanted / per_s)),
+                );
+                let is_limit =
+                    s.capacity().value.map_or(!part.is_broker && by_threads.is_none(), |stated| stated.get() < wanted);
                 edits.extend(is_limit.then(|| Edit::set(format!("service.{}.capacity", s.id), per_s(wanted))));
             }
             let Some(q) = part.queue.and_then(|id| self.w.queue(&id)) else { continue };

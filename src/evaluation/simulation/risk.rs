@@ -2,7 +2,7 @@
 
 use dsbench_core::simulation::engine::model::{Disturbance, Effect, Harm, NEVER, SECOND, UNLIMITED};
 
-use super::build::{Design, is_awaited, places};
+use super::build::{Design, is_awaited, places, places_of};
 use super::experiment::struck;
 
 /// A backlog has to be gone within this time, in seconds, which leaves room in a run.
@@ -33,7 +33,7 @@ pub(super) fn strained(design: &Design) -> Vec<bool> {
         let queue = station.bound.min(station.shed_from);
         let overflows = station.capacity().is_some() && design.utilisation(i).powf(f64::from(queue) + 1.0) > 0.02;
         let is_limited = flow.admitted[i] < 0.95 * flow.normal[i];
-        is_late || overflows || is_limited || fills(flow.normal[i], time(i), places(&station.gates, station.replicas))
+        is_late || overflows || is_limited || fills(flow.normal[i], time(i), places_of(station))
     };
     let mut all: Vec<bool> = (0..model.stations.len()).map(|i| flow.normal[i] > 0.0 && of_station(i)).collect();
     for (call, sent) in model.calls.iter().zip(&flow.sent).filter(|(call, sent)| is_awaited(call) && **sent > 0.0) {

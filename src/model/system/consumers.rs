@@ -170,6 +170,19 @@ impl<'a> QueueView<'a> {
     /// The fewest of consumers, partitions and ordered streams, over the service time.
     pub(crate) fn calculated(&self) -> Option<Throughput> {
         let (by, count) = self.parallelism().into_iter().min_by_key(|(_, count)| count.value)?;
+        self.rate_of(by, count)
+    }
+
+    /// The rate that the threads of its consumer allow on the most instances, if they have no other work.
+    pub(crate) fn thread_rate(&self) -> Option<Throughput> {
+        let (w, worker) = (self.system(), self.worker().filter(ServiceView::only_consumes)?);
+        super::backing::only(w.queues().filter(|q| q.worker().is_some_and(|s| s.at == worker.at)))?;
+        let limit = w.limits_of(worker.id).find(|l| l.raw.kind == Some(ResourceLimitKind::Threads))?;
+        let all = *limit.raw.limit?.value()? as f64 * limit.copies(&mut Provenance::new())?.most;
+        self.rate_of(Bottleneck::Consumers, limit.limit().map(|_| all as u64)).filter(|_| all.is_finite())
+    }
+
+    fn rate_of(&self, by: Bottleneck, count: Known<u64>) -> Option<Throughput> {
         let worker = self.worker()?;
         // A consumer waits for its calls, unless a stated rate says that it does more than that allows.
         let is_measured = self.raw.rate_out.is_some() || worker.raw.capacity.is_some() || worker.raw.latency.is_some();

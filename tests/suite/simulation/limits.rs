@@ -95,13 +95,22 @@ fn a_queue_that_is_down_fails_its_producers_and_a_consumer_does_not() {
 }
 
 #[test]
+fn an_outbox_keeps_the_messages_of_a_queue_that_is_down() {
+    for (protocol, success) in [("outbox", 1.0), ("none", 0.0)] {
+        let changes =
+            format!("{CONSUMERS}transaction.web = {{ participants = ['db', 'jobs'], protocol = '{protocol}' }}");
+        assert_eq!(mean(&run(&changes, "refuses:jobs"), |run| run.fault_success), success);
+    }
+}
+
+#[test]
 fn a_limit_on_connections_admits_as_many_requests_as_erlang_b_says() {
     let changes = "call.web-db.attempts = 1\nservice.db = { capacity = \"1000/s\", service_time.mean = \"100ms\" }\n\
                    limit.connections = { service = \"db\", kind = \"connections\", limit = 10 }";
     assert_near(mean(&run(changes, "load,factor=1"), |run| run.end_success), 1.0 - 0.121_66, 0.02);
 }
 
-fn studied(changes: &str) -> dsbench::simulation::Study {
+pub(super) fn studied(changes: &str) -> dsbench::simulation::Study {
     let request = Request { options: Options { seeds: 0, threads: 1, ..Options::default() }, ..Request::default() };
     study(&System::new(&with(changes)), &request, &Control::NONE).unwrap()
 }

@@ -10,6 +10,7 @@ mod outages;
 mod properties;
 mod search;
 mod theory;
+mod threads;
 mod unstated;
 mod verdict;
 

@@ -6,7 +6,7 @@ use dsbench::system::System;
 use dsbench_core::simulation::engine::model::{
     Backoff, Balancing, Breaker, Broker, Budget, Cache, Call, Closed, Deadline, Dependency, Discipline, Disturbance,
     Effect, Ejection, Failure, Gate, Guards, Harm, Hedge, Instances, Jitter, Limit, Model, NEVER, Plan, Pool, Probe,
-    RoundTrip, SECOND, Scaling, Station, UNLIMITED, Use, Workload, time,
+    RoundTrip, SECOND, Scaling, Station, Threads, UNLIMITED, Use, Workload, time,
 };
 use dsbench_core::simulation::engine::{Tally, run};
 
@@ -47,6 +47,7 @@ fn station(dice: &mut Dice) -> Station {
         drops_abandoned: dice.one_in(3),
         balancing: *dice.pick(&[Balancing::Random, Balancing::RoundRobin, Balancing::BestOf(2), Balancing::Hash]),
         gates: gates(dice),
+        threads: dice.one_in(3).then_some(Threads { each: 2, call_time: 0 }),
         broker: dice.one_in(5).then_some(Broker { deliveries: 2, delay: SECOND }),
         hot: *dice.pick(&[0.0, 0.5]),
         reject_cost: *dice.pick(&[0.0, 0.1]),

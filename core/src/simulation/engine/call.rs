@@ -138,7 +138,7 @@ impl Engine<'_> {
         c.counts.first += 1;
         c.counts.attempts += 1;
         let to = c.model.to;
-        if self.stations[to].condition.is_closed {
+        if self.stations[to].condition.is_closed && !c.model.has_outbox {
             c.counts.failed += 1;
             return false;
         }

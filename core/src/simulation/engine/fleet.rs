@@ -244,6 +244,7 @@ impl Engine<'_> {
         let is_late = |at: u32, ahead: u32| {
             let replica = &self.replicas[at as usize];
             f64::from(ahead) * replica.service_time / f64::from(replica.servers.max(1)) > probe.timeout as f64
+                || ahead > 0 && self.wait_for_thread(at) > Some(probe.timeout)
         };
         let is_slow = |needed: &usize| {
             self.stations[*needed].rotation.iter().all(|at| is_late(*at, self.replicas[*at as usize].waiting))

@@ -77,6 +77,7 @@ pub struct Station {
     /// The share of the requests that are for one key, which the first replica holds.
     pub hot: f64,
     pub gates: Vec<Gate>,
+    pub threads: Option<Threads>,
     /// The work of rejecting a request, as a share of the service time.
     pub reject_cost: f64,
     pub broker: Option<Broker>,
@@ -104,6 +105,7 @@ impl Default for Station {
             balancing: Balancing::Random,
             hot: 0.0,
             gates: Vec::new(),
+            threads: None,
             reject_cost: 0.0,
             broker: None,
             blocks: false,
@@ -118,6 +120,18 @@ impl Default for Station {
 impl Station {
     /// Requests per second of all replicas; None without a limit.
     pub fn capacity(&self) -> Option<f64> {
+        self.server_capacity().into_iter().chain(self.thread_capacity()).reduce(f64::min)
+    }
+
+    /// The rate that its threads allow while its callees are healthy.
+    pub fn thread_capacity(&self) -> Option<f64> {
+        let threads = self.threads?;
+        let (all, held) = (f64::from(self.replicas) * f64::from(threads.each), self.service_time + threads.call_time);
+        (held > 0).then(|| all * SECOND as f64 / held as f64)
+    }
+
+    /// The rate that its servers allow.
+    pub fn server_capacity(&self) -> Option<f64> {
         let servers = f64::from(self.replicas) * f64::from(self.servers);
         (self.service_time > 0 && self.servers != UNLIMITED).then(|| servers * SECOND as f64 / self.service_time as f64)
     }
@@ -137,6 +151,15 @@ impl Station {
         let of_consumers = self.consumer_scaling.map_or(1.0, |scaling| scaling.factor);
         of_consumers * f64::from(self.most_replicas()) / f64::from(self.replicas)
     }
+}
+
+/// A request waits in the queue of its replica for a thread, and holds it until its calls have ended.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Threads {
+    /// Threads of each replica.
+    pub each: u32,
+    /// The mean time for which a request normally waits for its calls.
+    pub call_time: Time,
 }
 
 /// The ways in which the replicas of a station leave and return.
@@ -255,6 +278,8 @@ pub enum Dependency {
 pub struct Call {
     pub to: usize,
     pub dependency: Dependency,
+    /// Whether an outbox keeps its messages while the broker accepts none.
+    pub has_outbox: bool,
     /// Calls of one station with the same selector are made by the same requests.
     pub selector: u32,
     pub cache: Option<usize>,
@@ -285,6 +310,7 @@ impl Call {
         Self {
             to: station,
             dependency: Dependency::Hard,
+            has_outbox: false,
             selector: 0,
             cache: None,
             timeout: NEVER,

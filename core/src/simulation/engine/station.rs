@@ -61,6 +61,7 @@ pub(super) struct Job {
     pub gated: bool,
     /// Whether it holds a server while it waits for its calls.
     pub blocks: bool,
+    pub has_thread: bool,
     /// Whether it stops once its caller has given up.
     pub cancellable: bool,
 }
@@ -81,6 +82,7 @@ impl Job {
             state,
             gated,
             blocks,
+            has_thread: false,
             cancellable,
         }
     }
@@ -92,6 +94,8 @@ pub(super) struct Replica {
     queue: VecDeque<Handle>,
     pub waiting: u32,
     busy: u32,
+    /// [`UNLIMITED`] where threads are not counted.
+    free_threads: u32,
     /// Its servers and their mean service time, under the present condition.
     pub servers: u32,
     pub service_time: f64,
@@ -113,6 +117,7 @@ impl Replica {
             queue: VecDeque::new(),
             waiting: 0,
             busy: 0,
+            free_threads: model.threads.map_or(UNLIMITED, |threads| threads.each),
             servers: 0,
             service_time: 0.0,
             is_harmed: false,
@@ -122,6 +127,11 @@ impl Replica {
             last_empty: 0,
             meters: policies::meters(&model.gates),
         }
+    }
+
+    #[inline(always)]
+    fn can_start(&self) -> bool {
+        self.busy < self.servers && self.free_threads > 0
     }
 }
 
@@ -215,7 +225,7 @@ impl Engine<'_> {
         s.counts.attempts += 1;
         s.counts.first += u32::from(is_first);
         s.fault_attempts += u64::from(self.now >= self.plan.fault.0 && self.now < self.plan.fault.1);
-        let (model, is_free) = (s.model, replica.busy < replica.servers);
+        let (model, is_free) = (s.model, replica.can_start());
         if (replica.is_harmed || !model.gates.is_empty()) && !self.admit(handle, at) {
             return;
         }
@@ -300,6 +310,12 @@ impl Engine<'_> {
         }
     }
 
+    /// The wait of the oldest job of a replica whose threads are all in use.
+    pub(super) fn wait_for_thread(&self, at: u32) -> Option<Time> {
+        let replica = Some(&self.replicas[at as usize]).filter(|own| own.free_threads == 0)?;
+        replica.queue.iter().find_map(|queued| self.jobs.get(*queued)).map(|job| self.now - job.since)
+    }
+
     fn drop_older_than(&mut self, at: u32, age: Time) {
         while self.longest_wait(at).is_some_and(|wait| wait > age) {
             let Some(handle) = self.dequeue(at, false) else { return };
@@ -324,7 +340,7 @@ impl Engine<'_> {
     pub(super) fn dispatch(&mut self, at: u32) {
         loop {
             let replica = &self.replicas[at as usize];
-            if replica.waiting == 0 || replica.busy >= replica.servers {
+            if replica.waiting == 0 || !replica.can_start() {
                 return;
             }
             let model = self.stations[replica.station].model;
@@ -357,8 +373,11 @@ impl Engine<'_> {
         job.state = State::Serving;
         let replica = &mut self.replicas[job.replica as usize];
         let mut mean = replica.service_time;
+        job.has_thread = replica.free_threads != UNLIMITED;
+        replica.free_threads -= u32::from(job.has_thread);
         match job.caller {
-            Caller::User if mean == 0.0 => return self.pass_through(handle),
+            // A thread that is freed starts the next job, so a long queue would overflow the stack.
+            Caller::User if mean == 0.0 && !job.has_thread => return self.pass_through(handle),
             _ if mean == 0.0 => return self.steps.push_back((Step::Worked, handle)),
             Caller::User => mean *= self.model.workloads[job.workload as usize].entry_work,
             _ => {}
@@ -484,13 +503,13 @@ impl Engine<'_> {
         let job = &self.jobs[slot];
         let replica = &mut self.replicas[job.replica as usize];
         replica.held -= u32::from(job.state != State::Pending);
-        if job.gated || job.blocks {
+        if job.gated || job.blocks || job.has_thread {
             return self.release_places(slot);
         }
         self.jobs.remove(slot);
     }
 
-    /// Frees a job that holds places in gates, or a server.
+    /// Frees a job that holds places in gates, a server or a thread.
     #[inline(never)]
     fn release_places(&mut self, slot: u32) {
         let job = self.jobs[slot];
@@ -500,8 +519,9 @@ impl Engine<'_> {
             policies::leave(&s.model.gates, &mut replica.meters, &mut s.meters);
         }
         self.jobs.remove(slot);
-        if job.blocks {
-            replica.busy -= 1;
+        if job.blocks || job.has_thread {
+            replica.busy -= u32::from(job.blocks);
+            replica.free_threads += u32::from(job.has_thread);
             self.dispatch(job.replica);
         }
     }

@@ -167,7 +167,7 @@ pub(crate) fn busy_for(slots: f64) -> f64 {
 }
 
 /// The number of requests in flight that random arrivals with such a mean practically never exceed.
-pub(crate) fn most_in_flight(mean: f64) -> f64 {
+fn most_in_flight(mean: f64) -> f64 {
     mean + 6.0 * mean.sqrt() + 3.0
 }
 

@@ -21,7 +21,7 @@ mod world;
 mod writes;
 
 pub(crate) use fields::unread;
-pub(crate) use gate::{Gate, Unit, busy_for, most_in_flight, slots_for};
+pub(crate) use gate::{Gate, Unit, busy_for, slots_for};
 pub(crate) use interruption::{misdirected, rediscovery, steering_ms, unnoticed_ms};
 pub(crate) use limit::{Cause, Harm, Limit, load_inputs};
 pub(crate) use model::Model;

@@ -159,7 +159,7 @@ impl Design {
             None => None,
         };
         if let Some(inbox) = inbox {
-            return Call { dependency: Dependency::Message, ..Call::to(inbox) };
+            return Call { dependency: Dependency::Message, has_outbox: c.is_relayed(), ..Call::to(inbox) };
         }
         let (plain, station) = (Call::to(callee), &self.model.stations[callee]);
         let (retry, wait) = (c.retry(), wait_of(c, &mut w.trace()));

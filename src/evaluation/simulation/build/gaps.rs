@@ -3,7 +3,7 @@
 use dsbench_core::simulation::engine::model::Dependency;
 
 use super::Design;
-use super::stations::{gate_of, resource_gate};
+use super::stations::{awaited_threads, gate_of, resource_gate};
 use crate::model::brief::stated::stated_values;
 use crate::model::brief::{LimitScope, LimiterKind, Or, ResourceLimitKind, SkewKind, Span, entry};
 use crate::model::system::fact::Show;
@@ -47,7 +47,10 @@ fn scales(design: &Design, s: &ServiceView<'_>) -> bool {
 }
 
 fn is_left_out(l: &LimitView<'_>) -> bool {
-    resource_gate(l).is_none() && l.used_by().is_none() && l.kind().value != Some(ResourceLimitKind::Partition)
+    resource_gate(l).is_none()
+        && awaited_threads(l).is_none()
+        && l.used_by().is_none()
+        && l.kind().value != Some(ResourceLimitKind::Partition)
 }
 
 /// The stated limits that the model leaves out and that could make a run fail. Leaving out a protection cannot do that.

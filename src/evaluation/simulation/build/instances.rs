@@ -48,7 +48,8 @@ pub(super) fn instances_of(s: &ServiceView<'_>) -> Option<Instances> {
 pub(super) fn consumer_scaling(q: &QueueView<'_>, s: &ServiceView<'_>) -> Option<ConsumerScaling> {
     let (w, capacity) = (s.system(), (*s.stated().capacity())?.get());
     let (most, delay_ms) = s.scale_out(&mut w.trace())?;
-    let factor = q.throughput().map_or(most, |found| most.min(found.per_s / capacity));
+    let factor =
+        q.throughput().into_iter().chain(q.thread_rate()).map(|found| found.per_s / capacity).fold(most, f64::min);
     let is_shared = w.limits_of(s.id).any(|l| l.scope().value == Some(LimitScope::Fleet));
     (factor > 1.0 && !is_shared).then(|| ConsumerScaling { delay: time(delay_ms), factor })
 }

@@ -15,7 +15,7 @@ use dsbench_core::simulation::engine::model::{Closed, Model, NEVER, Use, Workloa
 pub(super) use assumed::{Assumed, Unstated, UnstatedKind};
 pub(super) use flow::{Flow, is_awaited, rate_limit};
 pub(super) use gaps::{bottlenecks, defaults, guessed, not_modelled};
-pub(super) use scale::places;
+pub(super) use scale::{places, places_of};
 
 use self::assumed::Size;
 use super::options::Error;
@@ -147,7 +147,7 @@ impl Design {
         design.flow = Flow::new(&design.model);
         design.add_probes(w, assumed);
         design.assume_retries(w, assumed);
-        design.block_consumers();
+        design.add_call_times();
         design.keep_queues_short();
         Ok(design)
     }

@@ -53,6 +53,9 @@ pub(super) fn resize(station: &mut Station, size: Option<(f64, f64)>, share: f64
     let each = share * before / replicas;
     station.bound = times(station.bound, each);
     scale_gates(&mut station.gates, each, share);
+    if let Some(threads) = &mut station.threads {
+        threads.each = times(threads.each, each);
+    }
     if let Some(instances) = &mut station.instances {
         instances.crashes_at = times(instances.crashes_at, each);
         if let Some(scaling) = &mut instances.scaling {
@@ -65,7 +68,7 @@ pub(super) fn resize(station: &mut Station, size: Option<(f64, f64)>, share: f64
 pub(super) fn all_replicas(station: &Station) -> (f64, f64) {
     // The loss of instances takes their limiters along, however few servers the load needs.
     let is_limited = station.gates.iter().any(|gate| !gate.shared && matches!(gate.limit, Limit::PerSecond(_)));
-    let matter = station.imbalance() > 1.05 || station.instances.is_some() || is_limited;
+    let matter = station.imbalance() > 1.05 || station.instances.is_some() || station.threads.is_some() || is_limited;
     (if matter { f64::INFINITY } else { 1.0 }, f64::INFINITY)
 }
 
@@ -76,6 +79,12 @@ pub(in crate::evaluation::simulation) fn places(gates: &[Gate], copies: u32) -> 
         Limit::PerSecond(_) => f64::INFINITY,
     };
     gates.iter().map(of).fold(f64::INFINITY, f64::min)
+}
+
+/// The same for the gates and the threads of a station.
+pub(in crate::evaluation::simulation) fn places_of(station: &Station) -> f64 {
+    let threads = station.threads.map_or(f64::INFINITY, |own| f64::from(own.each) * f64::from(station.replicas));
+    places(&station.gates, station.replicas).min(threads)
 }
 
 /// The largest scale at which the limits of a call still behave like themselves.
@@ -163,7 +172,7 @@ impl Design {
     fn divisibility(&self, station: usize) -> f64 {
         let model = &self.model.stations[station];
         let replicas = f64::from(model.replicas);
-        let places = (places(&model.gates, model.replicas) / replicas).min(model.bound.into()) / LEAST_PLACES;
+        let places = (places_of(model) / replicas).min(model.bound.into()) / LEAST_PLACES;
         let crashes_at = model.instances.as_ref().map_or(UNLIMITED, |all| all.crashes_at);
         let lasts = f64::from(crashes_at) / self.rare_queue(station).max(LEAST_PLACES);
         // The time of a consumer that waits for its calls does not shrink with its share of a server.
@@ -175,7 +184,7 @@ impl Design {
     fn largest_scale_of(&self, station: usize) -> f64 {
         let model = &self.model.stations[station];
         let by_replicas = f64::from(model.replicas) / self.least_replicas(station) * self.divisibility(station);
-        by_replicas.min(self.headroom(station)).min(places(&model.gates, model.replicas) / LEAST_PLACES)
+        by_replicas.min(self.headroom(station)).min(places_of(model) / LEAST_PLACES)
     }
 
     /// The largest scale that suits the load, the stations in `kept`, and those that are overloaded or get 1% of the requests.
@@ -199,7 +208,9 @@ impl Design {
             let (before, fewer) = (f64::from(station.replicas), (f64::from(station.replicas) * share).round());
             let few = (before * share * self.divisibility(i)).floor().min(FEW_REPLICAS);
             let replicas = (self.least_replicas(i), fewer.max(few));
-            let (size, time) = (station.capacity().filter(|_| !design.unscaled.contains(&i)), station.service_time);
+            let is_limited = !design.unscaled.contains(&i);
+            let (size, time) = (station.server_capacity().filter(|_| is_limited), station.service_time);
+            station.threads = station.threads.filter(|_| is_limited);
             resize(station, size.map(|per_s| (per_s, time as f64 / 1e6)), share, replicas);
             station.blocked = station.blocked.min(station.service_time / 100 * 99);
         }

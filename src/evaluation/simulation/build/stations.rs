@@ -1,7 +1,7 @@
 //! Services and the consumers of brokers as stations.
 
 use dsbench_core::simulation::engine::model::{
-    Balancing, Broker, Discipline, Failure, Gate, Limit, NEVER, SECOND, Station, UNLIMITED, time,
+    Balancing, Broker, Discipline, Failure, Gate, Limit, NEVER, SECOND, Station, Threads, UNLIMITED, time,
 };
 
 use super::assumed::Size;
@@ -9,7 +9,6 @@ use super::datasets::hot_share;
 use super::instances::{consumer_scaling, instances_of};
 use super::scale::{all_replicas, resize};
 use super::{Design, StationPart};
-use crate::evaluation::numbers::served::most_in_flight;
 use crate::model::brief::{
     self, Delivery, LimitScope, LimiterKind, Or, QueueDiscipline, QueueKind, ResourceLimitKind, ServiceRole, ShedKind,
     Span,
@@ -36,7 +35,7 @@ pub(super) fn gate_of(l: &LimiterView<'_>) -> Option<Gate> {
 }
 
 /// A limit on a resource that requests use, at its service or at the call that uses it. A request holds threads and
-/// connections during its calls too. None for a pool of the caller, in which attempts wait.
+/// connections during its calls too. None where requests wait instead, as in a pool of the caller.
 pub(super) fn resource_gate(l: &LimitView<'_>) -> Option<Gate> {
     use ResourceLimitKind as K;
     let (kind, scope) = (l.kind().value?, l.scope().value);
@@ -45,16 +44,24 @@ pub(super) fn resource_gate(l: &LimitView<'_>) -> Option<Gate> {
     let (limit, failure) = match (kind, l.limit().value?) {
         (K::Quota, Or::B(rate)) if l.daily_quota().is_none() => (Limit::PerSecond(rate.get()), Failure::Throttled),
         (K::Quota, Or::A(count)) => (Limit::InFlight(small(count)), Failure::Throttled),
-        // A gate has no queue, so it also admits the requests that would wait for a moment.
-        (K::Threads, Or::A(count)) if *l.stated().waits() == Some(true) => {
-            (Limit::InFlight(most_in_flight(count as f64) as u32), Failure::Unavailable)
-        }
+        (K::Threads, _) if awaited_threads(l).is_some() => return None,
         (K::Threads, Or::A(count)) => (Limit::InFlight(small(count)), Failure::Unavailable),
         (K::Pool, Or::A(count)) if is_leaf => (Limit::InFlight(small(count)), Failure::Unavailable),
         (K::Connections | K::Descriptors, Or::A(count)) => (Limit::InFlight(small(count)), Failure::ConnectFail),
         _ => return None,
     };
     Some(Gate { limit, shared: scope.map_or(is_one, |scope| scope == LimitScope::Fleet), failure })
+}
+
+/// The threads of each instance, if requests wait for them. Those of a fleet are divided evenly.
+pub(super) fn awaited_threads(l: &LimitView<'_>) -> Option<u32> {
+    let own = l.stated();
+    let (Some(ResourceLimitKind::Threads), Some(true), Some(Or::A(count))) = (*own.kind(), *own.waits(), *own.limit())
+    else {
+        return None;
+    };
+    let instances = l.system().service(own.service().as_ref()?)?.replicas().value.unwrap_or(1);
+    Some(small(if *own.scope() == Some(LimitScope::Fleet) { count.div_ceil(instances.max(1)) } else { count }))
 }
 
 /// The mean service time: stated, else from the latency of a service that calls no other.
@@ -128,6 +135,7 @@ fn of_service(s: &ServiceView<'_>, assumed: Option<Size>) -> (Station, StationPa
         balancing,
         hot: if balancing == Balancing::Hash { hot_share(w, reaching.map(|(x, reach)| (x, reach.rate))) } else { 0.0 },
         gates: w.limiters_on(s.id).filter_map(|l| gate_of(&l)).chain(resources).collect(),
+        threads: w.limits_of(s.id).filter_map(|l| awaited_threads(&l)).min().map(|each| Threads { each, call_time: 0 }),
         reject_cost: s.stated().reject_cost().map_or(0.0, brief::Fraction::get),
         instances: instances_of(s),
         ..Station::default()
@@ -162,12 +170,15 @@ fn of_service(s: &ServiceView<'_>, assumed: Option<Size>) -> (Station, StationPa
 }
 
 fn of_broker(q: &QueueView<'_>, consumer: Option<&ServiceView<'_>>, assumed: Option<Size>) -> (Station, StationPart) {
-    let throughput = q.throughput().filter(|found| found.per_s > 0.0);
+    let by_threads = q.thread_rate().filter(|_| q.worker().map(|s| s.at) == consumer.map(|s| s.at));
+    let rates = q.throughput().into_iter().chain(by_threads).filter(|found| found.per_s > 0.0);
+    let throughput = rates.min_by(|a, b| a.per_s.total_cmp(&b.per_s));
     let stated =
         consumer.and_then(|s| Some(s.capacity().value?.get() * s.working_share())).filter(|per_s| *per_s > 0.0);
     let capacity = throughput.as_ref().map(|found| found.per_s).into_iter().chain(stated).min_by(f64::total_cmp);
     let (known, capacity) = (capacity, assumed.and_then(|size| size.per_s).or(capacity));
-    let is_counted = known.is_some() && q.calculated().is_some();
+    let is_counted = known.is_some() && q.calculated().is_some()
+        || throughput.as_ref().is_some_and(|found| found.active.is_some() && Some(found.per_s) == known);
     let of_consumer = || consumer?.service_time_mean().value.map(Span::get);
     // Without a service time, the consumers share the rate.
     let shared = capacity.map(|per_s| q.consumers().value.unwrap_or(1) as f64 * 1000.0 / per_s);
@@ -223,12 +234,15 @@ impl Design {
         self.stations.iter().position(|part| part.is_broker && part.service == id && is_own(part))
     }
 
-    /// The time for one message includes its calls, so the consumers that wait for theirs work for less time themselves.
-    pub(super) fn block_consumers(&mut self) {
+    /// Notes the time for which threads and consumers wait for calls. That of one message includes it already.
+    pub(super) fn add_call_times(&mut self) {
         let waits = self.flow.waits(&self.model);
         for (i, wait) in waits.into_iter().enumerate() {
             let calls = &self.model.calls;
             let station = &mut self.model.stations[i];
+            if let Some(threads) = &mut station.threads {
+                threads.call_time = wait as u64;
+            }
             // Consumers that are stated to be faster than their calls have several in flight.
             station.blocks &= wait <= 1.25 * station.service_time as f64;
             station.blocks &= station.calls.iter().any(|call| super::is_awaited(&calls[*call]));
