@@ -149,3 +149,44 @@ fn a_lost_region_takes_only_the_writes_that_it_accepted() {
         assert_has(&super::exported(&brief).0, &[&format!("= {lost} writes")]);
     }
 }
+
+#[test]
+fn requests_that_a_cache_answers_wait_for_a_thread_too() {
+    for (threads, hits) in [(32, 90), (40, 90), (20, 95)] {
+        let brief = format!(
+            "schema = 6
+             workload.view = {{ entry_service = 'app', rate_peak = '1200/s', mix.read = 1.0 }}
+             workload.book = {{ entry_service = 'app', rate_peak = '20/s', mix.write = 1.0 }}
+             service.app = {{ replicas = 6, service_time.mean = '40ms' }}
+             dataset.db.product = 'mysql'
+             call.query = {{ from = 'app', to = 'db', timeout = '2s', attempts = 1 }}
+             cache.rooms = {{ on = 'app', store = 'db', hit_ratio = '{hits}%' }}
+             limit.threads = {{ service = 'app', kind = 'threads', scope = 'instance', limit = {threads}, waits = true }}"
+        );
+        assert_has(&super::exported(&brief).0, &["At the peak, all requests wait for a thread after"]);
+    }
+}
+
+#[test]
+fn a_lost_zone_counts_only_the_active_instances() {
+    for (instances, each, share) in [(2, 300, "| Up to 50%"), (4, 150, "| Up to 50%"), (6, 100, "| 33%")] {
+        let brief = |per_s: u32| {
+            format!(
+            "schema = 6
+             region = {{ east.zones = 3, west.zones = 3 }}
+             failure.zone = {{ mode = 'zone_loss', stance = 'tolerate_transparent' }}
+             workload.web = {{ entry_service = 'api', rate_peak = '{per_s}/s' }}
+             dataset.db.replication = {{ scheme = 'single_leader_async', n = 2, placement = ['east/a', 'west/a'] }}
+             [service.api]
+             instance_capacity = '{each}/s'
+             sites = [{{ place = 'east/*', replicas = {instances} }}, {{ place = 'west/*', replicas = 1, standby = true }}]"
+        )
+        };
+        assert_has(&super::exported(&brief(500)).0, &["Losing 1 of 3 zones"]);
+        let text = super::exported(&brief(100)).0;
+        assert_has(&text, &[&format!("{share} of the requests fail until traffic moves")]);
+        let drawn: usize =
+            text.lines().filter(|line| line.starts_with('│')).map(|line| line.matches("api").count()).sum();
+        assert_eq!(drawn, instances.min(3) + 1, "{text}");
+    }
+}

@@ -3,8 +3,8 @@
 use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{
-    Backlog, Cause, FailingCall, Limit, Model, Requests, Served, Slowdown, Stop, Struck, World, healthy, hot_share,
-    instance_inputs, misdirected, steering_ms, still_reads, workloads_of,
+    Backlog, Cause, FailingCall, Limit, Model, Requests, Served, Slowdown, Stop, Struck, Unit, World, healthy,
+    hot_share, instance_inputs, misdirected, steering_ms, still_reads, workloads_of,
 };
 use crate::model::system::callees::EdgeKind;
 use crate::text::number::{per_s, roughly, whole_percent};
@@ -164,8 +164,14 @@ fn is_doomed(w: &System<'_>, result: &Served, own: &Requests) -> bool {
 /// The subject and the verb for one workload.
 fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit]) -> (String, String) {
     let (least, most) = (1.0 - own.good, 1.0 - own.least_good);
-    if let Some(ms) = limits.iter().filter_map(|limit| limit.exhausted_after()).reduce(f64::min).filter(|_| most > 0.5)
-    {
+    // A queue for threads grows however small the shortage is, and every request that needs the service joins it.
+    let is_queue = |limit: &Limit| {
+        limit.edge.is_none()
+            && matches!(limit.cause, Cause::Gate { gate, .. } if gate.unit == Unit::Pool)
+            && most >= 0.99 * limit.lost
+    };
+    let full = limits.iter().filter(|limit| most > 0.5 || is_queue(limit));
+    if let Some(ms) = full.filter_map(|limit| limit.exhausted_after()).reduce(f64::min) {
         return ("at the peak, all requests".to_owned(), format!("wait for a thread after {}", show_ms(ms)));
     }
     let amount = match (least > 0.995, most > 0.995) {
@@ -352,13 +358,16 @@ fn rerouted(w: &System<'_>, world: &World, result: &Served) -> Option<String> {
     world.events.iter().any(|(event, _)| matches!(event, Event::Places(_) | Event::Partition(..))).then_some(())?;
     let entries = w.graph.reach.iter().filter_map(|reach| reach.entry);
     let failing = result.requests.iter().map(|own| 1.0 - own.least_good).reduce(f64::min).unwrap_or(0.0);
-    let lost = entries
-        .map(|entry| misdirected(w, world, &result.state, entry))
-        .filter(|lost| *lost > failing)
-        .reduce(f64::max)?;
+    let (entry, lost) = entries
+        .map(|entry| (entry, misdirected(w, world, &result.state, entry)))
+        .filter(|(_, lost)| *lost > failing)
+        .max_by(|a, b| a.1.total_cmp(&b.1))?;
+    // Each lost zone is taken to be the fullest.
+    let is_zone = world.events.iter().all(|(event, _)| !event.has_region());
+    let bound = if is_zone && w.service_at(entry).is_some_and(|s| s.is_spread_unevenly()) { "up to " } else { "" };
     let ms = steering_ms(w, world, &mut Provenance::new());
     let time = if ms > 0.0 { format!(" (TTL: {})", show_ms(ms)) } else { String::new() };
-    Some(format!("{} of the requests fail until traffic moves{time}", whole_percent(lost)))
+    Some(format!("{bound}{} of the requests fail until traffic moves{time}", whole_percent(lost)))
 }
 
 /// The optional calls that fail.

@@ -135,10 +135,8 @@ impl Painter<'_> {
             leads && lock.stated().store().as_ref().is_some_and(|store| store.id == *self.d.id)
         };
         words.extend(w.locks().filter(is_kept_here).map(|lock| (format!("lock {}", lock.id), Tone::Plain)));
-        let runs_here = |s: &crate::evaluation::numbers::prelude::ServiceView<'_>| {
-            s.placement().stated()
-                && s.zones(&mut Provenance::new()).is_some_and(|all| all.iter().any(|own| own.text() == zone))
-        };
+        let runs_here =
+            |s: &crate::evaluation::numbers::prelude::ServiceView<'_>| s.placement().stated() && s.occupies(zone);
         words.extend(w.services().filter(runs_here).take(8).map(|s| (s.id.to_string(), Tone::Muted)));
         // Keeps the services of all zones below each other.
         if signs.is_empty() && self.members.iter().any(|member| self.columns[column].zones.contains(&member.zone)) {

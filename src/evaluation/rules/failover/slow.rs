@@ -75,8 +75,13 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         let is_manual = r.failover_mode().value == Some(FailoverMode::Manual);
         let lacks_detection = is_manual && !r.failover_detect().stated();
         let bound = if lacks_detection { "at least" } else { "up to" };
+        let time = if total > 120_000.0 && total % 60_000.0 == 0.0 {
+            Span::natural(total).to_string()
+        } else {
+            seconds(total)
+        };
         let mut finding = finding
-            .about(format!("failover takes {bound} {}{part}, but the RTO is {rto}", seconds(total)))
+            .about(format!("failover takes {bound} {time}{part}, but the RTO is {rto}"))
             .because(cause)
             .fields(["rto"])
             .condition(format!("detection, election and rediscovery together take longer than {rto}"));

@@ -38,6 +38,11 @@ impl ServiceView<'_> {
         let mut places = self.zones(&mut Provenance::new()).filter(|_| placed)?;
         if unit == Unit::Region {
             places = places.iter().map(|zone| region_of(zone).into()).collect();
+        } else if let Some(active) =
+            self.raw.sites.as_ref().and_then(|_| self.serving_zones(&[])).filter(|all| all.len() > 1)
+        {
+            // A standby takes no load while another active zone is left.
+            places = active;
         }
         places.sort_unstable();
         places.dedup();
@@ -46,7 +51,7 @@ impl ServiceView<'_> {
 
     /// Like [`utilisation_after`], except that zones can differ in size.
     pub(crate) fn utilisation_without(&self, now: f64, unit: Unit, lost: u64, total: u64, t: &mut Provenance) -> f64 {
-        if self.raw.sites.is_some() && matches!(unit, Unit::Zone | Unit::Region) && lost < total {
+        if self.raw.sites.is_some() && (unit == Unit::Zone || unit == Unit::Region && lost < total) {
             now * self.growth_without_largest(unit, lost)
         } else if unit == Unit::Zone && lost < total {
             now * self.growth_without(lost, total, t)
@@ -85,6 +90,32 @@ impl ServiceView<'_> {
         };
         zones.retain(|zone| is_zone_up(zone, lost));
         Some(zones)
+    }
+
+    /// The zones of each of its sites, or else of its placement, with the stated number of their instances.
+    fn spreads(&self) -> Vec<(Vec<Id>, Option<u64>)> {
+        match &self.raw.sites {
+            Some(sites) => {
+                sites.iter().map(|site| (self.system().zones_of(site.place.as_slice()), site.replicas)).collect()
+            }
+            None => vec![(self.zones(&mut Provenance::new()).unwrap_or_default(), self.raw.replicas)],
+        }
+    }
+
+    pub(crate) fn is_spread_unevenly(&self) -> bool {
+        let serving = self.serving_zones(&[]);
+        let is_active = |zones: &[Id]| serving.as_ref().is_none_or(|all| zones.iter().any(|zone| all.contains(zone)));
+        self.spreads().iter().any(|(zones, count)| {
+            is_active(zones) && count.is_some_and(|count| !count.is_multiple_of(zones.len() as u64))
+        })
+    }
+
+    /// Whether a picture has it in a zone. Within one region, fewer instances than zones take the first ones.
+    pub(crate) fn occupies(&self, zone: &str) -> bool {
+        self.spreads().iter().any(|(zones, count)| {
+            let near = zones.iter().filter(|own| region_of(own) == region_of(zone));
+            near.take(count.map_or(usize::MAX, |count| count as usize)).any(|own| own.text() == zone)
+        })
     }
 
     /// Whether a loss leaves only standby sites of it.
