@@ -49,7 +49,11 @@ fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
             .fields(["consistency"])
             .fix(
                 1,
-                format!("use overlapping quorums of {m} for reads and writes; each request then waits for {m} of {n} replicas and fails if {fatal} {} down", agree(fatal, "is", "are")),
+                format!(
+                    "use overlapping quorums of {m} for reads and writes; \
+                     each request then waits for {m} of {n} replicas and fails if {fatal} {} down",
+                    agree(fatal, "is", "are")
+                ),
                 vec![counted(o, "replication.r", m), counted(o, "replication.w", m)],
             );
         let finding = if r.n().value == Some(2) {
@@ -61,7 +65,9 @@ fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
         };
         // No named store without a leader has session tokens.
         let finding = match o.dataset.stated().product() {
-            None => finding.set(2, "send a session token with each request", "replication.session_token", "epoch_index"),
+            None => {
+                finding.set(2, "send a session token with each request", "replication.session_token", "epoch_index")
+            }
             Some(_) => finding,
         };
         finding.set(2, "claim eventual consistency", "consistency", "eventual")

@@ -28,7 +28,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 .fields(["consistency"]);
             let has_sites = o.scheme().value.is_some_and(|s| s.is_multi_writer() && s != Scheme::LeaderlessQuorum);
             let found = if has_sites {
-                let words = "keep each session at one site, and read the latest value there; a rerouted session can miss writes";
+                let words = "keep each session at one site, and read the latest value there; \
+                     a rerouted session can miss writes";
                 found.fix(2, words, vec![set(&o.dataset.at, "replication.sticky_sessions", true)])
             } else {
                 latest(found, &o)

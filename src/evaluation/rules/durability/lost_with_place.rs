@@ -48,7 +48,8 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             format!("its only replica can be lost with its {lost}, but the RPO is {rpo}")
         } else {
             format!(
-                "a write {is} acknowledged by {}, and {there} {} in {place}; it can be lost with {place}, but the RPO is {rpo}",
+                "a write {is} acknowledged by {}, and {there} {} in {place}; \
+                 it can be lost with {place}, but the RPO is {rpo}",
                 crate::text::count(needed, "replica"),
                 agree(there, "is", "are"),
             )
@@ -64,8 +65,13 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             .condition(condition);
         repairs(d, places, exposure)
             .into_iter()
-            .fold(finding, |finding, (weight, words, edits)| finding.fix(weight, format!("{words}{}", price(d, &edits)), edits))
-            .advise(other_store(d).unwrap_or_else(|| format!("wait for a replica in another {lost} before a write is acknowledged")))
+            .fold(finding, |finding, (weight, words, edits)| {
+                finding.fix(weight, format!("{words}{}", price(d, &edits)), edits)
+            })
+            .advise(
+                other_store(d)
+                    .unwrap_or_else(|| format!("wait for a replica in another {lost} before a write is acknowledged")),
+            )
             .set(1, "accept the loss with an RPO of 1min", "rpo", "1min")
     });
 }

@@ -43,7 +43,11 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     out.report(rule, &[&d.at], t, |finding| {
         if let Some(place) = &beside {
             return finding
-                .about(format!("while {} is cut off, its replicas satisfy the minimum, so two leaders acknowledge writes (split brain)", place.id()))
+                .about(format!(
+                    "while {} is cut off, its replicas satisfy the minimum, so two leaders \
+                     acknowledge writes (split brain)",
+                    place.id()
+                ))
                 .fields(["replication.in_sync.min", "replication.placement"])
                 .condition("nothing stops the old leader before the promotion")
                 .advise("keep fewer replicas than the minimum in each place")

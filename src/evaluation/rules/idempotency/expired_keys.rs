@@ -89,7 +89,8 @@ fn report(
         match call.and_then(|c| Some((c.callee().filter(ServiceView::is_external)?, consumed_queue(&c)?))) {
             // How long a provider keeps its keys is not ours to change.
             Some((provider, q)) => finding.advise(format!(
-                "look up the effect at {} before handling a message of {} that is older than {window}, or drop such messages",
+                "look up the effect at {} before handling a message of {} that is older \
+                 than {window}, or drop such messages",
                 provider.id, q.id
             )),
             None => longer(w, finding, &at, need, queue),

@@ -72,7 +72,8 @@ fn compare(rule: &'static Rule, reuse: &Reuse<'_>, callee: &ServiceView<'_>, mut
     out.report_at(severity, rule, &[at], t, |finding| {
         let reuse = if idle.is_finite() { format!("for {}", seconds(idle)) } else { "without a limit".to_owned() };
         let text = format!(
-            "{} closes idle connections after {}, but {by} reuses them {reuse}; requests on a closing connection {effect}",
+            "{} closes idle connections after {}, but {by} reuses them {reuse}; \
+             requests on a closing connection {effect}",
             callee.id,
             seconds(kept)
         );

@@ -36,7 +36,8 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     out.report(rule, &[&s.at], t, |finding| {
         let arrive = routed.map_or_else(|| "until it is deregistered".to_owned(), |ms| format!("for {}", seconds(ms)));
         let text = format!(
-            "a stopping instance accepts requests for {}, but receives them {arrive}; requests fail in every deployment",
+            "a stopping instance accepts requests for {}, but receives them {arrive}; \
+             requests fail in every deployment",
             seconds(delay)
         );
         let longer = beyond(routed.unwrap_or(0.0));

@@ -56,14 +56,15 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         out.report(rule, &[&s.at], t, |finding| {
             let left = budget * (1.0 - split);
             let text = format!(
-                "{}: failovers cause {} of downtime per year, but the error budget leaves {} for them ({}% of it is reserved)",
+                "{}: failovers cause {} of downtime per year, but the error budget \
+                 leaves {} for them ({}% of it is reserved)",
                 s.id,
                 show_ms(cost),
                 if left > 0.0 { show_ms(left) } else { "nothing".to_owned() },
                 show_short(split * 100.0)
             );
             let mut finding = finding.says(text).fields(["objective"]);
-finding = finding.condition(format!("failovers take more than {} per year", show_ms(left.max(0.0))));
+            finding = finding.condition(format!("failovers take more than {} per year", show_ms(left.max(0.0))));
             for (d, _) in &led {
                 finding = finding.because(d.at.field("replication.failover.planned"));
             }
@@ -71,8 +72,7 @@ finding = finding.condition(format!("failovers take more than {} per year", show
             if left > 0.0
                 && let Some(text) = objective_text(cost / (1.0 - split) / YEAR_MS)
             {
-                finding =
-                    finding.set(0, format!("lower the objective to {text}"), "objective", text);
+                finding = finding.set(0, format!("lower the objective to {text}"), "objective", text);
             }
             if let [(d, ms)] = led.as_slice()
                 && let Some(rate) = d.replication().failover_planned().value.map(|r| r.get() * YEAR_MS / 1000.0)

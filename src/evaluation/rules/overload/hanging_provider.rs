@@ -46,16 +46,21 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let finding = finding.says(text).fields(["timeout"]).because(threads.at.field("limit"));
             let finding = match by_threads(w, &c).filter(|shorter| shorter.get() < timeout.get()) {
                 Some(shorter) => {
-                    let held = c.admitted_peak().unwrap_or(0.0) * shorter.get() / 1000.0 * f64::from(c.retry().attempts);
+                    let held =
+                        c.admitted_peak().unwrap_or(0.0) * shorter.get() / 1000.0 * f64::from(c.retry().attempts);
                     let words = format!(
-                        "lower the timeout to {shorter}; the calls then hold {} threads, but one that timed out may still succeed",
+                        "lower the timeout to {shorter}; \
+                         the calls then hold {} threads, but one that timed out may still succeed",
                         held.ceil()
                     );
                     finding.set(0, words, "timeout", shorter.to_string())
                 }
                 None => finding,
             };
-            finding.advise(format!("limit the concurrent calls to {} and reject the others, or move them behind a queue", provider.id))
+            finding.advise(format!(
+                "limit the concurrent calls to {} and reject the others, or move them behind a queue",
+                provider.id
+            ))
         });
     }
 }

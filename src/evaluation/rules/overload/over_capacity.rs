@@ -70,22 +70,24 @@ fn service(rule: &'static Rule, w: &System<'_>, s: &ServiceView<'_>, out: &mut O
         let percent = show_short(most * 100.0);
         let finding = if let Some((load, capacity)) = rates {
             // The new limit is also for the calls that slow consumers hold back today.
-let wanted = s.admitted().filter(|_| s.is_external()).map_or(load, |all| all.proven.max(load));
-let need = per_s_at_least(wanted / most);
+            let wanted = s.admitted().filter(|_| s.is_external()).map_or(load, |all| all.proven.max(load));
+            let need = per_s_at_least(wanted / most);
             let sheds = w.shed_on(s.id).is_some();
             let effect = if sheds {
                 format!("{}% of its requests are rejected", show_short((1.0 - capacity.get() / load) * 100.0))
             } else if s.admitted().is_some_and(|load| !load.awaited) {
                 "messages pile up for as long as the peak lasts".to_owned()
-} else if s.is_external() && load < 1.001 * capacity.get() {
-"it rejects any further call".to_owned()
-} else if s.is_external() {
+            } else if s.is_external() && load < 1.001 * capacity.get() {
+                "it rejects any further call".to_owned()
+            } else if s.is_external() {
                 format!("it rejects {}% of the calls", show_short((1.0 - capacity.get() / load) * 100.0))
             } else {
                 "its queue grows until requests fail".to_owned()
             };
             let working = if s.working_share() < 1.0 { " on the instances that have a partition" } else { "" };
-let finding = finding.says(format!("{} receives {}/s at the peak with a capacity of {capacity}{working}, so {effect}",
+            let finding = finding
+                .says(format!(
+                    "{} receives {}/s at the peak with a capacity of {capacity}{working}, so {effect}",
                     s.id,
                     show_short(load)
                 ))
@@ -93,7 +95,8 @@ let finding = finding.says(format!("{} receives {}/s at the peak with a capacity
                 .condition(format!("{} or more reach it at the peak", per_s(capacity.get())));
             match s.partitions_for(load / most / capacity.get() * s.working_share()) {
                 Some(needed) => finding.advise(format!(
-                    "use {needed} partitions and instances for {percent}% utilisation; without partitions, more instances stay idle"
+                    "use {needed} partitions and instances for {percent}% utilisation; \
+                     without partitions, more instances stay idle"
                 )),
                 None => finding.set(
                     1,

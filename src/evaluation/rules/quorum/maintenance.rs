@@ -28,11 +28,17 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             continue;
         }
         out.report(rule, &[&d.at], t, |finding| {
-            let text = format!("during maintenance, 2 of 3 replicas remain and {need} are needed, so one more failure stops the dataset");
-            let finding = finding
-                .about(text).fields(["replication.maintenance"])
-                .because(failure.at.field("stance"))
-                .set(1, "add the new member as a learner before removing a healthy one", "replication.maintenance", "replace_first");
+            let text = format!(
+                "during maintenance, 2 of 3 replicas remain and {need} are needed, so \
+                 one more failure stops the dataset"
+            );
+            let finding =
+                finding.about(text).fields(["replication.maintenance"]).because(failure.at.field("stance")).set(
+                    1,
+                    "add the new member as a learner before removing a healthy one",
+                    "replication.maintenance",
+                    "replace_first",
+                );
             if scheme.is_consensus()
                 && r.stated().placement().is_none()
                 && r.stated().w().is_none()

@@ -38,7 +38,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let (Ok(alone), Ok(together)) = (k_of_n(least, zones.len(), node), zoned(least, &layout)) else { continue };
         out.report(rule, &[&d.at], t, |finding| {
             let text = format!(
-                "{big} of {n} replicas are in {zone}, so its loss removes the quorum of {need}; availability is {}, not {}",
+                "{big} of {n} replicas are in {zone}, so its loss removes the quorum of {need}; \
+                 availability is {}, not {}",
                 show_availability(together.up(), together.down()),
                 show_availability(alone.up(), alone.down())
             );
@@ -46,10 +47,15 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let finding = finding.about(text).fields(["replication.placement"]);
             let each: Vec<Vec<String>> = regions(w).into_iter().flatten().map(|z| vec![z]).collect();
             let finding = match spread(&each, zones.len(), most) {
-Some(to) => finding.fix(3, format!("place at most {most} in each zone"), vec![Edit::set(d.at.field("replication.placement").to_string(), to)]),
-None if most == 0 => finding.advise("add replicas in other zones"),
-None => finding.advise(format!("use {} zones, with at most {most} in each", n.div_ceil(most))), };
-loss.accepted(w, finding, format!("accept that {} stops when {zone} is lost", d.id))
+                Some(to) => finding.fix(
+                    3,
+                    format!("place at most {most} in each zone"),
+                    vec![Edit::set(d.at.field("replication.placement").to_string(), to)],
+                ),
+                None if most == 0 => finding.advise("add replicas in other zones"),
+                None => finding.advise(format!("use {} zones, with at most {most} in each", n.div_ceil(most))),
+            };
+            loss.accepted(w, finding, format!("accept that {} stops when {zone} is lost", d.id))
         });
     }
 }

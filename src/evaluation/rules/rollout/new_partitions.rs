@@ -27,11 +27,14 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             }
             out.report(rule, &[&at], t, |f| {
                 let share = whole_percent((to - from) as f64 / to as f64);
-                f.says(format!("{id} grows from {from} to {to} partitions; {share} of the messages are lost until the consumers find the new ones"))
-                    .in_phase(phase)
-                    .fields(["offset_reset"])
-                    .condition("they start at the latest offset, as those of Kafka do by default")
-                    .advise("in an earlier phase, let consumers start a new partition at its earliest offset")
+                f.says(format!(
+                    "{id} grows from {from} to {to} partitions; \
+                     {share} of the messages are lost until the consumers find the new ones"
+                ))
+                .in_phase(phase)
+                .fields(["offset_reset"])
+                .condition("they start at the latest offset, as those of Kafka do by default")
+                .advise("in an earlier phase, let consumers start a new partition at its earliest offset")
             });
         }
     }

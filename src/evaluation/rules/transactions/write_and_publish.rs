@@ -28,10 +28,12 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         out.report(rule, &[&s.at], t, |finding| {
             let (store, queues) = (publisher.store, join(&publisher.queues, "and"));
             let parts = std::iter::once(&store).chain(&publisher.queues).map(|id| Value::from(&**id)).collect();
-            let outbox = vec![set(&transaction, "protocol", "outbox"), set(&transaction, "participants", Value::Array(parts))];
+            let outbox =
+                vec![set(&transaction, "protocol", "outbox"), set(&transaction, "participants", Value::Array(parts))];
             finding
                 .says(format!(
-                    "{} writes to {store} and publishes to {queues}; without an outbox, a crash in between loses the message",
+                    "{} writes to {store} and publishes to {queues}; \
+                     without an outbox, a crash in between loses the message",
                     s.id
                 ))
                 .fields(["datasets"])
