@@ -3,10 +3,11 @@
 use super::draft::Draft;
 use super::places;
 use crate::evaluation::questions::free_text::services::{self, place};
-use crate::evaluation::questions::graph::{Edge, Graph, Kind};
+use crate::evaluation::questions::graph::{Edge, Graph, Kind, Outbox};
 use crate::evaluation::questions::skeleton::untouched;
 use crate::model::brief::catalogue::{self, named_in};
-use crate::model::brief::{Brief, Call, Error, Id, QueueKind, StoreProduct};
+use crate::model::brief::states::Stage;
+use crate::model::brief::{Brief, Call, Edit, Error, Id, QueueKind, StoreProduct};
 
 /// The entities of `dsbench new`, each after those that name it.
 const PLACEHOLDERS: [&str; 6] =
@@ -113,9 +114,9 @@ pub(super) fn line(graph: &Graph) -> String {
     Some(flat.text(&known)).filter(is_same).unwrap_or_else(|| graph.text(&known))
 }
 
-pub(super) fn read(brief: &Brief, text: &str) -> Result<Graph, Error> {
+pub(super) fn read(brief: &Brief, text: &str) -> Result<(Graph, Vec<Outbox>), Error> {
     let now = graph(brief);
-    let wanted = Graph::read(text, &|name| kind_in(&now, name))?;
+    let (wanted, outboxes) = Graph::read_with_outboxes(text, &|name| kind_in(&now, name))?;
     // The reader would give such a store to the first service, which is a call that the text does not state.
     let paths = crate::evaluation::questions::graph::names(text).unwrap_or_default();
     let is_alone = |store: &&str| {
@@ -128,7 +129,37 @@ pub(super) fn read(brief: &Brief, text: &str) -> Result<Graph, Error> {
     if let Some(store) = wanted.of(Kind::Dataset).find(is_alone) {
         return Err(Error::malformed(store, format!("no part uses it; write `NAME -> {store}`, or leave it out")));
     }
-    Ok(wanted)
+    Ok((wanted, outboxes))
+}
+
+/// States what the row Publishing would ask. A transaction of that name which is about other parts stays.
+pub(super) fn write_outboxes(draft: &mut Draft, all: &[Outbox]) -> Result<(), Error> {
+    for Outbox { writer, store, queues } in all {
+        let (brief, at) = (&draft.brief, format!("transaction.{writer}"));
+        let own = brief.call.values().filter(|call| call.from.as_deref() == Some(writer));
+        let groups = own.filter_map(|call| target(brief, call)).filter(|(_, kind)| *kind == Kind::Queue);
+        let is_named = |id: &Id| {
+            let consumer = brief.queue.get(id).and_then(|own| own.on.as_deref()).unwrap_or_default();
+            queues.iter().any(|queue| **id == **queue || **id == group_name(queue, consumer))
+        };
+        let mut parts = vec![store.as_str()];
+        parts.extend(groups.map(|(id, _)| id).filter(is_named).map(|id| id.text()));
+        let stated = brief.transaction.get(writer.as_str()).and_then(|own| own.participants.as_ref());
+        if stated.into_iter().flatten().all(|part| parts.contains(&part.id.text())) {
+            let edits = vec![
+                Edit::set(format!("{at}.participants"), parts),
+                Edit::set(format!("{at}.span"), "cross_service"),
+                Edit::set(format!("{at}.protocol"), "outbox"),
+            ];
+            draft.apply(if brief.stage() == Some(Stage::Target) { brief.of_target(&edits) } else { edits })?;
+        }
+        draft.remarks.push(format!("The relay is part of `{writer} -> {}`, and has no card.", queues.join(", ")));
+    }
+    Ok(())
+}
+
+fn group_name(topic: &str, consumer: &str) -> String {
+    format!("{topic}-{consumer}")
 }
 
 /// The graph in which one part has another kind.
@@ -203,7 +234,7 @@ fn split_topics(wanted: &mut Graph, now: &Graph) -> Vec<(String, String)> {
         }
         let own: Vec<Edge> = wanted.edges.extract_if(.., |edge| edge.from == at || edge.to == at).collect();
         for delivery in own.iter().filter(|edge| edge.from == at) {
-            let name = format!("{topic}-{}", wanted.nodes[delivery.to].name);
+            let name = group_name(&topic, &wanted.nodes[delivery.to].name);
             if wanted.nodes[at].name == topic {
                 wanted.nodes[at].name.clone_from(&name);
             }
@@ -280,7 +311,7 @@ fn add_part(draft: &mut Draft, wanted: &Graph, name: &str, kind: Kind, topic: Op
                 return name_product(draft, name);
             };
             name_product(draft, topic)?;
-            let reads = |consumer| crate::model::brief::Edit::append(format!("service.{consumer}.datasets"), topic);
+            let reads = |consumer| Edit::append(format!("service.{consumer}.datasets"), topic);
             draft.apply(wanted.consumers(name).into_iter().map(reads))
         }
     }
@@ -340,11 +371,7 @@ fn remove_parts(draft: &mut Draft, now: &Graph, wanted: &Graph) -> Result<(), Er
             paths.extend((table != "service" && !is_stored).then(|| format!("dataset.{name}")));
             for path in paths {
                 // The calls to a part that only changes its kind keep their values.
-                if stays.is_some() {
-                    draft.apply([crate::model::brief::Edit::unset(path)])
-                } else {
-                    draft.unset(&path)
-                }?;
+                if stays.is_some() { draft.apply([Edit::unset(path)]) } else { draft.unset(&path) }?;
             }
             removed.extend(stays.is_none().then_some(name));
         }

@@ -25,8 +25,8 @@ fn at_the_line() -> dsbench::tui::app::App {
 fn a_line_that_is_not_understood_says_where_and_why_and_keeps_the_text() {
     for (text, why) in [
         ("shop -> postgres -> mail", "holds data and makes no calls"),
-        ("shop -> postgres -> kafka -> mail", "for CDC"),
-        ("shop -> postgres -> outbox-relay -> sqs -> mail", "for CDC"),
+        ("shop, admin -> postgres -> kafka -> mail", "whose writes are relayed?"),
+        ("shop -> postgres -> outbox-relay -> mail", "holds data and makes no calls"),
         ("shop -> postgres; etcd", "no part uses it"),
         ("zookeeper; shop -> mysql", "no part uses it"),
         ("shop -> postgres; s3, redis", "no part uses it"),

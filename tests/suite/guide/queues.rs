@@ -1,6 +1,6 @@
 //! Queues on the cards: consumer groups, workers that level a peak, and a queue in the place of a call.
 
-use super::keys::{CHANGE, NEW, assert_documents, document, session};
+use super::keys::{CHANGE, NEW, assert_documents, assert_shows, begun, document, go_to, session};
 
 #[test]
 fn a_topic_gets_each_message_once_for_all_its_groups() {
@@ -25,9 +25,12 @@ fn a_topic_gets_each_message_once_for_all_its_groups() {
 #[test]
 fn a_provider_gets_no_more_than_the_threads_of_the_workers_send() {
     let text = |threads: u32, wait: &str| {
-        document(&session(NEW, &format!(
-"Which parts = api -> sqs -> mail -> sendgrid\nat the peak = 200/s\non average = 40/s\nhighest load = 10 min
-             instances of mail = 4\nof mail work = {threads}\nmail take = 400ms\nsendgrid reject = 100/s\nbe started = {wait}")))
+        let script = format!(
+            "Which parts = api -> sqs -> mail -> sendgrid\nat the peak = 200/s\non average = 40/s\nhighest load = 10 min
+             instances of mail = 4\nof mail work = {threads}\nmail take = 400ms
+             sendgrid reject = 100/s\nbe started = {wait}"
+        );
+        document(&session(NEW, &script))
     };
     for (threads, wait, wanted) in [
         (10, "1 h", "prove no risk"),
@@ -43,14 +46,79 @@ fn a_provider_gets_no_more_than_the_threads_of_the_workers_send() {
 #[test]
 fn a_queue_replaces_a_call_in_one_phase() {
     for queue in ["sqs", "rabbitmq", "kafka"] {
-        let script = format!("Which parts = api -> postgres, sendgrid
+        let script = format!(
+            "Which parts = api -> postgres, sendgrid
              after the change = api -> postgres, {queue}; {queue} -> mail -> sendgrid
-             of mail work = 10\n{queue} keep a message = 4 days\nmessage reach = after the commit\nof the messages = 5 min");
+             of mail work = 10\n{queue} keep a message = 4 days
+             message reach = after the commit\nof the messages = 5 min"
+        );
         let app = session(CHANGE, &script);
         let file = app.session.doc.brief().as_filed();
         assert_eq!(file.phase.len(), 3, "{}", document(&app));
         assert_eq!(file.get("call.api-sendgrid.removed"), file.get(&format!("call.api-{queue}.added")));
         assert_eq!(file.get("call.mail-sendgrid.added"), file.get("service.mail.added"));
         assert_documents(&app, &["let the queue drain"]);
+    }
+}
+
+#[test]
+fn a_relay_is_an_outbox_of_the_writer() {
+    for (line, queue) in [
+        ("api -> postgres; postgres -> outbox-relay -> rabbitmq -> sync -> hubspot", "rabbitmq"),
+        ("api -> postgres; outbox-poller -> postgres, sqs; sqs -> sync -> hubspot, postgres", "sqs"),
+        ("api -> postgres -> Debezium -> kafka -> audit, sync -> hubspot", "kafka-sync"),
+        ("api -> postgres -> kinesis -> sync -> hubspot", "kinesis"),
+    ] {
+        let new = session(NEW, &format!("Which parts = {line}\nat the peak = 60/s\nmust succeed = 99.9%"));
+        assert_eq!(new.session.doc.brief().workload.len(), 1, "{line}");
+        assert_documents(&new, &["outages of `api` and `postgres` share", "An outbox"]);
+        let change = session(CHANGE, &format!("Which parts = api -> postgres, hubspot\nafter the change = {line}"));
+        let file = change.session.doc.brief().as_filed();
+        let phase = file.get(&format!("call.api-{queue}.added"));
+        assert!(phase.is_some() && file.has("transaction.api.added"), "{line}");
+        assert_eq!(file.get("call.api-hubspot.removed"), phase, "{line}");
+        assert_documents(&change, &["Add the outbox of `api`"]);
+    }
+}
+
+#[test]
+fn a_service_with_work_of_its_own_is_no_relay() {
+    for part in [
+        "poller -> postgres, sqs",
+        "relay:service -> postgres, sqs",
+        "relay -> postgres, sqs, twilio",
+        "api -> relay -> postgres, sqs",
+    ] {
+        let app = session(NEW, &format!("Which parts = api -> postgres; {part}; sqs -> sync"));
+        let brief = app.session.doc.brief();
+        assert!(brief.transaction.is_empty() && !brief.has("call.api-sqs"), "{part}");
+        assert!(brief.has("call.poller-sqs") || brief.has("call.relay-sqs"), "{part}");
+    }
+}
+
+#[test]
+fn an_outbox_that_a_change_adds_does_not_exist_today() {
+    for today in ["", "message reach = after the commit"] {
+        let script = format!(
+            "Which parts = api -> postgres, kafka; kafka -> sync\n{today}
+             after the change = api -> postgres -> debezium -> kafka -> sync"
+        );
+        let app = session(CHANGE, &script);
+        let file = app.session.doc.brief().as_filed();
+        let was_separate = file.get("transaction.api.protocol") == Some("none".into());
+        assert_eq!((file.has("transaction.api.added"), was_separate), (today.is_empty(), !today.is_empty()));
+        assert_documents(&app, &["An outbox"]);
+    }
+}
+
+#[test]
+fn the_share_of_writes_is_offered_for_messages() {
+    for share in ["10%", "25%", "2.5%"] {
+        let mut app = begun(
+            NEW,
+            &format!("Which parts = api -> mysql -> cdc -> kafka -> sync\nat the peak = 600/s\nwrite = {share}"),
+        );
+        go_to(&mut app, "goes on to kafka");
+        assert_shows(&mut app, &[&format!("{share} One message for each write")]);
     }
 }

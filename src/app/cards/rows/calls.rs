@@ -69,6 +69,7 @@ pub(super) fn shares(w: &System<'_>, workload: Id) -> impl Iterator<Item = Row> 
         let header = Id::from(crate::text::clip::head(&format!("To {to}"), 12)).text();
         Some(
             Row { header, question, default: String::new(), choices: Vec::new(), ..row }
+                .offering(each_write(w, &line))
                 .expecting("a percentage, or the rate at the peak"),
         )
     })
@@ -178,6 +179,15 @@ fn load_of(w: &System<'_>, kind: Id, service: Id) -> Option<f64> {
     Some(x.stated().rate_peak().as_ref()?.get() * Model::of(w).share_of(&x.at, part))
 }
 
+/// The stated share of writes, for a message of a service that one workload reaches. Reads rarely publish any.
+fn each_write(w: &System<'_>, line: &Line) -> Option<Choice> {
+    let mut all = w.written().workload.values().enumerate().filter(|(place, _)| w.graph.reaches(*place, &line.from));
+    let (_, only) = all.next().filter(|_| all.next().is_none() && line.to.1 == Kind::Queue)?;
+    let share = only.mix.as_ref()?.write?.get();
+    (0.0 < share && share < 1.0 && !w.service(&line.from)?.only_consumes())
+        .then(|| Choice::new(crate::text::number::exact_percent(share), "One message for each write"))
+}
+
 fn per_request(w: &System<'_>, line: &Line, at: &str, to: &str) -> Row {
     let (b, path) = (w.written(), format!("{at}.per_request"));
     let kinds = line.call.and_then(|id| b.call.get(&id)?.workloads.as_ref());
@@ -209,7 +219,9 @@ fn per_request(w: &System<'_>, line: &Line, at: &str, to: &str) -> Row {
         );
         Ok(())
     });
-    row.offers(&[("1", "Once for each"), ("10%", "For one in ten"), ("5", "Five calls for each")]).takes(
+    let writes = each_write(w, line);
+    let share = writes.as_ref().map_or(("10%", "For one in ten"), |own| (&own.label, &own.effect));
+    row.offers(&[("1", "Once for each"), share, ("5", "Five calls for each")]).takes(
         "a number, a percentage, or the rate at the peak",
         move |draft, text| match typed::rate(text)
             .zip(load)

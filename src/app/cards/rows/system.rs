@@ -30,7 +30,9 @@ pub(super) fn rows(w: &System<'_>) -> Vec<Row> {
     if is_small {
         let graph = parts::graph(b);
         rows.push(line(&graph).takes("your own parts, without their clients", |draft, text| {
-            parts::write(draft, parts::read(&draft.brief, text)?, true)
+            let (wanted, outboxes) = parts::read(&draft.brief, text)?;
+            parts::write(draft, wanted, true)?;
+            parts::write_outboxes(draft, &outboxes)
         }));
         rows.extend(graph.nodes.iter().take(PAGE).filter_map(|node| kind(b, &graph, node)));
     }
@@ -306,7 +308,7 @@ fn change_parts(draft: &mut Draft, text: &str) -> Result<(), Error> {
     if let Some(phrases) = questions::find("Q77").filter(|_| !text.contains(['>', '→'])) {
         return draft.answer(&Step::main(&Known::new(&draft.brief), phrases, Names::first(&draft.brief)), text);
     }
-    let (now, wanted) = (parts::graph(&draft.brief), parts::read(&draft.brief, text)?);
+    let (now, (wanted, outboxes)) = (parts::graph(&draft.brief), parts::read(&draft.brief, text)?);
     let phase = Timeline::new(&draft.brief).last_phase();
     draft.create(&format!("phase.{phase}.set"))?;
     for (from, to) in parts::replaced(&now, &wanted, Kind::Dataset) {
@@ -327,5 +329,6 @@ fn change_parts(draft: &mut Draft, text: &str) -> Result<(), Error> {
         draft.set(&format!("move.{from}.to"), to)?;
         draft.set(&format!("dataset.{from}.removed"), phase)?;
     }
-    parts::write(draft, wanted, false)
+    parts::write(draft, wanted, false)?;
+    parts::write_outboxes(draft, &outboxes)
 }

@@ -93,7 +93,7 @@ pub(super) fn is_cache(id: &str) -> bool {
 
 /// Whether a service passes the changes of a store on to a queue, by its name.
 pub(super) fn is_relay(id: &str) -> bool {
-    ends_in(id, "cdc changefeed debezium outbox poller relay")
+    id.starts_with("outbox-") || ends_in(id, "cdc changefeed debezium outbox poller relay")
 }
 
 /// Whether a store can be a cache.

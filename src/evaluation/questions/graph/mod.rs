@@ -2,6 +2,7 @@
 //! `free_text::services` compares the result with a brief.
 
 mod kinds;
+mod relays;
 mod sentences;
 mod text;
 
@@ -12,6 +13,7 @@ use crate::model::brief::{Error, is_id, to_id};
 pub use kinds::Kind;
 use kinds::guess as kind;
 pub(crate) use kinds::next_kind;
+pub(crate) use relays::Outbox;
 
 /// The error for a queue without a consumer.
 const CONSUMER: &str = "no service takes its messages; name one behind an arrow, as in `queue -> worker`";
@@ -203,6 +205,19 @@ fn attempts_in(word: &str) -> Option<&str> {
 impl Graph {
     /// Reads a text. `known` gives the kind of names that a brief already has.
     pub fn read(text: &str, known: &dyn Fn(&str) -> Option<Kind>) -> Result<Self, Error> {
+        let (graph, _) = Self::parse(text, known, false)?;
+        Ok(graph)
+    }
+
+    /// The same for a caller that stores outboxes, so that the text may have relays.
+    pub(crate) fn read_with_outboxes(
+        text: &str,
+        known: &dyn Fn(&str) -> Option<Kind>,
+    ) -> Result<(Self, Vec<Outbox>), Error> {
+        Self::parse(text, known, true)
+    }
+
+    fn parse(text: &str, known: &dyn Fn(&str) -> Option<Kind>, has_relays: bool) -> Result<(Self, Vec<Outbox>), Error> {
         let mut graph = Self::default();
         let paths = names(&unfolded(&sentences::as_arrows(text)))?;
         let named = || paths.iter().flatten().flatten();
@@ -259,7 +274,7 @@ impl Graph {
                 for name in step {
                     let node = graph.node(&name.id, kind_of(name));
                     for (from, attempts) in &callers {
-                        graph.link(*from, node, *attempts)?;
+                        graph.link(*from, node, *attempts, has_relays)?;
                     }
                     if i > 0 {
                         next.clear();
@@ -273,9 +288,11 @@ impl Graph {
             }
         }
         graph.leave_out_people(known);
-        let decided = |id: &str| known(id) == Some(Kind::Dataset) || named().any(|n| n.id == id && n.kind.is_some());
+        let has_kind = |id: &str| named().any(|n| n.id == id && n.kind.is_some());
+        let outboxes = graph.fold_relays(&|id| !has_relays || known(id).is_some() || has_kind(id))?;
+        let decided = |id: &str| known(id) == Some(Kind::Dataset) || has_kind(id);
         graph.place_caches(&|id| known(id) == Some(Kind::Cache) || kinds::is_cache(id) && !decided(id))?;
-        graph.complete()
+        Ok((graph.complete()?, outboxes))
     }
 
     /// Puts each cache without an arrow in front of the database of its service, and removes the arrows that bypass a
@@ -340,11 +357,15 @@ impl Graph {
                 && graph.edges.iter().all(|e| if e.from == i { calls(e) } else { e.to != i })
         };
         while let Some(gone) = (0..self.nodes.len()).find(|i| people(self, *i)) {
-            self.nodes.remove(gone);
-            self.edges.retain(|e| e.from != gone);
-            for end in self.edges.iter_mut().flat_map(|e| [&mut e.from, &mut e.to]).filter(|end| **end > gone) {
-                *end -= 1;
-            }
+            self.remove(gone);
+        }
+    }
+
+    fn remove(&mut self, gone: usize) {
+        self.nodes.remove(gone);
+        self.edges.retain(|e| e.from != gone && e.to != gone);
+        for end in self.edges.iter_mut().flat_map(|e| [&mut e.from, &mut e.to]).filter(|end| **end > gone) {
+            *end -= 1;
         }
     }
 
@@ -362,7 +383,7 @@ impl Graph {
         })
     }
 
-    fn link(&mut self, from: usize, to: usize, attempts: Option<i64>) -> Result<(), Error> {
+    fn link(&mut self, from: usize, to: usize, attempts: Option<i64>, has_relays: bool) -> Result<(), Error> {
         let (caller, callee) = (&self.nodes[from], &self.nodes[to]);
         if from == to {
             return Err(Error::malformed(
@@ -371,12 +392,7 @@ impl Graph {
             ));
         }
         match (caller.kind, callee.kind) {
-            (Kind::Dataset, kind) if kind == Kind::Queue || kinds::is_relay(&callee.name) => {
-                return Err(Error::malformed(
-                    &caller.name,
-                    "holds data and makes no calls; for CDC or an outbox, its writer points at the queue, without the relay",
-                ));
-            }
+            (Kind::Dataset, kind) if has_relays && (kind == Kind::Queue || kinds::is_relay(&callee.name)) => {}
             (Kind::Dataset, _) => {
                 return Err(Error::malformed(
                     &caller.name,

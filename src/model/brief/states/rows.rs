@@ -1,7 +1,7 @@
 //! The difference between today and the target in words, with one row for each part and phase.
 
 use super::alterations::{Alteration, Timeline, entity_of};
-use crate::model::brief::{Brief, Id, NoteSource, PhaseKind, StoreProduct, differences, entry};
+use crate::model::brief::{Brief, Id, NoteSource, PhaseKind, StoreProduct, TxnProtocol, differences, entry};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum RowKind {
@@ -38,6 +38,11 @@ fn named(file: &Brief, path: &str) -> String {
             format!("the store {id} ({product})")
         }
         ("dataset", ..) => format!("the store {id}"),
+        ("transaction", ..)
+            if file.transaction.get(id).is_some_and(|own| own.protocol == Some(TxnProtocol::Outbox)) =>
+        {
+            format!("the outbox of {id}")
+        }
         ("slo", ..) => format!("the objective {id}"),
         _ => format!("the {kind} {id}"),
     }
