@@ -26,9 +26,18 @@ pub(super) fn has_zones(brief: &Brief) -> bool {
     brief.region.values().any(|region| region.zone.len() > 1)
 }
 
-/// One count for each region: `3` for all, `12 + 2` in their order, `12 in east, 2 in west`, or `12 in all`.
+/// One count for each region: `3` for all, `12 + 2` in their order, `12 in east, 2 in west`, `12 in all`, or
+/// `2 per zone`.
 pub(super) fn counts(brief: &Brief, text: &str) -> Result<Vec<usize>, Error> {
     let (regions, lower) = (regions(brief), text.to_lowercase());
+    if typed::is_for_each(text, "az zone") {
+        let (number, rest) = lower.split_once(' ').unwrap_or_default();
+        if !has_zones(brief) || rest.contains(char::is_numeric) || regions.iter().any(|region| rest.contains(region)) {
+            return Err(Error::unexpected(text, "the total; multiply it first"));
+        }
+        let each = typed::count(number)? as usize;
+        return Ok(regions.iter().map(|region| each * zones(brief, region).len()).collect());
+    }
     let is_leader = |text: &str| ["primary", "leader", "master", "writer"].contains(&&*typed::bare(text));
     let number = |text: &str| if is_leader(text) { Ok(1) } else { typed::count(text).map(|count| count as usize) };
     if regions.len() < 2 {

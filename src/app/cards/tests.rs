@@ -61,6 +61,37 @@ fn a_row_takes_what_people_type() {
 }
 
 #[test]
+fn a_word_that_changes_a_value_is_never_ignored() {
+    let brief = answered(&[("Parts", "api -> cassandra"), ("Regions", "east, west"), ("Zones", "3 + 2")]);
+    for (header, text, shown) in [
+        ("Instances", "2 per AZ", Some("6 + 4")),
+        ("Replicas", "one in each zone", Some("3 in east, 2 in west")),
+        ("Nodes", "4 nodes per availability zone", Some("20")),
+        ("Nodes", "6 Per DC", Some("12")),
+        ("Zones", "3 zones per region", Some("3")),
+        ("Instances", "2 to 6 per zone", None),
+        ("Instances", "2 per zone in east", None),
+        ("Threads", "4 per core", None),
+        ("Threads", "16 per pod", Some("16")),
+        ("Capacity", "30% headroom", None),
+        ("Capacity", "70% idle", None),
+        ("Backup", "daily, no PITR", None),
+        ("Backup", "daily + WAL", Some("point in time")),
+        ("Backup", "Hourly Snapshots", Some("every 1 h")),
+        ("Survives", "machines and a zone", Some("machine, zone")),
+        ("Survives", "two nodes or a zone", None),
+        ("Attempts", "3 including retries", Some("3")),
+        ("Attempts", "2 retries with backoff", Some("3")),
+        ("Key", "tenant_id (uuid)", Some("tenant_id")),
+        ("Key", "HASH (tenant_id)", Some("tenant_id")),
+        ("Time", "40 ms, P99 1 s", Some("40 ms")),
+    ] {
+        let after = row(&brief, header).answer(&brief, text).ok();
+        assert_eq!(after.map(|own| row(&own.brief, header).value).as_deref(), shown, "{text}");
+    }
+}
+
+#[test]
 fn a_share_is_read_against_an_earlier_answer() {
     let brief = answered(&[("Parts", "api -> postgres"), ("Regions", "east, west"), ("Size", "2 TB")]);
     let stored = |header, text| row(&brief, header).answer(&brief, text).unwrap().brief;

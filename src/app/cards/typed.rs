@@ -32,6 +32,21 @@ pub(super) fn bare(text: &str) -> String {
         .collect()
 }
 
+/// Whether a text has one of some words, or its plural, in any case.
+pub(super) fn has_word(text: &str, words: &str) -> bool {
+    let is_listed = |word: &str| words.split(' ').any(|own| own == word || word.strip_suffix('s') == Some(own));
+    text.to_lowercase().split(|c: char| !c.is_alphabetic()).any(is_listed)
+}
+
+/// Whether a number counts for each of some things, as in `2 per zone`.
+pub(super) fn is_for_each(text: &str, things: &str) -> bool {
+    let lower = text.to_lowercase();
+    [" per ", " each ", " every "]
+        .iter()
+        .filter_map(|mark| lower.split_once(mark))
+        .any(|(_, rest)| has_word(rest, things))
+}
+
 /// The number at the start of a text, and the rest in lower case.
 fn split(text: &str) -> Option<(f64, String)> {
     let lower = text.trim().to_lowercase();
@@ -154,6 +169,9 @@ pub(super) fn ratio(part: f64, whole: f64) -> f64 {
 
 /// `6`, `10k` or `three pods`.
 pub(super) fn count(text: &str) -> Result<i64, Error> {
+    if is_for_each(text, "az core cpu process vcpu zone") {
+        return Err(Error::unexpected(clip(text, 30), "the total; multiply it first"));
+    }
     let whole =
         scaled(text).filter(|(number, rest)| number.fract() == 0.0 && (0.0..9e15).contains(number) && is_noun(rest));
     whole.map(|(number, _)| number as i64).ok_or_else(|| Error::unexpected(clip(text, 30), "a whole number, such as 3"))
@@ -164,7 +182,7 @@ fn parse(ty: &Ty, text: &str) -> Option<Value> {
         Ty::Either(first, second) => parse(first, text).or_else(|| parse(second, text)),
         Ty::Quantity { name, .. } => quantity(name, text).or_else(|| Some(reading(name, text)?.1)).map(Value::from),
         Ty::Int => count(text).ok().map(Value::from),
-        Ty::Number => match split(text.trim_start_matches('x'))? {
+        Ty::Number => match scaled(text.trim_start_matches('x'))? {
             (number, rest) if rest == "%" => Some(rounded(number / 100.0, 12).into()),
             (number, rest) if is_noun(&rest) && number.fract() == 0.0 => Some((number as i64).into()),
             (number, rest) => is_noun(&rest).then(|| number.into()),

@@ -239,9 +239,11 @@ fn attempts(row: Row) -> Row {
     row.offers(&[("1", "No retry"), ("2", "One retry"), ("3", "Two retries")]).decisive().takes(
         "a number",
         move |draft, text| {
-            let lower = text.to_lowercase();
+            let are_retries = typed::has_word(text, "retry retries")
+                && !typed::has_word(text, "attempt incl included including total tries")
+                && !text.to_lowercase().contains("with retr");
             let is_single = ["none", "no", "noretry", "noretries", "once"].contains(&&*typed::bare(text));
-            draft.set(&path, if is_single { 1 } else { typed::count(text)? + i64::from(lower.contains("retr")) })
+            draft.set(&path, if is_single { 1 } else { typed::count(text)? + i64::from(are_retries) })
         },
     )
 }

@@ -275,10 +275,12 @@ fn survives(b: &Brief) -> Row {
         .owning(now.iter().map(|(_, (id, _))| format!("failure.{id}")))
         .ranked(Rank::Key)
         .takes("any of machine, zone, region, partition", move |draft, text| {
-            let lower = text.to_lowercase();
-            let is_named = |words: &str| {
-                lower.split(|c: char| !c.is_alphabetic()).any(|word| words.split(' ').any(|own| own == word))
-            };
+            let is_named = |words| typed::has_word(text, words);
+            if is_named("two three both several") || text.contains(|c| ('2'..='9').contains(&c)) {
+                return Err(Error::Syntax(
+                    "this row is for one loss at a time; for more, set concurrent_max".to_owned(),
+                ));
+            }
             let wanted = FAILURES.map(|(_, name, others)| is_named(name) || is_named(others));
             if wanted.contains(&true) == is_named("nothing none no not") {
                 return Err(Error::unexpected(text, "a list of machine, zone, region and partition"));

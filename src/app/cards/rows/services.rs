@@ -76,6 +76,7 @@ fn provider(b: &Brief, id: Id) -> [Row; 4] {
 fn with_p99(row: Row, id: Id) -> Row {
     let path = row.path.clone();
     row.takes("a duration, such as 300 ms", move |draft, text| {
+        let text = &*text.to_lowercase();
         let (usual, tail) = text.split_once("p99").map_or((text, None), |(usual, tail)| (usual, Some(tail)));
         if !usual.is_empty() {
             draft.enter(&path, usual.trim_end_matches([' ', ',', ';']))?;
@@ -109,6 +110,7 @@ fn instances(b: &Brief, id: Id) -> Row {
                 places::counts_expected(b)
             },
             move |draft, text| {
+                let text = &*text.to_lowercase();
                 let range = text
                     .split_once(" to ")
                     .or_else(|| text.split_once('-'))
@@ -196,6 +198,9 @@ pub(super) fn capacity(b: &Brief, at: &str, (each, asks_each): (&str, bool), que
             if ["ondemand", "serverless", "unlimited"].contains(&&*typed::bare(text)) {
                 draft.remarks.push("No limit is stored; the document shows the load that it needs.".to_owned());
                 return former.iter().try_for_each(|former| draft.unset(former));
+            }
+            if typed::has_word(text, "free headroom idle left spare") {
+                return Err(Error::Syntax("type the share that is in use, such as 70% busy".to_owned()));
             }
             let total = lower.strip_suffix("in all").or_else(|| lower.strip_suffix("total"));
             let (path, text) = match (lower.find('%'), total) {

@@ -127,7 +127,7 @@ fn shards(d: &DatasetView<'_>) -> Vec<Row> {
 pub(super) fn nodes(b: &Brief, id: Id, header: &str, question: String) -> Row {
     let path = format!("dataset.{id}.partitioning.nodes");
     Row::field(b, &path, header, question).takes("a number", move |draft, text| {
-        let is_by_region = text.contains(['+', ',']) || text.contains("each") || text.contains("per");
+        let is_by_region = text.contains(['+', ',']) || typed::has_word(text, "each every per");
         draft.set(
             &path,
             if is_by_region {
@@ -169,6 +169,11 @@ pub(super) fn key(w: &System<'_>, id: Id, matters: bool) -> Vec<Row> {
     let mut rows = vec![
         Row::field(b, format!("{at}.shard_key"), "Key", format!("Which field decides where an item of {id} goes?"))
             .takes("a name, such as tenant_id", move |draft, text| {
+                // A remark may follow the name: `tenant_id (uuid)`.
+                let name = text.split_once(" (").map(|(name, _)| name);
+                let text = name
+                    .filter(|name| !name.contains([' ', '(']) && !typed::has_word(name, "hash range"))
+                    .unwrap_or(text);
                 // Of a primary key with clustering columns, the partition key is in the inner brackets.
                 let key = text.split(')').next().unwrap_or(text).rsplit('(').next().unwrap_or(text);
                 draft.enter(&format!("dataset.{id}.partitioning.shard_key"), key)
@@ -307,10 +312,8 @@ pub(super) fn backup(d: &DatasetView<'_>) -> Vec<Row> {
     let row = Row::new(&kind, "Backup", format!("How is the data of {id} backed up?")).showing(shown).takes(
         "the time between snapshots, such as 6 h",
         move |draft, text| {
-            if ["wal", "binlog", "oplog", "pitr"]
-                .iter()
-                .any(|log| text.to_lowercase().split([' ', '+']).any(|word| word == *log))
-            {
+            let text = &*text.to_lowercase();
+            if typed::has_word(text, "binlog oplog pitr wal") && !typed::has_word(text, "disabled no not off without") {
                 return draft.set(&kind, "pitr").and_then(|()| draft.unset(&interval));
             }
             draft.set(&kind, "snapshot")?;
