@@ -230,7 +230,8 @@ fn queue(q: &QueueView<'_>, is_rate_stated: bool) -> Vec<Row> {
 /// The timeout above the line; below it the attempts, else the share of the caller's requests that make the call.
 fn call(c: &CallView<'_>) -> Label {
     let timeout = c.stated().timeout().as_ref().filter(|_| c.is_awaited()).map(ToString::to_string);
-    let attempts = c.attempts().value.filter(|n| *n > 1 && c.attempts().stated()).map(|n| format!("x{n}"));
+    let attempts =
+        c.attempts().value.filter(|n| *n > 1 && c.attempts().stated() && !c.retries_by_time()).map(|n| format!("x{n}"));
     let share = c.load().zip(c.caller().and_then(|s| s.load_peak())).map(|(own, all)| own / all);
     // The share of some kinds of request follows from the rates of all.
     let is_known = c.stated().workloads().is_none()

@@ -324,6 +324,7 @@ impl Fault {
             Kind::Errors => format!("{on} fails {} of the attempts", whole_percent(x)),
             Kind::Silent if x == 1.0 => format!("{on} does not answer"),
             Kind::Silent => format!("{on} loses {} of the attempts", whole_percent(x)),
+            Kind::Load if x == 1.0 && !on.is_empty() => format!("the load of {on} stays at its peak"),
             Kind::Load if on.is_empty() => format!("the load is {} times higher", amount(x)),
             Kind::Load => format!("the load of {on} is {} times higher", amount(x)),
             Kind::Cold if x < 1.0 => {

@@ -88,6 +88,14 @@ impl<'a> CallView<'a> {
         (self.attempts().stated() && self.retries()).then(|| self.retry().attempts).filter(|n| *n > 1)
     }
 
+    /// Whether its client retries until a time is up, and not a number of times.
+    pub(crate) fn retries_by_time(&self) -> bool {
+        self.attempts().origin != super::fact::Origin::Stated
+            && self
+                .client()
+                .is_some_and(|client| client.defaults.attempts.is_none() && client.defaults.deadline_ms.is_some())
+    }
+
     /// Whether the caller waits for the result.
     pub(crate) fn is_awaited(&self) -> bool {
         self.raw.r#async != Some(true)

@@ -122,3 +122,25 @@ fn the_share_of_writes_is_offered_for_messages() {
         assert_shows(&mut app, &[&format!("{share} One message for each write")]);
     }
 }
+
+#[test]
+fn idle_threads_take_over_the_partitions_of_a_lost_consumer() {
+    // The mean of 40/s keeps 10 threads busy.
+    for (threads, is_risk) in [(10, false), (6, false), (4, true)] {
+        let script = format!(
+            "Which parts = api -> kafka -> notify\nat the peak = 45/s\non average = 40/s\nlosses = machine
+             instances of notify = 3\nof notify work = {threads}\nnotify take = 250ms\nmany partitions = 12"
+        );
+        let text = document(&session(NEW, &script));
+        assert_eq!(text.contains(". **`notify`"), is_risk, "{text}");
+    }
+}
+
+#[test]
+fn the_failover_of_a_broker_does_not_bound_that_of_a_database() {
+    for (stores, limit) in [("", "After at most"), ("mysql,", "After the switch"), ("postgres,", "After the switch")] {
+        let script =
+            format!("Which parts = api -> {stores} kafka -> notify\nmany zones = 3\nat the peak = 45/s\nlosses = zone");
+        assert_documents(&session(NEW, &script), &[&format!("zone out at the peak | {limit}")]);
+    }
+}

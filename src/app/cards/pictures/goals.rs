@@ -48,7 +48,7 @@ pub(super) fn load(w: &System<'_>, workload: Id, cells: usize) -> Option<Picture
     let rates = [
         ("mean", own.rate_avg.map(Quantity::get)),
         ("peak", Some(peak)),
-        ("burst", own.burst.as_ref().and_then(|burst| Some(peak * burst.ratio?))),
+        ("burst", own.burst.as_ref().and_then(|burst| Some(peak * burst.ratio.filter(|ratio| *ratio > 1.0)?))),
         ("peak in a year", own.growth.map(|growth| peak * (1.0 + growth.get()))),
     ];
     let bar = |(label, all): (&str, Option<f64>)| {

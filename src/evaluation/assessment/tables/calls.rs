@@ -3,7 +3,6 @@
 use super::NOT_STATED;
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::Model;
-use crate::formulas::retry::product::Product;
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::network::Edge;
 use crate::text::join;
@@ -114,16 +113,10 @@ fn peak(call: &CallView<'_>) -> Option<f64> {
     call.admitted_peak().filter(|rate| *rate > 0.0 && call.system().workloads().all(is_rated))
 }
 
-/// Whether its client retries until a time is up, and not a number of times.
-fn retries_by_time(call: &CallView<'_>) -> bool {
-    let by_time = |client: &Product| client.defaults.attempts.is_none() && client.defaults.deadline_ms.is_some();
-    call.attempts().origin != Origin::Stated && call.client().is_some_and(by_time)
-}
-
 /// The retries that reach the callee of a call.
 fn through(call: &CallView<'_>, caller: &Above) -> Above {
     let (retry, rate) = (call.retry(), peak(call).unwrap_or(0.0));
-    let is_counted = call.attempts().stated() && !retries_by_time(call);
+    let is_counted = call.attempts().stated() && !call.retries_by_time();
     let (most, budgeted) = if is_counted { (retry.requests, retry.within_budget()) } else { (1, 1.0) };
     let inherited = |place: usize| if caller.rates[0] > 0.0 { caller.rates[place] / caller.rates[0] } else { 1.0 };
     Above {
@@ -186,7 +179,7 @@ fn timeout(call: &CallView<'_>) -> Option<String> {
         .value
         .filter(|_| is_fixed)
         .map(|limit| format!("{} in all{}", show_ms(limit.get()), by_default(&deadline)));
-    let each = timeout.value.filter(|_| timeout.stated() && !retries_by_time(call)).map(|limit| match limit {
+    let each = timeout.value.filter(|_| timeout.stated() && !call.retries_by_time()).map(|limit| match limit {
         Or::A(limit) if timeout.origin == Origin::Stated => limit.to_string(),
         Or::A(limit) => format!("{} (default)", show_ms(limit.get())),
         Or::B(_) => "none".to_owned(),
@@ -202,7 +195,7 @@ fn timeout(call: &CallView<'_>) -> Option<String> {
 fn attempts(call: &CallView<'_>) -> String {
     let (known, retry) = (call.attempts(), call.retry());
     let mut text = match () {
-        () if retries_by_time(call) => return "until the timeout".to_owned(),
+        () if call.retries_by_time() => return "until the timeout".to_owned(),
         () if !known.stated() => return NOT_STATED.to_owned(),
         () => format!("{}{}", retry.attempts, by_default(&known)),
     };
@@ -225,7 +218,7 @@ fn attempts(call: &CallView<'_>) -> String {
 fn amplification(call: &CallView<'_>, here: &Above) -> String {
     let times = show_short(product(&here.factors));
     let mut text = match &here.factors[..] {
-        [] if call.attempts().stated() && !retries_by_time(call) => return "1x".to_owned(),
+        [] if call.attempts().stated() && !call.retries_by_time() => return "1x".to_owned(),
         [] => return String::new(),
         [_] if call.stated_retries().is_none() => format!("{times}x by its callers"),
         [_] => format!("{times}x"),
@@ -266,7 +259,7 @@ fn is_safe(call: &CallView<'_>, edge: usize, here: &Above) -> &'static str {
     match handling(&call.idempotency_mode()) {
         _ if only_reads => ONLY_READS,
         Some(answer) => answer,
-        None if retries_by_time(call) && call.client().is_some_and(|client| client.setting.writes_once) => {
+        None if call.retries_by_time() && call.client().is_some_and(|client| client.setting.writes_once) => {
             "yes (default)"
         }
         None if is_repeated && to.kind != "cache" && !call.is_optional() => NOT_STATED,

@@ -199,9 +199,14 @@ fn of_place(w: &System<'_>) -> Option<Test> {
     let pause = |d: DatasetView<'_>| {
         Some(Outcome::of(&d, &Event::Machines(1)).longest_pause(&d)? + leader_search_ms(&d, &mut Provenance::new()))
     };
+    let has_no_bound = |d: DatasetView<'_>| {
+        let outcome = Outcome::of(&d, &Event::Machines(1));
+        d.replication().is_described() && is_promoted_by_hand(&d)
+            || matches!(outcome.writes, Writes::AfterFailover | Writes::ByHand) && outcome.longest_pause(&d).is_none()
+    };
     let limit = if mode == FailureMode::RegionLoss {
         rto.map(|rto| format!("at most {rto}"))
-    } else if w.datasets().any(|d| !d.is_cache() && d.replication().is_described() && is_promoted_by_hand(&d)) {
+    } else if w.datasets().filter(|d| !d.is_cache()).any(has_no_bound) {
         None
     } else {
         let bound = if w.datasets().any(|d| can_take_longer(&d)) { "about" } else { "at most" };

@@ -77,6 +77,20 @@ fn supply(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>, t: &mut Provenanc
     [own, by_use, of_queue].into_iter().flatten().min_by(|a, b| a.0.total_cmp(&b.0))
 }
 
+/// Whether only the partitions limit a consumer. Idle threads then take over those of a lost instance, and the row of the
+/// threads says whether they are enough.
+fn has_spare_threads(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> bool {
+    let rates = cases
+        .only_inbox(part)
+        .filter(|q| q.stated().consumers().is_none())
+        .and_then(|q| q.throughput_of(s).zip(q.thread_rate()));
+    s.load().capacity.is_none()
+        && rates.is_some_and(|(found, threads)| {
+            found.active.is_some_and(|active| active.by == Bottleneck::Partitions)
+                && exceeds(threads.per_s, found.per_s)
+        })
+}
+
 pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> Option<Row> {
     if s.is_external() {
         return of_provider(cases, part, s);
@@ -90,8 +104,12 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
         Some(own) => own.share(own.most_of(all * left)),
         None => cases.model.imbalance(part) / (all * left),
     };
+    let takes_over = has_spare_threads(cases, part, s);
     let worst = cases.worst(|case| {
         let left = case.left(part).filter(|_| counts(cases, case, part, is_consumer) && !lacks_instances(case))?;
+        if takes_over && left < 1.0 {
+            return None;
+        }
         Some(case.demand.parts[part].admitted * share(left))
     })?;
     let (case, (mut trace, doubt)) = (worst.case, cases.inputs(part));
