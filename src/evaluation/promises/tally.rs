@@ -45,6 +45,7 @@ impl Tally {
         match (parts.next(), self.total()) {
             (None, 0) => "No promise is stated.".to_owned(),
             (None, 1) => "The only promise is kept.".to_owned(),
+            (None, 2) => "Both promises are kept.".to_owned(),
             (None, all) => format!("All {all} promises are kept."),
             (Some((_, state)), 1) => format!("The only promise {state}."),
             (Some((n, state)), all) => {

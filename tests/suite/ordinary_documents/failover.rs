@@ -174,3 +174,13 @@ fn the_steps_of_a_counterexample_stand_once() {
         assert_eq!(text.matches("writes value 1").count(), 1, "{text}");
     }
 }
+
+#[test]
+fn a_product_alone_has_no_replicas_to_promote() {
+    let (_, replication) = super::TRACKER.split_once("rpo = \"0s\"").unwrap();
+    for product in ["postgresql", "mysql", "mongodb", "cassandra"] {
+        let text = document(&[(replication, ""), ("postgresql", product)], "");
+        assert_has(&text, &["`parcels` may stop, as no replicas are stated", "Not known for `parcels`"]);
+        assert_lacks(&text, &["promotes a replica", "not yet replicated", "resume after"]);
+    }
+}

@@ -21,8 +21,20 @@ fn requests_that_can_wait_for_a_thread_do_not_fail_by_chance() {
         assert_lacks(&with_threads(threads, ms, "waits = true", &[]), &["is at its peak", "short", rejecting[1]]);
         assert_has(
             &with_threads(threads, 3 * ms, "waits = true", &[]),
-            &["`tracker` runs short of threads.** 800/s x"],
+            &[
+                "`tracker` runs short of threads.** 800/s x",
+                "low load) | All requests wait longer and longer for a thread",
+            ],
         );
+    }
+}
+
+#[test]
+fn requests_queue_for_the_threads_that_a_lost_zone_leaves() {
+    for (threads, ms) in [(1, 6), (2, 13), (8, 50)] {
+        let queue = ["wait longer and longer for a thread"];
+        assert_has(&with_threads(threads, ms, "waits = true", &[]), &queue);
+        assert_lacks(&with_threads(threads, ms, "waits = false", &[]), &queue);
     }
 }
 

@@ -22,6 +22,8 @@ pub(in crate::evaluation::assessment) struct Seen {
     pub is_unknown: bool,
     /// Whether only the keys on the lost machines are struck, whose share is not known.
     is_partial: bool,
+    /// The stores that requests need, and whose replicas are not stated.
+    undescribed: Vec<&'static str>,
     pub good: Option<[f64; 2]>,
     pub pause_ms: Option<f64>,
     pub waits_for: Vec<FieldRef>,
@@ -95,6 +97,8 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
             }
             .to_owned(),
         );
+    } else if !own.is_harmful && !own.undescribed.is_empty() {
+        parts.push(format!("{} may stop, as no replicas are stated", some_of(own.undescribed.clone(), 3)));
     }
     if own.is_harmful {
         own.waits_for.retain(|field| matches!(field.field, "placement" | "replicas"));
@@ -173,6 +177,9 @@ fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit
     let full = limits.iter().filter(|limit| most > 0.5 || is_queue(limit));
     if let Some(ms) = full.filter_map(|limit| limit.exhausted_after()).reduce(f64::min) {
         return ("at the peak, all requests".to_owned(), format!("wait for a thread after {}", show_ms(ms)));
+    }
+    if limits.iter().any(|limit| is_queue(limit) && !limit.is_chance) {
+        return ("all requests".to_owned(), "wait longer and longer for a thread".to_owned());
     }
     let amount = match (least > 0.995, most > 0.995) {
         (true, _) => "all requests".to_owned(),
@@ -265,6 +272,7 @@ fn datasets(w: &System<'_>, result: &Served, own: &mut Seen) -> Vec<String> {
             }
             Writes::Continue => {}
             Writes::Unknown | Writes::Uncovered(_) => {
+                own.undescribed.extend((!d.replication().is_described()).then(|| d.id.text()));
                 own.waits_for.extend(
                     outcome.inputs.deciding().first().map_or(Some(d.at.field("replication")), |input| Some(input.at)),
                 );

@@ -165,6 +165,12 @@ fn struck(d: &DatasetView<'_>, world: &World) -> Option<(Event, Outcome)> {
     };
     let outcomes = all.into_iter().flatten().map(|event| (Outcome::of(d, &event), event));
     let (mut outcome, event) = outcomes.rev().max_by_key(|(outcome, _)| stops(outcome))?;
+    // A product alone does not say that there are replicas, or where. Only the loss of all its places is certain.
+    let is_certain = matches!((&event, &outcome.writes), (Event::Places(_), Writes::Stop { lack: Lack::Replica, .. }));
+    if !d.replication().is_described() && d.replication().n().value > Some(1) && !is_certain {
+        let Outcome { inputs, loss_inputs, .. } = outcome;
+        return Some((event, Outcome { inputs, loss_inputs, ..Outcome::default() }));
+    }
     // A place without a replica or an arbiter takes nothing along when it is cut off.
     if let Event::Partition(side, _) = &event
         && let Some(placement) = d.replication().stated().placement()

@@ -181,7 +181,7 @@ impl Resource<'_> {
         let room = if exceeded.is_some() || load.limited { 1.0 } else { HEADROOM };
         let rate = load.beyond(limit / seconds / room, &mut t)?;
         let used = match &held {
-            Some(held) => format!("{} x {} are {} in use", per_s(rate), show_ms(held.ms), show_short(rate * seconds)),
+            Some(held) => format!("{} x {} = {} are in use", per_s(rate), show_ms(held.ms), show_short(rate * seconds)),
             None => format!("{} arrive", per_s(rate)),
         };
         let but = if exceeded.is_some() { "but" } else { "and" };
@@ -330,7 +330,11 @@ fn check(rule: &'static Rule, l: &LimitView<'_>, out: &mut Out<'_>) {
             None if is_rate => (Rate::base(need).to_string().into(), r.show(need)),
             None => (Value::from(need as i64), r.show(need)),
         };
-        let each = if *l.stated().scope() == Some(LimitScope::Instance) { " on each instance" } else { "" };
+        let each = match (l.stated().scope(), l.stated().service()) {
+            (Some(LimitScope::Instance), Some(service)) => format!(" on each instance of {}", service.id),
+            (Some(LimitScope::Instance), None) => " on each instance".to_owned(),
+            _ => String::new(),
+        };
         let noun =
             if *l.stated().kind() == Some(crate::model::brief::ResourceLimitKind::Threads) { " threads" } else { "" };
         let words = format!("raise the limit to {shown}{noun}{each}, and alert at {}", Amount::Share(PLANNED));
