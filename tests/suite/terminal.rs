@@ -246,8 +246,13 @@ fn the_mouse_is_asked_for_only_where_it_is_switched_on_and_then_does_something()
     let x = tabs.find("3 Findings").expect("a tab") + 1;
     terminal.press(&format!("\u{1b}[<0;{x};2M"));
     terminal.wait_for("┌ Findings");
-    terminal.press_and_see("\u{1b}[<65;5;8M");
-    terminal.press_and_see("\u{1b}[<64;5;8M");
+    // A result of the background work changes the screen too, so the selected finding has to tell.
+    let first = "├ failover takes longer than the RTO";
+    terminal.wait_for(first);
+    terminal.press("\u{1b}[<65;5;8M");
+    terminal.until("the wheel leaves the first finding", |t| !t.text().contains(first));
+    terminal.press("\u{1b}[<64;5;8M");
+    terminal.wait_for(first);
     terminal.press("q");
     let (code, written) = terminal.end();
     assert_eq!(code, 0);
