@@ -301,7 +301,7 @@ pub static BINDINGS: &[Binding] = &[
     b(Global, &["M"], Screen7, "", "The manual, with the required reading"),
     b(Global, &["f"], Fix, "", "Go to the first finding and its fix"),
     b(Global, &["esc"], Close, "back", "One step back: clear the filter, close the dialog, leave the view"),
-    b(Global, &["q"], Quit, "quit", "Save and quit"),
+    b(Global, &["q", "ctrl-q"], Quit, "quit", "Save and quit"),
     b(Always, &["f1"], Screen0, "", "Map"),
     b(Always, &["f2"], Screen1, "", "Guide"),
     b(Always, &["f3"], Screen4, "", "Findings"),
