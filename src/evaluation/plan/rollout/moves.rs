@@ -80,7 +80,7 @@ static TEMPLATES: [Template; 10] = [
     Template {
         name: "drain",
         kind: CatchUp,
-        gate: "{to} has the last write of {from}",
+        gate: "{to} has the last write of {from}{sequences}",
         rollback: "resume the writes",
         methods: &[Log],
     },
@@ -94,7 +94,7 @@ static TEMPLATES: [Template; 10] = [
     Template {
         name: "replicate-back",
         kind: ReplicateBack,
-        gate: "a test write to {to} reaches {from}",
+        gate: "a test write to {to} reaches {from}, and does not come back",
         rollback: "stop that replication",
         methods: ALL,
     },

@@ -3,7 +3,7 @@
 use super::moves::{MovePlan, Step, place_of_new_layout, place_of_target};
 use super::units::{Rank, Unit};
 use crate::model::brief::states::Timeline;
-use crate::model::brief::{Brief, Id, PhaseKind, Sli};
+use crate::model::brief::{Brief, Id, PhaseKind, Sli, catalogue};
 use crate::order::Order;
 
 #[derive(Default)]
@@ -65,10 +65,15 @@ pub(super) fn of_step<'a>(timeline: &Timeline<'_>, plan: &MovePlan, step: &Step)
     let of = timeline
         .movers(plan.id)
         .map(|all| format!(" of {}", crate::text::join(all.iter().map(crate::model::brief::names::Id::text), "and")));
+    // A row that is copied with its id may not advance the sequence.
+    let product = timeline.ends_of(plan.id).and_then(|(_, to)| timeline.file.dataset.get(&to)?.product);
+    let is_relational = product.is_some_and(|own| own.kind() == catalogue::Kind::Relational);
+    let sequences = if is_relational { ", and its sequences are above all ids" } else { "" };
     let filled = |text: &str| {
         text.replace("{of}", of.as_deref().unwrap_or_default())
             .replace("{from}", &from)
             .replace("{to}", &to)
+            .replace("{sequences}", sequences)
             .replace("{healthy}", &healthy(timeline.file))
     };
     // A phase that both brings the target and ends the move describes all of it.
@@ -122,7 +127,7 @@ fn of_unit<'a>(timeline: &Timeline<'_>, unit: &'a Unit) -> Proposed<'a> {
         Rank::RemoveIdle => ("remove", healthy(file), Some(format!("deploy {name} again"))),
         Rank::RemoveData => (
             "remove",
-            "nothing has used it since the switch, and its last backup restores".to_owned(),
+            "no client has used it since the switch, and its last backup restores".to_owned(),
             (kind == "region").then(|| format!("set {name} up again")),
         ),
         _ if sets("") => ("change", healthy(file), Some("restore the previous values".to_owned())),
