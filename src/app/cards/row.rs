@@ -184,7 +184,15 @@ impl Row {
     /// Its value is the label of the most specific choice that the brief states.
     pub(super) fn choosing(mut self, brief: &Brief, choices: Vec<Choice>) -> Self {
         let stated = choices.iter().rev().filter(|choice| !choice.set.is_empty() && choice.holds(brief));
-        match stated.max_by_key(|choice| choice.set.len()) {
+        // A choice only suggests the zones, which have a row of their own.
+        let holds_elsewhere = |choice: &&Choice| {
+            let mut own = (*choice).clone();
+            own.set.retain(|(path, _)| !path.ends_with(".placement"));
+            !own.set.is_empty() && own.holds(brief)
+        };
+        let mut placing =
+            choices.iter().filter(|choice| choice.set.iter().any(|(path, _)| path.ends_with(".placement")));
+        match stated.max_by_key(|choice| choice.set.len()).or_else(|| placing.find(holds_elsewhere)) {
             Some(choice) => self.value.clone_from(&choice.label),
             None if self.write.is_none() => self.value = typed::stated(brief, &self.path).unwrap_or_default(),
             None => {}

@@ -53,6 +53,10 @@ impl<'a> System<'a> {
         self.attached(|all| &all.limits, service).filter_map(|id| self.limit(id))
     }
 
+    pub(crate) fn threads_of(&'a self, service: &str) -> Option<LimitView<'a>> {
+        self.limits_of(service).find(|l| l.raw.kind == Some(crate::model::brief::ResourceLimitKind::Threads))
+    }
+
     pub(crate) fn caches_on(&'a self, place: &str) -> impl Iterator<Item = CacheView<'a>> + use<'a> {
         self.attached(|all| &all.caches, place).filter_map(|id| self.cache(id))
     }

@@ -106,7 +106,13 @@ fn cells(w: &System<'_>, line: &Line, at: &str, to: &str) -> Vec<Row> {
         backoff("exponential", "Growing delays, without jitter", "exponential").sets(path("backoff.jitter"), "none"),
         backoff("jittered", "Exponential, with full jitter", "exponential").sets(path("backoff.jitter"), "full"),
     ];
-    vec![
+    let awaits_broker = call.as_ref().is_some_and(|own| own.broker().is_some() && !own.is_relayed());
+    let rank = |matters| match () {
+        () if waits => Rank::Key,
+        () if matters => Rank::Main,
+        () => Rank::More,
+    };
+    let mut rows = vec![
         per_request(w, line, at, to).when(kind != EdgeKind::Webhook),
         field("batch", "Batch", format!("How many items does {from} send to {to} in one call?")).when(is_batched),
         field("timeout", "Timeout", format!("How long does {from} wait for one attempt at {to}?"))
@@ -116,13 +122,13 @@ fn cells(w: &System<'_>, line: &Line, at: &str, to: &str) -> Vec<Row> {
                 ("none", "A hanging callee blocks the caller"),
             ])
             .drawn(View::Waterfall)
-            .ranked(if waits { Rank::Key } else { Rank::More }),
+            .ranked(rank(awaits_broker && w.threads_of(&from).is_some())),
         attempts(field(
             "attempts",
             "Attempts",
             format!("How often does {from} try a call to {to}, the first included?"),
         ))
-        .ranked(if waits { Rank::Key } else { Rank::More }),
+        .ranked(rank(b.has(&path("timeout")))),
         budget(b, at, format!("Does {from} limit its retries to a share of its calls to {to}?")).when(retries),
         field("idempotency.mode", "Repeatable", format!("Is it safe if {to} gets the same call from {from} twice?"))
             .choosing(b, repeats)
@@ -170,7 +176,39 @@ fn cells(w: &System<'_>, line: &Line, at: &str, to: &str) -> Vec<Row> {
         field("async", "Waits", format!("Does {from} wait for the result of {to}?"))
             .words(b, &[("yes", "false", "A request and its response"), ("no", "true", "A message or a webhook")])
             .ranked(if b.has(&path("queue")) { Rank::Repeated } else { Rank::More }),
-    ]
+    ];
+    rows.extend(access(w, line, at, to));
+    rows
+}
+
+/// Whether the calls to a store read or write. Those that only some requests make rarely have the mix of the workload.
+fn access(w: &System<'_>, line: &Line, at: &str, to: &str) -> Option<Row> {
+    let (b, store, path) = (w.written(), line.to.0, format!("{at}.operations"));
+    let d = w.dataset(&store).filter(|_| line.to.1 == Kind::Dataset && !is_cached(b, line))?;
+    let mut row = Row::new(&path, "Access", format!("Do these calls of {} read from {to}, or write to it?", line.from));
+    let mut operations: Vec<(&str, bool)> = d.operations().map(|own| (own.id.text(), own.writes())).collect();
+    if operations.is_empty() {
+        operations = vec![("read", false), ("write", true)];
+        for (kind, _) in &operations {
+            row = row.within(&format!("dataset.{store}.operation.{kind}"), &[("kind", kind)]);
+        }
+    }
+    let choice = |label, effect, kinds: &[bool]| {
+        let chosen = operations.iter().filter(|(_, writes)| kinds.contains(writes));
+        let names: Vec<String> = chosen.map(|(name, _)| format!("{store}.{name}")).collect();
+        (!names.is_empty()).then(|| Choice::new(label, effect).sets(&path, names))
+    };
+    let choices = vec![
+        choice("writes", "Such as an audit trail", &[true])?.or("write, write only, only writes"),
+        choice("reads", "Such as a search", &[false])?.or("read, read only, only reads"),
+        choice("both", "With the write share of the requests", &[false, true])?.or("reads and writes"),
+    ];
+    let calls = line.call.and_then(|id| b.call.get(&id)?.per_request);
+    Some(row.choosing(b, choices).when(calls.is_some_and(|calls| calls < 1.0)))
+}
+
+fn is_cached(b: &Brief, line: &Line) -> bool {
+    b.cache.values().any(|own| own.on.as_deref() == Some(&line.from) && own.store.as_deref() == Some(&line.to.0))
 }
 
 /// The stated peak of one kind of request at a service.
@@ -196,8 +234,7 @@ fn per_request(w: &System<'_>, line: &Line, at: &str, to: &str) -> Row {
         None => w.service(&line.from).and_then(|own| Some(own.admitted()?.proven)),
     };
     let load = load.filter(|load| *load > 0.0);
-    let is_cached =
-        b.cache.values().any(|own| own.on.as_deref() == Some(&line.from) && own.store.as_deref() == Some(&line.to.0));
+    let is_cached = is_cached(b, line);
     let question = format!(
         "How often does {} call {to} for one {}request{}?",
         line.from,
