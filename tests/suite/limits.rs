@@ -150,7 +150,7 @@ fn the_pools_of_the_most_instances_are_compared_with_the_connections() {
             ("call.c.max_concurrency = -; limit.n.per_peer_use = 60", Some(Error), "2 instances x 60 need 120"),
             ("limit.n.peak_use = 50; limit.n.planned_fleet = 6", Some(Error), "6 instances need 150"),
             ("limit.n.peak_use = 70", Some(Warning), "70 of 100"),
-            ("call.c.max_concurrency = -; service.db.latency.p50 = '500ms'", Some(Error), "150 in use"),
+            ("call.c.max_concurrency = -; service.db.latency.p50 = '500ms'", Some(Error), "= 150 are in use"),
         ],
     );
 }
@@ -165,7 +165,7 @@ fn threads_are_held_while_their_calls_wait() {
         &base,
         &[
             ("", None, ""),
-            ("service.db.latency.p50 = '1s'", Some(Error), "300 in use"),
+            ("service.db.latency.p50 = '1s'", Some(Error), "= 300 are in use"),
             ("service.db.latency.p50 = '1s'; service.api.replicas = 4", Some(Open), "all instances share"),
             ("service.db.latency.p50 = '1s'; service.api.replicas = 4; limit.t.scope = 'instance'", None, ""),
             (SLOW, Some(Error), "1500 threads"),

@@ -293,8 +293,9 @@ fn the_point_of_no_return_of_a_one_way_brief_is_its_end() {
     let phases = "[phase.canary]\nkind = \"canary\"\n[phase.full]\nkind = \"full\"\n";
     let one_way = format!("[brief]\nreversibility = \"one_way\"\n{phases}");
     assert!(!fires("ROL-02", phases));
+    assert_eq!(says("ROL-02", &one_way), ["phase full is irreversible, but its preparation is not fully stated"]);
     assert_eq!(
-        says("ROL-02", &one_way),
+        says("ROL-02", &format!("{one_way}backup_taken = false\ndry_run = false\n")),
         ["phase full is irreversible, but no backup is taken and it is not rehearsed"]
     );
     assert!(!fires("ROL-02", &format!("{one_way}backup_taken = true\ndry_run = true\n")));

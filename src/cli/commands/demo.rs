@@ -119,7 +119,7 @@ fn list_risks(facts: &Assessment, risks: &[Risk], out: &mut Out) -> io::Result<(
         let lead = risk.lead();
         let label = out.paint(super::check::style(lead.severity), &format!("{} {}", lead.grade().word(), lead.rule.id));
         writeln!(out, "  {label}: {}", clean(&risk.headline(&system)))?;
-        say(4, risk.consequence(&system), out)?;
+        say(4, &risk.consequence(&system), out)?;
         risk.fix.iter().try_for_each(|fix| say(4, &format!("fix: {}", fix.says()), out))?;
     }
     Ok(())

@@ -117,7 +117,7 @@ pub(crate) fn consequence(w: &System<'_>, risk: &Risk) -> String {
 
 /// The same in front of a list of steps, which it does not repeat.
 pub(crate) fn consequence_before(w: &System<'_>, risk: &Risk, steps: &[String]) -> String {
-    let harm = risk.consequence(w);
+    let harm = &risk.consequence(w);
     let harm = harm.strip_suffix(&format!(": {}", steps.join("; "))).unwrap_or(harm);
     let others = risk.elsewhere(w);
     let have = agree(others.len(), "has", "have");

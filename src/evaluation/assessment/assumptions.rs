@@ -38,12 +38,15 @@ pub(crate) fn assumptions(w: &System<'_>) -> Vec<String> {
     if w.calls().any(|call| call.stated_retries().is_some() && !call.retry_on().stated()) {
         all.push("timeouts are retried, for loads and waits".to_owned());
     }
-    let is_repeated =
-        |call: CallView<'_>| *call.stated().per_request() > Some(1.0) && call.stated().operations().is_none();
+    let takes_mix = |call: CallView<'_>| {
+        let is_to_store = call.callee().is_some_and(|to| to.at.kind == "dataset") && w.caches().next().is_none();
+        call.stated().per_request().is_some_and(|calls| calls > 1.0 || calls < 1.0 && is_to_store)
+            && call.stated().operations().is_none()
+    };
     let is_mixed = |x: WorkloadView<'_>| {
         x.stated().mix().is_some() && x.mix_writes().value.is_some_and(|share| share.get() > 0.0 && share.get() < 1.0)
     };
-    if w.calls().any(is_repeated) && w.workloads().any(is_mixed) {
+    if w.calls().any(takes_mix) && w.workloads().any(is_mixed) {
         all.push("the share of writes applies to each call of a request".to_owned());
     }
     let is_unplaced = |d: &DatasetView<'_>| {
@@ -88,6 +91,9 @@ pub(crate) fn assumptions(w: &System<'_>) -> Vec<String> {
     if has_load && w.limits().any(rejects) {
         all.push("a request that finds no free thread by chance is rejected".to_owned());
     }
+    if has_load && w.calls().any(|call| holds_thread_untimed(&call)) {
+        all.push("calls without a stated latency take no time".to_owned());
+    }
     all.extend(w.queues().filter_map(|q| parallel_consumers(&q)).take(NAMED));
     if has_load && w.written().as_filed().r#move.values().any(|own| own.apply_rate.is_some()) {
         let rate = if w.workloads().any(|x| x.stated().rate_avg().is_some()) { "mean" } else { "peak" };
@@ -119,4 +125,14 @@ fn parallel_consumers(q: &QueueView<'_>) -> Option<String> {
     let (active, worker) = (q.throughput()?.active?, q.worker()?);
     let is_assumed = !q.consumers().stated() && worker.stated().replicas().unwrap_or(1) < active.count;
     is_assumed.then(|| format!("{} processes {} messages of {} at a time", worker.id, active.count, q.id))
+}
+
+/// Whether the threads of its caller are counted from a time that lacks the wait for it.
+fn holds_thread_untimed(call: &CallView<'_>) -> bool {
+    let is_counted = |s: ServiceView<'_>| {
+        s.busy_time().is_some() && s.stated().latency().is_none() && call.system().threads_of(s.id).is_some()
+    };
+    call.is_awaited()
+        && call.caller().is_some_and(is_counted)
+        && call.callee().is_some_and(|to| to.busy_time().is_none() && to.stated().latency().is_none())
 }

@@ -29,6 +29,7 @@ pub(crate) fn open_questions(w: &System<'_>, findings: &[Finding], risks: &[Risk
             second_cache(w),
             shortage(w, risks),
             repeated_write(w, risks),
+            other_database(w),
             pause(w),
             webhook(w),
             moving_traffic(w),
@@ -52,7 +53,9 @@ fn is_worth_asking(w: &System<'_>, finding: &Finding, risks: &[Risk]) -> bool {
     };
     let is_in_risk = finding.rule.topic.is_simulated()
         && finding.at.iter().any(|at| risks.iter().any(|risk| risk.concerns(at, |own| own.rule.topic.is_simulated())));
-    finding.certainty() != Certainty::Product && !is_in_risk && !fields.iter().any(is_of_author)
+    // The name of a client settles which failures it retries, but not whether a provider takes a repeat.
+    let is_of_product = finding.certainty() == Certainty::Product && finding.rule.id != "IDM-08";
+    !is_of_product && !is_in_risk && !fields.iter().any(is_of_author)
 }
 
 fn hot_partition(w: &System<'_>, risks: &[Risk]) -> Option<String> {
@@ -148,6 +151,20 @@ fn repeated_write(w: &System<'_>, risks: &[Risk]) -> Option<String> {
     let names = crate::text::listed(rows.iter().map(|row| row.at.name()), 3);
     (!rows.is_empty()).then(|| {
         format!("Are the writes over {names} safe to repeat? Otherwise each retry after a timeout takes effect again")
+    })
+}
+
+/// A move between two databases, whose differences no comparison of rows shows.
+fn other_database(w: &System<'_>) -> Option<String> {
+    let file = w.written().as_filed();
+    file.r#move.values().find_map(|own| {
+        let [from, to] = [&own.from, &own.to].map(|end| file.dataset.get(&end.as_ref()?.id)?.database());
+        let (from, to) = from.zip(to).filter(|(from, to)| from != to && !to.carries_messages())?;
+        Some(format!(
+            "Are the schema and all queries tested on {}? Types, sort order and isolation can differ from {}",
+            to.title(),
+            from.title()
+        ))
     })
 }
 

@@ -33,10 +33,10 @@ impl Risk {
     }
 
     /// The harm with its arithmetic, without a name in front that the headline has already.
-    pub fn consequence(&self, w: &System<'_>) -> &str {
+    pub fn consequence(&self, w: &System<'_>) -> String {
         let (lead, headline) = (self.lead(), self.headline(w));
         if headline == lead.text {
-            return "";
+            return String::new();
         }
         let is_owned = lead.rule.headline.contains("{owner}") && headline != lead.rule.title;
         let name = lead
@@ -44,7 +44,9 @@ impl Risk {
             .first()
             .and_then(name_of)
             .filter(|name| is_owned || headline.split(' ').any(|word| word.trim_matches('`') == name));
-        name.and_then(|name| lead.text.strip_prefix(&format!("{name}: "))).unwrap_or(&lead.text)
+        let start = lead.text.find(": ").filter(|_| lead.is_passing()).map_or(0, |colon| colon + 2);
+        let (phase, text) = lead.text.split_at(start);
+        phase.to_owned() + name.and_then(|name| text.strip_prefix(&format!("{name}: "))).unwrap_or(text)
     }
 
     /// The other entities that the rule of its first finding reports.

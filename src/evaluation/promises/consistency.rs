@@ -161,6 +161,7 @@ fn managed(o: &OperationView<'_>) -> Evidence {
         Some(ReadPath::Follower | ReadPath::Nearest) => {
             return Evidence::Gap("it reads a replica that can lag".to_owned());
         }
+        Some(ReadPath::LeaderLocal) => "it reads from the leader, which has the latest write",
         _ => "it asks its provider for the latest value",
     };
     Evidence::Shown(how.to_owned(), t)

@@ -205,9 +205,10 @@ impl<'a> Judge<'a> {
     fn reporting(&self, rule: &Rule, entities: &[FieldRef], is_proven: bool) -> Vec<(&'a FindingSummary, bool)> {
         let about = |finding: &FindingSummary, exactly: bool| {
             let same = |a: &FieldRef, b: &FieldRef| if exactly { a == b } else { (a.kind, a.id) == (b.kind, b.id) };
-            // A stale read of the same store does not explain requests that fail.
-            let is_unrelated =
-                rule == &crate::evaluation::rules::STOPPED && finding.rule.breaks == [PromiseKind::Consistency];
+            // A stale read of the same store does not explain requests that fail, nor a slow recovery lost writes.
+            let is_unrelated = rule == &crate::evaluation::rules::STOPPED
+                && finding.rule.breaks == [PromiseKind::Consistency]
+                || rule.breaks.contains(&PromiseKind::NoLoss) && finding.rule.breaks == [PromiseKind::Recovery];
             !is_unrelated
                 && finding.grade().is_proven() == is_proven
                 && finding.at.iter().any(|at| entities.iter().any(|own| same(at, own)))

@@ -81,8 +81,11 @@ impl Unchecked {
             ));
         }
         if !partly.is_empty() {
-            let one = |u: &&Self| format!("{} (no {})", u.topic, join(u.needs.iter().copied().take(FIELDS), "or"));
-            sentences.push(format!("Partly checked: {}.", partly.iter().map(one).collect::<Vec<_>>().join(", ")));
+            let one = |u: &&Self| format!("{} ({})", u.topic, join(u.needs.iter().copied().take(FIELDS), "or"));
+            sentences.push(format!(
+                "Partly checked, as some parts lack a value: {}.",
+                partly.iter().map(one).collect::<Vec<_>>().join(", ")
+            ));
         }
         sentences.join(" ")
     }

@@ -5,8 +5,8 @@ use dsbench_core::simulation::engine::model::{Budget, Dependency, NEVER, SECOND,
 use super::build::Design;
 use super::cause::Culprit;
 use super::fault::Fault;
+use crate::model::brief::units::show_ms;
 use crate::model::brief::{Edit, Id, Value};
-use crate::model::brief::{ResourceLimitKind, units::show_ms};
 use crate::model::system::System;
 use crate::text::number::{show_number, significant};
 
@@ -91,7 +91,7 @@ impl Candidates<'_> {
     }
 
     fn threads(&self, service: &str, factor: f64) -> Option<Edit> {
-        let limit = self.w.limits_of(service).find(|l| *l.stated().kind() == Some(ResourceLimitKind::Threads))?;
+        let limit = self.w.threads_of(service)?;
         let count = *limit.stated().limit().as_ref()?.value()?;
         Some(Edit::set(limit.at.field("limit").to_string(), (count as f64 * factor).ceil() as i64))
     }

@@ -177,7 +177,7 @@ impl<'a> QueueView<'a> {
     pub(crate) fn thread_rate(&self) -> Option<Throughput> {
         let (w, worker) = (self.system(), self.worker().filter(ServiceView::only_consumes)?);
         super::backing::only(w.queues().filter(|q| q.worker().is_some_and(|s| s.at == worker.at)))?;
-        let limit = w.limits_of(worker.id).find(|l| l.raw.kind == Some(ResourceLimitKind::Threads))?;
+        let limit = w.threads_of(worker.id)?;
         let all = *limit.raw.limit?.value()? as f64 * limit.copies(&mut Provenance::new())?.most;
         self.rate_of(Bottleneck::Consumers, limit.limit().map(|_| all as u64)).filter(|_| all.is_finite())
     }

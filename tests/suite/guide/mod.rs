@@ -6,5 +6,6 @@ mod parts;
 mod queues;
 mod requests;
 mod review;
+mod sparse;
 mod tasks;
 pub mod walks;

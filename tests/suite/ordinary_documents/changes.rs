@@ -90,3 +90,24 @@ fn the_failover_of_a_new_store_stops_no_request_before_the_switch() {
         assert_has(&text(""), &["must be invisible"]);
     }
 }
+
+#[test]
+fn a_move_to_another_database_asks_about_its_differences() {
+    let cases = [
+        ("mysql", "product = 'cloud_sql'\nengine = 'postgresql'", true, true),
+        ("postgresql", "product = 'mongodb'", true, false),
+        ("postgres", "product = 'patroni'", false, true),
+    ];
+    for (source, target, differs, has_sequences) in cases {
+        let more = format!(
+            "[dataset.next]\n{target}\nadded = 'all'\n[move.rows]\nfrom = 'parcels'\nto = 'next'\n[phase.all]\norder = 1"
+        );
+        let brief = super::brief(&[("postgresql", source), ("rpo = \"0s\"", "removed = 'all'")], &more);
+        assert_eq!(exported(&brief).0.contains("Are the schema and all queries tested on"), differs, "{target}");
+        let sandbox = Sandbox::new();
+        sandbox.write("a.brief.toml", &brief);
+        let plan = sandbox.run(&["plan", "a.brief.toml", "--rollout", "--json"]).out;
+        assert_has(&plan, &["has the last write of parcels"]);
+        assert_eq!(plan.contains("its sequences are above all ids"), has_sequences, "{plan}");
+    }
+}

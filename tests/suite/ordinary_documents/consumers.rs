@@ -107,3 +107,20 @@ fn the_rate_of_a_batched_call_says_whether_it_counts_items() {
         assert_has(&notifier(&[("[call.publish]", &sink)]), &[load]);
     }
 }
+
+#[test]
+fn a_write_of_a_consumer_that_is_not_repeatable_raises_a_question() {
+    for (product, kind) in [("postgresql", "broker_queue"), ("mysql", "broker_log"), ("mariadb", "broker_queue")] {
+        let more = format!(
+            "[service.counter]\n[queue.scans]\non = 'counter'\nkind = '{kind}'\ndelivery = 'at_least_once'\n\
+             [call.send]\nfrom = 'tracker'\nto = 'scans'"
+        );
+        let changes = [
+            ("postgresql", product),
+            ("from = \"tracker\"", "from = 'counter', idempotency.mode = 'none'"),
+            ("rpo = \"0s\"", "rto = '5min'"),
+        ];
+        let text = super::document(&changes, &more);
+        assert_has(&text, &["Does `counter` recognise a message of `scans`", "`parcels` | Writes resume within"]);
+    }
+}

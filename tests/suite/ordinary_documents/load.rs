@@ -202,3 +202,25 @@ fn a_lost_zone_counts_only_the_active_instances() {
         assert_eq!(drawn, instances.min(3) + 1, "{text}");
     }
 }
+
+#[test]
+fn every_call_waits_for_a_store_that_hangs_behind_a_pool() {
+    for pool in [5, 10, 30] {
+        let pooled = format!("attempts = 1, max_concurrency = {pool}");
+        let text = with_threads(30, 5, "waits = true", &[("attempts = 1", &pooled)]);
+        assert_has(
+            &text,
+            &["800 calls/s to `parcels` wait 300 ms each", "calls without a stated latency take no time"],
+        );
+    }
+}
+
+#[test]
+fn traffic_moves_before_the_other_zones_are_overloaded() {
+    for each in [150, 170, 190] {
+        let limiter =
+            format!("[limiter.api]\non = 'tracker'\nkind = 'token_bucket'\nscope = 'instance'\nlimit = '{each}/s'");
+        let text = document(&[], &limiter);
+        assert_has(&text, &["33% of the requests fail until traffic moves; after that, "]);
+    }
+}

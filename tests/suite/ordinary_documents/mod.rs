@@ -9,6 +9,7 @@ mod failover;
 mod fixes;
 mod limits;
 mod load;
+mod lost_quorum;
 mod regions;
 mod replication_fixes;
 

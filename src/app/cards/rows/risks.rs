@@ -19,7 +19,7 @@ fn decision(facts: &Assessment, w: &System<'_>, risk: &Risk, number: usize) -> R
     let fix = risk.fix.as_ref().map(|fix| (plain_sentence(w, &fix.says()), fix.edits.clone()));
     let advice =
         fix.as_ref().filter(|(_, edits)| edits.is_empty()).map_or_else(String::new, |(text, _)| format!(" {text}"));
-    let question = format!("{headline} {}{advice}", plain_sentence(w, risk.consequence(w)));
+    let question = format!("{headline} {}{advice}", plain_sentence(w, &risk.consequence(w)));
     let mut row = Row::new("waiver", &format!("Risk {number}"), question)
         .showing(Some(headline))
         .offers(&[("leave", "The document asks for a decision")]);

@@ -2,7 +2,7 @@
 
 use indexmap::IndexSet;
 
-use crate::evaluation::numbers::outcome::{Event, Lost, Writes};
+use crate::evaluation::numbers::outcome::{Event, Lack, Lost, Writes};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Model, Served, World};
 use crate::model::system::callees::EdgeKind;
@@ -78,7 +78,9 @@ fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
                 (format!("{} can lose the writes that only these machines have", d.id), Some(Harm::Lost(d.at)))
             }
             Lost::All | Lost::Recent => {
-                let may_return = outcome.lost == Lost::All && matches!(struck.event, Event::Places(_));
+                // Without a quorum no replica takes over, so the writes come back with the place.
+                let is_halted = matches!(outcome.writes, Writes::Stop { lack: Lack::Quorum, .. });
+                let may_return = (outcome.lost == Lost::All || is_halted) && matches!(struck.event, Event::Places(_));
                 let (r, is_lag) = (d.replication(), outcome.lost == Lost::Recent && outcome.old_leader_ms == 0.0);
                 let is_p99 = is_lag && r.async_lag_p99().stated() && !matches!(r.async_lag_max().value, Some(Or::A(_)));
                 let unless = match () {

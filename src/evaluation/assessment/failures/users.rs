@@ -65,8 +65,9 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
             .filter(|_| result.requests.is_empty())
             .map(|limit| format!("requests to {} fail", name(&network.parts[limit.part]))),
     );
-    own.is_harmful = !parts.is_empty();
-    if own.is_harmful {
+    let keep_failing = !parts.is_empty();
+    own.is_harmful = keep_failing;
+    if keep_failing {
         own.because = limit.map(|limit| reason(w, result, limit));
         parts.extend(later(w, world, result));
     }
@@ -77,7 +78,11 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
     }
     if let Some(moving) = rerouted(w, world, result) {
         own.because = own.because.or_else(|| one_sided(w, result));
-        parts.push(moving);
+        // The other places are overloaded only once they get that traffic.
+        match parts.first_mut().filter(|_| keep_failing && limit.is_some_and(Limit::is_of_load)) {
+            Some(lasting) => *lasting = format!("{moving}; after that, {lasting}"),
+            None => parts.push(moving),
+        }
     }
     if parts.is_empty() {
         parts.extend(cache_failover(w, result));

@@ -18,6 +18,9 @@ pub(crate) fn stances(w: &System<'_>) -> Vec<(FieldRef, String)> {
 
 fn stated(d: &DatasetView<'_>) -> Option<String> {
     match d.cap_stance()? {
+        CapStance::Cp if stale_reads(d).is_some() => {
+            Some(format!("Writes to {} are meant to stay consistent (CP)", d.id))
+        }
         CapStance::Cp => Some(format!("{} is meant to stay consistent (CP)", d.id)),
         CapStance::Ap => Some(format!("{} is meant to stay available (AP)", d.id)),
         CapStance::PerOperation => None,

@@ -58,7 +58,9 @@ fn as_cache(cache: &CacheView<'_>) -> String {
 fn runs_as(d: &DatasetView<'_>) -> String {
     let (stated, r) = (d.stated(), d.replication());
     let product = stated.product().filter(|product| *product != StoreProduct::Other);
-    let mut replication: Vec<String> = product.iter().map(|product| product.title().to_owned()).collect();
+    let engine = stated.engine().filter(|engine| !d.product_title().contains(engine.title()));
+    let engine = engine.map_or_else(String::new, |engine| format!("{} on ", engine.title()));
+    let mut replication: Vec<String> = product.iter().map(|product| format!("{engine}{}", product.title())).collect();
     replication.extend(replicas(d));
     if r.is_described() {
         let has_scheme = r.scheme().origin == Origin::Stated && !d.is_opaque() && r.n().value > Some(1);

@@ -145,9 +145,7 @@ fn of_finding(w: &System<'_>, finding: &Finding) -> Option<Test> {
 }
 
 fn busy_threads(s: &ServiceView<'_>) -> Option<String> {
-    let mut limits =
-        s.system().limits_of(s.id).filter(|limit| *limit.stated().kind() == Some(ResourceLimitKind::Threads));
-    let limit = limits.next()?;
+    let limit = s.system().threads_of(s.id)?;
     let instances = if *limit.stated().scope() == Some(LimitScope::Instance) { (*s.stated().replicas())? } else { 1 };
     let all = limit.stated().limit().as_ref()?.value()? * instances;
     Some(format!("more than {} of {all} threads busy", (NEARLY * all as f64).floor()))
@@ -251,7 +249,8 @@ fn of_machine(d: &DatasetView<'_>) -> Option<Test> {
             let about = if can_take_longer(d) { "about " } else { "" };
             let pause = outcome.longest_pause(d).map(|ms| format!("{about}{}{exception}", show_ms(ms + search)));
             let limit = pause.or_else(|| d.stated().rto().as_ref().and_then(Or::value).map(ToString::to_string));
-            let ends = limit.map_or_else(|| "writes resume".to_owned(), |limit| format!("errors end within {limit}"));
+            let result = if Model::of(d.system()).is_behind_queue(&d.at) { "writes resume" } else { "errors end" };
+            let ends = limit.map_or_else(|| "writes resume".to_owned(), |limit| format!("{result} within {limit}"));
             let passes = if promises_all { format!("{ends}, and {kept}") } else { ends };
             (format!("force a failover of {id}"), passes, String::new())
         }

@@ -245,7 +245,7 @@ impl<'a> Sums<'a> {
                 (
                     format!(
                         ", which at the mean load uses up to {} of the error budget of {}{writing}",
-                        whole_percent(used),
+                        whole_percent((100.0 * used).ceil() / 100.0),
                         roughly(budget)
                     ),
                     used > 1.0,

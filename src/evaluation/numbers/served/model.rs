@@ -224,6 +224,14 @@ impl Model {
         self.shares(source)[part]
     }
 
+    /// Whether only consumers use a part, so that no request waits for it.
+    pub fn is_behind_queue(&self, at: &FieldRef) -> bool {
+        let Some(part) = self.at.iter().position(|own| own == at) else { return false };
+        !self.is_needed[part]
+            && self.links.iter().any(|link| link.edge.to == part)
+            && self.links.iter().filter(|link| link.edge.to == part).all(|link| self.parts[link.edge.from].batch > 0.0)
+    }
+
     /// The items that one request of a workload writes to a dataset, if calls name that dataset.
     pub fn writes_of(&self, workload: &FieldRef, part: usize) -> Option<f64> {
         let incoming = || self.links.iter().enumerate().filter(|(_, link)| link.edge.to == part);

@@ -167,7 +167,9 @@ fn struck(d: &DatasetView<'_>, world: &World) -> Option<(Event, Outcome)> {
     let (mut outcome, event) = outcomes.rev().max_by_key(|(outcome, _)| stops(outcome))?;
     // A product alone does not say that there are replicas, or where. Only the loss of all its places is certain.
     let is_certain = matches!((&event, &outcome.writes), (Event::Places(_), Writes::Stop { lack: Lack::Replica, .. }));
-    if !d.replication().is_described() && d.replication().n().value > Some(1) && !is_certain {
+    let has_assumed_replicas = !d.replication().is_described() && d.replication().n().value > Some(1);
+    // The store behind a cache has to carry the load if that cache is lost.
+    if has_assumed_replicas && !is_certain && (!d.is_cache() || d.queue().is_some()) {
         let Outcome { inputs, loss_inputs, .. } = outcome;
         return Some((event, Outcome { inputs, loss_inputs, ..Outcome::default() }));
     }

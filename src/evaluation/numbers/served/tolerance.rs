@@ -231,7 +231,18 @@ impl Trial<'_> {
                     .zip(&model.is_needed)
                     .all(|(own, is_needed)| own.is_working() || !is_needed)
         };
-        for limit in result.deciding() {
+        // More threads or instances do not help requests that all wait for a lost part, or retry because of it.
+        let is_lost = |part: usize| result.state.conditions[part].is_silent;
+        let is_symptom = |limit: &Limit| match limit.cause {
+            Cause::Gate { stall: Some(stall), is_moot: true, .. } => {
+                w.network().edges.get(stall.edge).is_some_and(|edge| is_lost(edge.to))
+            }
+            Cause::Capacity { has_retries: true, .. } => {
+                serves_none(limit.part) && (0..parts.len()).any(|part| is_lost(part) && model.is_needed[part])
+            }
+            _ => false,
+        };
+        for limit in result.deciding().into_iter().filter(|limit| !is_symptom(limit)) {
             // A degraded service may fail the requests that need a failed part, and those that it rejects to serve others.
             let helps = limit.is_controlled() && !(limit.is_full_pool() && serves_none(limit.part) || starves(limit));
             let is_expected = world.names(&parts[limit.part]) || limit.is_chance || helps;

@@ -4,7 +4,7 @@ use super::Step;
 use super::cases::{Case, Cases};
 use super::measure::{Measure, PEAK_MS, number};
 use super::row::{Resource, Row, Weight};
-use crate::evaluation::numbers::outcome::{Event, Lost};
+use crate::evaluation::numbers::outcome::{Event, Lost, Writes};
 use crate::evaluation::numbers::prelude::*;
 
 pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<Row> {
@@ -53,8 +53,9 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
                 .shards()
                 .filter(|_| is_machine && d.partitioning().stated().nodes().is_none())
                 .unwrap_or(1) as f64;
+            let is_forced = matches!(struck.outcome.writes, Writes::Stop { .. });
             let mut own = row(
-                "data lost in a failover",
+                if is_forced { "data lost in a forced failover" } else { "data lost in a failover" },
                 ms,
                 format!("{}, the last", case.world.opening()),
                 writes.map(|per_s| per_s * share(case) / shards),

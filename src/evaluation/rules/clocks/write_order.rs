@@ -1,6 +1,7 @@
 //! CLK-01: the order of writes depends on inaccurate clocks.
 
 use super::ordering_clock;
+use crate::evaluation::numbers::served::Model;
 use crate::evaluation::rules::prelude::*;
 
 rule!(
@@ -22,7 +23,9 @@ fn hottest_writes(rule: &Rule, d: &DatasetView<'_>, out: &Out<'_>, t: &mut Prove
         let mut mine = Provenance::new();
         let (Some(rate), Some(writes)) = (mine.num(x.rate_peak()), mine.num(x.mix_writes())) else { continue };
         mine.extend(&share.trace);
-        let rate = rate * writes * p1;
+        let w = d.system();
+        let reaching = w.network().part(&d.at).and_then(|part| Model::of(w).writes_of(&x.at, part));
+        let rate = rate * reaching.unwrap_or(writes) * p1;
         if most.as_ref().is_none_or(|(r, _)| rate > *r) {
             most = Some((rate, mine));
         }

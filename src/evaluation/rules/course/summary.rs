@@ -118,9 +118,15 @@ impl Summary {
             |id: &&Id| timeline.file.get(&format!("phase.{id}.rollback.point_of_no_return")) == Some(true.into());
         let stated = course.phases.iter().find(is_marked).map(|id| (*id, "the brief states so"));
         let before = std::cell::LazyCell::new(|| System::new(&course.states[0]));
+        // A problem that outlasts its store has moved with the data.
+        let moved = |key: &super::FindingSummary| {
+            let at = key.at.first().filter(|at| at.kind == "dataset" && system.dataset(at.name()).is_none())?;
+            let mut ends = timeline.file.r#move.keys().filter_map(|id| timeline.ends_of(*id));
+            ends.find(|(from, _)| at.id == Some(*from)).map(|(_, to)| format!(", and {to} has the same problem"))
+        };
         let today = course.today.iter().map(|(key, phase)| ProblemOfToday {
             key: key.text(),
-            text: problem_words(key, &before),
+            text: problem_words(key, &before) + &moved(key).filter(|_| phase.is_none()).unwrap_or_default(),
             repaired_in: phase.map(|id| id.text()),
         });
         Some(Self {

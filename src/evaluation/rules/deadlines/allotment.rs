@@ -113,11 +113,15 @@ pub(super) fn proposed(w: &System<'_>, c: &CallView<'_>) -> (Span, &'static str)
     }
 }
 
+/// The threads of the caller, on the fewest instances that it can have.
+pub(super) fn threads(w: &System<'_>, c: &CallView<'_>) -> Option<f64> {
+    let limit = w.threads_of(c.caller()?.id)?;
+    Some(*limit.stated().limit().as_ref()?.value()? as f64 * limit.copies(&mut Provenance::new())?.least)
+}
+
 /// The timeout at which the calls to a callee that hangs hold [`HELD_THREADS`], by Little's law.
 pub(in crate::evaluation::rules) fn by_threads(w: &System<'_>, c: &CallView<'_>) -> Option<Span> {
-    let limit = w.limits_of(c.caller()?.id).find(|l| *l.stated().kind() == Some(ResourceLimitKind::Threads))?;
-    let Or::A(threads) = (*limit.stated().limit())? else { return None };
-    let all = threads as f64 * limit.copies(&mut Provenance::new())?.least;
+    let all = threads(w, c)?;
     let attempts = if c.retries() { c.retry().within_budget() } else { 1.0 };
     let ms = 1000.0 * HELD_THREADS * all / (c.admitted().filter(|load| load.proven > 0.0)?.peak * attempts);
     Some(Span::natural(even(ms.min(LONGEST_MS), 0.0))).filter(|_| ms >= LOST_SEGMENT_MS)

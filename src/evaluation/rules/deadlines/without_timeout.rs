@@ -1,5 +1,6 @@
 //! DDL-03: a call has no timeout.
 
+use super::allotment::threads;
 use super::fit::{fewer_attempts, suggested};
 use super::waits;
 use crate::evaluation::rules::prelude::*;
@@ -36,6 +37,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             // Calls that a callee without responses keeps open, by Little's law.
             let rated = w.stated().workload().values().any(|x| x.rate_peak.is_some());
             let effect = match (c.admitted_peak().filter(|rate| *rate > 0.0 && rated), c.stated().to()) {
+                (Some(rate), Some(to)) if threads(w, &c).is_some_and(|all| all < rate * 60.0) => {
+                    format!("; if {} hangs, it can take all threads of its caller within a minute", to.id)
+                }
                 (Some(rate), Some(to)) => {
                     let held = show_short((rate * 60.0).ceil());
                     format!("; if {} hangs for a minute, {held} calls are blocked", to.id)

@@ -1,5 +1,6 @@
 //! FLV-14: a failover takes long enough for users to notice, and uses a part of the error budget.
 
+use crate::evaluation::numbers::served::Model;
 use crate::evaluation::rules::prelude::*;
 
 rule!("FLV-14" "failover-uses-budget" Info Acknowledged Outage, "a failover uses part of the error budget", suppressed_by ["FLV-06", "FLV-12", "FLV-13"], reads ["D01", "D14"], topic NoticedFailover);
@@ -12,7 +13,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let budgets = promised.filter_map(|s| out.figure(rule, "D01", "time", &s.at));
     let budgets = budgets.filter_map(|figure| Some((figure.amount.number()?, figure)));
     let Some((budget, of_budget)) = budgets.min_by(|a, b| a.0.total_cmp(&b.0)) else { return };
-    let failovers: Vec<&Figure> = out.figures_of(rule, "D14", "longest").collect();
+    let failovers: Vec<&Figure> =
+        out.figures_of(rule, "D14", "longest").filter(|own| !Model::of(w).is_behind_queue(&own.at)).collect();
     for failover in failovers {
         let Some(r) = failover.at.id.and_then(|id| w.dataset(&id)).map(|d| d.replication()) else { continue };
         let is_stated = r.scheme().stated() && !r.can(catalogue::Ability::NoInstances);

@@ -74,12 +74,13 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
     });
 }
 
-/// A dataset that a consumer writes for each message, although the brief says that it recognises no duplicate.
+/// A dataset that a consumer writes for each message, although the queue or the call states that a repeat is not safe.
 fn unprotected_store<'a>(q: &QueueView<'a>) -> Option<DatasetView<'a>> {
-    let (w, mode) = (q.system(), q.stated().idempotency().as_ref()?.mode?);
-    let consumer = q.worker().filter(|_| mode == IdempotencyMode::None)?;
+    let (w, mode) = (q.system(), q.stated().idempotency().as_ref().and_then(|own| own.mode));
+    let consumer = q.worker().filter(|_| mode.is_none_or(|mode| mode == IdempotencyMode::None))?;
     let is_unprotected = |c: &CallView<'_>| {
         c.idempotency_mode().value == Some(IdempotencyMode::None)
+            && (mode.is_some() || c.idempotency_mode().origin == Origin::Stated)
             && (c.stated().operations().is_none() || !harmful(c.carried()).is_empty())
     };
     let callees = w.calls_from(consumer.id).filter(is_unprotected).filter_map(|c| c.callee());
@@ -89,6 +90,9 @@ fn unprotected_store<'a>(q: &QueueView<'a>) -> Option<DatasetView<'a>> {
 /// Without operations, the harm of a second write is not known, so this is only a warning.
 fn report_store(rule: &'static Rule, q: &QueueView<'_>, store: &DatasetView<'_>, mut t: Provenance, out: &mut Out<'_>) {
     t.take(q.idempotency_mode());
+    if !q.idempotency_mode().stated() {
+        t.wait_for(q.idempotency_mode().at);
+    }
     if is_left_to_steps(q.system(), &q.at, &t) {
         return;
     }
@@ -104,7 +108,11 @@ fn report_store(rule: &'static Rule, q: &QueueView<'_>, store: &DatasetView<'_>,
             q.id
         );
         let finding =
-            finding.says(text).fields(["idempotency.mode", "delivery"]).condition("the queue delivers at least once");
+            finding.says(text).fields(["idempotency.mode", "delivery"]).condition(if q.idempotency_mode().stated() {
+                "the queue delivers at least once"
+            } else {
+                "nothing recognises the message"
+            });
         if store.ability(catalogue::Ability::UniqueColumns) == Some(false) {
             let merge = store.replication().fact(|fact| fact.deduplicates.as_deref());
             let how =

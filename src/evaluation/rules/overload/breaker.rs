@@ -45,8 +45,10 @@ fn missing(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
         let callee = callee.map_or("the callee", |s| s.id.as_ref());
         let what = if c.stated().outlier_ejection().is_some() {
             "ejects none of its few hosts and has no circuit breaker"
-        } else {
+        } else if c.breaker_kind().stated() {
             "has no circuit breaker"
+        } else {
+            "states no circuit breaker"
         };
         finding
             .says(format!("{} {what}, so requests wait for timeouts while {callee} is down", c.id))

@@ -17,8 +17,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         };
         // DDL-03 reports a call without a timeout.
         let Some(Or::A(timeout)) = *c.stated().timeout() else { continue };
-        let Some(threads) = w.limits_of(caller.id).find(|l| *l.stated().kind() == Some(ResourceLimitKind::Threads))
-        else {
+        let Some(threads) = w.threads_of(caller.id) else {
             continue;
         };
         // A stated slowdown has its own size, and other rules judge it.
@@ -30,8 +29,12 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let world = World { slow: vec![(provider.at, Slowdown::Hang)], ..World::default() };
         let result = served(w, &world);
         let mut full = result.limits.iter().filter(|limit| limit.is_needed && limit.edge.is_none());
-        let is_own =
-            |cause: Cause| matches!(cause, Cause::Gate { gate, is_moot: false, .. } if gate.at.field("") == threads.at);
+        // Free threads are of no use if every request is stated to fail without the provider.
+        let is_vital = *c.stated().critical() == Some(true);
+        let is_own = |cause: Cause| match cause {
+            Cause::Gate { gate, is_moot, .. } => gate.at.field("") == threads.at && !(is_moot && is_vital),
+            _ => false,
+        };
         let Some((limit, after)) =
             full.find_map(|limit| Some((limit, limit.exhausted_after().filter(|_| is_own(limit.cause))?)))
         else {

@@ -50,10 +50,9 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
             edits.push(set(&q.at, "dlq", true));
             words.push("add a dead-letter queue");
         }
-        // With a visibility timeout and no order, other messages pass one that fails.
-        let is_passed = q.stated().visibility().is_some()
-            && *q.stated().kind() == Some(QueueKind::BrokerQueue)
-            && q.stated().ordering().is_none_or(|order| order == QueueOrdering::None);
+        // Without an order, which a visibility timeout suggests, other messages pass one that fails.
+        let is_passed = *q.stated().kind() == Some(QueueKind::BrokerQueue)
+            && q.stated().ordering().map_or(q.stated().visibility().is_some(), |order| order == QueueOrdering::None);
         let harm = if is_passed { "each of them takes consumers until it expires" } else { "one of them can block it" };
         let id = q.id;
         let text = match (endless, parked) {
@@ -61,8 +60,11 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
             (false, _) => format!(
                 "{id} states no dead-letter queue; without one, a message that keeps failing blocks it or is lost"
             ),
-            (true, true) => format!("{id} redelivers failed messages without limit, so {harm}"),
-            (true, false) => {
+            (true, _) if !unlimited && !unparked => {
+                format!("{id} states no limit on the deliveries of failed messages, so {harm}")
+            }
+            (true, _) if !unparked => format!("{id} redelivers failed messages without limit, so {harm}"),
+            (true, _) => {
                 format!("{id} redelivers failed messages without limit and has no dead-letter queue, so {harm}")
             }
         };

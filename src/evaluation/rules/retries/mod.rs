@@ -57,9 +57,19 @@ pub(super) fn repeated(c: &CallView<'_>, t: &mut Provenance) -> Option<String> {
         t.set_threshold("the call changes data, and is repeated after its callee has received it".to_owned());
         return Some("its writes".to_owned());
     }
-    let harmed = harmful(all);
+    let mut harmed = harmful(all);
+    if !harmed.iter().all(|o| is_passed_on_safely(c, o)) {
+        harmed.retain(|o| !is_passed_on_safely(c, o));
+    }
     take_harm(&harmed, c.idempotency_mode().stated(), t);
     (!harmed.is_empty()).then(|| list(&harmed))
+}
+
+/// Whether the callee makes a write only by calls that are stated to be idempotent by nature.
+fn is_passed_on_safely(c: &CallView<'_>, o: &OperationView<'_>) -> bool {
+    let onward = c.callee().into_iter().flat_map(|callee| c.system().calls_from(callee.id));
+    let mut writing = onward.filter(|own| own.callee().is_some_and(|to| to.at == o.dataset.at)).peekable();
+    writing.peek().is_some() && writing.all(|own| own.idempotency_mode().value == Some(IdempotencyMode::Natural))
 }
 
 /// At most three names.

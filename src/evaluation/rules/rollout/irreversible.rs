@@ -58,9 +58,14 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 finding = finding.because(d.at.field("backup.kind"));
                 edits.push(set(&d.at, "backup.kind", "pitr"));
             }
+            let harm = if finding.grade().is_proven() {
+                lacks.join(" and ")
+            } else {
+                "its preparation is not fully stated".to_owned()
+            };
             finding = finding
                 .condition(lacks.join(" or "))
-                .says(format!("phase {} is irreversible, but {}", p.id, lacks.join(" and ")))
+                .says(format!("phase {} is irreversible, but {harm}", p.id))
                 .fix(2, "take a backup, test a restore, and rehearse on a copy", edits);
             if marked(p) && !one_way {
                 finding = finding.set(

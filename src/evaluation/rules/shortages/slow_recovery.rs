@@ -37,11 +37,17 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             };
             let has_no_follower =
                 w.dataset(row.name()).and_then(|d| d.replication().scheme().value).is_some_and(Scheme::is_multi_writer);
+            let can_be_delayed = w
+                .dataset(row.name())
+                .is_some_and(|d| !d.is_opaque() && !d.replication().scheme().value.is_some_and(Scheme::is_consensus));
             let finding = finding.advise(match () {
                 () if row.subject == Subject::Restore && has_no_follower => {
                     "keep snapshots on the nodes, or restore only the affected data"
                 }
-                () if row.subject == Subject::Restore => "keep a delayed replica, or restore only the affected data",
+                () if row.subject == Subject::Restore && can_be_delayed => {
+                    "keep a delayed replica, or restore only the affected data"
+                }
+                () if row.subject == Subject::Restore => "prepare a way to restore only the affected data",
                 () if is_restore => "keep a replica that this failure leaves, so that it needs no restore",
                 () if row.steps.contains(&Step::ScalingUp) => "keep enough instances running for the load",
                 () => "shorten the longest step",

@@ -48,8 +48,8 @@ enum Outcome {
     Uncovers,
     /// The finding stays, and nothing gets worse.
     Remains,
-    /// The edits cannot be applied, or cause an error.
-    Harms,
+    /// The edits cannot be applied, or cause an error of this rule.
+    Harms(Option<&'static Rule>),
 }
 
 /// The errors that fixes of a rule cause.
@@ -103,7 +103,7 @@ impl<'a> Trial<'a> {
             let after = changed.errors_and(finding.rule, with_promises);
             (self.judge(finding, edits, &after, evidence(&changed.system).is_pending), changed.into_figures())
         });
-        tried.unwrap_or((Outcome::Harms, Vec::new()))
+        tried.unwrap_or((Outcome::Harms(None), Vec::new()))
     }
 
     /// `is_pending` says that a simulation of the changed brief has not run.
@@ -113,8 +113,8 @@ impl<'a> Trial<'a> {
             // Arithmetic alone would bring back the errors that the simulation has refuted.
             after.to_mut().open.retain(|k| !k.rule.topic.is_simulated() || k.id() == finding.id());
         }
-        if !new_errors(self.before, &after, finding.rule, edits).is_empty() {
-            Outcome::Harms
+        if let Some(error) = new_errors(self.before, &after, finding.rule, edits).first() {
+            Outcome::Harms(Some(error.rule))
         } else if after
             .open
             .iter()
@@ -163,7 +163,7 @@ impl<'a> Trial<'a> {
     }
 
     fn usable(most: usize, finding: &Finding, outcome: &dyn Fn(&[Edit]) -> Outcome) -> Vec<Fix> {
-        let (mut working, mut advice) = (Vec::new(), Vec::new());
+        let (mut working, mut advice, mut blocked) = (Vec::new(), Vec::new(), None);
         for fix in &finding.fixes {
             if working.len() == most {
                 break;
@@ -193,10 +193,19 @@ impl<'a> Trial<'a> {
                     let text = format!("{}; this alone is not enough", fix.text);
                     advice.push(Fix { text, edits: Vec::new(), ..fix.clone() });
                 }
-                Outcome::Harms => {}
+                Outcome::Harms(rule) if fix.touches != Touches::Promise => blocked = blocked.or(rule.zip(Some(fix))),
+                Outcome::Harms(_) => {}
             }
         }
+        let are_all_tried = working.len() < most;
         working.extend(advice);
+        // Giving up a requirement must not look like the only way.
+        if let Some((rule, fix)) = blocked.filter(|_| are_all_tried)
+            && working.iter().all(|own| own.touches == Touches::Promise)
+        {
+            let text = format!("{}; this needs a second change, or else {}", fix.text, rule.title);
+            working.push(Fix { text, edits: Vec::new(), ..fix.clone() });
+        }
         working.order_by_key(|fix| fix.touches == Touches::Promise);
         working
     }

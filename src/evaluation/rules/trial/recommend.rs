@@ -59,7 +59,7 @@ impl<'a> Recommender<'a> {
         let key = FindingSummary::of(finding);
         let outcome = |edits: &[Edit]| {
             let judged = |after: Arc<After>| self.trial.judge(&key, edits, &after.findings, after.is_pending);
-            self.after(&key, edits).map_or(Outcome::Harms, judged)
+            self.after(&key, edits).map_or(Outcome::Harms(None), judged)
         };
         let first = |most| Trial::usable(most, finding, &outcome).into_iter().next();
         // A later repair can be better than one that breaks another promise.

@@ -67,12 +67,29 @@ impl StoreProduct {
         self.records().chain(general).map(|record| &record.rows[..]).find(|rows| !rows.is_empty()).unwrap_or_default()
     }
 
+    /// The usual one of its names.
+    fn usual(self) -> Self {
+        match self {
+            Self::Postgres => Self::Postgresql,
+            Self::Mongo => Self::Mongodb,
+            _ => self,
+        }
+    }
+
     /// Whether it offers several databases, and this one among them.
     pub(crate) fn can_run(self, engine: Self) -> bool {
         self.engine().is_none_or(Self::is_hosted)
             && self.is_hosted()
             && !engine.is_hosted()
             && engine.kind() == self.kind()
+    }
+}
+
+impl crate::model::brief::Dataset {
+    /// The database itself, without its host; `None` where a host offers several and none is stated.
+    pub(crate) fn database(&self) -> Option<StoreProduct> {
+        let last = std::iter::successors(self.engine.or(self.product), |product| product.engine()).last()?;
+        (!last.is_hosted() && last != StoreProduct::Other).then(|| last.usual())
     }
 }
 
@@ -105,12 +122,7 @@ pub(crate) fn named_in(text: &str) -> Option<(StoreProduct, Option<StoreProduct>
     let runs = (1..=3).rev().flat_map(|length| words.windows(length)).map(<[&str]>::concat);
     let found =
         runs.filter_map(|name| by_name(&name).or_else(|| by_name(name.trim_end_matches(|c: char| c.is_ascii_digit()))));
-    let usual = |own| match own {
-        StoreProduct::Postgres => StoreProduct::Postgresql,
-        StoreProduct::Mongo => StoreProduct::Mongodb,
-        _ => own,
-    };
-    let found: Vec<StoreProduct> = found.filter(|own| *own != StoreProduct::Other).map(usual).collect();
+    let found: Vec<StoreProduct> = found.filter(|own| *own != StoreProduct::Other).map(StoreProduct::usual).collect();
     let product = *found.iter().min_by_key(|own| (!own.is_hosted(), own.engine().is_none()))?;
     Some((product, found.into_iter().find(|engine| product.can_run(*engine))))
 }

@@ -195,7 +195,12 @@ impl Walk<'_> {
         if passed < 1.0 && (self.unlimited.is_none() || callee.stall.share > 0.0) {
             callee.flaky = either(callee.flaky, 1.0 - passed);
             callee.stall.share *= passed;
-            callee.add_stall(Stall { share: queued, ms: f64::INFINITY, edge, ..Stall::default() }, false);
+            if callee.stall.share > 0.0 && callee.stall.ms.is_infinite() {
+                // A call waits either for the pool or for the callee, so the shares are not independent.
+                callee.stall.share += queued;
+            } else {
+                callee.add_stall(Stall { share: queued, ms: f64::INFINITY, edge, ..Stall::default() }, false);
+            }
         }
         let called = self.call(&link.policy, to, callee, traffic.per_s);
         self.note_timeouts(from, Some(edge), &link.policy, &called, callee);
