@@ -4,6 +4,7 @@
 #![allow(clippy::print_stdout, reason = "the table is what a benchmark is for")]
 
 mod editor;
+mod service;
 
 use std::path::Path;
 use std::process::Command;
@@ -54,6 +55,7 @@ fn large(name: &str, command: &[&str], mark: &str) -> Result<()> {
 fn main() -> Result<()> {
     small(&["verify"], "20 ms, 300 ms")?;
     small(&["check"], "2 s, with the fixes")?;
+    service::run()?;
     editor::run()?;
     let brief = format!("{ROOT}/benches/flows/stock.brief.toml");
     for (name, cores) in [("one core", "0"), ("two cores", "0,1")] {
