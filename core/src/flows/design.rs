@@ -42,9 +42,20 @@ pub struct Store {
     pub levels: Vec<(Level, Level)>,
     pub lacks: Vec<Feature>,
     pub stale_reads: StaleReads,
+    /// Whether an update or delete must give the primary key.
+    pub writes_by_key: bool,
     pub evicts: bool,
     /// Whether a failover can lose commits.
     pub is_asynchronous: bool,
+    /// Whether that failover is the restart of its only instance.
+    pub restarts: bool,
+}
+
+impl Store {
+    /// "db fails over".
+    pub fn failover(&self) -> String {
+        format!("{} {}", self.name, if self.restarts { "restarts" } else { "fails over" })
+    }
 }
 
 /// The concurrency control of a store.
@@ -77,6 +88,7 @@ pub enum Feature {
     UniqueColumns,
     ConditionalWrites,
     RowLocks,
+    AdvisoryLocks,
 }
 
 /// The reads outside transactions that can lag, although they do not name the replica.
@@ -86,6 +98,8 @@ pub enum StaleReads {
     None,
     /// Those that do not give the primary key.
     Searches,
+    /// Those that choose rows by other columns than the first of the primary key.
+    Indexes,
     All,
 }
 

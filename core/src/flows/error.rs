@@ -42,7 +42,7 @@ impl Position {
     }
 
     pub(crate) fn not_modelled(self, construct: &str) -> Error {
-        let repair = "remove it, or use the SQL that `dsbench reference flows` lists";
+        let repair = "`dsbench reference flows` lists the SQL that is";
         self.error(format!("{construct} is not modelled"), repair)
     }
 
@@ -56,4 +56,16 @@ impl Position {
         };
         self.error(format!("unknown {kind} `{name}`"), repair)
     }
+}
+
+/// The error for a character that a word processor, chat or web page puts in place of one of SQL.
+pub(crate) fn pasted_character(letter: char, at: Position) -> Option<Error> {
+    let (name, repair) = match letter {
+        '‘' | '’' | '‚' => ("a smart quote", "type `'` instead"),
+        '“' | '”' | '„' => ("a smart quote", "type `\"` instead"),
+        '\u{a0}' | '\u{202f}' => ("a no-break space", "type a plain space instead"),
+        '\u{200b}' => ("a zero-width space", "delete it"),
+        _ => return None,
+    };
+    Some(at.error(format!("this is {name} (U+{:04X})", u32::from(letter)), repair))
 }

@@ -9,6 +9,7 @@ pub(crate) const VARIABLES: usize = u128::BITS as usize;
 pub(crate) const TABLES: usize = u128::BITS as usize;
 pub(crate) const TOKENS_OF_STATEMENT: usize = 5_000;
 pub(crate) const DEPTH_OF_EXPRESSION: usize = 100;
+pub(crate) const SCHEMA_MEGABYTES: usize = 4;
 pub(crate) const ATTEMPTS: u64 = 100;
 pub(crate) const INITIAL_ROWS: usize = 100;
 /// Beyond the initial rows of a table.
@@ -36,6 +37,8 @@ pub enum Limit {
     Branches,
     RowsRead,
     NotReplayed,
+    /// "the trigger audit on db.orders".
+    Routine(String),
 }
 
 impl fmt::Display for Limit {
@@ -46,6 +49,9 @@ impl fmt::Display for Limit {
             Self::Memory => write!(f, "the memory limit is reached; {REDUCE}"),
             Self::NotReplayed => {
                 f.write_str("a violation was found, but its steps could not be replayed; report this brief as a bug")
+            }
+            Self::Routine(title) => {
+                write!(f, "{title} is not modelled; move what it does from `tables` into the steps")
             }
             Self::Cancelled => f.write_str("the search was cancelled"),
             Self::Rows(table) => {

@@ -1,8 +1,11 @@
 //! A compiled design: the instructions of its flows and the conditions of its invariants.
 
+use std::sync::Arc;
+
+use super::compile::{Database, Reached};
 use super::design::{Channel, Design, Level};
-use super::error::Position;
-use super::sql::{Expr, Owner, Statement, Table, TableId, TableSet, Variable};
+use super::error::{Error, Position};
+use super::sql::{Expr, ForeignKey, Node, Owner, Statement, Table, TableId, TableSet, Variable};
 use super::texts::Texts;
 use super::value::Value;
 
@@ -10,12 +13,22 @@ pub struct Program {
     pub design: Design,
     pub steps: Vec<Step>,
     pub(crate) tables: Vec<Table>,
+    pub(crate) databases: Vec<Arc<Database>>,
+    pub(crate) reached: Vec<Reached>,
+    pub(crate) foreign_keys: Vec<ForeignKey>,
+    /// Whether anything takes the row lock that only a change of the key disturbs.
+    pub(crate) shares_keys: bool,
+    /// The tables in which a run cannot tell a row that was locked for a while from one that was locked for an instant.
+    pub(crate) locked_by_key: TableSet,
+    pub(crate) opaque: Vec<Opaque>,
+    /// The step and operator of each guard.
+    pub(crate) guards: Vec<(StepId, super::sql::Comparison)>,
     pub(crate) flows: Vec<Flow>,
     pub(crate) invariants: Vec<Condition>,
     pub(crate) subscriptions: Vec<Channel>,
     pub(crate) times: Times,
     /// The columns of whole seconds that a step tests for equality.
-    pub(crate) coarse_times: Vec<super::sql::Node>,
+    pub(crate) coarse_times: Vec<Node>,
     pub(crate) texts: Texts,
     /// Whether any uuid or token can come up.
     pub(crate) generates: bool,
@@ -30,15 +43,21 @@ impl std::fmt::Debug for Program {
 }
 
 impl Program {
-    /// `db.seats(id, guest)` for each table that a condition can read.
+    /// `db.seats(id, guest)` for each table that a condition can read; those that no step uses come last.
     pub fn table_heads(&self) -> impl Iterator<Item = String> {
-        self.tables.iter().filter(|table| !matches!(table.owner, Owner::Queue(_))).map(|table| {
-            format!(
-                "{}({})",
-                table.title(),
-                table.named_columns().map(|column| column.name.as_str()).collect::<Vec<_>>().join(", ")
-            )
-        })
+        let head = |title: String, columns: Vec<&str>| format!("{title}({})", columns.join(", "));
+        let compiled = self.tables.iter().filter(|table| !matches!(table.owner, Owner::Queue(_)));
+        let compiled =
+            compiled.map(|table| head(table.title(), table.named_columns().map(|column| &*column.name).collect()));
+        let defined = self.databases.iter().flat_map(|own| {
+            own.schema.existing().map(move |(place, table)| {
+                head(
+                    format!("{}.{}", own.part, own.schema.title(place)),
+                    table.columns.iter().map(|column| &*column.name.key).collect(),
+                )
+            })
+        });
+        compiled.chain(defined).collect::<indexmap::IndexSet<_>>().into_iter()
     }
 
     pub(crate) fn tables_in(&self, set: TableSet) -> impl Iterator<Item = (TableId, &Table)> {
@@ -57,6 +76,14 @@ impl Program {
         let all = (0..self.tables.len()).filter_map(|table| Some((table, self.store_of(table)?)));
         all.filter(|&(_, store)| self.design.stores[store].tables.is_none())
     }
+}
+
+/// The reason for which a value is not modelled.
+#[derive(Debug)]
+pub(crate) struct Opaque {
+    pub error: Error,
+    /// Whether a unique index can take it as different from all others: it is a default, or left out of the first rows.
+    pub is_distinct: bool,
 }
 
 pub type StepId = usize;
@@ -99,6 +126,19 @@ pub(crate) struct Flow {
     pub with: Vec<(Variable, Vec<Value>)>,
     pub code: Vec<Instruction>,
     pub access: Access,
+    /// Texts such as `{guest}`, each with the variable that it spells.
+    pub quoted_variables: Vec<(String, String)>,
+}
+
+impl Flow {
+    /// The tables that it writes, with that of its replies.
+    pub fn changes(&self) -> TableSet {
+        self.access.writes | if let Trigger::Request { replies } = self.trigger { 1 << replies } else { 0 }
+    }
+
+    pub fn statements(&self) -> impl Iterator<Item = &SqlStep> {
+        self.code.iter().filter_map(|own| if let Op::Sql(step) = &own.op { Some(&**step) } else { None })
+    }
 }
 
 /// The tables, locks and flows that a flow or condition uses.
@@ -110,6 +150,8 @@ pub(crate) struct Access {
     /// The tables in which it can make other runs wait or fail.
     pub blocks: TableSet,
     pub locks: Vec<usize>,
+    /// The stores in which it takes advisory locks.
+    pub advisory: Vec<usize>,
     pub calls: Vec<usize>,
 }
 
@@ -150,6 +192,13 @@ pub(crate) enum Op {
         store: usize,
         level: Level,
     },
+    /// Binds the time at which a transaction on this store begins, if the transaction reads it.
+    StartTime {
+        store: usize,
+        clock: Option<Node>,
+        /// Whether it shares its step with the statement behind it.
+        is_with_statement: bool,
+    },
     /// With its store.
     Commit(usize),
     Lock {
@@ -185,9 +234,23 @@ pub(crate) struct SqlStep {
     pub store: Option<usize>,
     pub is_stale: bool,
     pub statement: Statement,
+    /// That of the transaction around it.
+    pub level: Option<Level>,
+    pub commit: LoneCommit,
+    /// Whether a later commit could see its test of the clock fail.
+    pub depends_on_moment: bool,
     pub text: super::syntax::Piece,
     /// The number of variables of the loop that takes the rows.
     pub feeds: Option<usize>,
+}
+
+/// How a write outside a transaction commits.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LoneCommit {
+    Atomic,
+    /// In a second step, which no other run can tell from the first.
+    Unnoticed,
+    Apart,
 }
 
 /// The columns of a table of keys.
@@ -243,13 +306,19 @@ pub(crate) struct FinalRows {
 pub(crate) struct Condition {
     pub test: Test,
     pub reads: TableSet,
+    /// Those that it names.
+    pub columns: Vec<Node>,
+    /// Those that bear on it.
+    pub guards: Vec<usize>,
+    /// The guards that are its own comparisons.
+    pub bounds: Vec<usize>,
     /// Texts that it compares with and that cannot occur there, each with the nearest that can.
     pub impossible_texts: Vec<(String, Option<String>)>,
 }
 
 #[derive(Debug, Default)]
 pub(crate) struct Times {
-    /// Whether any time or deadline can come up.
+    /// Whether a deadline can come up, or a time that is compared.
     pub are_used: bool,
     pub classes: Vec<TimeClass>,
     /// For each node.

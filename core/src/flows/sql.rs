@@ -1,6 +1,8 @@
 //! Tables, expressions and statements with all names resolved.
 
 use std::cmp::Ordering;
+use std::ops::Range;
+use std::sync::Arc;
 
 use super::value::{Row, Type, Value};
 
@@ -28,11 +30,12 @@ pub(crate) struct Table {
     pub owner: Owner,
     pub part: String,
     pub name: String,
+    /// It stands for which rows the table has.
+    pub node: Node,
     pub columns: Vec<Column>,
     /// The primary key comes first.
     pub indexes: Vec<Index>,
-    /// Conditions on the row in slot 0.
-    pub checks: Vec<Expr>,
+    pub checks: Vec<Check>,
     /// The column that counts, and the index of its counter in a state.
     pub serial: Option<(usize, usize)>,
 }
@@ -51,6 +54,35 @@ impl Table {
         self.columns.iter().filter(|column| !column.name.is_empty())
     }
 
+    /// The columns that a counterexample shows: of a wide table only its key, and those that bear on the result.
+    pub fn shown_columns(&self) -> impl Iterator<Item = usize> {
+        const WIDE: usize = 8;
+        let count = self.named_columns().count();
+        (0..count).filter(move |column| {
+            count < WIDE
+                || !matches!(self.owner, Owner::Store(_))
+                || self.columns[*column].is_tested
+                || self.columns[*column].is_final
+                || self.key().columns.contains(column)
+        })
+    }
+
+    /// Whether a foreign key could point to a column, so that PostgreSQL changes it only under its strongest lock.
+    pub fn is_in_key(&self, column: usize) -> bool {
+        let is_plain = |index: &&Index| {
+            index.only.is_none() && index.columns.iter().all(|&own| !self.columns[own].name.is_empty())
+        };
+        self.indexes.iter().filter(is_plain).any(|index| index.is_unique && index.columns.contains(&column))
+    }
+
+    /// Whether the restrictions give one value of its primary key.
+    pub fn is_one_row(&self, restrictions: &[Restriction]) -> bool {
+        let gives = |part: &Restriction, column| {
+            part.column == column && part.comparison == Comparison::Equal && part.values.len() == 1
+        };
+        self.key().columns.iter().all(|&column| restrictions.iter().any(|part| gives(part, column)))
+    }
+
     pub fn key(&self) -> &Index {
         &self.indexes[0]
     }
@@ -58,19 +90,74 @@ impl Table {
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Column {
-    /// Empty for the deadline at the end of a key or effect.
+    /// Empty for those at the end: a deadline, the expression of an index, or the id of a row without a key.
     pub name: String,
     /// Without one, values keep their type.
     pub kind: Option<Type>,
     pub node: Node,
     pub is_required: bool,
     pub longest: Option<usize>,
-    pub default: Option<Expr>,
+    /// An expression on the row in slot 0.
+    pub generated: Option<Expr>,
+    /// It replaces each value of a type that is not modelled.
+    pub opaque: Option<Value>,
+    /// Whether a step or condition compares its values, or calculates with them.
+    pub is_tested: bool,
+    /// Whether an invariant notices any change of it.
+    pub is_final: bool,
+}
+
+#[derive(Debug)]
+pub(crate) struct Check {
+    /// On the row in slot 0.
+    pub holds: Expr,
+    /// An opaque result passes unless a step has changed one of these columns.
+    pub tested: Vec<usize>,
+}
+
+impl Check {
+    pub fn of_type(holds: Expr) -> Self {
+        Self { holds, tested: Vec::new() }
+    }
+}
+
+#[derive(Debug)]
+pub(crate) struct ForeignKey {
+    pub child: TableId,
+    pub columns: Vec<usize>,
+    pub parent: TableId,
+    pub referenced: Vec<usize>,
+    pub on_delete: ReferentialAction,
+    pub on_update: ReferentialAction,
+    pub is_deferred: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ReferentialAction {
+    NoAction,
+    Restrict,
+    Cascade,
+    SetNull,
+    SetDefault,
+}
+
+impl ReferentialAction {
+    pub const ALL: [Self; 5] = [Self::NoAction, Self::Restrict, Self::Cascade, Self::SetNull, Self::SetDefault];
+
+    pub fn words(self) -> &'static str {
+        ["no action", "restrict", "cascade", "set null", "set default"][self as usize]
+    }
+
+    pub fn writes(self) -> bool {
+        !matches!(self, Self::NoAction | Self::Restrict)
+    }
 }
 
 #[derive(Debug)]
 pub(crate) struct Index {
     pub columns: Vec<usize>,
+    /// The columns that its expressions and its condition name.
+    pub inputs: Vec<usize>,
     pub is_unique: bool,
     /// The condition of a partial index, on the row in slot 0.
     pub only: Option<Expr>,
@@ -78,7 +165,7 @@ pub(crate) struct Index {
 
 impl Index {
     pub fn unique(columns: Vec<usize>) -> Self {
-        Self { columns, is_unique: true, only: None }
+        Self { columns, inputs: Vec::new(), is_unique: true, only: None }
     }
 
     pub fn of(&self, row: &[Value]) -> Row {
@@ -132,6 +219,8 @@ pub(crate) enum Operator {
     Add,
     Subtract,
     Multiply,
+    /// With the result if there is a remainder.
+    Divide(Value),
     Remainder,
 }
 
@@ -150,6 +239,16 @@ pub(crate) enum Function {
     In,
     /// Pairs of a condition and a result, and then the result otherwise.
     Case,
+    /// The place of the first argument among the others, and the argument at such a place.
+    Rank,
+    Label,
+    /// An array is its text, such as `{1,2}`.
+    Array,
+    InArray,
+    Lower,
+    Upper,
+    Length,
+    Abs,
 }
 
 #[derive(Debug, Clone)]
@@ -171,6 +270,8 @@ pub(crate) enum Expr {
     Not(Box<Expr>),
     Cast(Box<Expr>, Type),
     Binary(Operator, Box<[Expr; 2]>),
+    /// A comparison whose results the search records, with its number.
+    Guard(usize, Comparison, Box<[Expr; 2]>),
     Apply(Function, Vec<Expr>),
     Scalar(Box<Query>),
     Exists(Box<Query>),
@@ -189,7 +290,7 @@ impl Expr {
         match self {
             Self::Constant(_) | Self::Variable(_) | Self::Now(_) => true,
             Self::Shift { time: inner, .. } | Self::Not(inner) | Self::Cast(inner, _) => inner.is_fixed(),
-            Self::Binary(_, sides) => sides.iter().all(Self::is_fixed),
+            Self::Binary(_, sides) | Self::Guard(.., sides) => sides.iter().all(Self::is_fixed),
             Self::Apply(_, all) => all.iter().all(Self::is_fixed),
             Self::Column { .. } | Self::Uuid | Self::Scalar(_) | Self::Exists(_) | Self::InQuery(..) => false,
         }
@@ -205,6 +306,7 @@ pub(crate) struct Query {
     pub is_distinct: bool,
     pub order: Vec<SortKey>,
     pub limit: Option<Expr>,
+    pub offset: Option<Expr>,
 }
 
 #[derive(Debug, Clone)]
@@ -215,12 +317,23 @@ pub(crate) struct Join {
     pub is_left: bool,
 }
 
+impl Join {
+    pub fn new(relation: Relation, slot: usize) -> Self {
+        Self { relation, slot, on: None, is_left: false }
+    }
+}
+
 #[derive(Debug, Clone)]
 pub(crate) enum Relation {
     Table(TableId),
-    /// The rows that a scan of the statement has locked.
-    Locked(usize),
-    Derived(Box<Query>),
+    /// The rows that a stage of the statement has locked or returned.
+    Stage(usize),
+    /// The same for the scan of a join.
+    Joined(usize, Vec<Part>),
+    /// The rows of each query in turn.
+    Derived(Arc<[Query]>),
+    /// The elements of some arrays, side by side.
+    Unnest(Vec<Expr>),
 }
 
 #[derive(Debug, Clone)]
@@ -243,6 +356,7 @@ pub(crate) struct Aggregate {
 pub(crate) enum Fold {
     Count,
     Sum,
+    Array,
     Extreme(Ordering),
 }
 
@@ -270,23 +384,68 @@ pub(crate) enum IfLocked {
     Fail,
 }
 
-/// A pass over one table that locks the matching rows.
+/// The row locks of PostgreSQL, the weakest first. InnoDB and advisory locks have only `Share` and `Update`.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum LockMode {
+    KeyShare,
+    Share,
+    NoKeyUpdate,
+    #[default]
+    Update,
+}
+
+impl LockMode {
+    pub const ALL: [Self; 4] = [Self::KeyShare, Self::Share, Self::NoKeyUpdate, Self::Update];
+
+    pub fn conflicts_with(self, other: Self) -> bool {
+        match self.max(other) {
+            Self::Update => true,
+            Self::NoKeyUpdate => self.min(other) != Self::KeyShare,
+            Self::Share | Self::KeyShare => false,
+        }
+    }
+}
+
+/// The columns of one relation in the rows of a scan.
+#[derive(Debug, Clone)]
+pub(crate) struct Part {
+    pub slot: usize,
+    pub columns: Range<usize>,
+    pub locks: Option<TableId>,
+    /// The condition of its left join.
+    pub left_on: Option<Expr>,
+}
+
+/// A pass over a table or join that locks the matching rows.
 #[derive(Debug)]
 pub(crate) struct Scan {
+    /// The first that it locks.
     pub table: TableId,
     pub slot: usize,
+    pub parts: Vec<Part>,
+    pub join: Option<Box<Query>>,
     pub filter: Option<Expr>,
     pub restrictions: Vec<Restriction>,
     pub order: Vec<SortKey>,
     pub limit: Option<Expr>,
-    pub is_exclusive: bool,
+    pub mode: LockMode,
+    /// The assignments of an update that need [`LockMode::Update`] if they change their column.
+    pub new_keys: Assignments,
     pub if_locked: IfLocked,
 }
 
 #[derive(Debug)]
+pub(crate) enum Stage {
+    Scan(Scan),
+    /// One within a `with`.
+    Write(Write),
+}
+
+#[derive(Debug)]
 pub(crate) struct Statement {
-    /// They run first, in order. An update or delete acts on the rows of the last one.
-    pub scans: Vec<Scan>,
+    /// They run in order, and none sees the writes of another.
+    pub stages: Vec<Stage>,
+    pub stages_before_action: usize,
     /// Each table that it reads, for the conflicts of serializable transactions.
     pub reads: Vec<(TableId, Vec<Restriction>)>,
     /// Whether it reads any table without a lock.
@@ -295,8 +454,28 @@ pub(crate) struct Statement {
 }
 
 impl Statement {
+    pub const CHECK_DEFERRED: Self = Self {
+        stages: Vec::new(),
+        stages_before_action: 0,
+        reads: Vec::new(),
+        has_plain_reads: false,
+        action: Action::CheckDeferred,
+    };
+
     pub fn is_plain_read(&self) -> bool {
-        self.scans.is_empty() && matches!(self.action, Action::Select(_))
+        self.stages.is_empty() && matches!(self.action, Action::Select(_))
+    }
+
+    pub fn scans(&self) -> impl Iterator<Item = &Scan> {
+        self.stages.iter().filter_map(|stage| if let Stage::Scan(scan) = stage { Some(scan) } else { None })
+    }
+
+    /// That of its action comes first.
+    pub fn writes(&self) -> impl Iterator<Item = &Write> {
+        let own = if let Action::Write(write) = &self.action { Some(write) } else { None };
+        own.into_iter().chain(
+            self.stages.iter().filter_map(|stage| if let Stage::Write(write) = stage { Some(write) } else { None }),
+        )
     }
 }
 
@@ -304,6 +483,27 @@ impl Statement {
 pub(crate) enum Action {
     Select(Query),
     Write(Write),
+    Advisory(Advisory),
+    /// With its name.
+    Savepoint(SavepointCommand, Value),
+    /// The first part of a commit.
+    CheckDeferred,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum SavepointCommand {
+    Set,
+    Release,
+    RollBack,
+}
+
+#[derive(Debug)]
+pub(crate) struct Advisory {
+    pub key: Vec<Expr>,
+    pub mode: LockMode,
+    /// `None` releases the lock.
+    pub if_locked: Option<IfLocked>,
+    pub is_of_session: bool,
 }
 
 /// Its expressions find the row in slot 0, and the proposed row of an upsert in slot 1.
@@ -311,7 +511,31 @@ pub(crate) enum Action {
 pub(crate) struct Write {
     pub table: TableId,
     pub kind: WriteKind,
+    /// For an update or delete, the stage that has locked its rows.
+    pub scan: Option<usize>,
     pub returning: Option<Vec<Expr>>,
+}
+
+impl Write {
+    pub fn assignments(&self) -> &[(usize, Expr)] {
+        match &self.kind {
+            WriteKind::Update(set) | WriteKind::Insert { on_conflict: Some(OnConflict { set, .. }), .. } => set,
+            _ => &[],
+        }
+    }
+
+    pub fn sets_any(&self, columns: &[usize]) -> bool {
+        matches!(self.kind, WriteKind::Insert { .. })
+            || self.assignments().iter().any(|(column, _)| columns.contains(column))
+    }
+
+    pub fn verb(&self) -> &'static str {
+        match self.kind {
+            WriteKind::Insert { .. } => "insert",
+            WriteKind::Update(_) => "update",
+            WriteKind::Delete => "delete",
+        }
+    }
 }
 
 pub(crate) type Assignments = Vec<(usize, Expr)>;

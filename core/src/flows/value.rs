@@ -22,6 +22,11 @@ pub(crate) enum Value {
         tick: u16,
         class: u16,
     },
+    /// A value that is not modelled. `reason` is the index of a [`super::program::Opaque`].
+    Opaque {
+        reason: u16,
+        may_be_null: bool,
+    },
 }
 
 pub(crate) type Row = Rc<[Value]>;
@@ -45,9 +50,13 @@ impl Value {
         matches!(self, Self::Null)
     }
 
+    pub fn is_opaque(self) -> bool {
+        matches!(self, Self::Opaque { .. })
+    }
+
     pub fn kind(self) -> Option<Type> {
         match self {
-            Self::Null => None,
+            Self::Null | Self::Opaque { .. } => None,
             Self::Bool(_) => Some(Type::Bool),
             Self::Int(_) | Self::Token(_) => Some(Type::Int),
             Self::Text(_) => Some(Type::Text),
@@ -101,4 +110,13 @@ pub(crate) fn same_values(a: &[Value], b: &[Value]) -> bool {
 /// Compares as many values as both have.
 pub(crate) fn order_values(a: &[Value], b: &[Value], texts: &Texts) -> Ordering {
     a.iter().zip(b).map(|(a, b)| a.order(*b, texts)).find(|order| order.is_ne()).unwrap_or(Ordering::Equal)
+}
+
+/// The value of a quoted boolean.
+pub(crate) fn boolean(text: &str) -> Option<bool> {
+    match &*text.to_lowercase() {
+        "t" | "true" | "1" => Some(true),
+        "f" | "false" | "0" => Some(false),
+        _ => None,
+    }
 }

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 #[derive(Debug, Default, Serialize)]
 pub(crate) struct Replay {
-    /// That of its finding.
+    /// That of its finding, or for a random schedule the id of its claim.
     pub key: String,
     pub result: ReplayResult,
     pub why: Option<String>,

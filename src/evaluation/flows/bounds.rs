@@ -1,7 +1,7 @@
 //! The words for the reach of a search, and for what it could not show.
 
-use dsbench_core::flows::limits::{EQUAL_MESSAGES, REPLICA_LAG};
-use dsbench_core::flows::{Design, Gap, Outcome, Program, Verdict};
+use dsbench_core::flows::limits::{EQUAL_MESSAGES, Limit, REPLICA_LAG};
+use dsbench_core::flows::{Bounds, Design, Gap, OneWay, Outcome, Program, Verdict};
 
 use crate::text::{count, join, some_of};
 
@@ -48,11 +48,62 @@ pub(super) fn gap(program: &Program, gap: &Gap) -> String {
             format!("no step or table gives the text '{text}'; the nearest is '{near}'")
         }
         Gap::WholeSeconds(column) => format!("{column} holds whole seconds, so two writes can leave it equal"),
-        Gap::NoSuccess(flow) => format!("no request of {} can succeed", program.design.flows[*flow].name),
+        Gap::QuotedVariable(text, name) => {
+            format!("'{text}' is a constant text; for the variable, write :{name} without quotes")
+        }
+        Gap::UnreadValue(flow, name) => format!(
+            "no step of {} reads {name}; use it as :{name}, or take it out of `with`",
+            program.design.flows[*flow].name
+        ),
+        Gap::FarFromLimit([least, most], limit) => {
+            format!("the search only reaches {least} to {most}, and the limit is {limit}; start one request before it")
+        }
+        Gap::SearchedWrite(step) => format!(
+            "\"{}\" needs the primary key in its store; select the keys, and write each item",
+            program.steps[*step].summary
+        ),
+        Gap::OneWay(guard) => one_way(program, guard),
+        Gap::NoSuccess(flow, Some((step, why))) => format!(
+            "no request of {} can succeed (\"{}\" fails: {why})",
+            program.design.flows[*flow].name, program.steps[*step].summary
+        ),
+        Gap::NoSuccess(flow, None) => format!("no request of {} can succeed", program.design.flows[*flow].name),
         Gap::NoChange(tables) if tables.is_empty() => "its condition reads no table".to_owned(),
         Gap::NoChange(tables) => format!("no flow changes {}", join(tables, "or")),
         Gap::PartialWrite(step) => {
             format!("\"{}\" writes several rows, which its store cannot do at once", program.steps[*step].summary)
         }
+    }
+}
+
+fn one_way(program: &Program, guard: &OneWay) -> String {
+    let (step, limit) = (&program.steps[guard.step], &guard.limit);
+    let (text, flow) = (
+        if step.summary == "if" { step.text.trim_end_matches(':') } else { &step.summary },
+        &program.design.flows[step.flow].name,
+    );
+    match (guard.range, guard.last_before_limit) {
+        (Some([least, most]), Some(start)) => {
+            format!("\"{text}\" in {flow} only sees {least} to {most}, and never reaches its limit; start at {start}")
+        }
+        _ => format!(
+            "\"{text}\" in {flow} always goes the same way; add the row or flow that changes its comparison with {limit}"
+        ),
+    }
+}
+
+/// With the largest bounds that a search has finished.
+pub(super) fn cut_off(limit: &Limit, finished: &[Bounds]) -> String {
+    let words = |own: &Bounds| {
+        format!(
+            "with {} of each flow and {}",
+            count(own.runs, "run"),
+            if own.faults == 0 { "no fault".to_owned() } else { count(own.faults, "fault") }
+        )
+    };
+    if finished.is_empty() {
+        limit.to_string()
+    } else {
+        format!("{limit}. There is no violation {}", join(finished.iter().map(words), "or"))
     }
 }

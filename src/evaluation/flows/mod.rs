@@ -8,7 +8,7 @@ mod searches;
 pub(crate) mod sequence;
 mod story;
 
-pub(crate) use repairs::{Repair, pattern_for};
+pub(crate) use repairs::Repair;
 pub(crate) use searches::{Depth, bounded, bounded_while, deep};
 pub(crate) use story::{Story, Way};
 
@@ -128,7 +128,7 @@ impl Judged {
 
     fn conclude(&mut self, system: &System<'_>, program: &Program, number: usize, outcome: &Outcome, faults: u8) {
         let is_searched = |name: &str| outcome.flows.iter().any(|&flow| program.design.flows[flow].name == name);
-        let (mut fields, mut products, mut spellings) = (IndexSet::new(), IndexSet::new(), IndexSet::new());
+        let (mut fields, mut products, mut remarks) = (IndexSet::new(), IndexSet::new(), IndexSet::new());
         for step in system.uses().iter().filter(|step| is_searched(&step.flow)) {
             let service = step.service.map(|id| FieldRef::entity("service", &id));
             self.parts.extend(step.calls.iter().copied().chain([step.part]).chain(service));
@@ -137,12 +137,13 @@ impl Judged {
                     Caveat::Field(field) => _ = fields.insert(field.to_string()),
                     Caveat::Product(words) => _ = products.insert(words),
                     Caveat::Unstated(field) => self.inputs.wait_for(field),
-                    Caveat::Spelling(remark) => _ = spellings.insert(remark.to_owned()),
+                    Caveat::Assumption(remark) => remarks.extend((outcome.verdict == Verdict::Held).then_some(remark)),
+                    Caveat::Spelling(remark) => _ = remarks.insert(remark.to_owned()),
                 }
             }
         }
         (self.states, self.bounds) = (outcome.states, bounds::bounds(&program.design, number, &outcome.flows, faults));
-        self.notes = spellings.into_iter().chain(bounds::notes(program, outcome)).collect();
+        self.notes = remarks.into_iter().chain(bounds::notes(program, outcome)).collect();
         let left_out = format!("the search does not model {}", some_of(fields.iter().chain(&products), 3));
         let proposed = system.written().flow.iter().find(|(id, flow)| flow.proposed == Some(true) && is_searched(id));
         self.flows.clone_from(&outcome.flows);
@@ -150,7 +151,7 @@ impl Judged {
             (Verdict::Violated(all), _) => {
                 Conclusion::Violated(all.iter().map(|one| Way::new(program, number, one)).collect())
             }
-            (Verdict::Inconclusive(limit), _) => Conclusion::Inconclusive(limit.to_string()),
+            (Verdict::Inconclusive(limit), _) => Conclusion::Inconclusive(bounds::cut_off(limit, &outcome.finished)),
             (Verdict::Mistake(_), _) => return,
             (Verdict::Held, _) if !fields.is_empty() => Conclusion::NotModelled(left_out),
             (Verdict::Held, Some(gap)) => Conclusion::Weak(bounds::gap(program, gap)),
@@ -168,8 +169,33 @@ impl Flows {
         self.invariants.iter().find_map(|own| own.ways().iter().find(|way| at == [own.at, way.key]))
     }
 
+    pub fn program(&self) -> Option<&Program> {
+        self.results.as_ref()?.program.as_ref().ok()
+    }
+
+    /// One for each flow that a deadlock fails without any fault.
+    pub fn deadlocks(&self) -> Vec<Way> {
+        let (mut flows, Some(program)) = (std::collections::HashSet::new(), self.program()) else { return Vec::new() };
+        let outcomes = self.results.iter().flat_map(|results| &results.outcomes);
+        let all = outcomes
+            .flat_map(|(number, own)| own.deadlocks.iter().map(|found| Way::of_deadlock(program, *number, found)));
+        all.filter(|way| flows.insert(way.spot.field)).collect()
+    }
+
+    /// Random schedules of the flows that can affect an invariant.
+    pub fn samples(&self, invariant: &Judged, count: usize) -> Vec<Way> {
+        let Some(program) = self.program() else { return Vec::new() };
+        let number = program
+            .design
+            .invariants
+            .iter()
+            .position(|own| invariant.at.id.as_deref() == Some(&own.name))
+            .unwrap_or_default();
+        engine::sample_schedules(program, number, count).iter().map(|own| Way::new(program, number, own)).collect()
+    }
+
     pub fn table_heads(&self) -> impl Iterator<Item = String> {
-        self.results.iter().flat_map(|results| &results.program).flat_map(Program::table_heads)
+        self.program().into_iter().flat_map(Program::table_heads)
     }
 
     /// Without results, the search is pending.

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use dsbench_core::flows::{Design, Error, Options, Outcome, Program, Reductions, Verdict, compile, search};
+use dsbench_core::flows::{Design, Error, Options, Outcome, Program, Reductions, Verdict, compile, search_all};
 
 use super::Flows;
 use crate::model::system::resolved::Simulates;
@@ -51,9 +51,9 @@ impl Results {
         proceed: &mut dyn FnMut(usize) -> bool,
     ) -> Self {
         let program = compile(design);
-        let outcomes = wanted
-            .filter_map(|number| Some((number, search(program.as_ref().ok()?, number, options, proceed))))
-            .collect();
+        let wanted: Vec<usize> = wanted.collect();
+        let outcomes =
+            program.as_ref().map(|program| search_all(program, &wanted, options, proceed)).unwrap_or_default();
         Self { program, outcomes, faults: options.faults, repairs: super::repairs::Known::default() }
     }
 
@@ -91,6 +91,13 @@ fn searched(design: &Design, threads: usize, proceed: &dyn Fn() -> bool) -> Opti
     }
     cache.push((design.clone(), Arc::clone(&results)));
     Some(results)
+}
+
+/// The search of a brief that is only a step on the way to a fix, and not worth a place in the cache.
+pub(super) fn uncached(system: &System<'_>, proceed: &dyn Fn() -> bool) -> Option<Flows> {
+    let design = system.flow_design()?;
+    let results = Results::new(&design, 0..design.invariants.len(), &Depth::CHECK.options(1), &mut |_| proceed());
+    Some(Flows::new(system, &design, Some(Arc::new(results))))
 }
 
 /// False while a key press waits.

@@ -84,6 +84,15 @@ impl Story {
 }
 
 impl Way {
+    /// Its cause names the step of the victim.
+    pub(super) fn of_deadlock(program: &Program, invariant: usize, found: &Counterexample) -> Self {
+        let mut way = Self::new(program, invariant, found);
+        "then the request fails, since nothing catches or retries it"
+            .clone_into(&mut Arc::make_mut(&mut way.story).end);
+        let step = found.cause.place.step().map_or("", |step| &program.steps[step].summary);
+        Self { cause: format!("at \"{step}\""), ..way }
+    }
+
     pub(super) fn new(program: &Program, invariant: usize, found: &Counterexample) -> Self {
         let design = &program.design;
         let spot = |step: usize| Spot::new(design, program.steps[step].at);
@@ -182,7 +191,12 @@ fn cause(program: &Program, found: &Counterexample) -> String {
         (Some(Fault::Duplicate), _) => format!("if {owner} gets a message twice"),
         (Some(Fault::Pause), Some(step)) => format!("if {owner} pauses before {step}"),
         (Some(Fault::Pause), None) => format!("if {owner} pauses"),
-        (Some(Fault::Failover), _) => format!("if {owner} fails over"),
+        (Some(Fault::Failover), _) => design
+            .stores
+            .iter()
+            .find(|store| store.name == owner)
+            .map(|store| format!("if {}", store.failover()))
+            .unwrap_or_default(),
     };
     match found.faults.split_last() {
         Some((_, earlier @ [_, ..])) => {

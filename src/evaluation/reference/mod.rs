@@ -162,7 +162,7 @@ pub static PAGES: &[Page] = pages! {
         "DUR-01", "DUR-02", "DUR-03", "DUR-04", "DUR-05", "DUR-06", "DUR-07", "DUR-08", "DUR-09", "DUR-10",
         "FLV-01", "FLV-02", "FLV-03", "FLV-04", "FLV-05", "FLV-06", "FLV-07", "FLV-08", "FLV-09", "FLV-10", "FLV-11",
         "FLV-12", "FLV-13", "FLV-14",
-        "FLW-01", "FLW-02", "FLW-03", "FLW-04",
+        "FLW-01", "FLW-02", "FLW-03", "FLW-04", "FLW-05",
         "IDM-01", "IDM-02", "IDM-03", "IDM-04", "IDM-05", "IDM-06", "IDM-07", "IDM-08",
         "LCK-01", "LCK-02", "LCK-03", "LCK-04", "LCK-05", "LCK-06", "LCK-07", "LCK-08", "LCK-09",
         "LIF-01", "LIF-02", "LIF-03", "LIF-04", "LIF-05", "LIF-06", "LIF-07", "LIF-08", "LIF-09", "LIF-10", "LIF-11",

@@ -2,7 +2,7 @@
 
 use super::facts::ServiceView;
 
-const HOUR_MS: f64 = 3_600_000.0;
+pub(super) const HOUR_MS: f64 = 3_600_000.0;
 
 #[derive(Debug)]
 pub(crate) struct Provider {

@@ -9,12 +9,13 @@ use std::time::{Duration, Instant};
 use serde_json::Value;
 use tempfile::TempDir;
 
-fn start(text: &str) -> (Child, TempDir) {
+fn start(text: &str, more: &[&str]) -> (Child, TempDir) {
     let folder = tempfile::Builder::new().permissions(Permissions::from_mode(0o755)).tempdir_in("/tmp").unwrap();
     std::fs::write(folder.path().join("a.toml"), text).unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_dsbench"));
     command
         .args(["verify", "a.toml", "--replay", "--json"])
+        .args(more)
         .current_dir(&folder)
         .env("TMPDIR", folder.path())
         .env("PGPORT", "none");
@@ -26,7 +27,11 @@ fn entries(folder: &TempDir) -> impl Iterator<Item = std::path::PathBuf> {
 }
 
 fn replays(text: &str) -> Vec<Value> {
-    let (child, folder) = start(text);
+    replays_with(text, &[])
+}
+
+pub(super) fn replays_with(text: &str, more: &[&str]) -> Vec<Value> {
+    let (child, folder) = start(text, more);
     let report: Value = serde_json::from_slice(&child.wait_with_output().unwrap().stdout).unwrap();
     assert_eq!(entries(&folder).count(), 1);
     report["replays"].as_array().unwrap().clone()
@@ -80,14 +85,14 @@ fn quotes_and_commands_in_a_text_stay_text() {
 
 #[test]
 fn a_server_that_acts_otherwise_is_reported() {
-    // The model takes `now()` as the time of the step, and PostgreSQL as that of the transaction.
-    let steps = "transaction db:\n  a = db: select now()\n  db: update t set s = 'late' where now() > :a";
+    // Without `order by`, the model goes by the primary key, while PostgreSQL has moved the updated row to the end.
+    let steps = "db: update t set s = 'a' where id = 1\na = db: select id from t limit 1\ndb: update t set s = 'b'";
     assert_eq!(replays(&brief("v = 1", steps, "once = 'db.t where s is not null'"))[0]["result"], "differs");
 }
 
 #[test]
 fn an_interrupt_leaves_no_server_and_no_folder() {
-    let (mut child, folder) = start(&deadlock());
+    let (mut child, folder) = start(&deadlock(), &[]);
     let signal = |name: &str, pid: &str| {
         Command::new("sh").args(["-c", "kill -$0 $1", name, pid]).output().unwrap().status.success()
     };
@@ -109,7 +114,7 @@ fn an_interrupt_leaves_no_server_and_no_folder() {
 fn a_kill_during_the_start_leaves_no_server_and_no_folder() {
     // `initdb` writes the first two, and the server the last.
     for file in ["data/PG_VERSION", "data/base/4", "data/postmaster.opts"] {
-        let (mut child, folder) = start(&deadlock());
+        let (mut child, folder) = start(&deadlock(), &[]);
         // As in /tmp: for root, the supervisor runs as another user, who must be able to remove its folder.
         std::fs::set_permissions(folder.path(), Permissions::from_mode(0o1777)).unwrap();
         while !entries(&folder).any(|path| path.join(file).exists()) {

@@ -104,7 +104,7 @@ fn no_fix_stops_the_work_or_relies_on_what_the_search_leaves_out() {
         let (text, folder) = (brief(more, steps, condition), Sandbox::new());
         assert_eq!(fixed(&text), text);
         folder.write("a.toml", &text);
-        assert!(folder.run(&["check", "--all", "a.toml"]).no().contains("compare with the pattern"), "{steps}");
+        assert!(folder.run(&["check", "--all", "a.toml"]).no().contains("no small edit was found"), "{steps}");
     }
 }
 

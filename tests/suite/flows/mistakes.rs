@@ -22,7 +22,7 @@ fn an_error_names_its_place_and_the_nearest_name() {
         ("", "db: update t set n = 1 where idd = 1", "idd", "did you mean `id`?"),
         ("", "total = 1\ndb: update t set n = :totl", ":totl", "did you mean `total`?"),
         ("", "stripe: charge(n = 1)\nstrpe: charge(n = 1)", "strpe", "did you mean `stripe`?"),
-        ("", "db: select n from t union select 1", "select", "is not modelled"),
+        ("", "db: select n from t except select 1", "select", "is not modelled"),
         ("", "k = 1\nredis: set idem::k 1 nx", "idem", "write `{k}`"),
         ("", "db: delete from t where n = null", "null", "`is null`"),
         ("product = 'mysql'", "db: delete from t where s = 'New'", "'New'", "collation"),
@@ -31,7 +31,7 @@ fn an_error_names_its_place_and_the_nearest_name() {
         ("product = 'dynamodb'", "db: select n from t for update", "", "DynamoDB"),
         (
             "[dataset.d2]\nproduct = 'dynamodb'\ntables = 'create table u (id int primary key, a text unique)'",
-            "pass",
+            "d2: delete from u where id = 1",
             "",
             "unique",
         ),

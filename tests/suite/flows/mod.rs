@@ -1,12 +1,14 @@
 //! Flows: known answers, recorded outcomes of real servers, properties of the search, and the verdict in every output.
 
 mod cases;
+mod earned;
 mod fixes;
 mod forms;
 mod keys;
 mod mistakes;
 mod outputs;
 mod properties;
+mod schemas;
 #[cfg(all(unix, feature = "tui"))]
 mod screen;
 mod settings;
@@ -29,6 +31,13 @@ fn brief(more: &str, steps: &str, condition: &str) -> String {
         "schema = 5\n[flow.f]\nservice = 'api'\nsteps = '''\n{steps}\n'''\n[invariant.i]\n{condition}\n[dataset.db]\n\
          tables = \"create table t (id int primary key, n int, s text); insert into t values (1, 0, 'new')\"\n{more}\n"
     )
+}
+
+/// The same with other tables.
+fn on_tables(product: &str, tables: &str, steps: &str, condition: &str) -> String {
+    let [tables, steps] = [tables, steps].map(toml::Value::from);
+    let dataset = format!("[dataset.db]\nproduct = '{product}'\ntables = {tables}");
+    format!("schema = 6\n{dataset}\n[flow.f]\nservice = 'api'\nsteps = {steps}\n[invariant.i]\n{condition}\n")
 }
 
 #[track_caller]

@@ -4,7 +4,7 @@ use dsbench_core::flows::design::{
     Channel, Claim, Engine, Flow, Invariant, Literal, Lock, Ordering, Queue, Service, Store,
 };
 use dsbench_core::flows::limits::Limit;
-use dsbench_core::flows::{Design, Options, Outcome, Reductions, Source, Verdict, compile, search};
+use dsbench_core::flows::{Design, Options, Outcome, Reductions, Source, Verdict, compile, search, search_all};
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus as Random;
@@ -20,6 +20,8 @@ const STEPS: &[&str] = &[
     "db: update t set owner = uuid(), due = now() + interval '5 seconds' where id = 1 and due is null",
     "db: insert into t (id, n) values (2, 1)",
     "db: delete from t where n = 1",
+    "x = db: select n from t where id = 1 for update skip locked",
+    "db: delete from t where id = :id",
     "x = cache: get k:{id}",
     "cache: set k:{id} 1 nx ex 30",
     "cache: del k:1",
@@ -97,7 +99,7 @@ fn design(random: &mut Random) -> Design {
 }
 
 /// `FLOW_ROUNDS=100` tries a hundred times as many designs.
-fn seeds(usual: u64) -> std::ops::Range<u64> {
+pub(super) fn seeds(usual: u64) -> std::ops::Range<u64> {
     0..usual * std::env::var("FLOW_ROUNDS").map_or(1, |rounds| rounds.parse().unwrap())
 }
 
@@ -123,6 +125,8 @@ fn every_reduction_and_any_number_of_threads_gives_the_verdict_of_the_plain_sear
         Reductions { forget_dead_values: true, ..none },
         Reductions { merge_local_steps: true, ..none },
         Reductions { renumber: true, ..none },
+        Reductions { merge_private_steps: true, ..none },
+        Reductions { merge_lone_commits: true, ..none },
         Reductions { skip_unrelated_flows: true, ..none },
     ];
     let mut verdicts = std::collections::BTreeMap::<usize, usize>::new();
@@ -140,6 +144,47 @@ fn every_reduction_and_any_number_of_threads_gives_the_verdict_of_the_plain_sear
     }
     let is_varied = verdicts.len() == 3 && verdicts.values().sum::<usize>() >= 50;
     assert!(if is_exhaustive() { is_varied } else { !verdicts.is_empty() }, "{verdicts:?}");
+}
+
+#[test]
+fn a_lone_write_gives_the_verdict_of_the_same_write_in_a_transaction() {
+    let mut compared = 0;
+    for seed in seeds(if is_exhaustive() { 60 } else { 12 }) {
+        let lone = design(&mut Random::seed_from_u64(seed));
+        let mut wrapped = lone.clone();
+        for flow in &mut wrapped.flows {
+            let wrap = |line: &str| {
+                let indent = &line[..line.len() - line.trim_start().len()];
+                let is_lone = line.contains("db: ")
+                    && !line.contains("select")
+                    && (indent.is_empty() || !flow.steps.contains("transaction"));
+                if is_lone { format!("{indent}transaction db:\n  {line}\n") } else { format!("{line}\n") }
+            };
+            flow.steps = flow.steps.lines().map(wrap).collect();
+        }
+        let verdict = |design| fewest_faults(&search(&compile(design).unwrap(), 0, &OPTIONS, &mut |_| true));
+        if let [Some(a), Some(b)] = [&lone, &wrapped].map(verdict) {
+            assert_eq!(a, b, "seed {seed}: {lone:?}");
+            compared += 1;
+        }
+    }
+    assert!(compared > 6, "{compared}");
+}
+
+#[test]
+fn one_search_for_all_invariants_gives_the_verdict_of_each() {
+    let mut shared = 0;
+    for seed in sample(seeds(40), 12) {
+        let random = &mut Random::seed_from_u64(seed);
+        let design = Design { invariants: (0..4).flat_map(|_| design(random).invariants).collect(), ..design(random) };
+        let program = compile(&design).unwrap();
+        for (number, together) in search_all(&program, &[0, 1, 2, 3], &OPTIONS, &mut |_| true) {
+            let alone = search(&program, number, &OPTIONS, &mut |_| true);
+            assert_eq!(together.verdict, alone.verdict, "seed {seed}: {design:?}");
+            shared += usize::from(together.states != alone.states);
+        }
+    }
+    assert!(shared > 0 || !is_exhaustive());
 }
 
 const PIECES: &str = "\n|\n  |\t| |:|(|)|,|'|\"|#|--|/*|{|}|=|.|*|-|%|é|\u{0}|\u{f0000}|null|0|9223372036854775807|now()|uuid()|select |\

@@ -145,14 +145,17 @@ fn a_schema_can_be_pasted_from_a_dump() {
         (
             "mysql",
             "CREATE TABLE `u` (`id` bigint NOT NULL AUTO_INCREMENT, `n` int, `s` varchar(9) COLLATE utf8mb4_unicode_ci, \
-          `d` datetime(6) ON UPDATE CURRENT_TIMESTAMP(6), PRIMARY KEY (`id`), UNIQUE KEY `k` (`n`)) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4;",
+          `d` datetime(6) DEFAULT NOW(6) ON UPDATE CURRENT_TIMESTAMP(6), PRIMARY KEY (`id`), UNIQUE KEY `k` (`n`)) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4;",
         ),
     ];
     for (product, dump) in dumps {
         let more = format!("[dataset.main]\nproduct = '{product}'\ntables = {dump:?}");
         let state = |steps| promise(&brief(&more, steps, "always = '(select count(*) from main.u) <= 1'")).0;
         assert_eq!(
-            (state("main: insert into u (n) values (1)"), state("main: select d from u")),
+            (
+                state("main: insert into u (n) values (1)"),
+                state("main: insert into u (n) values (1)\nmain: delete from u where d = d")
+            ),
             (Kept, NotChecked),
             "{product}"
         );

@@ -1,11 +1,13 @@
 //! Compiles invariants. A short form, `TABLE(columns) where CONDITION`, is first written out as SQL.
 
+use super::guards::Guarding;
 use super::scope::{Scope, Symbols, Uses, Variables, Visible};
 use super::tokens;
-use crate::flows::design::{Claim, Design, identifier};
+use crate::flows::design::{Claim, Design, Engine, identifier};
 use crate::flows::error::{Error, Result, Source};
 use crate::flows::program::{Condition, FinalRows, Test};
-use crate::flows::sql::{Expr, Join, Owner, Relation, TableSet};
+use crate::flows::schema::Name;
+use crate::flows::sql::{Expr, Join, Owner, Relation};
 use crate::flows::syntax::Piece;
 use crate::flows::value::Type;
 
@@ -19,7 +21,7 @@ struct Rows {
 impl Rows {
     fn read(text: &Piece, claim: Claim) -> Result<Self> {
         let (head, filter) = text.around("where").map_or((text.clone(), None), |(head, filter)| (head, Some(filter)));
-        let (table, list) = head.split_while(|c| c.is_alphanumeric() || "_.".contains(c));
+        let (table, list) = head.split_while(|c| c.is_alphanumeric() || "_.\"".contains(c));
         let columns = if list.is_empty() { Some(Vec::new()) } else { list.list() };
         match columns.filter(|_| !table.is_empty()) {
             Some(columns) => Ok(Self { table, columns, filter }),
@@ -134,12 +136,17 @@ pub(super) fn located(design: &Design, mut error: Error) -> Error {
     error
 }
 
-fn expression(text: String, number: usize, symbols: &mut Symbols) -> Result<(Expr, TableSet)> {
+fn expression(text: String, number: usize, symbols: &mut Symbols) -> Result<(Expr, Uses)> {
     let text = Piece { text, at: Source::Condition(number).at(0) };
     let (variables, mut uses) = (Variables::default(), Uses::default());
-    let holds = Scope { visible: Visible::All, ..Scope::new(symbols, &variables, &mut uses, &text) }
-        .condition(&tokens::expression(&text, &[])?)?;
-    Ok((holds, uses.access.reads))
+    let holds = Scope {
+        visible: Visible::All,
+        is_in_condition: true,
+        guarding: Some(Guarding::Invariant),
+        ..Scope::new(symbols, &variables, &mut uses, &text)
+    }
+    .condition(&tokens::expression(&text, Engine::PostgreSql, &[])?)?;
+    Ok((holds, uses))
 }
 
 pub(super) fn condition(design: &Design, number: usize, symbols: &mut Symbols) -> Result<Condition> {
@@ -147,15 +154,29 @@ pub(super) fn condition(design: &Design, number: usize, symbols: &mut Symbols) -
     if claim == Claim::Sequential {
         let kept = symbols.tables.iter().enumerate().filter(|(_, table)| !matches!(table.owner, Owner::Queue(_)));
         let reads = kept.fold(0, |all, (table, _)| all | 1 << table);
-        return Ok(Condition { test: Test::Sequential, reads, impossible_texts: Vec::new() });
+        return Ok(Condition {
+            test: Test::Sequential,
+            reads,
+            columns: Vec::new(),
+            guards: Vec::new(),
+            bounds: symbols.bounds_in(number),
+            impossible_texts: Vec::new(),
+        });
     }
-    let (holds, reads) = expression(Expansion::new(design, number)?.text, number, symbols)?;
+    let (holds, uses) = expression(Expansion::new(design, number)?.text, number, symbols)?;
     let test = if claim == Claim::Final {
         Test::Final(final_rows(holds, &written(design, number), number, symbols)?)
     } else {
         Test::Holds(holds)
     };
-    Ok(Condition { test, reads, impossible_texts: Vec::new() })
+    Ok(Condition {
+        test,
+        reads: uses.access.reads,
+        columns: uses.columns,
+        guards: Vec::new(),
+        bounds: symbols.bounds_in(number),
+        impossible_texts: Vec::new(),
+    })
 }
 
 fn final_rows(exists: Expr, text: &Piece, number: usize, symbols: &mut Symbols) -> Result<FinalRows> {
@@ -167,7 +188,7 @@ fn final_rows(exists: Expr, text: &Piece, number: usize, symbols: &mut Symbols) 
         Some(&symbols.tables[id]).filter(|table| matches!(table.owner, Owner::Store(_))).ok_or_else(not_stored)?;
     let listed = rows.columns.iter().map(|name| {
         let known = table.columns.iter().map(|column| column.name.as_str());
-        table.column(&name.name()).ok_or_else(|| start.unknown("column", &name.text, known))
+        table.column(&Name::new(&name.text).key).ok_or_else(|| start.unknown("column", &name.text, known))
     });
     let mut columns: Vec<usize> = listed.collect::<Result<_>>()?;
     columns.extend(rows.filter.iter().flat_map(Piece::identifiers).filter_map(|name| table.column(&name.name())));
@@ -180,6 +201,9 @@ fn final_rows(exists: Expr, text: &Piece, number: usize, symbols: &mut Symbols) 
         times.map(|time| format!("exists (select 1 from {} where {1} <= {1})", table.title(), time.name)).collect();
     for test in tests {
         expression(test, number, symbols).map_err(|error| Error { at: start, ..error })?;
+    }
+    for &column in &columns {
+        symbols.tables[id].columns[column].is_final = true;
     }
     Ok(FinalRows { table: id, slot, filter: query.filter, columns })
 }

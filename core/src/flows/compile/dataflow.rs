@@ -2,12 +2,13 @@
 //!
 //! From that follow mistakes of type, texts that cannot occur, and the ages at which a time matters.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use crate::flows::error::{Position, Result, Source};
 use crate::flows::program::{TimeClass, Times};
 use crate::flows::sql::Node;
-use crate::flows::value::Type;
+use crate::flows::value::{Type, Value};
 use crate::text::nearest;
 
 /// A time that is moved in a loop has offsets without end; the nearest ones are kept.
@@ -22,6 +23,7 @@ pub(super) enum Atom {
     Uuid,
     Text(String),
     Joined(Vec<Node>),
+    AnyText,
     /// The present, moved by so many milliseconds.
     Time(i64),
 }
@@ -31,7 +33,7 @@ impl Atom {
         match self {
             Self::Bool => Type::Bool,
             Self::Int | Self::Token => Type::Int,
-            Self::Uuid | Self::Text(_) | Self::Joined(_) => Type::Text,
+            Self::Uuid | Self::Text(_) | Self::Joined(_) | Self::AnyText => Type::Text,
             Self::Time(_) => Type::Time,
         }
     }
@@ -53,8 +55,19 @@ pub(super) struct Dataflow {
     edges: Vec<(Node, Node, i64)>,
     tests: Vec<(Node, Node, Test, Position)>,
     operands: Vec<(Node, Type, Position)>,
+    /// The values that go into columns.
+    stored: Vec<(Node, Type, Position)>,
     literals: Vec<(Node, String)>,
     clocks: Vec<Node>,
+    /// The columns and variables that conditions name.
+    in_conditions: Vec<Node>,
+    /// From an operand to the result.
+    influences: Vec<(Node, Node)>,
+    /// The labels of the enum that a node has, or that it has got a value of.
+    labels: BTreeMap<Node, Rc<[Value]>>,
+    composites: BTreeSet<Node>,
+    /// Within a definition, whose types the server has checked.
+    pub is_lenient: bool,
 }
 
 fn are_comparable(a: Type, b: Type) -> bool {
@@ -89,11 +102,66 @@ impl Dataflow {
 
     pub fn connect(&mut self, from: Node, to: Node) {
         self.edges.push((from, to, 0));
+        if self.declared[to].is_none() {
+            self.labels.extend(self.labels(from).map(|labels| (to, labels)));
+            self.set_composite(to, self.is_composite(from));
+        }
+    }
+
+    pub fn labels(&self, node: Node) -> Option<Rc<[Value]>> {
+        self.labels.get(&node).cloned()
+    }
+
+    pub fn set_labels(&mut self, node: Node, labels: Rc<[Value]>) {
+        self.labels.insert(node, labels);
+    }
+
+    pub fn is_composite(&self, node: Node) -> bool {
+        self.composites.contains(&node)
+    }
+
+    pub fn set_composite(&mut self, node: Node, is_composite: bool) {
+        self.composites.extend(is_composite.then_some(node));
+    }
+
+    pub fn calculated(&mut self, result: Atom, operands: impl IntoIterator<Item = Node>) -> Node {
+        let node = self.source(result);
+        self.influences.extend(operands.into_iter().map(|operand| (operand, node)));
+        node
+    }
+
+    /// For each node, whether one of `ends` is copied or calculated from it.
+    pub fn sources(&self, ends: impl IntoIterator<Item = Node>) -> Vec<bool> {
+        let mut found = vec![false; self.atoms.len()];
+        for end in ends {
+            found[end] = true;
+        }
+        let mut has_grown = true;
+        while std::mem::take(&mut has_grown) {
+            for (from, to) in
+                self.edges.iter().map(|&(from, to, _)| (from, to)).chain(self.influences.iter().copied()).rev()
+            {
+                has_grown |= found[to] && !std::mem::replace(&mut found[from], true);
+            }
+        }
+        found
+    }
+
+    pub fn tested_by_steps(&self) -> Vec<bool> {
+        let compared = self.tests.iter().flat_map(|&(a, b, _, at)| [(a, at), (b, at)]);
+        let all = compared.chain(self.operands.iter().map(|&(node, _, at)| (node, at)));
+        self.sources(
+            all.filter(|(_, at)| !matches!(at.source, Source::Tables(_)))
+                .map(|(node, _)| node)
+                .chain(self.in_conditions.iter().copied()),
+        )
     }
 
     pub fn union(&mut self, all: impl IntoIterator<Item = Node>) -> Node {
         let node = self.node(None);
-        self.edges.extend(all.into_iter().map(|from| (from, node, 0)));
+        for from in all {
+            self.connect(from, node);
+        }
         node
     }
 
@@ -104,7 +172,7 @@ impl Dataflow {
     }
 
     pub fn test(&mut self, a: Node, b: Node, test: Test, at: Position) {
-        self.tests.push((a, b, test, at));
+        self.tests.push((a, b, if self.is_lenient { Test::Identity } else { test }, at));
     }
 
     pub fn identifies(&mut self, node: Node, at: Position) {
@@ -112,7 +180,15 @@ impl Dataflow {
     }
 
     pub fn expect(&mut self, node: Node, kind: Type, at: Position) {
-        self.operands.push((node, kind, at));
+        self.operands.extend((!self.is_lenient).then_some((node, kind, at)));
+    }
+
+    pub fn expect_stored(&mut self, node: Node, kind: Type, at: Position) {
+        self.stored.push((node, kind, at));
+    }
+
+    pub fn note_tested(&mut self, column: Node) {
+        self.in_conditions.push(column);
     }
 
     pub fn solve(&mut self) {
@@ -123,7 +199,7 @@ impl Dataflow {
         propagate(&mut self.atoms, self.edges.iter().copied(), moved);
     }
 
-    fn kinds(&self, node: Node) -> Vec<Type> {
+    pub fn kinds(&self, node: Node) -> Vec<Type> {
         self.declared[node].map_or_else(|| self.atoms[node].iter().map(Atom::kind).collect(), |kind| vec![kind])
     }
 
@@ -131,7 +207,7 @@ impl Dataflow {
     pub fn check_types(&self) -> Result<()> {
         for &(a, b, test, at) in &self.tests {
             let (left, right) = (self.kinds(a), self.kinds(b));
-            let fits = left.iter().any(|a| right.iter().any(|b| are_comparable(*a, *b)));
+            let fits = test == Test::Identity || left.iter().any(|a| right.iter().any(|b| are_comparable(*a, *b)));
             if let (false, Some(left), Some(right)) = (fits, left.first(), right.first()) {
                 let repair = if [left, right].contains(&&Type::Time) {
                     "write a time as `now() - interval '5 minutes'`"
@@ -144,7 +220,7 @@ impl Dataflow {
                 return Err(at.error("uuids have no order", "test them with `=`, or compare a serial or a time"));
             }
         }
-        for &(node, wanted, at) in &self.operands {
+        for &(node, wanted, at) in self.operands.iter().chain(&self.stored) {
             let kinds = self.kinds(node);
             if let Some(found) = kinds.first().filter(|_| !kinds.iter().any(|kind| are_comparable(*kind, wanted))) {
                 let repair = match (wanted, found) {
@@ -165,13 +241,13 @@ impl Dataflow {
     /// Texts compare with their case, which is right for columns that ignore it while no two differ only in that.
     pub fn check_case(&self, columns: &[Node]) -> Result<()> {
         for &(a, b, _, at) in self.tests.iter().filter(|(a, b, ..)| columns.contains(a) || columns.contains(b)) {
-            let mut seen = std::collections::BTreeMap::new();
+            let mut seen = BTreeMap::new();
             for atom in self.atoms[a].union(&self.atoms[b]) {
                 if let Atom::Text(text) = atom
                     && let Some(other) = seen.insert(text.to_lowercase(), text)
                 {
                     let problem = format!("the collation takes '{other}' and '{text}' as equal, which is not modelled");
-                    return Err(at.error(problem, "use one spelling, or a binary collation"));
+                    return Err(at.error(problem, "give both the same spelling"));
                 }
             }
         }
@@ -216,6 +292,7 @@ impl Dataflow {
                 Atom::Int => ends.extend(starts.iter().flat_map(|&start| {
                     (start + 1..=bytes.len()).take_while(|end| matches!(bytes[end - 1], b'0'..=b'9' | b'-'))
                 })),
+                Atom::AnyText => ends.extend(first..=bytes.len()),
                 Atom::Joined(_) if depth == DEPTH_OF_JOINS => return (first..=bytes.len()).collect(),
                 Atom::Joined(parts) => {
                     ends.extend(
@@ -281,7 +358,12 @@ impl Dataflow {
                 classes.len() - 1
             }) as u16;
         }
-        Times { are_used: has_deadlines || !self.clocks.is_empty(), classes, class_of, look_back }
+        Times {
+            are_used: has_deadlines || classes.iter().any(|class| class.domain.is_some()),
+            classes,
+            class_of,
+            look_back,
+        }
     }
 }
 

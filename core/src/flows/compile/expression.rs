@@ -1,19 +1,18 @@
 //! Compiles the expressions of SQL.
 
-use std::cmp::Ordering;
+use sqlparser::ast::{self, BinaryOperator, InTarget, UnaryOperator};
 
-use sqlparser::ast::{self, BinaryOperator, FunctionArg, FunctionArgExpr, FunctionArguments, InTarget, UnaryOperator};
-
-use super::dataflow::{Atom, Test};
+use super::comparisons::comparison;
+use super::dataflow::Atom;
 use super::scope::{Scope, Typed, Visible, name};
 use super::{tokens, types};
 use crate::flows::design::Literal;
 use crate::flows::error::{Error, Result};
 use crate::flows::limits::DEPTH_OF_EXPRESSION;
-use crate::flows::sql::{Aggregate, Comparison, Expr, Fold, Function, Operator};
+use crate::flows::sql::{Comparison, Expr, Function, Operator};
 use crate::flows::value::{Type, Value};
 
-fn bare(mut expr: &ast::Expr) -> &ast::Expr {
+pub(super) fn bare(mut expr: &ast::Expr) -> &ast::Expr {
     while let ast::Expr::Nested(inner) = expr {
         expr = inner;
     }
@@ -32,22 +31,6 @@ fn chain<'e>(mut expr: &'e ast::Expr, operator: &BinaryOperator) -> Vec<&'e ast:
     all.push(expr);
     all.reverse();
     all
-}
-
-fn comparison(operator: &BinaryOperator) -> Option<Comparison> {
-    Some(match operator {
-        BinaryOperator::Eq => Comparison::Equal,
-        BinaryOperator::NotEq => Comparison::NotEqual,
-        BinaryOperator::Lt => Comparison::Less,
-        BinaryOperator::LtEq => Comparison::AtMost,
-        BinaryOperator::Gt => Comparison::Greater,
-        BinaryOperator::GtEq => Comparison::AtLeast,
-        _ => return None,
-    })
-}
-
-fn exprs(all: Vec<Typed>) -> Vec<Expr> {
-    all.into_iter().map(|one| one.expr).collect()
 }
 
 impl Scope<'_> {
@@ -78,15 +61,20 @@ impl Scope<'_> {
         Ok(self.value_of(Type::Bool, expr)?.expr)
     }
 
+    /// That of a clause such as `where`.
     pub fn optional_condition(&mut self, expr: Option<&ast::Expr>) -> Result<Option<Expr>> {
-        expr.map(|expr| self.condition(expr)).transpose()
+        let outer = std::mem::replace(&mut self.is_in_condition, true);
+        let found = expr.map(|expr| self.condition(expr)).transpose();
+        self.is_in_condition = outer;
+        found
     }
 
-    fn values(&mut self, all: &[&ast::Expr]) -> Result<Vec<Typed>> {
+    pub fn values(&mut self, all: &[&ast::Expr]) -> Result<Vec<Typed>> {
         all.iter().map(|expr| self.value(expr)).collect()
     }
 
     fn truth(&mut self, expr: Expr, negated: bool) -> Typed {
+        self.uses.tests_deadline |= negated && !matches!(expr, Expr::Binary(Operator::Same, _));
         self.typed(if negated { Expr::Not(Box::new(expr)) } else { expr }, Atom::Bool)
     }
 
@@ -117,15 +105,16 @@ impl Scope<'_> {
                 return self.case(operand.as_deref(), conditions, else_result.as_deref());
             }
             Sql::Cast { kind: ast::CastKind::Cast | ast::CastKind::DoubleColon, expr, data_type, format: None } => {
-                let inner = self.value(expr)?;
-                let is_enum =
-                    self.symbols.enums.iter().any(|(name, _)| name.eq_ignore_ascii_case(&data_type.to_string()));
-                let kind = types::declared(if is_enum { &ast::DataType::Text } else { data_type })
-                    .ok_or_else(|| self.unsupported(data_type))?
-                    .kind;
-                let node = self.symbols.flow.node(Some(kind));
-                self.symbols.flow.connect(inner.node, node);
-                return Ok(Typed { expr: Expr::Cast(Box::new(inner.expr), kind), node });
+                return self.value(expr).and_then(|inner| self.cast(inner, &data_type.to_string()));
+            }
+            Sql::TypedString(text) => {
+                return self.constant(&text.value).and_then(|inner| self.cast(inner, &text.data_type.to_string()));
+            }
+            Sql::AtTimeZone { timestamp, time_zone } => return self.in_time_zone(timestamp, time_zone),
+            Sql::Array(list) => {
+                return self
+                    .values(&Vec::from_iter(&list.elem))
+                    .map(|all| self.applied(Function::Array, all, Atom::AnyText));
             }
             Sql::Subquery(query) => {
                 let (query, node) = self.one_column(query)?;
@@ -151,29 +140,87 @@ impl Scope<'_> {
                 Expr::binary(Operator::Like, self.value(expr)?.expr, self.value_of(Type::Text, pattern)?.expr),
                 *negated,
             ),
+            Sql::ILike { negated, any: false, expr, pattern, escape_char: None } => {
+                let sides =
+                    [self.value(expr)?, self.value(pattern)?].map(|side| Expr::Apply(Function::Lower, vec![side.expr]));
+                (Expr::Binary(Operator::Like, Box::new(sides)), *negated)
+            }
             Sql::In { expr, target: InTarget::List(list), negated, global: false } => {
-                let mut all = vec![self.value(expr)?];
-                for item in list {
-                    let item = self.value(item)?;
-                    let item = self.adapted(item, all[0].node)?;
-                    self.symbols.flow.test(all[0].node, item.node, Test::Equality, self.at);
-                    all.push(item);
-                }
-                (Expr::Apply(Function::In, exprs(all)), *negated)
+                (self.in_list(expr, list)?, *negated)
             }
             Sql::In { expr, target: InTarget::Subquery(query), negated, global: false } => {
-                let (value, at) = (self.value(expr)?, self.at);
-                let (query, node) = self.one_column(query)?;
-                self.symbols.flow.test(value.node, node, Test::Equality, at);
-                (Expr::InQuery(Box::new(value.expr), Box::new(query)), *negated)
+                (self.in_query(expr, query)?, *negated)
             }
+            Sql::AnyOp { left, compare_op: BinaryOperator::Eq, right, .. } => (self.in_array(left, right)?, false),
+            Sql::AllOp { left, compare_op: BinaryOperator::NotEq, right } => (self.in_array(left, right)?, true),
             Sql::Exists { subquery, negated } => (Expr::Exists(Box::new(self.first_row(subquery)?)), *negated),
-            Sql::Interval(_) => {
-                return Err(self.at.error("an interval can only move a time", "write `now() + interval '5 minutes'`"));
+            Sql::Interval(ast::Interval { value, .. }) => return self.value(value).and_then(|_| self.other_interval()),
+            Sql::Extract { expr: inner, .. }
+            | Sql::Floor { expr: inner, .. }
+            | Sql::Ceil { expr: inner, .. }
+            | Sql::Substring { expr: inner, .. }
+            | Sql::Trim { expr: inner, .. } => {
+                return self.value(inner).and_then(|_| self.opaque(self.unsupported(expr), true));
             }
+            Sql::CompoundFieldAccess { .. } => return self.opaque(self.unsupported(expr), true),
             _ => return Err(self.unsupported(expr)),
         };
         Ok(self.truth(test, negated))
+    }
+
+    fn other_interval(&mut self) -> Result<Typed> {
+        self.opaque(
+            self.at.error(
+                "only a time that a fixed interval of up to 100 years moves is modelled",
+                "write it like `now() + interval '5 minutes'`",
+            ),
+            false,
+        )
+    }
+
+    pub fn in_time_zone(&mut self, time: &ast::Expr, zone: &ast::Expr) -> Result<Typed> {
+        let time = self.value(time)?;
+        if zone.to_string().to_lowercase().starts_with("'utc'") {
+            Ok(time)
+        } else {
+            self.opaque(self.at.not_modelled("another time zone than UTC"), true)
+        }
+    }
+
+    pub fn cast(&mut self, inner: Typed, to: &str) -> Result<Typed> {
+        let enums =
+            self.symbols.databases.iter().filter(|own| self.store.is_none_or(|store| store.name == own.store.name));
+        let labels =
+            enums.map(|own| &own.schema).find_map(|schema| Some(schema.enums[schema.find_enum(to)?].labels.clone()));
+        let declared = types::declared(if labels.is_some() { "text" } else { to });
+        let is_time = self.symbols.flow.declared(inner.node) == Some(Type::Time);
+        let Some(declared) = declared.filter(|own| !is_time || own.kind == Type::Time) else {
+            let cast = self.opaque(self.at.not_modelled(&format!("this cast to `{}`", to.to_lowercase())), false)?;
+            let is_null = Expr::binary(Operator::Same, inner.expr, Expr::NULL);
+            return Ok(Typed { expr: Expr::Apply(Function::Case, vec![is_null, Expr::NULL, cast.expr]), ..cast });
+        };
+        let node = self.symbols.flow.node(Some(declared.kind));
+        let inner = self.adapted(inner, node)?;
+        self.symbols.flow.connect(inner.node, node);
+        self.symbols.flow.set_composite(node, declared.is_composite);
+        if let Some(labels) = labels {
+            let labels = self.symbols.labels(&labels, self.at)?;
+            self.symbols.flow.set_labels(node, labels);
+        }
+        Ok(Typed { expr: Expr::Cast(Box::new(inner.expr), declared.kind), node })
+    }
+
+    /// Records a text that spells a variable as another language would.
+    fn note_quoted_variable(&mut self, text: &str) {
+        let lower = text.to_lowercase();
+        let spells = |name: &&String| {
+            let is_marked = lower.strip_prefix([':', '$', '@']) == Some(name);
+            !name.is_empty()
+                && (is_marked || [format!("{{{name}}}"), format!("%({name})")].iter().any(|form| lower.contains(form)))
+        };
+        self.uses
+            .quoted_variables
+            .extend(self.variables.names.iter().find(spells).map(|name| (text.to_owned(), name.clone())));
     }
 
     fn constant(&mut self, written: &ast::ValueWithSpan) -> Result<Typed> {
@@ -181,50 +228,48 @@ impl Scope<'_> {
         match &written.value {
             ast::Value::Null => Ok(self.null()),
             ast::Value::Boolean(value) => self.literal(&Literal::Bool(*value)),
-            ast::Value::SingleQuotedString(text) | ast::Value::DoubleQuotedString(text) => {
+            ast::Value::SingleQuotedString(text)
+            | ast::Value::DoubleQuotedString(text)
+            | ast::Value::EscapedStringLiteral(text) => {
+                self.note_quoted_variable(text);
                 self.literal(&Literal::Text(text.clone()))
             }
             ast::Value::Number(digits, _) => match types::whole_number(digits) {
                 Some(number) => self.literal(&Literal::Int(number)),
-                None => Err(
-                    at.error(format!("the number {digits} is not modelled"), "use small whole numbers, such as cents")
-                ),
+                None => self.fraction(digits),
             },
             ast::Value::Placeholder(text) => match text.strip_prefix(':') {
                 Some(name) => self.variable(name),
                 None => Err(at.error(format!("the parameter `{text}` has no name"), "write `:name` for a variable")),
             },
-            other => Err(self.unsupported(other)),
+            other => self.opaque(self.unsupported(other), false),
         }
     }
 
-    /// A quoted number is a number beside a numeric column.
+    fn fraction(&mut self, digits: &str) -> Result<Typed> {
+        self.opaque(
+            self.at.error(format!("the number {digits} is not modelled"), "use small whole numbers, such as cents"),
+            false,
+        )
+    }
+
+    /// A quoted value has the type of the column beside it.
     pub fn adapted(&mut self, value: Typed, beside: usize) -> Result<Typed> {
-        if let (Expr::Constant(Value::Text(text)), Some(Type::Int)) = (&value.expr, self.symbols.flow.declared(beside))
-            && let Some(number) = types::whole_number(self.symbols.texts.get(*text))
-        {
-            return self.literal(&Literal::Int(number));
+        let Expr::Constant(Value::Text(text)) = value.expr else { return Ok(value) };
+        let text = self.symbols.texts.get(text).to_owned();
+        match (self.symbols.flow.declared(beside), types::whole_number(&text), crate::flows::value::boolean(&text)) {
+            (Some(Type::Int), Some(number), _) => self.literal(&Literal::Int(number)),
+            (Some(Type::Int), ..) if text.parse::<f64>().is_ok() => self.fraction(&text),
+            (Some(Type::Bool), _, Some(flag)) => self.literal(&Literal::Bool(flag)),
+            (Some(Type::Time), ..) => self.opaque(
+                self.at.error(
+                    format!("the fixed time '{text}' is not modelled"),
+                    "write a time as `now() - interval '5 minutes'`",
+                ),
+                false,
+            ),
+            _ => Ok(value),
         }
-        Ok(value)
-    }
-
-    fn compare(&mut self, left: &ast::Expr, operator: Operator, right: &ast::Expr) -> Result<Expr> {
-        let (left, right) = match (bare(left), self.interval(right)?) {
-            // An age is compared by moving the older time.
-            (ast::Expr::BinaryOp { left, op: BinaryOperator::Minus, right }, Some(ms)) => {
-                (self.value(left)?, self.shift(right, ms)?)
-            }
-            _ => (self.value(left)?, self.value(right)?),
-        };
-        if operator != Operator::Same && !self.variables.is_open && matches!(right.expr, Expr::Constant(Value::Null)) {
-            return Err(self.at.error("a comparison with null is never true", "write `is null` or `is not null`"));
-        }
-        let left = self.adapted(left, right.node)?;
-        let right = self.adapted(right, left.node)?;
-        let is_equality =
-            matches!(operator, Operator::Same | Operator::Compare(Comparison::Equal | Comparison::NotEqual));
-        self.symbols.flow.test(left.node, right.node, if is_equality { Test::Equality } else { Test::Order }, self.at);
-        Ok(Expr::binary(operator, left.expr, right.expr))
     }
 
     fn binary(&mut self, whole: &ast::Expr, left: &ast::Expr, op: &BinaryOperator, right: &ast::Expr) -> Result<Typed> {
@@ -234,7 +279,7 @@ impl Scope<'_> {
             let test = self.compare(left, operator, right)?;
             return Ok(self.truth(test, false));
         }
-        let operator = match (op, self.interval(left)?, self.interval(right)?) {
+        let operator = match (op, self.interval(left), self.interval(right)) {
             (BinaryOperator::And | BinaryOperator::Or, ..) => {
                 let all = chain(whole, op).into_iter().map(|one| self.condition(one)).collect::<Result<_>>()?;
                 return Ok(self.truth(
@@ -243,7 +288,13 @@ impl Scope<'_> {
                 ));
             }
             (BinaryOperator::StringConcat, ..) => {
-                return self.values(&chain(whole, op)).map(|parts| self.joined(parts));
+                let parts = self.values(&chain(whole, op))?;
+                let is_composite = parts.iter().any(|part| self.symbols.flow.is_composite(part.node));
+                return if is_composite {
+                    self.opaque(self.at.not_modelled("`||` of arrays or JSON"), true)
+                } else {
+                    Ok(self.joined(parts))
+                };
             }
             (BinaryOperator::Plus, Some(ms), _) => return self.shift(right, ms),
             (BinaryOperator::Plus, _, Some(ms)) => return self.shift(left, ms),
@@ -252,38 +303,64 @@ impl Scope<'_> {
             (BinaryOperator::Minus, ..) => Operator::Subtract,
             (BinaryOperator::Multiply, ..) => Operator::Multiply,
             (BinaryOperator::Modulo, ..) => Operator::Remainder,
+            // Whether the server rounds depends on types that the model does not tell apart.
+            (BinaryOperator::Divide, ..) => {
+                Operator::Divide(self.symbols.opaque(self.at.not_modelled("a division with a remainder"), false))
+            }
             _ => {
-                self.value(left)?;
-                return Err(self.at.not_modelled(&format!("the operator `{op}`")));
+                return self
+                    .values(&[left, right])
+                    .and_then(|_| self.opaque(self.at.not_modelled(&format!("the operator `{op}`")), true));
             }
         };
-        let (left, right) = (self.value_of(Type::Int, left)?, self.value_of(Type::Int, right)?);
-        Ok(self.typed(Expr::binary(operator, left.expr, right.expr), Atom::Int))
+        let (left, right) = (self.value(left)?, self.value(right)?);
+        if let Some(opaque) =
+            [&left, &right].into_iter().find(|side| matches!(side.expr, Expr::Constant(Value::Opaque { .. })))
+        {
+            return Ok(opaque.clone());
+        }
+        let kinds = [&left, &right].map(|side| self.symbols.flow.declared(side.node));
+        if kinds.contains(&Some(Type::Time)) {
+            return self.other_interval();
+        }
+        if kinds[0] == Some(Type::Text) && !matches!(left.expr, Expr::Constant(_)) {
+            return self.opaque(self.at.not_modelled(&format!("`{op}` of a text, date or JSON")), true);
+        }
+        for side in [&left, &right] {
+            self.symbols.flow.expect(side.node, Type::Int, self.at);
+        }
+        let node = self.symbols.flow.calculated(Atom::Int, [left.node, right.node]);
+        Ok(Typed { expr: Expr::binary(operator, left.expr, right.expr), node })
     }
 
     pub fn joined(&mut self, parts: Vec<Typed>) -> Typed {
         let atom = Atom::Joined(parts.iter().map(|part| part.node).collect());
-        self.typed(Expr::Apply(Function::Concat, exprs(parts)), atom)
+        self.applied(Function::Concat, parts, atom)
     }
 
-    fn interval(&mut self, expr: &ast::Expr) -> Result<Option<i64>> {
+    /// The milliseconds of a fixed interval.
+    pub fn interval(&mut self, expr: &ast::Expr) -> Option<i64> {
         let (value, unit) = match bare(expr) {
             ast::Expr::Interval(ast::Interval { value, leading_field, last_field: None, .. }) => {
                 (value, leading_field.as_ref().map(ToString::to_string).unwrap_or_default())
             }
             ast::Expr::Cast { expr, data_type: ast::DataType::Interval { .. }, .. } => (expr, String::new()),
-            _ => return Ok(None),
+            ast::Expr::BinaryOp { left, op: BinaryOperator::Multiply, right } => {
+                let (factor, other) = [(left, right), (right, left)]
+                    .into_iter()
+                    .find(|(own, _)| matches!(***own, ast::Expr::Value(_)))?;
+                let ms = self.interval(other)?.checked_mul(types::whole_number(&factor.to_string())?);
+                return ms.filter(|ms| (0..=crate::flows::limits::LONGEST_MS).contains(ms));
+            }
+            _ => return None,
         };
         if let ast::Expr::Value(value) = &**value {
             self.go_to(value.span);
         }
-        let ms = types::milliseconds(&format!("{} {unit}", value.to_string().trim_matches('\'')));
-        ms.map(Some).ok_or_else(|| {
-            self.at.error("expected a fixed interval of at most 100 years", "write `interval '5 minutes'`")
-        })
+        types::milliseconds(&format!("{} {unit}", value.to_string().trim_matches('\'')))
     }
 
-    fn shift(&mut self, time: &ast::Expr, ms: i64) -> Result<Typed> {
+    pub fn shift(&mut self, time: &ast::Expr, ms: i64) -> Result<Typed> {
         let time = self.value_of(Type::Time, time)?;
         let node = self.symbols.flow.shifted(time.node, if self.is_initial { 0 } else { ms });
         Ok(Typed { expr: Expr::Shift { time: Box::new(time.expr), ms, node }, node })
@@ -310,116 +387,5 @@ impl Scope<'_> {
             all.push(result.expr);
         }
         Ok(Typed { expr: Expr::Apply(Function::Case, all), node: self.symbols.flow.union(results) })
-    }
-
-    fn function(&mut self, function: &ast::Function) -> Result<Typed> {
-        let called = name(self.qualified(&function.name)?.1);
-        let at = self.at;
-        let (written, is_distinct) = match &function.args {
-            FunctionArguments::None => (&[][..], false),
-            FunctionArguments::List(list) if list.clauses.is_empty() => {
-                (&list.args[..], list.duplicate_treatment == Some(ast::DuplicateTreatment::Distinct))
-            }
-            _ => return Err(self.unsupported(function)),
-        };
-        self.refuse(&[
-            (function.over.is_some() || function.null_treatment.is_some(), "a window function"),
-            (!function.within_group.is_empty(), "`within group`"),
-        ])?;
-        let mut arguments = Vec::new();
-        for argument in written {
-            match argument {
-                FunctionArg::Unnamed(FunctionArgExpr::Expr(expr)) => arguments.push(expr),
-                FunctionArg::Unnamed(FunctionArgExpr::Wildcard) if called == "count" => {}
-                _ => return Err(self.unsupported(function)),
-            }
-        }
-        let fold = match called.as_str() {
-            "count" => Some(Fold::Count),
-            "sum" => Some(Fold::Sum),
-            "min" | "bool_and" => Some(Fold::Extreme(Ordering::Less)),
-            "max" | "bool_or" => Some(Fold::Extreme(Ordering::Greater)),
-            _ => None,
-        };
-        match (fold, written.len()) {
-            (Some(fold), 1) => {
-                return self.aggregate(fold, arguments.first().copied(), is_distinct, function.filter.as_deref());
-            }
-            _ if fold.is_some() || is_distinct || function.filter.is_some() => return Err(self.unsupported(function)),
-            _ => {}
-        }
-        match (called.as_str(), &arguments[..]) {
-            (
-                "now" | "current_timestamp" | "clock_timestamp" | "statement_timestamp" | "utc_timestamp",
-                [] | [ast::Expr::Value(_)],
-            ) => {
-                self.uses.clock = true;
-                let node = self.symbols.flow.source(Atom::Time(0));
-                Ok(Typed { expr: Expr::Now(node), node })
-            }
-            ("uuid" | "gen_random_uuid" | "uuid_generate_v4" | "uuidv4", []) => Ok(self.typed(Expr::Uuid, Atom::Uuid)),
-            ("coalesce" | "least" | "greatest", [_, ..]) | ("ifnull", [_, _]) => {
-                let all = self.values(&arguments)?;
-                let node = self.symbols.flow.union(all.iter().map(|one| one.node));
-                let wanted = match called.as_str() {
-                    "least" => Ordering::Less,
-                    "greatest" => Ordering::Greater,
-                    _ => return Ok(Typed { expr: Expr::Apply(Function::Coalesce, exprs(all)), node }),
-                };
-                self.symbols.flow.test(node, node, Test::Order, at);
-                Ok(Typed {
-                    expr: Expr::Apply(Function::Extreme { wanted, skips_nulls: !self.is_mysql() }, exprs(all)),
-                    node,
-                })
-            }
-            ("concat", [_, ..]) if self.is_mysql() => self.values(&arguments).map(|parts| self.joined(parts)),
-            ("if", [test, then, otherwise]) => {
-                let (test, then, otherwise) = (self.condition(test)?, self.value(then)?, self.value(otherwise)?);
-                let node = self.symbols.flow.union([then.node, otherwise.node]);
-                Ok(Typed { expr: Expr::Apply(Function::Case, vec![test, then.expr, otherwise.expr]), node })
-            }
-            ("date_add" | "date_sub", [time, interval]) => {
-                let ms = self.interval(interval)?.ok_or_else(|| self.unsupported(function))?;
-                self.shift(time, if called == "date_add" { ms } else { -ms })
-            }
-            ("values", [ast::Expr::Identifier(column)]) => self.column(Some(&ast::Ident::new("excluded")), column),
-            _ if called.contains("advisory") || called == "get_lock" => Err(at.error(
-                format!("the function `{called}` is not modelled"),
-                "write a block `lock NAME(key):`, and `[lock.NAME]` with `provider = \"db_advisory\"`",
-            )),
-            _ => Err(at.not_modelled(&format!("the function `{called}`"))),
-        }
-    }
-
-    fn aggregate(
-        &mut self,
-        fold: Fold,
-        of: Option<&ast::Expr>,
-        is_distinct: bool,
-        only: Option<&ast::Expr>,
-    ) -> Result<Typed> {
-        let at = self.at;
-        let Some((slot, mut all)) = self.frames.last_mut().and_then(|frame| frame.aggregates.take()) else {
-            return Err(
-                at.error("an aggregate cannot be used here", "put it in a subquery: `(select count(*) from ...)`")
-            );
-        };
-        let Typed { expr: mut of, node } = match of {
-            Some(of) if matches!(fold, Fold::Sum) => self.value_of(Type::Int, of)?,
-            Some(of) => self.value(of)?,
-            None => self.literal(&Literal::Int(1))?,
-        };
-        if let Some(only) = self.optional_condition(only)? {
-            of = Expr::Apply(Function::Case, vec![only, of]);
-        }
-        let expr = Expr::Column { slot, column: all.len() };
-        all.push(Aggregate { fold, of, is_distinct });
-        if let Some(frame) = self.frames.last_mut() {
-            frame.aggregates = Some((slot, all));
-        }
-        if is_distinct || matches!(fold, Fold::Extreme(_)) {
-            self.symbols.flow.identifies(node, at);
-        }
-        Ok(if matches!(fold, Fold::Extreme(_)) { Typed { expr, node } } else { self.typed(expr, Atom::Int) })
     }
 }

@@ -55,7 +55,7 @@ pub(super) fn define(symbols: &mut Symbols, number: usize, store: &Store) -> Res
 impl Builder<'_> {
     pub fn key_command(&mut self, item: &Item, request: &Request, store: usize) -> Result<()> {
         let (settings, verb, at) = (&self.design.stores[store], request.verb(), request.text.at);
-        if ["select", "insert", "update"].contains(&verb.as_str()) {
+        if request.is_sql() && verb != "delete" {
             return Err(at.error(
                 format!("{} has no tables", settings.name),
                 "add `tables` with their `create table` to the dataset",
@@ -131,13 +131,16 @@ impl Builder<'_> {
         }
         if matches!(command, KeyCommand::Set(_) | KeyCommand::Add(_)) {
             self.symbols.flow.connect(key.node, keys);
+            self.symbols.updated.push(values);
         }
         let is_stale = is_read && (request.at_replica || settings.stale_reads == StaleReads::All);
         self.symbols.has_deadlines |= ttl.is_some();
         self.uses.access.reads |= 1 << table;
         self.uses.access.stale_reads |= u128::from(is_stale) << table;
         self.uses.access.writes |= u128::from(!is_read) << table;
-        let result = result.map_or(values, |atom| self.symbols.flow.source(atom));
+        let result = result.map_or(values, |atom| {
+            self.symbols.flow.calculated(atom, matches!(command, KeyCommand::Add(_)).then_some(values))
+        });
         let step = KeyStep { store, table, is_stale, key: key.expr, command, only, ttl };
         self.line(item, &format!("{}: {verb}", request.part.name()), Op::Key(Box::new(step)), &[result])
     }

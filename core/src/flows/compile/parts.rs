@@ -171,9 +171,21 @@ fn trigger(
         Some(on) if on == "timer" => return Ok(Trigger::Timer),
         Some(on) => on,
     };
+    if let Some((part, name)) = on.split_once('.') {
+        symbols.reach(part, None, name)?;
+    }
     let sources = symbols.tables.iter().enumerate().filter(|(_, table)| table.owner != Owner::Clients);
     let Some((table, source)) = sources.clone().find(|(_, table)| table.title() == on) else {
-        let titles: Vec<String> = sources.map(|(_, table)| table.title()).collect();
+        let titles: Vec<String> = sources
+            .map(|(_, table)| table.title())
+            .chain(
+                symbols
+                    .table_names()
+                    .iter()
+                    .filter(|(_, name)| name != "replies")
+                    .map(|(part, name)| format!("{part}.{name}")),
+            )
+            .collect();
         return Err(at.unknown("trigger", &on, ["call", "timer"].into_iter().chain(titles.iter().map(String::as_str))));
     };
     let (queue, channel) = match source.owner {

@@ -2,15 +2,18 @@
 
 use sqlparser::ast::{self, JoinConstraint, JoinOperator, SelectItem, TableFactor};
 
+use super::dataflow::Atom;
+use super::guards::Guarding;
 use super::scope::{Binding, Frame, Scope, Typed, name};
-use crate::flows::design::Feature;
+use super::with::renamed;
 use crate::flows::error::Result;
 use crate::flows::limits::NESTING;
 use crate::flows::sql::{
-    Comparison, Expr, Function, Grouping, IfLocked, Join, Node, Operator, Query, Relation, Restriction, Scan, SortKey,
-    TableId,
+    Comparison, Expr, Function, Grouping, Join, Node, Operator, Query, Relation, Restriction, SortKey, TableId,
 };
 use crate::flows::value::{Type, Value};
+
+const OTHER_DIALECT: &str = "a clause of another dialect than PostgreSQL or MySQL";
 
 /// The name and node of each column of a result.
 pub(super) type Columns = Vec<(String, Node)>;
@@ -41,6 +44,15 @@ pub(super) fn restrictions(filter: Option<&Expr>, slot: usize) -> Vec<Restrictio
     conjuncts(filter).into_iter().filter_map(of_part).collect()
 }
 
+/// The clauses around the body of a query.
+#[derive(Default)]
+struct Clauses<'a> {
+    order: &'a [ast::OrderByExpr],
+    limit: Option<Expr>,
+    offset: Option<Expr>,
+    locks: &'a [ast::LockClause],
+}
+
 impl Scope<'_> {
     pub fn one_column(&mut self, query: &ast::Query) -> Result<(Query, Node)> {
         match self.query(query)? {
@@ -58,78 +70,148 @@ impl Scope<'_> {
         self.limited_query(query, None)
     }
 
-    fn plain_select<'q>(&mut self, query: &'q ast::Query) -> Result<&'q ast::Select> {
-        self.refuse(&[(query.with.is_some(), "`with`")])?;
-        let select = match &*query.body {
-            ast::SetExpr::Select(select) => select,
-            ast::SetExpr::SetOperation { op, .. } => return Err(self.unsupported(op)),
-            other => return Err(self.unsupported(other)),
+    fn limited_query(&mut self, written: &ast::Query, default_limit: Option<Expr>) -> Result<(Query, Columns)> {
+        let outer = self.named.len();
+        self.declare(written.with.as_ref(), false)?;
+        let found = self.behind_with(written, default_limit);
+        self.named.truncate(outer);
+        found
+    }
+
+    pub fn behind_with(&mut self, written: &ast::Query, default_limit: Option<Expr>) -> Result<(Query, Columns)> {
+        let (limit, offset) = match &written.limit_clause {
+            None => (None, None),
+            Some(ast::LimitClause::LimitOffset { limit, offset, limit_by }) if limit_by.is_empty() => {
+                (limit.as_ref(), offset.as_ref().map(|own| &own.value))
+            }
+            Some(ast::LimitClause::OffsetCommaLimit { offset, limit }) => (Some(limit), Some(offset)),
+            Some(other) => return Err(self.unsupported(other)),
         };
+        let limit = match &written.fetch {
+            None => self.limit(limit)?.or(default_limit),
+            Some(ast::Fetch { with_ties: false, percent: false, quantity }) => {
+                self.limit(quantity.as_ref())?.or(Some(Expr::Constant(Value::Int(1))))
+            }
+            Some(other) => return Err(self.unsupported(other)),
+        };
+        let order = match &written.order_by {
+            None => &[][..],
+            Some(ast::OrderBy { kind: ast::OrderByKind::Expressions(keys), interpolate: None }) => keys,
+            Some(other) => return Err(self.unsupported(other)),
+        };
+        self.refuse(&[(written.for_clause.is_some(), OTHER_DIALECT)])?;
+        let clauses = Clauses { order, limit, offset: self.limit(offset)?, locks: &written.locks };
+        let is_plain = clauses.locks.is_empty() && !self.locks_reads && self.store.is_some() && !self.is_initial;
+        let outer = self.guarding;
+        self.guarding = outer.filter(|own| *own == Guarding::Invariant).or(is_plain.then_some(Guarding::PlainRead));
+        let found = self.body(&written.body, clauses);
+        self.guarding = outer;
+        found
+    }
+
+    pub fn query_body(&mut self, body: &ast::SetExpr) -> Result<(Query, Columns)> {
+        self.body(body, Clauses::default())
+    }
+
+    fn body(&mut self, body: &ast::SetExpr, clauses: Clauses<'_>) -> Result<(Query, Columns)> {
+        if let ast::SetExpr::Select(select) = body {
+            return self.select(select, clauses);
+        }
+        self.refuse(&[(!clauses.locks.is_empty(), "a locking clause outside its `select`")])?;
+        if self.depth >= NESTING * 2 {
+            return Err(super::tokens::too_large(self.at));
+        }
+        self.depth += 1;
+        let ((relation, names, is_distinct), slot) = (self.compound(body)?, self.new_slot());
+        self.depth -= 1;
+        let selected = Binding { slot, columns: names.clone(), ..Binding::default() }.all_columns();
+        for (_, node) in names.iter().filter(|_| is_distinct) {
+            self.symbols.flow.identifies(*node, self.at);
+        }
+        let (order, columns) =
+            (self.sort_keys(clauses.order, &selected)?, selected.into_iter().map(|(_, own)| own.expr).collect());
+        let Clauses { limit, offset, .. } = clauses;
+        Ok((
+            Query {
+                from: vec![Join::new(relation, slot)],
+                columns,
+                is_distinct,
+                order,
+                limit,
+                offset,
+                ..Query::default()
+            },
+            names,
+        ))
+    }
+
+    fn select(&mut self, select: &ast::Select, clauses: Clauses<'_>) -> Result<(Query, Columns)> {
         self.go_to(select.select_token.0.span);
-        let is_of_other_dialect = query.for_clause.is_some()
-            || select.top.is_some()
+        let is_of_other_dialect = select.top.is_some()
             || select.qualify.is_some()
             || !(select.lateral_views.is_empty() && select.connect_by.is_empty() && select.sort_by.is_empty())
             || !(select.cluster_by.is_empty() && select.distribute_by.is_empty());
         self.refuse(&[
-            (query.fetch.is_some(), "`fetch`"),
             (matches!(select.distinct, Some(ast::Distinct::On(_))), "`distinct on`"),
             (select.into.is_some(), "`select into`"),
             (!select.named_window.is_empty(), "`window`"),
-            (query.locks.len() > 1, "a second locking clause"),
-            (is_of_other_dialect, "a clause of another dialect than PostgreSQL or MySQL"),
+            (is_of_other_dialect, OTHER_DIALECT),
         ])?;
-        Ok(select)
-    }
-
-    fn limited_query(&mut self, written: &ast::Query, default_limit: Option<Expr>) -> Result<(Query, Columns)> {
-        let select = self.plain_select(written)?;
-        let limit = match &written.limit_clause {
-            None => default_limit,
-            Some(ast::LimitClause::LimitOffset { limit, offset: None, limit_by }) if limit_by.is_empty() => {
-                self.limit(limit.as_ref())?
-            }
-            Some(_) => return Err(self.at.not_modelled("`offset`")),
-        };
         let level = self.frames.len();
         self.frames.push(Frame::default());
         let is_dual = matches!(&select.from[..], [only] if only.to_string().eq_ignore_ascii_case("dual"));
-        let from = self.joins(if is_dual { &[] } else { &select.from }, level)?;
+        let mut from = self.joins(if is_dual { &[] } else { &select.from }, level)?;
         let filter = self.optional_condition(select.selection.as_ref())?;
-
         let slot = self.new_slot();
-        self.frames[level].aggregates = Some((slot, Vec::new()));
+        (self.frames[level].aggregates, self.frames[level].unnested) =
+            (Some((slot, Vec::new())), Some((self.new_slot(), Vec::new())));
         let columns = self.projection(&select.projection)?;
-        let having = self.optional_condition(select.having.as_ref())?;
-        let order = match &written.order_by {
-            None => Vec::new(),
-            Some(ast::OrderBy { kind: ast::OrderByKind::Expressions(keys), interpolate: None }) => {
-                self.sort_keys(keys, &columns)?
-            }
-            Some(other) => return Err(self.unsupported(other)),
-        };
+        let unnested = self.frames[level].unnested.take().filter(|(_, arrays)| !arrays.is_empty());
+        let (having, order) =
+            (self.optional_condition(select.having.as_ref())?, self.sort_keys(clauses.order, &columns)?);
         let aggregates = self.frames[level].aggregates.take().map(|(_, all)| all).unwrap_or_default();
         let keys: Vec<Expr> = match &select.group_by {
             ast::GroupByExpr::Expressions(keys, modifiers) if modifiers.is_empty() => {
-                keys.iter().map(|key| self.key(key, &columns)).collect::<Result<_>>()?
+                keys.iter().map(|key| Ok(self.key(key, &columns)?.expr)).collect::<Result<_>>()?
             }
             other => return Err(self.unsupported(other)),
         };
         let is_grouped = !keys.is_empty() || !aggregates.is_empty() || having.is_some();
         let frame = self.frames.pop().unwrap_or_default();
         if is_grouped {
+            self.refuse(&[(unnested.is_some(), "`unnest` beside an aggregate")])?;
             self.check_grouped(&frame, &from, &keys)?;
         }
+        from.extend(unnested.map(|(slot, arrays)| Join::new(Relation::Unnest(arrays), slot)));
         let is_distinct = matches!(select.distinct, Some(ast::Distinct::Distinct));
         for (_, column) in columns.iter().filter(|_| is_distinct) {
             self.symbols.flow.identifies(column.node, self.at);
         }
         let (names, columns) = columns.into_iter().map(|(name, column)| ((name, column.node), column.expr)).unzip();
         let grouping = is_grouped.then_some(Grouping { keys, aggregates, slot, having });
-        let mut query = Query { from, filter, grouping, columns, is_distinct, order, limit };
+        let mut query =
+            Query { from, filter, grouping, columns, is_distinct, order, limit: clauses.limit, offset: clauses.offset };
         self.go_to(select.select_token.0.span);
-        self.read_tables(&mut query, written.locks.first(), frame.is_correlated)?;
+        self.read_tables(&mut query, clauses.locks, &frame)?;
         Ok((query, names))
+    }
+
+    /// An array is a text, so only its cast tells the type of its elements.
+    pub fn unnest(&mut self, array: &ast::Expr) -> Result<Typed> {
+        let refusal = self.at.not_modelled("`unnest`, other than `select unnest(ARRAY::TYPE[])`,");
+        let ast::Expr::Cast { data_type, .. } = array else { return Err(refusal) };
+        let (array, kind) = (self.value(array)?, data_type.to_string().replace("[]", ""));
+        let (slot, all) = self.frames.last_mut().and_then(|frame| frame.unnested.as_mut()).ok_or(refusal)?;
+        let expr = Expr::Column { slot: *slot, column: all.len() };
+        all.push(array.expr);
+        let atom = match super::types::declared(&kind).map(|own| own.kind) {
+            Some(Type::Time) => return self.opaque(self.at.not_modelled("a time in an array"), true),
+            Some(Type::Int) => Atom::Int,
+            Some(Type::Bool) => Atom::Bool,
+            _ => Atom::AnyText,
+        };
+        let node = self.symbols.flow.calculated(atom, [array.node]);
+        self.cast(Typed { expr, node }, &kind)
     }
 
     pub fn limit(&mut self, limit: Option<&ast::Expr>) -> Result<Option<Expr>> {
@@ -157,67 +239,7 @@ impl Scope<'_> {
         Ok(())
     }
 
-    /// Records the reads of a query, and turns those that lock into scans.
-    fn read_tables(&mut self, query: &mut Query, lock: Option<&ast::LockClause>, is_correlated: bool) -> Result<()> {
-        let is_simple = !is_correlated && matches!(query.from[..], [Join { relation: Relation::Table(_), .. }]);
-        let is_merged = query.grouping.is_some() || query.is_distinct;
-        if lock.is_some() {
-            self.require(Feature::RowLocks)?;
-            self.refuse(&[
-                (self.store.is_none(), "a locking read outside the steps on a dataset"),
-                (is_correlated, "a locking subquery that uses the outer row"),
-                (!is_simple, "a locking read of more than one plain table"),
-            ])?;
-            if is_merged && !self.is_mysql() {
-                return Err(self.at.error(
-                    "PostgreSQL cannot lock the rows of an aggregate",
-                    "lock them in a subquery or in the step before",
-                ));
-            }
-        }
-        for join in &mut query.from {
-            let Relation::Table(table) = join.relation else { continue };
-            let mut scan = self.read(table, join.slot, query.filter.clone());
-            if lock.is_none() && !self.locks_reads {
-                self.has_plain_reads = true;
-                continue;
-            }
-            scan.is_exclusive = lock.is_some_and(|lock| lock.lock_type == ast::LockType::Update);
-            scan.if_locked = match lock.and_then(|lock| lock.nonblock) {
-                None => IfLocked::Wait,
-                Some(ast::NonBlock::SkipLocked) => IfLocked::Skip,
-                Some(ast::NonBlock::Nowait) => IfLocked::Fail,
-            };
-            if !is_simple {
-                scan.filter = None;
-            } else if !is_merged {
-                // The scan has filtered and sorted, and a row that changed during a wait keeps its place.
-                (scan.order, scan.limit, query.filter) = (std::mem::take(&mut query.order), query.limit.take(), None);
-            }
-            join.relation = Relation::Locked(self.scans.len());
-            self.scans.push(scan);
-        }
-        Ok(())
-    }
-
-    /// Records a read, and gives the scan that would lock its rows.
-    pub fn read(&mut self, table: TableId, slot: usize, filter: Option<Expr>) -> Scan {
-        let restrictions = restrictions(filter.as_ref(), slot);
-        self.uses.access.reads |= 1 << table;
-        self.reads.push((table, restrictions.clone()));
-        Scan {
-            table,
-            slot,
-            filter,
-            restrictions,
-            order: Vec::new(),
-            limit: None,
-            is_exclusive: true,
-            if_locked: IfLocked::Wait,
-        }
-    }
-
-    fn joins(&mut self, from: &[ast::TableWithJoins], level: usize) -> Result<Vec<Join>> {
+    pub fn joins(&mut self, from: &[ast::TableWithJoins], level: usize) -> Result<Vec<Join>> {
         let mut all = Vec::new();
         for item in from {
             all.push(self.relation(&item.relation, level)?);
@@ -265,22 +287,37 @@ impl Scope<'_> {
     }
 
     fn relation(&mut self, factor: &TableFactor, level: usize) -> Result<Join> {
-        let slot = self.new_slot();
-        let (relation, binding) = match factor {
-            TableFactor::Derived { lateral: false, subquery, alias, sample: None }
-                if alias.iter().all(|alias| alias.columns.is_empty()) =>
-            {
+        let (slot, earlier_reads) = (self.new_slot(), self.reads.len());
+        let derived = match factor {
+            TableFactor::Derived { lateral: false, subquery, alias, sample: None } => {
                 let (query, columns) = self.query(subquery)?;
-                let name = alias.as_ref().map(|alias| name(&alias.name)).unwrap_or_default();
-                (Relation::Derived(Box::new(query)), Binding { name, slot, columns, needs_name: false })
+                Some((Relation::Derived([query].into()), columns, alias, None))
             }
-            _ => {
-                let (table, alias) = self.plain_table(factor)?;
-                (Relation::Table(table), self.binding(table, alias, slot))
+            TableFactor::Table { name, alias, args: None, .. } => {
+                self.named_query(name)?.map(|(relation, columns)| (relation, columns, alias, name.0[0].as_ident()))
             }
+            _ => None,
+        };
+        let (relation, binding) = if let Some((relation, columns, alias, own)) = derived {
+            let name = alias.as_ref().map(|alias| &alias.name).or(own).map(name).unwrap_or_default();
+            let rows = self.reads[earlier_reads..].iter().map(|(table, _)| self.symbols.tables[*table].node).collect();
+            (
+                relation,
+                Binding {
+                    name,
+                    slot,
+                    columns: renamed(columns, alias.as_ref()),
+                    needs_name: false,
+                    is_of_with: own.is_some(),
+                    rows,
+                },
+            )
+        } else {
+            let (table, alias) = self.plain_table(factor)?;
+            (Relation::Table(table), self.binding(table, alias, slot))
         };
         self.frames[level].bindings.push(binding);
-        Ok(Join { relation, slot, on: None, is_left: false })
+        Ok(Join::new(relation, slot))
     }
 
     pub fn projection(&mut self, items: &[SelectItem]) -> Result<Vec<(String, Typed)>> {
@@ -290,7 +327,7 @@ impl Scope<'_> {
             match item {
                 SelectItem::ExprWithAlias { expr, alias } => all.push((name(alias), self.value(expr)?)),
                 SelectItem::UnnamedExpr(expr) => {
-                    let title = match expr {
+                    let title = match if let ast::Expr::Cast { expr, .. } = expr { expr } else { expr } {
                         ast::Expr::Identifier(ident) => Some(name(ident)),
                         ast::Expr::CompoundIdentifier(path) => path.last().map(name),
                         ast::Expr::Function(function) => Some(function.name.to_string().to_lowercase()),
@@ -299,15 +336,19 @@ impl Scope<'_> {
                     all.push((title.unwrap_or_default(), self.value(expr)?));
                 }
                 _ => {
-                    let written = item.to_string().to_lowercase();
-                    let bindings = self.frames.last().into_iter().flat_map(|frame| &frame.bindings);
-                    for own in bindings
-                        .filter(|own| (written == "*" && !own.needs_name) || written == format!("{}.*", own.name))
-                    {
-                        all.extend(own.columns.iter().enumerate().map(|(column, (name, node))| {
-                            (name.clone(), Typed { expr: Expr::Column { slot: own.slot, column }, node: *node })
-                        }));
-                    }
+                    let written = item.to_string().to_lowercase().replace(['"', '`'], "");
+                    let is_meant = |own: &&Binding| {
+                        (written == "*" && !own.needs_name)
+                            || format!(".{written}").ends_with(&format!(".{}.*", own.name))
+                    };
+                    all.extend(
+                        self.frames
+                            .last()
+                            .into_iter()
+                            .flat_map(|frame| &frame.bindings)
+                            .filter(is_meant)
+                            .flat_map(Binding::all_columns),
+                    );
                 }
             }
             if all.len() == count {
@@ -318,7 +359,7 @@ impl Scope<'_> {
     }
 
     /// A key of `order by` or `group by`, which can be the name or number of a selected column.
-    fn key(&mut self, key: &ast::Expr, selected: &[(String, Typed)]) -> Result<Expr> {
+    fn key(&mut self, key: &ast::Expr, selected: &[(String, Typed)]) -> Result<Typed> {
         let named = match key {
             ast::Expr::Identifier(ident) => selected.iter().find(|(own, _)| *own == name(ident)),
             ast::Expr::Value(value) => {
@@ -332,7 +373,7 @@ impl Scope<'_> {
         };
         let key = named.map_or_else(|| self.value(key), |(_, column)| Ok(column.clone()))?;
         self.symbols.flow.identifies(key.node, self.at);
-        Ok(key.expr)
+        Ok(key)
     }
 
     pub fn sort_keys(&mut self, keys: &[ast::OrderByExpr], selected: &[(String, Typed)]) -> Result<Vec<SortKey>> {
@@ -340,8 +381,20 @@ impl Scope<'_> {
             self.refuse(&[(matches!(key.options.sort, Some(ast::OrderBySort::Using(_))), "`order by ... using`")])?;
             let is_descending = matches!(key.options.sort, Some(ast::OrderBySort::Desc));
             let nulls_first = key.options.nulls_first.unwrap_or(is_descending != self.is_mysql());
-            Ok(SortKey { value: self.key(&key.expr, selected)?, is_descending, nulls_first })
+            let Typed { expr, node } = self.key(&key.expr, selected)?;
+            Ok(SortKey { value: self.with_labels(Function::Rank, expr, node), is_descending, nulls_first })
         };
         keys.iter().map(sort_key).collect()
+    }
+}
+
+impl Binding {
+    fn all_columns(&self) -> Vec<(String, Typed)> {
+        let columns = self.columns.iter().enumerate();
+        columns
+            .map(|(column, (name, node))| {
+                (name.clone(), Typed { expr: Expr::Column { slot: self.slot, column }, node: *node })
+            })
+            .collect()
     }
 }

@@ -7,7 +7,7 @@ use super::tokens;
 use crate::flows::design::{Engine, StaleReads, identifier};
 use crate::flows::error::Result;
 use crate::flows::limits::ATTEMPTS;
-use crate::flows::program::{Op, SqlStep};
+use crate::flows::program::{LoneCommit, Op, SqlStep};
 use crate::flows::sql::{Action, Comparison, Expr, Node, Owner, Statement, Variable, Write};
 use crate::flows::syntax::{Form, Item, Piece, Request};
 
@@ -57,29 +57,58 @@ impl Builder<'_> {
                 .error("a step has one statement", "write each on its line"));
         };
         let level = store.filter(|_| !request.at_replica).and_then(|store| self.level_on(store));
+        let lone = store
+            .filter(|_| level.is_none() && request.is_write())
+            .map(|store| self.start_time(store, false, at))
+            .transpose()?
+            .flatten();
+        let started = if level.is_some() { self.started } else { lone }.map(|pc| self.bound_by(pc));
         let (statement, results) =
-            Scope { visible: Visible::OfPart(&part), store: settings, level, ..self.scope(&request.text) }
+            Scope { visible: Visible::OfPart(&part), store: settings, level, started, ..self.scope(&request.text) }
                 .statement(written)?;
+        self.keep_start_time(if level.is_some() { self.started } else { lone });
+        self.uses.access.advisory.extend(store.filter(|_| matches!(statement.action, Action::Advisory(_))));
         if request.at_replica && !statement.is_plain_read() {
             return Err(at.error("a replica only takes reads without locks", "remove `.replica`"));
         }
         let lags = match settings.map(|store| store.stale_reads).unwrap_or_default() {
             StaleReads::None => false,
             StaleReads::Searches => !self.reads_by_key(&statement),
+            StaleReads::Indexes => statement.reads.iter().any(|(table, parts)| {
+                !parts.is_empty()
+                    && parts.iter().all(|part| part.column != self.symbols.tables[*table].key().columns[0])
+            }),
             StaleReads::All => true,
         };
         let is_stale = request.at_replica || (lags && level.is_none() && statement.is_plain_read());
         for (table, _) in statement.reads.iter().filter(|_| is_stale) {
             self.uses.access.stale_reads |= 1 << table;
         }
-        let table = match &statement.action {
-            Action::Write(write) => Some(write.table),
-            Action::Select(_) => statement.reads.last().map(|(table, _)| *table),
+        let table = |table: usize| &*self.symbols.tables[table].name;
+        let name = match (&statement.action, statement.writes().next()) {
+            (_, Some(write)) => format!("{part}: {} {}", write.verb(), table(write.table)),
+            (Action::Advisory(lock), _) => {
+                format!("{part}: advisory {}", if lock.if_locked.is_some() { "lock" } else { "unlock" })
+            }
+            (Action::Select(_), _) => {
+                format!("{part}: select {}", statement.reads.last().map_or("", |(id, _)| table(*id)))
+            }
+            _ => format!("{part}: {}", request.verb()),
         };
-        let name = format!("{part}: {} {}", request.verb(), table.map_or("", |table| &self.symbols.tables[table].name));
         let part = if request.at_replica { format!("{part}.replica") } else { part };
         Ok((
-            SqlStep { part, store, is_stale, statement, text: request.text.clone(), feeds: None },
+            SqlStep {
+                part,
+                store,
+                is_stale,
+                statement,
+                level,
+                commit: LoneCommit::Atomic,
+                depends_on_moment: self.uses.clock
+                    || self.uses.tests_deadline && started.is_some_and(|time| self.uses.variables >> time & 1 == 1),
+                text: request.text.clone(),
+                feeds: None,
+            },
             name.trim_end().to_owned(),
             results,
         ))

@@ -1,15 +1,20 @@
 //! The names that one statement or expression can use, and the record of those that it does use.
 
+use std::sync::Arc;
+
 use sqlparser::ast::{Ident, ObjectName};
 use sqlparser::tokenizer::Span;
 
 use super::dataflow::{Atom, Dataflow};
+use super::guards::{Guard, Guarding};
+use super::tables::{Database, Reached};
 use super::tokens;
+use super::with::Named;
 use crate::flows::design::{Engine, Feature, Level, Literal, Store};
 use crate::flows::error::{Position, Result};
 use crate::flows::limits::{TEXT_BYTES, VARIABLES};
-use crate::flows::program::Access;
-use crate::flows::sql::{Aggregate, Expr, Node, Owner, Restriction, Scan, Table, TableId, Variable};
+use crate::flows::program::{Access, Opaque};
+use crate::flows::sql::{Aggregate, Expr, Node, Restriction, Stage, Table, TableId, Variable};
 use crate::flows::syntax::Piece;
 use crate::flows::texts::{Texts, marked};
 use crate::flows::value::Value;
@@ -21,24 +26,19 @@ pub(super) struct Symbols {
     pub texts: Texts,
     pub flow: Dataflow,
     pub has_deadlines: bool,
-    /// The names of types with their labels.
-    pub enums: Vec<(String, Vec<String>)>,
+    pub databases: Vec<Arc<Database>>,
+    pub reached: Vec<Reached>,
+    pub opaque: Vec<Opaque>,
+    pub guards: Vec<Guard>,
+    /// Columns that a step changes in place.
+    pub updated: Vec<Node>,
     /// Columns of times that hold whole seconds.
     pub coarse_times: Vec<Node>,
     /// Columns whose collation ignores case.
     pub without_case: Vec<Node>,
-    /// Columns that a pasted schema may have while nothing reads them, each with its construct that is not modelled.
-    pub unreadable: Vec<(Node, String)>,
 }
 
 impl Symbols {
-    pub fn check_readable(&self, column: Node, at: Position) -> Result<()> {
-        self.unreadable
-            .iter()
-            .find(|(own, _)| *own == column)
-            .map_or(Ok(()), |(_, construct)| Err(at.not_modelled(construct)))
-    }
-
     pub fn literal(&mut self, literal: &Literal, at: Position) -> Result<(Value, Node)> {
         let (value, atom) = match literal {
             Literal::Bool(value) => (Value::Bool(*value), Atom::Bool),
@@ -92,12 +92,16 @@ pub(super) struct Typed {
 }
 
 /// A table or subquery under its name in a statement.
+#[derive(Clone, Default)]
 pub(super) struct Binding {
     pub name: String,
     pub slot: usize,
     pub columns: Vec<(String, Node)>,
     /// Whether its columns need its name before them, as those of `excluded` do.
     pub needs_name: bool,
+    pub is_of_with: bool,
+    /// The nodes of the tables that decide which rows it has.
+    pub rows: Vec<Node>,
 }
 
 /// The names of one `select` or write.
@@ -109,6 +113,8 @@ pub(super) struct Frame {
     /// The slots and columns that are named outside aggregates meanwhile.
     pub plain_columns: Vec<(usize, usize, Ident)>,
     pub is_correlated: bool,
+    /// The slot and arrays of `unnest`, while that is allowed.
+    pub unnested: Option<(usize, Vec<Expr>)>,
 }
 
 /// The tables that a text can name.
@@ -123,6 +129,10 @@ pub(super) enum Visible<'a> {
 pub(super) struct Uses {
     pub variables: u128,
     pub clock: bool,
+    /// Whether a comparison can stop holding as time passes.
+    pub tests_deadline: bool,
+    pub columns: Vec<Node>,
+    pub quoted_variables: Vec<(String, String)>,
     pub access: Access,
 }
 
@@ -144,7 +154,12 @@ pub(super) struct Scope<'a> {
     pub frames: Vec<Frame>,
     pub slots: usize,
     pub depth: usize,
-    pub scans: Vec<Scan>,
+    pub stages: Vec<Stage>,
+    pub named: Vec<Named>,
+    /// The variable that holds the start of the transaction.
+    pub started: Option<Variable>,
+    pub is_in_condition: bool,
+    pub guarding: Option<Guarding>,
     pub reads: Vec<(TableId, Vec<Restriction>)>,
     pub has_plain_reads: bool,
 }
@@ -167,9 +182,14 @@ impl<'a> Scope<'a> {
             is_initial: false,
             locks_reads: false,
             frames: Vec::new(),
-            slots: 0,
+            // A write has the first two.
+            slots: 2,
             depth: 0,
-            scans: Vec::new(),
+            stages: Vec::new(),
+            named: Vec::new(),
+            started: None,
+            is_in_condition: false,
+            guarding: None,
             reads: Vec::new(),
             has_plain_reads: false,
         }
@@ -220,6 +240,9 @@ impl<'a> Scope<'a> {
         match self.variables.find(name) {
             Some(variable) => {
                 self.uses.variables |= 1 << variable;
+                if self.is_in_condition {
+                    self.symbols.flow.note_tested(self.variables.nodes[variable]);
+                }
                 Ok(Typed { expr: Expr::Variable(variable), node: self.variables.nodes[variable] })
             }
             None if self.variables.is_open => Ok(self.null()),
@@ -232,7 +255,7 @@ impl<'a> Scope<'a> {
         let parts: Option<Vec<&Ident>> = path.0.iter().map(|part| part.as_ident()).collect();
         let found = match parts.as_deref() {
             Some(&[last]) => (None, last),
-            Some(&[first, last]) => (Some(first), last),
+            Some(&[first, last] | &[_, first, last]) => (Some(first), last),
             _ => return Err(self.at.not_modelled(&format!("the name `{path}`"))),
         };
         self.go_to(found.0.unwrap_or(found.1).span);
@@ -240,44 +263,60 @@ impl<'a> Scope<'a> {
     }
 
     pub fn table(&mut self, path: &ObjectName) -> Result<TableId> {
-        let (part, table) = self.qualified(path)?;
-        let (part, table) = (part.map(name), name(table));
-        let written = part.as_ref().map_or_else(|| table.clone(), |part| format!("{part}.{table}"));
-        let readable =
-            self.symbols.tables.iter().enumerate().filter(|(_, table)| !matches!(table.owner, Owner::Queue(_)));
-        match self.visible {
-            Visible::None => {
-                Err(self.at.error("an expression cannot read a table", "read it in a step: `x = db: select ...`"))
+        let (before, table) = self.qualified(path)?;
+        let (before, table, at) = (before.map(name), name(table), self.at);
+        let parts_with_it = |symbols: &Symbols| {
+            symbols.table_names().into_iter().filter(|(_, own)| *own == table).map(|(part, _)| part).collect::<Vec<_>>()
+        };
+        let found = match (self.visible, &before) {
+            (Visible::None, _) => {
+                return Err(at.error("an expression cannot read a table", "read it in a step: `x = db: select ...`"));
             }
-            Visible::OfPart(own) => {
-                // Any other word before the name is a schema, such as `public`.
-                if readable.clone().any(|(_, other)| other.part != own && other.title() == written) {
-                    return Err(self.at.error(format!("{own} cannot read {written}"), "read it in another step"));
+            // Any other word before the name is a schema.
+            (Visible::OfPart(own), Some(other))
+                if ![own, "public"].contains(&&**other) && parts_with_it(self.symbols).contains(other) =>
+            {
+                return Err(at.error(format!("{own} cannot read {other}.{table}"), "read it in another step"));
+            }
+            (Visible::OfPart(own), _) => self.symbols.reach(own, before.as_deref(), &table)?,
+            (Visible::All, Some(_)) => self.symbols.reach(
+                &path.0[0].as_ident().map(name).unwrap_or_default(),
+                before.as_deref().filter(|_| path.0.len() > 2),
+                &table,
+            )?,
+            (Visible::All, None) => match &parts_with_it(self.symbols)[..] {
+                [] => None,
+                [part] => self.symbols.reach(part, None, &table)?,
+                [part, ..] => {
+                    return Err(
+                        at.error(format!("several parts have `{table}`"), format!("name one: `{part}.{table}`"))
+                    );
                 }
-                let tables = readable.filter(|(_, known)| known.part == own);
-                let found = tables.clone().find(|(_, known)| known.name == table).map(|(id, _)| id);
-                found.ok_or_else(|| self.at.unknown("table", &table, tables.map(|(_, known)| known.name.as_str())))
-            }
-            Visible::All => {
-                let fits = |known: &Table| known.name == table && part.as_ref().is_none_or(|part| *part == known.part);
-                match readable.clone().filter(|(_, known)| fits(known)).collect::<Vec<_>>()[..] {
-                    [(id, _)] => Ok(id),
-                    [(_, first), ..] => Err(self
-                        .at
-                        .error(format!("several parts have `{table}`"), format!("name one: `{}`", first.title()))),
-                    [] => {
-                        let titles: Vec<String> = readable.map(|(_, known)| known.title()).collect();
-                        Err(self.at.unknown("table", &written, titles.iter().map(String::as_str)))
-                    }
-                }
-            }
-        }
+            },
+        };
+        found.ok_or_else(|| {
+            let all = self.symbols.table_names().into_iter();
+            let (written, known): (_, Vec<String>) = match self.visible {
+                Visible::OfPart(own) => (table, all.filter(|(part, _)| part == own).map(|(_, name)| name).collect()),
+                _ => (
+                    before.map(|part| part + ".").unwrap_or_default() + &table,
+                    all.map(|(part, name)| format!("{part}.{name}")).collect(),
+                ),
+            };
+            at.unknown("table", &written, known.iter().map(String::as_str))
+        })
     }
 
     pub fn binding(&self, table: TableId, alias: Option<&Ident>, slot: usize) -> Binding {
         let table = &self.symbols.tables[table];
         let columns = table.named_columns().map(|column| (column.name.clone(), column.node)).collect();
-        Binding { name: alias.map_or_else(|| table.name.clone(), name), slot, columns, needs_name: false }
+        Binding {
+            name: alias.map_or_else(|| table.name.rsplit('.').take(1).collect(), name),
+            slot,
+            columns,
+            rows: vec![table.node],
+            ..Binding::default()
+        }
     }
 
     pub fn column_of(&mut self, table: TableId, column: &Ident) -> Result<usize> {
@@ -305,12 +344,18 @@ impl<'a> Scope<'a> {
                 ));
             }
             let (slot, node) = (binding.slot, binding.columns[column].1);
-            self.symbols.check_readable(node, at)?;
+            self.uses.columns.push(node);
+            if self.is_in_condition {
+                self.symbols.flow.note_tested(node);
+            }
             if self.frames[level].aggregates.is_some() {
                 self.frames[level].plain_columns.push((slot, column, ident.clone()));
             }
             self.frames[level + 1..].iter_mut().for_each(|inner| inner.is_correlated = true);
             return Ok(Typed { expr: Expr::Column { slot, column }, node });
+        }
+        if ["xmin", "xmax", "ctid"].contains(&&*wanted) {
+            return self.opaque(at.not_modelled(&format!("the system column `{wanted}`")), false);
         }
         let bindings = self.frames.iter().rev().flat_map(|frame| &frame.bindings);
         let mut error = match &table {
@@ -339,6 +384,7 @@ pub(super) fn require(store: &Store, feature: Feature, at: Position) -> Result<(
         Feature::Transactions => ("transactions", "use a write with a condition, or another product"),
         Feature::UniqueColumns => ("unique columns beside its key", "make the value the primary key of another table"),
         Feature::ConditionalWrites => ("conditional writes", "write by the primary key alone, or use another product"),
+        Feature::AdvisoryLocks => ("advisory locks of PostgreSQL", "check the `product` of the dataset"),
         Feature::RowLocks => ("row locks", "use a write with a condition"),
     };
     if store.lacks.contains(&feature) {

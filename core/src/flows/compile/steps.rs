@@ -1,10 +1,11 @@
 //! Compiles the blocks of a flow into instructions with jumps.
 
 use super::dataflow::Atom;
+use super::guards::Guarding;
 use super::parts::{Head, unknown_part};
 use super::scope::{Scope, Symbols, Typed, Uses, Variables, require};
 use super::tokens;
-use crate::flows::design::{Design, Feature, Level, identifier};
+use crate::flows::design::{Design, Engine, Feature, Level, identifier};
 use crate::flows::error::{Position, Result, Source};
 use crate::flows::program::{Flow, Handler, Instruction, Op, Step, StepId};
 use crate::flows::sql::{Comparison, Expr, Node, Operator, Variable};
@@ -30,6 +31,10 @@ pub(super) struct Builder<'a> {
     pub symbols: &'a mut Symbols,
     pub variables: Variables,
     pub uses: Uses,
+    /// The instruction that binds the start of the open transaction.
+    pub started: Option<usize>,
+    /// The variables for that time, outside and inside a transaction block.
+    start_times: [Option<Variable>; 2],
     steps: &'a mut Vec<Step>,
     code: Vec<Instruction>,
     labels: Vec<usize>,
@@ -67,6 +72,8 @@ pub(super) fn flow(
         labels,
         open,
         loops: 0,
+        started: None,
+        start_times: [None; 2],
         handler: None,
         result,
     };
@@ -81,7 +88,14 @@ pub(super) fn flow(
     let Builder { mut code, labels, variables, uses, .. } = builder;
     resolve(&mut code, &labels);
     mark_live_variables(&mut code);
-    Ok(Flow { trigger: head.trigger, variables: variables.names, with: head.with.clone(), code, access: uses.access })
+    Ok(Flow {
+        trigger: head.trigger,
+        variables: variables.names,
+        with: head.with.clone(),
+        code,
+        access: uses.access,
+        quoted_variables: uses.quoted_variables,
+    })
 }
 
 fn resolve(code: &mut [Instruction], labels: &[usize]) {
@@ -123,8 +137,41 @@ impl Builder<'_> {
     }
 
     pub fn expression(&mut self, text: &Piece) -> Result<Typed> {
-        let written = tokens::expression(text, &self.variables.names)?;
-        self.scope(text).value(&written)
+        let written = tokens::expression(text, Engine::PostgreSql, &self.variables.names)?;
+        Scope { guarding: Some(Guarding::If), ..self.scope(text) }.value(&written)
+    }
+
+    fn condition(&mut self, text: &Piece) -> Result<Typed> {
+        let written = tokens::expression(text, Engine::PostgreSql, &self.variables.names)?;
+        Scope { guarding: Some(Guarding::If), is_in_condition: true, ..self.scope(text) }.value(&written)
+    }
+
+    /// Emits the instruction for the `now()` of a transaction of PostgreSQL, and gives its index.
+    pub fn start_time(&mut self, store: usize, is_of_block: bool, at: Position) -> Result<Option<usize>> {
+        let settings = &self.design.stores[store];
+        if settings.engine != Engine::PostgreSql || settings.lacks.contains(&Feature::RowLocks) {
+            return Ok(None);
+        }
+        let variable = self.start_times[usize::from(is_of_block)].map_or_else(|| self.temporary(at), Ok)?;
+        self.start_times[usize::from(is_of_block)] = Some(variable);
+        self.variables.nodes[variable] = self.symbols.flow.node(Some(Type::Time));
+        self.emit(Op::StartTime { store, clock: None, is_with_statement: !is_of_block }, None, vec![variable]);
+        Ok(Some(self.code.len() - 1))
+    }
+
+    pub fn bound_by(&self, pc: usize) -> Variable {
+        self.code[pc].binds[0]
+    }
+
+    /// Lets that instruction read the clock, if the last statement needs its time.
+    pub fn keep_start_time(&mut self, pc: Option<usize>) {
+        if let Some(Instruction { op: Op::StartTime { clock: clock @ None, .. }, binds, .. }) =
+            pc.map(|pc| &mut self.code[pc])
+            && self.uses.variables >> binds[0] & 1 == 1
+        {
+            let now = *clock.insert(self.symbols.flow.source(Atom::Time(0)));
+            self.symbols.flow.connect(now, self.variables.nodes[binds[0]]);
+        }
     }
 
     pub fn read(&mut self, variable: Variable) -> Expr {
@@ -143,6 +190,7 @@ impl Builder<'_> {
 
     /// It reads the variables of all expressions that were compiled since the last instruction.
     pub fn emit(&mut self, op: Op, step: Option<StepId>, binds: Vec<Variable>) {
+        self.uses.tests_deadline = false;
         let reads_clock = std::mem::take(&mut self.uses.clock);
         let is_local = !reads_clock
             && matches!(op, Op::Assign(_) | Op::JumpUnless(..) | Op::Jump(_) | Op::Next { .. } | Op::Begin { .. });
@@ -214,7 +262,7 @@ impl Builder<'_> {
             }
             Kind::Return(text) => self.leave(item, text.as_ref())?,
             Kind::If(text, then, otherwise) => {
-                let (test, second, done) = (self.expression(text)?, self.label(), self.label());
+                let (test, second, done) = (self.condition(text)?, self.label(), self.label());
                 self.symbols.flow.expect(test.node, Type::Bool, text.at);
                 self.line(item, "if", Op::JumpUnless(test.expr, second), &[])?;
                 self.block(then)?;
@@ -333,12 +381,16 @@ impl Builder<'_> {
             ));
         }
         if self.open.iter().any(|open| open.transaction.is_some()) {
-            return Err(at.error("transactions do not nest", "end the first one, or call another flow"));
+            return Err(at.error(
+                "transactions do not nest",
+                "for a nested block of a mapper, write its steps `db: savepoint a` and `db: rollback to a`",
+            ));
         }
         let level = level.map_or(settings.default_level, |level| {
             settings.levels.iter().find(|(named, _)| *named == level).map_or(level, |(_, actual)| *actual)
         });
         self.line(item, &format!("{}: begin", name.name()), Op::Begin { store, level }, &[])?;
+        self.started = self.start_time(store, true, at)?;
         let commit = self.implied(at, &format!("{}: commit", name.name()));
         self.within(Some((store, level)), commit, body)
     }

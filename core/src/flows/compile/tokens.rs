@@ -6,13 +6,44 @@ use sqlparser::parser::{Parser, ParserError};
 use sqlparser::tokenizer::{Location, Token, TokenWithSpan, Tokenizer};
 
 use crate::flows::design::Engine;
-use crate::flows::error::{Error, Position, Result, Source};
+use crate::flows::error::{Error, Position, Result};
 use crate::flows::limits::{NESTING, TOKENS_OF_STATEMENT};
 use crate::flows::syntax::Piece;
 
-/// Spellings that the parser lacks. Without foreign keys, both of a pair take the same locks.
-const SYNONYMS: [(&[&str], &[&str]); 2] =
-    [(&["lock", "in", "share", "mode"], &["for", "share"]), (&["for", "no", "key", "update"], &["for", "update"])];
+/// The parser knows two row locks. For the weaker form of each, a clause on a table of this name comes first.
+const WEAKER: &str = "weaker lock";
+/// Spellings that the parser lacks.
+const SYNONYMS: [(&[&str], &[&str]); 4] = [
+    (&["lock", "in", "share", "mode"], &["for", "share"]),
+    (&["for", "no", "key", "update"], &["for", "share", "of", WEAKER, "for", "update"]),
+    (&["for", "key", "share"], &["for", "share", "of", WEAKER, "for", "share"]),
+    (&["from", "only"], &["from"]),
+];
+
+pub(super) fn marks_weaker_lock(lock: &ast::LockClause) -> bool {
+    lock.of.as_ref().is_some_and(|name| name.to_string() == WEAKER)
+}
+
+/// In the spellings that the parser has. The tables behind `for update of` become the parts of one name.
+fn respelled(mut rest: &[TokenWithSpan]) -> Vec<TokenWithSpan> {
+    let (mut all, mut lists_locked) = (Vec::with_capacity(rest.len()), false);
+    while let Some(first) = rest.first() {
+        let starts = |words: &[&str]| {
+            rest.len() >= words.len() && rest.iter().zip(words).all(|(token, word)| is_word(token, word))
+        };
+        lists_locked &= matches!(first.token, Token::Word(_) | Token::Comma);
+        lists_locked |=
+            is_word(first, "of") && all.last().is_some_and(|last| is_word(last, "update") || is_word(last, "share"));
+        let (taken, new) = match SYNONYMS.iter().find(|(from, _)| starts(from)) {
+            Some((from, to)) => (from.len(), to.iter().map(|word| Token::make_keyword(word)).collect()),
+            None if lists_locked && first.token == Token::Comma => (1, vec![Token::Period]),
+            None => (1, vec![first.token.clone()]),
+        };
+        all.extend(new.into_iter().map(|token| TokenWithSpan::new(token, first.span)));
+        rest = &rest[taken..];
+    }
+    all
+}
 
 fn dialect(engine: Engine) -> &'static dyn Dialect {
     match engine {
@@ -41,9 +72,6 @@ pub(super) fn tokens(text: &Piece, engine: Engine, bare: &[String]) -> Result<Ve
     let mut rest = written.as_slice();
     while let Some(first) = rest.first() {
         let placeholder = |name: &str| vec![Token::Placeholder(format!(":{}", name.to_lowercase()))];
-        let starts = |words: &[&str]| {
-            rest.len() >= words.len() && rest.iter().zip(words).all(|(token, word)| is_word(token, word))
-        };
         let (taken, new) = match (&first.token, rest.get(1).map(|next| &next.token)) {
             (Token::Colon, Some(Token::Word(word))) => (2, placeholder(&word.value)),
             (Token::Word(word), next) if next != Some(&Token::LParen) && bare.contains(&word.value.to_lowercase()) => {
@@ -57,10 +85,7 @@ pub(super) fn tokens(text: &Piece, engine: Engine, bare: &[String]) -> Result<Ve
                     (2, vec![word.clone(), count, Token::make_keyword("second")])
                 })
             }
-            (token, _) => match SYNONYMS.iter().find(|(from, _)| starts(from)) {
-                Some((from, to)) => (from.len(), to.iter().map(|word| Token::make_keyword(word)).collect()),
-                None => (1, vec![token.clone()]),
-            },
+            (token, _) => (1, vec![token.clone()]),
         };
         all.extend(new.into_iter().map(|token| TokenWithSpan::new(token, first.span)));
         rest = &rest[taken..];
@@ -95,7 +120,7 @@ fn parse<T>(
 ) -> Result<T> {
     check_size(text, tokens)?;
     let end = tokens.last().map_or(text.at, |last| position(text, last.span.end));
-    let mut parser = Parser::new(dialect(engine)).with_tokens_with_locations(tokens.to_vec());
+    let mut parser = Parser::new(dialect(engine)).with_tokens_with_locations(respelled(tokens));
     let found = read(&mut parser).map_err(|error| syntax_error(text, end, &error))?;
     match parser.peek_token_ref() {
         TokenWithSpan { token: Token::EOF, .. } => Ok(found),
@@ -127,35 +152,10 @@ fn syntax_error(text: &Piece, end: Position, error: &ParserError) -> Error {
     at.error(problem, "correct the SQL")
 }
 
-/// Whether a statement of a dump defines nothing that a step can notice.
-fn is_preamble(tokens: &[TokenWithSpan]) -> bool {
-    const STARTS: [&str; 8] = [
-        "set",
-        "create sequence",
-        "alter sequence",
-        "create extension",
-        "create schema",
-        "comment on",
-        "grant",
-        "select pg_catalog",
-    ];
-    STARTS.iter().any(|start| start.split(' ').zip(tokens).all(|(word, token)| is_word(token, word)))
-        && !tokens.iter().any(|token| token.to_string().to_lowercase().contains("isolation"))
-}
-
-/// Each statement with its start.
-pub(super) fn statements(text: &Piece, engine: Engine) -> Result<Vec<(Position, ast::Statement)>> {
-    statements_of(text, engine, &tokens(text, engine, &[])?)
-}
-
 #[allow(clippy::redundant_closure_for_method_calls, reason = "the method is not general over the lifetime")]
-pub(super) fn statements_of(
-    text: &Piece,
-    engine: Engine,
-    all: &[TokenWithSpan],
-) -> Result<Vec<(Position, ast::Statement)>> {
+pub(super) fn statements(text: &Piece, engine: Engine) -> Result<Vec<(Position, ast::Statement)>> {
+    let all = tokens(text, engine, &[])?;
     let each = all.split(|token| token.token == Token::SemiColon).filter(|tokens| !tokens.is_empty());
-    let each = each.filter(|tokens| !(matches!(text.at.source, Source::Tables(_)) && is_preamble(tokens)));
     each.map(|tokens| {
         Ok((position(text, tokens[0].span.start), parse(text, engine, tokens, |parser| parser.parse_statement())?))
     })
@@ -163,6 +163,6 @@ pub(super) fn statements_of(
 }
 
 #[allow(clippy::redundant_closure_for_method_calls, reason = "the method is not general over the lifetime")]
-pub(super) fn expression(text: &Piece, bare: &[String]) -> Result<ast::Expr> {
-    parse(text, Engine::PostgreSql, &tokens(text, Engine::PostgreSql, bare)?, |parser| parser.parse_expr())
+pub(super) fn expression(text: &Piece, engine: Engine, bare: &[String]) -> Result<ast::Expr> {
+    parse(text, engine, &tokens(text, engine, bare)?, |parser| parser.parse_expr())
 }

@@ -1,32 +1,36 @@
 //! The usual spellings of types, numbers and intervals.
 
-use sqlparser::ast::DataType;
-
 use crate::flows::limits::LONGEST_MS;
 use crate::flows::value::Type;
 
 pub(super) struct Declared {
     pub kind: Type,
-    pub is_serial: bool,
+    /// An array or JSON, for which `||` has another meaning.
+    pub is_composite: bool,
     pub is_unsigned: bool,
     pub longest: Option<usize>,
 }
 
-pub(super) fn declared(written: &DataType) -> Option<Declared> {
-    let text = written.to_string().to_lowercase();
+pub(super) fn declared(written: &str) -> Option<Declared> {
+    let text = written.rsplit('.').next()?.to_lowercase().replace('"', "");
     let words: Vec<&str> = text.split([' ', '(', ')']).collect();
+    let is_composite = text.ends_with(']') || words.contains(&"array") || matches!(words[0], "json" | "jsonb");
     let kind = match words[0] {
-        _ if matches!(written, DataType::Array(_)) => return None,
+        _ if is_composite => Type::Text,
         "bool" | "boolean" => Type::Bool,
         "int" | "integer" | "tinyint" | "smallint" | "mediumint" | "bigint" | "int2" | "int4" | "int8" | "numeric"
-        | "decimal" | "serial" | "smallserial" | "bigserial" | "signed" | "unsigned" => Type::Int,
+        | "decimal" | "serial" | "smallserial" | "bigserial" | "signed" | "unsigned" | "real" | "double" | "float"
+        | "float4" | "float8" | "serial2" | "serial4" | "serial8" | "money" => Type::Int,
+        // In the spelling of ISO 8601, dates compare as their texts do.
         "text" | "tinytext" | "mediumtext" | "longtext" | "varchar" | "char" | "character" | "string" | "uuid"
-        | "json" | "jsonb" | "bytea" | "blob" | "binary" | "varbinary" | "enum" => Type::Text,
+        | "bytea" | "blob" | "binary" | "varbinary" | "enum" | "date" | "time" | "citext" | "bpchar" | "inet"
+        | "tinyblob" | "mediumblob" | "longblob" => Type::Text,
         "timestamp" | "timestamptz" | "datetime" => Type::Time,
         _ => return None,
     };
-    let longest = words.iter().find_map(|word| word.parse().ok()).filter(|_| words[0].contains("char"));
-    Some(Declared { kind, is_serial: words[0].ends_with("serial"), is_unsigned: words.contains(&"unsigned"), longest })
+    let longest =
+        words.iter().find_map(|word| word.parse().ok()).filter(|_| words[0].contains("char") && !is_composite);
+    Some(Declared { kind, is_composite, is_unsigned: words.contains(&"unsigned"), longest })
 }
 
 /// Also `10.00`.

@@ -54,15 +54,8 @@ impl State {
 impl Setup<'_> {
     /// Whether an `eventually` must hold without this deadline.
     fn is_too_late(&self, deadline: Deadline) -> bool {
-        let is_observed_key = || {
-            self.program
-                .key_tables()
-                .any(|(table, store)| Times::key_deadline(store) == deadline.class && self.is_observed(table))
-        };
-        self.invariant.is_some_and(|(invariant, _)| {
-            invariant.claim.is_eventual()
-                && invariant.within.map_or_else(is_observed_key, |within| deadline.ms.max(deadline.age) > within)
-        })
+        self.within.is_some_and(|within| deadline.ms.max(deadline.age) > within)
+            || self.lasting_keys.contains(&deadline.class)
     }
 }
 

@@ -4,12 +4,12 @@ use smallvec::SmallVec;
 
 use super::changes;
 use super::eval::{Context, Eval};
-use super::state::{Change, Commit, Conflicts, Frame, Progress, Read, Transaction, Written};
-use super::statement::{Answer, Executor, add_once};
-use super::transition::{Failure, Halt, Outcome, Transition, other_frames};
+use super::state::{Answer, Change, Commit, Conflicts, Frame, Progress, Read, Transaction, Written};
+use super::statement::{Executor, add_once};
+use super::transition::{Control, Failure, Halt, Outcome, Transition, other_frames};
 use crate::flows::design::{Engine, Feature, Level};
 use crate::flows::limits::REPLICA_LAG;
-use crate::flows::program::{SqlStep, Trigger};
+use crate::flows::program::{LoneCommit, SqlStep, Trigger};
 use crate::flows::sql::{Action, Statement};
 use crate::flows::value::{Row, Value};
 
@@ -18,18 +18,20 @@ impl Transition<'_> {
         let is_open = |store| self.run.frame.transactions.iter().any(|open| open.store == store);
         match (step.store, &step.statement.action) {
             (Some(store), _) if !step.is_stale && (is_open(store) || !step.statement.is_plain_read()) => {
-                self.execute(store, &step.statement)
+                let is_merged = step.commit == LoneCommit::Atomic
+                    || (step.commit == LoneCommit::Unnoticed && self.setup.reductions.merge_lone_commits);
+                self.execute(store, &step.statement, !is_merged)
             }
             (store, Action::Select(query)) => {
                 let unseen = store.filter(|_| step.is_stale).map(|store| self.replica_lag(store)).unwrap_or_default();
                 Ok(Answer { rows: Eval { unseen: &unseen, ..self.eval() }.query(query)?, ..Answer::default() })
             }
-            (_, Action::Write(_)) => Err(Halt::Impossible),
+            _ => Err(Halt::Impossible),
         }
     }
 
-    /// Runs a statement in the open transaction on its store, or else in one that commits at once.
-    pub fn execute(&mut self, store: usize, statement: &Statement) -> Outcome<Answer> {
+    /// Runs a statement in the open transaction on its store, or else in one of its own.
+    pub fn execute(&mut self, store: usize, statement: &Statement, commits_apart: bool) -> Outcome<Answer> {
         let (program, settings) = (self.program, &self.program.design.stores[store]);
         let trigger = program.flows.get(self.run.outermost().flow).map(|flow| flow.trigger);
         let open = self.run.frame.transactions.pop_if(|open| open.store == store);
@@ -39,14 +41,33 @@ impl Transition<'_> {
             is_implicit: true,
             ..Transaction::default()
         });
+        if let Some(done) = own.progress.take_if(|progress| progress.is_done) {
+            return self.commit(own).map(|()| done.answer.unwrap_or_default());
+        }
+        let sessions = &mut self.run.frame.sessions;
+        let mut session = sessions
+            .iter()
+            .position(|own| own.store == store)
+            .map(|place| sessions.remove(place).locks)
+            .unwrap_or_default();
         let mut others = SmallVec::<[_; 4]>::new();
         for (holder, frame) in other_frames(&self.state.runs, &self.run.callers) {
-            others.extend(frame.transactions.iter().filter(|other| other.store == store).map(|other| (holder, other)));
+            others.extend(
+                frame
+                    .transactions
+                    .iter()
+                    .chain(&frame.sessions)
+                    .filter(|other| other.store == store)
+                    .map(|other| (holder, other)),
+            );
         }
         let (tables, variables) = (&self.state.tables, &self.run.frame.variables);
         let outcome = Executor {
             context: Context { program, tables, variables, tick: self.state.tick, counters: &self.counters },
             engine: settings.engine,
+            is_alone: own.is_implicit && others.is_empty() && !commits_apart,
+            is_initial: !self.is_running,
+            session: &mut session,
             own: &mut own,
             others: &others,
             progress: Progress::default(),
@@ -56,6 +77,9 @@ impl Transition<'_> {
         }
         .run(statement);
         drop(others);
+        if !session.is_empty() {
+            self.run.frame.sessions.push(Transaction { store, locks: session, ..Transaction::default() });
+        }
         // A store with a higher default level repeats a single statement by itself.
         let starts_afresh = settings.engine == Engine::PostgreSql && own.level > Level::ReadCommitted;
         if !own.is_implicit || (own.progress.is_some() && !starts_afresh) {
@@ -63,6 +87,12 @@ impl Transition<'_> {
         } else if outcome.is_ok() {
             if own.changes.len() > 1 && settings.lacks.contains(&Feature::Transactions) {
                 self.coverage.partial_write = self.coverage.partial_write.or(self.label.cause.place.step());
+            }
+            // The step with its commit is the shorter way to the same state, which a counterexample prefers.
+            if commits_apart && !own.changes.is_empty() && self.choose(2) == 1 {
+                own.progress = Some(Box::new(Progress { answer: outcome.ok(), is_done: true, ..Progress::default() }));
+                self.run.frame.transactions.push(own);
+                return Err(Halt::Yields);
             }
             self.commit(own)?;
         }
@@ -75,6 +105,9 @@ impl Transition<'_> {
         }
         if let Some(conflicts) = &own.conflicts {
             self.serialize(&own, conflicts)?;
+        }
+        for lock in own.locks.iter().filter(|lock| lock.changes_key) {
+            self.snapshots(own.store).for_each(|other| add_once(&mut other.key_changes, lock.clone()));
         }
         self.apply(own.store, own.changes);
         Ok(())
@@ -104,6 +137,9 @@ impl Transition<'_> {
             (is_pivot, missed.any(|write| write.by_pivot || was_missed))
         };
         let ((by_pivot, must_fail), (_, may_fail)) = (judge(false), judge(true));
+        if may_fail {
+            self.control = Control::Planner;
+        }
         if must_fail || (may_fail && self.choose(2) == 1) {
             return Err(Halt::Failure(Failure::Serialization));
         }
@@ -200,11 +236,11 @@ impl Transition<'_> {
         let lost = self.replica_lag(store);
         let lag = self.lag(store);
         self.tell_all(|| {
-            let name = &program.design.stores[store].name;
+            let event = program.design.stores[store].failover();
             match lag.len() {
-                0 => format!("{name} fails over"),
-                1 => format!("{name} fails over and loses its last write"),
-                count => format!("{name} fails over and loses its last {count} writes"),
+                0 => event,
+                1 => format!("{event} and loses its last write"),
+                count => format!("{event} and loses its last {count} writes"),
             }
         });
         self.state.pending_mut().log.drain(lag);
@@ -232,7 +268,8 @@ impl Transition<'_> {
                 self.state.serials[counter] = kept.min(self.state.serials[counter]);
             }
         }
-        for frame in self.state.frames_mut(|frame| !frame.transactions.is_empty()) {
+        for frame in self.state.frames_mut(|frame| !(frame.transactions.is_empty() && frame.sessions.is_empty())) {
+            frame.sessions.retain(|own| own.store != store);
             frame.transactions.iter_mut().filter(|open| open.store == store).for_each(Transaction::abort);
         }
         self.state.lose_leases(|lease| program.design.locks[lease.lock].store == Some(store));

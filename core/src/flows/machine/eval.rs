@@ -1,23 +1,25 @@
 //! Evaluates expressions.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::fmt::Write;
 
 use smallvec::SmallVec;
 
+use super::coverage::GuardResults;
 use super::state::{Change, Rows};
 use super::transition::{Halt, Mistake, Outcome};
 use crate::flows::limits::LONGEST_MS;
 use crate::flows::program::Program;
 use crate::flows::sql::{Comparison, Expr, Function, Operator};
-use crate::flows::texts::{GENERATED, token_mark, uuid_mark};
-use crate::flows::value::{Row, Type, Value};
+use crate::flows::texts::{GENERATED, marked, token_mark, uuid_mark};
+use crate::flows::value::{Row, Type, Value, boolean};
 
 /// The counters that an evaluation advances.
 #[derive(Default)]
 pub(super) struct Counters {
     pub generated: Cell<u8>,
     pub rows_read: Cell<usize>,
+    pub guards: RefCell<Vec<(usize, GuardResults)>>,
 }
 
 impl Counters {
@@ -55,19 +57,47 @@ impl<'a> Context<'a> {
         Eval { context: self, unseen: &[], own: &[], locked: &[], slots: Slots::new() }
     }
 
-    fn text(self, text: &str) -> Outcome<Value> {
+    pub fn text(self, text: &str) -> Outcome<Value> {
         self.program.texts.intern(text).map(Value::Text).ok_or(Halt::ValueTooLarge)
     }
 
-    fn append(self, text: &mut String, value: Value) -> Outcome<()> {
+    pub fn append(self, text: &mut String, value: Value) -> Outcome<()> {
         match value {
             Value::Text(part) => text.push_str(self.program.texts.get(part)),
             Value::Token(number) => text.push(token_mark(number)),
             Value::Int(number) => _ = write!(text, "{number}"),
             Value::Bool(flag) => _ = write!(text, "{flag}"),
+            Value::Opaque { reason, .. } => return Err(Halt::Mistake(Mistake::Opaque(reason))),
             Value::Time { .. } | Value::Null => return Err(Halt::Mistake(Mistake::TimeAsText)),
         }
         Ok(())
+    }
+
+    /// A function that needs the values of all its arguments.
+    fn apply(self, function: Function, values: &[Value]) -> Outcome<Value> {
+        let (first, others) = (values[0], &values[1..]);
+        let text = || {
+            let mut text = String::new();
+            self.append(&mut text, first).map(|()| text)
+        };
+        match function {
+            Function::InArray if !others[0].is_null() => is_among(
+                first,
+                self.elements(others[0])?.into_iter().map(|own| self.cast(own, first.kind().unwrap_or(Type::Text))),
+            ),
+            _ if first.is_null() => Ok(Value::Null),
+            Function::Rank => others
+                .iter()
+                .position(|label| *label == first)
+                .map(|rank| Value::Int(rank as i64))
+                .ok_or(Halt::Mistake(Mistake::NoLabel)),
+            Function::Label => Ok(others[number(first)? as usize]),
+            Function::Lower => self.text(&text()?.to_lowercase()),
+            Function::Upper => self.text(&text()?.to_uppercase()),
+            Function::Length => Ok(Value::Int(text()?.chars().map(spelled_length).sum())),
+            Function::Abs => number(first)?.checked_abs().map(Value::Int).ok_or(Halt::ValueTooLarge),
+            _ => Ok(Value::Null),
+        }
     }
 
     pub fn cast(self, value: Value, kind: Type) -> Outcome<Value> {
@@ -77,6 +107,9 @@ impl<'a> Context<'a> {
             (Value::Bool(flag), Type::Int) => Ok(Value::Int(flag.into())),
             (Value::Text(text), Type::Int) => {
                 self.program.texts.get(text).parse().map(Value::Int).map_err(|_| Halt::Mistake(Mistake::Type(kind)))
+            }
+            (Value::Text(text), Type::Bool) => {
+                boolean(self.program.texts.get(text)).map(Value::Bool).ok_or(Halt::Mistake(Mistake::Type(kind)))
             }
             (_, Type::Text) => {
                 let mut text = String::new();
@@ -88,15 +121,29 @@ impl<'a> Context<'a> {
     }
 }
 
+/// For values that something is about to test.
+#[inline]
+pub(super) fn known<T: AsRef<[Value]>>(values: T) -> Outcome<T> {
+    match values.as_ref().iter().find(|value| value.is_opaque()) {
+        Some(&Value::Opaque { reason, .. }) => Err(Halt::Mistake(Mistake::Opaque(reason))),
+        _ => Ok(values),
+    }
+}
+
+/// The result of a function that an opaque value decides.
+fn undecided(value: Value) -> Value {
+    if let Value::Opaque { reason, .. } = value { Value::Opaque { reason, may_be_null: true } } else { value }
+}
+
 fn truth(value: Value) -> Outcome<Option<bool>> {
-    match value {
+    match known([value])?[0] {
         Value::Null => Ok(None),
         _ => value.number().map(|number| Some(number != 0)).ok_or(Halt::Mistake(Mistake::Type(Type::Bool))),
     }
 }
 
 pub(super) fn number(value: Value) -> Outcome<i64> {
-    value.number().ok_or(Halt::Mistake(if matches!(value, Value::Token(_)) {
+    known([value])?[0].number().ok_or(Halt::Mistake(if matches!(value, Value::Token(_)) {
         Mistake::TokenAsNumber
     } else {
         Mistake::Type(Type::Int)
@@ -107,12 +154,19 @@ fn is_among(value: Value, others: impl Iterator<Item = Outcome<Value>>) -> Outco
     let mut found = Value::Bool(false);
     for other in others {
         match other? {
-            other if other.is_null() || value.is_null() => found = Value::Null,
+            other if other.is_null() || value.is_null() => found = if found.is_opaque() { found } else { Value::Null },
+            _ if value.is_opaque() => return Ok(undecided(value)),
+            other @ Value::Opaque { .. } => found = undecided(other),
             other if other.same(value) => return Ok(Value::Bool(true)),
             _ => {}
         }
     }
     Ok(found)
+}
+
+/// A uuid is kept as one character.
+fn spelled_length(letter: char) -> i64 {
+    if marked(letter).is_some_and(|number| letter == uuid_mark(number)) { 36 } else { 1 }
 }
 
 fn is_like(text: &str, pattern: &str) -> bool {
@@ -184,7 +238,11 @@ impl Eval<'_> {
             Expr::Constant(_) | Expr::Variable(_) | Expr::Column { .. } => self.value(expr)?,
             Expr::Now(node) => Value::Time { ms: 0, tick: context.tick, class: context.program.times.class_of[*node] },
             Expr::Shift { time, ms: by, node } => match self.value(time)? {
-                Value::Null => Value::Null,
+                same @ (Value::Null | Value::Opaque { .. }) => same,
+                // No time is compared, so one that a loop moves need not grow.
+                Value::Time { tick, class, .. } if !context.program.times.are_used => {
+                    Value::Time { ms: *by, tick, class }
+                }
                 Value::Time { ms, .. } if ms + by > LONGEST_MS => return Err(Halt::ValueTooLarge),
                 Value::Time { ms, tick, .. } => {
                     Value::Time { ms: ms + by, tick, class: context.program.times.class_of[*node] }
@@ -192,7 +250,14 @@ impl Eval<'_> {
                 _ => return Err(Halt::Mistake(Mistake::Type(Type::Time))),
             },
             Expr::Uuid => context.text(uuid_mark(context.counters.generate()?).encode_utf8(&mut [0; 4]))?,
-            Expr::Not(inner) => self.truth(inner)?.map_or(Value::Null, |holds| Value::Bool(!holds)),
+            Expr::Not(inner) => match self.value(inner)? {
+                same @ Value::Opaque { .. } => same,
+                value => truth(value)?.map_or(Value::Null, |holds| Value::Bool(!holds)),
+            },
+            Expr::Guard(number, comparison, sides) => {
+                let sides = [self.value(&sides[0])?, self.value(&sides[1])?];
+                self.guard(*number, *comparison, sides)?
+            }
             Expr::Cast(inner, kind) => context.cast(self.value(inner)?, *kind)?,
             Expr::Binary(operator, sides) => {
                 let (left, right) = (self.value(&sides[0])?, self.value(&sides[1])?);
@@ -211,14 +276,42 @@ impl Eval<'_> {
         })
     }
 
+    fn guard(&self, number: usize, comparison: Comparison, sides: [Value; 2]) -> Outcome<Value> {
+        let result = self.binary(Operator::Compare(comparison), sides[0], sides[1])?;
+        let is_plain = |side: &Value| match *side {
+            Value::Text(text) => self.context.program.texts.generated(text) == 0,
+            other => matches!(other, Value::Null | Value::Int(_)),
+        };
+        let is_false = result == Value::Bool(false) || (result.is_null() && comparison == Comparison::Equal);
+        let sides = sides.iter().all(is_plain).then(|| sides.map(|side| [side; 2]));
+        self.context
+            .counters
+            .guards
+            .borrow_mut()
+            .push((number, GuardResults { results: [is_false, result == Value::Bool(true)], sides }));
+        Ok(result)
+    }
+
     fn binary(&self, operator: Operator, left: Value, right: Value) -> Outcome<Value> {
         let texts = &self.context.program.texts;
         let arithmetic = |apply: fn(i64, i64) -> Option<i64>| {
             apply(number(left)?, number(right)?).map(Value::Int).ok_or(Halt::ValueTooLarge)
         };
         Ok(match operator {
-            Operator::Same => Value::Bool(left.same(right)),
+            Operator::Same => match (left, right) {
+                (Value::Opaque { may_be_null: false, .. }, Value::Null) => Value::Bool(false),
+                (opaque @ Value::Opaque { .. }, _) | (_, opaque @ Value::Opaque { .. }) => opaque,
+                _ => Value::Bool(left.same(right)),
+            },
             _ if left.is_null() || right.is_null() => Value::Null,
+            _ if left.is_opaque() => {
+                if right.is_opaque() {
+                    undecided(left)
+                } else {
+                    left
+                }
+            }
+            _ if right.is_opaque() => right,
             // Results and cached values mix types, and then differ.
             Operator::Compare(Comparison::Equal) => Value::Bool(left.same(right)),
             Operator::Compare(Comparison::NotEqual) => Value::Bool(!left.same(right)),
@@ -232,7 +325,11 @@ impl Eval<'_> {
             Operator::Add => arithmetic(i64::checked_add)?,
             Operator::Subtract => arithmetic(i64::checked_sub)?,
             Operator::Multiply => arithmetic(i64::checked_mul)?,
-            Operator::Remainder if right == Value::Int(0) => return Err(Halt::Mistake(Mistake::DivisionByZero)),
+            Operator::Remainder | Operator::Divide(_) if right == Value::Int(0) => {
+                return Err(Halt::Mistake(Mistake::DivisionByZero));
+            }
+            Operator::Divide(fraction) if arithmetic(i64::checked_rem)? != Value::Int(0) => fraction,
+            Operator::Divide(_) => arithmetic(i64::checked_div)?,
             Operator::Remainder => arithmetic(i64::checked_rem)?,
         })
     }
@@ -244,18 +341,34 @@ impl Eval<'_> {
                 let decisive = function == Function::Or;
                 found = Value::Bool(!decisive);
                 for argument in arguments {
-                    match self.truth(argument)? {
-                        Some(holds) if holds == decisive => return Ok(Value::Bool(decisive)),
-                        Some(_) => {}
-                        None => found = Value::Null,
+                    match self.value(argument)? {
+                        opaque @ Value::Opaque { .. } => found = undecided(opaque),
+                        Value::Null if !found.is_opaque() => found = Value::Null,
+                        value if truth(value)? == Some(decisive) => return Ok(Value::Bool(decisive)),
+                        _ => {}
                     }
                 }
+            }
+            Function::Array => found = self.context.array(&self.row(arguments)?)?,
+            Function::Rank
+            | Function::Label
+            | Function::InArray
+            | Function::Lower
+            | Function::Upper
+            | Function::Length
+            | Function::Abs => {
+                let values = self.row(arguments)?;
+                found = values
+                    .iter()
+                    .find(|value| value.is_opaque())
+                    .map_or_else(|| self.context.apply(function, &values), |opaque| Ok(undecided(*opaque)))?;
             }
             Function::Concat => {
                 let mut text = String::with_capacity(32);
                 for argument in arguments {
                     match self.value(argument)? {
                         Value::Null => return Ok(Value::Null),
+                        opaque @ Value::Opaque { .. } => return Ok(undecided(opaque)),
                         only @ Value::Text(_) if arguments.len() == 1 => return Ok(only),
                         part => self.context.append(&mut text, part)?,
                     }
@@ -272,6 +385,7 @@ impl Eval<'_> {
             Function::Extreme { wanted, skips_nulls } => {
                 for argument in arguments {
                     match self.value(argument)? {
+                        opaque @ Value::Opaque { .. } => return Ok(undecided(opaque)),
                         Value::Null if !skips_nulls => return Ok(Value::Null),
                         value
                             if found.is_null() || value.compare(found, &self.context.program.texts) == Some(wanted) =>
@@ -287,8 +401,11 @@ impl Eval<'_> {
             }
             Function::Case => {
                 for arm in arguments.chunks(2) {
-                    if arm.len() == 1 || self.holds(arm.first())? {
-                        return self.value(&arm[arm.len() - 1]);
+                    match self.value(&arm[0])? {
+                        otherwise if arm.len() == 1 => return Ok(otherwise),
+                        opaque @ Value::Opaque { .. } => return Ok(undecided(opaque)),
+                        test if truth(test)? == Some(true) => return self.value(&arm[1]),
+                        _ => {}
                     }
                 }
             }

@@ -76,6 +76,9 @@ impl Transition<'_> {
     /// The run takes its next step, or has a fault.
     pub fn act(&mut self) -> Outcome<()> {
         self.label.cause.place = self.run.frame.place(self.program);
+        if matches!(self.instruction().op, Op::StartTime { is_with_statement: true, .. }) {
+            self.step()?;
+        }
         self.step_or_fault(&self.possible_faults())?;
         self.go_on()
     }
@@ -83,13 +86,17 @@ impl Transition<'_> {
     /// Takes the steps that need no transition by themselves.
     pub fn go_on(&mut self) -> Outcome<()> {
         self.settle()?;
-        while self.setup.reductions.merge_local_steps && self.is_at_silent_end() {
+        let reductions = self.setup.reductions;
+        while (reductions.merge_local_steps && self.is_at_silent_end())
+            || (reductions.merge_private_steps && self.is_at_private_step())
+        {
             let faults = self.possible_faults();
             // A transition has at most one fault.
             if self.label.cause.fault.is_some() && !faults.is_empty() {
                 break;
             }
             self.step_or_fault(&faults)?;
+            self.settle()?;
         }
         Ok(())
     }

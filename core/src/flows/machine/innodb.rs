@@ -3,6 +3,7 @@
 //! Source: MySQL Reference Manual, "Locks Set by Different SQL Statements in InnoDB".
 
 use super::changes;
+use super::eval::known;
 use super::state::{Change, Gap};
 use super::statement::{Executor, add_once};
 use super::transition::{Failure, Halt, Outcome};
@@ -86,7 +87,7 @@ impl Executor<'_> {
         let columns = &program.tables[scan.table].indexes[path.index].columns;
         let mut prefixes = vec![Vec::new()];
         for part in columns[..path.equal].iter().filter_map(|&column| equality(scan, column)) {
-            let mut values = self.context.eval().row(&part.values)?.to_vec();
+            let mut values = known(self.context.eval().row(&part.values)?)?.to_vec();
             values.retain(|value| !value.is_null());
             values.sort_by(|a, b| a.order(*b, &program.texts));
             values.dedup_by(|a, b| a.same(*b));
@@ -101,7 +102,7 @@ impl Executor<'_> {
         let mut ends = [(Vec::new(), Comparison::AtLeast), (Vec::new(), Comparison::AtMost)];
         for part in columns.get(path.equal).into_iter().flat_map(|&column| restrictions(scan, column)) {
             let is_upper = matches!(part.comparison, Comparison::Less | Comparison::AtMost);
-            ends[usize::from(is_upper)] = (self.context.eval().row(&part.values)?.to_vec(), part.comparison);
+            ends[usize::from(is_upper)] = (known(self.context.eval().row(&part.values)?)?.to_vec(), part.comparison);
         }
         Ok(prefixes
             .iter()
@@ -132,6 +133,9 @@ impl Executor<'_> {
         let table = &program.tables[scan.table];
         let path = path(table, scan);
         let entries = self.entries(scan.table, path.index);
+        for (entry, _) in &entries {
+            known(&entry[..path.equal + usize::from(path.has_range)])?;
+        }
         let mut visits = self.visits(scan, path, &entries)?;
         let is_ordered = gives_order(table, path, scan);
         let is_backwards = is_ordered && scan.order.first().is_some_and(|key| key.is_descending);
@@ -160,7 +164,7 @@ impl Executor<'_> {
             outcome?;
         }
         let mut found = std::mem::take(&mut self.progress.found);
-        self.eval().sort_rows(&mut found, scan.slot, &scan.order)?;
+        self.eval().sort_rows(&mut found, &scan.order, &|eval, row| _ = eval.bind(scan.slot, Some(row)))?;
         found.truncate(limit);
         self.progress.found = found;
         Ok(())
@@ -187,7 +191,7 @@ impl Executor<'_> {
         let held = self.own.locks.len();
         let indexes = [if index.is_unique { path.index } else { 0 }, 0];
         match (
-            indexes.into_iter().try_for_each(|index| self.lock(scan.table, index, version, scan.is_exclusive)),
+            indexes.into_iter().try_for_each(|index| self.lock(scan.table, index, version, scan.mode)),
             scan.if_locked,
         ) {
             (Ok(()), _) => {}

@@ -1,6 +1,6 @@
 //! Commands on keys, with the behaviour of Redis.
 
-use super::eval::{Eval, number};
+use super::eval::{Eval, known, number};
 use super::state::Change;
 use super::transition::{Halt, Mistake, Outcome, Transition};
 use crate::flows::limits::LONGEST_MS;
@@ -12,7 +12,7 @@ impl Transition<'_> {
     pub fn key_command(&mut self, step: &KeyStep) -> Outcome<Value> {
         let unseen = if step.is_stale { self.replica_lag(step.store) } else { Vec::new() };
         let mut eval = Eval { unseen: &unseen, ..self.eval() };
-        let key = eval.value(&step.key)?;
+        let [key] = known([eval.value(&step.key)?])?;
         if key.is_null() {
             return Err(Halt::Mistake(Mistake::NullKey));
         }
@@ -23,7 +23,9 @@ impl Transition<'_> {
             None => true,
             Some(KeyCondition::Absent) => old.is_none(),
             Some(KeyCondition::Present) => old.is_some(),
-            Some(KeyCondition::Equal(expected)) => old.is_some() && eval.value(expected)?.same(value),
+            Some(KeyCondition::Equal(expected)) => {
+                old.is_some() && known([eval.value(expected)?, value])?[0].same(value)
+            }
         };
         let ttl = step
             .ttl

@@ -1,19 +1,24 @@
 //! The semantics of flows: states, and the transitions that leave a state.
 
+mod arrays;
 mod canonical;
 mod changes;
 mod clock;
 mod commit;
+mod coverage;
 mod ending;
 mod eval;
 mod faults;
+mod foreign_keys;
 mod innodb;
 mod keys;
 mod messages;
 mod pack;
 mod query;
 mod runs;
+mod scan;
 pub mod script;
+mod session;
 mod setup;
 mod state;
 mod statement;
@@ -22,6 +27,7 @@ mod successors;
 mod transition;
 mod write;
 
+pub(crate) use coverage::Coverage;
 pub use ending::Ending;
 pub use faults::Fault;
 pub(crate) use script::{Datum, datum};
@@ -32,4 +38,4 @@ pub(crate) use story::show;
 pub use story::{Actor, Event};
 pub(crate) use successors::{Machine, Successor, initial_state};
 pub use transition::{Cause, Place};
-pub(crate) use transition::{Coverage, Label, Origin};
+pub(crate) use transition::{Control, Label, Origin};

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use smallvec::{Array, SmallVec};
 
 use crate::flows::design::Level;
+use crate::flows::sql::LockMode;
 use crate::flows::texts::Texts;
 use crate::flows::value::{Row, Value};
 
@@ -129,6 +130,7 @@ macro_rules! packed_as {
 packed_as! {
     bool: u8, |flag| flag.into(), |byte| byte != 0;
     Level: u8, |level| level as u8, |byte| Level::ALL[usize::from(byte)];
+    LockMode: u8, |mode| mode as u8, |byte| LockMode::ALL[usize::from(byte)];
     u16: u64, |number| number.into(), |number| number as u16;
     usize: u64, |number| number as u64, |number| number as usize;
     i64: u64, |number| ((number << 1) ^ (number >> 63)) as u64, |zigzag| (zigzag >> 1) as i64 ^ -((zigzag & 1) as i64);
@@ -141,8 +143,9 @@ const INT: u8 = 3;
 const TEXT: u8 = 4;
 const TOKEN: u8 = 5;
 const TIME: u8 = 6;
+const OPAQUE: u8 = 7;
 /// The tags from here on are the numbers from 0.
-const ZERO: u8 = 7;
+const ZERO: u8 = 8;
 
 impl Pack for Value {
     #[inline]
@@ -156,6 +159,11 @@ impl Pack for Value {
                 number.pack(out);
             }
             Self::Text(text) => out.extend_from_slice(&[TEXT, text.slot as u8, (text.slot >> 8) as u8]),
+            Self::Opaque { reason, may_be_null } => {
+                out.push(OPAQUE);
+                reason.pack(out);
+                may_be_null.pack(out);
+            }
             Self::Token(number) => out.extend_from_slice(&[TOKEN, number]),
             Self::Time { ms, tick, class } => {
                 out.push(TIME);
@@ -172,6 +180,7 @@ impl Pack for Value {
             tag @ (FALSE | TRUE) => Self::Bool(tag == TRUE),
             INT => Self::Int(Pack::unpack(from)),
             TEXT => Self::Text(from.texts.in_slot(u16::from_le_bytes([Pack::unpack(from), Pack::unpack(from)]))),
+            OPAQUE => Self::Opaque { reason: Pack::unpack(from), may_be_null: Pack::unpack(from) },
             TOKEN => Self::Token(Pack::unpack(from)),
             TIME => Self::Time { ms: Pack::unpack(from), tick: Pack::unpack(from), class: Pack::unpack(from) },
             tag => Self::Int((tag - ZERO).into()),
@@ -228,9 +237,14 @@ impl<T: Pack> Pack for Vec<T> {
     }
 }
 
-/// Only counters are kept inline.
-impl<A: Array<Item: Pack + Into<i64>>> Pack for SmallVec<A> {
+impl<A: Array<Item: Pack>> Pack for SmallVec<A> {
     packed_list!();
+
+    fn replace(&mut self, new: &dyn Fn(Value) -> Value) {
+        for item in self {
+            item.replace(new);
+        }
+    }
 }
 
 impl Pack for Row {

@@ -6,15 +6,15 @@ use std::rc::Rc;
 use smallvec::SmallVec;
 
 use super::changes;
-use super::eval::{Eval, Slots, number};
+use super::eval::{Eval, Slots, known, number};
 use super::state::Rows;
 use super::transition::{Halt, Outcome};
 use crate::flows::design::Engine;
 use crate::flows::limits::ROWS_READ;
 use crate::flows::sql::{Aggregate, Expr, Fold, Grouping, Query, Relation, SortKey, TableId};
-use crate::flows::value::{Row, Value, order_values, same_values};
+use crate::flows::value::{Row, Value, order_values};
 
-pub(super) type Found = SmallVec<[Row; 2]>;
+pub(crate) type Found = SmallVec<[Row; 2]>;
 
 struct Group {
     key: Option<Row>,
@@ -22,6 +22,13 @@ struct Group {
     slots: Slots,
     /// The arguments of all aggregates, row after row.
     inputs: SmallVec<[Value; 8]>,
+}
+
+/// Fails if opaque values decide that.
+fn is_repeated(row: &Row, earlier: &[Row]) -> Outcome<bool> {
+    let may_be_same =
+        |other: &&Row| other.iter().zip(row.iter()).all(|(a, b)| a.same(*b) || a.is_opaque() || b.is_opaque());
+    earlier.iter().find(may_be_same).map_or(Ok(false), |other| known(other).and(known(row)).map(|_| true))
 }
 
 impl Eval<'_> {
@@ -57,11 +64,12 @@ impl Eval<'_> {
     }
 
     pub fn query(&mut self, query: &Query) -> Outcome<Found> {
-        let limit = self.limit(query.limit.as_ref())?;
+        let offset = Some(self.limit(query.offset.as_ref())?).filter(|rows| *rows < usize::MAX).unwrap_or(0);
+        let limit = self.limit(query.limit.as_ref())?.saturating_add(offset);
         let (mut found, mut keys) = (Found::new(), Vec::new());
         let mut collect = |eval: &mut Self| {
             let row = eval.row(&query.columns)?;
-            if !query.is_distinct || !found.iter().any(|known| same_values(known, &row)) {
+            if !query.is_distinct || !is_repeated(&row, &found)? {
                 found.push(row);
                 if !query.order.is_empty() {
                     keys.push(eval.sort_key(&query.order)?);
@@ -73,8 +81,9 @@ impl Eval<'_> {
             Some(grouping) => self.groups(query, grouping, &mut collect)?,
             None => _ = self.join(query, 0, &mut collect)?,
         }
-        self.sort(&mut found, keys, &query.order);
+        self.sort(&mut found, keys, &query.order)?;
         found.truncate(limit);
+        found.drain(..offset.min(found.len()));
         Ok(found)
     }
 
@@ -88,15 +97,27 @@ impl Eval<'_> {
         let Some(join) = query.from.get(depth) else {
             return if self.holds(query.filter.as_ref())? { visit(self) } else { Ok(true) };
         };
-        let (table, derived);
+        let (table, derived): (Rows, Found);
         let rows: &[Row] = match &join.relation {
-            Relation::Locked(scan) => &self.locked[*scan],
+            Relation::Stage(stage) | Relation::Joined(stage, _) => &self.locked[*stage],
+            Relation::Unnest(arrays) => {
+                let arrays: Vec<_> =
+                    self.row(arrays)?.iter().map(|array| self.context.elements(*array)).collect::<Outcome<_>>()?;
+                let row =
+                    |place: usize| arrays.iter().map(|array| array.get(place).copied().unwrap_or_default()).collect();
+                derived = (0..arrays.iter().map(Vec::len).max().unwrap_or(0)).map(row).collect();
+                &derived
+            }
             Relation::Table(id) => {
                 table = self.table(*id);
                 &table
             }
             Relation::Derived(inner) => {
-                derived = self.query(inner)?;
+                let mut all = Found::new();
+                for query in inner.iter() {
+                    all.extend(self.query(query)?);
+                }
+                derived = all;
                 &derived
             }
         };
@@ -106,6 +127,9 @@ impl Eval<'_> {
         }
         let mut has_match = false;
         for row in rows {
+            if let Relation::Joined(_, parts) = &join.relation {
+                self.bind_parts(parts, row);
+            }
             if self.bind(join.slot, Some(row)).holds(join.on.as_ref())? {
                 has_match = true;
                 if !self.join(query, depth + 1, visit)? {
@@ -130,7 +154,7 @@ impl Eval<'_> {
         self.join(query, 0, &mut |eval| {
             let mut place = 0;
             if !grouping.keys.is_empty() {
-                let key = eval.row(&grouping.keys)?;
+                let key = known(eval.row(&grouping.keys)?)?;
                 place = groups
                     .binary_search_by(|group| order_values(group.key.as_deref().unwrap_or_default(), &key, texts))
                     .unwrap_or_else(|place| {
@@ -165,7 +189,15 @@ impl Eval<'_> {
 
     fn fold(&self, aggregate: &Aggregate, inputs: impl Iterator<Item = Value>) -> Outcome<Value> {
         let texts = &self.context.program.texts;
-        let mut values: SmallVec<[Value; 8]> = inputs.filter(|value| !value.is_null()).collect();
+        let mut values: SmallVec<[Value; 8]> =
+            inputs.filter(|value| !value.is_null() || matches!(aggregate.fold, Fold::Array)).collect();
+        let counts = |value: &Value| {
+            matches!((aggregate.fold, value), (Fold::Count, Value::Opaque { may_be_null: false, .. }))
+                && !aggregate.is_distinct
+        };
+        if let Some(opaque) = values.iter().find(|value| value.is_opaque() && !counts(value)) {
+            return Ok(*opaque);
+        }
         if aggregate.is_distinct {
             values.sort_by(|a, b| a.order(*b, texts));
             values.dedup_by(|a, b| a.same(*b));
@@ -173,6 +205,7 @@ impl Eval<'_> {
         match aggregate.fold {
             Fold::Count => Ok(Value::Int(values.len() as i64)),
             _ if values.is_empty() => Ok(Value::Null),
+            Fold::Array => self.context.array(&values),
             Fold::Sum => values
                 .iter()
                 .try_fold(0_i64, |sum, value| sum.checked_add(number(*value)?).ok_or(Halt::ValueTooLarge))
@@ -187,21 +220,20 @@ impl Eval<'_> {
         self.row(order.iter().map(|key| &key.value))
     }
 
-    /// Sorts the rows of the table in `slot`.
-    pub fn sort_rows(&mut self, rows: &mut [Row], slot: usize, order: &[SortKey]) -> Outcome<()> {
-        let keys = rows
-            .iter()
-            .filter(|_| !order.is_empty())
-            .map(|row| self.bind(slot, Some(row)).sort_key(order))
-            .collect::<Outcome<_>>()?;
-        self.sort(rows, keys, order);
-        Ok(())
+    pub fn sort_rows(&mut self, rows: &mut [Row], order: &[SortKey], bind: &dyn Fn(&mut Self, &Row)) -> Outcome<()> {
+        let key = |row| {
+            bind(self, row);
+            self.sort_key(order)
+        };
+        let keys = rows.iter().filter(|_| !order.is_empty()).map(key).collect::<Outcome<_>>()?;
+        self.sort(rows, keys, order)
     }
 
-    fn sort(&self, rows: &mut [Row], keys: Vec<Row>, order: &[SortKey]) {
+    fn sort(&self, rows: &mut [Row], keys: Vec<Row>, order: &[SortKey]) -> Outcome<()> {
         if keys.len() < 2 {
-            return;
+            return Ok(());
         }
+        keys.iter().try_for_each(|key| known(key).map(drop))?;
         let compare = |((a, b), key): ((&Value, &Value), &SortKey)| {
             let is_reversed = if a.is_null() || b.is_null() { !key.nulls_first } else { key.is_descending };
             let ascending = a.order(*b, &self.context.program.texts);
@@ -214,5 +246,6 @@ impl Eval<'_> {
         for (place, (_, row)) in rows.iter_mut().zip(sorted) {
             *place = row;
         }
+        Ok(())
     }
 }

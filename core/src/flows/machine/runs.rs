@@ -3,15 +3,16 @@
 use std::rc::Rc;
 
 use super::changes;
+use super::eval::known;
 use super::pack::Unpacked;
 use super::query::Found;
-use super::script::Command;
+use super::script::{Command, Expected};
 use super::state::{Client, Frame, Lease, Repeat, Run, Transaction};
 use super::story::{show, show_list};
 use super::transition::{Failure, Halt, Origin, Outcome, Transition, other_frames};
-use crate::flows::design::{Engine, Level};
+use crate::flows::design::Engine;
 use crate::flows::program::{Op, Times, Trigger};
-use crate::flows::sql::{Expr, TableId};
+use crate::flows::sql::{Expr, Statement, TableId};
 use crate::flows::value::{Row, Value, same_values};
 
 /// The occasion of a new run.
@@ -100,6 +101,7 @@ impl Transition<'_> {
     pub fn is_at_silent_end(&self) -> bool {
         self.is_running
             && self.run.callers.is_empty()
+            && self.run.frame.sessions.is_empty()
             && matches!(self.instruction().op, Op::End(_))
             && (self.run.client.is_none() || self.replies().is_none())
     }
@@ -160,6 +162,13 @@ impl Transition<'_> {
                 self.run.frame.transactions.push(Transaction { store, level, ..Transaction::default() });
                 self.finish(&[]);
             }
+            &Op::StartTime { store, clock, is_with_statement } => {
+                let time = clock.map_or(Ok(Value::Null), |node| self.eval().value(&Expr::Now(node)))?;
+                self.finish(&[time]);
+                if !instruction.is_local && !is_with_statement {
+                    self.after_start(store)?;
+                }
+            }
             Op::Unlock => {
                 self.tell(Self::summary);
                 self.run.frame.leases.pop();
@@ -184,31 +193,76 @@ impl Transition<'_> {
                 }
                 (Ok(Reply::Rows(rows)), _) => self.finish(rows.first().map_or(&[], |row| row)),
                 (Err(Halt::Failure(failure)), _) => self.reject_among(failure, []),
-                (Err(Halt::Yields), _) => {
-                    self.tell(|own| format!("{} reads its subquery", own.summary()));
-                    self.script_start(None);
-                }
+                (Err(Halt::Yields), _) => {}
                 (Err(halt), _) => return Err(halt),
             },
         }
         Ok(())
     }
 
+    /// Going on at once is the shorter way to the same state, which a counterexample prefers.
+    fn after_start(&mut self, store: usize) -> Outcome<()> {
+        if self.choose(2) == 0 {
+            let is_own =
+                matches!(&self.instruction().op, Op::Sql(step) if step.store == Some(store) && !step.depends_on_moment);
+            return if is_own { self.step().map_err(|_| Halt::Impossible) } else { Err(Halt::Impossible) };
+        }
+        self.tell(|own| format!("{}: begin, which fixes now()", own.program.design.stores[store].name));
+        self.script(|own| {
+            let block = own.run.frame.transactions.iter().find(|open| open.store == store);
+            Some(Command::Begin(store, block.map(|open| open.level).unwrap_or_default()))
+        });
+        Ok(())
+    }
+
+    /// Whether its next step commutes with all steps of other runs, so that taking it at once loses no outcome.
+    pub fn is_at_private_step(&self) -> bool {
+        let (frame, program) = (&self.run.frame, self.program);
+        if !(self.is_running && self.run.callers.is_empty() && frame.leases.is_empty() && frame.sessions.is_empty()) {
+            return false;
+        }
+        match (&self.instruction().op, &frame.transactions[..]) {
+            (Op::Effect { table, .. }, []) => !self.setup.is_read(*table),
+            (Op::Commit(store), [own]) => {
+                own.changes.is_empty()
+                    && own.gaps.is_empty()
+                    && own.checks.is_empty()
+                    && own.conflicts.is_none()
+                    && !self.setup.can_fail_over(*store)
+                    && own.locks.iter().all(|lock| {
+                        lock.table != super::session::ADVISORY && program.locked_by_key >> lock.table & 1 == 1
+                    })
+            }
+            _ => false,
+        }
+    }
+
     /// Carries out a step on another part, without moving on.
     pub fn request(&mut self) -> Outcome<Reply> {
         Ok(Reply::Value(match &self.instruction().op {
             Op::Sql(step) => {
-                let (generated, answer) = (self.counters.generated.get(), self.sql(step)?);
-                self.tell(|own| own.describe_sql(step, &answer));
+                let (generated, is_written) = (self.counters.generated.get(), self.run.frame.is_before_lone_commit());
+                let answer = self.sql(step);
+                if answer == Err(Halt::Yields) {
+                    self.tell(|own| own.describe_first_half(step));
+                    self.script(|own| own.run.frame.statement(own.program, generated, Expected::Pending));
+                }
+                let answer = answer?;
+                self.tell(
+                    |own| if is_written { format!("{}: commit", step.part) } else { own.describe_sql(step, &answer) },
+                );
                 self.script_result(&step.statement.action, &answer.rows, generated);
                 return Ok(Reply::Rows(answer.rows));
             }
             Op::Key(step) => self.key_command(step)?,
             &Op::Commit(store) => {
+                if self.run.frame.transactions.iter().any(|own| !own.checks.is_empty()) {
+                    self.execute(store, &Statement::CHECK_DEFERRED, false)?;
+                }
                 let own = self.run.frame.transactions.pop().unwrap_or_default();
                 self.commit(own)?;
                 self.tell(Self::summary);
-                self.script(|_| Some(Command::Commit(store, true)));
+                self.script(|_| Some(Command::Commit(store, Expected::Count(0))));
                 Value::Null
             }
             Op::Lock { lock, key } => self.lock(*lock, key)?,
@@ -233,12 +287,19 @@ impl Transition<'_> {
         for (column, expr) in arguments {
             fields[*column] = self.eval().value(expr)?;
         }
+        let own = &self.program.tables[table];
+        let key = if own.owner == crate::flows::sql::Owner::Provider {
+            own.column("key")
+        } else {
+            arguments.first().map(|(column, _)| *column)
+        };
+        known(key.map(|column| fields[column]).as_slice())?;
         self.tell(|own| super::story::describe_fields(own.program, table, arguments, &fields));
         Ok(fields)
     }
 
     fn lock(&mut self, lock: usize, key: &[Expr]) -> Outcome<Value> {
-        let (program, settings, key) = (self.program, &self.program.design.locks[lock], self.eval().row(key)?);
+        let (program, settings, key) = (self.program, &self.program.design.locks[lock], known(self.eval().row(key)?)?);
         let is_same = |lease: &Lease| lease.lock == lock && same_values(&lease.key, &key);
         let frames = other_frames(&self.state.runs, &self.run.callers).chain([(None, &self.run.frame)]);
         self.waits_for =
@@ -273,6 +334,7 @@ impl Transition<'_> {
     fn end(&mut self, result: Value) {
         self.mark_as_run();
         self.tell(|own| own.describe_end(result));
+        self.script_disconnect();
         if let Some(caller) = self.run.callers.pop() {
             self.run.frame = caller;
             return self.finish(&[result]);
@@ -290,7 +352,9 @@ impl Transition<'_> {
     /// A store rejects the current step, in a deadlock while others wait.
     pub fn reject_among<'f>(&mut self, failure: Failure, waiting: impl IntoIterator<Item = &'f Frame>) {
         self.tell(|own| format!("{} fails: {}", own.summary(), failure.words()));
-        waiting.into_iter().for_each(|frame| self.script_start(Some(frame)));
+        waiting.into_iter().for_each(|frame| self.script_wait(Some(frame)));
+        let first = &mut self.coverage.rejections[self.run.frame.flow];
+        *first = first.or(self.run.frame.place(self.program).step().map(|step| (step, failure.words())));
         self.script_failure(failure);
         self.end_statement(failure == Failure::Deadlock);
         self.fail();
@@ -299,18 +363,21 @@ impl Transition<'_> {
     /// In PostgreSQL a failed statement aborts its transaction, and in MySQL only a deadlock does.
     pub fn end_statement(&mut self, is_deadlock: bool) {
         let Op::Sql(step) = &self.instruction().op else { return };
+        if step.level.is_none() {
+            self.script(|_| step.store.map(Command::Rollback));
+        }
         self.run.frame.transactions.retain(|open| !open.is_implicit);
         for open in
             self.run.frame.transactions.iter_mut().filter(|open| Some(open.store) == step.store && !step.is_stale)
         {
-            open.progress = None;
-            if is_deadlock || self.program.design.stores[open.store].engine == Engine::PostgreSql {
-                open.abort();
-            } else if open.level == Level::ReadCommitted {
-                open.since = None;
+            open.end_statement();
+            match self.program.design.stores[open.store].engine {
+                Engine::PostgreSql => open.fail(),
+                Engine::MySql if is_deadlock => open.abort(),
+                Engine::MySql => {}
             }
         }
-        if self.run.frame.transactions.iter().any(|open| open.is_aborted) {
+        if self.run.frame.transactions.iter().any(|open| open.is_aborted && open.savepoints.is_empty()) {
             self.script_rollback();
         }
     }
@@ -331,6 +398,7 @@ impl Transition<'_> {
     /// Ends the current flow with a failure.
     pub fn abandon(&mut self) {
         self.script_rollback();
+        self.script_disconnect();
         if let Some(caller) = self.run.callers.pop() {
             self.run.frame = caller;
             self.tell(|own| format!("{} fails", own.summary()));

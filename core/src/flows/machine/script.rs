@@ -22,13 +22,18 @@ pub enum Datum {
     Text(String),
     /// Milliseconds from now.
     Time(i64),
+    /// It is not modelled.
+    Opaque,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Command {
     Statement(Box<Sent>),
-    /// With its store, and whether it succeeds.
-    Commit(usize, bool),
+    /// The number is that of the store. Without this, a transaction begins with its first statement.
+    Begin(usize, Level),
+    Commit(usize, Expected),
+    /// The end of a run frees the advisory locks of its session.
+    UnlockAll(usize),
     Rollback(usize),
     /// The variable gets the time of this step, plus these milliseconds.
     ReadClock(String, i64),
@@ -51,10 +56,29 @@ pub struct Sent {
 pub enum Expected {
     /// It has begun, and a later command has its result.
     Pending,
+    /// The same, and it waits for a lock.
+    Waits,
     Rows(Vec<Vec<Datum>>),
     Count(i64),
-    Failure,
+    /// With one of these codes.
+    Failure(&'static [&'static str]),
     Deadlock,
+}
+
+impl Command {
+    pub fn result(&self) -> Option<&Expected> {
+        match self {
+            Self::Statement(sent) => Some(&sent.result),
+            Self::Commit(_, result) => Some(result),
+            _ => None,
+        }
+    }
+}
+
+impl Expected {
+    pub fn is_pending(&self) -> bool {
+        matches!(self, Self::Pending | Self::Waits)
+    }
 }
 
 pub(crate) fn datum(value: Value, program: &Program) -> Datum {
@@ -65,6 +89,7 @@ pub(crate) fn datum(value: Value, program: &Program) -> Datum {
     };
     match value {
         Value::Null => Datum::Null,
+        Value::Opaque { .. } => Datum::Opaque,
         Value::Bool(flag) => Datum::Bool(flag),
         Value::Int(number) => Datum::Int(number),
         Value::Token(number) => Datum::Int(FIRST_TOKEN + i64::from(number)),
@@ -75,8 +100,11 @@ pub(crate) fn datum(value: Value, program: &Program) -> Datum {
 
 impl Frame {
     /// `None` unless its next step is SQL on the leader of a store.
-    fn statement(&self, program: &Program, generated: u8, result: Expected) -> Option<Command> {
+    pub(super) fn statement(&self, program: &Program, generated: u8, result: Expected) -> Option<Command> {
         let (instruction, names) = (self.instruction(program), &program.flows[self.flow].variables);
+        if let Op::Commit(store) = instruction.op {
+            return Some(Command::Commit(store, result));
+        }
         let Op::Sql(step) = &instruction.op else { return None };
         let store = step.store.filter(|_| !step.is_stale)?;
         Some(Command::Statement(Box::new(Sent {
@@ -110,10 +138,10 @@ impl Transition<'_> {
         self.append(|own| Some((own.run.frame.actor(), command(own)?)));
     }
 
-    pub fn script_start(&mut self, frame: Option<&Frame>) {
+    pub fn script_wait(&mut self, frame: Option<&Frame>) {
         self.append(|own| {
             let frame = frame.unwrap_or(&own.run.frame);
-            Some((frame.actor(), frame.statement(own.program, own.counters.generated.get(), Expected::Pending)?))
+            Some((frame.actor(), frame.statement(own.program, own.state.generated, Expected::Waits)?))
         });
     }
 
@@ -131,16 +159,32 @@ impl Transition<'_> {
     }
 
     pub fn script_failure(&mut self, failure: Failure) {
-        let result = if failure == Failure::Deadlock { Expected::Deadlock } else { Expected::Failure };
-        self.script(|own| match own.instruction().op {
-            _ if failure == Failure::Aborted => None,
-            Op::Commit(store) => Some(Command::Commit(store, false)),
-            _ => own.run.frame.statement(own.program, own.counters.generated.get(), result),
-        });
+        let result =
+            if failure == Failure::Deadlock { Expected::Deadlock } else { Expected::Failure(failure.sql_states()) };
+        match self.instruction().op {
+            Op::Commit(store) if failure == Failure::Aborted => self.script(|_| Some(Command::Rollback(store))),
+            _ if failure == Failure::Aborted => {}
+            _ => self.script(|own| own.run.frame.statement(own.program, own.counters.generated.get(), result)),
+        }
+    }
+
+    pub fn script_disconnect(&mut self) {
+        for place in 0..self.run.frame.sessions.len() {
+            self.script(|own| Some(Command::UnlockAll(own.run.frame.sessions[place].store)));
+        }
     }
 
     pub fn script_rollback(&mut self) {
-        self.script(|own| Some(Command::Rollback(own.run.frame.transactions.first()?.store)));
+        self.script(|own| {
+            Some(Command::Rollback(
+                own.run
+                    .frame
+                    .transactions
+                    .first()
+                    .map(|open| open.store)
+                    .or_else(|| if let Op::Sql(step) = &own.instruction().op { step.store } else { None })?,
+            ))
+        });
     }
 
     pub fn script_clock(&mut self, value: Value) {

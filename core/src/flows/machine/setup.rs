@@ -1,10 +1,10 @@
-//! The part of a program that can affect one invariant, and the faults that apply to it.
+//! The part of a program that can affect some invariants, and the faults that apply to them.
 
 use std::collections::BTreeSet;
 
 use super::{Ending, Fault};
-use crate::flows::design::{Invariant, Ordering};
-use crate::flows::program::{Condition, FinalRows, Program, Test, Trigger};
+use crate::flows::design::Ordering;
+use crate::flows::program::{FinalRows, Program, Test, Times, Trigger};
 use crate::flows::sql::{Owner, TableSet};
 
 /// The ways in which a search merges states. None changes a verdict, which tests show by turning them off.
@@ -13,6 +13,9 @@ pub struct Reductions {
     pub sort_runs: bool,
     pub forget_dead_values: bool,
     pub merge_local_steps: bool,
+    /// A partial-order reduction: a step that commutes with those of all other runs is not ordered among them.
+    pub merge_private_steps: bool,
+    pub merge_lone_commits: bool,
     pub renumber: bool,
     pub skip_unrelated_flows: bool,
 }
@@ -22,14 +25,33 @@ impl Reductions {
     pub const NONE: Self = Self::each(false);
 
     const fn each(on: bool) -> Self {
-        Self { sort_runs: on, forget_dead_values: on, merge_local_steps: on, renumber: on, skip_unrelated_flows: on }
+        Self {
+            sort_runs: on,
+            forget_dead_values: on,
+            merge_local_steps: on,
+            merge_private_steps: on,
+            merge_lone_commits: on,
+            renumber: on,
+            skip_unrelated_flows: on,
+        }
     }
 }
 
+#[derive(Clone)]
 pub(crate) struct Setup<'a> {
     pub program: &'a Program,
     pub reductions: Reductions,
-    pub invariant: Option<(&'a Invariant, &'a Condition)>,
+    pub invariants: Vec<usize>,
+    /// The tables that they read.
+    pub observed: TableSet,
+    pub except: &'a [Fault],
+    /// An `eventually` cannot count on longer deadlines, nor on the classes of time of `lasting_keys`.
+    pub within: Option<i64>,
+    pub lasting_keys: Vec<u16>,
+    /// Of each flow.
+    pub most_runs: usize,
+    /// Beyond those of the brief, for each flow that has several.
+    pub further_runs: usize,
     pub flows: Vec<usize>,
     /// Replies and effects outside it are not recorded.
     pub read: TableSet,
@@ -50,7 +72,13 @@ impl<'a> Setup<'a> {
         Self {
             program,
             reductions: Reductions::NONE,
-            invariant: None,
+            invariants: Vec::new(),
+            observed: 0,
+            except: &Fault::ALL,
+            within: None,
+            lasting_keys: Vec::new(),
+            most_runs: usize::MAX,
+            further_runs: 0,
             flows: Vec::new(),
             read: 0,
             stale_reads: 0,
@@ -69,10 +97,12 @@ impl<'a> Setup<'a> {
         Self { reductions, flows: flows.to_vec(), read: TableSet::MAX, most_rows, ..Self::without_flows(program) }
     }
 
-    pub fn new(program: &'a Program, invariant: usize, reductions: Reductions) -> Self {
-        let condition = &program.invariants[invariant];
+    /// Faults and time are those of the first invariant.
+    pub fn new(program: &'a Program, invariants: &[usize], reductions: Reductions) -> Self {
+        let conditions = || invariants.iter().map(|&invariant| &program.invariants[invariant]);
+        let observed = conditions().fold(0, |all, own| all | own.reads);
         let (flows, read) = if reductions.skip_unrelated_flows {
-            related(program, condition.reads)
+            related(program, observed)
         } else {
             ((0..program.flows.len()).collect(), TableSet::MAX)
         };
@@ -83,13 +113,68 @@ impl<'a> Setup<'a> {
             program.tables_in(read).filter_map(|(table, _)| program.store_of(table)).chain(of_locks).collect();
         stores.sort_unstable();
         stores.dedup();
-        let invariant = Some((&program.design.invariants[invariant], condition));
-        let finals = if let Test::Final(rows) = &condition.test { vec![rows] } else { Vec::new() };
-        Self { invariant, read, stale_reads, stores, finals, ..Self::undisturbed(program, &flows, reductions) }
+        let finals =
+            conditions().filter_map(|own| if let Test::Final(rows) = &own.test { Some(rows) } else { None }).collect();
+        let (first, reads) = (&program.design.invariants[invariants[0]], program.invariants[invariants[0]].reads);
+        let within = first.within.filter(|_| first.claim.is_eventual());
+        let keys = program
+            .key_tables()
+            .filter(|(table, _)| first.claim.is_eventual() && within.is_none() && reads >> table & 1 == 1);
+        Self {
+            invariants: invariants.to_vec(),
+            observed,
+            except: &first.except,
+            within,
+            lasting_keys: keys.map(|(_, store)| Times::key_deadline(store)).collect(),
+            most_runs: flows.iter().map(|&flow| program.design.flows[flow].runs).max().unwrap_or(1),
+            read,
+            stale_reads,
+            stores,
+            finals,
+            ..Self::undisturbed(program, &flows, reductions)
+        }
+    }
+
+    /// Whether one search can serve the invariants of both.
+    pub fn has_transitions_of(&self, other: &Self) -> bool {
+        (&self.flows, self.except, self.within, &self.lasting_keys)
+            == (&other.flows, other.except, other.within, &other.lasting_keys)
+    }
+
+    /// One for each set of its flows that shares nothing with the others.
+    pub fn independent_parts(self) -> Vec<Self> {
+        if !self.reductions.skip_unrelated_flows {
+            return vec![self];
+        }
+        let mut parts: Vec<Vec<usize>> = Vec::new();
+        for (table, _) in self.program.tables_in(self.observed) {
+            let mut flows = related(self.program, 1 << table).0;
+            let shared: Vec<_> = parts.extract_if(.., |part| part.iter().any(|flow| flows.contains(flow))).collect();
+            flows.extend(shared.concat());
+            flows.sort_unstable();
+            flows.dedup();
+            parts.extend(Some(flows).filter(|flows| !flows.is_empty()));
+        }
+        parts
+            .into_iter()
+            .map(|flows| Self {
+                observed: self.observed
+                    & flows.iter().fold(0, |all, &flow| {
+                        all | self.program.flows[flow].changes() | self.program.flows[flow].access.reads
+                    }),
+                flows,
+                ..self.clone()
+            })
+            .collect()
+    }
+
+    pub fn runs_of(&self, flow: usize) -> usize {
+        let runs = self.program.design.flows[flow].runs.min(self.most_runs);
+        if runs > 1 { runs + self.further_runs } else { runs }
     }
 
     pub fn allows(&self, fault: Fault) -> bool {
-        self.invariant.is_some_and(|(invariant, _)| !invariant.except.contains(&fault))
+        !self.except.contains(&fault)
     }
 
     pub fn is_read(&self, table: usize) -> bool {
@@ -97,7 +182,7 @@ impl<'a> Setup<'a> {
     }
 
     pub fn is_observed(&self, table: usize) -> bool {
-        self.invariant.is_some_and(|(_, condition)| condition.reads >> table & 1 == 1)
+        self.observed >> table & 1 == 1
     }
 
     pub fn can_fail_over(&self, store: usize) -> bool {
@@ -120,14 +205,13 @@ fn related(program: &Program, observed: TableSet) -> (Vec<usize>, TableSet) {
         first.calls.contains(&b)
             || second.calls.contains(&a)
             || first.locks.iter().any(|lock| second.locks.contains(lock))
+            || first.advisory.iter().any(|store| second.advisory.contains(store))
             || (ordered(a).is_some() && ordered(a) == ordered(b))
     };
     let (mut flows, mut read): (Vec<usize>, _) = (Vec::new(), observed);
     while let Some((number, flow)) = program.flows.iter().enumerate().find(|(number, flow)| {
-        let replies = if let Trigger::Request { replies } = flow.trigger { 1 << replies } else { 0 };
         !flows.contains(number)
-            && ((flow.access.writes | flow.access.blocks | replies) & read != 0
-                || flows.iter().any(|&known| meet(known, *number)))
+            && ((flow.changes() | flow.access.blocks) & read != 0 || flows.iter().any(|&known| meet(known, *number)))
     }) {
         flows.push(number);
         // A write to a store can wait or fail because of its other rows.

@@ -5,10 +5,11 @@ use std::rc::Rc;
 use smallvec::SmallVec;
 
 use super::pack::{Pack, Reader, Unpacked, packed};
+use super::query::Found;
 use crate::flows::design::Level;
 use crate::flows::program::Program;
-use crate::flows::sql::TableId;
-use crate::flows::value::{Row, Value};
+use crate::flows::sql::{LockMode, TableId};
+use crate::flows::value::{Row, Value, same_values};
 
 /// In the order of their primary key.
 pub(crate) type Rows = Rc<Vec<Row>>;
@@ -64,6 +65,8 @@ packed! {
         loops: Vec<Vec<Row>>,
         /// That of a block, and that of a single statement that waits.
         transactions: Vec<Transaction>,
+        /// For each store in which it has any, a holder of the advisory locks of its session.
+        sessions: Vec<Transaction>,
         /// One for each open block; `None` once it is lost.
         leases: Vec<Option<Lease>>,
         /// Its number among the runs of its flow and whether it is a repeat, only for counterexamples.
@@ -129,13 +132,36 @@ packed! {
         /// That of a statement that waits.
         progress: Option<Box<Progress>>,
         conflicts: Option<Box<Conflicts>>,
+        /// The rows of `since` that were changed under the strongest lock.
+        key_changes: Vec<RowLock>,
+        checks: Vec<KeyCheck>,
+        savepoints: Vec<Savepoint>,
+    }
+
+    /// A foreign key that is still to be checked.
+    pub(crate) struct KeyCheck {
+        key: usize,
+        /// Whether a parent has lost the values, rather than a child got them.
+        is_of_parent: bool,
+        values: Row,
+        /// Those that the parent has now.
+        new: Option<Row>,
+    }
+
+    pub(crate) struct Savepoint {
+        name: Value,
+        changes: Vec<Change>,
+        locks: usize,
+        checks: Vec<KeyCheck>,
     }
 
     pub(crate) struct RowLock {
         table: TableId,
         index: usize,
         key: Row,
-        is_exclusive: bool,
+        mode: LockMode,
+        /// Whether the row was written under the strongest lock, which PostgreSQL takes for a change of its key.
+        changes_key: bool,
     }
 
     /// The keys between two entries of an index.
@@ -147,11 +173,23 @@ packed! {
     }
 
     pub(crate) struct Progress {
-        /// The rows of the finished scans.
+        /// The rows of the finished stages.
         locked: Vec<Vec<Row>>,
         found: Vec<Row>,
         /// The row for which the scan waits, and in PostgreSQL the other matches behind it.
         ahead: Vec<Row>,
+        /// The changes of earlier statements, once a stage has added to them.
+        visible: Option<Vec<Change>>,
+        answer: Option<Answer>,
+        is_checking: bool,
+        /// Whether only the commit of a write outside a transaction block is left.
+        is_done: bool,
+    }
+
+    /// The rows that a statement gives, and the last versions of those that it wrote.
+    pub(crate) struct Answer {
+        rows: Found,
+        written: Found,
     }
 
     /// The reads of a serializable transaction, and the reads and writes of those that committed during it.
@@ -177,10 +215,8 @@ packed! {
 }
 
 impl State {
-    pub fn shares_other_data_than(&self, other: &Self) -> bool {
-        self.tables != other.tables
-            || self.pending.messages != other.pending.messages
-            || self.pending.effects != other.pending.effects
+    pub fn has_sent_other_than(&self, other: &Self) -> bool {
+        self.pending.messages != other.pending.messages || self.pending.effects != other.pending.effects
     }
 
     pub fn empty(program: &Program) -> Self {
@@ -243,8 +279,38 @@ impl Run {
 }
 
 impl Transaction {
+    /// At `read committed`, a snapshot ends with its statement.
+    pub fn end_statement(&mut self) {
+        self.progress = None;
+        if self.level == Level::ReadCommitted {
+            self.since = None;
+            self.key_changes.clear();
+        }
+    }
+
     /// Frees its locks at once, while its block stays open.
     pub fn abort(&mut self) {
         *self = Self { store: self.store, is_implicit: self.is_implicit, is_aborted: true, ..Self::default() };
+    }
+}
+
+impl RowLock {
+    pub fn is_on_row_of(&self, other: &Self) -> bool {
+        (self.table, self.index) == (other.table, other.index) && same_values(&self.key, &other.key)
+    }
+
+    pub fn conflicts_with(&self, other: &Self) -> bool {
+        self.is_on_row_of(other) && self.mode.conflicts_with(other.mode)
+    }
+}
+
+impl Frame {
+    /// That of the statement that it has begun.
+    pub fn progress(&self) -> Option<&Progress> {
+        self.transactions.iter().find_map(|open| open.progress.as_deref())
+    }
+
+    pub fn is_before_lone_commit(&self) -> bool {
+        self.progress().is_some_and(|progress| progress.is_done)
     }
 }

@@ -1,13 +1,15 @@
-//! Runs one statement within a transaction: its snapshot, its row locks, and the scan of PostgreSQL.
+//! Runs one statement within a transaction: its snapshot, its stages and its row locks.
 
-use super::changes;
 use super::eval::{Context, Eval};
 use super::query::Found;
-use super::state::{Progress, Read, RowLock, Transaction};
+use super::state::{Answer, Progress, Read, RowLock, Transaction};
 use super::transition::{Failure, Halt, Holder, Outcome};
 use crate::flows::design::{Engine, Level};
-use crate::flows::sql::{Action, Comparison, Expr, IfLocked, Join, Query, Relation, Scan, SortKey, Statement, TableId};
-use crate::flows::value::{Row, Value, same_values};
+use crate::flows::sql::{
+    Action, Comparison, Expr, Join, LockMode, Query, Relation, SortKey, Stage, Statement, TableId,
+};
+use crate::flows::value::{Row, Value};
+use smallvec::smallvec;
 
 pub(super) struct Executor<'a> {
     pub context: Context<'a>,
@@ -16,17 +18,16 @@ pub(super) struct Executor<'a> {
     /// The other open transactions on the store.
     pub others: &'a [(Holder, &'a Transaction)],
     pub progress: Progress,
+    /// The advisory locks that outlast the transaction.
+    pub session: &'a mut Vec<RowLock>,
+    /// Whether it commits before any other run can meet its locks.
+    pub is_alone: bool,
+    /// Whether it gives first rows, which need neither their parents nor all their columns.
+    pub is_initial: bool,
     pub serials: &'a mut [i64],
     /// Whether an insert that conflicts uses up its serial. A timer would do that for ever.
     pub wastes_serials: bool,
     pub waits_for: &'a mut Vec<Holder>,
-}
-
-/// The rows that a statement gives, and the last versions of those that it wrote.
-#[derive(Default)]
-pub(super) struct Answer {
-    pub rows: Found,
-    pub written: Found,
 }
 
 impl Executor<'_> {
@@ -36,7 +37,11 @@ impl Executor<'_> {
     }
 
     pub fn latest(&self) -> Eval<'_> {
-        Eval { own: &self.own.changes, locked: &self.progress.locked, ..self.context.eval() }
+        Eval {
+            own: self.progress.visible.as_ref().unwrap_or(&self.own.changes),
+            locked: &self.progress.locked,
+            ..self.context.eval()
+        }
     }
 
     /// Whether it fails on rows that changed since its snapshot.
@@ -48,29 +53,48 @@ impl Executor<'_> {
         let outcome = self.proceed(statement);
         if matches!(outcome, Err(Halt::Waits | Halt::Yields)) {
             self.own.progress = Some(Box::new(self.progress));
-        } else if self.own.level == Level::ReadCommitted {
-            self.own.since = None;
+        } else {
+            self.own.end_statement();
         }
         outcome
     }
 
     fn proceed(&mut self, statement: &Statement) -> Outcome<Answer> {
-        match self.own.progress.take() {
-            Some(progress) => self.progress = *progress,
-            None => self.begin(statement)?,
+        match (self.own.progress.take(), &statement.action) {
+            (Some(progress), _) => self.progress = *progress,
+            // It takes no snapshot, and can follow a failure.
+            (None, Action::Savepoint(..)) => {}
+            (None, _) => self.begin(statement)?,
         }
-        while let Some(scan) = statement.scans.get(self.progress.locked.len()) {
-            match self.engine {
-                Engine::PostgreSql => self.scan_snapshot(scan)?,
-                Engine::MySql => self.scan_index(scan)?,
+        self.stages(statement, statement.stages_before_action)?;
+        if self.progress.answer.is_none() {
+            let rows = |rows| Answer { rows, written: Found::new() };
+            self.progress.answer = Some(match &statement.action {
+                Action::Select(query) => rows(self.eval().query(query)?),
+                Action::Write(write) => self.write(write, statement)?,
+                Action::Advisory(lock) => rows(smallvec![Row::from([self.advisory(lock)?])]),
+                Action::Savepoint(command, name) => self.own.savepoint(*command, *name).map(|()| Answer::default())?,
+                Action::CheckDeferred => Answer::default(),
+            });
+        }
+        self.stages(statement, statement.stages.len())?;
+        self.progress.visible = None;
+        self.check_references(self.own.is_implicit || matches!(statement.action, Action::CheckDeferred))?;
+        Ok(self.progress.answer.take().unwrap_or_default())
+    }
+
+    /// Runs those of the first `count` stages that have not ended.
+    fn stages(&mut self, statement: &Statement, count: usize) -> Outcome<()> {
+        while let Some(stage) = statement.stages[..count].get(self.progress.locked.len()) {
+            match (stage, self.engine) {
+                (Stage::Scan(scan), Engine::PostgreSql) => self.scan_snapshot(scan)?,
+                (Stage::Scan(scan), Engine::MySql) => self.scan_index(scan)?,
+                (Stage::Write(write), _) => self.progress.found = self.write(write, statement)?.rows.into_vec(),
             }
             self.progress.ahead.clear();
             self.progress.locked.push(std::mem::take(&mut self.progress.found));
         }
-        match &statement.action {
-            Action::Select(query) => Ok(Answer { rows: self.eval().query(query)?, written: Found::new() }),
-            Action::Write(write) => self.write(write),
-        }
+        Ok(())
     }
 
     fn begin(&mut self, statement: &Statement) -> Outcome<()> {
@@ -96,6 +120,9 @@ impl Executor<'_> {
                 );
             }
         }
+        if statement.stages.iter().any(|stage| matches!(stage, Stage::Write(_))) {
+            self.progress.visible = Some(self.own.changes.clone());
+        }
         // Other runs can come between the subqueries of a write and the write itself.
         let is_atomic = !statement.has_plain_reads
             || statement.is_plain_read()
@@ -105,7 +132,7 @@ impl Executor<'_> {
 
     /// The rows that a `select` in the order of the primary key does not reach.
     fn beyond_limit(&self, statement: &Statement) -> Outcome<Vec<Row>> {
-        let Action::Select(query @ Query { limit: Some(_), grouping: None, is_distinct: false, .. }) =
+        let Action::Select(query @ Query { limit: Some(_), offset: None, grouping: None, is_distinct: false, .. }) =
             &statement.action
         else {
             return Ok(Vec::new());
@@ -118,55 +145,11 @@ impl Executor<'_> {
         }
         let mut eval = self.eval();
         let (mut rows, mut wanted) = (eval.table(table).to_vec(), eval.limit(query.limit.as_ref())?);
-        eval.sort_rows(&mut rows, slot, &query.order)?;
+        eval.sort_rows(&mut rows, &query.order, &|eval, row| _ = eval.bind(slot, Some(row)))?;
         while wanted > 0 && !rows.is_empty() {
             wanted -= usize::from(eval.bind(slot, Some(&rows.remove(0))).holds(query.filter.as_ref())?);
         }
         Ok(rows)
-    }
-
-    /// Takes the rows that match in the snapshot, and tests again those that have changed since.
-    fn scan_snapshot(&mut self, scan: &Scan) -> Outcome<()> {
-        let program = self.context.program;
-        let mut matches: Found = self.progress.ahead.drain(..).collect();
-        let mut eval = self.eval();
-        if matches.is_empty() {
-            for row in eval.table(scan.table).iter() {
-                if eval.bind(scan.slot, Some(row)).holds(scan.filter.as_ref())? {
-                    matches.push(row.clone());
-                }
-            }
-            eval.sort_rows(&mut matches, scan.slot, &scan.order)?;
-        }
-        let limit = eval.limit(scan.limit.as_ref())?;
-        drop(eval);
-        for (place, seen) in matches.iter().enumerate() {
-            if self.progress.found.len() >= limit {
-                break;
-            }
-            let is_own = changes::producing(&self.own.changes, scan.table, seen, program)
-                .is_some_and(|own| self.own.changes[own].new.as_ref() == Some(seen));
-            let since = self.own.since.as_deref().filter(|_| !is_own).unwrap_or_default();
-            let row = match changes::replacing(since, scan.table, seen, program).map(|change| &change.new) {
-                None => seen.clone(),
-                Some(_) if self.keeps_to_snapshot() => return Err(Halt::Failure(Failure::Serialization)),
-                Some(Some(newer)) => newer.clone(),
-                Some(None) => continue,
-            };
-            match (self.lock(scan.table, 0, &row, scan.is_exclusive), scan.if_locked) {
-                (Ok(()), _) => {}
-                (_, IfLocked::Skip) => continue,
-                (_, IfLocked::Fail) => return Err(Halt::Failure(Failure::Locked)),
-                (waits, _) => {
-                    self.progress.ahead = matches[place..].to_vec();
-                    return waits;
-                }
-            }
-            if row == *seen || self.eval().bind(scan.slot, Some(&row)).holds(scan.filter.as_ref())? {
-                self.progress.found.push(row);
-            }
-        }
-        Ok(())
     }
 
     /// Halts if any other transaction is in the way.
@@ -177,17 +160,20 @@ impl Executor<'_> {
     }
 
     /// Locks the entry of a row in a unique index.
-    pub fn lock(&mut self, table: TableId, index: usize, row: &Row, is_exclusive: bool) -> Outcome<()> {
-        if self.own.is_implicit && self.others.is_empty() {
+    pub fn lock(&mut self, table: TableId, index: usize, row: &Row, mode: LockMode) -> Outcome<()> {
+        if self.is_alone {
             return Ok(());
         }
-        let key = self.context.program.tables[table].indexes[index].of(row);
-        let is_same = |lock: &RowLock| (lock.table, lock.index) == (table, index) && same_values(&lock.key, &key);
-        if !key.iter().any(|value| value.is_null())
-            && !self.own.locks.iter().any(|lock| is_same(lock) && lock.is_exclusive >= is_exclusive)
+        let program = self.context.program;
+        // Only `for key share` tells the two strongest locks apart.
+        let mode = if mode == LockMode::NoKeyUpdate && !program.shares_keys { LockMode::Update } else { mode };
+        let lock =
+            RowLock { table, index, key: program.tables[table].indexes[index].of(row), mode, changes_key: false };
+        if !lock.key.iter().any(|value| value.is_null() || value.is_opaque())
+            && !self.own.locks.iter().any(|held| held.is_on_row_of(&lock) && held.mode >= mode)
         {
-            self.wait_for(|other| other.locks.iter().any(|lock| is_same(lock) && (lock.is_exclusive || is_exclusive)))?;
-            self.own.locks.push(RowLock { table, index, key, is_exclusive });
+            self.wait_for(|other| other.locks.iter().any(|held| held.conflicts_with(&lock)))?;
+            self.own.locks.push(lock);
         }
         Ok(())
     }

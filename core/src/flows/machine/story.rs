@@ -2,8 +2,7 @@
 
 use super::Fault;
 use super::canonical::FAR_MS;
-use super::state::Frame;
-use super::statement::Answer;
+use super::state::{Answer, Frame};
 use super::transition::Transition;
 use crate::flows::program::{DEADLINE, KeyCommand, KeyStep, Op, Program, SqlStep, StepId, Times, Trigger, VALUE};
 use crate::flows::sql::{Action, Expr, TableId, Write, WriteKind};
@@ -42,6 +41,7 @@ pub(super) fn duration(ms: i64) -> String {
 pub(super) fn unquoted(value: Value, program: &Program) -> String {
     match value {
         Value::Null => "null".to_owned(),
+        Value::Opaque { .. } => "?".to_owned(),
         Value::Bool(flag) => flag.to_string(),
         Value::Int(number) => number.to_string(),
         Value::Token(number) => format!("token-{}", number + 1),
@@ -49,6 +49,8 @@ pub(super) fn unquoted(value: Value, program: &Program) -> String {
         Value::Time { ms: ms @ 1.., .. } => format!("now + {}", duration(ms)),
         Value::Time { ms, .. } if ms > -FAR_MS / 2 => format!("now - {}", duration(-ms)),
         Value::Time { class: Times::UNUSED, .. } => "a time".to_owned(),
+        Value::Time { ms, .. } if ms < -5 * FAR_MS / 2 => "a still earlier time".to_owned(),
+        Value::Time { ms, .. } if ms < -3 * FAR_MS / 2 => "an earlier time".to_owned(),
         Value::Time { .. } => "a past time".to_owned(),
         Value::Text(text) => {
             let spell = |letter| match marked(letter) {
@@ -201,10 +203,23 @@ impl Transition<'_> {
         if is_stale && store.is_some_and(|store| self.is_behind(store)) { " (the replica lags)" } else { "" }
     }
 
+    pub fn describe_first_half(&self, step: &SqlStep) -> String {
+        match self.run.frame.progress().and_then(|progress| progress.answer.as_ref()) {
+            Some(answer) => format!("{}, not yet committed", self.describe_sql(step, answer)),
+            None => format!("{} reads its subquery", self.summary()),
+        }
+    }
+
     pub fn describe_sql(&self, step: &SqlStep, answer: &Answer) -> String {
         let (program, part, binds) = (self.program, &step.part, &self.instruction().binds);
         let found = match (&step.statement.action, answer.rows.first()) {
             (Action::Write(write), _) => return format!("{part}: {}", describe_write(program, write, &answer.written)),
+            (Action::Savepoint(..), _) => return format!("{part}: {}", step.text.on_one_line()),
+            (Action::Advisory(lock), row) => {
+                let key = self.eval().row(&lock.key).unwrap_or_default();
+                let refusal = if row.is_some_and(|row| row[0] == Value::Bool(false)) { " gives false" } else { "" };
+                return format!("{} ({}){refusal}", self.summary(), show_list(&key, program));
+            }
             (_, None) => format!("{} finds no row", self.summary()),
             (_, Some(_)) if binds.is_empty() => {
                 format!("{} finds {}", self.summary(), show_rows(&answer.rows, program))
@@ -221,7 +236,7 @@ impl Transition<'_> {
                 )
             }
         };
-        let locks = if step.statement.scans.is_empty() || answer.rows.is_empty() { "" } else { " (locked)" };
+        let locks = if step.statement.stages.is_empty() || answer.rows.is_empty() { "" } else { " (locked)" };
         format!("{found}{locks}{}", self.lag_note(step.store, step.is_stale))
     }
 
@@ -251,12 +266,19 @@ fn describe_write(program: &Program, write: &Write, rows: &[Row]) -> String {
     let table = &program.tables[write.table];
     let name = &table.name;
     let keys = show_rows(&rows.iter().map(|row| table.key().of(row)).collect::<Vec<_>>(), program);
+    let shown: Vec<usize> = table.shown_columns().collect();
+    let value = |row: &Row, column: usize| {
+        let name = (shown.len() < table.named_columns().count()).then(|| format!("{} = ", table.columns[column].name));
+        name.unwrap_or_default() + &show(row[column], program)
+    };
+    let whole = commas(rows.iter().map(|row| format!("({})", commas(shown.iter().map(|&column| value(row, column))))));
+    let keys = if table.key().columns.iter().all(|column| shown.contains(column)) { keys } else { whole.clone() };
     match &write.kind {
         WriteKind::Insert { .. } if rows.is_empty() => format!("insert into {name} adds no row"),
         WriteKind::Insert { on_conflict: Some(conflict), .. } if !conflict.set.is_empty() => {
-            format!("upsert {name} {}", show_rows(rows, program))
+            format!("upsert {name} {whole}")
         }
-        WriteKind::Insert { .. } => format!("insert into {name} {}", show_rows(rows, program)),
+        WriteKind::Insert { .. } => format!("insert into {name} {whole}"),
         WriteKind::Delete if rows.is_empty() => format!("delete from {name} finds no row"),
         WriteKind::Delete => format!("delete from {name} {keys}"),
         WriteKind::Update(_) if rows.is_empty() => format!("update {name} changes no row"),

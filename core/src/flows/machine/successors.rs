@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
+use super::coverage::Coverage;
 use super::eval::{Context, Counters};
 use super::runs::Start;
 use super::setup::Setup;
 use super::state::{Change, Run, State};
 use super::story::describe_fields;
-use super::transition::{Choices, Coverage, Failure, Halt, Label, Origin, Outcome, Place, Transition};
+use super::transition::{Choices, Control, Failure, Halt, Label, Origin, Outcome, Place, Transition};
 use super::{Event, Fault};
 use crate::flows::error::{Error, Position, Result, Source};
 use crate::flows::limits::{BRANCHES, EQUAL_MESSAGES, INITIAL_ROWS, Limit, MESSAGES};
@@ -18,6 +19,8 @@ use crate::flows::value::Value;
 pub(crate) struct Successor {
     pub state: State,
     pub label: Label,
+    pub control: Control,
+    pub changes_rows: bool,
     pub events: Vec<Event>,
 }
 
@@ -50,9 +53,9 @@ impl<'a> Machine<'a> {
         state
     }
 
-    /// The value of the invariant, which is the condition of `source`; `None` for null.
-    pub fn truth(&mut self, state: &State, source: Source) -> Option<bool> {
-        let holds = match &self.setup.invariant?.1.test {
+    /// The value of an invariant; `None` for null.
+    pub fn truth(&mut self, state: &State, invariant: usize) -> Option<bool> {
+        let holds = match &self.setup.program.invariants[invariant].test {
             Test::Holds(holds) => holds,
             Test::Final(_) => return Some(!state.has_changed_final_row),
             Test::Sequential => {
@@ -73,9 +76,9 @@ impl<'a> Machine<'a> {
             counters: &counters,
         };
         let truth = context.eval().truth(holds);
-        self.coverage.rows_read += counters.rows_read.get();
+        self.coverage.count(&counters);
         truth.unwrap_or_else(|halt| {
-            self.note(halt, source.at(0));
+            self.note(halt, Source::Condition(invariant).at(0));
             Some(true)
         })
     }
@@ -84,7 +87,7 @@ impl<'a> Machine<'a> {
         match halt {
             Halt::ValueTooLarge => self.limit = Some(Limit::Values),
             Halt::TooManyReads => self.limit = Some(Limit::RowsRead),
-            Halt::Mistake(mistake) => _ = self.mistake.get_or_insert_with(|| mistake.at(at)),
+            Halt::Mistake(mistake) => _ = self.mistake.get_or_insert_with(|| mistake.at(at, self.setup.program)),
             Halt::Failure(failure) => {
                 _ = self.mistake.get_or_insert_with(|| at.error(failure.words(), "use an aggregate, or `exists`"));
             }
@@ -102,6 +105,8 @@ impl<'a> Machine<'a> {
             is_running: false,
             faults_left,
             label: Label::default(),
+            control: Control::Client,
+            changes_rows: false,
             waits_for: Vec::new(),
             choices: &mut self.choices,
             coverage: &mut self.coverage,
@@ -136,17 +141,20 @@ impl Transition<'_> {
     fn resume(&mut self, run: usize) {
         self.run = Rc::unwrap_or_clone(self.state.runs.remove(run));
         self.is_running = true;
+        if self.run.frame.progress().is_some_and(|progress| !progress.is_done) {
+            self.control = Control::Server;
+        }
     }
 
     /// Starting to wait is a step if the statement has taken a snapshot or locks on its way.
     fn act_or_wait(&mut self, before: Option<&Run>) -> Outcome<()> {
         match self.act() {
             Err(Halt::Waits)
-                if self.run.frame.transactions.iter().any(|open| open.progress.is_some())
+                if self.run.frame.progress().is_some()
                     && before.is_none_or(|before| before.frame.transactions != self.run.frame.transactions) =>
             {
                 self.tell(|own| format!("{} waits for a lock", own.summary()));
-                self.script_start(None);
+                self.script_wait(None);
                 Ok(())
             }
             outcome => outcome,
@@ -175,7 +183,13 @@ impl Transition<'_> {
             return Err(Limit::Messages);
         }
         state.renumber_times(setup);
-        Ok(Successor { state, label: self.label, events: self.events.unwrap_or_default() })
+        Ok(Successor {
+            state,
+            label: self.label,
+            control: self.control,
+            changes_rows: self.changes_rows,
+            events: self.events.unwrap_or_default(),
+        })
     }
 }
 
@@ -186,7 +200,7 @@ impl Expansion<'_, '_> {
         for _ in 0..BRANCHES {
             let mut transition = self.machine.transition(self.state.clone(), self.faults_left);
             let outcome = body(&mut transition);
-            transition.coverage.rows_read += transition.counters.rows_read.get();
+            transition.coverage.count(&transition.counters);
             match outcome {
                 Ok(()) => match transition.conclude() {
                     Ok(successor) => (self.found)(successor),
@@ -243,6 +257,9 @@ impl Expansion<'_, '_> {
             self.each(&mut |own| {
                 own.resume(victim);
                 own.label.cause.place = own.run.frame.place(own.program);
+                own.control = Control::DeadlockDetector;
+                own.label.is_deadlock = own.run.client.is_some()
+                    && own.run.frames().all(|frame| frame.instruction(own.program).handler.is_none());
                 own.reject_among(Failure::Deadlock, cycle.iter().map(|&run| &runs[run].frame));
                 own.go_on()
             });
@@ -281,14 +298,11 @@ impl Expansion<'_, '_> {
 
     fn starts(&mut self) {
         let (program, state) = (self.setup.program, self.state);
-        let has_room = |flow: usize| {
-            state.runs.iter().filter(|run| run.outermost().flow == flow).count() < program.design.flows[flow].runs
-        };
+        let runs = |flow: usize| self.setup.runs_of(flow);
+        let has_room = |flow: usize| state.runs.iter().filter(|run| run.outermost().flow == flow).count() < runs(flow);
         for &flow in &self.setup.flows {
             match program.flows[flow].trigger {
-                Trigger::Request { .. }
-                    if !state.is_settling && usize::from(state.requests[flow]) < program.design.flows[flow].runs =>
-                {
+                Trigger::Request { .. } if !state.is_settling && usize::from(state.requests[flow]) < runs(flow) => {
                     self.start(Start::Request(flow));
                 }
                 Trigger::Timer if self.has_backlog(flow) => self.machine.coverage.has_held_timer = true,
@@ -428,13 +442,13 @@ pub(crate) fn initial_state(
     for (at, insert) in inserts {
         let Source::Tables(store) = at.source else { continue };
         let outcome = own
-            .execute(store, insert)
-            .or_else(|halt| if halt == Halt::Yields { own.execute(store, insert) } else { Err(halt) });
+            .execute(store, insert, false)
+            .or_else(|halt| if halt == Halt::Yields { own.execute(store, insert, false) } else { Err(halt) });
         match outcome {
             Err(Halt::Failure(failure)) => {
                 return Err(at.error(format!("the insert fails: {}", failure.words()), "correct its values"));
             }
-            Err(Halt::Mistake(mistake)) => return Err(mistake.at(*at)),
+            Err(Halt::Mistake(mistake)) => return Err(mistake.at(*at, program)),
             Ok(_) if own.state.tables.iter().all(|rows| rows.len() <= INITIAL_ROWS) => {}
             _ => {
                 return Err(at.error(

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::coverage::Coverage;
 use super::eval::{Context, Counters, Eval};
 use super::setup::Setup;
 use super::state::{Frame, Run, State};
@@ -16,7 +17,7 @@ use crate::flows::value::{Type, Value};
 pub(super) enum Halt {
     Failure(Failure),
     Waits,
-    /// A statement has read its subqueries, and goes on in the next step.
+    /// A statement has read its subqueries, or lacks only its commit, and goes on in the next step.
     Yields,
     /// The choices so far lead to no transition.
     Impossible,
@@ -39,9 +40,29 @@ pub(super) enum Failure {
     Deadlock,
     Serialization,
     Aborted,
+    ForeignKey,
+    NoSavepoint,
 }
 
 impl Failure {
+    /// The codes with which PostgreSQL reports it.
+    pub fn sql_states(self) -> &'static [&'static str] {
+        match self {
+            // A serializable transaction that has looked for the key before gets the last.
+            Self::Duplicate => &["23505", "21000", "40001"],
+            Self::Null => &["23502"],
+            Self::Check => &["23514", "22P02"],
+            Self::TooLong => &["22001"],
+            Self::SeveralRows => &["21000"],
+            Self::Locked => &["55P03"],
+            Self::Deadlock => &["40P01"],
+            Self::Serialization => &["40001"],
+            Self::Aborted => &["25P02"],
+            Self::ForeignKey => &["23503", "23001"],
+            Self::NoSavepoint => &["3B001"],
+        }
+    }
+
     pub fn words(self) -> &'static str {
         match self {
             Self::Duplicate => "duplicate key",
@@ -49,6 +70,8 @@ impl Failure {
             Self::Check => "a check is violated",
             Self::TooLong => "a text is too long for its column",
             Self::SeveralRows => "a subquery gives several rows",
+            Self::ForeignKey => "a foreign key is violated",
+            Self::NoSavepoint => "the savepoint does not exist",
             Self::Locked => "the row is locked",
             Self::Deadlock => "deadlock",
             Self::Serialization => "serialization failure",
@@ -65,10 +88,14 @@ pub(super) enum Mistake {
     TokenAsNumber,
     DivisionByZero,
     NullKey,
+    NoArray,
+    NoLabel,
+    /// Something tests an opaque value that has this reason.
+    Opaque(u16),
 }
 
 impl Mistake {
-    pub fn at(self, at: Position) -> Error {
+    pub fn at(self, at: Position, program: &Program) -> Error {
         match self {
             Self::Type(wanted) => {
                 at.error(format!("a value here is not always {}", wanted.words()), "test it first, or give it one type")
@@ -76,6 +103,9 @@ impl Mistake {
             Self::TimeAsText => at.error("a time cannot be part of a text", "use `uuid()` or a counter"),
             Self::TokenAsNumber => at.error("a fencing token can only be compared", "compare it with the stored token"),
             Self::DivisionByZero => at.error("the divisor can be 0", "test it first"),
+            Self::NoArray => at.error("a value here is no array", "write one as `array[1, 2]`, or as the text '{1,2}'"),
+            Self::Opaque(reason) => program.opaque[usize::from(reason)].error.clone(),
+            Self::NoLabel => at.error("a value here is no label of its enum", "correct its spelling"),
             Self::NullKey => at.error("a variable in the key can be null", "test it first"),
         }
     }
@@ -120,32 +150,20 @@ pub(crate) struct Label {
     pub origin: Origin,
     /// Whether it changes a table that the invariant reads.
     pub is_observed: bool,
+    /// Whether a request fails as the victim of a deadlock.
+    pub is_deadlock: bool,
 }
 
-/// Facts about all transitions so far.
-#[derive(Debug, Clone, Default)]
-pub(crate) struct Coverage {
-    /// For each step, whether it ever completed.
-    pub ran: Vec<bool>,
-    /// A step that changed several rows of a store without transactions.
-    pub partial_write: Option<StepId>,
-    pub has_bounded_lag: bool,
-    pub has_held_timer: bool,
-    pub rows_read: usize,
-}
-
-impl Coverage {
-    pub fn new(program: &Program) -> Self {
-        Self { ran: vec![false; program.steps.len()], ..Self::default() }
-    }
-
-    pub fn add(&mut self, other: &Self) {
-        self.ran.iter_mut().zip(&other.ran).for_each(|(own, other)| *own |= other);
-        self.partial_write = self.partial_write.or(other.partial_write);
-        self.has_bounded_lag |= other.has_bounded_lag;
-        self.has_held_timer |= other.has_held_timer;
-        self.rows_read += other.rows_read;
-    }
+/// Who decides on a real server that a transition happens.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Control {
+    #[default]
+    Client,
+    /// It goes on with a statement that has begun.
+    Server,
+    DeadlockDetector,
+    /// The plans of its queries decide whether, and at which statement, a serializable transaction fails.
+    Planner,
 }
 
 /// The choices of the current attempt, each with its number of options.
@@ -187,6 +205,8 @@ pub(super) struct Transition<'a> {
     pub is_running: bool,
     pub faults_left: usize,
     pub label: Label,
+    pub control: Control,
+    pub changes_rows: bool,
     pub counters: Counters,
     pub waits_for: Vec<Holder>,
     pub choices: &'a mut Choices,
@@ -219,7 +239,9 @@ impl<'a> Transition<'a> {
     }
 
     pub fn note_change(&mut self, table: TableId) {
+        self.changes_rows = true;
         self.label.is_observed |= self.setup.is_observed(table);
+        self.coverage.changed |= u128::from(self.label.cause.place.step().is_some()) << table;
     }
 
     pub fn forget(&self, variables: &mut [Value], live: u128) {

@@ -3,32 +3,82 @@
 use std::rc::Rc;
 
 use super::changes;
-use super::eval::Eval;
+use super::eval::{Eval, known};
 use super::query::Found;
-use super::state::Change;
-use super::statement::{Answer, Executor};
+use super::state::{Answer, Change, KeyCheck, RowLock};
+use super::statement::{Executor, add_once};
 use super::transition::{Failure, Halt, Outcome};
 use crate::flows::design::Engine;
-use crate::flows::sql::{Assignments, Index, OnConflict, Table, TableId, Write, WriteKind};
+use crate::flows::sql::{
+    Assignments, Index, LockMode, OnConflict, Part, Stage, Statement, Table, TableId, Write, WriteKind,
+};
 use crate::flows::value::{Row, Value};
 
 /// The work of a write so far. Nothing of it stays if the write waits or fails.
-struct Draft<'a> {
+pub(super) struct Draft<'a> {
     id: TableId,
     table: &'a Table,
     /// Those of the transaction and of the write.
-    changes: Vec<Change>,
+    pub changes: Vec<Change>,
+    pub checks: Vec<KeyCheck>,
+    /// The other relations of an update or delete, and for each written row the match that has their values.
+    joined: &'a [Part],
+    matches: Found,
     written: Found,
     count: i64,
 }
 
-impl Executor<'_> {
-    pub fn write(&mut self, write: &Write) -> Outcome<Answer> {
-        let table = &self.context.program.tables[write.table];
-        let mut draft =
-            Draft { id: write.table, table, changes: self.own.changes.clone(), written: Found::new(), count: 0 };
+impl<'a> Executor<'a> {
+    pub fn draft(&self, id: TableId) -> Draft<'a> {
+        let (table, changes) = (&self.context.program.tables[id], self.own.changes.clone());
+        Draft {
+            id,
+            table,
+            changes,
+            checks: Vec::new(),
+            joined: &[],
+            matches: Found::new(),
+            written: Found::new(),
+            count: 0,
+        }
+    }
+
+    pub fn keep(&mut self, draft: &mut Draft<'_>) {
+        self.own.changes = std::mem::take(&mut draft.changes);
+        self.own.checks.append(&mut draft.checks);
+    }
+
+    /// With the other relations of a match.
+    fn eval_at(&self, draft: &Draft<'_>, place: usize) -> Eval<'_> {
+        let mut eval = self.eval();
+        if let Some(row) = draft.matches.get(place) {
+            eval.bind_parts(draft.joined, row);
+        }
+        eval
+    }
+
+    pub fn write(&mut self, write: &Write, statement: &Statement) -> Outcome<Answer> {
+        let mut draft = self.draft(write.table);
+        let table = draft.table;
+        if let Some(stage) = write.scan
+            && let Stage::Scan(scan) = &statement.stages[stage]
+        {
+            draft.joined = &scan.parts[1..];
+            // A row that a join matches twice is written once.
+            for row in &self.progress.locked[stage] {
+                if !draft.matches.iter().any(|other| table.key().is_same(other, row)) {
+                    draft.matches.push(row.clone());
+                }
+            }
+        }
         let serial = table.serial.map(|(_, counter)| (counter, self.serials[counter]));
+        let generated = u32::from(self.context.counters.generated.get());
         let outcome = self.write_rows(&mut draft, &write.kind);
+        if outcome == Err(Halt::Waits) {
+            // The next attempt draws other uuids.
+            let is_new = |value: &Value| matches!(*value, Value::Text(text) if self.context.program.texts.generated(text).unbounded_shr(generated) != 0);
+            self.own.locks.retain(|lock| !lock.key.iter().any(is_new));
+        }
         if let Some((counter, before)) = serial
             && (outcome == Err(Halt::Waits)
                 || (!self.wastes_serials
@@ -38,19 +88,27 @@ impl Executor<'_> {
         }
         outcome?;
         let rows = if let Some(columns) = &write.returning {
-            draft.written.iter().map(|row| self.eval().bind(0, Some(row)).row(columns)).collect::<Outcome<_>>()?
+            draft
+                .written
+                .iter()
+                .enumerate()
+                .map(|(place, row)| self.eval_at(&draft, place).bind(0, Some(row)).row(columns))
+                .collect::<Outcome<_>>()?
         } else {
             smallvec::smallvec![Row::from([Value::Int(draft.count)])]
         };
-        self.own.changes = draft.changes;
+        self.keep(&mut draft);
         Ok(Answer { rows, written: draft.written })
     }
 
     fn write_rows(&mut self, draft: &mut Draft<'_>, kind: &WriteKind) -> Outcome<()> {
-        let matches = |own: &Self| own.progress.locked.last().into_iter().flatten().cloned().collect::<Found>();
+        let own = |row: &Row| {
+            if draft.joined.is_empty() { row.clone() } else { Row::from(&row[..draft.table.columns.len()]) }
+        };
+        let matches: Found = draft.matches.iter().map(own).collect();
         match kind {
-            WriteKind::Delete => matches(self).into_iter().try_for_each(|row| self.put(draft, Some(row), None)),
-            WriteKind::Update(set) => matches(self).into_iter().try_for_each(|row| self.update(draft, row, set, None)),
+            WriteKind::Delete => matches.into_iter().try_for_each(|row| self.put(draft, Some(row), None)),
+            WriteKind::Update(set) => matches.into_iter().try_for_each(|row| self.update(draft, row, set, None)),
             WriteKind::Insert { sources, on_conflict } => sources.iter().try_for_each(|(columns, query)| {
                 let rows = self.eval().query(query)?;
                 rows.iter().try_for_each(|given| {
@@ -61,17 +119,10 @@ impl Executor<'_> {
         }
     }
 
-    /// A new row with its defaults and its serial.
+    /// A new row with its serial.
     fn completed(&mut self, draft: &Draft<'_>, columns: &[usize], given: &[Value]) -> Outcome<Row> {
-        let value = |(number, column): (usize, &crate::flows::sql::Column)| match (
-            columns.iter().position(|own| *own == number),
-            &column.default,
-        ) {
-            (Some(place), _) => Ok(given[place]),
-            (None, Some(default)) => self.context.eval().value(default),
-            (None, None) => Ok(Value::Null),
-        };
-        let mut row: Row = draft.table.columns.iter().enumerate().map(value).collect::<Outcome<_>>()?;
+        let value = |column| columns.iter().position(|own| *own == column).map_or(Value::Null, |place| given[place]);
+        let mut row: Row = (0..draft.table.columns.len()).map(value).collect();
         if let Some((column, counter)) = draft.table.serial {
             let (last, is_mysql) = (&mut self.serials[counter], self.engine == Engine::MySql);
             match row[column] {
@@ -83,28 +134,64 @@ impl Executor<'_> {
                 _ => {}
             }
         }
-        self.checked(draft, row)
+        self.checked(draft, None, row)
     }
 
-    fn checked(&self, draft: &Draft<'_>, mut row: Row) -> Outcome<Row> {
-        for (value, column) in Rc::make_mut(&mut row).iter_mut().zip(&draft.table.columns) {
-            *value = column.kind.map_or(Ok(*value), |kind| self.context.cast(*value, kind))?;
-            match (*value, column.longest) {
+    /// The row as its table stores it, if its types and checks allow it.
+    pub fn checked(&self, draft: &Draft<'_>, old: Option<&Row>, mut row: Row) -> Outcome<Row> {
+        let columns = || draft.table.columns.iter().enumerate();
+        for (place, column) in columns()
+            .filter(|(_, own)| own.generated.is_none())
+            .chain(columns().filter(|(_, own)| own.generated.is_some()))
+        {
+            let value = column
+                .generated
+                .as_ref()
+                .map_or(Ok(row[place]), |value| self.context.eval().bind(0, Some(&row)).value(value))?;
+            let value = match (column.kind.map_or(Ok(value), |kind| self.context.cast(value, kind))?, column.longest) {
                 (Value::Null, _) if column.is_required => return Err(Halt::Failure(Failure::Null)),
                 (Value::Text(text), Some(longest))
                     if self.context.program.texts.get(text).chars().count() > longest =>
                 {
                     return Err(Halt::Failure(Failure::TooLong));
                 }
-                _ => {}
-            }
+                // The server can fill the column at any update.
+                _ if old.is_some() && matches!(column.opaque, Some(Value::Opaque { may_be_null: true, .. })) => {
+                    column.opaque.unwrap_or_default()
+                }
+                (same @ (Value::Null | Value::Opaque { .. }), _) => same,
+                (value, _) => column.opaque.unwrap_or(value),
+            };
+            Rc::make_mut(&mut row)[place] = value;
         }
         for check in &draft.table.checks {
-            if self.context.eval().bind(0, Some(&row)).truth(check)? == Some(false) {
+            let result = self.context.eval().bind(0, Some(&row)).value(&check.holds)?;
+            if result.number() == Some(0) {
                 return Err(Halt::Failure(Failure::Check));
             }
+            if !self.is_initial && check.tested.iter().any(|&column| old.is_none_or(|old| old[column] != row[column])) {
+                known([result])?;
+            }
         }
+        draft.table.key().columns.iter().try_for_each(|&column| known([row[column]]).map(drop))?;
         Ok(row)
+    }
+
+    /// Fails if values that are not modelled decide whether a row collides in a unique index.
+    fn check_entry(&self, index: &Index, row: &Row) -> Outcome<()> {
+        let entry = || index.columns.iter().map(|&column| row[column]);
+        let is_distinct = |value| match value {
+            Value::Opaque { reason, .. } => self.context.program.opaque[usize::from(reason)].is_distinct,
+            other => other.is_null(),
+        };
+        if index.is_unique
+            && !self.is_initial
+            && !entry().any(is_distinct)
+            && self.context.eval().bind(0, Some(row)).holds(index.only.as_ref())?
+        {
+            entry().try_for_each(|value| known([value]).map(drop))?;
+        }
+        Ok(())
     }
 
     fn update(&mut self, draft: &mut Draft<'_>, old: Row, set: &Assignments, proposed: Option<&Row>) -> Outcome<()> {
@@ -112,12 +199,22 @@ impl Executor<'_> {
         for (column, expr) in set {
             // In MySQL an assignment sees those before it.
             let seen = if self.engine == Engine::MySql { &new } else { &old };
-            let value = self.eval().bind(0, Some(seen)).bind(1, proposed).value(expr)?;
+            let value = self.eval_at(draft, draft.written.len()).bind(0, Some(seen)).bind(1, proposed).value(expr)?;
             Rc::make_mut(&mut new)[*column] = value;
         }
-        let new = self.checked(draft, new)?;
+        let new = self.checked(draft, Some(&old), new)?;
+        for index in
+            draft.table.indexes.iter().filter(|index| set.iter().any(|(column, _)| index.inputs.contains(column)))
+        {
+            self.check_entry(index, &new)?;
+        }
+        for (column, _) in
+            set.iter().filter(|(column, _)| draft.table.columns[*column].is_final && !old[*column].is_null())
+        {
+            known([old[*column], new[*column]])?;
+        }
         if self.engine == Engine::MySql {
-            if new == old {
+            if new == old && !set.iter().any(|(column, _)| new[*column].is_opaque()) {
                 return Ok(());
             }
             draft.count += i64::from(proposed.is_some());
@@ -130,7 +227,9 @@ impl Executor<'_> {
         for &index in indexes {
             let Some(existing) = self.duplicate(draft, index, &row, !set.is_empty())? else { continue };
             if !set.is_empty() {
-                self.lock(draft.id, 0, &existing, true)?;
+                let sets_key =
+                    self.engine == Engine::MySql || set.iter().any(|(column, _)| draft.table.is_in_key(*column));
+                self.lock(draft.id, 0, &existing, if sets_key { LockMode::Update } else { LockMode::NoKeyUpdate })?;
             }
             let is_in = |all: &[Change]| changes::producing(all, draft.id, &existing, self.context.program).is_some();
             if self.keeps_to_snapshot() && self.own.since.as_deref().is_some_and(is_in) {
@@ -150,11 +249,12 @@ impl Executor<'_> {
     fn duplicate(&mut self, draft: &Draft<'_>, number: usize, row: &Row, for_update: bool) -> Outcome<Option<Row>> {
         let (context, index) = (self.context, &draft.table.indexes[number]);
         let collides = |other: &Row| index.is_same(row, other) && is_unique_entry(context.eval(), index, other);
+        self.check_entry(index, row)?;
         if collides(row) {
             let rows = Eval { own: &draft.changes, ..context.eval() }.table(draft.id);
             let existing = rows.iter().find(|other| collides(other));
             if self.engine == Engine::MySql && existing.is_some() {
-                self.lock(draft.id, number, row, for_update)?;
+                self.lock(draft.id, number, row, if for_update { LockMode::Update } else { LockMode::Share })?;
             } else {
                 self.wait_for(|other| {
                     other.changes.iter().any(|change| change.table == draft.id && change.versions().any(collides))
@@ -167,7 +267,7 @@ impl Executor<'_> {
         self.wait_for_gap(draft.id, number, row).map(|()| None)
     }
 
-    fn put(&mut self, draft: &mut Draft<'_>, old: Option<Row>, new: Option<Row>) -> Outcome<()> {
+    pub fn put(&mut self, draft: &mut Draft<'_>, old: Option<Row>, new: Option<Row>) -> Outcome<()> {
         let (context, change) = (self.context, Change { table: draft.id, old, new });
         let moves = |(_, index): &(usize, &Index)| match (&change.old, &change.new) {
             (Some(old), Some(new)) => {
@@ -185,7 +285,24 @@ impl Executor<'_> {
         }
         if self.engine == Engine::MySql {
             for (number, _) in moved.filter(|(_, index)| index.is_unique) {
-                change.versions().try_for_each(|row| self.lock(draft.id, number, row, true))?;
+                change.versions().try_for_each(|row| self.lock(draft.id, number, row, LockMode::Update))?;
+            }
+        }
+        if !self.is_initial {
+            self.note_references(draft, &change)?;
+        }
+        if let Some(old) =
+            change.old.as_ref().filter(|_| context.program.shares_keys && self.engine == Engine::PostgreSql)
+        {
+            let lock = RowLock {
+                table: draft.id,
+                index: 0,
+                key: draft.table.key().of(old),
+                mode: LockMode::Update,
+                changes_key: false,
+            };
+            if self.own.locks.contains(&lock) {
+                add_once(&mut self.own.locks, RowLock { changes_key: true, ..lock });
             }
         }
         draft.count += 1;
@@ -202,6 +319,6 @@ fn inserts(changes: &[Change]) -> usize {
 /// Whether a row has an entry in an index that no other row may share.
 fn is_unique_entry(mut eval: Eval<'_>, index: &Index, row: &Row) -> bool {
     index.is_unique
-        && !index.columns.iter().any(|&column| row[column].is_null())
+        && !index.columns.iter().any(|&column| row[column].is_null() || row[column].is_opaque())
         && eval.bind(0, Some(row)).holds(index.only.as_ref()) == Ok(true)
 }

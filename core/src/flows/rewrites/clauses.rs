@@ -36,7 +36,7 @@ impl<'a> Clauses<'a> {
             "update" => "update",
             _ => "from",
         };
-        Some(Self { table: all.behind(before_table)?.word().0.name(), ..all })
+        Some(Self { table: path(&all.behind(before_table)?).0, ..all })
     }
 
     /// The text from a keyword to the next.
@@ -54,8 +54,8 @@ impl<'a> Clauses<'a> {
     /// The plain columns of a `select`, each with its variable.
     pub fn bound(&self) -> Vec<(String, String)> {
         let columns = self.behind("select").map(|list| list.items()).unwrap_or_default();
-        let pairs = columns.iter().zip(&self.item.binds).filter(|(column, _)| column.word().1.is_empty());
-        pairs.map(|(column, variable)| (column.name(), variable.name())).collect()
+        let pairs = columns.iter().zip(&self.item.binds).filter(|(column, _)| path(column).1.is_empty());
+        pairs.map(|(column, variable)| (path(column).0, variable.name())).collect()
     }
 
     /// The columns of `set`, each with its new value.
@@ -81,6 +81,18 @@ impl<'a> Clauses<'a> {
 
 /// The sides of `name = value`.
 pub(super) fn equation(text: &Piece) -> Option<(String, Piece)> {
-    let (name, rest) = text.word();
-    Some((name.name(), rest.behind("=")?))
+    let (name, rest) = path(text);
+    Some((name, rest.behind("=")?))
+}
+
+/// The last part of a name such as `"public"."seats"`, and the rest. It keeps the quotes that it needs for its case.
+pub(super) fn path(text: &Piece) -> (String, Piece) {
+    let (path, rest) = text.split_while(|letter| letter.is_alphanumeric() || "_.\"`".contains(letter));
+    let last = path.text.rsplit('.').next().unwrap_or_default();
+    let needs_quotes = last.starts_with('"') && last.contains(char::is_uppercase);
+    if text.text.starts_with(char::is_numeric) {
+        (String::new(), text.clone())
+    } else {
+        (if needs_quotes { last.to_owned() } else { last.trim_matches(['"', '`']).to_lowercase() }, rest)
+    }
 }

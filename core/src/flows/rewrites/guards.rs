@@ -1,6 +1,6 @@
 //! Edits that make a write depend on what an earlier step has read.
 
-use super::clauses::{Clauses, equation};
+use super::clauses::{Clauses, equation, path};
 use super::{Cost, Rewrite, Site, Splice, insertion, replacement};
 use crate::flows::error::Source;
 use crate::flows::syntax::{Item, Kind, Piece, flatten};
@@ -101,7 +101,7 @@ pub(super) fn in_place(site: &Site<'_>) -> Option<Rewrite> {
 pub(super) fn unchanged_values(site: &Site<'_>) -> Option<Rewrite> {
     let (write, read) = site.write_after_read(&["update", "delete"])?;
     let mut columns = read.bound();
-    columns.retain(|(column, _)| write.conditions().iter().all(|known| known.word().0.name() != *column));
+    columns.retain(|(column, _)| write.conditions().iter().all(|known| path(known).0 != *column));
     let is_written = |(column, _): &(String, String)| write.assignments().iter().any(|(own, _)| own == column);
     if columns.iter().any(is_written) {
         columns.retain(is_written);
@@ -174,16 +174,11 @@ pub(super) fn unique_index(site: &Site<'_>) -> Option<Rewrite> {
     let only: Vec<String> = fixed.iter().map(Piece::on_one_line).collect();
     let only = if only.is_empty() { String::new() } else { format!(" where {}", only.join(" and ")) };
     let ((number, store), on) = (site.store(write.part)?, format!("{} ({}){only}", write.table, columns.join(", ")));
-    let old = store.tables.as_deref()?.trim_end();
-    let last = old.lines().last()?;
-    let end = match last.split_once("--") {
-        Some((code, _)) if !code.trim_end().ends_with(';') => "\n;",
-        None if !last.ends_with(';') => ";",
-        _ => "",
-    };
+
+    let name = format!("{}_{}", write.table, columns.join("_")).replace('"', "");
     Some(Rewrite {
         source: Source::Tables(number),
-        text: format!("{old}{end}\ncreate unique index {}_{} on {on};\n", write.table, columns.join("_")),
+        text: super::with_statement(store, &format!("create unique index {name} on {on}"))?,
         words: format!("add a unique index on {on}"),
         cost: Cost::UniqueIndex,
     })

@@ -2,6 +2,7 @@
 
 mod arguments;
 mod clauses;
+mod clock;
 mod guards;
 mod structure;
 
@@ -19,6 +20,7 @@ pub enum Cost {
     RowLock,
     Condition,
     UniqueIndex,
+    Default,
     Key,
     BehindCommit,
     Transaction,
@@ -51,7 +53,7 @@ struct Site<'a> {
     earlier: &'a [&'a Item],
 }
 
-const KINDS: [fn(&Site<'_>) -> Option<Rewrite>; 14] = [
+const KINDS: [fn(&Site<'_>) -> Option<Rewrite>; 18] = [
     guards::in_place,
     guards::unchanged_values,
     guards::repeated_filter,
@@ -61,6 +63,10 @@ const KINDS: [fn(&Site<'_>) -> Option<Rewrite>; 14] = [
     arguments::message_key,
     structure::leader_read,
     structure::row_lock,
+    structure::claim_lock,
+    structure::lock_beside_foreign_key,
+    clock::in_step,
+    clock::in_default,
     structure::transaction,
     |site| structure::level(site, super::design::Level::Serializable),
     |site| structure::level(site, super::design::Level::RepeatableRead),
@@ -100,6 +106,18 @@ fn insertion(offset: usize, text: impl Into<String>) -> Splice {
 
 fn replacement(piece: &Piece, text: impl Into<String>) -> Splice {
     (piece.at.offset..piece.end(), text.into())
+}
+
+/// The tables of a store, with one more statement at their end.
+fn with_statement(store: &Store, statement: &str) -> Option<String> {
+    let old = store.tables.as_deref()?.trim_end();
+    let last = old.lines().last()?;
+    let end = match last.split_once("--") {
+        Some((code, _)) if !code.trim_end().ends_with(';') => "\n;",
+        None if !last.ends_with(';') && !last.starts_with('\\') => ";",
+        _ => "",
+    };
+    Some(format!("{old}{end}\n{statement};\n"))
 }
 
 impl Site<'_> {

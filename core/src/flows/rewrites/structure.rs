@@ -2,7 +2,8 @@
 
 use super::clauses::Clauses;
 use super::{Cost, Rewrite, Site, Splice, insertion};
-use crate::flows::design::Level;
+use crate::flows::design::{Engine, Level};
+use crate::flows::schema::{Name, Schema};
 use crate::flows::syntax::{Form, Item, Kind, Piece, flatten};
 
 const WRITES: [&str; 3] = ["insert", "update", "delete"];
@@ -109,4 +110,29 @@ pub(super) fn swap(site: &Site<'_>) -> Option<Rewrite> {
         let text = |item| site.steps()[site.lines(item)].to_owned();
         site.rewrite(Cost::Swap, words, vec![(site.lines(first), text(second)), (site.lines(second), text(first))])
     })
+}
+
+/// Behind the insert of a child, `for update` of its parent would deadlock on the lock of the foreign key.
+pub(super) fn lock_beside_foreign_key(site: &Site<'_>) -> Option<Rewrite> {
+    let read =
+        Clauses::of(site.item, &["select"]).filter(|read| site.is_in_transaction() && read.behind("for").is_none())?;
+    let (number, store) = site.store(read.part).filter(|(_, store)| store.engine == Engine::PostgreSql)?;
+    let (schema, parent) = (Schema::of(store, number).ok()?, Name::new(&read.table).key);
+    let mut children = site
+        .earlier
+        .iter()
+        .filter_map(|item| schema.find("public", &Name::new(&Clauses::of(item, &["insert"])?.table).key));
+    children.find(|&child| schema.tables[child].references().any(|(_, own)| own.parent.name.key == parent))?;
+    let words = format!("in {}, read {} with `for no key update`", site.name(), read.table);
+    Some(site.rewrite(Cost::RowLock, words, vec![insertion(read.end(), " for no key update")]))
+}
+
+/// A write that picks its rows in a subquery with `limit` claims them only if that locks.
+pub(super) fn claim_lock(site: &Site<'_>) -> Option<Rewrite> {
+    let text = &site.item.request().filter(|request| request.is_write())?.text;
+    let words = text.identifiers();
+    let count = &words.windows(2).find(|pair| pair[0].name() == "limit")?[1];
+    text.slice(count.end() - text.at.offset..text.text.len()).behind(")")?;
+    let words = format!("in {}, pick the rows with `for update skip locked`", site.name());
+    Some(site.rewrite(Cost::RowLock, words, vec![insertion(count.end(), " for update skip locked")]))
 }

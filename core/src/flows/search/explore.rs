@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 
 use super::Options;
 use super::graph::{Edge, Graph, StateId, hash};
-use crate::flows::error::{Error, Source};
+use crate::flows::error::Error;
 use crate::flows::limits::Limit;
 use crate::flows::machine::{Coverage, Label, Machine, Setup, State, Successor};
 use crate::parallel;
@@ -24,6 +24,8 @@ pub(super) struct Explored {
     pub graph: Graph,
     pub coverage: Coverage,
     pub states: usize,
+    /// The most faults with which all states were visited.
+    pub finished_faults: Option<u8>,
     pub limit: Option<Limit>,
     pub mistake: Option<Error>,
 }
@@ -41,6 +43,7 @@ enum Target {
 struct Expanded {
     id: StateId,
     edges: usize,
+    is_violation: bool,
     is_false: bool,
     limit: Option<Limit>,
 }
@@ -54,17 +57,12 @@ struct Chunk {
     mistake: Option<Error>,
 }
 
-pub(super) fn explore(
-    setup: &Setup<'_>,
-    source: Source,
-    is_eventual: bool,
-    options: &Options,
-    proceed: &mut dyn FnMut(usize) -> bool,
-) -> Explored {
+pub(super) fn explore(setup: &Setup<'_>, options: &Options, proceed: &mut dyn FnMut(usize) -> bool) -> Explored {
     let mut found = Explored {
         graph: Graph::default(),
         coverage: Coverage::new(setup.program),
         states: 0,
+        finished_faults: None,
         limit: None,
         mistake: None,
     };
@@ -93,34 +91,37 @@ pub(super) fn explore(
                 queue.drain(..queue.len().min(BATCH.div_ceil(cost + 1)).min(most - found.states)).collect();
             let parts: Vec<&[StateId]> = batch.chunks(CHUNK).collect();
             let chunks = parallel::map(parts.len(), options.threads.min(parts.len() / 2), |part| {
-                expand(setup, source, is_eventual, &found.graph, parts[part], (options.faults - faults).into())
+                expand(setup, &found.graph, parts[part], (options.faults - faults).into())
             });
             for chunk in chunks {
-                if chunk.states.iter().any(|state| state.limit.is_some() || (state.is_false && !is_eventual)) {
+                if chunk.states.iter().any(|state| state.limit.is_some() || state.is_violation) {
                     most = most.min(found.states + if options.stops_early { 0 } else { FURTHER_STATES });
                 }
                 found.add(chunk, faults, &mut queue);
             }
         }
+        if found.is_complete() {
+            found.finished_faults = Some(faults);
+        }
     }
     found
 }
 
-fn expand(
-    setup: &Setup<'_>,
-    source: Source,
-    is_eventual: bool,
-    graph: &Graph,
-    ids: &[StateId],
-    faults_left: usize,
-) -> Chunk {
+fn expand(setup: &Setup<'_>, graph: &Graph, ids: &[StateId], faults_left: usize) -> Chunk {
     let mut machine = Machine::new(setup);
     let (mut states, mut edges, mut bytes) =
         (Vec::with_capacity(ids.len()), Vec::with_capacity(8 * ids.len()), Vec::with_capacity(512 * ids.len()));
     for &id in ids {
         let state = State::from_bytes(graph.state(id), setup.program);
-        let (is_false, before, mut fits) = (machine.truth(&state, source) != Some(true), edges.len(), true);
-        if is_eventual || !is_false {
+        let [is_violation, is_false] = [false, true].map(|is_eventual| {
+            let mut own = setup
+                .invariants
+                .iter()
+                .filter(|&&own| setup.program.design.invariants[own].claim.is_eventual() == is_eventual);
+            own.any(|&invariant| machine.truth(&state, invariant) != Some(true))
+        });
+        let (before, mut fits) = (edges.len(), true);
+        if !is_violation {
             machine.successors(&state, faults_left, &mut |Successor { mut state, label, .. }| {
                 if !state.canonicalize(setup) {
                     fits = false;
@@ -136,6 +137,7 @@ fn expand(
         states.push(Expanded {
             id,
             edges: edges.len() - before,
+            is_violation,
             is_false,
             limit: machine.limit.take().or((!fits).then_some(Limit::Values)),
         });
@@ -144,6 +146,10 @@ fn expand(
 }
 
 impl Explored {
+    pub fn is_complete(&self) -> bool {
+        self.limit.is_none() && self.mistake.is_none()
+    }
+
     fn reached(&self, most: usize, options: &Options) -> Option<Limit> {
         let budget = most.max(BATCH);
         let limits = [
@@ -178,7 +184,8 @@ impl Explored {
             }
             let vertex = &mut graph.vertices[state.id as usize];
             (vertex.edges, vertex.is_false, vertex.is_complete) =
-                (start..graph.edges.len() as u32, state.is_false, state.limit.is_none());
+                (start..graph.edges.len() as u32, state.is_false, state.limit.is_none() && !state.is_violation);
+            vertex.is_violation = state.is_violation;
             self.limit = self.limit.take().or(state.limit);
         }
     }

@@ -23,7 +23,9 @@ pub(super) struct Vertex {
     pub faults: u8,
     /// Whether all its transitions are known.
     pub is_complete: bool,
-    /// Whether the condition of the invariant does not hold in it.
+    /// Whether a condition that must always hold does not.
+    pub is_violation: bool,
+    /// The same for one that must hold eventually.
     pub is_false: bool,
 }
 
@@ -78,6 +80,7 @@ impl Graph {
                 edges: 0..0,
                 faults: u8::MAX,
                 is_complete: false,
+                is_violation: false,
                 is_false: false,
             });
             self.bytes.extend_from_slice(state);

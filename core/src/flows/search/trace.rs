@@ -4,8 +4,7 @@ use std::sync::Arc;
 
 use super::graph::Graph;
 use super::ways::Way;
-use crate::flows::error::Source;
-use crate::flows::machine::{Cause, Datum, Event, Fault, Machine, Setup, State, datum, show};
+use crate::flows::machine::{Actor, Cause, Datum, Event, Fault, Label, Machine, Setup, State, Successor, datum, show};
 use crate::flows::program::{Op, Program, StepId, Trigger};
 use crate::flows::sql::{Owner, TableSet};
 
@@ -18,6 +17,8 @@ pub struct Counterexample {
     pub tables: Vec<TableRows>,
     /// Whether the condition ends as null, which counts as false.
     pub is_null: bool,
+    /// Whether the condition is true at its end, as it can be behind a deadlock or in a sample.
+    pub(super) holds: bool,
     /// Whether one of its faults only acts like one request more or less.
     pub(super) has_idle_fault: bool,
     /// The last step that changes a table of the invariant.
@@ -33,28 +34,37 @@ pub struct TableRows {
     /// Whether its first column only numbers the rows.
     pub is_numbered: bool,
     pub store: Option<usize>,
-    /// Each row, with `None` for a column whose type is not modelled.
-    pub values: Vec<Vec<Option<Datum>>>,
+    pub values: Vec<Vec<Datum>>,
+    /// The place of each column in its table.
+    pub places: Vec<usize>,
+    /// As its schema spells it.
+    pub path: String,
 }
 
 fn tables(state: &State, wanted: TableSet, program: &Program) -> Vec<TableRows> {
     let all =
         program.tables_in(wanted).filter(|(_, table)| !matches!(table.owner, Owner::Queue(_))).map(|(id, table)| {
-            let columns: Vec<String> = table.named_columns().map(|column| column.name.clone()).collect();
+            let places: Vec<usize> = table.shown_columns().collect();
+            let columns = places.iter().map(|&column| table.columns[column].name.clone()).collect();
             let rows = state.tables[id]
                 .iter()
-                .map(|row| row[..columns.len()].iter().map(|value| show(*value, program)).collect())
+                .map(|row| places.iter().map(|&column| show(row[column], program)).collect())
                 .collect();
-            let values = state.tables[id].iter().map(|row| {
-                table
-                    .named_columns()
-                    .zip(row.iter())
-                    .map(|(column, value)| column.kind.map(|_| datum(*value, program)))
-                    .collect()
-            });
+            let values = state.tables[id]
+                .iter()
+                .map(|row| places.iter().map(|&column| datum(row[column], program)).collect())
+                .collect();
+            let path = program
+                .reached
+                .iter()
+                .find(|own| own.id == id)
+                .map(|own| own.definition().path.written())
+                .unwrap_or_default();
             TableRows {
                 store: program.store_of(id),
-                values: values.collect(),
+                values,
+                places,
+                path,
                 name: table.title(),
                 columns,
                 rows,
@@ -70,21 +80,82 @@ fn reaches_others(program: &Program, event: &Event) -> bool {
     code.any(|instruction| matches!(instruction.op, Op::Call { .. } | Op::Lock { .. }))
 }
 
-/// `None` unless each transition can be taken and the invariant ends false.
-pub(super) fn replay(
-    setup: &Setup<'_>,
-    source: Source,
-    graph: &Graph,
-    way: &Way,
-    faults: u8,
-) -> Option<Counterexample> {
-    let mut machine = Machine::new(setup);
-    machine.narrates = true;
-    let (mut state, mut from, mut events) = (machine.first_state(), 0, Vec::new());
-    let (mut acting, mut rows) = (Vec::new(), Arc::<[_]>::from(tables(&state, setup.read, setup.program)));
+/// Collects the events of one path.
+pub(super) struct Narrator<'a> {
+    setup: &'a Setup<'a>,
+    pub machine: Machine<'a>,
+    pub state: State,
+    events: Vec<Event>,
+    labels: Vec<Label>,
+    /// The runs that others could notice.
+    acting: Vec<Actor>,
+    rows: Arc<[TableRows]>,
+}
+
+impl<'a> Narrator<'a> {
+    pub fn new(setup: &'a Setup<'a>) -> Self {
+        let mut machine = Machine::new(setup);
+        machine.narrates = true;
+        let state = machine.first_state();
+        let rows = tables(&state, setup.read, setup.program).into();
+        Self { setup, machine, state, events: Vec::new(), labels: Vec::new(), acting: Vec::new(), rows }
+    }
+
+    pub fn take(&mut self, mut next: Successor) {
+        let program = self.setup.program;
+        if next.changes_rows
+            || next.state.has_sent_other_than(&self.state)
+            || next.events.iter().any(|event| reaches_others(program, event))
+        {
+            self.acting.extend(next.events.iter().filter_map(|event| event.actor));
+        }
+        let before = Arc::clone(&self.rows);
+        if next.state.tables != self.state.tables {
+            self.rows = tables(&next.state, self.setup.read, program).into();
+        }
+        // The start of a run shares a transition with its first step.
+        let first_step = next.events.iter().position(|event| event.step.is_some()).unwrap_or_default();
+        for (place, event) in next.events.iter_mut().enumerate() {
+            event.tables = Arc::clone(if place < first_step { &before } else { &self.rows });
+        }
+        self.events.append(&mut next.events);
+        self.labels.push(next.label);
+        self.state = next.state;
+    }
+
+    pub fn finish(mut self, cause: Cause) -> Counterexample {
+        let (program, truth) = (self.setup.program, self.machine.truth(&self.state, self.setup.invariants[0]));
+        let has_idle_fault =
+            self.events.iter().filter(|event| event.fault.is_some_and(|fault| fault <= Fault::Timeout)).any(|event| {
+                event.actor.is_some_and(|actor| {
+                    matches!(program.flows[actor.flow].trigger, Trigger::Request { .. })
+                        && (event.step.is_none() || !self.acting.contains(&actor))
+                })
+            });
+        Counterexample {
+            cause,
+            faults: self.labels.iter().filter_map(|label| label.cause.fault).collect(),
+            events: self.events,
+            tables: tables(&self.state, self.setup.observed, program),
+            has_idle_fault,
+            last_change: self
+                .labels
+                .iter()
+                .rev()
+                .filter(|label| label.is_observed)
+                .find_map(|label| label.cause.place.step()),
+            is_null: truth.is_none(),
+            holds: truth == Some(true),
+        }
+    }
+}
+
+/// `None` unless each transition can be taken.
+pub(super) fn replay(setup: &Setup<'_>, graph: &Graph, way: &Way, faults: u8) -> Option<Counterexample> {
+    let (mut narrator, mut from) = (Narrator::new(setup), 0);
     for edge in &way.path {
         let mut taken = None;
-        machine.successors(&state, (faults - graph.vertex(from).faults).into(), &mut |next| {
+        narrator.machine.successors(&narrator.state, (faults - graph.vertex(from).faults).into(), &mut |next| {
             if taken.is_none() && next.label == edge.label {
                 let (mut canonical, mut bytes) = (next.state.clone(), Vec::new());
                 canonical.canonicalize(setup);
@@ -92,43 +163,8 @@ pub(super) fn replay(
                 taken = (bytes == graph.state(edge.to)).then_some(next);
             }
         });
-        let mut next = taken?;
-        if next.state.shares_other_data_than(&state)
-            || next.events.iter().any(|event| reaches_others(setup.program, event))
-        {
-            acting.extend(next.events.iter().filter_map(|event| event.actor));
-        }
-        let before = Arc::clone(&rows);
-        if next.state.tables != state.tables {
-            rows = tables(&next.state, setup.read, setup.program).into();
-        }
-        // The start of a run shares a transition with its first step.
-        let first_step = next.events.iter().position(|event| event.step.is_some()).unwrap_or_default();
-        for (place, event) in next.events.iter_mut().enumerate() {
-            event.tables = Arc::clone(if place < first_step { &before } else { &rows });
-        }
-        events.append(&mut next.events);
-        (state, from) = (next.state, edge.to);
+        narrator.take(taken?);
+        from = edge.to;
     }
-    let (truth, (_, condition)) = (machine.truth(&state, source), setup.invariant?);
-    let faults = way.path.iter().filter_map(|edge| edge.label.cause.fault).collect();
-    let tables = tables(&state, condition.reads, setup.program);
-    let has_idle_fault =
-        events.iter().filter(|event| event.fault.is_some_and(|fault| fault <= Fault::Timeout)).any(|event| {
-            event.actor.is_some_and(|actor| {
-                matches!(setup.program.flows[actor.flow].trigger, Trigger::Request { .. })
-                    && (event.step.is_none() || !acting.contains(&actor))
-            })
-        });
-    let last_change =
-        way.path.iter().rev().filter(|edge| edge.label.is_observed).find_map(|edge| edge.label.cause.place.step());
-    (truth != Some(true)).then_some(Counterexample {
-        cause: way.cause,
-        faults,
-        events,
-        tables,
-        has_idle_fault,
-        last_change,
-        is_null: truth.is_none(),
-    })
+    Some(narrator.finish(way.cause))
 }

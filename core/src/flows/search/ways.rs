@@ -40,12 +40,27 @@ struct Candidate {
     fault: Option<(Edge, usize)>,
 }
 
-pub(super) fn find(graph: &Graph, program: &Program, is_eventual: bool) -> Vec<Way> {
-    let violations: Vec<StateId> = if is_eventual {
-        lasting_violations(graph)
-    } else {
-        graph.ids().filter(|&id| graph.vertex(id).is_false).collect()
-    };
+pub(super) fn violations(graph: &Graph) -> Vec<StateId> {
+    graph.ids().filter(|&id| graph.vertex(id).is_violation).chain(lasting_violations(graph)).collect()
+}
+
+fn path_to(state: StateId, arrivals: &[Arrival]) -> Vec<Edge> {
+    let ends = std::iter::successors(Some(state), |&id| Some(arrivals[id as usize].from)).take_while(|&id| id != 0);
+    let mut path: Vec<Edge> = ends.map(|to| Edge { to, label: arrivals[to as usize].label }).collect();
+    path.reverse();
+    path
+}
+
+/// The shortest way on which a deadlock fails a request without any fault.
+pub(super) fn deadlock(graph: &Graph, program: &Program) -> Option<Way> {
+    let mut states = graph.ids().filter(|&id| graph.vertex(id).faults == 0);
+    let (from, last) =
+        states.find_map(|id| Some((id, *graph.edges_of(id).iter().find(|edge| edge.label.is_deadlock)?)))?;
+    Some(Way { cause: last.label.cause, path: [path_to(from, &arrivals(graph, program)), vec![last]].concat() })
+}
+
+pub(super) fn find(graph: &Graph, program: &Program) -> Vec<Way> {
+    let violations = violations(graph);
     if violations.is_empty() {
         return Vec::new();
     }
@@ -70,7 +85,8 @@ pub(super) fn find(graph: &Graph, program: &Program, is_eventual: bool) -> Vec<W
                 // The first step of a request can do the same harm without its fault.
                 let plain = Cause { fault: None, ..edge.label.cause };
                 let is_needless = |other: &Edge| {
-                    other.label.cause == plain || (plain.place.step().is_none() && other.label.cause.fault.is_none())
+                    other.label.cause == plain
+                        || (!is_action(program, plain.place) && other.label.cause.fault.is_none())
                 };
                 if edge.label.origin != Origin::Request || !harmful.clone().any(is_needless) {
                     let cost = (faults + 1, steps + 1 + distance[edge.to as usize]);
@@ -88,9 +104,7 @@ pub(super) fn find(graph: &Graph, program: &Program, is_eventual: bool) -> Vec<W
                 .any(|(other, Candidate { cost, .. })| other.fault == cause.fault && other != cause && cost.0 <= faults)
     };
     let way = |(&cause, &Candidate { from, fault, .. }): (&Cause, &Candidate)| {
-        let ends = std::iter::successors(Some(from), |&id| Some(arrivals[id as usize].from)).take_while(|&id| id != 0);
-        let mut path: Vec<Edge> = ends.map(|to| Edge { to, label: arrivals[to as usize].label }).collect();
-        path.reverse();
+        let mut path = path_to(from, &arrivals);
         if let Some((edge, test)) = fault {
             let distance = |edge: &Edge| distances[test][edge.to as usize];
             path.extend(std::iter::successors(Some(edge), |last| {
@@ -106,11 +120,15 @@ pub(super) fn find(graph: &Graph, program: &Program, is_eventual: bool) -> Vec<W
     best.iter().filter(|(cause, Candidate { cost, .. })| !is_covered(cause, cost.0)).map(way).collect()
 }
 
+/// An eviction or the end of a run only reveals the harm of an earlier step.
+fn is_action(program: &Program, place: Place) -> bool {
+    place.step().is_some_and(|step| {
+        program.flows[program.steps[step].flow].code.last().is_some_and(|end| end.step != Some(step))
+    })
+}
+
 /// Dijkstra's algorithm.
 fn arrivals(graph: &Graph, program: &Program) -> Vec<Arrival> {
-    // An eviction or the end of a run only reveals the harm of an earlier step.
-    let ends: Vec<_> = program.flows.iter().filter_map(|flow| flow.code.last()?.step).collect();
-    let is_action = |place: Place| place.step().is_some_and(|step| !ends.contains(&step));
     let unknown =
         Arrival { cost: (u8::MAX, UNREACHED), from: 0, label: Label::default(), last_change: Place::Anywhere };
     let mut all = vec![unknown; graph.vertices.len()];
@@ -121,7 +139,11 @@ fn arrivals(graph: &Graph, program: &Program) -> Vec<Arrival> {
             let cost = (faults + u8::from(label.cause.fault.is_some()), steps + 1);
             if cost < all[to as usize].cost {
                 let (own, earlier) = (label.cause.place, all[from as usize].last_change);
-                let last_change = if label.is_observed && is_action(own) >= is_action(earlier) { own } else { earlier };
+                let last_change = if label.is_observed && is_action(program, own) >= is_action(program, earlier) {
+                    own
+                } else {
+                    earlier
+                };
                 all[to as usize] = Arrival { cost, from, label, last_change };
                 open.push(Reverse((cost, to)));
             }

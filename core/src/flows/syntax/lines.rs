@@ -19,7 +19,7 @@ impl Line {
         let (word, rest) = bindings(&self.code).1.part_name();
         let is_target = !BLOCK_WORDS.contains(&word.name().as_str()) && matches!(rest.text.as_str(), ":" | ".replica:");
         (is_target || word.name() == "for")
-            && ["select", "insert", "update", "delete"].contains(&next.word().0.name().as_str())
+            && ["select", "insert", "update", "delete", "with"].contains(&next.word().0.name().as_str())
     }
 }
 

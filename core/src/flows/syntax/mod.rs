@@ -88,6 +88,23 @@ impl Request {
     pub fn verb(&self) -> String {
         self.text.word().0.name()
     }
+
+    pub fn is_sql(&self) -> bool {
+        ["select", "insert", "update", "delete", "with", "savepoint", "release", "rollback"].contains(&&*self.verb())
+    }
+
+    /// Whether it is a statement or command that can change data.
+    pub fn is_write(&self) -> bool {
+        let words = || self.text.identifiers().iter().map(Piece::name).collect::<Vec<_>>();
+        let writes = |pair: &[String]| {
+            ["insert", "update", "delete"].contains(&&*pair[1]) && !["for", "key"].contains(&&*pair[0])
+        };
+        match &*self.verb() {
+            "with" => words().windows(2).any(writes),
+            "select" | "get" | "savepoint" | "release" | "rollback" => false,
+            _ => matches!(self.form, Form::Command),
+        }
+    }
 }
 
 /// The items of a block and of all blocks in it, in the order of the text.
@@ -293,7 +310,7 @@ fn simple(code: &Piece, binds: &[Piece]) -> Result<Kind> {
         return Ok(Kind::Request(request));
     }
     match word.as_str() {
-        "select" | "insert" | "update" | "delete" => {
+        "select" | "insert" | "update" | "delete" | "with" => {
             Err(code.at.error("the statement names no dataset", format!("write `db: {word} ...`")))
         }
         _ if !binds.is_empty() => Ok(Kind::Assign(code.clone())),

@@ -7,7 +7,7 @@ mod server;
 pub(crate) use server::Server;
 
 use dsbench_core::flows::script::{Command, Datum};
-use dsbench_core::flows::{Design, Fault};
+use dsbench_core::flows::{Design, Fault, Program};
 
 use crate::app::report::replay::{Replay, ReplayResult};
 use crate::evaluation::flows::Way;
@@ -48,9 +48,7 @@ fn real_stores(system: &System<'_>, design: &Design, way: &Way) -> Result<Vec<us
     match () {
         () if stores.is_empty() => Err("none of its steps runs on PostgreSQL"),
         () if way.faults.contains(&Fault::Failover) => Err("a failover needs a second server"),
-        () if events.iter().any(|event| event.takes_time)
-            && values.any(|value| matches!(value, Some(Datum::Time(_)))) =>
-        {
+        () if events.iter().any(|event| event.takes_time) && values.any(|value| matches!(value, Datum::Time(_))) => {
             Err("it needs time to pass for the rows")
         }
         () => Ok(stores.into_iter().collect()),
@@ -60,17 +58,17 @@ fn real_stores(system: &System<'_>, design: &Design, way: &Way) -> Result<Vec<us
 /// Starts `server` at its first use. A counterexample that cannot be replayed is no error.
 pub(crate) fn replay(
     system: &System<'_>,
+    program: &Program,
     way: &Way,
     key: String,
     server: &mut Option<Server>,
 ) -> Result<Replay, Error> {
-    let design = system.flow_design().unwrap_or_default();
-    let played = real_stores(system, &design, way).map(|stores| {
+    let played = real_stores(system, &program.design, way).map(|stores| {
         let server = match server {
             Some(running) => running,
             None => server.insert(Server::start()?),
         };
-        player::play(server, &design, &stores, &way.story)
+        player::play(server, program, &stores, &way.story)
     });
     let skipped = |why: String| Replay { result: ReplayResult::NotReplayed, why: Some(why), ..Replay::default() };
     let replay = match played {

@@ -3,10 +3,10 @@
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 
-use dsbench_core::flows::printing::{Value, print};
+use dsbench_core::flows::design::Level;
+use dsbench_core::flows::printing::{Value, definitions, print};
 use dsbench_core::flows::script::{Command, Datum, Expected, Sent};
-use dsbench_core::flows::syntax::Piece;
-use dsbench_core::flows::{Actor, Design, Source, TableRows};
+use dsbench_core::flows::{Actor, Program, TableRows};
 use indexmap::IndexMap;
 
 use super::psql::{Psql, Reply, Rows};
@@ -40,7 +40,6 @@ struct Connection {
 
 struct Player<'a> {
     server: &'a Server,
-    story: &'a Story,
     databases: IndexMap<usize, Database>,
     connections: HashMap<(Actor, usize), Connection>,
     /// The variables that hold a time of the server.
@@ -50,24 +49,26 @@ struct Player<'a> {
 /// A statement, its result in words, and whether that was predicted.
 type Played = (String, String, bool);
 
-fn fits(predicted: Option<&Datum>, real: Option<&str>) -> bool {
+fn fits(predicted: &Datum, real: Option<&str>) -> bool {
     match (predicted, real) {
-        (None, _) | (Some(Datum::Null), None) | (Some(Datum::Time(_)), Some(_)) => true,
-        (Some(Datum::Bool(flag)), Some(text)) => text == if *flag { "t" } else { "f" },
-        (Some(Datum::Int(number)), Some(text)) => text.parse() == Ok(*number as f64),
-        (Some(Datum::Text(own)), Some(text)) => own.trim_end() == text.trim_end(),
+        (Datum::Opaque, _) | (Datum::Null, None) | (Datum::Time(_), Some(_)) => true,
+        (Datum::Bool(flag), Some(text)) => text == if *flag { "t" } else { "f" },
+        (Datum::Int(number), Some(text)) => text.parse() == Ok(*number as f64),
+        (Datum::Text(own), Some(text)) => {
+            let json = |text: &str| serde_json::from_str::<serde_json::Value>(text).ok();
+            own.trim_end() == text.trim_end() || json(own).is_some_and(|own| Some(own) == json(text))
+        }
         _ => false,
     }
 }
 
 /// In any order.
-fn same_rows(predicted: &[Vec<Option<Datum>>], real: &Rows) -> bool {
+fn same_rows(predicted: &[Vec<Datum>], real: &Rows) -> bool {
     let mut left: Vec<_> = real.iter().collect();
     predicted.len() == real.len()
         && predicted.iter().all(|row| {
-            let place = left
-                .iter()
-                .position(|real| row.iter().zip(*real).all(|(own, real)| fits(own.as_ref(), real.as_deref())));
+            let place =
+                left.iter().position(|real| row.iter().zip(*real).all(|(own, real)| fits(own, real.as_deref())));
             place.map(|place| left.swap_remove(place)).is_some()
         })
 }
@@ -77,22 +78,63 @@ fn judged(reply: &Reply, expected: &Expected) -> (String, bool) {
         format!("({})", row.iter().map(|cell| cell.as_deref().unwrap_or("null")).collect::<Vec<_>>().join(", "))
     };
     match (&reply.error, expected) {
-        (Some(why), _) => (format!("ERROR: {why}"), matches!(expected, Expected::Failure | Expected::Deadlock)),
+        (Some(why), Expected::Failure(states)) => (format!("ERROR: {why}"), states.contains(&&*reply.sql_state)),
+        (Some(why), _) => (format!("ERROR: {why}"), *expected == Expected::Deadlock && reply.sql_state == "40P01"),
         (None, Expected::Rows(rows)) => {
             let words = if reply.rows.is_empty() {
                 "no row".to_owned()
             } else {
                 reply.rows.iter().map(row).collect::<Vec<_>>().join(", ")
             };
-            (
-                words,
-                same_rows(
-                    &rows.iter().map(|row| row.iter().cloned().map(Some).collect()).collect::<Vec<_>>(),
-                    &reply.rows,
-                ),
-            )
+            (words, same_rows(rows, &reply.rows))
         }
         (None, _) => (count(reply.count, "row"), *expected == Expected::Count(reply.count)),
+    }
+}
+
+impl Connection {
+    fn run(&mut self, statement: &str) -> Result<String, Error> {
+        self.psql.query(statement).map(|_| statement.to_owned())
+    }
+
+    fn begin(&mut self, level: Level) -> Result<String, Error> {
+        self.is_in_transaction = true;
+        self.run(&format!("BEGIN ISOLATION LEVEL {}", level.words().to_uppercase()))
+    }
+
+    /// Only the predicted victim of a deadlock looks for it.
+    fn send(&mut self, begin: Option<String>, statement: &str, is_victim: bool) -> Result<(), Error> {
+        if is_victim {
+            self.run("select dsbench_detect_deadlock()")?;
+        }
+        self.pending = Some((begin.map(|begin| begin + "; ").unwrap_or_default() + statement, None));
+        self.psql.send(statement)
+    }
+
+    /// With the reply, once the statement has ended in the model too.
+    fn result(&mut self, expected: &Expected, observer: &mut Psql) -> Result<(Played, Option<Reply>), Error> {
+        let (text, mut reply) = self.pending.take().unwrap_or_default();
+        if reply.is_none() {
+            let blockers = format!("select pg_blocking_pids({})", self.pid);
+            reply =
+                self.psql.receive(&mut || Ok(*expected != Expected::Deadlock && observer.value(&blockers)? != "{}"))?;
+        }
+        if let Some(done) = reply.take_if(|_| *expected != Expected::Pending) {
+            let (words, is_predicted) = judged(&done, expected);
+            return Ok(((text, words, is_predicted), Some(done)));
+        }
+        let words = if reply.is_some() { "not committed yet" } else { "waits for a lock" };
+        self.pending = Some((text.clone(), reply));
+        Ok(((text, words.to_owned(), expected.is_pending()), None))
+    }
+
+    fn roll_back(&mut self, observer: &mut Psql) -> Result<String, Error> {
+        if let Some((_, None)) = self.pending.take() {
+            observer.query(&format!("select pg_cancel_backend({})", self.pid))?;
+            self.psql.receive(&mut || Ok(false))?;
+        }
+        self.is_in_transaction = false;
+        self.run("ROLLBACK")
     }
 }
 
@@ -102,11 +144,7 @@ impl Player<'_> {
         let connection = match self.connections.entry((actor, store)) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(free) => {
-                let mut commands = self.story.events.iter().flat_map(|event| &event.commands);
-                let is_victim = commands.any(|(own, command)| {
-                    *own == actor && matches!(command, Command::Statement(sent) if sent.result == Expected::Deadlock)
-                });
-                let mut psql = self.server.connect(if is_victim { "victim" } else { "flow" }, &database.name)?;
+                let mut psql = self.server.connect("flow", &database.name)?;
                 free.insert(Connection {
                     pid: psql.value("select pg_backend_pid()")?,
                     psql,
@@ -125,107 +163,119 @@ impl Player<'_> {
             let real = times.get(&(actor, name.clone())).filter(|_| matches!(value, Datum::Time(_)));
             Some(real.map_or_else(|| Value::Plain(value.clone()), |text| Value::Timestamp(text.clone())))
         };
-        Ok(print(&sent.text, &value_of)?.concat())
+        Ok(print(&sent.text, &value_of)?)
     }
 
-    fn statement(&mut self, actor: Actor, sent: &Sent) -> Result<Played, Error> {
-        let (mut text, is_pending) = (self.printed(actor, sent)?, sent.result == Expected::Pending);
+    fn statement(&mut self, actor: Actor, sent: &Sent, is_victim: bool) -> Result<Played, Error> {
+        let text = self.printed(actor, sent)?;
         let (own, observer) = self.connect(actor, sent.store)?;
         if own.pending.is_none() {
             observer.query(&format!("select setval('dsbench_uuids', {} + 1, false)", sent.generated))?;
             // A transaction holds back a single statement that ends in a later step.
-            let level = sent.level.or(is_pending.then(Default::default)).filter(|_| !own.is_in_transaction);
-            let begin = level.map(|level| format!("BEGIN ISOLATION LEVEL {}", level.words().to_uppercase()));
-            own.is_in_transaction |= begin.as_ref().map(|begin| own.psql.query(begin)).transpose()?.is_some();
-            own.psql.send(&text)?;
-            text = begin.into_iter().chain([text]).collect::<Vec<_>>().join("; ");
+            let level =
+                sent.level.or(sent.result.is_pending().then(Default::default)).filter(|_| !own.is_in_transaction);
+            let begin = level.map(|level| own.begin(level)).transpose()?;
+            own.send(begin, &text, is_victim)?;
         }
-        let (text, mut reply) = own.pending.take().unwrap_or((text, None));
-        if reply.is_none() {
-            let blockers = format!("select pg_blocking_pids({})", own.pid);
-            reply = own
-                .psql
-                .receive(&mut || Ok(sent.result != Expected::Deadlock && observer.value(&blockers)? != "{}"))?;
-        }
-        let Some(done) = reply.as_ref().filter(|_| !is_pending) else {
-            let words = if reply.is_some() { "not committed yet" } else { "waits for a lock" };
-            own.pending = Some((text.clone(), reply));
-            return Ok((text, words.to_owned(), is_pending));
-        };
-        if sent.level.is_none() && std::mem::take(&mut own.is_in_transaction) {
-            own.psql.query("COMMIT")?;
+        let (played, done) = own.result(&sent.result, observer)?;
+        let Some(done) = done else { return Ok(played) };
+        if sent.level.is_none()
+            && std::mem::take(&mut own.is_in_transaction)
+            && let commit @ Reply { error: Some(_), .. } = own.psql.attempt("COMMIT")?
+        {
+            let (words, is_predicted) = judged(&commit, &sent.result);
+            return Ok((played.0, words, is_predicted));
         }
         let cells = sent.binds.iter().zip(done.rows.first().into_iter().flatten());
         self.times.extend(cells.filter_map(|(name, cell)| Some(((actor, name.clone()), cell.clone()?))));
-        let (words, is_predicted) = judged(done, &sent.result);
-        Ok((text, words, is_predicted))
+        Ok(played)
     }
 
-    fn end(&mut self, actor: Actor, store: usize, word: &str, succeeds: bool) -> Result<Option<Played>, Error> {
-        let Some(own) = self.connections.get_mut(&(actor, store)).filter(|own| own.is_in_transaction) else {
-            return Ok(None);
-        };
-        if let Some((_, None)) = own.pending.take() {
-            self.databases[&store].observer.query(&format!("select pg_cancel_backend({})", own.pid))?;
-            own.psql.receive(&mut || Ok(false))?;
-        }
-        own.is_in_transaction = false;
-        let error = own.psql.attempt(word)?.error;
-        Ok(Some((
-            word.to_owned(),
-            error.as_ref().map(|why| format!("ERROR: {why}")).unwrap_or_default(),
-            error.is_none() == succeeds,
-        )))
-    }
-
-    /// `None` if no statement is sent.
-    fn command(&mut self, actor: Actor, command: &Command) -> Result<Option<Played>, Error> {
-        match command {
-            Command::Statement(sent) => {
-                self.databases.contains_key(&sent.store).then(|| self.statement(actor, sent)).transpose()
+    /// `None` if no statement is sent. `is_victim` tells whether a deadlock is to end this command.
+    fn command(&mut self, actor: Actor, command: &Command, is_victim: bool) -> Result<Option<Played>, Error> {
+        let store = match *command {
+            Command::Statement(ref sent) => {
+                return self
+                    .databases
+                    .contains_key(&sent.store)
+                    .then(|| self.statement(actor, sent, is_victim))
+                    .transpose();
             }
-            &Command::Commit(store, succeeds) => self.end(actor, store, "COMMIT", succeeds),
-            &Command::Rollback(store) => self.end(actor, store, "ROLLBACK", true),
-            Command::ReadClock(variable, ms) => {
+            Command::ReadClock(ref variable, ms) => {
                 let time = self.databases[0].observer.value(&format!("select now() + interval '{ms} milliseconds'"))?;
                 self.times.insert((actor, variable.clone()), time);
-                Ok(None)
+                return Ok(None);
             }
+            Command::Begin(store, _)
+            | Command::Commit(store, _)
+            | Command::Rollback(store)
+            | Command::UnlockAll(store) => store,
+        };
+        if !self.databases.contains_key(&store) {
+            return Ok(None);
         }
+        let (own, observer) = self.connect(actor, store)?;
+        let sent = match command {
+            Command::Begin(_, level) => own.begin(*level)?,
+            Command::UnlockAll(_) => own.run("SELECT pg_advisory_unlock_all()")?,
+            _ if !own.is_in_transaction => return Ok(None),
+            Command::Commit(_, expected) => {
+                if own.pending.is_none() {
+                    own.send(None, "COMMIT", is_victim)?;
+                }
+                let ((text, words, is_predicted), done) = own.result(expected, observer)?;
+                own.is_in_transaction = done.is_none();
+                return Ok(Some((
+                    text,
+                    if done.is_some_and(|done| done.error.is_none()) { String::new() } else { words },
+                    is_predicted,
+                )));
+            }
+            _ => own.roll_back(observer)?,
+        };
+        Ok(Some((sent, String::new(), true)))
     }
 
     /// `None` for a table of the model.
     fn rows(&mut self, table: &TableRows) -> Result<Option<Rows>, Error> {
         let Some(database) = table.store.and_then(|store| self.databases.get_mut(&store)) else { return Ok(None) };
         // Printing the tables has refused names with quotes.
-        let name = table.name.split_once('.').unwrap_or_default().1;
-        let name = database.observer.value(&format!(
-            "select quote_ident(tablename) from pg_tables where schemaname = 'public' and lower(tablename) = '{name}'"
-        ))?;
-        database.observer.query(&format!("select * from {name} order by 1")).map(Some)
+        let rows = database.observer.query(&format!("select * from {} order by 1", table.path))?;
+        Ok(Some(
+            rows.iter()
+                .map(|row| table.places.iter().map(|&place| row.get(place).cloned().flatten()).collect())
+                .collect(),
+        ))
     }
 }
 
-fn database(server: &mut Server, design: &Design, store: usize) -> Result<Database, Error> {
-    let tables =
-        Piece { text: design.stores[store].tables.clone().unwrap_or_default(), at: Source::Tables(store).at(0) };
-    let (tables, name) = (print(&tables, &|_| None)?, server.database()?);
+fn database(server: &mut Server, program: &Program, store: usize) -> Result<Database, Error> {
+    let (tables, name) = (definitions(program, store)?, server.database()?);
     let mut observer = server.connect("flow", &name)?;
-    for statement in BEFORE_TABLES.into_iter().chain(tables.iter().map(String::as_str)).chain([AFTER_TABLES]) {
-        observer.query(statement)?;
+    BEFORE_TABLES.iter().try_for_each(|statement| observer.query(statement).map(drop))?;
+    for definition in tables {
+        if let Some(why) = observer.attempt(&definition.sql)?.error.filter(|_| !definition.may_fail) {
+            return Err(Error::Refused(why));
+        }
     }
+    observer.query(AFTER_TABLES)?;
     Ok(Database { name, observer })
 }
 
-pub(super) fn play(server: &mut Server, design: &Design, stores: &[usize], story: &Story) -> Result<Replay, Error> {
+pub(super) fn play(server: &mut Server, program: &Program, stores: &[usize], story: &Story) -> Result<Replay, Error> {
     let databases =
-        stores.iter().map(|&store| Ok((store, database(server, design, store)?))).collect::<Result<_, Error>>()?;
-    let mut player = Player { server, story, databases, connections: HashMap::new(), times: HashMap::new() };
+        stores.iter().map(|&store| Ok((store, database(server, program, store)?))).collect::<Result<_, Error>>()?;
+    let mut player = Player { server, databases, connections: HashMap::new(), times: HashMap::new() };
     let mut replay = Replay { version: Some(server.version.clone()), ..Replay::default() };
+    let mut commands = story.events.iter().flat_map(|event| &event.commands);
     'events: for (number, event) in (1..).zip(&story.events) {
         let before = replay.steps.len();
         for (actor, command) in &event.commands {
-            let Some((sql, result, is_predicted)) = player.command(*actor, command)? else { continue };
+            let mut results = commands.clone().filter(|(own, _)| own == actor).map(|(_, own)| own.result());
+            let is_victim =
+                results.find(|own| !own.is_some_and(Expected::is_pending)).flatten() == Some(&Expected::Deadlock);
+            commands.next();
+            let Some((sql, result, is_predicted)) = player.command(*actor, command, is_victim)? else { continue };
             replay.steps.push(ReplayedStep { number, run: story.short_name(*actor), sql: Some(sql), result });
             if !is_predicted {
                 replay.why = Some(format!("step {number} was predicted as \"{}\"", event.text));

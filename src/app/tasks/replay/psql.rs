@@ -22,6 +22,7 @@ pub(super) struct Reply {
     pub rows: Rows,
     pub count: i64,
     pub error: Option<String>,
+    pub sql_state: String,
 }
 
 pub(super) struct Psql {
@@ -38,10 +39,11 @@ impl Psql {
         std::thread::Builder::new().spawn(move || {
             let mut rows = Rows::new();
             BufReader::new(output).lines().map_while(Result::ok).try_for_each(|line| {
-                if let [END, failed, count, message] = line.splitn(4, ' ').collect::<Vec<_>>()[..] {
+                if let [END, failed, state, count, message] = line.splitn(5, ' ').collect::<Vec<_>>()[..] {
                     let error = (failed == "true").then(|| message.to_owned());
                     return sender.send(Reply {
                         rows: std::mem::take(&mut rows),
+                        sql_state: state.to_owned(),
                         count: count.parse().unwrap_or(0),
                         error,
                     });
@@ -55,7 +57,8 @@ impl Psql {
 
     pub fn send(&mut self, statement: &str) -> Result<(), Error> {
         let input = self.child.stdin.as_mut().ok_or(Error::Silent)?;
-        writeln!(input, "{statement};\n\\echo {END} :ERROR :ROW_COUNT :LAST_ERROR_MESSAGE").map_err(|_| Error::Silent)
+        writeln!(input, "{statement};\n\\echo {END} :ERROR :SQLSTATE :ROW_COUNT :LAST_ERROR_MESSAGE")
+            .map_err(|_| Error::Silent)
     }
 
     /// Waits for the reply; `None` once the statement `is_blocked`.

@@ -25,11 +25,11 @@ else
 fi
 cd / && rm -rf "$2"
 "#;
-/// Only the predicted victim of a deadlock looks for it.
-const ROLES: [&str; 3] = [
+/// Each database gets the function from its template. Before PostgreSQL 15, only a superuser can change that setting.
+const SETUP: [&str; 2] = [
     "create role flow login",
-    "create role victim login in role flow",
-    "alter role victim set deadlock_timeout = '1s'",
+    "create function dsbench_detect_deadlock() returns text security definer language sql \
+     as $$ select pg_catalog.set_config('deadlock_timeout', '1s', true) $$",
 ];
 const START_LIMIT: Duration = Duration::from_secs(60);
 /// The path of a socket has about a hundred bytes.
@@ -116,8 +116,8 @@ impl Server {
         let mut server =
             Self { version: String::new(), programs, supervisor, folder, databases: 0, is_interrupted, is_stopped };
         server.wait_until_ready()?;
-        let mut admin = server.connect("admin", "postgres")?;
-        ROLES.iter().try_for_each(|statement| admin.query(statement).map(drop))?;
+        let mut admin = server.connect("admin", "template1")?;
+        SETUP.iter().try_for_each(|statement| admin.query(statement).map(drop))?;
         server.version = admin.value("select split_part(current_setting('server_version'), ' ', 1)")?;
         Ok(server)
     }

@@ -24,7 +24,7 @@ pub(super) fn write(
     let (style, mark, result) = match &judged.result {
         Conclusion::Held => (Style::Green, "held ", judged.evidence()),
         Conclusion::Weak(why) | Conclusion::Proposed(why) => {
-            (Style::Yellow, "held ", format!("but {why}, so the promise stays open"))
+            (Style::Yellow, "held ", format!("but the promise stays open: {why}"))
         }
         Conclusion::NotModelled(why) => (Style::Yellow, "open ", format!("not checked: {why}")),
         Conclusion::Inconclusive(why) => {
@@ -40,6 +40,7 @@ pub(super) fn write(
     for input in judged.inputs.deciding() {
         say(out, &format!("{} is not stated, and can change the result", input.at))?;
     }
+    super::replay::write_samples(&replays.iter().filter(|own| own.key == judged.id()).collect::<Vec<_>>(), out)?;
     let lines = Lines::of(&loaded.text.body);
     for way in judged.ways() {
         let Some(finding) = findings.open.iter().find(|finding: &&Finding| finding.at == [judged.at, way.key]) else {

@@ -44,6 +44,9 @@ pub struct Args {
     /// Run each counterexample of the flows on a temporary PostgreSQL; needs initdb, postgres and psql.
     #[arg(long)]
     pub replay: bool,
+    /// Also replay up to N random schedules for each invariant that holds.
+    #[arg(long, value_name = "N", requires = "replay")]
+    pub samples: Option<u8>,
 
     #[command(flatten)]
     pub at: crate::cli::phases::At,
@@ -92,7 +95,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let findings = [violations.open.clone(), rules::counterexamples(&checked)].concat();
     let replays = args
         .replay
-        .then(|| Progress::during("replaying", || replay::all(&system, &flows, &violations.open)))
+        .then(|| Progress::during("replaying", || replay::all(&system, &flows, &violations.open, args.samples)))
         .transpose()?;
     let all = all_claims(&flows, &checked);
     if args.json {

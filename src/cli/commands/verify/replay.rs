@@ -10,10 +10,32 @@ use crate::evaluation::rules::Finding;
 use crate::model::system::System;
 use crate::text::clip::{width, wrap};
 
-pub(super) fn all(system: &System<'_>, flows: &Flows, findings: &[Finding]) -> Result<Vec<Replay>, Failure> {
-    let mut server = None;
-    let ways = findings.iter().filter_map(|finding| Some((flows.way(&finding.at)?, finding.key())));
-    ways.map(|(way, key)| replay(system, way, key, &mut server).map_err(Failure::new)).collect()
+pub(super) fn all(
+    system: &System<'_>,
+    flows: &Flows,
+    findings: &[Finding],
+    samples: Option<u8>,
+) -> Result<Vec<Replay>, Failure> {
+    let (mut server, Some(program)) = (None, flows.program()) else { return Ok(Vec::new()) };
+    let ways = findings.iter().filter_map(|finding| Some((flows.way(&finding.at)?.clone(), finding.key())));
+    let held = flows.invariants.iter().filter(|own| own.ways().is_empty());
+    let samples =
+        held.flat_map(|own| flows.samples(own, samples.unwrap_or(0).into()).into_iter().map(|way| (way, own.id())));
+    ways.chain(samples)
+        .map(|(way, key)| replay(system, program, &way, key, &mut server).map_err(Failure::new))
+        .collect()
+}
+
+/// Their number, and the first that did not go as predicted.
+pub(super) fn write_samples(all: &[&Replay], out: &mut Out) -> io::Result<()> {
+    let (good, others): (Vec<&Replay>, Vec<_>) = all.iter().partition(|own| own.result == ReplayResult::AsPredicted);
+    if !all.is_empty() {
+        say(
+            out,
+            &format!("PostgreSQL did as predicted in {} of {}.", good.len(), count(all.len(), "random schedule")),
+        )?;
+    }
+    others.iter().min_by_key(|own| own.result != ReplayResult::Differs).map_or(Ok(()), |first| write(first, out))
 }
 
 pub(super) fn write(replay: &Replay, out: &mut Out) -> io::Result<()> {

@@ -52,6 +52,10 @@ fn settings(system: &System<'_>, design: &Design) -> Vec<Repair> {
     let is_used = |part: &str| system.uses().iter().any(|step| step.part.reads(part));
     let of_stores = design.stores.iter().filter(|store| store.is_asynchronous).filter_map(|store| {
         let d = system.dataset(&store.name).filter(|d| is_used(&d.at.to_string()))?;
+        if store.restarts {
+            let flush = Edit::set(format!("{}.replication.ack_level", d.at), "leader_fsync");
+            return Some((format!("let {} flush each write to disk before it confirms it", d.id), vec![flush]));
+        }
         let always = if d.replication().sync_degrade().value == Some(true) { ", without a fallback" } else { "" };
         Some((format!("let {} wait for a replica before it confirms a write{always}", d.id), d.synchronous_writes(1)))
     });

@@ -1,17 +1,14 @@
 //! Searches for small edits, one and then two, after which the invariants hold and the flows still do their work.
 
 mod candidates;
-mod pattern;
-
-pub(crate) use pattern::pattern_for;
 
 use std::collections::{BTreeSet, HashSet};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
 use dsbench_core::flows::rewrites::Cost;
-use dsbench_core::flows::{Ending, Gap, Options, Outcome, Program, Verdict, compile, good_endings, search};
+use dsbench_core::flows::{Ending, Options, Outcome, Program, Verdict, compile, good_endings, search};
 
-use super::searches::{Depth, may_search};
+use super::searches::{Depth, may_search, uncached};
 use super::{Flows, Judged, story};
 use crate::model::brief::{Brief, Edit, with_edits};
 use crate::model::system::flows::Caveat;
@@ -60,7 +57,7 @@ impl Goal {
 
 /// The repairs of one design, as far as they were asked for.
 #[derive(Debug, Default)]
-pub(super) struct Known(Mutex<Vec<(Goal, Vec<Repair>)>>);
+pub(super) struct Known(Mutex<Vec<(FieldRef, Goal, Vec<Repair>)>>);
 
 impl Flows {
     /// The least costly first; `None` if `proceed` ends the search.
@@ -70,38 +67,79 @@ impl Flows {
         violated: &Judged,
         proceed: &(dyn Fn() -> bool + Sync),
     ) -> Option<Vec<Repair>> {
-        let Some(first) = violated.ways().iter().find(|way| violated.waiver(way, brief).is_none()) else {
+        if violated.ways().iter().all(|way| violated.waiver(way, brief).is_some()) {
             return Some(Vec::new());
+        }
+        let (results, goal) = (self.results.as_ref()?, Goal::new(brief, self, violated));
+        let known = || results.repairs.0.lock().unwrap_or_else(PoisonError::into_inner);
+        // A whole repair serves all invariants of the same flows.
+        let fits = |(at, own, found): &&(FieldRef, Goal, Vec<Repair>)| {
+            *own == goal && (*at == violated.at || found.iter().any(|one| !one.edits.is_empty()))
         };
-        let goal = Goal::new(brief, self, violated);
-        let whole = self.reaching(brief, goal.clone(), proceed)?;
+        if let Some((.., found)) = known().iter().find(fits) {
+            return Some(found.clone());
+        }
+        let has_no_whole = known().iter().any(|(_, own, _)| *own == goal);
+        let found = match proceed().then(|| self.part(brief, &goal, proceed))? {
+            Some((brief, part)) => part.search_repairs(&brief, violated.at, has_no_whole, proceed),
+            None => self.search_repairs(brief, violated.at, has_no_whole, proceed),
+        }?;
+        known().push((violated.at, goal, found.clone()));
+        Some(found)
+    }
+
+    /// The brief without the flows and invariants that no edit for the goal can affect, if it has any.
+    fn part(&self, brief: &Brief, goal: &Goal, proceed: &dyn Fn() -> bool) -> Option<(Brief, Self)> {
+        let is_related = |own: &&Judged| own.flows.iter().any(|flow| goal.flows.contains(flow));
+        let queues: Vec<_> = self
+            .invariants
+            .iter()
+            .filter(is_related)
+            .flat_map(|own| &own.parts)
+            .filter(|part| part.kind == "queue")
+            .collect();
+        let (kept, others): (Vec<_>, Vec<_>) = self
+            .invariants
+            .iter()
+            .partition(|own| is_related(own) || queues.iter().any(|queue| own.parts.contains(*queue)));
+        let flows =
+            brief.flow.keys().enumerate().filter(|(number, _)| kept.iter().all(|own| !own.flows.contains(number)));
+        let paths = flows.map(|(_, id)| format!("flow.{id}")).chain(others.iter().map(|own| own.at.to_string()));
+        let part =
+            (!others.is_empty()).then(|| with_edits(brief, &paths.map(Edit::unset).collect::<Vec<_>>()))?.ok()?;
+        let flows = uncached(&System::new(&part), proceed).filter(|own| own.mistake.is_none())?;
+        Some((part, flows))
+    }
+
+    fn search_repairs(
+        &self,
+        brief: &Brief,
+        at: FieldRef,
+        has_no_whole: bool,
+        proceed: &(dyn Fn() -> bool + Sync),
+    ) -> Option<Vec<Repair>> {
+        let (number, violated) = self.invariants.iter().enumerate().find(|(_, own)| own.at == at)?;
+        let (program, before, goal) =
+            (self.program()?, &self.results.as_ref()?.outcomes, Goal::new(brief, self, violated));
+        let reaching = |goal: &Goal| {
+            Search {
+                brief,
+                program,
+                before,
+                goal,
+                left_out: left_out(&System::new(brief)),
+                work: OnceLock::new(),
+                proceed,
+            }
+            .run()
+        };
+        let whole = if has_no_whole { Vec::new() } else { reaching(&goal)? };
+        let first = violated.ways().iter().find(|way| violated.waiver(way, brief).is_none())?;
         if !whole.is_empty() || !first.faults.is_empty() {
             return Some(whole);
         }
-        let only_race = self.invariants.iter().position(|own| own.at == violated.at);
-        let partial = self.reaching(brief, Goal { only_race, ..goal }, proceed)?;
+        let partial = reaching(&Goal { only_race: Some(number), ..goal })?;
         Some(partial.into_iter().take(1).map(|repair| Repair { edits: Vec::new(), ..repair }).collect())
-    }
-
-    fn reaching(&self, brief: &Brief, goal: Goal, proceed: &(dyn Fn() -> bool + Sync)) -> Option<Vec<Repair>> {
-        let results = self.results.as_ref()?;
-        let known = || results.repairs.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((_, found)) = known().iter().find(|(own, _)| *own == goal) {
-            return Some(found.clone());
-        }
-        let program = results.program.as_ref().ok().filter(|_| proceed())?;
-        let found = Search {
-            brief,
-            program,
-            before: &results.outcomes,
-            goal: &goal,
-            left_out: left_out(&System::new(brief)),
-            work: OnceLock::new(),
-            proceed,
-        }
-        .run()?;
-        known().push((goal, found.clone()));
-        Some(found)
     }
 
     /// Empty while a key press waits and they are not known.
@@ -122,7 +160,7 @@ fn left_out(system: &System<'_>) -> HashSet<Caveat> {
         .uses()
         .iter()
         .flat_map(|step| system.caveats(step))
-        .filter(|own| !matches!(own, Caveat::Unstated(_) | Caveat::Spelling(_)))
+        .filter(|own| !matches!(own, Caveat::Unstated(_) | Caveat::Spelling(_) | Caveat::Assumption(_)))
         .collect()
 }
 
@@ -156,7 +194,11 @@ impl Search<'_> {
             }
             let tried = crate::parallel::map(batch.len(), crate::parallel::cores(), |place| {
                 let mut states = STATES_PER_TRY;
-                (self.compiled(&batch[place]).is_some_and(|program| self.is_repaired(&program, &mut states)), states)
+                (
+                    self.compiled(&batch[place])
+                        .is_some_and(|program| self.is_repaired(&program, batch[place].cost, &mut states)),
+                    states,
+                )
             });
             *spent += tried.iter().map(|(_, states)| states).sum::<usize>();
             found.extend(batch.into_iter().zip(tried).filter_map(|(repair, (works, _))| works.then_some(repair)));
@@ -171,7 +213,7 @@ impl Search<'_> {
         compile(&system.flow_design().filter(|_| left_out(&system).is_subset(&self.left_out))?).ok()
     }
 
-    fn is_repaired(&self, program: &Program, states: &mut usize) -> bool {
+    fn is_repaired(&self, program: &Program, cost: Cost, states: &mut usize) -> bool {
         let (violated, others): (Vec<_>, Vec<_>) =
             self.before.iter().partition(|(_, old)| matches!(old.verdict, Verdict::Violated(_)));
         // Most candidates fail in the small search without faults.
@@ -187,9 +229,10 @@ impl Search<'_> {
             let new = search(program, *number, &options, &mut |_| (self.proceed)());
             *states += new.states;
             match &new.verdict {
+                // A race that becomes a deadlock is not repaired, though a higher level works by failing requests.
+                _ if old.deadlocks.is_empty() && !new.deadlocks.is_empty() && cost != Cost::Level => false,
                 Verdict::Held => {
-                    faults == 0
-                        || new.gaps.iter().all(|gap| old.gaps.contains(gap) || matches!(gap, Gap::ImpossibleText(..)))
+                    faults == 0 || new.gaps.iter().all(|gap| old.gaps.contains(gap) || !gap.can_hide_violation())
                 }
                 Verdict::Violated(ways) => {
                     new.is_complete

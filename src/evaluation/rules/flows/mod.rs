@@ -2,6 +2,7 @@
 
 mod concurrent_ending;
 mod contradicted_label;
+mod deadlock;
 mod mistake;
 mod violated;
 
@@ -13,7 +14,7 @@ use crate::model::system::{FieldRef, Provenance, System};
 
 /// In the order in which findings are listed.
 pub(super) const RULES: &[&Rule] =
-    &[&mistake::RULE, &violated::RULE, &contradicted_label::RULE, &concurrent_ending::RULE];
+    &[&mistake::RULE, &violated::RULE, &contradicted_label::RULE, &concurrent_ending::RULE, &deadlock::RULE];
 
 /// Whether a finding would only guess at a protection of a part whose steps have been searched.
 pub(crate) fn is_left_to_steps(system: &System<'_>, part: &FieldRef, inputs: &Provenance) -> bool {

@@ -1,6 +1,6 @@
 //! FLW-01: some order of steps, with or without a fault, violates an invariant.
 
-use crate::evaluation::flows::{Excerpt, Flows, Judged, Repair, Way, bounded, pattern_for};
+use crate::evaluation::flows::{Excerpt, Flows, Judged, Repair, Way, bounded};
 use crate::evaluation::rules::prelude::*;
 use crate::evaluation::rules::{Fix, Touches};
 use crate::text::clip::{clip, head};
@@ -14,16 +14,12 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     });
 }
 
-/// Without a repair, the nearest pattern is the advice.
 pub(crate) fn fixes_of_repairs(w: &System<'_>, invariant: &Judged, repairs: Vec<Repair>) -> Vec<Fix> {
     if repairs.iter().all(|repair| repair.edits.is_empty()) {
-        let found = repairs.first().map_or_else(
-            || "no small edit was found;".to_owned(),
-            |partial| format!("for the race without a fault: {}. Other ways to fail remain, so", partial.words),
+        let text = repairs.first().map_or_else(
+            || "no small edit was found; change the steps so that this order does no harm".to_owned(),
+            |partial| format!("for the race without a fault: {}. Other ways to fail remain", partial.words),
         );
-        let pattern = pattern_for(w, invariant);
-        let text =
-            format!("{found} compare with the pattern \"{}\" (`dsbench new FILE {}`)", pattern.title, pattern.name);
         return vec![Fix { text, edits: Vec::new(), weight: 3, touches: Touches::Design }];
     }
     repairs.into_iter().map(|repair| fix(w.written(), invariant, repair)).collect()
@@ -33,13 +29,14 @@ pub(crate) fn fixes_of_repairs(w: &System<'_>, invariant: &Judged, repairs: Vec<
 const LONGEST: usize = 199;
 
 /// With its row in the change list, since the code has yet to follow the steps; such a row needs an owner.
-fn fix(brief: &Brief, invariant: &Judged, Repair { words, mut edits, .. }: Repair) -> Fix {
+fn fix(brief: &Brief, invariant: &Judged, Repair { words, mut edits, cost }: Repair) -> Fix {
     let parts: Vec<Vec<&str>> = edits.iter().map(|edit| edit.path().split('.').collect()).collect();
     let service = |flow: &str| brief.flow.get(flow).and_then(|flow| flow.service.as_deref());
     let targets: indexmap::IndexSet<&str> =
         parts.iter().map(|path| service(path[1]).filter(|_| path[0] == "flow").unwrap_or(path[1])).collect();
     let (kind, rollback) = match parts[0][2] {
         "steps" => ("code", "deploy the previous version"),
+        "tables" if cost == dsbench_core::flows::rewrites::Cost::Default => ("schema", "restore the default"),
         "tables" => ("schema", "drop the index"),
         _ => ("config", "restore the setting"),
     };

@@ -91,6 +91,10 @@ crate::words! {
         SessionReads = "session_reads",
         EpochInSession = "epoch_in_session",
         DelayedSearch = "delayed_search",
+        /// A secondary index lags even where reads are strong.
+        DelayedIndexes = "delayed_indexes",
+        /// One update or delete can choose its rows by a condition.
+        SearchedWrites = "searched_writes",
         KeepsVersions = "keeps_versions",
         ClientTimestamps = "client_timestamps",
         LeaseByClock = "lease_by_clock",

@@ -4,10 +4,10 @@ use dsbench_core::flows::design::identifier;
 use dsbench_core::flows::syntax::{Form, Item, flatten};
 use dsbench_core::text::nearest;
 
+use crate::model::brief::catalogue::Kind;
 use crate::model::brief::{Brief, Edit, Id, StoreProduct, Value, apply, is_id, to_id};
 
 const KINDS: [&str; 3] = ["service", "dataset", "queue"];
-const SQL_VERBS: [&str; 4] = ["select", "insert", "update", "delete"];
 /// Beside the names of brokers.
 const QUEUE_NAMES: [&str; 6] = ["queue", "topic", "bus", "broker", "events", "jobs"];
 
@@ -83,8 +83,13 @@ impl Parts<'_> {
         let (part, id) = (request.part.name(), to_id(&request.part.text));
         let product = part.parse::<StoreProduct>().ok();
         match &request.form {
-            Form::Command if SQL_VERBS.contains(&&*request.verb()) => {}
+            Form::Command if request.is_sql() => {}
             Form::Command => {
+                let product = product.or_else(|| {
+                    part.split('_')
+                        .filter_map(|word| word.parse().ok())
+                        .find(|own: &StoreProduct| own.kind() == Kind::InMemory)
+                });
                 let class = part.contains("cache").then(|| ("class", "cache".into()));
                 self.add(
                     "dataset",

@@ -199,7 +199,7 @@ record! {
         backup: Backup = H when "if system_of_record" unstated "kind none" remark "DUR-03 fires without it" default r#"{ kind = "none" }"# suggest "pitr, restore tested each quarter"
             served Correctness;
         /// SQL that creates the tables of flows, and inserts their first rows.
-        tables: String = O since 5 range (0.0, 100000.0) served Correctness;
+        tables: String = O since 5 range (0.0, 4000000.0) served Correctness;
         /// Keys and values with which flows start, in a dataset without tables.
         keys: NamedValues<Literal> = O since 5 served Correctness;
         /// How the dataset is replicated.

@@ -19,6 +19,8 @@ pub(crate) enum Caveat {
     Unstated(FieldRef),
     /// The search follows the intent of the step, which the product spells in another way.
     Spelling(&'static str),
+    /// A limit of the product that the search takes as never reached.
+    Assumption(String),
 }
 
 fn stated<const N: usize>(at: FieldRef, fields: [(&'static str, bool); N]) -> impl Iterator<Item = Caveat> {
@@ -85,7 +87,16 @@ fn of_call(call: &CallView<'_>, step: &Use) -> Vec<Caveat> {
         ("idempotency.key_source", key_source.is_some_and(|source| source != IdempotencyKeySource::ClientIntent)),
         ("attempts", (step.is_write() || step.part.kind == "queue") && call.attempts_after_sending() > 1),
     ];
-    stated(call.at, fields).collect()
+    let has_window = call.for_flows().is_some_and(|own| own.key_window.is_some());
+    let provider = call.callee().filter(|to| to.is_external() && step.has_key() == Some(true) && !has_window);
+    let assumption = provider.and_then(|to| to.provider()).and_then(|own| {
+        let hours = own.keys_ms? / crate::model::system::providers::HOUR_MS;
+        Some(Caveat::Assumption(format!(
+            "assumes that each repeat comes within {hours} h, after which {} can forget its key",
+            own.title
+        )))
+    });
+    stated(call.at, fields).chain(assumption).collect()
 }
 
 fn of_dataset(d: &DatasetView<'_>, step: &Use) -> Vec<Caveat> {
@@ -103,6 +114,9 @@ fn of_dataset(d: &DatasetView<'_>, step: &Use) -> Vec<Caveat> {
     let mut all: Vec<Caveat> = stated(d.at, fields).collect();
     if all.is_empty() && diverges(d.replication().raw.scheme) {
         all.push(Caveat::Product(format!("the replication of {}", d.product_title())));
+    }
+    if d.forgets_in_restart() && !d.for_flows().restarts {
+        all.push(Caveat::Assumption(format!("assumes that {} never restarts, which would lose its last writes", d.id)));
     }
     let mut inside = step.item.blocks().into_iter().flat_map(|block| flatten(block)).filter_map(Item::request);
     if step.is_transaction()

@@ -12,9 +12,10 @@ use dsbench_core::flows::{Fault, Source};
 
 use super::facts::{CallView, DatasetView, LockView, QueueView};
 use super::{FieldRef, System};
+use crate::model::brief::catalogue::Kind;
 use crate::model::brief::{
     Delivery, FlowInvariant, FlowSteps, Id, Literal, LockProvider, Or, QueueDiscipline, QueueKind, QueueOrdering,
-    RetryOn, Span,
+    RetryOn, Span, StoreProduct,
 };
 
 const RUNS: u64 = 2;
@@ -153,6 +154,17 @@ impl CallView<'_> {
 }
 
 impl QueueView<'_> {
+    /// Unlike a log, such a broker keeps no order unless it is set up to.
+    fn has_competing_consumers(&self) -> bool {
+        let named = || {
+            self.id.split('-').chain([&*design::identifier(self.id)]).find_map(|word| word.parse::<StoreProduct>().ok())
+        };
+        let product = self.system().written().dataset.get(self.id).and_then(|own| own.product).or_else(named);
+        self.raw
+            .kind
+            .map_or(product.is_some_and(|product| product.kind() == Kind::Queue), |kind| kind == QueueKind::BrokerQueue)
+    }
+
     fn for_flows(&self) -> design::Queue {
         let raw = self.raw;
         let reorders = raw.discipline.is_some_and(|own| !matches!(own, QueueDiscipline::Fifo | QueueDiscipline::Codel));
@@ -164,6 +176,7 @@ impl QueueView<'_> {
             },
             ordering: match raw.ordering {
                 Some(QueueOrdering::Total) if !reorders => design::Ordering::Total,
+                None if self.has_competing_consumers() => design::Ordering::None,
                 Some(QueueOrdering::PerKey) | None if !reorders => design::Ordering::PerKey,
                 _ => design::Ordering::None,
             },

@@ -3,7 +3,7 @@
 use dsbench_core::flows::design::{Engine, Feature, Level, StaleReads, Store};
 
 use crate::model::brief::catalogue::{Ability, Fact, Kind};
-use crate::model::brief::{DataClass, FailoverMode, Isolation, ReadPath, Replication, Scheme, StoreProduct};
+use crate::model::brief::{AckLevel, DataClass, FailoverMode, Isolation, ReadPath, Replication, Scheme, StoreProduct};
 use crate::model::system::facts::DatasetView;
 
 fn level(isolation: Isolation) -> Level {
@@ -61,6 +61,8 @@ impl DatasetView<'_> {
                 Some(default_level)
             }
         };
+        let restarts =
+            self.forgets_in_restart() && self.written_replication().is_none_or(|own| own.scheme != Some(Scheme::None));
         Store {
             name: self.id.to_string(),
             product: self.product_title().to_owned(),
@@ -79,12 +81,31 @@ impl DatasetView<'_> {
             },
             default_level,
             levels: Level::ALL.into_iter().filter_map(|named| Some((named, meant(named)?))).collect(),
-            lacks: lacking.chain((!has_sql).then_some(Feature::RowLocks)).collect(),
+            lacks: lacking
+                .chain((!has_sql).then_some(Feature::RowLocks))
+                .chain(
+                    (self.default_isolation().is_some() && !self.can_be_postgresql()).then_some(Feature::AdvisoryLocks),
+                )
+                .collect(),
             stale_reads: self.stale_reads(),
-            evicts: self.raw.class == Some(DataClass::Cache)
-                || self.raw.product.is_some_and(|product| product.kind() == Kind::Cache),
-            is_asynchronous: self.fails_over_with_loss(),
+            writes_by_key: self.ability(Ability::SearchedWrites) == Some(false),
+            evicts: self.is_evicted_in_flows(),
+            is_asynchronous: restarts || self.fails_over_with_loss(),
+            restarts,
         }
+    }
+
+    fn is_evicted_in_flows(&self) -> bool {
+        self.raw.class == Some(DataClass::Cache)
+            || self.raw.product.is_some_and(|product| product.kind() == Kind::Cache)
+    }
+
+    /// Whether it is a single instance that acknowledges from memory. A cache loses its keys anyway.
+    pub(super) fn forgets_in_restart(&self) -> bool {
+        self.raw.product.is_some_and(|product| product.kind() == Kind::InMemory)
+            && !self.is_evicted_in_flows()
+            && !self.fails_over_with_loss()
+            && !matches!(self.replication().raw.ack_level, Some(AckLevel::LeaderFsync | AckLevel::KFsync))
     }
 
     fn stale_reads(&self) -> StaleReads {
@@ -108,6 +129,7 @@ impl DatasetView<'_> {
         match () {
             () if !is_explicit && (any_lags || reads.is_empty() && lags(usual)) => StaleReads::All,
             () if self.ability(Ability::DelayedSearch) == Some(true) => StaleReads::Searches,
+            () if self.ability(Ability::DelayedIndexes) == Some(true) => StaleReads::Indexes,
             () => StaleReads::None,
         }
     }

@@ -1,6 +1,6 @@
 //! The entities of a brief that each step uses.
 
-use dsbench_core::flows::syntax::{Form, Item, Kind, flatten};
+use dsbench_core::flows::syntax::{Form, Item, Kind, Request, flatten};
 
 use crate::model::brief::{FlowSteps, Id};
 use crate::model::system::facts::CallView;
@@ -29,9 +29,7 @@ impl Use {
     }
 
     pub fn is_write(&self) -> bool {
-        self.item.request().is_some_and(|request| {
-            matches!(request.form, Form::Command) && !matches!(&*request.verb(), "select" | "get")
-        })
+        self.item.request().is_some_and(Request::is_write)
     }
 
     /// Whether a call or message has the argument `key`; `None` for other steps.

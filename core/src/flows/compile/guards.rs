@@ -1,0 +1,78 @@
+//! The comparisons by which a flow decides. One that never changes its result shows a search that stays far from a limit.
+
+use super::scope::{Scope, Symbols};
+use crate::flows::design::Claim;
+use crate::flows::error::{Position, Source};
+use crate::flows::program::Condition;
+use crate::flows::sql::{Comparison, Expr, Node, Operator, Owner};
+use crate::flows::value::Type;
+
+/// The text that holds a guard. The condition of a write is none, since no other run can come between it and the write.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Guarding {
+    If,
+    PlainRead,
+    Invariant,
+}
+
+pub(super) struct Guard {
+    pub at: Position,
+    pub comparison: Comparison,
+    within: Guarding,
+    /// Whether it is the whole condition.
+    is_whole: bool,
+    sides: [Node; 2],
+}
+
+impl Scope<'_> {
+    pub fn watched(&mut self, operator: Operator, sides: Box<[Expr; 2]>, nodes: [Node; 2]) -> Expr {
+        match (operator, self.guarding) {
+            (Operator::Compare(comparison), Some(within))
+                if within == Guarding::If || !matches!(comparison, Comparison::Equal | Comparison::NotEqual) =>
+            {
+                self.symbols.guards.push(Guard {
+                    at: self.at,
+                    comparison,
+                    within,
+                    is_whole: self.depth == 1,
+                    sides: nodes,
+                });
+                Expr::Guard(self.symbols.guards.len() - 1, comparison, sides)
+            }
+            _ => Expr::Binary(operator, sides),
+        }
+    }
+}
+
+impl Symbols {
+    /// The comparisons within an invariant.
+    pub fn bounds_in(&self, invariant: usize) -> Vec<usize> {
+        (0..self.guards.len()).filter(|&guard| self.guards[guard].at.source == Source::Condition(invariant)).collect()
+    }
+
+    /// The guards on values that a condition reads. For a bound on effects or replies, those on any stored number.
+    pub fn guards_of(&self, condition: &Condition, claim: Claim, sources: &[Vec<bool>]) -> Vec<usize> {
+        let tables = || self.tables.iter().enumerate();
+        let read = || tables().filter(|(id, _)| condition.reads >> id & 1 == 1).map(|(_, table)| table);
+        let is_about_rows = claim != Claim::Always
+            || condition.bounds.is_empty()
+            || read().any(|table| matches!(table.owner, Owner::Store(_)));
+        let matters = |(guard, sources): (&Guard, &Vec<bool>)| {
+            let is_number = guard.sides.iter().all(|&side| self.flow.kinds(side).contains(&Type::Int));
+            let has = |node: &Node| sources[*node];
+            let is_changed = self.updated.iter().any(has) || tables().any(|(_, table)| has(&table.node));
+            let is_read = condition.columns.iter().any(has) || read().any(|table| has(&table.node));
+            match guard.within {
+                Guarding::Invariant => false,
+                Guarding::If if is_read => is_number || guard.is_whole,
+                _ => is_number && is_changed && (is_read || !is_about_rows),
+            }
+        };
+        self.guards.iter().zip(sources).enumerate().filter(|(_, pair)| matters(*pair)).map(|(guard, _)| guard).collect()
+    }
+
+    /// For each guard, the nodes that its sides are calculated from.
+    pub fn sources_of_guards(&self) -> Vec<Vec<bool>> {
+        self.guards.iter().map(|guard| self.flow.sources(guard.sides)).collect()
+    }
+}

@@ -1,0 +1,171 @@
+//! The reasons for which a search without a violation shows little.
+
+use super::{Options, explore};
+use crate::flows::machine::{Coverage, Setup, show};
+use crate::flows::program::{Op, StepId, Trigger};
+use crate::flows::sql::{Action, Comparison};
+
+/// The search for a fault that reaches a guard ends after this many states.
+const FURTHER_STATES: usize = 20_000;
+/// The bounds of the search that tells whether more requests, one at a time, come nearer to a limit.
+const FURTHER_RUNS: usize = 100;
+const SEQUENTIAL_STATES: usize = 2_000;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Gap {
+    /// With the nearest text that can occur.
+    ImpossibleText(String, Option<String>),
+    /// No request of this flow ends well; with a step that its store rejects, and the reason.
+    NoSuccess(usize, Option<(StepId, &'static str)>),
+    /// No step ever changes these tables.
+    NoChange(Vec<String>),
+    /// The step writes several rows of a store that has no transactions.
+    PartialWrite(StepId),
+    /// The step does not give the primary key, which its store needs.
+    SearchedWrite(StepId),
+    /// A step tests this column for equality, and two different times can be equal in it.
+    WholeSeconds(String),
+    /// A text that spells a variable, and that variable.
+    QuotedVariable(String, String),
+    /// Nothing reads this value of the `with` of a flow.
+    UnreadValue(usize, String),
+    OneWay(OneWay),
+    /// A number in the invariant stays in this range, and more requests would bring it nearer to this limit.
+    FarFromLimit([i64; 2], i64),
+}
+
+impl Gap {
+    /// Whether an edit that brings it about can make a violation vanish without repairing it.
+    pub fn can_hide_violation(&self) -> bool {
+        matches!(self, Self::NoSuccess(..) | Self::NoChange(_) | Self::PartialWrite(_) | Self::WholeSeconds(_))
+    }
+}
+
+/// A comparison whose operands change, and whose result does not.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct OneWay {
+    pub step: StepId,
+    /// The number nearest to the limit that still has the same result.
+    pub last_before_limit: Option<i64>,
+    /// The least and greatest of a number that changes.
+    pub range: Option<[i64; 2]>,
+    /// The value that it is compared with.
+    pub limit: String,
+}
+
+pub(super) fn find(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, options: &Options) -> Vec<Gap> {
+    let (program, condition) = (setup.program, &setup.program.invariants[invariant]);
+    let flows = || setup.flows.iter().map(|&number| (number, &program.flows[number]));
+    let quoted =
+        flows().flat_map(|(_, flow)| flow.quoted_variables.clone()).map(|(text, name)| Gap::QuotedVariable(text, name));
+    let failing = flows().filter(|(_, flow)| {
+        matches!(flow.trigger, Trigger::Request { .. })
+            && flow.code.last().and_then(|end| end.step).is_some_and(|end| !coverage.ran[end])
+    });
+    let mut gaps: Vec<Gap> =
+        quoted.chain(failing.map(|(flow, _)| Gap::NoSuccess(flow, coverage.rejections[flow]))).collect();
+    if coverage.changed & condition.reads == 0 {
+        gaps.push(Gap::NoChange(program.tables_in(condition.reads).map(|(_, table)| table.title()).collect()));
+    }
+    gaps.extend(condition.impossible_texts.iter().map(|(text, near)| Gap::ImpossibleText(text.clone(), near.clone())));
+    let columns = program.tables_in(setup.read).flat_map(|(_, table)| &table.columns);
+    gaps.extend(
+        columns
+            .filter(|column| program.coarse_times.contains(&column.node))
+            .map(|column| Gap::WholeSeconds(column.name.clone())),
+    );
+    gaps.extend(coverage.partial_write.map(Gap::PartialWrite));
+    for (number, flow) in flows() {
+        for instruction in &flow.code {
+            if let Op::Sql(step) = &instruction.op
+                && step.store.is_some_and(|store| program.design.stores[store].writes_by_key)
+                && step.statement.scans().any(|scan| !program.tables[scan.table].is_one_row(&scan.restrictions))
+            {
+                gaps.extend(instruction.step.map(Gap::SearchedWrite));
+            }
+        }
+        for (place, &(variable, _)) in flow.with.iter().enumerate() {
+            let labels_replies = matches!(flow.trigger, Trigger::Request { replies } if program.tables[replies].columns[place].is_tested);
+            if flow.code[0].live >> variable & 1 == 0 && !labels_replies {
+                gaps.push(Gap::UnreadValue(number, flow.variables[variable].clone()));
+            }
+        }
+    }
+    gaps.extend(one_way_guards(setup, invariant, coverage, options).into_iter().map(Gap::OneWay));
+    gaps.extend(far_from_limit(setup, invariant, coverage, options));
+    gaps
+}
+
+fn one_way_guards(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, options: &Options) -> Vec<OneWay> {
+    let program = setup.program;
+    let mut guards = program.invariants[invariant].guards.clone();
+    guards.retain(|&guard| coverage.guards[guard].is_one_way());
+    if !guards.is_empty() {
+        // A guard can be there for a second fault, or for a kind that the invariant leaves out.
+        let further = Setup { except: &[], ..Setup::new(program, &[invariant], setup.reductions) };
+        let options = Options { faults: options.faults.max(2), states: FURTHER_STATES, stops_early: true, ..*options };
+        let found = explore::explore(&further, &options, &mut |_| true);
+        let is_violated = setup.except.is_empty() && found.graph.vertices.iter().any(|state| state.is_violation);
+        guards.retain(|&guard| is_violated || found.coverage.guards[guard].results != [true; 2]);
+    }
+    let described = guards.into_iter().filter_map(|guard| {
+        let (range, limit) = coverage.guards[guard].range_and_limit()?;
+        let (step, comparison) = program.guards[guard];
+        let passes_at_limit = comparison.accepts(std::cmp::Ordering::Equal) == coverage.guards[guard].results[1];
+        let last_before_limit = limit
+            .number()
+            .zip(range)
+            .map(|(limit, [least, _])| if passes_at_limit { limit } else { limit + least.cmp(&limit) as i64 });
+        Some(OneWay { step, last_before_limit, range, limit: show(limit, program) })
+    });
+    described.collect()
+}
+
+/// Whether a check, or the condition of a write, bounds a column that the invariant names.
+fn is_bounded_in_writes(setup: &Setup<'_>, invariant: usize) -> bool {
+    let (program, condition) = (setup.program, &setup.program.invariants[invariant]);
+    let is_named =
+        |table: usize, column: usize| condition.columns.contains(&program.tables[table].columns[column].node);
+    let has_check = program
+        .tables_in(condition.reads)
+        .any(|(id, table)| table.checks.iter().flat_map(|check| &check.tested).any(|&column| is_named(id, column)));
+    let steps = setup.flows.iter().flat_map(|&flow| program.flows[flow].statements());
+    let mut scans =
+        steps.filter(|step| matches!(step.statement.action, Action::Write(_))).flat_map(|step| step.statement.scans());
+    has_check
+        || scans.any(|scan| {
+            scan.restrictions
+                .iter()
+                .any(|part| part.comparison != Comparison::Equal && is_named(scan.table, part.column))
+        })
+}
+
+fn far_from_limit(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, options: &Options) -> Option<Gap> {
+    let distance = |coverage: &Coverage, bound: usize| {
+        let (range, limit) = coverage.guards[bound].range_and_limit()?;
+        let ([least, most], limit) = (range?, limit.number()?);
+        Some((least.saturating_sub(limit).max(limit.saturating_sub(most)), Gap::FarFromLimit([least, most], limit)))
+    };
+    let one_way =
+        setup.program.invariants[invariant].bounds.iter().filter(|&&bound| coverage.guards[bound].is_one_way());
+    let far: Vec<_> = one_way
+        .filter_map(|&bound| Some((bound, distance(coverage, bound).filter(|(distance, _)| *distance > 0)?)))
+        .collect();
+    if far.is_empty() {
+        return None;
+    }
+    let further = Setup {
+        is_sequential: true,
+        further_runs: FURTHER_RUNS,
+        ..Setup::new(setup.program, &[invariant], setup.reductions)
+    };
+    let found = explore::explore(
+        &further,
+        &Options { faults: 0, states: SEQUENTIAL_STATES, stops_early: true, ..*options },
+        &mut |_| true,
+    );
+    let is_safe =
+        is_bounded_in_writes(setup, invariant) && !found.graph.vertices.iter().any(|state| state.is_violation);
+    far.into_iter()
+        .find_map(|(bound, (before, gap))| (!is_safe && distance(&found.coverage, bound)?.0 < before).then_some(gap))
+}

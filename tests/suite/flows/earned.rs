@@ -1,0 +1,198 @@
+//! A promise is kept only if the search could have broken it, on a product without guarantees that it lacks.
+
+use dsbench::api::PromiseState::{self, Broken, Kept, Open};
+
+use super::{brief, on_tables, promise};
+use crate::cli_support::Sandbox;
+
+#[track_caller]
+fn expect(text: &str, state: PromiseState, words: &str) {
+    let found = promise(text);
+    assert!(found.0 == state && found.1.contains(words), "{found:?} for\n{text}");
+}
+
+#[test]
+fn a_limit_that_the_search_never_reaches_leaves_the_promise_open() {
+    let (raise, bounded) = ("db: update t set n = n + 1 where id = 1", "always = '(select max(n) from db.t) <= LIMIT'");
+    let cases = [
+        (format!("n = db: select n from t\nif n is null or n >= LIMIT:\n  return\n{raise}"), bounded, "start at 49"),
+        (format!("n = db: select n from t\nleft = LIMIT - n\nif left <> 0:\n  {raise}"), bounded, "start at 1"),
+        (format!("x = db: select id from t where n < LIMIT\nif x is not null:\n  {raise}"), bounded, "start at 49"),
+        (
+            "db: insert into u (n) select 1 where (select count(*) from u) < LIMIT".into(),
+            "always = '(select count(*) from db.u) <= LIMIT'",
+            "start at 49",
+        ),
+        (
+            "n = kv: get used\nif coalesce(n, 0) < LIMIT:\n  kv: incr used\n  sms: send(to = 1)".into(),
+            "always = '(select count(*) from sms.send) <= LIMIT'",
+            "start at 49",
+        ),
+    ];
+    for (steps, condition, advice) in cases {
+        let text = on_tables(
+            "postgresql",
+            "create table t (id int primary key, n int); create table u (n int); insert into t values (1, 0)",
+            &steps,
+            condition,
+        );
+        expect(&text.replace("LIMIT", "50"), Open, advice);
+        expect(&text.replace("LIMIT", "1"), Broken, "without any fault");
+    }
+}
+
+#[test]
+fn far_from_its_limit_only_a_bound_in_the_write_keeps_it() {
+    let raise = "db: update t set n = n + 1";
+    let cases = [
+        (raise.to_owned(), Open),
+        (format!("x = db: select id from t where n < 10 for update\nif x = 1:\n  {raise}"), Open),
+        (format!("{raise} where n <= 10"), Open),
+        (format!("{raise} where n < 10"), Kept),
+        ("db: update t set n = 5".to_owned(), Kept),
+    ];
+    for (steps, state) in cases {
+        expect(&brief("", &steps, "always = 'not exists (select 1 from db.t where n > 10)'"), state, "");
+    }
+}
+
+#[test]
+fn a_claim_without_a_lock_gets_one() {
+    let steps = "id = db: with next as (select id from t where n = 0 limit 1) update t set n = 1 from next where next.id = t.id returning t.id\nif id = 1:\n  sms: send(to = 1)";
+    let printed = Sandbox::new().write("a.toml", &brief("", steps, "once = 'sms.send'")).run(&["check", "a.toml"]).out;
+    assert!(printed.contains("fix: in f, pick the rows with `for update skip locked`"), "{printed}");
+}
+
+#[test]
+fn a_guard_that_only_faults_reach_leaves_it_kept() {
+    let steps = "transaction db:\n  n = db: select n from t where id = 1 for update\n  if n < 3:\n    db: update t set n = n + 1";
+    expect(&brief("product = 'postgresql'", steps, "always = '(select n from db.t) <= 3'"), Kept, "");
+}
+
+#[test]
+fn a_variable_that_no_step_reads_leaves_it_open() {
+    for (value, state, words) in [
+        ("'{who}'", Open, "write :who"),
+        ("':who'", Open, "write :who"),
+        ("'who'", Open, "reads who"),
+        (":who", Broken, ""),
+    ] {
+        let text = brief("", &format!("db: update t set s = {value}"), "final = \"db.t where s <> 'new'\"");
+        expect(&text.replace("service =", "with = { who = ['a', 'b'] }\nservice ="), state, words);
+    }
+}
+
+#[test]
+fn only_a_log_or_a_stated_order_keeps_messages_in_order() {
+    let cases = [
+        ("q", "kind = 'pubsub'", Broken),
+        ("q", "kind = 'rabbitmq'", Broken),
+        ("sqs", "", Broken),
+        ("q", "kind = 'kinesis'", Kept),
+        ("q", "kind = 'sqs'\nordering = 'per_key'", Kept),
+    ];
+    for (name, fields, state) in cases {
+        let more = format!(
+            "[queue.{name}]\n{fields}\n[flow.g]\non = '{name}.go'\nsteps = 'db: update t set n = :n where id = :id'"
+        );
+        let text = brief(
+            &more,
+            &format!("{name}: go(id = 1, n = 1)\n{name}: go(id = 1, n = 2)"),
+            "final = 'db.t where n = 2'\nexcept = ['crash', 'timeout', 'duplicate']",
+        );
+        expect(&text.replace("service =", "runs = 1\nservice ="), state, "");
+    }
+}
+
+#[test]
+fn a_single_redis_forgets() {
+    let cases = [
+        ("", Broken, "if kv restarts"),
+        ("ack_level = 'leader_fsync'", Kept, ""),
+        ("scheme = 'none'", Kept, "assumes that kv never restarts"),
+    ];
+    for (fields, state, words) in cases {
+        let more = format!("[dataset.kv]\nproduct = 'valkey'\nreplication = {{ {fields} }}");
+        expect(&brief(&more, "won = kv: set k 1 nx\nif won:\n  sms: send(to = 1)", "once = 'sms.send'"), state, words);
+    }
+}
+
+#[test]
+fn an_index_of_dynamodb_lags_and_a_write_needs_the_key() {
+    for (write, read, state) in
+        [("id = 1", "id = 1", Kept), ("id = 1", "s = 'new'", Broken), ("s = 'new'", "id = 1", Open)]
+    {
+        let steps = format!("db: update t set n = 1 where {write}\nn = db: select n from t where {read}\nreturn n");
+        expect(
+            &brief(
+                "product = 'dynamodb'\nconsistency = 'linearizable'",
+                &steps,
+                "always = 'not exists (select 1 from f.replies where result = 0)'",
+            ),
+            state,
+            "",
+        );
+    }
+}
+
+#[test]
+fn the_patterns_name_the_window_of_a_key_and_hold_within_it() {
+    for pattern in ["idempotency-key", "job-leases"] {
+        let folder = Sandbox::new();
+        folder.run(&["new", "a.toml", pattern]).ok();
+        let text = folder.read("a.toml").replace("proposed = true", "");
+        expect(&text, Kept, "within 24 h");
+        let limits = "\n[clock]\nmax_pause = '1h'\nmax_msg_delay = '1h'\n[call.c]\nfrom = 'shop'\nto = 'stripe'\nidempotency.window = '24h'";
+        let all = dsbench::api::verify_flows(&dsbench::api::read(&(text + limits)).unwrap(), 2);
+        assert!(all.iter().all(|one| one.state == Kept), "{all:?}");
+    }
+}
+
+#[test]
+fn now_is_the_start_of_the_transaction_in_postgresql() {
+    let tables = "create table a (id int primary key); insert into a values (1); create table e (id serial primary key, at timestamp(6) default CLOCK)";
+    let steps = "transaction db:\n  db: select id from a for update\n  db: insert into e (at) values (default)";
+    let ordered = "always = 'not exists (select 1 from db.e a, db.e b where a.id < b.id and a.at > b.at)'";
+    for (product, clock, state) in [
+        ("postgresql", "current_timestamp", Broken),
+        ("postgresql", "clock_timestamp()", Kept),
+        ("mysql", "now(6)", Kept),
+    ] {
+        let text = on_tables(product, &tables.replace("CLOCK", clock), steps, ordered);
+        expect(&text, state, "");
+        assert_eq!(
+            Sandbox::new().write("a.toml", &text).run(&["check", "a.toml"]).out.contains("clock_timestamp()"),
+            state == Broken
+        );
+    }
+}
+
+#[test]
+fn a_foreign_key_takes_the_lock_of_its_product() {
+    let tables = "create table p (id int primary key, n int); create table c (p int, foreign key (p) references p (id)); insert into p values (1, 0)";
+    for (product, lock, state, deadlocks) in [
+        ("postgresql", "", Broken, false),
+        ("postgresql", "for update", Kept, true),
+        ("postgresql", "for no key update", Kept, false),
+        ("mysql", "", Kept, true),
+    ] {
+        let steps = format!(
+            "transaction db:\n  db: insert into c values (1)\n  n = db: select n from p where id = 1 {lock}\n  db: update p set n = :n + 1 where id = 1"
+        );
+        let text = on_tables(product, tables, &steps, "always = '(select n from db.p) = (select count(*) from db.c)'");
+        expect(&text, state, "");
+        let printed = Sandbox::new().write("a.toml", &text).run(&["check", "--all", "a.toml"]).out;
+        assert!(
+            printed.contains("FLW-05") == deadlocks && printed.contains("no key") == (state == Broken),
+            "{printed}"
+        );
+    }
+}
+
+#[test]
+fn a_search_that_is_cut_off_names_the_bounds_that_it_has_finished() {
+    let text = include_str!("../../../benches/flows/shop.brief.toml");
+    expect(text, Kept, "4 requests and 1 fault");
+    let printed = Sandbox::new().write("a.toml", text).run(&["verify", "a.toml", "--json", "--max-states", "3000"]).out;
+    assert!(printed.contains("no violation with") && printed.contains("1 run of each flow and 1 fault"), "{printed}");
+}
