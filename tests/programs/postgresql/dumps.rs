@@ -1,0 +1,74 @@
+//! The `pg_dump` of a sample, beside an unrelated schema, gives the verdict of the sample.
+
+use std::os::unix::fs::MetadataExt;
+use std::os::unix::process::CommandExt;
+use std::path::Path;
+use std::process::Command;
+
+use dsbench::api;
+use rand::SeedableRng;
+use rand::seq::IndexedRandom;
+use rand_xoshiro::Xoshiro256PlusPlus as Random;
+
+const UNRELATED: &[&str] = &[
+    "create table z_a (id int generated always as identity primary key, body jsonb); create table z_b (a int references z_a, r tsrange, exclude using gist (r with &&));",
+    "create table z_c (n int); create function z_f() returns trigger language plpgsql as $f$ begin return new; end; $f$; create trigger t before insert on z_c for each row execute function z_f();",
+    "create table z_d (at date not null) partition by range (at); create table z_e partition of z_d default; create index on z_d (at);",
+    "create schema z; create table z.jobs (v tsvector); comment on table z.jobs is 'it''s; \"odd\"'; create materialized view z.m as select 1 n; create unique index on z.m (n);",
+    "create domain z_g as text check (value ~ ';'); create table z_h (g z_g); alter table z_h enable row level security; create policy p on z_h using (true);",
+    "create function z_i(n int) returns int begin atomic select case when n > 0 then 1 end; end; create view z_j as select z_i(1);",
+];
+
+/// The server listens only on a socket in the folder, and ends with the script.
+const SCRIPT: &str = r#"set -e; PATH=$1:$PATH; export PGHOST=$PWD PGUSER=admin
+initdb --no-sync --no-locale -U admin data
+trap 'pg_ctl -D data stop -m immediate' EXIT
+pg_ctl -D data -l log -o "-F -k $PWD -c listen_addresses=" -w start
+for file in *.sql; do createdb "$file"; psql -qX -v ON_ERROR_STOP=1 -f "$file" "$file"; pg_dump -s -f "$file.dump" "$file"; done"#;
+
+fn dump_all(folder: &Path) {
+    const NOBODY: u32 = 65534;
+    let user = Some(folder.metadata().unwrap().uid()).filter(|user| *user != 0).unwrap_or(NOBODY);
+    std::os::unix::fs::chown(folder, Some(user), None).unwrap();
+    let paths = std::env::var_os("PATH").unwrap();
+    let initdb = std::env::split_paths(&paths).find_map(|path| path.join("initdb").canonicalize().ok()).unwrap();
+    let mut shell = Command::new("/bin/sh");
+    shell.args(["-c", SCRIPT, "sh"]).arg(initdb.parent().unwrap()).env_clear().env("PATH", "/usr/bin:/bin");
+    let done = shell.uid(user).current_dir(folder).output().unwrap();
+    assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
+}
+
+fn verdicts(brief: &toml::Table) -> Vec<api::PromiseState> {
+    api::verify_flows(&api::read(&brief.to_string()).unwrap(), 1).iter().map(|found| found.state).collect()
+}
+
+#[test]
+fn a_dump_gives_the_verdict_of_its_sample() {
+    let (folder, random) = (tempfile::tempdir_in("/tmp").unwrap(), &mut Random::seed_from_u64(1));
+    let files = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/flows").read_dir().unwrap();
+    let texts: std::collections::BTreeSet<String> =
+        files.map(|entry| std::fs::read_to_string(entry.unwrap().path()).unwrap()).collect();
+    let samples = texts.iter().filter_map(|text| {
+        let brief: toml::Table = text.parse().ok()?;
+        let db = brief.get("dataset")?.get("db").filter(|db| db["product"].as_str() == Some("postgresql"))?;
+        Some((db.get("tables")?.as_str()?.to_owned(), brief))
+    });
+    let samples: Vec<_> = samples.collect();
+    assert!(samples.len() > 20);
+    for (number, (tables, _)) in samples.iter().enumerate() {
+        let others: String = UNRELATED.sample(random, 3).copied().collect();
+        std::fs::write(
+            folder.path().join(format!("{number}.sql")),
+            others + &tables.replace(" uuid()", " gen_random_uuid()"),
+        )
+        .unwrap();
+    }
+    dump_all(folder.path());
+    for (number, (tables, mut brief)) in samples.into_iter().enumerate() {
+        let (before, dump) =
+            (verdicts(&brief), std::fs::read_to_string(folder.path().join(format!("{number}.sql.dump"))).unwrap());
+        let rows: String = tables.split_inclusive(';').filter(|own| own.trim_start().starts_with("insert")).collect();
+        brief["dataset"]["db"]["tables"] = (dump + &rows).into();
+        assert_eq!(verdicts(&brief), before, "{brief}");
+    }
+}
