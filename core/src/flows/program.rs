@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::compile::{Database, Reached};
 use super::design::{Channel, Design, Level};
 use super::error::{Error, Position};
-use super::sql::{Expr, ForeignKey, Node, Owner, Statement, Table, TableId, TableSet, Variable};
+use super::sql::{Comparison, Expr, ForeignKey, Node, Owner, Statement, Table, TableId, TableSet, Variable};
 use super::texts::Texts;
 use super::value::Value;
 
@@ -21,8 +21,7 @@ pub struct Program {
     /// The tables in which a run cannot tell a row that was locked for a while from one that was locked for an instant.
     pub(crate) locked_by_key: TableSet,
     pub(crate) opaque: Vec<Opaque>,
-    /// The step and operator of each guard.
-    pub(crate) guards: Vec<(StepId, super::sql::Comparison)>,
+    pub(crate) guards: Vec<Guard>,
     pub(crate) flows: Vec<Flow>,
     pub(crate) invariants: Vec<Condition>,
     pub(crate) subscriptions: Vec<Channel>,
@@ -84,6 +83,15 @@ pub(crate) struct Opaque {
     pub error: Error,
     /// Whether a unique index can take it as different from all others: it is a default, or left out of the first rows.
     pub is_distinct: bool,
+}
+
+/// A comparison whose results the search records.
+#[derive(Debug)]
+pub(crate) struct Guard {
+    pub step: StepId,
+    pub comparison: Comparison,
+    /// Whether a write tests its own row with it, so that no other run can come between.
+    pub is_in_write: bool,
 }
 
 pub type StepId = usize;

@@ -84,7 +84,9 @@ fn one_way(program: &Program, guard: &OneWay) -> String {
     );
     match (guard.range, guard.last_before_limit) {
         (Some([least, most]), Some(start)) => {
-            format!("\"{text}\" in {flow} only sees {least} to {most}, and never reaches its limit; start at {start}")
+            format!(
+                "\"{text}\" in {flow} only sees {least} to {most}, and never reaches its limit; start so that it sees {start}"
+            )
         }
         _ => format!(
             "\"{text}\" in {flow} always goes the same way; add the row or flow that changes its comparison with {limit}"

@@ -15,21 +15,26 @@ fn expect(text: &str, state: PromiseState, words: &str) {
 fn a_limit_that_the_search_never_reaches_leaves_the_promise_open() {
     let (raise, bounded) = ("db: update t set n = n + 1 where id = 1", "always = '(select max(n) from db.t) <= LIMIT'");
     let cases = [
-        (format!("n = db: select n from t\nif n is null or n >= LIMIT:\n  return\n{raise}"), bounded, "start at 49"),
-        (format!("n = db: select n from t\nleft = LIMIT - n\nif left <> 0:\n  {raise}"), bounded, "start at 1"),
-        (format!("x = db: select id from t where n < LIMIT\nif x is not null:\n  {raise}"), bounded, "start at 49"),
+        (format!("n = db: select n from t\nif n is null or n >= LIMIT:\n  return\n{raise}"), bounded, "it sees 49"),
+        (format!("n = db: select n from t\nleft = LIMIT - n\nif left <> 0:\n  {raise}"), bounded, "it sees 1"),
+        (format!("x = db: select id from t where n < LIMIT\nif x is not null:\n  {raise}"), bounded, "it sees 49"),
         (
             "db: insert into u (n) select 1 where (select count(*) from u) < LIMIT".into(),
             "always = '(select count(*) from db.u) <= LIMIT'",
-            "start at 49",
+            "it sees 49",
         ),
         (
             "n = kv: get used\nif coalesce(n, 0) < LIMIT:\n  kv: incr used\n  sms: send(to = 1)".into(),
             "always = '(select count(*) from sms.send) <= LIMIT'",
-            "start at 49",
+            "it sees 49",
         ),
     ];
-    for (steps, condition, advice) in cases {
+    let unchecked = (
+        "transaction db:\n  db: update t set n = n + 1 where n < LIMIT\n  db: insert into u values (1)".to_owned(),
+        "always = '(select n from db.t) = (select count(*) from db.u)'",
+        "it sees 49",
+    );
+    for (steps, condition, advice) in cases.into_iter().chain([unchecked]) {
         let text = on_tables(
             "postgresql",
             "create table t (id int primary key, n int); create table u (n int); insert into t values (1, 0)",
@@ -46,6 +51,7 @@ fn far_from_its_limit_only_a_bound_in_the_write_keeps_it() {
     let raise = "db: update t set n = n + 1";
     let cases = [
         (raise.to_owned(), Open),
+        (format!("{raise} where n + 1 <= 10"), Kept),
         (format!("x = db: select id from t where n < 10 for update\nif x = 1:\n  {raise}"), Open),
         (format!("{raise} where n <= 10"), Open),
         (format!("{raise} where n < 10"), Kept),

@@ -7,18 +7,19 @@ use crate::flows::program::Condition;
 use crate::flows::sql::{Comparison, Expr, Node, Operator, Owner};
 use crate::flows::value::Type;
 
-/// The text that holds a guard. The condition of a write is none, since no other run can come between it and the write.
+/// The text that holds a guard.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Guarding {
     If,
     PlainRead,
+    Write,
     Invariant,
 }
 
 pub(super) struct Guard {
     pub at: Position,
     pub comparison: Comparison,
-    within: Guarding,
+    pub within: Guarding,
     /// Whether it is the whole condition.
     is_whole: bool,
     sides: [Node; 2],
@@ -30,6 +31,12 @@ impl Scope<'_> {
             (Operator::Compare(comparison), Some(within))
                 if within == Guarding::If || !matches!(comparison, Comparison::Equal | Comparison::NotEqual) =>
             {
+                // Without a column, a write only tests what an earlier step has read.
+                let within = if within == Guarding::Write && sides.iter().all(Expr::is_fixed) {
+                    Guarding::PlainRead
+                } else {
+                    within
+                };
                 self.symbols.guards.push(Guard {
                     at: self.at,
                     comparison,

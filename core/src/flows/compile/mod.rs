@@ -26,7 +26,7 @@ mod with;
 use super::design::{Design, identifier};
 use super::error::{Error, Result, Source, pasted_character};
 use super::machine;
-use super::program::{Condition, Flow, Program};
+use super::program::{Condition, Flow, Guard, Program};
 use super::schema::Schema;
 use super::sql::LockMode;
 use super::syntax::{self, Block};
@@ -116,7 +116,15 @@ fn program(design: &Design) -> Result<Program> {
         condition.guards = symbols.guards_of(condition, written.claim, &sources);
     }
     let step_at = |at| steps.iter().rposition(|step| !step.is_implied && step.at <= at).unwrap_or_default();
-    let guards = symbols.guards.iter().map(|guard| (step_at(guard.at), guard.comparison)).collect();
+    let guards = symbols
+        .guards
+        .iter()
+        .map(|guard| Guard {
+            step: step_at(guard.at),
+            comparison: guard.comparison,
+            is_in_write: guard.within == guards::Guarding::Write,
+        })
+        .collect();
     let mut scans = flows.iter().flat_map(Flow::statements).flat_map(|step| step.statement.scans());
     let shares_keys = !foreign_keys.is_empty() || scans.any(|scan| scan.mode == LockMode::KeyShare);
     drop(scans);

@@ -34,7 +34,9 @@ pub(super) fn restrictions(filter: Option<&Expr>, slot: usize) -> Vec<Restrictio
         _ => None,
     };
     let of_part = |part: &Expr| match part {
-        Expr::Binary(Operator::Compare(comparison), sides) if *comparison != Comparison::NotEqual => {
+        Expr::Binary(Operator::Compare(comparison), sides) | Expr::Guard(_, comparison, sides)
+            if *comparison != Comparison::NotEqual =>
+        {
             restriction(&sides[0], *comparison, &sides[1..])
                 .or_else(|| restriction(&sides[1], comparison.mirrored(), &sides[..1]))
         }

@@ -3,6 +3,7 @@
 use sqlparser::ast::{self, ConflictTarget, OnConflictAction, OnInsert};
 
 use super::dataflow::Atom;
+use super::guards::Guarding;
 use super::query::{Columns, conjuncts};
 use super::scope::{Binding, Frame, Scope, Typed, name};
 use super::with::write_in;
@@ -186,7 +187,9 @@ impl Scope<'_> {
                 .at
                 .error("only MySQL takes `order by` and `limit` in a write", "choose the rows in a subquery"));
         }
+        self.guarding = (!self.is_initial).then_some(Guarding::Write);
         let filter = self.optional_condition(filter)?;
+        self.guarding = None;
         let scan = if from.len() == 1 {
             self.read(table, 0, filter)
         } else {

@@ -2,8 +2,7 @@
 
 use super::{Options, explore};
 use crate::flows::machine::{Coverage, Setup, show};
-use crate::flows::program::{Op, StepId, Trigger};
-use crate::flows::sql::{Action, Comparison};
+use crate::flows::program::{Guard, Op, Program, StepId, Trigger};
 
 /// The search for a fault that reaches a guard ends after this many states.
 const FURTHER_STATES: usize = 20_000;
@@ -96,10 +95,28 @@ pub(super) fn find(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, opt
     gaps
 }
 
+/// Whether its flow changes more behind a write, without a look at whether that has found a row.
+fn goes_on_regardless(program: &Program, write: StepId) -> bool {
+    let code = &program.flows[program.steps[write].flow].code;
+    let Some([own, later @ ..]) = code.iter().position(|own| own.step == Some(write)).map(|pc| &code[pc..]) else {
+        return false;
+    };
+    let is_loop = matches!(&own.op, Op::Sql(step) if step.feeds.is_some());
+    let changes = |op: &Op| match op {
+        Op::Sql(step) => step.statement.writes().next().is_some(),
+        other => matches!(other, Op::Effect { .. } | Op::Publish { .. } | Op::Call { .. }),
+    };
+    !is_loop
+        && own.binds.iter().all(|result| later[0].live >> result & 1 == 0)
+        && later.iter().any(|next| changes(&next.op))
+}
+
 fn one_way_guards(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, options: &Options) -> Vec<OneWay> {
     let program = setup.program;
     let mut guards = program.invariants[invariant].guards.clone();
     guards.retain(|&guard| coverage.guards[guard].is_one_way());
+    guards
+        .retain(|&guard| !program.guards[guard].is_in_write || goes_on_regardless(program, program.guards[guard].step));
     if !guards.is_empty() {
         // A guard can be there for a second fault, or for a kind that the invariant leaves out.
         let further = Setup { except: &[], ..Setup::new(program, &[invariant], setup.reductions) };
@@ -110,7 +127,7 @@ fn one_way_guards(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, opti
     }
     let described = guards.into_iter().filter_map(|guard| {
         let (range, limit) = coverage.guards[guard].range_and_limit()?;
-        let (step, comparison) = program.guards[guard];
+        let Guard { step, comparison, .. } = program.guards[guard];
         let passes_at_limit = comparison.accepts(std::cmp::Ordering::Equal) == coverage.guards[guard].results[1];
         let last_before_limit = limit
             .number()
@@ -129,15 +146,7 @@ fn is_bounded_in_writes(setup: &Setup<'_>, invariant: usize) -> bool {
     let has_check = program
         .tables_in(condition.reads)
         .any(|(id, table)| table.checks.iter().flat_map(|check| &check.tested).any(|&column| is_named(id, column)));
-    let steps = setup.flows.iter().flat_map(|&flow| program.flows[flow].statements());
-    let mut scans =
-        steps.filter(|step| matches!(step.statement.action, Action::Write(_))).flat_map(|step| step.statement.scans());
-    has_check
-        || scans.any(|scan| {
-            scan.restrictions
-                .iter()
-                .any(|part| part.comparison != Comparison::Equal && is_named(scan.table, part.column))
-        })
+    has_check || condition.guards.iter().any(|&guard| program.guards[guard].is_in_write)
 }
 
 fn far_from_limit(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, options: &Options) -> Option<Gap> {
