@@ -57,9 +57,9 @@ pub fn run() -> Result<()> {
     for (name, text) in cases {
         let baseline = std::env::var("BASELINE").ok().map(|program| median(&program, &text)).transpose()?;
         println!(
-            "{name:<20} {:>8.0?}{}",
+            "{name:<20} {:>8.2?}{}",
             median(PROGRAM, &text)?,
-            baseline.map(|time| format!("  baseline {time:.0?}")).unwrap_or_default()
+            baseline.map(|time| format!("  baseline {time:.2?}")).unwrap_or_default()
         );
     }
     Ok(())
