@@ -245,6 +245,8 @@ pub(crate) struct SqlStep {
     /// That of the transaction around it.
     pub level: Option<Level>,
     pub commit: LoneCommit,
+    /// Whether its result after a wait for a lock is that of a later start.
+    pub can_start_later: bool,
     /// Whether a later commit could see its test of the clock fail.
     pub depends_on_moment: bool,
     pub text: super::syntax::Piece,

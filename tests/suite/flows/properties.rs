@@ -147,6 +147,48 @@ fn every_reduction_and_any_number_of_threads_gives_the_verdict_of_the_plain_sear
 }
 
 #[test]
+fn statements_by_key_have_the_same_results_without_the_order_of_their_waits() {
+    let statements = [
+        "select n from t where id = 1 for update",
+        "select n from t where id = 2 for share",
+        "update t set n = 1 - n where id = 1 returning n",
+        "update t set n = 1 where id = 2 and n = 0",
+        "insert into t values (2, 0) on conflict do nothing",
+        "insert into t values (2, 0) on conflict (id) do update set n = 1 returning n",
+        "delete from t where id = 1\n  db: insert into t values (1, 0)",
+    ];
+    let results = ["is null", "= 0", "= 1"];
+    let never =
+        |a, b| format!("not exists (select 1 from a.replies x, b.replies y where x.result {a} and y.result {b})");
+    let conditions = results.iter().flat_map(|a| results.map(|b| never(a, b)));
+    let invariants: Vec<_> = conditions.map(|condition| Invariant { condition, ..Invariant::default() }).collect();
+    let tables = Some("create table t (id int primary key, n int); insert into t values (1, 0)".to_owned());
+    let stores = vec![Store { name: "db".into(), tables, ..Store::default() }];
+    let mut saved = 0;
+    for seed in seeds(20) {
+        let random = &mut Random::seed_from_u64(seed);
+        let flows = [("a", 2), ("b", 1)].map(|(name, runs)| {
+            let [first, second] = [(); 2].map(|()| statements.choose(random).unwrap());
+            let steps = format!("transaction db:\n  x = db: {first}\n  db: {second}\nreturn x");
+            Flow { name: name.into(), runs, steps, ..Flow::default() }
+        });
+        let design =
+            Design { stores: stores.clone(), flows: flows.into(), invariants: invariants.clone(), ..Design::default() };
+        let program = compile(&design).unwrap();
+        for invariant in 0..invariants.len() {
+            let [plain, reduced] = [false, true].map(|merge_private_steps| {
+                let reductions = Reductions { merge_private_steps, ..Reductions::ALL };
+                search(&program, invariant, &Options { faults: 0, reductions, ..OPTIONS }, &mut |_| true)
+            });
+            let found = |own: &Outcome| (fewest_faults(own), own.deadlocks.len());
+            assert_eq!(found(&reduced), found(&plain), "seed {seed}: {:?}", design.flows);
+            saved += usize::from(reduced.states < plain.states);
+        }
+    }
+    assert!(saved > 0);
+}
+
+#[test]
 fn a_lone_write_gives_the_verdict_of_the_same_write_in_a_transaction() {
     let mut compared = 0;
     for seed in seeds(if is_exhaustive() { 60 } else { 12 }) {

@@ -1,5 +1,6 @@
 //! Finds where other runs can notice the start of a transaction, its locks, or a write that is not yet committed.
 
+use super::query::conjuncts;
 use crate::flows::design::{Engine, Feature, Level};
 use crate::flows::machine::State;
 use crate::flows::program::{Flow, LoneCommit, Op, Program, SqlStep, Times};
@@ -33,12 +34,16 @@ fn is_by_key(step: &SqlStep, program: &Program, single_rows: TableSet) -> bool {
         })
 }
 
+fn tables_with(program: &Program, is_wanted: fn(&WriteKind) -> bool) -> TableSet {
+    let writes = program.flows.iter().flat_map(Flow::statements).flat_map(|step| step.statement.writes());
+    writes.filter(|write| is_wanted(&write.kind)).fold(0, |all, write| all | 1 << write.table)
+}
+
 /// The tables that never have a second row.
 fn single_rows(program: &Program) -> TableSet {
-    let writes = || program.flows.iter().flat_map(Flow::statements).flat_map(|step| step.statement.writes());
-    let grows = |table| writes().any(|write| write.table == table && matches!(write.kind, WriteKind::Insert { .. }));
+    let growing = tables_with(program, |kind| matches!(kind, WriteKind::Insert { .. }));
     let tables = State::from_bytes(&program.initial, program).tables;
-    (0..tables.len()).filter(|&table| tables[table].len() <= 1 && !grows(table)).fold(0, |all, table| all | 1 << table)
+    (0..tables.len()).filter(|&table| tables[table].len() <= 1).fold(0, |all, table| all | 1 << table) & !growing
 }
 
 fn locked_by_key(program: &Program) -> TableSet {
@@ -77,7 +82,22 @@ fn lone_commit(step: &SqlStep, has_own_start: bool, program: &Program) -> LoneCo
     }
 }
 
+/// A snapshot decides nothing if only the key selects the row, and no other row can take its place.
+fn can_start_later(step: &SqlStep, program: &Program, shrinking: TableSet) -> bool {
+    let statement = &step.statement;
+    let table = statement.scans().map(|scan| scan.table).chain(statement.writes().map(|write| write.table)).next();
+    let (Some(store), Some(id)) = (step.store, table) else { return false };
+    let table = &program.tables[id];
+    program.design.stores[store].engine == Engine::PostgreSql
+        && !program.times.are_used
+        && (program.locked_by_key & !shrinking) >> id & 1 == 1
+        && statement.scans().all(|scan| {
+            table.is_one_row(&scan.restrictions) && conjuncts(scan.filter.as_ref()).len() == table.key().columns.len()
+        })
+}
+
 pub(super) fn mark(program: &mut Program) {
+    let shrinking = tables_with(program, |kind| matches!(kind, WriteKind::Delete));
     program.locked_by_key = locked_by_key(program);
     let mut flows = std::mem::take(&mut program.flows);
     let mut has_own_start = false;
@@ -90,7 +110,10 @@ pub(super) fn mark(program: &mut Program) {
                 *is_with_statement &= program.times.classes[usize::from(class)].reach != (0, 0)
                     || program.times.classes[usize::from(class)].ages != [0];
             }
-            Op::Sql(step) => step.commit = lone_commit(step, has_own_start, program),
+            Op::Sql(step) => {
+                step.commit = lone_commit(step, has_own_start, program);
+                step.can_start_later = can_start_later(step, program, shrinking);
+            }
             _ => {}
         }
         has_own_start =

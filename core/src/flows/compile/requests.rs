@@ -104,6 +104,7 @@ impl Builder<'_> {
                 statement,
                 level,
                 commit: LoneCommit::Atomic,
+                can_start_later: false,
                 depends_on_moment: self.uses.clock
                     || self.uses.tests_deadline && started.is_some_and(|time| self.uses.variables >> time & 1 == 1),
                 text: request.text.clone(),

@@ -215,10 +215,14 @@ impl Transition<'_> {
         Ok(())
     }
 
+    pub fn holds_only_transactions(&self) -> bool {
+        self.run.callers.is_empty() && self.run.frame.leases.is_empty() && self.run.frame.sessions.is_empty()
+    }
+
     /// Whether its next step commutes with all steps of other runs, so that taking it at once loses no outcome.
     pub fn is_at_private_step(&self) -> bool {
         let (frame, program) = (&self.run.frame, self.program);
-        if !(self.is_running && self.run.callers.is_empty() && frame.leases.is_empty() && frame.sessions.is_empty()) {
+        if !(self.is_running && self.holds_only_transactions()) {
             return false;
         }
         match (&self.instruction().op, &frame.transactions[..]) {

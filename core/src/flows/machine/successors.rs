@@ -6,7 +6,7 @@ use super::coverage::Coverage;
 use super::eval::{Context, Counters};
 use super::runs::Start;
 use super::setup::Setup;
-use super::state::{Change, Run, State};
+use super::state::{Change, Run, State, Transaction};
 use super::story::describe_fields;
 use super::transition::{Choices, Control, Failure, Halt, Label, Origin, Outcome, Place, Transition};
 use super::{Event, Fault};
@@ -146,11 +146,23 @@ impl Transition<'_> {
         }
     }
 
+    /// Whether no run can tell its wait from a later start. One that holds a lock can be part of a deadlock.
+    fn waits_unnoticed(&self) -> bool {
+        let is_bare = |open: &Transaction| {
+            open.locks.is_empty() && open.changes.is_empty() && !self.setup.can_fail_over(open.store)
+        };
+        self.setup.reductions.merge_private_steps
+            && self.holds_only_transactions()
+            && self.run.frame.transactions.iter().all(is_bare)
+            && matches!(&self.instruction().op, Op::Sql(step) if step.can_start_later)
+    }
+
     /// Starting to wait is a step if the statement has taken a snapshot or locks on its way.
     fn act_or_wait(&mut self, before: Option<&Run>) -> Outcome<()> {
         match self.act() {
             Err(Halt::Waits)
                 if self.run.frame.progress().is_some()
+                    && !self.waits_unnoticed()
                     && before.is_none_or(|before| before.frame.transactions != self.run.frame.transactions) =>
             {
                 self.tell(|own| format!("{} waits for a lock", own.summary()));

@@ -84,7 +84,10 @@ pub(super) fn find(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, opt
             }
         }
         for (place, &(variable, _)) in flow.with.iter().enumerate() {
-            let labels_replies = matches!(flow.trigger, Trigger::Request { replies } if program.tables[replies].columns[place].is_tested);
+            let labels_replies = match flow.trigger {
+                Trigger::Request { replies } => program.tables[replies].columns[place].is_tested,
+                _ => false,
+            };
             if flow.code[0].live >> variable & 1 == 0 && !labels_replies {
                 gaps.push(Gap::UnreadValue(number, flow.variables[variable].clone()));
             }
