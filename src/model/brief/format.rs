@@ -1,12 +1,10 @@
 //! The file format version that an edit needs. A brief uses the oldest version that fits its values, so that older
 //! programs can read as many briefs as possible and reject the others by version.
 
-use dsbench_core::flows::syntax;
-
 use super::edit::{Edit, holder, put};
 use super::path::{Named, Path, Step, named};
 use super::reader::Reader;
-use super::{Brief, Field, Value};
+use super::{Brief, Value};
 
 /// Reads the value of an edit in isolation, to learn the format version and the references that it needs.
 pub(super) fn reread(path: &str, value: Value) -> Option<Reader> {
@@ -34,38 +32,6 @@ pub fn needed(edit: &Edit) -> u64 {
     let named = rows.filter_map(|row| row.get("path")?.as_str()).map(on_the_way).max().unwrap_or(1);
     let inside = reread(path, value).map_or(1, |reader| reader.format);
     inside.max(named).max(on_the_way(path))
-}
-
-/// The oldest version whose programs understand the text of a field. It goes by the words that only newer ones take.
-pub(super) fn of_text(field: &Field, text: &str) -> u64 {
-    const LONGEST_TABLES_OF_5: usize = 100_000;
-    const COMMANDS_OF_6: [&str; 6] = ["delex", "delifeq", "with", "savepoint", "release", "rollback"];
-    const CLAUSES_OF_6: [&str; 6] = ["any", "array", "offset", "union", "unnest", "using"];
-    const DEFINITIONS_OF_6: [&str; 6] = ["references", "trigger", "function", "restrict", "drop", "rename"];
-    let has = |sql: &str, wanted: &[&str]| {
-        let mut words = sql
-            .split('\'')
-            .step_by(2)
-            .flat_map(|code| code.split(|letter: char| !letter.is_alphanumeric() && letter != '_'));
-        words.any(|word| {
-            word.starts_with("pg_") && word.contains("advisory")
-                || wanted.iter().any(|own| own.eq_ignore_ascii_case(word))
-        })
-    };
-    let is_newer = match field.name {
-        "tables" => text.chars().count() > LONGEST_TABLES_OF_5 || has(text, &DEFINITIONS_OF_6),
-        "steps" => {
-            let body = syntax::parse(text, 0).unwrap_or_default();
-            let mut requests = syntax::flatten(&body).into_iter().filter_map(syntax::Item::request);
-            requests.any(|own| {
-                matches!(own.form, syntax::Form::Command)
-                    && (COMMANDS_OF_6.contains(&own.verb().as_str())
-                        || own.is_sql() && has(&own.text.text, &CLAUSES_OF_6))
-            })
-        }
-        _ => false,
-    };
-    if is_newer { 6 } else { 1 }
 }
 
 /// The oldest version that has the fields that a path goes through.

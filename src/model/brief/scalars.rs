@@ -66,7 +66,7 @@ impl FieldValue for String {
     }
     fn read(node: &Node<'_>, field: &Field, reader: &mut Reader) -> Option<Self> {
         let Some(text) = node.get_ref().as_str() else { return wrong::<Self>(node, reader) };
-        reader.needs(super::format::of_text(field, text));
+        reader.needs(super::flows::format_of_text(field.name, text));
         let length = text.chars().count() as f64;
         if !reader.fits(field, length) {
             let expected = match (field.lo.max(0.0), field.hi) {

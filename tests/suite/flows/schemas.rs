@@ -175,3 +175,28 @@ fn a_damaged_schema_gives_a_program_or_an_error_within_its_text() {
     }
     assert!(compiled > 100, "{compiled}");
 }
+
+#[test]
+fn only_sql_that_format_5_lacks_is_saved_as_format_6() {
+    use dsbench::brief::{Edit, read, rewrite};
+    let (steps, tables, always) = ("flow.f.steps", "dataset.db.tables", "invariant.i.always");
+    let cases = [
+        (steps, "db: insert into t (id, s) values (2, 'a/b lower(1.5)') on conflict (id) do nothing", 5),
+        (steps, "db: update t set n = (select count(*) from t) where n is distinct from 1", 5),
+        (steps, "db: update t set n = u.n from t u", 6),
+        (steps, "db: SELECT n FROM t FOR NO KEY UPDATE", 6),
+        (steps, "db: select t.* from t", 6),
+        (steps, "db: update t set s = md5(s)", 6),
+        (steps, "db: update t set n = 1.5", 6),
+        (steps, "db: delete from t where id = any('{1}')", 6),
+        (tables, "create table t (id int); alter table t add primary key (id)", 5),
+        (tables, "create table t (id int)", 6),
+        (tables, "create table t (id int primary key references t)", 6),
+        (always, "not exists (select 1 from db.t where n in (1, 2))", 5),
+        (always, "abs((select n from db.t)) < 2", 6),
+    ];
+    for (path, text, format) in cases {
+        let saved = rewrite(&super::brief("", "pass", BOUNDED), &[Edit::set(path, text)]).unwrap();
+        assert_eq!(read(&saved).unwrap().schema, Some(format), "{text}");
+    }
+}

@@ -1,9 +1,11 @@
 //! The parts of a brief that its flows name.
 
+mod format;
 mod implied;
 pub(crate) mod patterns;
 mod renaming;
 
+pub(super) use format::format_of_text;
 pub(crate) use implied::implied_parts;
 pub use implied::with_implied_parts;
 pub(super) use renaming::renamed_in_steps;
