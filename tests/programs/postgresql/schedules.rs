@@ -36,6 +36,7 @@ const GROUPS: [&[&str]; 5] = [
         "select code, n from p where id = 1 for MODE",
         "select id from p where id = 1 for no key update nowait",
         "select id from p order by id limit 1 for share skip locked",
+        "insert into p (id) select ID + 1 on conflict do nothing",
         "update p set code = ID * 5 where id = 1",
         "update p set n = n + 1 where id = 1",
         "insert into p (id) values (1) on conflict on constraint p_pkey do update set n = p.n + 1",

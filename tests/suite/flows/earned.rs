@@ -202,3 +202,71 @@ fn a_search_that_is_cut_off_names_the_bounds_that_it_has_finished() {
     let printed = Sandbox::new().write("a.toml", text).run(&["verify", "a.toml", "--json", "--max-states", "3000"]).out;
     assert!(printed.contains("no violation with") && printed.contains("1 run of each flow and 1 fault"), "{printed}");
 }
+
+#[test]
+fn innodb_locks_the_parent_again_for_a_new_entry_in_the_index_of_the_key() {
+    for (product, index, deadlocks) in
+        [("mysql", "p, n", true), ("mysql", "n, p", false), ("postgresql", "p, n", false)]
+    {
+        let tables = format!(
+            "create table p (id int primary key, n int); create table c (id int primary key, p int, n int);
+            create index i on c ({index}); alter table c add foreign key (p) references p (id);
+            insert into p values (1, 0); insert into c values (1, 1, 0), (2, 1, 0)"
+        );
+        let steps =
+            "transaction db:\n  db: update c set n = n + 1 where id = :id\n  db: update p set n = n + 1 where id = 1";
+        let text = on_tables(product, &tables, steps, "always = '(select n from db.p) = (select sum(n) from db.c)'");
+        let text = text.replace("service =", "with.id = [1, 2]\nservice =");
+        expect(&text, Kept, "");
+        let printed = Sandbox::new().run_with(&["check", "--all", "-"], &text).out;
+        assert_eq!(printed.contains("FLW-05"), deadlocks, "{product} with ({index}): {printed}");
+    }
+}
+
+#[test]
+fn a_cursor_can_pass_a_lone_insert_that_has_not_committed() {
+    let cases = [
+        ("postgresql", "bigint generated always as identity", "insert into e (n) values (1)"),
+        ("postgresql", "serial", "insert into e (n) select (1) on conflict do nothing"),
+        ("mysql", "int auto_increment", "insert into e (n) select 1 on duplicate key update n = 2"),
+    ];
+    let reader = "copy = 'db.seen(id) of db.e'\n[flow.g]\non = 'timer'\nruns = 1\nsteps = '''
+last = db: select coalesce(max(id), 0) from seen
+for id in db: select id from e where id > :last order by id:
+  db: insert into seen values (:id)'''";
+    for (product, kind, insert) in cases {
+        let tables = format!("create table e (id {kind} primary key, n int); create table seen (id int primary key)");
+        let text = on_tables(product, &tables, &format!("db: {insert}"), reader);
+        expect(&text, Broken, "without any fault");
+        expect(&text.replace("id > :last", "id not in (select id from seen)"), Kept, "");
+    }
+}
+
+#[test]
+fn an_enum_has_its_declared_order() {
+    let named = "create type k as enum ('low', 'high');";
+    let added = "create type k as enum ('high'); alter type k add value 'low' before 'high';";
+    let cases = [
+        ("postgresql", named, "k", "order by k limit 1", 1),
+        ("postgresql", added, "k", "where k < 'high'", 1),
+        ("postgresql", named, "k", "where k = (select min(k) from t)", 1),
+        ("mysql", "", "enum('low', 'high')", "order by k limit 1", 1),
+        // MySQL compares an enum with a text as two texts.
+        ("mysql", "", "enum('low', 'high')", "where k < 'low'", 2),
+    ];
+    for (product, types, kind, clause, id) in cases {
+        let tables = format!(
+            "{types} create table t (id int primary key, k {kind}); insert into t values (1, 'low'), (2, 'high')"
+        );
+        let steps = format!("id = db: select id from t {clause}\nreturn id");
+        let never = format!("always = 'not exists (select 1 from f.replies where result = {id})'");
+        expect(&on_tables(product, &tables, &steps, &never), Broken, "without any fault");
+    }
+}
+
+#[test]
+fn a_fix_names_the_field_for_a_key_rather_than_its_example() {
+    let text = brief("", "bank: pay(order_id = 7)", "once = 'bank.pay(order_id)'");
+    let printed = Sandbox::new().run_with(&["check", "-"], &text).out;
+    assert!(printed.contains("send order_id as the idempotency key"), "{printed}");
+}

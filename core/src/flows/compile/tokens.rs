@@ -24,6 +24,18 @@ pub(super) fn marks_weaker_lock(lock: &ast::LockClause) -> bool {
     lock.of.as_ref().is_some_and(|name| name.to_string() == WEAKER)
 }
 
+/// Whether the tokens end in the columns of a `select`, where the parser takes a following `on` for an alias.
+fn ends_in_columns(tokens: &[TokenWithSpan]) -> bool {
+    let mut depth = 0;
+    let with_depths = tokens.iter().rev().map_while(|own| {
+        depth += i32::from(own.token == Token::RParen) - i32::from(own.token == Token::LParen);
+        (depth >= 0).then_some((own, depth))
+    });
+    let mut outer = with_depths.filter_map(|(own, depth)| (depth == 0).then_some(own));
+    let clause = outer.find(|own| ["select", "from", "where", "by", "limit"].iter().any(|word| is_word(own, word)));
+    clause.is_some_and(|own| is_word(own, "select"))
+}
+
 /// In the spellings that the parser has. The tables behind `for update of` become the parts of one name.
 fn respelled(mut rest: &[TokenWithSpan]) -> Vec<TokenWithSpan> {
     let (mut all, mut lists_locked) = (Vec::with_capacity(rest.len()), false);
@@ -37,6 +49,9 @@ fn respelled(mut rest: &[TokenWithSpan]) -> Vec<TokenWithSpan> {
         let (taken, new) = match SYNONYMS.iter().find(|(from, _)| starts(from)) {
             Some((from, to)) => (from.len(), to.iter().map(|word| Token::make_keyword(word)).collect()),
             None if lists_locked && first.token == Token::Comma => (1, vec![Token::Period]),
+            None if (starts(&["on", "conflict"]) || starts(&["on", "duplicate"])) && ends_in_columns(&all) => {
+                (1, ["where", "true", "on"].map(|word| Token::make_word(word, None)).into())
+            }
             None => (1, vec![first.token.clone()]),
         };
         all.extend(new.into_iter().map(|token| TokenWithSpan::new(token, first.span)));

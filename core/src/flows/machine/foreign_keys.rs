@@ -54,17 +54,10 @@ impl Executor<'_> {
                 continue;
             }
             let [old, Some(new)] = sides(&key.columns) else { continue };
-            // PostgreSQL checks an unchanged key again if the transaction has written the row before.
-            let is_own = || {
-                self.engine == Engine::PostgreSql
-                    && change
-                        .old
-                        .iter()
-                        .any(|old| changes::producing(&draft.changes, key.child, old, program).is_some())
-            };
-            if !is_complete(&new)
-                || (old.as_ref() == Some(&new) && (new.iter().any(|own| own.is_opaque()) || !is_own()))
-            {
+            let is_unchanged = old.as_ref() == Some(&new);
+            let is_checked_again =
+                || !new.iter().any(|own| own.is_opaque()) && self.checks_unchanged(draft, change, key);
+            if !is_complete(&new) || (is_unchanged && !is_checked_again()) {
                 continue;
             }
             match self.engine {
@@ -75,6 +68,20 @@ impl Executor<'_> {
             }
         }
         Ok(())
+    }
+
+    /// PostgreSQL checks an unchanged key if the transaction has written the row before, and InnoDB if the row gets a new
+    /// entry in the index of the key. That entry includes the primary key.
+    fn checks_unchanged(&self, draft: &Draft<'_>, change: &Change, key: &ForeignKey) -> bool {
+        let (program, Some(old), Some(new)) = (self.context.program, &change.old, &change.new) else { return false };
+        match self.engine {
+            Engine::PostgreSql => changes::producing(&draft.changes, key.child, old, program).is_some(),
+            Engine::MySql => {
+                let table = &program.tables[key.child];
+                let own = table.indexes.iter().find(|index| index.columns.starts_with(&key.columns));
+                own.into_iter().chain([table.key()]).any(|index| index.of(old) != index.of(new))
+            }
+        }
     }
 
     /// InnoDB takes a shared lock on the entry of the parent, and so waits for one that is not committed.

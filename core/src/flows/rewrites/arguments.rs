@@ -23,14 +23,17 @@ pub(super) fn idempotency_key(site: &Site<'_>) -> Option<Rewrite> {
         .services
         .iter()
         .find(|service| service.is_external && identifier(&service.name) == request.part.name())?;
-    let ids: Vec<String> =
-        arguments.iter().filter(|one| site.identifies(one)).map(|(_, value)| value.on_one_line()).collect();
+    let identifying = arguments.iter().filter(|one| site.identifies(one));
+    let (names, ids): (Vec<String>, Vec<String>) =
+        identifying.map(|(name, value)| (name.name(), value.on_one_line())).unzip();
     let key = Some(ids.join(" || ':' || ")).filter(|key| !key.is_empty())?;
     let splice = match arguments.iter().find(|(name, _)| name.name() == "key") {
         Some((name, value)) => (name.at.offset..value.end(), format!("key = {key}")),
         None => insertion(arguments.last()?.1.end(), format!(", key = {key}")),
     };
-    let words = format!("in {}, send {key} as the idempotency key, if {} takes one", site.name(), request.part.text);
+    // A value can be an example, such as 7, which would give all real requests one key.
+    let names = names.join(" and ");
+    let words = format!("in {}, send {names} as the idempotency key, if {} takes one", site.name(), request.part.text);
     Some(site.rewrite(Cost::Key, words, vec![splice]))
 }
 
