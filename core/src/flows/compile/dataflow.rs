@@ -267,14 +267,14 @@ impl Dataflow {
                 Atom::Text(text) => Some(text.as_str()),
                 _ => None,
             });
-            let can_occur = self.ends(other, text, &BTreeSet::from([0]), 0).contains(&text.len());
+            let can_occur = self.ends(other, text, &BTreeSet::from([0]), &[]).contains(&text.len());
             (!can_occur).then(|| (text.clone(), nearest(text, possible).map(str::to_owned)))
         };
         own.flat_map(|&(a, b, ..)| [(a, b), (b, a)]).filter_map(impossible).collect()
     }
 
     /// The offsets in `text` at which a value of `node` can end, if it begins at one of `starts`.
-    fn ends(&self, node: Node, text: &str, starts: &BTreeSet<usize>, depth: usize) -> BTreeSet<usize> {
+    fn ends(&self, node: Node, text: &str, starts: &BTreeSet<usize>, within: &[Node]) -> BTreeSet<usize> {
         let mut ends = BTreeSet::new();
         let Some(&first) = starts.first() else { return ends };
         let bytes = text.as_bytes();
@@ -293,10 +293,14 @@ impl Dataflow {
                     (start + 1..=bytes.len()).take_while(|end| matches!(bytes[end - 1], b'0'..=b'9' | b'-'))
                 })),
                 Atom::AnyText => ends.extend(first..=bytes.len()),
-                Atom::Joined(_) if depth == DEPTH_OF_JOINS => return (first..=bytes.len()).collect(),
+                // A text that is joined with itself can have any length.
+                Atom::Joined(_) if within.len() == DEPTH_OF_JOINS || within.contains(&node) => {
+                    return (first..=bytes.len()).collect();
+                }
                 Atom::Joined(parts) => {
+                    let within = [within, &[node]].concat();
                     ends.extend(
-                        parts.iter().fold(starts.clone(), |starts, &part| self.ends(part, text, &starts, depth + 1)),
+                        parts.iter().fold(starts.clone(), |starts, &part| self.ends(part, text, &starts, &within)),
                     );
                 }
                 Atom::Token | Atom::Uuid | Atom::Time(_) => {}
