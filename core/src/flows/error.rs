@@ -42,7 +42,7 @@ impl Position {
     }
 
     pub(crate) fn not_modelled(self, construct: &str) -> Error {
-        let repair = "`dsbench reference flows` lists the SQL that is";
+        let repair = "`dsbench reference flows` lists the supported SQL";
         self.error(format!("{construct} is not modelled"), repair)
     }
 

@@ -10,7 +10,10 @@ use indexmap::IndexSet;
 use super::Spot;
 use crate::model::brief::{Id, Span, to_id};
 use crate::model::system::FieldRef;
+use crate::order::Order;
 use crate::text::{join, some_of};
+
+const SHOWN_ROWS: usize = 4;
 
 /// One distinct way to violate an invariant.
 #[derive(Debug, Clone, PartialEq)]
@@ -221,7 +224,7 @@ fn end(design: &Design, invariant: usize, found: &Counterexample) -> String {
         .tables
         .iter()
         .filter(|table| !is_comparison || was_filled(table))
-        .map(|table| rows_in_words(table, invariant.claim != Claim::Once))
+        .map(|table| rows_in_words(&changed_rows_first(table, found), invariant.claim != Claim::Once))
         .chain(null)
         .collect();
     if facts.is_empty() {
@@ -234,6 +237,16 @@ fn end(design: &Design, invariant: usize, found: &Counterexample) -> String {
         facts.push(format!("nothing settles that{}", within.unwrap_or_default()));
     }
     format!("then {}", facts.join("; "))
+}
+
+/// Where not all rows are shown, those of the start say the least.
+fn changed_rows_first(table: &TableRows, found: &Counterexample) -> TableRows {
+    let mut sorted = table.clone();
+    let start = found.events.first().and_then(|event| event.tables.iter().find(|own| own.name == table.name));
+    if let Some(start) = start.filter(|_| table.rows.len() > SHOWN_ROWS) {
+        sorted.rows.order_by_key(|row| start.rows.contains(row));
+    }
+    sorted
 }
 
 fn rows_in_words(table: &TableRows, with_numbers: bool) -> String {
@@ -255,7 +268,10 @@ fn rows_in_words(table: &TableRows, with_numbers: bool) -> String {
         }
         rows => format!(
             "{name} has {}",
-            some_of(rows.iter().map(|row| format!("({})", values(row, if with_numbers { 0 } else { from }))), 4)
+            some_of(
+                rows.iter().map(|row| format!("({})", values(row, if with_numbers { 0 } else { from }))),
+                SHOWN_ROWS
+            )
         ),
     }
 }

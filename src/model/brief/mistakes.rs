@@ -167,6 +167,24 @@ impl Page<'_> {
         let long: String = [quote; 3].iter().collect();
         if let Some(inner) = rest.strip_prefix(&long) {
             if let Some(end) = inner.find(&long) {
+                let behind = inner[end..].trim_start_matches(quote).lines().next().unwrap_or_default().trim();
+                // SQL writes a quote within a text as two, which can end the string around a pasted schema.
+                if quote == '\''
+                    && inner[..end].contains('\n')
+                    && !behind.is_empty()
+                    && !behind.starts_with(['#', '}', ']'])
+                    && !behind.ends_with('}')
+                {
+                    let help = "put the string in `\"\"\"` instead, and double each backslash in it".to_owned();
+                    self.found.push(problem(
+                        start + 3 + end,
+                        "`'''` within a string",
+                        "it only at the end",
+                        Some(help),
+                    ));
+                    self.blank(start + 2..self.text.len());
+                    return self.text.len();
+                }
                 return start + end + 6;
             }
             // The parser would name the end of the file.

@@ -72,3 +72,31 @@ fn a_dump_gives_the_verdict_of_its_sample() {
         assert_eq!(verdicts(&brief), before, "{brief}");
     }
 }
+
+#[test]
+fn a_migration_can_drop_a_key_by_the_name_that_the_server_gave_it() {
+    let long = "a_column_with_a_name_that_is_longer_than_most_of_them_ever_are";
+    let tables = format!(
+        "create table t (a text unique, b int check (b > 1), c int check (c > b), {long} int unique, check (b > 2), unique (b) include (c));
+        create unique index on t (a); create unique index on t (a desc); create unique index on t using btree (lower(a), lower(a || 'x'));
+        create unique index on t ((b + 1), (c::text)); create unique index on t (b, {long}) where b > 0;"
+    );
+    let folder = tempfile::tempdir_in("/tmp").unwrap();
+    std::fs::write(folder.path().join("a.sql"), &tables).unwrap();
+    dump_all(folder.path());
+    let dump = std::fs::read_to_string(folder.path().join("a.sql.dump")).unwrap();
+    let words: Vec<&str> = dump.split_whitespace().collect();
+    let drops = words.windows(2).filter_map(|pair| match pair[0] {
+        "CONSTRAINT" => Some(format!("alter table t drop constraint {};", pair[1])),
+        "INDEX" => Some(format!("drop index {};", pair[1])),
+        _ => None,
+    });
+    let drops: Vec<String> = drops.collect();
+    assert_eq!(drops.len(), 11);
+    let brief = format!(
+        "schema = 6\ndataset.db = {{ product = 'postgresql', tables = {:?} }}\n\
+         flow.f.steps = \"db: insert into t values ('a', 1, 1, 1)\"\ninvariant.i.once = 'db.t'",
+        tables + &drops.concat()
+    );
+    assert_eq!(verdicts(&brief.parse().unwrap()), [api::PromiseState::Broken], "{drops:#?}");
+}

@@ -69,6 +69,58 @@ fn a_dump_or_history_gives_the_tables_that_it_leaves() {
 }
 
 #[test]
+fn a_key_lasts_until_a_migration_drops_it() {
+    let twice = "DO $$ BEGIN ALTER TABLE users ADD CONSTRAINT k UNIQUE (email); EXCEPTION WHEN duplicate_object THEN null; END $$;".repeat(2);
+    let cases = [
+        ("postgresql", "create unique index on users (email);", "drop index users_email_idx"),
+        ("postgresql", "create unique index i on users (email);", "do $a$ begin drop index if exists i; end; $a$"),
+        ("postgresql", &twice, "alter table users drop constraint k"),
+        ("mysql", "alter table users add key (email), add unique (email(9));", "alter table users drop index email_2"),
+        ("mysql", "alter table users add primary key (email);", "drop index `PRIMARY` on users"),
+        (
+            "postgresql",
+            "create unique index i on users (email);\n-- +goose down\ndrop table users;\n-- +goose Up",
+            "drop index i",
+        ),
+        (
+            "mysql",
+            "create unique index i on users (email);",
+            "drop index i on users;\r\n-- migrate:down\r\ncreate unique index i on users (email);\r\n-- migrate:up",
+        ),
+    ];
+    for (product, add, drop) in cases {
+        for (drop, state) in [("", Kept), (drop, Broken)] {
+            let tables = format!("create table users (email varchar(9)); {add}\n{drop}");
+            assert_eq!(promise(&on_tables(product, &tables, SIGN_UP, ONCE)).0, state, "{tables}");
+        }
+    }
+}
+
+#[test]
+fn quotes_of_sql_that_end_the_string_are_one_error() {
+    for default in ["''''", "'''0'''", "'users'''"] {
+        let text = format!(
+            "schema = 6\n[dataset.db]\ntables = '''\ncreate table t (s text default {default},\nn int);\n'''\n"
+        );
+        let error = Sandbox::new().write("a.toml", &text).run(&["check", "a.toml"]).wrong();
+        assert!(
+            error.contains("a.toml:4:") && error.contains("within a string") && error.lines().count() == 2,
+            "{error}"
+        );
+    }
+}
+
+#[test]
+fn a_race_in_the_statements_of_a_mapper_shows_its_rows_and_gets_a_fix() {
+    let tables = "create table t (id int primary key, sent bit(1) default b'0'); insert into t (id) values (9);
+        create table u (id serial primary key, t int); insert into u (t) values (1), (2), (3), (4), (5)";
+    let steps = "id = db: select t.id from t where (t.sent = 0 and t.id = 9) limit 1 offset 0\nif id is not null:\n  \
+        db: update t set sent = true where (t.id = :id and 1=1)\n  db: insert into u (t) values (:id)";
+    let printed = Sandbox::new().run_with(&["check", "-"], &on_tables("mysql", tables, steps, "once = 'db.u(t)'")).out;
+    assert!(printed.contains("db.u has (t = 9), (t = 9),") && printed.contains("only if t.sent = 0"), "{printed}");
+}
+
+#[test]
 fn code_on_the_server_leaves_the_promise_not_checked() {
     let cases = [
         (
@@ -77,7 +129,12 @@ fn code_on_the_server_leaves_the_promise_not_checked() {
         ),
         ("create rule r as on insert to users do also (notify a; notify b)", "the rule r"),
         ("create policy own on users using (false)", "the policy own"),
-        ("do $$ begin alter table users add unique (email); end $$", "a `do` block"),
+        ("do $$ begin if f() then alter table users add unique (email); end if; end $$", "a `do` block"),
+        (
+            "create unique index i on users (email); do $$ begin if f() then drop index i; end if; end $$",
+            "a `do` block",
+        ),
+        ("do $$ begin execute 'drop index ' || f(); end $$", "a `do` block"),
     ];
     for (code, words) in cases {
         let found =
@@ -111,6 +168,8 @@ fn what_is_reached_and_not_modelled_is_refused_by_name() {
         ("alter table t add check (valid(n))", "db: update t set n = 2", "the function `valid`"),
         ("create unique index on t (md5(name))", "db: update t set name = 'a'", "the function `md5`"),
         ("alter table t add exclude using gist (n with =)", "db: update t set n = 1", "`exclude`"),
+        ("\n-- migrate:down\ndrop table t;", "pass", "put the line `-- migrate:up`"),
+        ("", "db: select lastval()", "returning id"),
         ("create view v as select 1", "db: select * from v", "the view v"),
         ("", "db: update t set name = ‘a’", "a smart quote (U+2018)"),
         ("", "db: update t\u{a0}set n = 1", "a no-break space"),

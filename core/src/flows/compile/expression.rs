@@ -171,8 +171,8 @@ impl Scope<'_> {
     fn other_interval(&mut self) -> Result<Typed> {
         self.opaque(
             self.at.error(
-                "only a time that a fixed interval of up to 100 years moves is modelled",
-                "write it like `now() + interval '5 minutes'`",
+                "this calculation with times is not modelled",
+                "add or subtract a fixed interval of up to 100 years, as in `now() + interval '5 minutes'`",
             ),
             false,
         )
@@ -238,6 +238,9 @@ impl Scope<'_> {
                 Some(number) => self.literal(&Literal::Int(number)),
                 None => self.fraction(digits),
             },
+            ast::Value::SingleQuotedByteStringLiteral(bit) if bit == "0" || bit == "1" => {
+                self.literal(&Literal::Int((bit == "1").into()))
+            }
             ast::Value::Placeholder(text) => match text.strip_prefix(':') {
                 Some(name) => self.variable(name),
                 None => Err(at.error(format!("the parameter `{text}` has no name"), "write `:name` for a variable")),

@@ -172,6 +172,10 @@ impl Scope<'_> {
             },
             ("values", [ast::Expr::Identifier(column)]) => self.column(Some(&ast::Ident::new("excluded")), column),
             ("unnest", [array]) => self.unnest(array),
+            ("last_insert_id" | "lastval", []) => Err(at.error(
+                format!("the function `{called}` is not modelled"),
+                "bind the id at its insert: `id = db: insert ... returning id`",
+            )),
             _ if called.contains("advisory") => {
                 Err(at.not_modelled(&format!("`{called}` beside anything else in a statement")))
             }

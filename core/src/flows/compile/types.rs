@@ -17,6 +17,7 @@ pub(super) fn declared(written: &str) -> Option<Declared> {
     let is_composite = text.ends_with(']') || words.contains(&"array") || matches!(words[0], "json" | "jsonb");
     let kind = match words[0] {
         _ if is_composite => Type::Text,
+        "bit" if matches!(&*text, "bit" | "bit(1)") => Type::Int,
         "bool" | "boolean" => Type::Bool,
         "int" | "integer" | "tinyint" | "smallint" | "mediumint" | "bigint" | "int2" | "int4" | "int8" | "numeric"
         | "decimal" | "serial" | "smallserial" | "bigserial" | "signed" | "unsigned" | "real" | "double" | "float"

@@ -2,7 +2,7 @@
 
 use crate::flows::syntax::{Item, Piece};
 
-const KEYWORDS: [&str; 14] = [
+const KEYWORDS: [&str; 15] = [
     "select",
     "insert",
     "update",
@@ -15,6 +15,7 @@ const KEYWORDS: [&str; 14] = [
     "group",
     "order",
     "limit",
+    "offset",
     "for",
     "returning",
 ];
@@ -65,10 +66,11 @@ impl<'a> Clauses<'a> {
 
     /// The parts of `where` that `and` joins.
     pub fn conditions(&self) -> Vec<Piece> {
-        let Some(mut rest) = self.behind("where").filter(|all| all.around("or").or(all.around("between")).is_none())
-        else {
-            return Vec::new();
-        };
+        let is_conjunction = |all: &Piece| all.around("or").or(all.around("between")).is_none();
+        let Some(whole) = self.behind("where").filter(is_conjunction) else { return Vec::new() };
+        // Mappers put the whole condition in parentheses.
+        let inside = whole.list().filter(|items| items.len() == 1).and_then(|mut items| items.pop());
+        let mut rest = inside.filter(|own| is_conjunction(own) && own.word().0.name() != "select").unwrap_or(whole);
         let mut all = Vec::new();
         while let Some((first, others)) = rest.around("and") {
             all.push(first);

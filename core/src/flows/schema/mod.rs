@@ -4,7 +4,9 @@
 //! until then. `sqlparser` cannot do this part: it refuses a script for one statement that it does not know.
 
 mod alter;
+mod blocks;
 mod cursor;
+mod names;
 mod statements;
 mod table;
 mod words;
@@ -65,7 +67,7 @@ pub(crate) struct Schema {
 
 #[derive(Debug)]
 pub(crate) struct Enum {
-    /// An enum of MySQL belongs to one column and has none.
+    /// An enum of MySQL belongs to one column and has none, and so has one that was dropped.
     pub path: Option<Path>,
     pub labels: Vec<String>,
 }

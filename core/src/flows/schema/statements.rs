@@ -9,7 +9,7 @@ const WITHOUT_EFFECT: [&str; 17] = [
     "set", "reset", "select", "comment", "grant", "revoke", "begin", "start", "commit", "end", "lock", "unlock", "use",
     "analyze", "vacuum", "refresh", "security",
 ];
-const WRITES: [&str; 3] = ["insert", "update", "delete"];
+pub(super) const WRITES: [&str; 3] = ["insert", "update", "delete"];
 const OBJECTS: [&str; 7] = ["table", "index", "type", "view", "trigger", "rule", "policy"];
 const OTHER_OBJECTS: [&str; 27] = [
     "sequence",
@@ -73,10 +73,7 @@ impl Schema {
                 pair.eat("to");
                 pair.path().map(|path| self.rename_table(table, path))
             }),
-            Some("do") => {
-                self.do_block(words);
-                Ok(())
-            }
+            Some("do") => self.do_block(words),
             Some(_) => {
                 let table = self.known(&mut words)?;
                 self.change(table, |_| {
@@ -132,16 +129,6 @@ impl Schema {
         Ok(())
     }
 
-    fn do_block(&mut self, words: Cursor<'_>) {
-        let body = words.piece().text.to_lowercase();
-        let names: Vec<&str> = body.split(|letter: char| !letter.is_alphanumeric() && letter != '_').collect();
-        if names.iter().any(|word| ["alter", "unique", "trigger", "drop"].contains(word)) {
-            for &table in names.iter().filter_map(|name| self.by_name.get(*name)).flatten() {
-                self.tables[table].routines.push(Routine { title: "a `do` block".to_owned(), verbs: WRITES.to_vec() });
-            }
-        }
-    }
-
     fn add_table(&mut self, path: Path, at: Position) -> usize {
         self.by_name.entry(path.name.key.clone()).or_default().push(self.tables.len());
         self.tables.push(Table {
@@ -175,13 +162,14 @@ impl Schema {
                 .as_ref()
                 .is_some_and(|name| self.tables[table].constraints.iter().any(|own| own.is_named(&name.key)));
             if !(modifiers.starts_with_any(&["fulltext", "spatial"]) || (may_exist && exists)) {
-                self.change(table, |own| own.index(table, name, kind, words));
+                let name = name.unwrap_or_else(|| self.name_of_index(table, words, "idx"));
+                self.change(table, |own| own.index(table, Some(name), kind, words));
             }
             return Ok(());
         }
         let path = words.path()?;
         match kind {
-            "type" if words.eat("as enum") => {
+            "type" if words.eat("as enum") && !self.enums.iter().any(|own| own.has_path(&path)) => {
                 let labels = words.group()?.items().map(|mut label| label.quoted()).collect::<Result<_>>()?;
                 self.enums.push(Enum { path: Some(path), labels });
             }
@@ -253,7 +241,7 @@ impl Schema {
             let tables =
                 self.tables.iter_mut().enumerate().filter(|(number, _)| on.is_none_or(|on| on == Some(*number)));
             match kind {
-                "type" => {}
+                "type" => self.enums.iter_mut().filter(|own| own.has_path(&path)).for_each(|own| own.path = None),
                 "table" | "view" => self.drop_table(&path),
                 "index" => tables.for_each(|(_, table)| table.drop_index(&path.name)),
                 _ => tables.for_each(|(_, table)| table.routines.retain(|own| own.title != title(kind, &path.name))),
@@ -277,6 +265,10 @@ fn title(kind: &str, name: &Name) -> String {
 }
 
 impl Enum {
+    fn has_path(&self, path: &Path) -> bool {
+        self.path.as_ref().is_some_and(|own| own.name.key == path.name.key && own.schema() == path.schema())
+    }
+
     fn alter(&mut self, mut words: Cursor<'_>) -> Result<()> {
         let place = |words: &mut Cursor<'_>| {
             let (at, label) = (words.at(), words.quoted()?);

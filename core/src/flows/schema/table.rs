@@ -1,5 +1,7 @@
 //! The columns and constraints of `create table`.
 
+use std::mem::discriminant;
+
 use super::cursor::Cursor;
 use super::{Column, Constraint, ConstraintKind, Enum, Name, Reference, Schema};
 use crate::flows::design::Engine;
@@ -170,7 +172,7 @@ impl Schema {
             self.constrain(table, name, Constraint::new(at, kind, parts));
             if words.is_empty() { Ok(()) } else { Err(words.expected("`,`")) }
         } else if words.eat("check") {
-            self.check(table, name, &mut words, None)?;
+            self.check(table, name, &mut words)?;
             if words.is_empty() { Ok(()) } else { Err(words.expected("`,`")) }
         } else if words.eat("not null") {
             self.tables[table]
@@ -181,37 +183,21 @@ impl Schema {
         }
     }
 
-    /// A constraint without a name gets that which the server gives it, so that a migration can drop it.
+    /// PostgreSQL refuses a second one of the same name, which a migration can catch.
     fn constrain(&mut self, table: usize, name: Option<Name>, constraint: Constraint) {
-        let table = &mut self.tables[table];
-        let name = name.unwrap_or_else(|| {
-            let columns: Vec<String> = constraint.parts.iter().map(|part| Name::new(&part.text).key).collect();
-            let ending = |word: &str| {
-                [std::slice::from_ref(&table.path.name.key), &columns, &[word.to_owned()]].concat().join("_")
-            };
-            let key = match (&constraint.kind, self.engine) {
-                (ConstraintKind::PrimaryKey, _) => format!("{}_pkey", table.path.name.key),
-                (ConstraintKind::Check, _) => match table.columns_in(&constraint).collect::<Vec<_>>()[..] {
-                    [only] if columns.is_empty() => ending(&format!("{}_check", table.columns[only].name.key)),
-                    _ => ending("check"),
-                },
-                (ConstraintKind::ForeignKey(_), Engine::MySql) => {
-                    format!("{}_ibfk_{}", table.path.name.key, table.references().count() + 1)
-                }
-                (_, Engine::MySql) => columns.first().cloned().unwrap_or_default(),
-                (ConstraintKind::ForeignKey(_), _) => ending("fkey"),
-                (ConstraintKind::Index, _) => ending("idx"),
-                _ => ending("key"),
-            };
-            Name { key, written: String::new() }
-        });
-        table.constraints.push(Constraint { name, ..constraint });
+        let name = name.unwrap_or_else(|| self.name_of_constraint(table, &constraint));
+        let all = &mut self.tables[table].constraints;
+        let is_same =
+            |own: &Constraint| own.is_named(&name.key) && discriminant(&own.kind) == discriminant(&constraint.kind);
+        if self.engine == Engine::MySql || !all.iter().any(is_same) {
+            all.push(Constraint { name, ..constraint });
+        }
     }
 
-    fn check(&mut self, table: usize, name: Option<Name>, words: &mut Cursor<'_>, column: Option<Piece>) -> Result<()> {
+    fn check(&mut self, table: usize, name: Option<Name>, words: &mut Cursor<'_>) -> Result<()> {
         let condition = words.group()?.piece();
         if !timing(words).contains(&"not enforced") {
-            let check = Constraint::new(condition.at, ConstraintKind::Check, Vec::from_iter(column));
+            let check = Constraint::new(condition.at, ConstraintKind::Check, Vec::new());
             self.constrain(table, name, Constraint { condition: Some(condition), ..check });
         }
         Ok(())
@@ -232,6 +218,8 @@ impl Schema {
             return Ok(());
         }
         words.until(&["("]);
+        let name =
+            name.or_else(|| matches!(kind, ConstraintKind::Unique).then(|| self.name_of_index(table, words, "key")));
         // The order and the operator class of a part do not change which values are equal.
         let part = |mut part: Cursor<'_>| {
             let value = part.span(|own| {
@@ -324,7 +312,7 @@ impl Schema {
                     let kind = if option == "unique" { ConstraintKind::Unique } else { ConstraintKind::PrimaryKey };
                     self.constrain(table, name, Constraint::new(at, key_with(kind, options), vec![own.clone()]));
                 }
-                "check" => self.check(table, name, &mut words, Some(own.clone()))?,
+                "check" => self.check(table, name, &mut words)?,
                 "references" => {
                     let kind = Some(reference(&mut words, 1)?).filter(|_| self.engine != Engine::MySql);
                     let kind = kind

@@ -4,6 +4,10 @@ use crate::flows::design::Engine;
 use crate::flows::error::{Result, pasted_character};
 use crate::flows::syntax::Piece;
 
+/// The lines with which goose, dbmate and sql-migrate start a migration, and the section that undoes it.
+const SECTIONS: [[&str; 2]; 3] =
+    [["-- +goose Up", "-- +goose Down"], ["-- migrate:up", "-- migrate:down"], ["-- +migrate Up", "-- +migrate Down"]];
+
 /// A keyword, name, number, quoted text or sign, as written.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Word<'a> {
@@ -108,13 +112,24 @@ impl<'a> Script<'a> {
             .error(format!("the {what} has no end"), "close it, or paste the whole file")
     }
 
+    /// The length of one that starts here. Without its end, a user's own statements would be taken for a part of it.
+    fn down_section(&self) -> Result<Option<usize>> {
+        let starts = |text: &str, mark: &str| text.get(..mark.len()).is_some_and(|own| own.eq_ignore_ascii_case(mark));
+        let (rest, at) = (self.rest(), self.text.at.source.at(self.text.at.offset + self.offset));
+        let Some([up, _]) = SECTIONS.iter().find(|[_, down]| starts(rest, down)) else { return Ok(None) };
+        let end = rest.match_indices("--").map(|(place, _)| place).find(|&place| starts(&rest[place..], up));
+        let repair = format!("put the line `{up}` behind it, before your first rows");
+        end.map(Some).ok_or_else(|| at.error("the down section of the last migration has no end", repair))
+    }
+
     /// Moves behind spaces, comments and commands of `psql`.
     fn skip_comments(&mut self) -> Result<()> {
         loop {
             let rest = self.rest();
             self.offset += match rest.as_bytes() {
                 [space, ..] if space.is_ascii_whitespace() => 1,
-                [b'-', b'-', ..] | [b'\\', ..] => line_length(rest),
+                [b'-', b'-', ..] => self.down_section()?.unwrap_or_else(|| line_length(rest)),
+                [b'\\', ..] => line_length(rest),
                 [b'#', ..] if self.is_mysql => line_length(rest),
                 [b'*', b'/', ..] if std::mem::take(&mut self.is_in_version_comment) => 2,
                 [b'/', b'*', b'!', version @ ..] if self.is_mysql && !version.starts_with(b"999999") => {
