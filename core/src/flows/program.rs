@@ -45,9 +45,9 @@ impl Program {
     /// `db.seats(id, guest)` for each table that a condition can read; those that no step uses come last.
     pub fn table_heads(&self) -> impl Iterator<Item = String> {
         let head = |title: String, columns: Vec<&str>| format!("{title}({})", columns.join(", "));
-        let compiled = self.tables.iter().filter(|table| !matches!(table.owner, Owner::Queue(_)));
-        let compiled =
-            compiled.map(|table| head(table.title(), table.named_columns().map(|column| &*column.name).collect()));
+        let compiled = self
+            .shown_tables(TableSet::MAX)
+            .map(|(_, table)| head(table.title(), table.named_columns().map(|column| &*column.name).collect()));
         let defined = self.databases.iter().flat_map(|own| {
             own.schema.existing().map(move |(place, table)| {
                 head(
@@ -61,6 +61,12 @@ impl Program {
 
     pub(crate) fn tables_in(&self, set: TableSet) -> impl Iterator<Item = (TableId, &Table)> {
         self.tables.iter().enumerate().filter(move |(id, _)| set >> id & 1 == 1)
+    }
+
+    /// Those of datasets come first, and queues have none.
+    pub(crate) fn shown_tables(&self, set: TableSet) -> impl Iterator<Item = (TableId, &Table)> {
+        let stored = self.tables_in(set).filter(|(_, table)| matches!(table.owner, Owner::Store(_)));
+        stored.chain(self.tables_in(set).filter(|(_, table)| !matches!(table.owner, Owner::Store(_) | Owner::Queue(_))))
     }
 
     pub(crate) fn store_of(&self, table: TableId) -> Option<usize> {

@@ -42,35 +42,34 @@ pub struct TableRows {
 }
 
 fn tables(state: &State, wanted: TableSet, program: &Program) -> Vec<TableRows> {
-    let all =
-        program.tables_in(wanted).filter(|(_, table)| !matches!(table.owner, Owner::Queue(_))).map(|(id, table)| {
-            let places: Vec<usize> = table.shown_columns().collect();
-            let columns = places.iter().map(|&column| table.columns[column].name.clone()).collect();
-            let rows = state.tables[id]
-                .iter()
-                .map(|row| places.iter().map(|&column| show(row[column], program)).collect())
-                .collect();
-            let values = state.tables[id]
-                .iter()
-                .map(|row| places.iter().map(|&column| datum(row[column], program)).collect())
-                .collect();
-            let path = program
-                .reached
-                .iter()
-                .find(|own| own.id == id)
-                .map(|own| own.definition().path.written())
-                .unwrap_or_default();
-            TableRows {
-                store: program.store_of(id),
-                values,
-                places,
-                path,
-                name: table.title(),
-                columns,
-                rows,
-                is_numbered: table.owner == Owner::Provider || matches!(table.serial, Some((0, _))),
-            }
-        });
+    let all = program.shown_tables(wanted).map(|(id, table)| {
+        let places: Vec<usize> = table.shown_columns().collect();
+        let columns = places.iter().map(|&column| table.columns[column].name.clone()).collect();
+        let rows = state.tables[id]
+            .iter()
+            .map(|row| places.iter().map(|&column| show(row[column], program)).collect())
+            .collect();
+        let values = state.tables[id]
+            .iter()
+            .map(|row| places.iter().map(|&column| datum(row[column], program)).collect())
+            .collect();
+        let path = program
+            .reached
+            .iter()
+            .find(|own| own.id == id)
+            .map(|own| own.definition().path.written())
+            .unwrap_or_default();
+        TableRows {
+            store: program.store_of(id),
+            values,
+            places,
+            path,
+            name: table.title(),
+            columns,
+            rows,
+            is_numbered: table.owner == Owner::Provider || matches!(table.serial, Some((0, _))),
+        }
+    });
     all.collect()
 }
 
