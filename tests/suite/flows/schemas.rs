@@ -1,6 +1,6 @@
 //! Dumps and migrations: only what the steps reach is compiled, and what they need and the model lacks is named.
 
-use dsbench::api::PromiseState::{Broken, Kept, NotChecked};
+use dsbench::api::PromiseState::{Broken, Kept, NotChecked, Open};
 use dsbench_core::flows::design::{Engine, Flow, Store};
 use dsbench_core::flows::{Design, Source, compile};
 use rand::seq::IndexedRandom;
@@ -74,6 +74,16 @@ fn a_key_lasts_until_a_migration_drops_it() {
     let cases = [
         ("postgresql", "create unique index on users (email);", "drop index users_email_idx"),
         ("postgresql", "create unique index i on users (email);", "do $a$ begin drop index if exists i; end; $a$"),
+        (
+            "postgresql",
+            "alter table users add n int, add unique (email) include (n); alter table users rename n to m;",
+            "alter table users drop m",
+        ),
+        (
+            "postgresql",
+            "create type k as enum ('a', 'z'); alter table users add k k default 'a'; create unique index on users (email) where k = 'a'; alter type k rename value 'a' to 'b';",
+            "alter table users alter k set default 'z'",
+        ),
         ("postgresql", &twice, "alter table users drop constraint k"),
         ("mysql", "alter table users add key (email), add unique (email(9));", "alter table users drop index email_2"),
         ("mysql", "alter table users add primary key (email);", "drop index `PRIMARY` on users"),
@@ -93,6 +103,22 @@ fn a_key_lasts_until_a_migration_drops_it() {
             let tables = format!("create table users (email varchar(9)); {add}\n{drop}");
             assert_eq!(promise(&on_tables(product, &tables, SIGN_UP, ONCE)).0, state, "{tables}");
         }
+    }
+}
+
+#[test]
+fn a_foreign_key_is_dropped_with_the_key_of_its_parent() {
+    let tables = "create table p (id int primary key, code int, n int); create unique index i on p (code); create table c (p int references PARENT);";
+    let steps = "try:\n  db: insert into c values (1)\ncatch:\n  pass";
+    for (parent, drop, is_dropped) in [
+        ("p", "alter table p drop constraint p_pkey cascade", true),
+        ("p (id)", "alter table p drop id cascade, add id int primary key", true),
+        ("p (code)", "drop index i cascade", true),
+        ("p (id)", "drop index i cascade; alter table p drop n cascade", false),
+    ] {
+        let has_parents = "always = '(select count(*) from db.c) <= (select count(*) from db.p)'";
+        let found = promise(&on_tables("postgresql", &(tables.replace("PARENT", parent) + drop), steps, has_parents));
+        assert_eq!(found.0, if is_dropped { Broken } else { Open }, "{drop}: {found:?}");
     }
 }
 
@@ -170,6 +196,7 @@ fn what_is_reached_and_not_modelled_is_refused_by_name() {
         ("alter table t add exclude using gist (n with =)", "db: update t set n = 1", "`exclude`"),
         ("\n-- migrate:down\ndrop table t;", "pass", "put the line `-- migrate:up`"),
         ("", "db: select lastval()", "returning id"),
+        ("do $$ begin if f() then create table u (n int); end if; end $$", "db: delete from u", "block that creates u"),
         ("create view v as select 1", "db: select * from v", "the view v"),
         ("", "db: update t set name = ‘a’", "a smart quote (U+2018)"),
         ("", "db: update t\u{a0}set n = 1", "a no-break space"),
@@ -202,6 +229,13 @@ fn a_damaged_schema_gives_a_program_or_an_error_within_its_text() {
         "modify ",
         "change ",
         "after ",
+        " cascade",
+        "\n-- migrate:down\n",
+        "\n-- migrate:up\n",
+        "; create unique index on users ((lower(email)), é) include (id);",
+        "; do $$ begin alter table users add unique (email); end $$;",
+        "; do $é$ begin if a then create table u (); end if; end $é$;",
+        "; alter type \"Role\" rename value 'GUEST' to 'é';",
         "insert into users values (1);",
     ];
     let pieces: Vec<&str> = SCHEMAS

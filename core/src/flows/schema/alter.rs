@@ -1,5 +1,7 @@
 //! The actions of `alter table`.
 
+use std::collections::BTreeSet;
+
 use super::cursor::Cursor;
 use super::table::timing;
 use super::{Constraint, ConstraintKind, Name, Path, Reference, Schema, Table, mentions};
@@ -87,7 +89,7 @@ impl Schema {
                 let exists = words.eat("if not exists") && self.tables[table].known_column(&mut { words }).is_ok();
                 if exists { Ok(()) } else { self.add(table, words) }
             }
-            Some("drop") => self.drop_part(table, words),
+            Some("drop") => self.drop_part(table, words).map(|()| self.cascade(words)),
             Some("alter constraint") => {
                 let constraint = self.tables[table].known_constraint(&mut words)?;
                 if let ConstraintKind::ForeignKey(reference) = &mut self.tables[table].constraints[constraint].kind {
@@ -141,7 +143,9 @@ impl Schema {
                 {
                     own.parts.retain(|part| mentions(part, &name).is_empty());
                 }
-                table.constraints.retain(|own| !own.mentions(&name));
+                table.constraints.retain(|own| {
+                    !own.mentions(&name) && own.included.iter().all(|part| mentions(part, &name).is_empty())
+                });
             }),
             Some(_) => table.known_constraint(&mut words).map(|constraint| drop(table.constraints.remove(constraint))),
         };
@@ -189,6 +193,41 @@ impl Schema {
         Ok(())
     }
 
+    /// A `drop` that ends in `cascade` takes the foreign keys along that have lost the key of their parent.
+    pub(super) fn cascade(&mut self, words: Cursor<'_>) {
+        if !words.words.last().is_some_and(|last| last.is("cascade")) {
+            return;
+        }
+        for child in 0..self.tables.len() {
+            while let Some(place) = self.tables[child].constraints.iter().position(|own| self.lacks_parent_key(own)) {
+                self.tables[child].constraints.remove(place);
+            }
+        }
+    }
+
+    fn lacks_parent_key(&self, constraint: &Constraint) -> bool {
+        let ConstraintKind::ForeignKey(Reference { parent, columns, .. }) = &constraint.kind else { return false };
+        let names = |parts: &[Piece]| parts.iter().map(|part| Name::new(&part.text).key).collect::<BTreeSet<_>>();
+        let is_key = |own: &Constraint| match own.kind {
+            ConstraintKind::PrimaryKey if columns.is_empty() => true,
+            ConstraintKind::PrimaryKey | ConstraintKind::Unique => names(&own.parts) == names(columns),
+            _ => false,
+        };
+        self.find_path(parent).is_some_and(|parent| !self.tables[parent].constraints.iter().any(is_key))
+    }
+
+    /// Defaults, checks and indexes hold the value of an enum, whatever its label.
+    pub(super) fn rename_label(&mut self, labels: usize, [old, new]: [&str; 2]) {
+        let [old, new] = [old, new].map(|label| format!("'{}'", label.replace('\'', "''")));
+        for Table { columns, constraints, .. } in &mut self.tables {
+            for column in columns.iter_mut().filter(|own| own.labels == Some(labels)) {
+                let constraints = constraints.iter_mut().filter(|own| own.mentions(&column.name));
+                let expressions = constraints.flat_map(|own| own.parts.iter_mut().chain(&mut own.condition));
+                expressions.chain(&mut column.default).for_each(|own| own.text = own.text.replace(&old, &new));
+            }
+        }
+    }
+
     /// The foreign keys that point to a table, by the indexes of their table and constraint.
     pub(super) fn references_to(&self, parent: usize) -> Vec<(usize, usize)> {
         let mut all = Vec::new();
@@ -222,7 +261,9 @@ impl Schema {
     fn rename_column(&mut self, table: usize, column: usize, new: &Name) {
         let Table { columns, constraints, .. } = &mut self.tables[table];
         let old = std::mem::replace(&mut columns[column].name, new.clone());
-        let of_constraints = constraints.iter_mut().flat_map(|own| own.parts.iter_mut().chain(&mut own.condition));
+        let of_constraints = constraints
+            .iter_mut()
+            .flat_map(|own| own.parts.iter_mut().chain(&mut own.included).chain(&mut own.condition));
         for expression in of_constraints.chain(columns.iter_mut().flat_map(|own| &mut own.generated)) {
             rename_in(expression, &old, new);
         }

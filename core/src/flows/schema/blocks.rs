@@ -18,6 +18,9 @@ fn body(words: Cursor<'_>) -> Option<Piece> {
 impl Schema {
     pub(super) fn do_block(&mut self, words: Cursor<'_>) -> Result<()> {
         body(words).and_then(|body| self.wrapped_definition(&body)).unwrap_or_else(|| {
+            if let Some(body) = body(words) {
+                self.refuse_created_tables(&body);
+            }
             self.mark_named_tables(&words.piece().text.to_lowercase());
             Ok(())
         })
@@ -35,6 +38,20 @@ impl Schema {
             && definition.starts_with_any(&["create", "alter", "drop"])
             && Cursor::new(body, &next).starts_with("end");
         is_plain.then(|| self.statement(definition))
+    }
+
+    fn refuse_created_tables(&mut self, body: &Piece) {
+        let mut script = Script::new(body, self.engine);
+        while let Some(words) = script.statement().ok().filter(|words| !words.is_empty()) {
+            let Some(mut words) = Cursor::new(body, &words).behind("create table") else { continue };
+            words.eat("if not exists");
+            let at = words.at();
+            if let Some(path) = words.path().ok().filter(|path| self.find_path(path).is_none()) {
+                let problem = format!("the `do` block that creates {} is not modelled", path.name.key);
+                let table = self.add_table(path, at);
+                self.tables[table].error = Some(at.error(problem, "paste a dump of the database instead"));
+            }
+        }
     }
 
     fn mark_named_tables(&mut self, body: &str) {

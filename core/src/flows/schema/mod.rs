@@ -116,6 +116,8 @@ pub(crate) struct Constraint {
     pub kind: ConstraintKind,
     /// Its columns or expressions.
     pub parts: Vec<Piece>,
+    /// The columns behind `include`, with which an index is dropped too.
+    included: Vec<Piece>,
     /// That of a check or a partial index.
     pub condition: Option<Piece>,
 }

@@ -129,7 +129,7 @@ impl Schema {
         Ok(())
     }
 
-    fn add_table(&mut self, path: Path, at: Position) -> usize {
+    pub(super) fn add_table(&mut self, path: Path, at: Position) -> usize {
         self.by_name.entry(path.name.key.clone()).or_default().push(self.tables.len());
         self.tables.push(Table {
             path,
@@ -218,6 +218,11 @@ impl Schema {
             "type" => {
                 if let Some(own) = self.find_enum(&words.path()?.name.key) {
                     self.enums[own].alter(words)?;
+                    if words.eat("rename value") {
+                        let old = words.quoted()?;
+                        words.eat("to");
+                        self.rename_label(own, [&old, &words.quoted()?]);
+                    }
                 }
             }
             "index" => {
@@ -247,6 +252,7 @@ impl Schema {
                 _ => tables.for_each(|(_, table)| table.routines.retain(|own| own.title != title(kind, &path.name))),
             }
         }
+        self.cascade(words);
         Ok(())
     }
 

@@ -214,7 +214,11 @@ impl Schema {
         if words.eat("using index") {
             let index = self.tables[table].known_constraint(&mut words)?;
             let index = self.tables[table].constraints.remove(index);
-            self.constrain(table, name.or(Some(index.name)), Constraint::new(at, kind, index.parts));
+            self.constrain(
+                table,
+                name.or(Some(index.name)),
+                Constraint { included: index.included, ..Constraint::new(at, kind, index.parts) },
+            );
             return Ok(());
         }
         words.until(&["("]);
@@ -238,6 +242,11 @@ impl Schema {
             table,
             name,
             Constraint {
+                included: words
+                    .behind("include")
+                    .and_then(|mut list| list.group().ok())
+                    .map(pieces)
+                    .unwrap_or_default(),
                 condition: words.behind("where").map(|only| only.piece()),
                 ..Constraint::new(at, kind, parts)
             },
@@ -335,6 +344,6 @@ impl Schema {
 
 impl Constraint {
     fn new(at: crate::flows::Position, kind: ConstraintKind, parts: Vec<Piece>) -> Self {
-        Self { name: Name::new(""), at, kind, parts, condition: None }
+        Self { name: Name::new(""), at, kind, parts, included: Vec::new(), condition: None }
     }
 }
