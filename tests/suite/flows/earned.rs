@@ -270,3 +270,26 @@ fn a_fix_names_the_field_for_a_key_rather_than_its_example() {
     let printed = Sandbox::new().run_with(&["check", "-"], &text).out;
     assert!(printed.contains("send order_id as the idempotency key"), "{printed}");
 }
+
+#[test]
+fn a_large_stock_does_not_hide_what_happens_when_it_is_sold_out() {
+    let guarded = "x = db: update t set n = n - 1 where n > 0\n  if x";
+    let cases = [
+        (format!("{guarded} = 0:\n    return 409"), [Open, Broken]),
+        (format!("{guarded} < 0:\n    fail"), [Open, Broken]),
+        (format!("{guarded} = 0:\n    fail"), [Kept, Kept]),
+        ("db: update t set n = greatest(n - 1, 0)".to_owned(), [Open, Broken]),
+        ("db: update t set n = n - least(1, n)".to_owned(), [Open, Broken]),
+        ("db: update t set n = case when n > 0 then n - 1 else 0 end".to_owned(), [Open, Broken]),
+    ];
+    for (take, states) in cases {
+        for (stock, state) in [500, 1].into_iter().zip(states) {
+            let tables = format!(
+                "create table t (id int primary key, n int); create table u (n int); insert into t values (1, {stock})"
+            );
+            let steps = format!("transaction db:\n  db: insert into u values (1)\n  {take}");
+            let total = format!("always = '(select n from db.t) + (select count(*) from db.u) = {stock}'");
+            expect(&on_tables("postgresql", &tables, &steps, &total), state, "");
+        }
+    }
+}

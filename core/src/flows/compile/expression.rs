@@ -379,7 +379,7 @@ impl Scope<'_> {
         for arm in arms {
             all.push(match operand {
                 Some(operand) => self.compare(operand, Operator::Compare(Comparison::Equal), &arm.condition)?,
-                None => self.condition(&arm.condition)?,
+                None => self.watched_choice(&arm.condition)?,
             });
             let result = self.value(&arm.result)?;
             results.push(result.node);

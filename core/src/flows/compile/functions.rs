@@ -134,8 +134,12 @@ impl Scope<'_> {
                 let all = self.values(all)?;
                 let node = self.symbols.flow.union(all.iter().map(|one| one.node));
                 self.symbols.flow.test(node, node, Test::Order, at);
+                let clamp = self.watched_clamp(&all, wanted);
                 let ranks = all.into_iter().map(|one| self.ranked(one.expr, node)).collect();
-                let extreme = Expr::Apply(Function::Extreme { wanted, skips_nulls: !self.is_mysql() }, ranks);
+                let mut extreme = Expr::Apply(Function::Extreme { wanted, skips_nulls: !self.is_mysql() }, ranks);
+                if let Some([is_within, value]) = clamp {
+                    extreme = Expr::Apply(Function::Case, vec![is_within, value, extreme]);
+                }
                 Ok(Typed { expr: self.labelled(extreme, node), node })
             }
             ("concat", all @ [_, ..]) => {
@@ -162,7 +166,7 @@ impl Scope<'_> {
                 Ok(Typed { expr: Expr::Apply(Function::Case, vec![is_same, Expr::NULL, value.expr]), ..value })
             }
             ("if", [test, then, otherwise]) => {
-                let (test, then, otherwise) = (self.condition(test)?, self.value(then)?, self.value(otherwise)?);
+                let (test, then, otherwise) = (self.watched_choice(test)?, self.value(then)?, self.value(otherwise)?);
                 let node = self.symbols.flow.union([then.node, otherwise.node]);
                 Ok(Typed { expr: Expr::Apply(Function::Case, vec![test, then.expr, otherwise.expr]), node })
             }

@@ -1,11 +1,18 @@
 //! The comparisons by which a flow decides. One that never changes its result shows a search that stays far from a limit.
 
-use super::scope::{Scope, Symbols};
+use std::cmp::Ordering;
+
+use sqlparser::ast;
+
+use super::scope::{Scope, Symbols, Typed};
 use crate::flows::design::Claim;
-use crate::flows::error::{Position, Source};
+use crate::flows::error::{Position, Result, Source};
 use crate::flows::program::Condition;
 use crate::flows::sql::{Comparison, Expr, Node, Operator, Owner};
-use crate::flows::value::Type;
+use crate::flows::value::{Type, Value};
+
+/// Watching a clamp copies its operand, so that nested ones would grow exponentially.
+const DEEPEST_CLAMP: usize = 4;
 
 /// The text that holds a guard.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -26,6 +33,27 @@ pub(super) struct Guard {
 }
 
 impl Scope<'_> {
+    /// The condition by which `case` or `if()` chooses a value.
+    pub fn watched_choice(&mut self, written: &ast::Expr) -> Result<Expr> {
+        let outer = self.guarding;
+        self.guarding = outer.or(matches!(self.at.source, Source::Steps(_)).then_some(Guarding::PlainRead));
+        let test = self.condition(written);
+        self.guarding = outer;
+        test
+    }
+
+    /// `greatest(n - 1, 0)` decides as an `if` does. Gives its test, and the value that passes it.
+    pub fn watched_clamp(&mut self, all: &[Typed], wanted: Ordering) -> Option<[Expr; 2]> {
+        let ([a, b], Source::Steps(_), ..=DEEPEST_CLAMP) = (all, self.at.source, self.depth) else { return None };
+        let (value, limit) =
+            [(a, b), (b, a)].into_iter().find(|(_, limit)| matches!(limit.expr, Expr::Constant(Value::Int(_))))?;
+        let comparison = if wanted == Ordering::Greater { Comparison::AtLeast } else { Comparison::AtMost };
+        let (outer, sides) = (self.guarding.replace(Guarding::If), Box::new([value.expr.clone(), limit.expr.clone()]));
+        let test = self.watched(Operator::Compare(comparison), sides, [value.node, limit.node]);
+        self.guarding = outer;
+        Some([test, value.expr.clone()])
+    }
+
     pub fn watched(&mut self, operator: Operator, sides: Box<[Expr; 2]>, nodes: [Node; 2]) -> Expr {
         match (operator, self.guarding) {
             (Operator::Compare(comparison), Some(within))

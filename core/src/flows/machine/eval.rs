@@ -17,6 +17,8 @@ use crate::flows::value::{Row, Type, Value, boolean};
 /// The counters that an evaluation advances.
 #[derive(Default)]
 pub(super) struct Counters {
+    /// That of [`super::Setup`].
+    pub inverted_guard: Option<usize>,
     pub generated: Cell<u8>,
     pub rows_read: Cell<usize>,
     pub guards: RefCell<Vec<(usize, GuardResults)>>,
@@ -289,7 +291,7 @@ impl Eval<'_> {
             .guards
             .borrow_mut()
             .push((number, GuardResults { results: [is_false, result == Value::Bool(true)], sides }));
-        Ok(result)
+        Ok(if self.context.counters.inverted_guard == Some(number) { Value::Bool(is_false) } else { result })
     }
 
     fn binary(&self, operator: Operator, left: Value, right: Value) -> Outcome<Value> {

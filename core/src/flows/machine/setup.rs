@@ -52,6 +52,8 @@ pub(crate) struct Setup<'a> {
     pub most_runs: usize,
     /// Beyond those of the brief, for each flow that has several.
     pub further_runs: usize,
+    /// A guard that gives the opposite result, as if its limit were reached.
+    pub inverted_guard: Option<usize>,
     pub flows: Vec<usize>,
     /// Replies and effects outside it are not recorded.
     pub read: TableSet,
@@ -79,6 +81,7 @@ impl<'a> Setup<'a> {
             lasting_keys: Vec::new(),
             most_runs: usize::MAX,
             further_runs: 0,
+            inverted_guard: None,
             flows: Vec::new(),
             read: 0,
             stale_reads: 0,

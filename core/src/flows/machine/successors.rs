@@ -99,7 +99,11 @@ impl<'a> Machine<'a> {
         Transition {
             program: self.setup.program,
             setup: self.setup,
-            counters: Counters { generated: state.generated.into(), ..Counters::default() },
+            counters: Counters {
+                inverted_guard: self.setup.inverted_guard,
+                generated: state.generated.into(),
+                ..Counters::default()
+            },
             state,
             run: Run::default(),
             is_running: false,

@@ -114,12 +114,21 @@ fn goes_on_regardless(program: &Program, write: StepId) -> bool {
         && later.iter().any(|next| changes(&next.op))
 }
 
+/// Whether the other result of a guard violates the invariant.
+fn fails_at_limit(setup: &Setup<'_>, invariant: usize, guard: usize, options: &Options) -> bool {
+    let inverted = Setup { inverted_guard: Some(guard), ..Setup::new(setup.program, &[invariant], setup.reductions) };
+    let options = Options { states: FURTHER_STATES, stops_early: true, ..*options };
+    explore::explore(&inverted, &options, &mut |_| true).graph.vertices.iter().any(|state| state.is_violation)
+}
+
 fn one_way_guards(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, options: &Options) -> Vec<OneWay> {
     let program = setup.program;
     let mut guards = program.invariants[invariant].guards.clone();
     guards.retain(|&guard| coverage.guards[guard].is_one_way());
-    guards
-        .retain(|&guard| !program.guards[guard].is_in_write || goes_on_regardless(program, program.guards[guard].step));
+    guards.retain(|&guard| {
+        let Guard { step, is_in_write, .. } = program.guards[guard];
+        !is_in_write || goes_on_regardless(program, step) || fails_at_limit(setup, invariant, guard, options)
+    });
     if !guards.is_empty() {
         // A guard can be there for a second fault, or for a kind that the invariant leaves out.
         let further = Setup { except: &[], ..Setup::new(program, &[invariant], setup.reductions) };
