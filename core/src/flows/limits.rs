@@ -51,10 +51,7 @@ impl fmt::Display for Limit {
                 f.write_str("a violation was found, but its steps could not be replayed; report this brief as a bug")
             }
             Self::Routine(title) => {
-                write!(
-                    f,
-                    "{title} is not modelled; replace it in `tables` with steps or plain definitions that do the same"
-                )
+                write!(f, "{title} is not modelled; write what it does as steps or as plain DDL instead")
             }
             Self::Cancelled => f.write_str("the search was cancelled"),
             Self::Rows(table) => {

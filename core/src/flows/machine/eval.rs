@@ -17,7 +17,7 @@ use crate::flows::value::{Row, Type, Value, boolean};
 /// The counters that an evaluation advances.
 #[derive(Default)]
 pub(super) struct Counters {
-    /// That of [`super::Setup`].
+    /// The guard whose result is negated, to try a limit that the search does not reach.
     pub inverted_guard: Option<usize>,
     pub generated: Cell<u8>,
     pub rows_read: Cell<usize>,

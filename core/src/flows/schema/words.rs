@@ -118,7 +118,7 @@ impl<'a> Script<'a> {
         let (rest, at) = (self.rest(), self.text.at.source.at(self.text.at.offset + self.offset));
         let Some([up, _]) = SECTIONS.iter().find(|[_, down]| starts(rest, down)) else { return Ok(None) };
         let end = rest.match_indices("--").map(|(place, _)| place).find(|&place| starts(&rest[place..], up));
-        let repair = format!("put the line `{up}` behind it, before your first rows");
+        let repair = format!("put the line `{up}` after it, before your first rows");
         end.map(Some).ok_or_else(|| at.error("the down section of the last migration has no end", repair))
     }
 
