@@ -123,6 +123,42 @@ fn a_foreign_key_is_dropped_with_the_key_of_its_parent() {
 }
 
 #[test]
+fn the_name_of_an_index_belongs_to_its_schema() {
+    let (table, index) = ("create table public.users (email text);", "create unique index on users (email);");
+    let other = "create table b.users (email text); create index on b.users (email);";
+    let renamed = format!("{index} alter table users rename to old; {table}");
+    let if_new = "create unique index if not exists users_email_idx on users (email)";
+    for (history, state) in [
+        (format!("{renamed} {index} drop index users_email_idx1"), Broken),
+        (format!("{renamed} {index} drop index users_email_idx"), Kept),
+        (format!("{renamed} {if_new}"), Broken),
+        (format!("{renamed} drop table old; {if_new}"), Kept),
+        (format!("{other} {if_new}"), Kept),
+        (format!("{index} {other} drop index b.users_email_idx"), Kept),
+        (format!("{index} {other} alter index b.users_email_idx rename to i; drop index users_email_idx"), Broken),
+    ] {
+        assert_eq!(
+            promise(&on_tables("postgresql", &format!("{table} {history}"), SIGN_UP, ONCE)).0,
+            state,
+            "{history}"
+        );
+    }
+}
+
+#[test]
+fn a_renamed_label_leaves_the_same_text_in_other_columns_alone() {
+    for (only, state) in
+        [("k = 'a' and s <> 'a'", Broken), ("s = 'a' and k in ('z', 'a')", Kept), ("'a' = k and 'a' = s", Kept)]
+    {
+        let tables = format!(
+            "create type e as enum ('a', 'z'); create table users (email text, k e default 'a', s text default 'a');
+            create unique index on users (email) where {only}; alter type e rename value 'a' to 'b'"
+        );
+        assert_eq!(promise(&on_tables("postgresql", &tables, SIGN_UP, ONCE)).0, state, "{only}");
+    }
+}
+
+#[test]
 fn quotes_of_sql_that_end_the_string_are_one_error() {
     for default in ["''''", "'''0'''", "'users'''"] {
         let text = format!(

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::cursor::Cursor;
 use super::table::timing;
-use super::{Constraint, ConstraintKind, Name, Path, Reference, Schema, Table, mentions};
+use super::{Column, Constraint, ConstraintKind, Name, Path, Reference, Schema, Table, mentions};
 use crate::flows::error::Result;
 use crate::flows::syntax::Piece;
 
@@ -34,6 +34,15 @@ fn rename_in(expression: &mut Piece, old: &Name, new: &Name) {
     for bytes in mentions(expression, old).into_iter().rev() {
         expression.text.replace_range(bytes, &new.written);
     }
+}
+
+/// The column beside the value at this offset: the last before it, unless an operator follows the value.
+fn compared_column<'a>(expression: &Piece, value: usize, columns: &'a [Column]) -> Option<&'a Column> {
+    let rest = expression.text[value + 1..].split_once('\'')?.1;
+    let is_on_left = rest.trim_start().starts_with(['=', '<', '>', '!']);
+    let named =
+        columns.iter().flat_map(|own| mentions(expression, &own.name).into_iter().map(move |at| (at.start, own)));
+    named.min_by_key(|(at, _)| ((*at < value) == is_on_left, at.abs_diff(value))).map(|(_, own)| own)
 }
 
 impl Constraint {
@@ -220,10 +229,17 @@ impl Schema {
     pub(super) fn rename_label(&mut self, labels: usize, [old, new]: [&str; 2]) {
         let [old, new] = [old, new].map(|label| format!("'{}'", label.replace('\'', "''")));
         for Table { columns, constraints, .. } in &mut self.tables {
-            for column in columns.iter_mut().filter(|own| own.labels == Some(labels)) {
-                let constraints = constraints.iter_mut().filter(|own| own.mentions(&column.name));
-                let expressions = constraints.flat_map(|own| own.parts.iter_mut().chain(&mut own.condition));
-                expressions.chain(&mut column.default).for_each(|own| own.text = own.text.replace(&old, &new));
+            for default in columns.iter_mut().filter(|own| own.labels == Some(labels)).flat_map(|own| &mut own.default)
+            {
+                default.text = default.text.replace(&old, &new);
+            }
+            for expression in constraints.iter_mut().flat_map(|own| own.parts.iter_mut().chain(&mut own.condition)) {
+                let places: Vec<usize> = expression.text.rmatch_indices(&old).map(|(place, _)| place).collect();
+                for place in places {
+                    if compared_column(expression, place, columns).is_some_and(|own| own.labels == Some(labels)) {
+                        expression.text.replace_range(place..place + old.len(), &new);
+                    }
+                }
             }
         }
     }

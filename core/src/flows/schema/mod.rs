@@ -49,6 +49,11 @@ impl Path {
         self.schema.as_ref().map_or("public", |schema| &schema.key)
     }
 
+    /// A name without a schema can be in any, since the search path is not known.
+    fn may_share_schema(&self, other: &Self) -> bool {
+        self.schema.is_none() || other.schema.is_none() || self.schema() == other.schema()
+    }
+
     pub fn written(&self) -> String {
         self.schema.iter().chain([&self.name]).map(|part| part.written.as_str()).collect::<Vec<_>>().join(".")
     }
@@ -67,7 +72,7 @@ pub(crate) struct Schema {
 
 #[derive(Debug)]
 pub(crate) struct Enum {
-    /// An enum of MySQL belongs to one column and has none, and so has one that was dropped.
+    /// `None` once it is dropped, and in MySQL, where an enum belongs to one column.
     pub path: Option<Path>,
     pub labels: Vec<String>,
 }

@@ -1,8 +1,10 @@
 //! The names that a server gives to constraints and indexes without one, so that a migration can drop them.
 
 use super::cursor::Cursor;
-use super::{Constraint, ConstraintKind, LONGEST_NAME, Name, Schema};
+use super::{Constraint, ConstraintKind, LONGEST_NAME, Name, Schema, Table};
 use crate::flows::design::Engine;
+
+const MOST_NAMESAKES: usize = 1_000;
 
 /// As `makeObjectName` of PostgreSQL, which shortens the longer part.
 fn shortened(table: &str, columns: &[String], ending: &str) -> String {
@@ -27,24 +29,32 @@ fn name_of_part(mut part: Cursor<'_>) -> String {
 }
 
 impl Schema {
+    /// The name of an index is unique within its schema in PostgreSQL, and within its table in MySQL.
+    pub(super) fn is_taken(&self, table: usize, key: &str) -> bool {
+        let has_name = |own: &Table| own.constraints.iter().any(|constraint| constraint.is_named(key));
+        let table = &self.tables[table];
+        match self.engine {
+            Engine::MySql => has_name(table),
+            Engine::PostgreSql => {
+                self.tables.iter().any(|own| has_name(own) && own.path.schema() == table.path.schema())
+            }
+        }
+    }
+
     /// A name that is taken gets a number.
     fn free_name(&self, table: usize, columns: &[String], ending: &str) -> Name {
-        let table = &self.tables[table];
-        let (own, first) = (&table.path.name.key, columns.first().cloned().unwrap_or_default());
+        let (own, first) = (&self.tables[table].path.name.key, columns.first().cloned().unwrap_or_default());
         let candidate = |taken: usize| match (self.engine, ending, taken) {
             (Engine::PostgreSql, _, 0) => shortened(own, columns, ending),
             (Engine::PostgreSql, ..) => shortened(own, columns, &format!("{ending}{taken}")),
-            (Engine::MySql, "pkey", _) => "primary".to_owned(),
+            (Engine::MySql, "pkey", 0) => "primary".to_owned(),
             (Engine::MySql, "fkey", _) => format!("{own}_ibfk_{}", taken + 1),
             (Engine::MySql, "check", _) => format!("{own}_chk_{}", taken + 1),
             (Engine::MySql, _, 0) => first.clone(),
             (Engine::MySql, ..) => format!("{first}_{}", taken + 1),
         };
-        let is_free = |key: &String| !table.constraints.iter().any(|other| other.is_named(key));
-        Name {
-            key: (0..=table.constraints.len()).map(candidate).find(is_free).unwrap_or_default(),
-            written: String::new(),
-        }
+        let is_free = |key: &String| !self.is_taken(table, key);
+        Name { key: (0..MOST_NAMESAKES).map(candidate).find(is_free).unwrap_or_default(), written: String::new() }
     }
 
     /// From the words that list its columns.

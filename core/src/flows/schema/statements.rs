@@ -158,10 +158,8 @@ impl Schema {
             let mut words = words.behind("on").ok_or_else(|| words.expected("`on`"))?;
             let table = self.known(&mut words)?;
             let kind = if modifiers.starts_with("unique") { ConstraintKind::Unique } else { ConstraintKind::Index };
-            let exists = name
-                .as_ref()
-                .is_some_and(|name| self.tables[table].constraints.iter().any(|own| own.is_named(&name.key)));
-            if !(modifiers.starts_with_any(&["fulltext", "spatial"]) || (may_exist && exists)) {
+            let is_skipped = may_exist && name.as_ref().is_some_and(|name| self.is_taken(table, &name.key));
+            if !(modifiers.starts_with_any(&["fulltext", "spatial"]) || is_skipped) {
                 let name = name.unwrap_or_else(|| self.name_of_index(table, words, "idx"));
                 self.change(table, |own| own.index(table, Some(name), kind, words));
             }
@@ -226,10 +224,11 @@ impl Schema {
                 }
             }
             "index" => {
-                let old = words.path()?.name;
+                let old = words.path()?;
                 if words.eat("rename to") {
                     let new = words.name()?;
-                    self.tables.iter_mut().for_each(|table| table.rename_constraint(&old, &new));
+                    let tables = self.tables.iter_mut().filter(|table| table.path.may_share_schema(&old));
+                    tables.for_each(|table| table.rename_constraint(&old.name, &new));
                 }
             }
             _ => {}
@@ -248,7 +247,9 @@ impl Schema {
             match kind {
                 "type" => self.enums.iter_mut().filter(|own| own.has_path(&path)).for_each(|own| own.path = None),
                 "table" | "view" => self.drop_table(&path),
-                "index" => tables.for_each(|(_, table)| table.drop_index(&path.name)),
+                "index" => tables
+                    .filter(|(_, table)| table.path.may_share_schema(&path))
+                    .for_each(|(_, table)| table.drop_index(&path.name)),
                 _ => tables.for_each(|(_, table)| table.routines.retain(|own| own.title != title(kind, &path.name))),
             }
         }
@@ -261,6 +262,7 @@ impl Schema {
             for (child, constraint) in self.references_to(table).into_iter().rev() {
                 self.tables[child].constraints.remove(constraint);
             }
+            self.tables[table].constraints.clear();
             self.unlist(table);
         }
     }
