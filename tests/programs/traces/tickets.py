@@ -28,13 +28,17 @@ from opentelemetry.sdk.resources import Resource
 from opentelemetry.sdk.trace import TracerProvider
 from opentelemetry.sdk.trace.export import BatchSpanProcessor
 
-REQUESTS = 12
+# Enough that a pause of the machine, which reorders a few requests, leaves each fault significant.
+REQUESTS = 40
 INSTANCES = ["web-0", "booking-0", "seats-0", "seats-1", "ledger-0"]
 # No output of dsbench may contain this.
 QUERY = "?user=kim%40example.com"
 
 
 class Server(socketserver.ThreadingMixIn, WSGIServer):
+    # A full backlog would delay a connection by a second.
+    request_queue_size = 128
+
     def handle_error(self, *_: Any) -> None:
         """A caller that has timed out closes its connection."""
 
@@ -51,7 +55,7 @@ def get(url: str, timeout: float = 20.0) -> bool:
         return False
 
 
-def work(instance: str, fault: str, urls: dict[str, str], lock: threading.Lock) -> bool:
+def work(instance: str, fault: str, urls: dict[str, str], worker: ThreadPoolExecutor) -> bool:
     if instance == "web-0":
         return get(urls["booking-0"] + "/reserve")
     if instance == "booking-0":
@@ -69,8 +73,7 @@ def work(instance: str, fault: str, urls: dict[str, str], lock: threading.Lock) 
                 return True
         return False
     if (instance, fault) == ("ledger-0", "queue"):
-        with lock:
-            time.sleep(0.3)
+        worker.submit(time.sleep, 0.3).result()
     slow = (instance, fault) in [("seats-1", "slow-instance"), ("ledger-0", "retry-storm")]
     time.sleep(0.5 if slow else 0.03)
     return True
@@ -81,10 +84,11 @@ def serve(instance: str, server: Server, fault: str, urls: dict[str, str], folde
     provider.add_span_processor(BatchSpanProcessor(FileSpanExporter(Path(folder, instance))))
     trace.set_tracer_provider(provider)
     URLLib3Instrumentor().instrument()
-    lock = threading.Lock()
+    # Unlike a lock, it serves in the order of arrival.
+    worker = ThreadPoolExecutor(1)
 
     def app(_: dict[str, Any], respond: Callable[..., Any]) -> Iterable[bytes]:
-        respond("200 OK" if work(instance, fault, urls, lock) else "503 Unavailable", [("Content-Length", "0")])
+        respond("200 OK" if work(instance, fault, urls, worker) else "503 Unavailable", [("Content-Length", "0")])
         return [b""]
 
     server.set_app(OpenTelemetryMiddleware(app))
