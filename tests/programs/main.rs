@@ -5,6 +5,8 @@
 mod formatter;
 mod generate;
 mod mcp;
+mod migrations;
 mod postgresql;
 mod scan;
+mod servers;
 mod traces;

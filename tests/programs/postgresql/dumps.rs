@@ -1,9 +1,6 @@
 //! The `pg_dump` of a sample, beside an unrelated schema, gives the verdict of the sample.
 
-use std::os::unix::fs::MetadataExt;
-use std::os::unix::process::CommandExt;
 use std::path::Path;
-use std::process::Command;
 
 use dsbench::api;
 use rand::SeedableRng;
@@ -19,22 +16,10 @@ const UNRELATED: &[&str] = &[
     "create function z_i(n int) returns int begin atomic select case when n > 0 then 1 end; end; create view z_j as select z_i(1);",
 ];
 
-/// The server listens only on a socket in the folder, and ends with the script.
-const SCRIPT: &str = r#"set -e; PATH=$1:$PATH; export PGHOST=$PWD PGUSER=admin
-initdb --no-sync --no-locale -U admin data
-trap 'pg_ctl -D data stop -m immediate' EXIT
-pg_ctl -D data -l log -o "-F -k $PWD -c listen_addresses=" -w start
-for file in *.sql; do createdb "$file"; psql -qX -v ON_ERROR_STOP=1 -f "$file" "$file"; pg_dump -s -f "$file.dump" "$file"; done"#;
+const SCRIPT: &str = r#"for file in *.sql; do createdb "$file"; psql -qX -v ON_ERROR_STOP=1 -f "$file" "$file"; pg_dump -s -f "$file.dump" "$file"; done"#;
 
 fn dump_all(folder: &Path) {
-    const NOBODY: u32 = 65534;
-    let user = Some(folder.metadata().unwrap().uid()).filter(|user| *user != 0).unwrap_or(NOBODY);
-    std::os::unix::fs::chown(folder, Some(user), None).unwrap();
-    let paths = std::env::var_os("PATH").unwrap();
-    let initdb = std::env::split_paths(&paths).find_map(|path| path.join("initdb").canonicalize().ok()).unwrap();
-    let mut shell = Command::new("/bin/sh");
-    shell.args(["-c", SCRIPT, "sh"]).arg(initdb.parent().unwrap()).env_clear().env("PATH", "/usr/bin:/bin");
-    let done = shell.uid(user).current_dir(folder).output().unwrap();
+    let done = crate::servers::with_postgresql(folder, SCRIPT).output().unwrap();
     assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
 }
 

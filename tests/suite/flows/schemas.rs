@@ -329,3 +329,28 @@ fn only_sql_that_format_5_lacks_is_saved_as_format_6() {
         assert_eq!(read(&saved).unwrap().schema, Some(format), "{text}");
     }
 }
+
+#[test]
+fn a_key_counts_only_in_its_own_schema_and_while_it_is_enforced() {
+    let (unique, plain) = ("users (email varchar(9) unique)", "users (email varchar(9))");
+    for (product, tables, state) in [
+        ("postgresql", format!("set search_path = app, pg_catalog; create table {unique}"), Kept),
+        ("postgresql", format!("create table {plain}; set search_path to 'old'; create table {unique}"), Broken),
+        (
+            "postgresql",
+            format!("create table {unique}; alter schema public rename to old; create table if not exists {plain}"),
+            Broken,
+        ),
+        ("postgresql", format!("create table {unique}; alter table users disable trigger all"), NotChecked),
+        ("mysql", format!("use `shop`; create table {unique}"), Kept),
+        (
+            "mysql",
+            format!(
+                "use a; create table {unique}; drop database a; create database a; create table if not exists {plain}"
+            ),
+            Broken,
+        ),
+    ] {
+        assert_eq!(promise(&on_tables(product, &tables, SIGN_UP, ONCE)).0, state, "{tables}");
+    }
+}

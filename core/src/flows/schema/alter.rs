@@ -1,11 +1,11 @@
 //! The actions of `alter table`.
 
-use std::collections::BTreeSet;
-
 use super::cursor::Cursor;
-use super::table::timing;
-use super::{Column, Constraint, ConstraintKind, Name, Path, Reference, Schema, Table, mentions};
-use crate::flows::error::Result;
+use super::statements::WRITES;
+use super::table::{kind_of_check, timing};
+use super::{Column, ConstraintKind, Name, Path, Reference, Routine, Schema, Table, mentions};
+use crate::flows::design::Engine;
+use crate::flows::error::{Error, Position, Result};
 use crate::flows::syntax::Piece;
 
 /// They change how a table is stored or replicated. A trigger or policy counts even while it is disabled.
@@ -45,12 +45,6 @@ fn compared_column<'a>(expression: &Piece, value: usize, columns: &'a [Column]) 
     named.min_by_key(|(at, _)| ((*at < value) == is_on_left, at.abs_diff(value))).map(|(_, own)| own)
 }
 
-impl Constraint {
-    fn is_reference(&self) -> bool {
-        matches!(self.kind, ConstraintKind::ForeignKey(_))
-    }
-}
-
 impl Table {
     pub(super) fn known_column(&self, words: &mut Cursor<'_>) -> Result<usize> {
         let (at, name) = (words.at(), words.name()?);
@@ -58,34 +52,61 @@ impl Table {
             .ok_or_else(|| at.unknown("column", &name.key, self.columns.iter().map(|own| own.name.key.as_str())))
     }
 
-    pub(super) fn known_constraint(&self, words: &mut Cursor<'_>) -> Result<usize> {
+    pub(super) fn constraint(&self, name: &Name) -> Option<usize> {
+        // In MySQL a foreign key or a check can share its name with an index.
+        let named = self.constraints.iter().enumerate().filter(|(_, own)| own.name.is(name) && !own.is_only_index);
+        named.min_by_key(|(_, own)| own.has_index()).map(|(place, _)| place)
+    }
+
+    pub(super) fn index(&self, name: &Name) -> Option<usize> {
+        self.constraints.iter().position(|own| own.name.is(name) && own.has_index())
+    }
+
+    pub(super) fn unknown_constraint(&self, at: Position, name: &Name) -> Error {
+        at.unknown("constraint", &name.key, self.constraints.iter().map(|own| own.name.key.as_str()))
+    }
+
+    fn alter_constraint(&mut self, mut words: Cursor<'_>) -> Result<()> {
         let (at, name) = (words.at(), words.name()?);
-        // In MySQL a foreign key shares its name with its index.
-        let named = self.constraints.iter().enumerate().filter(|(_, own)| own.is_named(&name.key));
-        let found = named.max_by_key(|(_, own)| own.is_reference()).map(|(place, _)| place);
-        found.ok_or_else(|| {
-            at.unknown("constraint", &name.key, self.constraints.iter().map(|own| own.name.key.as_str()))
-        })
-    }
-
-    pub(super) fn rename_constraint(&mut self, old: &Name, new: &Name) {
-        let named = self.constraints.iter_mut().filter(|own| own.is_named(&old.key));
-        if let Some(constraint) = named.min_by_key(|own| own.is_reference()) {
-            constraint.name = new.clone();
+        let place = self.constraint(&name).ok_or_else(|| self.unknown_constraint(at, &name))?;
+        match &mut self.constraints[place].kind {
+            kind @ (ConstraintKind::Check | ConstraintKind::UnenforcedCheck) => *kind = kind_of_check(&mut words),
+            ConstraintKind::ForeignKey(reference) if words.behind("enforced").is_none() => {
+                reference.is_deferred = timing(&mut words).contains(&"initially deferred");
+            }
+            _ => return Err(words.not_modelled()),
         }
+        Ok(())
     }
 
-    pub(super) fn drop_index(&mut self, name: &Name) {
-        self.constraints.retain(|own| own.is_reference() || !own.is_named(&name.key));
+    /// PostgreSQL enforces foreign keys with triggers.
+    fn switch_triggers(&mut self, are_on: bool) {
+        let routine = Routine { title: "`disable trigger all`".to_owned(), verbs: WRITES.to_vec() };
+        self.routines.retain(|own| *own != routine);
+        self.routines.extend((!are_on).then_some(routine));
     }
 }
 
 impl Schema {
-    pub(super) fn alter_table(&mut self, table: usize, mut words: Cursor<'_>) -> Result<()> {
+    /// A server runs the drops of a statement before its other actions.
+    pub(super) fn alter_table(&mut self, table: usize, words: Cursor<'_>) {
+        let (drops, others): (Vec<_>, Vec<_>) = words.items().partition(|action| action.starts_with("drop"));
+        for &action in drops.iter().chain(&others) {
+            self.change(table, |own| own.action(table, action));
+        }
+        if self.engine == Engine::MySql && !drops.is_empty() {
+            self.tables[table].narrow_indexes();
+        }
+    }
+
+    fn action(&mut self, table: usize, mut words: Cursor<'_>) -> Result<()> {
         match words.eat_any(&[
             "add",
             "drop",
             "alter constraint",
+            "alter check",
+            "enable trigger all",
+            "disable trigger all",
             "alter",
             "rename",
             "modify",
@@ -96,14 +117,12 @@ impl Schema {
             Some("add") => {
                 words.eat("column");
                 let exists = words.eat("if not exists") && self.tables[table].known_column(&mut { words }).is_ok();
-                if exists { Ok(()) } else { self.add(table, words) }
+                if exists { Ok(()) } else { self.add_all(table, words) }
             }
-            Some("drop") => self.drop_part(table, words).map(|()| self.cascade(words)),
-            Some("alter constraint") => {
-                let constraint = self.tables[table].known_constraint(&mut words)?;
-                if let ConstraintKind::ForeignKey(reference) = &mut self.tables[table].constraints[constraint].kind {
-                    reference.is_deferred = timing(&mut words).contains(&"initially deferred");
-                }
+            Some("drop") => self.drop_part(table, words),
+            Some("alter constraint" | "alter check") => self.tables[table].alter_constraint(words),
+            Some(switch @ ("enable trigger all" | "disable trigger all")) => {
+                self.tables[table].switch_triggers(switch.starts_with("enable"));
                 Ok(())
             }
             Some("alter") => self.alter_column(table, words),
@@ -130,35 +149,6 @@ impl Schema {
             None if words.starts_with_any(&WITHOUT_EFFECT) => Ok(()),
             None => Err(words.not_modelled()),
         }
-    }
-
-    fn drop_part(&mut self, table: usize, mut words: Cursor<'_>) -> Result<()> {
-        let (engine, table) = (self.engine, &mut self.tables[table]);
-        let kind = words.eat_any(&["constraint", "foreign key", "check", "index", "key", "primary key", "column"]);
-        let may_be_missing = words.eat("if exists");
-        let dropped = match kind {
-            Some("primary key") => {
-                table.constraints.retain(|own| !matches!(own.kind, ConstraintKind::PrimaryKey));
-                Ok(())
-            }
-            Some("index" | "key") => words.name().map(|name| table.drop_index(&name)),
-            Some("column") | None => table.known_column(&mut words).map(|column| {
-                let name = table.columns.remove(column).name;
-                // MySQL keeps the other columns of an index.
-                for own in table
-                    .constraints
-                    .iter_mut()
-                    .filter(|own| engine == crate::flows::design::Engine::MySql && own.parts.len() > 1)
-                {
-                    own.parts.retain(|part| mentions(part, &name).is_empty());
-                }
-                table.constraints.retain(|own| {
-                    !own.mentions(&name) && own.included.iter().all(|part| mentions(part, &name).is_empty())
-                });
-            }),
-            Some(_) => table.known_constraint(&mut words).map(|constraint| drop(table.constraints.remove(constraint))),
-        };
-        if may_be_missing { Ok(()) } else { dropped }
     }
 
     fn alter_column(&mut self, table: usize, mut words: Cursor<'_>) -> Result<()> {
@@ -197,32 +187,16 @@ impl Schema {
             Some("column") | None => {
                 self.rename_column(table, self.tables[table].known_column(&mut words)?, &new_name(words)?);
             }
-            Some(_) => self.tables[table].rename_constraint(&words.name()?, &new_name(words)?),
-        }
-        Ok(())
-    }
-
-    /// A `drop` that ends in `cascade` takes the foreign keys along that have lost the key of their parent.
-    pub(super) fn cascade(&mut self, words: Cursor<'_>) {
-        if !words.words.last().is_some_and(|last| last.is("cascade")) {
-            return;
-        }
-        for child in 0..self.tables.len() {
-            while let Some(place) = self.tables[child].constraints.iter().position(|own| self.lacks_parent_key(own)) {
-                self.tables[child].constraints.remove(place);
+            Some(kind) => {
+                let (own, old, new) = (&mut self.tables[table], words.name()?, new_name(words)?);
+                if let Some(place) = if kind == "constraint" { own.constraint(&old) } else { own.index(&old) } {
+                    own.constraints[place].name = new;
+                } else if let Some(column) = own.required_by(&old) {
+                    own.columns[column].not_null_name = Some(new);
+                }
             }
         }
-    }
-
-    fn lacks_parent_key(&self, constraint: &Constraint) -> bool {
-        let ConstraintKind::ForeignKey(Reference { parent, columns, .. }) = &constraint.kind else { return false };
-        let names = |parts: &[Piece]| parts.iter().map(|part| Name::new(&part.text).key).collect::<BTreeSet<_>>();
-        let is_key = |own: &Constraint| match own.kind {
-            ConstraintKind::PrimaryKey if columns.is_empty() => true,
-            ConstraintKind::PrimaryKey | ConstraintKind::Unique => names(&own.parts) == names(columns),
-            _ => false,
-        };
-        self.find_path(parent).is_some_and(|parent| !self.tables[parent].constraints.iter().any(is_key))
+        Ok(())
     }
 
     /// Defaults, checks and indexes hold the value of an enum, whatever its label.
@@ -267,7 +241,11 @@ impl Schema {
     }
 
     pub(super) fn rename_table(&mut self, table: usize, new: Path) {
-        let path = Path { schema: new.schema.or_else(|| self.tables[table].path.schema.clone()), name: new.name };
+        let old = self.tables[table].path.clone();
+        let path = Path { schema: new.schema.or(old.schema), name: new.name, ..old };
+        if self.engine == Engine::MySql {
+            self.tables[table].rename_generated_names(&path.name);
+        }
         self.change_references_to(table, |reference| reference.parent = path.clone());
         self.unlist(table);
         self.by_name.entry(path.name.key.clone()).or_default().push(table);

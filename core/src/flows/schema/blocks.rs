@@ -37,7 +37,8 @@ impl Schema {
         let is_plain = definition.eat("begin")
             && definition.starts_with_any(&["create", "alter", "drop"])
             && Cursor::new(body, &next).starts_with("end");
-        is_plain.then(|| self.statement(definition))
+        let current = self.namespace.clone();
+        is_plain.then(|| self.statement(definition.within(current.as_deref())))
     }
 
     fn refuse_created_tables(&mut self, body: &Piece) {

@@ -11,11 +11,16 @@ pub(super) struct Cursor<'a> {
     pub words: &'a [Word<'a>],
     /// The offset behind the last word that was read.
     read: usize,
+    namespace: Option<&'a str>,
 }
 
 impl<'a> Cursor<'a> {
     pub fn new(text: &'a Piece, words: &'a [Word<'a>]) -> Self {
-        Self { text, words, read: 0 }
+        Self { text, words, read: 0, namespace: None }
+    }
+
+    pub fn within(self, namespace: Option<&'a str>) -> Self {
+        Self { namespace, ..self }
     }
 
     pub fn is_empty(&self) -> bool {
@@ -140,9 +145,9 @@ impl<'a> Cursor<'a> {
     }
 
     pub fn path(&mut self) -> Result<Path> {
-        let mut path = Path { schema: None, name: self.name()? };
+        let mut path = Path { schema: None, namespace: self.namespace.map(str::to_owned), name: self.name()? };
         while self.eat(".") {
-            path = Path { schema: Some(path.name), name: self.name()? };
+            path = Path { schema: Some(path.name), name: self.name()?, ..path };
         }
         Ok(path)
     }

@@ -6,6 +6,7 @@
 mod alter;
 mod blocks;
 mod cursor;
+mod drops;
 mod names;
 mod statements;
 mod table;
@@ -36,22 +37,38 @@ impl Name {
     pub fn new(written: &str) -> Self {
         Self { key: written.trim_matches(['"', '`']).to_lowercase(), written: written.to_owned() }
     }
+
+    /// Case counts within double quotes. That of a generated name is not known.
+    fn is(&self, other: &Self) -> bool {
+        let spelled =
+            |own: &Self| if own.written.starts_with('"') { own.written.replace('"', "") } else { own.key.clone() };
+        is_same_name(&self.key, &other.key)
+            && (self.written.is_empty() || other.written.is_empty() || is_same_name(&spelled(self), &spelled(other)))
+    }
+}
+
+fn is_same_name(a: &str, b: &str) -> bool {
+    a.bytes().take(LONGEST_NAME).eq(b.bytes().take(LONGEST_NAME))
 }
 
 #[derive(Debug, Clone)]
 pub(crate) struct Path {
     pub schema: Option<Name>,
+    /// That of the script at the place of the name.
+    namespace: Option<String>,
     pub name: Name,
 }
 
 impl Path {
     pub fn schema(&self) -> &str {
-        self.schema.as_ref().map_or("public", |schema| &schema.key)
+        self.schema.as_ref().map(|schema| &*schema.key).or(self.namespace.as_deref()).unwrap_or("public")
     }
 
-    /// A name without a schema can be in any, since the search path is not known.
+    /// Whether `other` can mean an object beside this one. Unless the script sets a search path, that is not known.
     fn may_share_schema(&self, other: &Self) -> bool {
-        self.schema.is_none() || other.schema.is_none() || self.schema() == other.schema()
+        self.schema() == other.schema()
+            || [self, other].iter().any(|own| own.schema.is_none() && own.namespace.is_none())
+            || (other.schema.is_none() && self.schema() == "public")
     }
 
     pub fn written(&self) -> String {
@@ -62,6 +79,8 @@ impl Path {
 #[derive(Debug, Default)]
 pub(crate) struct Schema {
     engine: Engine,
+    /// The schema for names without one, from `set search_path` or `use`.
+    namespace: Option<String>,
     /// A dropped table keeps its place, and loses its entry in `by_name`.
     pub tables: Vec<Table>,
     by_name: HashMap<String, Vec<usize>>,
@@ -106,6 +125,8 @@ pub(crate) struct Column {
     /// The index of its enum.
     pub labels: Option<usize>,
     pub is_required: bool,
+    /// From PostgreSQL 18 on, `not null` is a constraint that can be dropped by its name.
+    not_null_name: Option<Name>,
     pub is_serial: bool,
     pub default: Option<Piece>,
     pub generated: Option<Piece>,
@@ -119,6 +140,8 @@ pub(crate) struct Constraint {
     pub name: Name,
     pub at: Position,
     pub kind: ConstraintKind,
+    /// PostgreSQL does not count the result of `create index` as a constraint.
+    is_only_index: bool,
     /// Its columns or expressions.
     pub parts: Vec<Piece>,
     /// The columns behind `include`, with which an index is dropped too.
@@ -133,6 +156,7 @@ pub(crate) enum ConstraintKind {
     Unique,
     Index,
     Check,
+    UnenforcedCheck,
     ForeignKey(Reference),
     /// With the words for it.
     NotModelled(&'static str),
@@ -183,7 +207,8 @@ impl Schema {
             if words.is_empty() {
                 return Ok(schema);
             }
-            schema.statement(Cursor::new(text, &words))?;
+            let current = schema.namespace.clone();
+            schema.statement(Cursor::new(text, &words).within(current.as_deref()))?;
         }
     }
 
@@ -196,7 +221,8 @@ impl Schema {
     }
 
     pub fn find_path(&self, path: &Path) -> Option<usize> {
-        self.find(path.schema(), &path.name.key)
+        let elsewhere = || self.find("public", &path.name.key).filter(|_| path.schema.is_none());
+        self.find(path.schema(), &path.name.key).or_else(elsewhere)
     }
 
     /// The tables that were not dropped.
@@ -240,7 +266,15 @@ impl Table {
 
 impl Constraint {
     pub fn is_named(&self, key: &str) -> bool {
-        self.name.key.bytes().take(LONGEST_NAME).eq(key.bytes().take(LONGEST_NAME))
+        is_same_name(&self.name.key, key)
+    }
+
+    fn is_reference(&self) -> bool {
+        matches!(self.kind, ConstraintKind::ForeignKey(_))
+    }
+
+    fn has_index(&self) -> bool {
+        !self.parts.is_empty() && !self.is_reference()
     }
 
     pub fn mentions(&self, column: &Name) -> bool {

@@ -1,24 +1,23 @@
 //! The effect of each kind of statement on a schema.
 
 use super::cursor::Cursor;
-use super::{ConstraintKind, Enum, Name, Path, Routine, Schema, Table};
+use super::{Constraint, ConstraintKind, Enum, Name, Path, Routine, Schema, Table};
+use crate::flows::design::Engine;
 use crate::flows::error::{Position, Result};
 
 /// They define nothing that a step can notice.
-const WITHOUT_EFFECT: [&str; 17] = [
-    "set", "reset", "select", "comment", "grant", "revoke", "begin", "start", "commit", "end", "lock", "unlock", "use",
+const WITHOUT_EFFECT: [&str; 16] = [
+    "set", "reset", "select", "comment", "grant", "revoke", "begin", "start", "commit", "end", "lock", "unlock",
     "analyze", "vacuum", "refresh", "security",
 ];
 pub(super) const WRITES: [&str; 3] = ["insert", "update", "delete"];
-const OBJECTS: [&str; 7] = ["table", "index", "type", "view", "trigger", "rule", "policy"];
-const OTHER_OBJECTS: [&str; 27] = [
+const OBJECTS: [&str; 10] =
+    ["schema", "database", "domain", "table", "index", "type", "view", "trigger", "rule", "policy"];
+const OTHER_OBJECTS: [&str; 24] = [
     "sequence",
     "function",
     "procedure",
     "extension",
-    "schema",
-    "database",
-    "domain",
     "aggregate",
     "operator",
     "cast",
@@ -64,10 +63,24 @@ impl Schema {
                 "name the level in each block: `transaction db serializable:`",
             ));
         }
+        if words
+            .eat_any(&[
+                "set search_path",
+                "set local search_path",
+                "set session search_path",
+                "reset search_path",
+                "use",
+            ])
+            .is_some()
+        {
+            words.eat_any(&["to", "="]);
+            self.namespace = first_schema(words);
+            return Ok(());
+        }
         match words.eat_any(&["create", "alter", "drop", "rename table", "do", "copy"]) {
             Some("create") => self.create(words),
             Some("alter") => self.alter(words),
-            Some("drop") => self.drop(words),
+            Some("drop") => object(&mut words)?.1.map_or(Ok(()), |kind| self.drop(kind, words)),
             Some("rename table") => words.items().try_for_each(|mut pair| {
                 let table = self.known(&mut pair)?;
                 pair.eat("to");
@@ -99,6 +112,8 @@ impl Schema {
         if let Err(error) = apply(self) {
             self.tables[table].error.get_or_insert(error);
         }
+        self.tables[table].require_primary_key_columns();
+        self.give_names(table);
     }
 
     /// A migration of data does nothing while its tables are empty.
@@ -158,10 +173,17 @@ impl Schema {
             let mut words = words.behind("on").ok_or_else(|| words.expected("`on`"))?;
             let table = self.known(&mut words)?;
             let kind = if modifiers.starts_with("unique") { ConstraintKind::Unique } else { ConstraintKind::Index };
-            let is_skipped = may_exist && name.as_ref().is_some_and(|name| self.is_taken(table, &name.key));
+            let is_skipped = may_exist && name.as_ref().is_some_and(|name| self.is_index_name_taken(table, name));
             if !(modifiers.starts_with_any(&["fulltext", "spatial"]) || is_skipped) {
-                let name = name.unwrap_or_else(|| self.name_of_index(table, words, "idx"));
-                self.change(table, |own| own.index(table, Some(name), kind, words));
+                self.change(table, |own| {
+                    let (index, is_only_index) = (Constraint::of_index(kind, words)?, own.engine == Engine::PostgreSql);
+                    own.tables[table].constraints.push(Constraint {
+                        name: name.unwrap_or(index.name),
+                        is_only_index,
+                        ..index
+                    });
+                    Ok(())
+                });
             }
             return Ok(());
         }
@@ -171,7 +193,7 @@ impl Schema {
                 let labels = words.group()?.items().map(|mut label| label.quoted()).collect::<Result<_>>()?;
                 self.enums.push(Enum { path: Some(path), labels });
             }
-            "type" => {}
+            "type" | "domain" | "schema" | "database" => {}
             "table" | "view" => {
                 match self.find_path(&path).filter(|&own| self.tables[own].path.schema() == path.schema()) {
                     Some(_) if may_exist => {}
@@ -204,13 +226,14 @@ impl Schema {
 
     fn alter(&mut self, mut words: Cursor<'_>) -> Result<()> {
         let (_, Some(kind)) = object(&mut words)? else { return Ok(()) };
-        let may_be_missing = words.eat("if exists");
+        let (may_be_missing, start) = (words.eat("if exists"), words);
         match kind {
             // Dumps also give the owner of a sequence in this way.
             "table" if words.behind("owner to").is_some() && words.behind(",").is_none() => {}
             "table" => match self.known(&mut words) {
-                Ok(table) => words.items().for_each(|action| self.change(table, |own| own.alter_table(table, action))),
-                Err(_) if may_be_missing || words.starts_with("rename to") => {}
+                Ok(table) => self.alter_table(table, words),
+                Err(_) if words.starts_with("rename to") => self.alter_index(start)?,
+                Err(_) if may_be_missing => {}
                 Err(error) => return Err(error),
             },
             "type" => {
@@ -223,12 +246,13 @@ impl Schema {
                     }
                 }
             }
-            "index" => {
-                let old = words.path()?;
-                if words.eat("rename to") {
-                    let new = words.name()?;
-                    let tables = self.tables.iter_mut().filter(|table| table.path.may_share_schema(&old));
-                    tables.for_each(|table| table.rename_constraint(&old.name, &new));
+            "index" => self.alter_index(words)?,
+            "schema" => {
+                if let Some(mut new) = words.behind("rename to") {
+                    let schema = Some(new.name()?);
+                    for table in self.tables_in(&words.name()?) {
+                        self.rename_table(table, Path { schema: schema.clone(), ..self.tables[table].path.clone() });
+                    }
                 }
             }
             _ => {}
@@ -236,44 +260,41 @@ impl Schema {
         Ok(())
     }
 
-    fn drop(&mut self, mut words: Cursor<'_>) -> Result<()> {
-        let (_, Some(kind)) = object(&mut words)? else { return Ok(()) };
-        words.eat("if exists");
-        for mut item in words.items() {
-            let path = item.path()?;
-            let on = item.eat("on").then(|| item.path()).transpose()?.map(|on| self.find_path(&on));
-            let tables =
-                self.tables.iter_mut().enumerate().filter(|(number, _)| on.is_none_or(|on| on == Some(*number)));
-            match kind {
-                "type" => self.enums.iter_mut().filter(|own| own.has_path(&path)).for_each(|own| own.path = None),
-                "table" | "view" => self.drop_table(&path),
-                "index" => tables
-                    .filter(|(_, table)| table.path.may_share_schema(&path))
-                    .for_each(|(_, table)| table.drop_index(&path.name)),
-                _ => tables.for_each(|(_, table)| table.routines.retain(|own| own.title != title(kind, &path.name))),
-            }
-        }
-        self.cascade(words);
-        Ok(())
+    /// The table and the place of an index.
+    pub(super) fn find_index(&self, path: &Path) -> Option<(usize, usize)> {
+        let tables = self.tables.iter().enumerate().filter(|(_, own)| own.path.may_share_schema(path));
+        let found = tables.filter_map(|(table, own)| Some((table, own.index(&path.name)?)));
+        found.min_by_key(|&(table, _)| self.tables[table].path.schema() != path.schema())
     }
 
-    fn drop_table(&mut self, path: &Path) {
-        if let Some(table) = self.find_path(path) {
-            for (child, constraint) in self.references_to(table).into_iter().rev() {
-                self.tables[child].constraints.remove(constraint);
-            }
-            self.tables[table].constraints.clear();
-            self.unlist(table);
+    pub(super) fn tables_in(&self, schema: &Name) -> Vec<usize> {
+        self.existing().filter(|(_, own)| own.path.schema() == schema.key).map(|(table, _)| table).collect()
+    }
+
+    fn alter_index(&mut self, mut words: Cursor<'_>) -> Result<()> {
+        let path = words.path()?;
+        if words.eat("rename to")
+            && let Some((table, place)) = self.find_index(&path)
+        {
+            self.tables[table].constraints[place].name = words.name()?;
         }
+        Ok(())
     }
 }
 
-fn title(kind: &str, name: &Name) -> String {
+/// The schema for new tables, from the list of a search path.
+fn first_schema(list: Cursor<'_>) -> Option<String> {
+    let text = list.piece().text.to_lowercase();
+    let mut names = text.split(',').map(|name| name.trim_matches([' ', '\'', '"', '`']));
+    names.find(|name| !["", "$user", "default"].contains(name)).map(str::to_owned)
+}
+
+pub(super) fn title(kind: &str, name: &Name) -> String {
     format!("the {kind} {}", name.key)
 }
 
 impl Enum {
-    fn has_path(&self, path: &Path) -> bool {
+    pub(super) fn has_path(&self, path: &Path) -> bool {
         self.path.as_ref().is_some_and(|own| own.name.key == path.name.key && own.schema() == path.schema())
     }
 

@@ -1,9 +1,7 @@
 //! The columns and constraints of `create table`.
 
-use std::mem::discriminant;
-
 use super::cursor::Cursor;
-use super::{Column, Constraint, ConstraintKind, Enum, Name, Reference, Schema};
+use super::{Column, Constraint, ConstraintKind, Enum, Name, Reference, Schema, Table};
 use crate::flows::design::Engine;
 use crate::flows::error::Result;
 use crate::flows::sql::ReferentialAction;
@@ -75,6 +73,10 @@ pub(super) fn timing(words: &mut Cursor<'_>) -> Vec<&'static str> {
     .collect()
 }
 
+pub(super) fn kind_of_check(words: &mut Cursor<'_>) -> ConstraintKind {
+    if timing(words).contains(&"not enforced") { ConstraintKind::UnenforcedCheck } else { ConstraintKind::Check }
+}
+
 /// The words behind `references`.
 fn reference(words: &mut Cursor<'_>, width: usize) -> Result<ConstraintKind> {
     let parent = words.path()?;
@@ -118,18 +120,67 @@ fn check_end(mut words: Cursor<'_>) -> Result<()> {
 }
 
 impl Column {
+    fn require(&mut self, name: Option<Name>) {
+        (self.is_required, self.not_null_name) = (true, name);
+    }
+
     pub(super) fn set_default(&mut self, value: Cursor<'_>) {
         self.is_serial = value.starts_with_any(&["nextval (", "\"nextval\" ("]);
         self.default = (!self.is_serial && !value.is_empty()).then(|| value.piece());
     }
 }
 
+impl Table {
+    /// PostgreSQL builds one index for the equal keys of one definition, whose constraints begin at `first`.
+    fn merge_equal_keys(&mut self, first: usize) {
+        let columns = |own: &Constraint| {
+            let names = |parts: &[Piece]| parts.iter().map(|part| Name::new(&part.text).key).collect::<Vec<_>>();
+            matches!(own.kind, ConstraintKind::PrimaryKey | ConstraintKind::Unique)
+                .then(|| (names(&own.parts), names(&own.included)))
+        };
+        for mut new in self.constraints.split_off(first.min(self.constraints.len())) {
+            let equal = columns(&new)
+                .and_then(|key| self.constraints[first..].iter_mut().find(|own| columns(own).as_ref() == Some(&key)));
+            let Some(kept) = equal else {
+                self.constraints.push(new);
+                continue;
+            };
+            if matches!(new.kind, ConstraintKind::PrimaryKey) {
+                std::mem::swap(kept, &mut new);
+            }
+            if kept.name.key.is_empty() {
+                kept.name = new.name;
+            }
+        }
+    }
+
+    /// They stay required when the key is dropped.
+    pub(super) fn require_primary_key_columns(&mut self) {
+        let keys = self.constraints.iter().filter(|own| matches!(own.kind, ConstraintKind::PrimaryKey));
+        for part in keys.flat_map(|key| &key.parts) {
+            if let Some(column) = self.column(&Name::new(&part.text).key) {
+                self.columns[column].is_required = true;
+            }
+        }
+    }
+}
+
 impl Schema {
+    /// Adds the columns and constraints of one definition.
+    pub(super) fn add_all(&mut self, table: usize, list: Cursor<'_>) -> Result<()> {
+        let first = self.tables[table].constraints.len();
+        list.items().try_for_each(|item| self.add(table, item))?;
+        if self.engine == Engine::PostgreSql {
+            self.tables[table].merge_equal_keys(first);
+        }
+        Ok(())
+    }
+
     pub(super) fn define(&mut self, table: usize, mut words: Cursor<'_>) -> Result<()> {
         if words.starts_with_any(&["as", "like", "( like", "of", "partition of"]) {
             return Err(words.not_modelled());
         }
-        words.group()?.items().try_for_each(|item| self.add(table, item))?;
+        self.add_all(table, words.group()?)?;
         check_end(words)?;
         let options = words.piece().text.to_lowercase();
         if words.starts_with_any(&["inherits", "as", "select"])
@@ -142,7 +193,7 @@ impl Schema {
     }
 
     /// Adds a column or a constraint.
-    pub(super) fn add(&mut self, table: usize, mut words: Cursor<'_>) -> Result<()> {
+    fn add(&mut self, table: usize, mut words: Cursor<'_>) -> Result<()> {
         let name = words.eat("constraint").then(|| words.name()).transpose()?;
         // Unlike an index, the column `key varchar(40)` has no name in its parentheses.
         let is_index = self.engine == Engine::MySql
@@ -150,7 +201,8 @@ impl Schema {
             && words.words.windows(2).take(5).any(|pair| pair[0].is("(") && (pair[1].is_name() || pair[1].is("(")));
         let at = words.at();
         if words.eat("primary key") {
-            self.index(table, name, ConstraintKind::PrimaryKey, words)
+            // MySQL ignores its name.
+            self.index(table, name.filter(|_| self.engine != Engine::MySql), ConstraintKind::PrimaryKey, words)
         } else if is_index && words.starts_with_any(&["fulltext", "spatial"]) {
             Ok(())
         } else if is_index || words.eat("unique") {
@@ -175,9 +227,7 @@ impl Schema {
             self.check(table, name, &mut words)?;
             if words.is_empty() { Ok(()) } else { Err(words.expected("`,`")) }
         } else if words.eat("not null") {
-            self.tables[table]
-                .known_column(&mut words)
-                .map(|column| self.tables[table].columns[column].is_required = true)
+            self.tables[table].known_column(&mut words).map(|column| self.tables[table].columns[column].require(name))
         } else {
             self.add_column(table, self.tables[table].columns.len(), words)
         }
@@ -185,72 +235,29 @@ impl Schema {
 
     /// PostgreSQL refuses a second one of the same name, which a migration can catch.
     fn constrain(&mut self, table: usize, name: Option<Name>, constraint: Constraint) {
-        let name = name.unwrap_or_else(|| self.name_of_constraint(table, &constraint));
-        let all = &mut self.tables[table].constraints;
-        let is_same =
-            |own: &Constraint| own.is_named(&name.key) && discriminant(&own.kind) == discriminant(&constraint.kind);
-        if self.engine == Engine::MySql || !all.iter().any(is_same) {
-            all.push(Constraint { name, ..constraint });
+        let own = &mut self.tables[table];
+        let is_taken = |name: &Name| own.constraint(name).is_some() || own.required_by(name).is_some();
+        if self.engine == Engine::MySql || !name.as_ref().is_some_and(is_taken) {
+            own.constraints.push(Constraint { name: name.unwrap_or(constraint.name), ..constraint });
         }
     }
 
     fn check(&mut self, table: usize, name: Option<Name>, words: &mut Cursor<'_>) -> Result<()> {
         let condition = words.group()?.piece();
-        if !timing(words).contains(&"not enforced") {
-            let check = Constraint::new(condition.at, ConstraintKind::Check, Vec::new());
-            self.constrain(table, name, Constraint { condition: Some(condition), ..check });
-        }
+        let check = Constraint::new(condition.at, kind_of_check(words), Vec::new());
+        self.constrain(table, name, Constraint { condition: Some(condition), ..check });
         Ok(())
     }
 
-    pub(super) fn index(
-        &mut self,
-        table: usize,
-        name: Option<Name>,
-        kind: ConstraintKind,
-        mut words: Cursor<'_>,
-    ) -> Result<()> {
-        let (at, kind) = (words.at(), key_with(kind, words));
-        if words.eat("using index") {
-            let index = self.tables[table].known_constraint(&mut words)?;
-            let index = self.tables[table].constraints.remove(index);
-            self.constrain(
-                table,
-                name.or(Some(index.name)),
-                Constraint { included: index.included, ..Constraint::new(at, kind, index.parts) },
-            );
-            return Ok(());
-        }
-        words.until(&["("]);
-        let name =
-            name.or_else(|| matches!(kind, ConstraintKind::Unique).then(|| self.name_of_index(table, words, "key")));
-        // The order and the operator class of a part do not change which values are equal.
-        let part = |mut part: Cursor<'_>| {
-            let value = part.span(|own| {
-                if own.path().is_err() || own.starts_with("(") {
-                    own.skip();
-                }
-            });
-            value.piece()
+    fn index(&mut self, table: usize, name: Option<Name>, kind: ConstraintKind, mut words: Cursor<'_>) -> Result<()> {
+        let key = if words.eat("using index") {
+            let (at, wanted, own) = (words.at(), words.name()?, &mut self.tables[table]);
+            let place = own.index(&wanted).ok_or_else(|| own.unknown_constraint(at, &wanted))?;
+            Constraint { kind: key_with(kind, words), is_only_index: false, ..own.constraints.remove(place) }
+        } else {
+            Constraint::of_index(kind, words)?
         };
-        let parts: Vec<Piece> = words.group()?.items().map(part).collect();
-        if parts.is_empty() {
-            return Err(at.error("the index has no column", "name one in the parentheses"));
-        }
-        check_end(words)?;
-        self.constrain(
-            table,
-            name,
-            Constraint {
-                included: words
-                    .behind("include")
-                    .and_then(|mut list| list.group().ok())
-                    .map(pieces)
-                    .unwrap_or_default(),
-                condition: words.behind("where").map(|only| only.piece()),
-                ..Constraint::new(at, kind, parts)
-            },
-        );
+        self.constrain(table, name, key);
         Ok(())
     }
 
@@ -290,6 +297,7 @@ impl Schema {
             kind,
             labels,
             is_required: false,
+            not_null_name: None,
             is_serial,
             default: None,
             generated: None,
@@ -299,7 +307,8 @@ impl Schema {
         while !words.is_empty() {
             let name = words.eat("constraint").then(|| words.name()).transpose()?;
             match words.eat_any(&COLUMN_OPTIONS).ok_or_else(|| words.expected("`,` or an option of the column"))? {
-                option @ ("not null" | "null") => column.is_required = option != "null",
+                "not null" => column.require(name),
+                "null" => column.is_required = false,
                 "default" => column.set_default(value(&mut words)),
                 "auto_increment" => column.is_serial = true,
                 "generated" if words.eat_any(&["always as identity", "by default as identity"]).is_some() => {
@@ -344,6 +353,31 @@ impl Schema {
 
 impl Constraint {
     fn new(at: crate::flows::Position, kind: ConstraintKind, parts: Vec<Piece>) -> Self {
-        Self { name: Name::new(""), at, kind, parts, included: Vec::new(), condition: None }
+        Self { name: Name::new(""), at, kind, parts, is_only_index: false, included: Vec::new(), condition: None }
+    }
+
+    /// From the words that list its columns.
+    pub(super) fn of_index(kind: ConstraintKind, mut words: Cursor<'_>) -> Result<Self> {
+        let (at, kind) = (words.at(), key_with(kind, words));
+        words.until(&["("]);
+        // The order and the operator class of a part do not change which values are equal.
+        let part = |mut part: Cursor<'_>| {
+            let value = part.span(|own| {
+                if own.path().is_err() || own.starts_with("(") {
+                    own.skip();
+                }
+            });
+            value.piece()
+        };
+        let parts: Vec<Piece> = words.group()?.items().map(part).collect();
+        if parts.is_empty() {
+            return Err(at.error("the index has no column", "name one in the parentheses"));
+        }
+        check_end(words)?;
+        Ok(Self {
+            included: words.behind("include").and_then(|mut list| list.group().ok()).map(pieces).unwrap_or_default(),
+            condition: words.behind("where").map(|only| only.piece()),
+            ..Self::new(at, kind, parts)
+        })
     }
 }
