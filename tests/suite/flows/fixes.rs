@@ -2,7 +2,7 @@
 
 use dsbench::api::PromiseState;
 
-use super::{brief, promise};
+use super::{brief, on_tables, promise};
 use crate::cli_support::Sandbox;
 
 const COUNTED: &str = "always = '(select n from db.t) >= (select count(*) from f.replies)'";
@@ -119,5 +119,22 @@ fn the_document_draws_the_steps_and_keeps_their_text_as_text() {
         else otherwise\n  Note over a0: #96;#96;#96; end\n  end\n```";
     for part in [diagram, "holds a transaction on `db` until `bank` answers", "is violated without any fault"] {
         assert!(document.contains(part), "{part} in {document}");
+    }
+}
+
+#[test]
+fn a_unique_index_is_one_that_the_server_accepts() {
+    for (product, kind, only, index) in [
+        ("mysql", "longtext", "", "on t (e(191))"),
+        ("mysql", "varchar(80)", "", "on t (e)"),
+        ("postgresql", "text", "", "on t (e)"),
+        ("postgresql", "text", " and gone is null", "on t (e) where gone is null"),
+    ] {
+        let steps = format!(
+            "n = db: select count(*) from t where e = 'a'{only}\nif n = 0:\n  db: insert into t (e) values ('a')"
+        );
+        let after =
+            fixed(&on_tables(product, &format!("create table t (e {kind}, gone int)"), &steps, "once = 'db.t(e)'"));
+        assert!(after.contains(index) && promise(&after).0 == PromiseState::Kept, "{after}");
     }
 }

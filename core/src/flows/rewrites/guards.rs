@@ -2,7 +2,9 @@
 
 use super::clauses::{Clauses, equation, path};
 use super::{Cost, Rewrite, Site, Splice, insertion, replacement};
+use crate::flows::design::Engine;
 use crate::flows::error::Source;
+use crate::flows::schema::{Name, Schema};
 use crate::flows::syntax::{Item, Kind, Piece, flatten};
 
 impl Site<'_> {
@@ -158,6 +160,13 @@ pub(super) fn only_if_absent(site: &Site<'_>) -> Option<Rewrite> {
     ))
 }
 
+/// MySQL can index only the start of one.
+fn is_long_text(schema: &Schema, table: &str, column: &str) -> bool {
+    let table = schema.find("public", &Name::new(table).key).map(|table| &schema.tables[table]);
+    let kind = table.and_then(|table| Some(table.columns[table.column(&Name::new(column).key)?].kind.name()));
+    kind.is_some_and(|kind| kind.ends_with("text") || kind.ends_with("blob"))
+}
+
 /// Only behind a test for presence: a limit of one row can be an accident of the example's data.
 pub(super) fn unique_index(site: &Site<'_>) -> Option<Rewrite> {
     const PRESENCE: [&str; 8] = ["? = 0", "? > 0", "? <> 0", "? >= 1", "? is null", "? is not null", "?", "not ?"];
@@ -168,14 +177,25 @@ pub(super) fn unique_index(site: &Site<'_>) -> Option<Rewrite> {
     site.earlier.iter().find(|item| matches!(&item.kind, Kind::If(test, ..) if is_presence(test)))?;
     let (mut keys, mut fixed): (Vec<_>, Vec<_>) = read.conditions().into_iter().partition(|one| one.text.contains(':'));
     if keys.is_empty() {
-        keys.append(&mut fixed);
+        (keys, fixed) = fixed.into_iter().partition(|one| equation(one).is_some());
     }
-    let columns = keys.iter().map(|one| Some(equation(one)?.0)).collect::<Option<Vec<_>>>()?;
+    let columns =
+        keys.iter().map(|one| Some(equation(one)?.0)).collect::<Option<Vec<_>>>().filter(|all| !all.is_empty())?;
     let only: Vec<String> = fixed.iter().map(Piece::on_one_line).collect();
     let only = if only.is_empty() { String::new() } else { format!(" where {}", only.join(" and ")) };
-    let ((number, store), on) = (site.store(write.part)?, format!("{} ({}){only}", write.table, columns.join(", ")));
-
-    let name = format!("{}_{}", write.table, columns.join("_")).replace('"', "");
+    let (number, store) = site.store(write.part)?;
+    let schema = Schema::of(store, number).ok()?;
+    let parts: Vec<String> = columns
+        .iter()
+        .map(|column| {
+            // The longest prefix that every row format allows in utf8mb4.
+            let prefix =
+                if store.engine == Engine::MySql && is_long_text(&schema, &write.table, column) { "(191)" } else { "" };
+            format!("{column}{prefix}")
+        })
+        .collect();
+    let on = format!("{} ({}){only}", write.table, parts.join(", "));
+    let name = format!("{}_{}", write.table, columns.join("_")).replace(['"', '`'], "");
     Some(Rewrite {
         source: Source::Tables(number),
         text: super::with_statement(store, &format!("create unique index {name} on {on}"))?,
