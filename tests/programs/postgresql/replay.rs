@@ -131,3 +131,12 @@ fn a_kill_during_the_start_leaves_no_server_and_no_folder() {
         assert_eq!(entries(&folder).count(), 1, "killed at {file}");
     }
 }
+
+#[test]
+fn a_pause_within_a_statement_is_no_difference() {
+    let steps = "v = db: update t set s = :u where id = (select id from t where s is null order by id limit 1) returning id\n\
+        if v is not null:\n  mail: send(v)";
+    let all = replays(&brief("u = ['a', 'b']", steps, "once = 'mail.send(v)'").replace("'crash', 'timeout'", ""));
+    assert!(all[0]["result"] == "as_predicted" && all.iter().all(|one| one["result"] != "differs"), "{all:#?}");
+    assert!(all.iter().any(|one| one["why"].to_string().contains("no client can arrange")), "{all:#?}");
+}

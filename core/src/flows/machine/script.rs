@@ -50,6 +50,8 @@ pub struct Sent {
     /// The uuids and tokens before it.
     pub generated: u8,
     pub result: Expected,
+    /// Whether it has only read its subqueries so far. No client can stop a server there.
+    pub is_before_locks: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -118,6 +120,7 @@ impl Frame {
             variables: names.iter().cloned().zip(self.variables.iter().map(|value| datum(*value, program))).collect(),
             binds: instruction.binds.iter().map(|&variable| names[variable].clone()).collect(),
             generated,
+            is_before_locks: result == Expected::Pending && !self.is_before_lone_commit(),
             result,
         })))
     }

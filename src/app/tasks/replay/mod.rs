@@ -23,6 +23,8 @@ pub(crate) enum Error {
     Refused(String),
     #[error("PostgreSQL stopped answering")]
     Silent,
+    #[error("it needs a statement to pause between its subquery and its write, which no client can arrange")]
+    CannotPause,
     #[error("interrupted")]
     Interrupted,
     #[error("cannot run PostgreSQL: {0}")]
@@ -46,6 +48,7 @@ fn real_stores(system: &System<'_>, design: &Design, way: &Way) -> Result<Vec<us
         .filter(|table| table.store.is_some_and(|store| stores.contains(&store)));
     let mut values = tables.flat_map(|table| table.values.iter().flatten());
     match () {
+        () if events.is_empty() => Err("it has no steps"),
         () if stores.is_empty() => Err("none of its steps runs on PostgreSQL"),
         () if way.faults.contains(&Fault::Failover) => Err("a failover needs a second server"),
         () if events.iter().any(|event| event.takes_time) && values.any(|value| matches!(value, Datum::Time(_))) => {

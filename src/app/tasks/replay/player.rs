@@ -34,6 +34,8 @@ struct Connection {
     psql: Psql,
     pid: String,
     is_in_transaction: bool,
+    /// Whether its statement has taken locks that it takes only later in the model.
+    is_ahead: bool,
     /// The statement that has begun, and its reply if that has come.
     pending: Option<(String, Option<Reply>)>,
 }
@@ -133,7 +135,7 @@ impl Connection {
             observer.query(&format!("select pg_cancel_backend({})", self.pid))?;
             self.psql.receive(&mut || Ok(false))?;
         }
-        self.is_in_transaction = false;
+        (self.is_in_transaction, self.is_ahead) = (false, false);
         self.run("ROLLBACK")
     }
 }
@@ -149,6 +151,7 @@ impl Player<'_> {
                     pid: psql.value("select pg_backend_pid()")?,
                     psql,
                     is_in_transaction: false,
+                    is_ahead: false,
                     pending: None,
                 })
             }
@@ -178,6 +181,7 @@ impl Player<'_> {
             own.send(begin, &text, is_victim)?;
         }
         let (played, done) = own.result(&sent.result, observer)?;
+        own.is_ahead = sent.is_before_locks;
         let Some(done) = done else { return Ok(played) };
         if sent.level.is_none()
             && std::mem::take(&mut own.is_in_transaction)
@@ -278,6 +282,9 @@ pub(super) fn play(server: &mut Server, program: &Program, stores: &[usize], sto
             let Some((sql, result, is_predicted)) = player.command(*actor, command, is_victim)? else { continue };
             replay.steps.push(ReplayedStep { number, run: story.short_name(*actor), sql: Some(sql), result });
             if !is_predicted {
+                if player.connections.values().any(|own| own.is_ahead) {
+                    return Err(Error::CannotPause);
+                }
                 replay.why = Some(format!("step {number} was predicted as \"{}\"", event.text));
                 break 'events;
             }
