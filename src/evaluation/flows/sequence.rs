@@ -1,6 +1,6 @@
 //! A flow or a counterexample as a sequence diagram, for the screen and the document.
 
-use dsbench_core::flows::syntax::{Form, Item, Kind, Request};
+use dsbench_core::flows::syntax::{Form, Item, Kind, Piece, Request};
 use indexmap::IndexSet;
 
 use super::{Spot, Story};
@@ -72,13 +72,13 @@ impl Builder {
     fn request(&mut self, item: &Item, request: &Request) {
         let name = request.part.name() + if request.at_replica { ".replica" } else { "" };
         let lane = 1 + self.parts.insert_full(name).0;
-        // A later condition names the result of a write or a call, while a read names its columns itself.
+        // A later condition names the result of a write or a call, while a read can name its columns itself.
         let is_read = matches!(request.form, Form::Command) && request.verb() == "select";
-        let result = item
-            .binds
-            .first()
-            .filter(|first| item.binds.len() == 1 && !(is_read && request.text.text.contains(&first.text)));
-        let result = result.map(|name| format!("{} = ", name.text)).unwrap_or_default();
+        let selected: Vec<String> =
+            request.text.identifiers().iter().map(Piece::name).take_while(|word| word != "from").collect();
+        let is_evident = item.binds.iter().all(|own| is_read && selected.contains(&own.name()));
+        let names: Vec<&str> = item.binds.iter().map(|own| own.text.as_str()).collect();
+        let result = if is_evident { String::new() } else { names.join(", ") + " = " };
         self.add(
             item,
             Shape::Request(lane),

@@ -77,6 +77,14 @@ impl Story {
         self.events.iter().map(|event| self.sentence(event)).chain([self.end.clone()]).collect()
     }
 
+    /// The same with one sentence for all that an actor does before another one acts.
+    pub fn turns(&self) -> Vec<String> {
+        let turns = self.events.chunk_by(|a, b| a.actor == b.actor && a.fault.is_none());
+        let sentence =
+            |turn: &[Event]| turn[1..].iter().fold(self.sentence(&turn[0]), |all, next| all + "; " + &next.text);
+        turns.map(sentence).chain([self.end.clone()]).collect()
+    }
+
     pub fn short_name(&self, run: Actor) -> Option<String> {
         self.runs.get_index_of(&run).map(|place| self.short_names[place].clone())
     }
@@ -256,7 +264,7 @@ fn rows_in_words(table: &TableRows, with_numbers: bool) -> String {
             .iter()
             .zip(row)
             .skip(from)
-            .filter(|(name, value)| (name.as_str(), value.as_str()) != ("result", "null"));
+            .filter(|(name, value)| !matches!((name.as_str(), value.as_str()), ("result", "null") | (_, "?")));
         pairs.map(|(name, value)| format!("{name} = {value}")).collect::<Vec<_>>().join(", ")
     };
     let (name, from) = (&table.name, usize::from(table.is_numbered && table.rows.len() > 1));

@@ -111,7 +111,7 @@ impl Piece {
     }
 
     /// Its names and keywords; a quoted text keeps its quotes.
-    pub(crate) fn identifiers(&self) -> Vec<Self> {
+    pub fn identifiers(&self) -> Vec<Self> {
         self.split(None, |c| !c.is_alphanumeric() && !"_'".contains(c)).unwrap_or_default()
     }
 

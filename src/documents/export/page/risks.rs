@@ -94,7 +94,9 @@ fn list(p: &Page<'_>, places: Range<usize>) -> String {
         let fix = risk.fix.as_ref().map_or_else(String::new, |fix| format!("*Fix:* {}.", fix_in_full(p.system(), fix)));
         let steps = if told.contains(&place) { steps(p, risk) } else { Vec::new() };
         let headline = format!("**{}**", p.sentence(&risk.headline(p.system())));
-        let (first, story) = (line([headline, consequence_before(p.system(), risk, &steps)]), itemised(p, &steps));
+        let first = line([headline, consequence_before(p.system(), risk, &steps)]);
+        // The race is in the middle of a counterexample, which a cut would lose.
+        let story = itemised(p, &risk.lead().story().filter(|_| steps.len() > STEPS + 1).map_or(steps, Story::turns));
         let body = if story.is_empty() { format!("{first}\n{fix}") } else { paragraphs([first, story, fix]) };
         let indent = format!("\n{}", " ".repeat(number.len()));
         number + &body.trim_end().replace('\n', &indent).replace(&format!("{indent}\n"), "\n\n")
