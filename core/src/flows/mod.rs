@@ -20,7 +20,7 @@ mod value;
 pub use compile::{compile, printing};
 pub use design::Design;
 pub use error::{Error, Position, Source};
-pub use machine::{Actor, Cause, Ending, Event, Fault, Place, Reductions, script};
+pub use machine::{Actor, Assumption, Cause, Ending, Event, Fault, Place, Reductions, script};
 pub use program::{Program, Step, StepId};
 pub use search::{
     Bounds, Counterexample, Gap, OneWay, Options, Outcome, TableRows, Verdict, good_endings, sample_schedules, search,

@@ -28,6 +28,8 @@ pub struct Program {
     pub(crate) times: Times,
     /// The columns of whole seconds that a step tests for equality.
     pub(crate) coarse_times: Vec<Node>,
+    /// About SQL that has one meaning, but that its server rejects; each with the number of its flow.
+    pub remarks: Vec<(usize, String)>,
     pub(crate) texts: Texts,
     /// Whether any uuid or token can come up.
     pub(crate) generates: bool,

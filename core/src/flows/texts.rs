@@ -39,6 +39,10 @@ pub(crate) fn uuid_mark(number: u8) -> char {
     char::from_u32(FIRST_UUID + u32::from(number)).unwrap_or_default()
 }
 
+pub(crate) fn is_uuid(text: &str) -> bool {
+    text.starts_with(|letter| marked(letter).is_some_and(|number| letter == uuid_mark(number)))
+}
+
 pub(crate) fn token_mark(number: u8) -> char {
     char::from_u32(FIRST_TOKEN + u32::from(number)).unwrap_or_default()
 }

@@ -68,6 +68,9 @@ pub(crate) enum ClaimVerdict {
 #[derive(Serialize)]
 pub(crate) struct VerdictCounts {
     pub held: usize,
+    /// Those of `held` that keep no promise.
+    #[serde(skip)]
+    open: usize,
     #[serde(rename = "false")]
     pub violated: usize,
     pub inconclusive: usize,
@@ -75,10 +78,16 @@ pub(crate) struct VerdictCounts {
 }
 
 impl VerdictCounts {
+    pub fn held_in_words(&self) -> String {
+        let Self { held, open, .. } = self;
+        if *open == 0 { format!("{held} held") } else { format!("{held} held ({open} still open)") }
+    }
+
     pub fn new(claims: &[Claim<'_>]) -> Self {
         let count = |wanted: ClaimVerdict| claims.iter().filter(|claim| claim.verdict == wanted).count();
         Self {
             held: count(ClaimVerdict::Held),
+            open: claims.iter().filter(|own| own.verdict == ClaimVerdict::Held && own.why_not.is_some()).count(),
             violated: count(ClaimVerdict::Violated),
             inconclusive: count(ClaimVerdict::Inconclusive),
             no_model: count(ClaimVerdict::NoModel),

@@ -1,9 +1,11 @@
 //! The words for the reach of a search, and for what it could not show.
 
 use dsbench_core::flows::limits::{EQUAL_MESSAGES, Limit, REPLICA_LAG};
-use dsbench_core::flows::{Bounds, Design, Gap, OneWay, Outcome, Program, Verdict};
+use dsbench_core::flows::{Assumption, Bounds, Design, Gap, OneWay, Outcome, Program, Verdict};
 
 use crate::text::{count, join, some_of};
+
+const FOUND_ROWS: &str = "JDBC, Django and SQLAlchemy count all that match";
 
 /// "2 requests and 1 fault other than a crash".
 pub(super) fn bounds(design: &Design, invariant: usize, flows: &[usize], faults: u8) -> String {
@@ -25,12 +27,36 @@ pub(super) fn bounds(design: &Design, invariant: usize, flows: &[usize], faults:
     }
 }
 
+fn named(program: &Program, steps: &[usize]) -> String {
+    let steps = steps.iter().map(|&step| &program.steps[step]);
+    some_of(steps.map(|step| format!("\"{}\" in {}", step.summary, program.design.flows[step.flow].name)), 4)
+}
+
+fn assumed(assumption: Assumption, steps: &str) -> String {
+    match assumption {
+        Assumption::ChangedRows => format!(
+            "it needs {steps} to count only the rows that change, but {FOUND_ROWS}; test the old value in `where`, or catch the duplicate key of a plain insert"
+        ),
+        Assumption::RowOrder => {
+            format!("it fails if the rows of {steps} come in another order; end `order by` with a unique column")
+        }
+        Assumption::UuidOrder => {
+            format!("it needs the uuids of {steps} to ascend, which random ones do not; sort by a serial")
+        }
+        Assumption::DistinctTimes => {
+            format!("it fails if two rows of {steps} are from the same second; add a serial to `order by`")
+        }
+    }
+}
+
 pub(super) fn notes(program: &Program, outcome: &Outcome) -> Vec<String> {
-    let idle = outcome.never_ran.iter().map(|&step| &program.steps[step]);
-    let idle = idle.map(|step| format!("\"{}\" in {}", step.summary, program.design.flows[step.flow].name));
     let is_held = outcome.verdict == Verdict::Held;
     let notes = [
-        (!outcome.never_ran.is_empty(), format!("never ran: {}", some_of(idle, 4))),
+        (!outcome.never_ran.is_empty(), format!("never ran: {}", named(program, &outcome.never_ran))),
+        (
+            !is_held && !outcome.driver_counts.is_empty(),
+            format!("{} counts the rows that change, while {FOUND_ROWS}", named(program, &outcome.driver_counts)),
+        ),
         (is_held && outcome.has_bounded_lag, format!("a replica lags by at most {REPLICA_LAG} commits")),
         (is_held && outcome.has_held_timer, format!("at most {EQUAL_MESSAGES} equal messages of a timer wait")),
         (
@@ -62,6 +88,7 @@ pub(super) fn gap(program: &Program, gap: &Gap) -> String {
             "\"{}\" needs the primary key in its store; select the keys, and write each item",
             program.steps[*step].summary
         ),
+        Gap::Assumed(assumption, steps) => assumed(*assumption, &named(program, steps)),
         Gap::OneWay(guard) => one_way(program, guard),
         Gap::NoSuccess(flow, Some((step, why))) => format!(
             "no request of {} can succeed (\"{}\" fails: {why})",
@@ -85,7 +112,7 @@ fn one_way(program: &Program, guard: &OneWay) -> String {
     match (guard.range, guard.last_before_limit) {
         (Some([least, most]), Some(start)) => {
             format!(
-                "\"{text}\" in {flow} only sees {least} to {most}, and never reaches its limit; start so that it sees {start}"
+                "\"{text}\" in {flow} only sees {least} to {most}, and never reaches its limit; change the first rows so that at the start it sees {start}"
             )
         }
         _ => format!(

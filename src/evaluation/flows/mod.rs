@@ -143,6 +143,9 @@ impl Judged {
             }
         }
         (self.states, self.bounds) = (outcome.states, bounds::bounds(&program.design, number, &outcome.flows, faults));
+        remarks.extend(
+            program.remarks.iter().filter(|(flow, _)| outcome.flows.contains(flow)).map(|(_, text)| text.clone()),
+        );
         self.notes = remarks.into_iter().chain(bounds::notes(program, outcome)).collect();
         let left_out = format!("the search does not model {}", some_of(fields.iter().chain(&products), 3));
         let proposed = system.written().flow.iter().find(|(id, flow)| flow.proposed == Some(true) && is_searched(id));

@@ -54,7 +54,8 @@ fn run(call: &Call) -> Outcome {
             "defaults_used": first(defaults.map(|input| input.at.to_string()), LISTED),
         }))
     })?;
-    let VerdictCounts { held, violated, inconclusive, no_model } = VerdictCounts::new(&all);
+    let counts = VerdictCounts::new(&all);
+    let (held, VerdictCounts { violated, inconclusive, no_model, .. }) = (counts.held_in_words(), counts);
     if violated > 0 {
         following
             .insert(0, next("set", json!({ "brief": loaded.name }), "apply the `edits` of holds_with, or claim less"));
@@ -62,10 +63,7 @@ fn run(call: &Call) -> Outcome {
     let summary = if all.is_empty() {
         "The brief has no claim to check, such as the consistency of an operation or a lock for correctness.".to_owned()
     } else {
-        format!(
-            "{violated} violated, {held} held, {} undecided. A bounded check is not a proof.",
-            inconclusive + no_model
-        )
+        format!("{violated} violated, {held}, {} undecided. A bounded check is not a proof.", inconclusive + no_model)
     };
     done(json!({ "summary": summary, "claims": claims, "next": following }))
 }

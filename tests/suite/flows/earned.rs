@@ -293,3 +293,113 @@ fn a_large_stock_does_not_hide_what_happens_when_it_is_sold_out() {
         }
     }
 }
+
+#[test]
+fn a_count_of_rows_that_depends_on_the_driver_keeps_no_promise() {
+    let tables = "create table t (id int primary key, s text); insert into t values (1, 'new')";
+    let text = |product, write: &str, test: &str| {
+        on_tables(
+            product,
+            tables,
+            &format!("n = db: {write}\nif n {test}:\n  mail: send(to = 1)"),
+            "once = 'mail.send'",
+        )
+    };
+    for product in ["mysql", "mariadb"] {
+        for (write, state, words) in [
+            ("update t set s = 'paid' where id = 1", Open, "count all that match"),
+            ("insert into t values (2, 'a') on duplicate key update id = id", Open, "count all that match"),
+            ("update t set s = 'paid' where id = 1 and s = 'new'", Kept, "no violation"),
+            ("insert ignore into t values (2, 'a')", Kept, "no violation"),
+        ] {
+            expect(&text(product, write, "= 1"), state, words);
+        }
+    }
+    expect(&text("postgresql", "update t set s = 'paid' where id = 1", "= 1"), Broken, "without any fault");
+}
+
+#[test]
+fn an_order_that_sql_leaves_open_keeps_no_promise() {
+    let tables = "create table t (id int primary key, prio int, n int); insert into t values (1, 1, 0), (2, 1, 0)";
+    for steps in [
+        "i = db: select id from t ORDER limit 1\ndb: update t set n = 1 where id = :i",
+        "i = db: select id from t ORDER\ndb: update t set n = 1 where id = :i",
+        "db: update t set n = 1 where id = (select id from t ORDER limit 1 for update)",
+        "transaction db:\n  i = db: select id from t ORDER for update\n  db: update t set n = 1 where id = :i",
+    ] {
+        let text = on_tables("postgresql", tables, steps, "always = '(select sum(n) from db.t) <= 1'");
+        expect(&text.replace("ORDER", ""), Open, "in another order");
+        expect(&text.replace("ORDER", "order by prio"), Open, "in another order");
+        expect(&text.replace("ORDER", "order by prio, id"), Kept, "no violation");
+    }
+    let any_job = "i = db: update t set n = 1 where id = (select id from t where n = 0 limit 1 for update skip locked) returning id\n\
+        if i is not null:\n  mail: send(i)";
+    expect(&on_tables("postgresql", tables, any_job, "once = 'mail.send(i)'"), Kept, "no violation");
+}
+
+#[test]
+fn neither_a_uuid_nor_a_whole_second_tells_the_latest_row() {
+    for (product, column, state, words) in [
+        ("postgresql", "uuid default gen_random_uuid()", Open, "random ones"),
+        ("postgresql", "timestamp(0) default clock_timestamp()", Open, "same second"),
+        ("mysql", "datetime default current_timestamp", Open, "same second"),
+        ("postgresql", "timestamp default clock_timestamp()", Kept, "no violation"),
+        ("postgresql", "serial", Kept, "no violation"),
+    ] {
+        let tables = format!(
+            "create table t (n int, c {column}); insert into t (n) values (1); create table l (id int primary key); insert into l values (1)"
+        );
+        let steps = "transaction db:\n  db: select id from l where id = 1 for update\n  \
+            n = db: select n from t order by c desc limit 1\n  db: insert into t (n) values (:n + 1)";
+        expect(&on_tables(product, &tables, steps, "once = 'db.t(n)'"), state, words);
+    }
+}
+
+#[test]
+fn sql_that_its_server_rejects_gets_a_remark() {
+    let upsert = "insert into t values (1, 1) on conflict (id) do update set n =";
+    for (product, sql, is_rejected) in [
+        ("postgresql", &*format!("{upsert} n + 1"), true),
+        ("postgresql", &format!("{upsert} 1 where n < 1"), true),
+        ("postgresql", &format!("{upsert} t.n + 1 returning n"), false),
+        ("mysql", "insert into t values (1, 1) on duplicate key update n = n + 1", false),
+        ("mysql", "delete from t where id in (select id from t)", true),
+        ("mysql", "update t set n = (select max(n) + 1 from t)", true),
+        ("mysql", "delete from t where id in (select * from (select id from t) as s)", false),
+        ("postgresql", "delete from t where id in (select id from t)", false),
+    ] {
+        let tables = "create table t (id int primary key, n int); insert into t values (1, 0)";
+        let (state, evidence) = promise(&on_tables(product, tables, &format!("db: {sql}"), "once = 'db.t'"));
+        assert_eq!((state, evidence.contains("rejects")), (Kept, is_rejected), "{sql}: {evidence}");
+    }
+}
+
+#[test]
+fn a_small_integer_ends_at_its_largest_value() {
+    for (product, kind, largest) in
+        [("postgresql", "smallint", 32_767), ("mysql", "tinyint", 127), ("mysql", "tinyint unsigned", 255)]
+    {
+        for (kind, state) in [(kind, Kept), ("bigint", Broken)] {
+            let tables =
+                format!("create table t (id int primary key, n {kind}); insert into t values (1, {largest} - 1)");
+            let bounded = format!("always = '(select n from db.t) <= {largest}'");
+            assert_eq!(
+                promise(&on_tables(product, &tables, "db: update t set n = n + 1", &bounded)).0,
+                state,
+                "{kind}"
+            );
+        }
+    }
+}
+
+#[test]
+fn whole_seconds_order_rows_that_are_apart_or_have_a_second_key() {
+    for (age, order, state) in
+        [("", "c desc", Open), (" - interval 1 hour", "c desc", Kept), ("", "c desc, n desc", Kept)]
+    {
+        let tables = format!("create table t (n int, c datetime); insert into t values (1, now(){age})");
+        let steps =
+            format!("db: insert into t values (2, now())\nn = db: select n from t order by {order} limit 1\nreturn n");
+        expect(&on_tables("mysql", &tables, &steps, "always = '1 not in (select result from f.replies)'"), state, "");
+    }
+}

@@ -4,7 +4,7 @@ use dsbench::api::{self, PromiseState};
 use dsbench::brief::{Edit, rewrite};
 use serde_json::Value;
 
-use super::{manual_block, promise, seat};
+use super::{brief, manual_block, on_tables, promise, seat};
 use crate::cli_support::Sandbox;
 
 const FILE: &str = "seat.brief.toml";
@@ -104,4 +104,25 @@ fn implied_parts_count_and_can_be_edited_and_renamed() {
         assert!(renamed.contains(written) && promise(&renamed).0 == PromiseState::Broken, "{renamed}");
         assert_eq!(api::read(&renamed).unwrap().service.len(), 2);
     }
+}
+
+#[test]
+fn the_document_has_both_reads_of_a_long_race_and_the_names_that_steps_bind() {
+    let tables = "create table t (id int primary key, title text not null, free int); create table u (who text); insert into t (id, free) values (1, 1)";
+    let steps = "transaction db:\n  e, i = db: select free, id from t\n  if e > 0:\n    db: insert into u values ('a')\n    \
+        db: insert into u values ('b')\n    db: update t set free = free - 1 where id = :i";
+    let text = on_tables("postgresql", tables, steps, "always = '(select free from db.t) >= 0'");
+    let page = &api::export(&api::read(&text).unwrap(), "a").unwrap()[0].text;
+    assert_eq!(page.matches("e is 1").count(), 2, "{page}");
+    assert!(page.contains("e, i = select") && !page.contains("more steps") && !page.contains("= ?"), "{page}");
+}
+
+#[test]
+fn verify_tells_what_the_driver_decides_and_counts_an_open_promise() {
+    let verify = |test: &str| {
+        let steps = format!("n = db: update t set s = 'paid'\nif n = {test}:\n  mail: send(to = 1)");
+        folder(&brief("product = 'mysql'", &steps, "once = 'mail.send'")).run(&["verify", FILE])
+    };
+    assert!(verify("1").ok().contains("1 held (1 still open), 0 violated"));
+    assert!(verify("0").no().contains("JDBC"));
 }

@@ -246,7 +246,8 @@ impl Dataflow {
                 if let Atom::Text(text) = atom
                     && let Some(other) = seen.insert(text.to_lowercase(), text)
                 {
-                    let problem = format!("the collation takes '{other}' and '{text}' as equal, which is not modelled");
+                    let problem =
+                        format!("the type or collation takes '{other}' and '{text}' as equal, which is not modelled");
                     return Err(at.error(problem, "give both the same spelling"));
                 }
             }

@@ -125,6 +125,14 @@ fn program(design: &Design) -> Result<Program> {
             is_in_write: guard.within == guards::Guarding::Write,
         })
         .collect();
+    let remarks = symbols
+        .remarks
+        .drain(..)
+        .filter_map(|(at, text)| match at.source {
+            Source::Steps(flow) => Some((flow, text)),
+            _ => None,
+        })
+        .collect();
     let mut scans = flows.iter().flat_map(Flow::statements).flat_map(|step| step.statement.scans());
     let shares_keys = !foreign_keys.is_empty() || scans.any(|scan| scan.mode == LockMode::KeyShare);
     drop(scans);
@@ -161,6 +169,7 @@ fn program(design: &Design) -> Result<Program> {
         locked_by_key: 0,
         opaque,
         guards,
+        remarks,
         flows,
         invariants,
         subscriptions,

@@ -316,6 +316,12 @@ impl Scope<'_> {
             )
         } else {
             let (table, alias) = self.plain_table(factor)?;
+            let is_written = |own: &Binding| own.slot == 0 && own.rows == [self.symbols.tables[table].node];
+            if self.is_mysql() && level == 1 && self.frames[0].bindings.iter().any(is_written) {
+                let remark =
+                    "MySQL rejects a subquery on the table of its write, so wrap it: `(select * from (...) as s)`";
+                self.symbols.remarks.push((self.at, remark.to_owned()));
+            }
             (Relation::Table(table), self.binding(table, alias, slot))
         };
         self.frames[level].bindings.push(binding);
@@ -384,7 +390,8 @@ impl Scope<'_> {
             let is_descending = matches!(key.options.sort, Some(ast::OrderBySort::Desc));
             let nulls_first = key.options.nulls_first.unwrap_or(is_descending != self.is_mysql());
             let Typed { expr, node } = self.key(&key.expr, selected)?;
-            Ok(SortKey { value: self.with_labels(Function::Rank, expr, node), is_descending, nulls_first })
+            let is_coarse = self.symbols.coarse_times.contains(&node);
+            Ok(SortKey { value: self.with_labels(Function::Rank, expr, node), is_descending, nulls_first, is_coarse })
         };
         keys.iter().map(sort_key).collect()
     }

@@ -30,6 +30,7 @@ pub(super) struct Symbols {
     pub reached: Vec<Reached>,
     pub opaque: Vec<Opaque>,
     pub guards: Vec<Guard>,
+    pub remarks: Vec<(Position, String)>,
     /// Columns that a step changes in place.
     pub updated: Vec<Node>,
     /// Columns of times that hold whole seconds.
@@ -344,6 +345,17 @@ impl<'a> Scope<'a> {
                 ));
             }
             let (slot, node) = (binding.slot, binding.columns[column].1);
+            let is_beside_excluded = self.frames[level].bindings.iter().any(|own| own.needs_name);
+            if table.is_none()
+                && is_beside_excluded
+                && self.store.is_some_and(|own| !own.lacks.contains(&Feature::AdvisoryLocks))
+            {
+                let remark = format!(
+                    "in `on conflict` the server rejects `{wanted}` as ambiguous, so write `{}.{wanted}`",
+                    binding.name
+                );
+                self.symbols.remarks.push((at, remark));
+            }
             self.uses.columns.push(node);
             if self.is_in_condition {
                 self.symbols.flow.note_tested(node);

@@ -80,6 +80,7 @@ impl Scope<'_> {
         let (table, kind, scan, returning) = match written {
             ast::Statement::Insert(insert) => {
                 let (table, kind) = self.insert(insert)?;
+                self.frames[0].bindings.retain(|own| !own.needs_name);
                 (table, kind, None, &insert.returning)
             }
             ast::Statement::Update(update) => {

@@ -156,7 +156,7 @@ impl Symbols {
         let defined = &mut self.tables[id].columns[column];
         (defined.is_required, defined.opaque) = (written.is_required || written.is_serial, opaque);
         let Some(declared) = declared else { return Ok(()) };
-        defined.longest = declared.longest;
+        (defined.longest, defined.largest) = (declared.longest, declared.largest);
         if let Some(labels) = written.labels {
             let labels = self.labels(&table.database.schema.enums[labels].labels, at)?;
             let among = std::iter::once(own).chain(labels.iter().copied().map(Expr::Constant)).collect();
@@ -171,7 +171,8 @@ impl Symbols {
         }
         let has_case =
             ["_bin", "_cs"].iter().any(|ending| collation.unwrap_or(&table.definition().options).contains(ending));
-        self.without_case.extend(((is_mysql && !has_case) || spelled.contains("citext")).then_some(node));
+        self.without_case
+            .extend(((is_mysql && !has_case) || spelled.contains("citext") || spelled == "uuid").then_some(node));
         let is_coarse = declared.kind == Type::Time && (spelled.contains("(0)") || is_mysql && !spelled.contains('('));
         self.coarse_times.extend(is_coarse.then_some(node));
         self.flow.set_composite(node, declared.is_composite);

@@ -9,6 +9,8 @@ pub(super) struct Declared {
     pub is_composite: bool,
     pub is_unsigned: bool,
     pub longest: Option<usize>,
+    /// Only for the small integers, whose size is the same in all products.
+    pub largest: Option<i64>,
 }
 
 pub(super) fn declared(written: &str) -> Option<Declared> {
@@ -31,7 +33,14 @@ pub(super) fn declared(written: &str) -> Option<Declared> {
     };
     let longest =
         words.iter().find_map(|word| word.parse().ok()).filter(|_| words[0].contains("char") && !is_composite);
-    Some(Declared { kind, is_composite, is_unsigned: words.contains(&"unsigned"), longest })
+    let is_unsigned = words.contains(&"unsigned");
+    let largest = match words[0] {
+        "tinyint" => Some(127),
+        "smallint" | "int2" => Some(32_767),
+        _ => None,
+    };
+    let largest = largest.map(|signed| if is_unsigned { 2 * signed + 1 } else { signed });
+    Some(Declared { kind, is_composite, is_unsigned, longest, largest })
 }
 
 /// Also `10.00`.

@@ -63,7 +63,14 @@ impl Transition<'_> {
         }
         let (tables, variables) = (&self.state.tables, &self.run.frame.variables);
         let outcome = Executor {
-            context: Context { program, tables, variables, tick: self.state.tick, counters: &self.counters },
+            context: Context {
+                program,
+                tables,
+                variables,
+                tick: self.state.tick,
+                counters: &self.counters,
+                variation: self.variation,
+            },
             engine: settings.engine,
             is_alone: own.is_implicit && others.is_empty() && !commits_apart,
             is_initial: !self.is_running,

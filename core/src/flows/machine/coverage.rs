@@ -1,5 +1,8 @@
 //! The steps and results that a search has reached, which decide how much a search without a violation shows.
 
+use std::collections::BTreeSet;
+
+use super::Assumption;
 use crate::flows::program::{Program, StepId};
 use crate::flows::sql::TableSet;
 use crate::flows::value::Value;
@@ -15,6 +18,8 @@ pub(crate) struct Coverage {
     pub partial_write: Option<StepId>,
     /// For each flow, the first step that a store has rejected, with the reason.
     pub rejections: Vec<Option<(StepId, &'static str)>>,
+    /// Each with a step whose result depends on it.
+    pub assumptions: BTreeSet<(Assumption, StepId)>,
     pub has_bounded_lag: bool,
     pub has_held_timer: bool,
     pub rows_read: usize,
@@ -61,6 +66,10 @@ impl Coverage {
         }
     }
 
+    pub fn steps_with(&self, assumption: Assumption) -> Vec<StepId> {
+        self.assumptions.iter().filter(|(own, _)| *own == assumption).map(|(_, step)| *step).collect()
+    }
+
     pub fn new(program: &Program) -> Self {
         let (ran, guards) = (vec![false; program.steps.len()], vec![GuardResults::default(); program.guards.len()]);
         Self { ran, guards, rejections: vec![None; program.flows.len()], ..Self::default() }
@@ -71,6 +80,7 @@ impl Coverage {
         self.guards.iter_mut().zip(&other.guards).for_each(|(own, other)| own.add(other));
         self.rejections.iter_mut().zip(&other.rejections).for_each(|(own, other)| *own = own.or(*other));
         self.changed |= other.changed;
+        self.assumptions.extend(&other.assumptions);
         self.partial_write = self.partial_write.or(other.partial_write);
         self.has_bounded_lag |= other.has_bounded_lag;
         self.has_held_timer |= other.has_held_timer;

@@ -8,6 +8,7 @@ use smallvec::SmallVec;
 use super::coverage::GuardResults;
 use super::state::{Change, Rows};
 use super::transition::{Halt, Mistake, Outcome};
+use super::{Assumption, Variation};
 use crate::flows::limits::LONGEST_MS;
 use crate::flows::program::Program;
 use crate::flows::sql::{Comparison, Expr, Function, Operator};
@@ -17,8 +18,8 @@ use crate::flows::value::{Row, Type, Value, boolean};
 /// The counters that an evaluation advances.
 #[derive(Default)]
 pub(super) struct Counters {
-    /// The guard whose result is negated, to try a limit that the search does not reach.
-    pub inverted_guard: Option<usize>,
+    /// For each [`Assumption`], whether a result depends on it.
+    pub relies_on: [Cell<bool>; Assumption::ALL.len()],
     pub generated: Cell<u8>,
     pub rows_read: Cell<usize>,
     pub guards: RefCell<Vec<(usize, GuardResults)>>,
@@ -41,6 +42,7 @@ pub(super) struct Context<'a> {
     pub variables: &'a [Value],
     pub tick: u16,
     pub counters: &'a Counters,
+    pub variation: Option<Variation>,
 }
 
 pub(super) type Slots = SmallVec<[Option<Row>; 6]>;
@@ -291,7 +293,11 @@ impl Eval<'_> {
             .guards
             .borrow_mut()
             .push((number, GuardResults { results: [is_false, result == Value::Bool(true)], sides }));
-        Ok(if self.context.counters.inverted_guard == Some(number) { Value::Bool(is_false) } else { result })
+        Ok(if self.context.variation == Some(Variation::InvertedGuard(number)) {
+            Value::Bool(is_false)
+        } else {
+            result
+        })
     }
 
     fn binary(&self, operator: Operator, left: Value, right: Value) -> Outcome<Value> {

@@ -25,6 +25,7 @@ mod statement;
 mod story;
 mod successors;
 mod transition;
+mod variation;
 mod write;
 
 pub(crate) use coverage::Coverage;
@@ -39,3 +40,5 @@ pub use story::{Actor, Event};
 pub(crate) use successors::{Machine, Successor, initial_state};
 pub use transition::{Cause, Place};
 pub(crate) use transition::{Control, Label, Origin};
+pub use variation::Assumption;
+pub(crate) use variation::Variation;

@@ -5,13 +5,14 @@ use std::rc::Rc;
 
 use smallvec::SmallVec;
 
-use super::changes;
 use super::eval::{Eval, Slots, known, number};
 use super::state::Rows;
 use super::transition::{Halt, Outcome};
+use super::{Assumption, changes};
 use crate::flows::design::Engine;
 use crate::flows::limits::ROWS_READ;
 use crate::flows::sql::{Aggregate, Expr, Fold, Grouping, Query, Relation, SortKey, TableId};
+use crate::flows::texts::is_uuid;
 use crate::flows::value::{Row, Value, order_values};
 
 pub(crate) type Found = SmallVec<[Row; 2]>;
@@ -31,6 +32,19 @@ fn is_repeated(row: &Row, earlier: &[Row]) -> Outcome<bool> {
     earlier.iter().find(may_be_same).map_or(Ok(false), |other| known(other).and(known(row)).map(|_| true))
 }
 
+fn compare_keys(
+    a: &Row,
+    b: &Row,
+    order: &[SortKey],
+    ascending: impl Fn(Value, Value, &SortKey) -> Ordering,
+) -> Ordering {
+    let mut all = a.iter().zip(b.iter()).zip(order).map(|((&a, &b), key)| {
+        let is_reversed = if a.is_null() || b.is_null() { !key.nulls_first } else { key.is_descending };
+        if is_reversed { ascending(b, a, key) } else { ascending(a, b, key) }
+    });
+    all.find(|own| own.is_ne()).unwrap_or(Ordering::Equal)
+}
+
 impl Eval<'_> {
     pub fn table(&self, id: TableId) -> Rows {
         let mut rows = Rc::clone(&self.context.tables[id]);
@@ -38,6 +52,15 @@ impl Eval<'_> {
         changes::apply(&mut rows, id, self.own, self.context.program);
         if !self.own.is_empty() {
             self.add_deleted_namesakes(&mut rows, id);
+        }
+        rows
+    }
+
+    /// The rows in the order in which a statement meets them.
+    pub fn scanned(&self, id: TableId) -> Rows {
+        let mut rows = self.table(id);
+        if !self.context.assumes(Assumption::RowOrder) {
+            Rc::make_mut(&mut rows).reverse();
         }
         rows
     }
@@ -67,6 +90,9 @@ impl Eval<'_> {
         let offset = Some(self.limit(query.offset.as_ref())?).filter(|rows| *rows < usize::MAX).unwrap_or(0);
         let limit = self.limit(query.limit.as_ref())?.saturating_add(offset);
         let (mut found, mut keys) = (Found::new(), Vec::new());
+        // One more row shows whether their order matters.
+        let wanted =
+            limit.saturating_add(usize::from(!query.columns.iter().all(|own| matches!(own, Expr::Constant(_)))));
         let mut collect = |eval: &mut Self| {
             let row = eval.row(&query.columns)?;
             if !query.is_distinct || !is_repeated(&row, &found)? {
@@ -75,11 +101,17 @@ impl Eval<'_> {
                     keys.push(eval.sort_key(&query.order)?);
                 }
             }
-            Ok(found.len() < limit || !query.order.is_empty())
+            Ok(found.len() < wanted || !query.order.is_empty())
         };
         match &query.grouping {
             Some(grouping) => self.groups(query, grouping, &mut collect)?,
             None => _ = self.join(query, 0, &mut collect)?,
+        }
+        if query.order.is_empty()
+            && query.from.iter().any(|join| matches!(join.relation, Relation::Table(_)))
+            && found.iter().any(|row| *row != found[0])
+        {
+            self.context.rely_on(Assumption::RowOrder);
         }
         self.sort(&mut found, keys, &query.order)?;
         found.truncate(limit);
@@ -109,7 +141,7 @@ impl Eval<'_> {
                 &derived
             }
             Relation::Table(id) => {
-                table = self.table(*id);
+                table = self.scanned(*id);
                 &table
             }
             Relation::Derived(inner) => {
@@ -229,19 +261,36 @@ impl Eval<'_> {
         self.sort(rows, keys, order)
     }
 
+    fn ascending(&self, a: Value, b: Value, key: &SortKey) -> Ordering {
+        let texts = &self.context.program.texts;
+        let usual = a.order(b, texts);
+        let (assumption, otherwise) = match (a, b) {
+            _ if usual.is_eq() => return usual,
+            (Value::Text(a), Value::Text(b)) if is_uuid(texts.get(a)) && is_uuid(texts.get(b)) => {
+                (Assumption::UuidOrder, usual.reverse())
+            }
+            (Value::Time { ms: a, .. }, Value::Time { ms: b, .. }) if key.is_coarse => {
+                (Assumption::DistinctTimes, a.cmp(&b))
+            }
+            _ => return usual,
+        };
+        self.context.rely_on(assumption);
+        if self.context.assumes(assumption) { usual } else { otherwise }
+    }
+
     fn sort(&self, rows: &mut [Row], keys: Vec<Row>, order: &[SortKey]) -> Outcome<()> {
         if keys.len() < 2 {
             return Ok(());
         }
         keys.iter().try_for_each(|key| known(key).map(drop))?;
-        let compare = |((a, b), key): ((&Value, &Value), &SortKey)| {
-            let is_reversed = if a.is_null() || b.is_null() { !key.nulls_first } else { key.is_descending };
-            let ascending = a.order(*b, &self.context.program.texts);
-            if is_reversed { ascending.reverse() } else { ascending }
-        };
+        let usual = |a: Value, b, _: &SortKey| a.order(b, &self.context.program.texts);
         let mut sorted: Vec<(Row, Row)> = keys.into_iter().zip(rows.iter().cloned()).collect();
         sorted.sort_by(|(a, _), (b, _)| {
-            a.iter().zip(b.iter()).zip(order).map(compare).fold(Ordering::Equal, Ordering::then)
+            compare_keys(a, b, order, |a, b, key| self.ascending(a, b, key)).then_with(|| {
+                self.context.rely_on(Assumption::RowOrder);
+                // Keys that tie only in a variation get the order that the plain search has not tried.
+                compare_keys(b, a, order, usual)
+            })
         });
         for (place, (_, row)) in rows.iter_mut().zip(sorted) {
             *place = row;

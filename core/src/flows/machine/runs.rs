@@ -246,7 +246,7 @@ impl Transition<'_> {
         Ok(Reply::Value(match &self.instruction().op {
             Op::Sql(step) => {
                 let (generated, is_written) = (self.counters.generated.get(), self.run.frame.is_before_lone_commit());
-                let answer = self.sql(step);
+                let answer = self.varied_sql(step);
                 if answer == Err(Halt::Yields) {
                     self.tell(|own| own.describe_first_half(step));
                     self.script(|own| own.run.frame.statement(own.program, generated, Expected::Pending));

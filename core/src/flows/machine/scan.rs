@@ -1,10 +1,10 @@
 //! The scan of PostgreSQL: it takes the rows that match in the snapshot, and tests again those that have changed since.
 
-use super::changes;
 use super::eval::Eval;
 use super::query::Found;
 use super::statement::Executor;
 use super::transition::{Failure, Halt, Outcome};
+use super::{Assumption, changes};
 use crate::flows::sql::{IfLocked, LockMode, Part, Scan, TableId};
 use crate::flows::value::{Row, Value, same_values};
 
@@ -24,12 +24,15 @@ impl Eval<'_> {
     }
 
     fn matches(&mut self, scan: &Scan) -> Outcome<Found> {
-        let (table, joined) = (self.table(scan.table), scan.join.as_ref().map(|join| self.query(join)).transpose()?);
+        let (table, joined) = (self.scanned(scan.table), scan.join.as_ref().map(|join| self.query(join)).transpose()?);
         let mut matches = Found::new();
         for row in joined.as_deref().unwrap_or(&table) {
             if self.bind_parts(&scan.parts, row).holds(scan.filter.as_ref())? {
                 matches.push(row.clone());
             }
+        }
+        if scan.order.is_empty() && matches.len() > 1 {
+            self.context.rely_on(Assumption::RowOrder);
         }
         self.sort_rows(&mut matches, &scan.order, &|eval, row| _ = eval.bind_parts(&scan.parts, row))?;
         Ok(matches)

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Ending, Fault};
+use super::{Ending, Fault, Variation};
 use crate::flows::design::Ordering;
 use crate::flows::program::{FinalRows, Program, Test, Times, Trigger};
 use crate::flows::sql::{Owner, TableSet};
@@ -52,8 +52,7 @@ pub(crate) struct Setup<'a> {
     pub most_runs: usize,
     /// Beyond those of the brief, for each flow that has several.
     pub further_runs: usize,
-    /// A guard that gives the opposite result, as if its limit were reached.
-    pub inverted_guard: Option<usize>,
+    pub variation: Option<Variation>,
     pub flows: Vec<usize>,
     /// Replies and effects outside it are not recorded.
     pub read: TableSet,
@@ -81,7 +80,7 @@ impl<'a> Setup<'a> {
             lasting_keys: Vec::new(),
             most_runs: usize::MAX,
             further_runs: 0,
-            inverted_guard: None,
+            variation: None,
             flows: Vec::new(),
             read: 0,
             stale_reads: 0,

@@ -74,6 +74,7 @@ impl<'a> Machine<'a> {
             variables: &[],
             tick: state.tick,
             counters: &counters,
+            variation: None,
         };
         let truth = context.eval().truth(holds);
         self.coverage.count(&counters);
@@ -99,11 +100,8 @@ impl<'a> Machine<'a> {
         Transition {
             program: self.setup.program,
             setup: self.setup,
-            counters: Counters {
-                inverted_guard: self.setup.inverted_guard,
-                generated: state.generated.into(),
-                ..Counters::default()
-            },
+            variation: self.setup.variation,
+            counters: Counters { generated: state.generated.into(), ..Counters::default() },
             state,
             run: Run::default(),
             is_running: false,

@@ -35,6 +35,7 @@ pub(super) enum Failure {
     Null,
     Check,
     TooLong,
+    OutOfRange,
     SeveralRows,
     Locked,
     Deadlock,
@@ -53,6 +54,7 @@ impl Failure {
             Self::Null => &["23502"],
             Self::Check => &["23514", "22P02"],
             Self::TooLong => &["22001"],
+            Self::OutOfRange => &["22003"],
             Self::SeveralRows => &["21000"],
             Self::Locked => &["55P03"],
             Self::Deadlock => &["40P01"],
@@ -69,6 +71,7 @@ impl Failure {
             Self::Null => "null in a required column",
             Self::Check => "a check is violated",
             Self::TooLong => "a text is too long for its column",
+            Self::OutOfRange => "a number is too large for its column",
             Self::SeveralRows => "a subquery gives several rows",
             Self::ForeignKey => "a foreign key is violated",
             Self::NoSavepoint => "the savepoint does not exist",
@@ -208,6 +211,7 @@ pub(super) struct Transition<'a> {
     pub control: Control,
     pub changes_rows: bool,
     pub counters: Counters,
+    pub variation: Option<super::Variation>,
     pub waits_for: Vec<Holder>,
     pub choices: &'a mut Choices,
     pub coverage: &'a mut Coverage,
@@ -231,7 +235,15 @@ impl<'a> Transition<'a> {
 
     pub fn eval(&self) -> Eval<'_> {
         let (tables, variables) = (&self.state.tables, &self.run.frame.variables);
-        Context { program: self.program, tables, variables, tick: self.state.tick, counters: &self.counters }.eval()
+        Context {
+            program: self.program,
+            tables,
+            variables,
+            tick: self.state.tick,
+            counters: &self.counters,
+            variation: self.variation,
+        }
+        .eval()
     }
 
     pub fn instruction(&self) -> &'a Instruction {

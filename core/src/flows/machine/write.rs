@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use super::changes;
 use super::eval::{Eval, known};
 use super::query::Found;
 use super::state::{Answer, Change, KeyCheck, RowLock};
 use super::statement::{Executor, add_once};
 use super::transition::{Failure, Halt, Outcome};
+use super::{Assumption, changes};
 use crate::flows::design::Engine;
 use crate::flows::sql::{
     Assignments, Index, LockMode, OnConflict, Part, Stage, Statement, Table, TableId, Write, WriteKind,
@@ -155,6 +155,11 @@ impl<'a> Executor<'a> {
                 {
                     return Err(Halt::Failure(Failure::TooLong));
                 }
+                (Value::Int(number), _)
+                    if !self.is_initial && column.largest.is_some_and(|most| !(-most - 1..=most).contains(&number)) =>
+                {
+                    return Err(Halt::Failure(Failure::OutOfRange));
+                }
                 // The server can fill the column at any update.
                 _ if old.is_some() && matches!(column.opaque, Some(Value::Opaque { may_be_null: true, .. })) => {
                     column.opaque.unwrap_or_default()
@@ -215,6 +220,8 @@ impl<'a> Executor<'a> {
         }
         if self.engine == Engine::MySql {
             if new == old && !set.iter().any(|(column, _)| new[*column].is_opaque()) {
+                self.context.rely_on(Assumption::ChangedRows);
+                draft.count += i64::from(!self.context.assumes(Assumption::ChangedRows));
                 return Ok(());
             }
             draft.count += i64::from(proposed.is_some());

@@ -1,10 +1,11 @@
 //! The reasons for which a search without a violation shows little.
 
-use super::{Options, explore};
-use crate::flows::machine::{Coverage, Setup, show};
+use super::graph::Graph;
+use super::{Options, explore, ways};
+use crate::flows::machine::{Assumption, Coverage, Reductions, Setup, Variation, show};
 use crate::flows::program::{Guard, Op, Program, StepId, Trigger};
 
-/// The search for a fault that reaches a guard ends after this many states.
+/// A search with a further fault or a variation ends after this many states.
 const FURTHER_STATES: usize = 20_000;
 /// The bounds of the search that tells whether more requests, one at a time, come nearer to a limit.
 const FURTHER_RUNS: usize = 100;
@@ -29,6 +30,8 @@ pub enum Gap {
     /// Nothing reads this value of the `with` of a flow.
     UnreadValue(usize, String),
     OneWay(OneWay),
+    /// The invariant is violated without this assumption about these steps.
+    Assumed(Assumption, Vec<StepId>),
     /// A number in the invariant stays in this range, and more requests would bring it nearer to this limit.
     FarFromLimit([i64; 2], i64),
 }
@@ -36,7 +39,14 @@ pub enum Gap {
 impl Gap {
     /// Whether an edit that brings it about can make a violation vanish without repairing it.
     pub fn can_hide_violation(&self) -> bool {
-        matches!(self, Self::NoSuccess(..) | Self::NoChange(_) | Self::PartialWrite(_) | Self::WholeSeconds(_))
+        matches!(
+            self,
+            Self::NoSuccess(..)
+                | Self::NoChange(_)
+                | Self::PartialWrite(_)
+                | Self::WholeSeconds(_)
+                | Self::Assumed(Assumption::ChangedRows, _)
+        )
     }
 }
 
@@ -93,6 +103,15 @@ pub(super) fn find(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, opt
             }
         }
     }
+    // A comparison with one request at a time keeps no promise.
+    for assumption in Assumption::ALL.into_iter().filter(|_| setup.endings.is_none()) {
+        let steps = coverage.steps_with(assumption);
+        if !steps.is_empty()
+            && !ways::violations(&varied(setup, invariant, Variation::Opposite(assumption), options)).is_empty()
+        {
+            gaps.push(Gap::Assumed(assumption, steps));
+        }
+    }
     gaps.extend(one_way_guards(setup, invariant, coverage, options).into_iter().map(Gap::OneWay));
     gaps.extend(far_from_limit(setup, invariant, coverage, options));
     gaps
@@ -116,9 +135,15 @@ fn goes_on_regardless(program: &Program, write: StepId) -> bool {
 
 /// Whether the other result of a guard violates the invariant.
 fn fails_at_limit(setup: &Setup<'_>, invariant: usize, guard: usize, options: &Options) -> bool {
-    let inverted = Setup { inverted_guard: Some(guard), ..Setup::new(setup.program, &[invariant], setup.reductions) };
-    let options = Options { states: FURTHER_STATES, stops_early: true, ..*options };
-    explore::explore(&inverted, &options, &mut |_| true).graph.vertices.iter().any(|state| state.is_violation)
+    varied(setup, invariant, Variation::InvertedGuard(guard), options).vertices.iter().any(|state| state.is_violation)
+}
+
+fn varied(setup: &Setup<'_>, invariant: usize, variation: Variation, options: &Options) -> Graph {
+    // Renumbering forgets the distance between past times.
+    let renumber = setup.reductions.renumber && variation != Variation::Opposite(Assumption::DistinctTimes);
+    let reductions = Reductions { renumber, ..setup.reductions };
+    let setup = Setup { variation: Some(variation), ..Setup::new(setup.program, &[invariant], reductions) };
+    explore::explore(&setup, &Options { states: FURTHER_STATES, stops_early: true, ..*options }, &mut |_| true).graph
 }
 
 fn one_way_guards(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, options: &Options) -> Vec<OneWay> {

@@ -7,7 +7,7 @@ use super::explore::{Explored, explore};
 use super::{Bounds, Counterexample, Options, Outcome, Verdict, gaps, sequential, trace, ways};
 use crate::flows::design::Claim;
 use crate::flows::limits::Limit;
-use crate::flows::machine::{Machine, Reductions, Setup, State};
+use crate::flows::machine::{Assumption, Machine, Reductions, Setup, State};
 use crate::flows::program::{Flow, Program};
 
 pub(super) struct Judge<'a> {
@@ -199,6 +199,7 @@ impl<'a> Judge<'a> {
         }
         Outcome {
             states: found.states,
+            driver_counts: coverage.steps_with(Assumption::ChangedRows),
             is_complete: found.is_complete(),
             finished: found
                 .finished_faults

@@ -57,6 +57,8 @@ pub struct Outcome {
     pub flows: Vec<usize>,
     pub never_ran: Vec<StepId>,
     pub gaps: Vec<Gap>,
+    /// The steps whose number of rows depends on the driver.
+    pub driver_counts: Vec<StepId>,
     /// The largest within which all states were visited.
     pub finished: Vec<Bounds>,
     /// They fail a request without any fault.
@@ -76,6 +78,7 @@ impl Outcome {
             flows,
             never_ran: Vec::new(),
             gaps: Vec::new(),
+            driver_counts: Vec::new(),
             finished: Vec::new(),
             deadlocks: Vec::new(),
             has_bounded_lag: false,
@@ -97,6 +100,7 @@ impl Outcome {
         self.flows.extend(other.flows);
         self.never_ran.extend(other.never_ran);
         self.gaps.extend(other.gaps);
+        self.driver_counts.extend(other.driver_counts);
         self.deadlocks.extend(other.deadlocks);
     }
 }

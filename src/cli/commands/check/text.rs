@@ -119,7 +119,7 @@ impl FileText<'_> {
             self.risk(page, risk, i == 0 || problems.len() <= FEW);
         }
         if problems.first().is_some_and(|f| f.certainty() == Certainty::Product) {
-            page.say(0, "No problem is proven. These points depend on products that are not named:");
+            page.say(0, "No problem is proven. These points depend on an unstated product or setting:");
         }
         for (i, group) in by_rule(problems.iter().copied().filter(|f| !f.grade().is_proven())).iter().enumerate() {
             let in_full = (i + risks.len() == 0 || problems.len() <= FEW) && group[0].certainty() != Certainty::Product;

@@ -106,10 +106,11 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         for judged in &flows.invariants {
             invariants::write(judged, &violations, replays.as_deref().unwrap_or_default(), &loaded, &mut context.out)?;
         }
-        if replays.is_some_and(|all| all.is_empty()) {
+        if replays.as_ref().is_some_and(Vec::is_empty) {
             writeln!(context.out, "The flows have no counterexample to replay.")?;
         }
         text(&checked, &findings, &VerdictCounts::new(&all), &mut context.out)?;
+        replay::write_differences(replays.as_deref().unwrap_or_default(), &mut context.out)?;
     }
     Ok(if findings.is_empty() { Verdict::Yes } else { Verdict::No })
 }
@@ -142,7 +143,7 @@ fn text(checked: &[Checked], findings: &[Finding], counts: &VerdictCounts, out: 
     for f in findings.iter().filter(|f| !f.rests_on().is_empty()) {
         writeln!(out, "{}", clean(&format!("{} is based on the defaults {}", f.key(), f.rests_on().join(", "))))?;
     }
-    writeln!(out, "{held} held, {violated} violated, {open} undecided. A bounded check is not a proof.")
+    writeln!(out, "{}, {violated} violated, {open} undecided. A bounded check is not a proof.", counts.held_in_words())
 }
 
 /// Prints a claim with its verdict, and the counterexample if it is violated.

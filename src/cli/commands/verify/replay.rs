@@ -26,6 +26,17 @@ pub(super) fn all(
         .collect()
 }
 
+pub(super) fn write_differences(all: &[Replay], out: &mut Out) -> io::Result<()> {
+    match all.iter().filter(|own| own.result == ReplayResult::Differs).count() {
+        0 => Ok(()),
+        some => writeln!(
+            out,
+            "PostgreSQL differs from the model in {some} of {}; trust the server.",
+            count(all.len(), "replay")
+        ),
+    }
+}
+
 /// Their number, and the first that did not go as predicted.
 pub(super) fn write_samples(all: &[&Replay], out: &mut Out) -> io::Result<()> {
     let (good, others): (Vec<&Replay>, Vec<_>) = all.iter().partition(|own| own.result == ReplayResult::AsPredicted);
