@@ -364,4 +364,6 @@ pub(crate) struct TimeClass {
     pub ages: Vec<i64>,
     /// The least and the most by which it is moved before a comparison.
     pub reach: (i64, i64),
+    /// Whether it is taken or stored in whole seconds.
+    pub is_coarse: bool,
 }

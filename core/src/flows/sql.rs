@@ -98,6 +98,8 @@ pub(crate) struct Column {
     pub is_required: bool,
     pub longest: Option<usize>,
     pub largest: Option<i64>,
+    /// Whether it holds times in whole seconds.
+    pub is_coarse: bool,
     /// An expression on the row in slot 0.
     pub generated: Option<Expr>,
     /// It replaces each value of a type that is not modelled.
@@ -231,6 +233,8 @@ pub(crate) enum Function {
     Or,
     Concat,
     Coalesce,
+    /// Its argument, unless that is negative.
+    Unsigned,
     /// `least` or `greatest`.
     Extreme {
         wanted: Ordering,
@@ -366,8 +370,6 @@ pub(crate) struct SortKey {
     pub value: Expr,
     pub is_descending: bool,
     pub nulls_first: bool,
-    /// Whether it is a time in whole seconds, in which those of two steps can be equal.
-    pub is_coarse: bool,
 }
 
 /// A part of a `where` that compares a column with any of some fixed values.

@@ -29,6 +29,9 @@ pub(crate) struct ReplayedStep {
     /// `None` for a step that the model plays.
     pub sql: Option<String>,
     pub result: String,
+    /// Whether an earlier step has sent the statement.
+    #[serde(skip)]
+    pub goes_on: bool,
 }
 
 #[derive(Debug, Serialize)]

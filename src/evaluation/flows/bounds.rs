@@ -2,6 +2,7 @@
 
 use dsbench_core::flows::limits::{EQUAL_MESSAGES, Limit, REPLICA_LAG};
 use dsbench_core::flows::{Assumption, Bounds, Design, Gap, OneWay, Outcome, Program, Verdict};
+use indexmap::IndexSet;
 
 use crate::text::{count, join, some_of};
 
@@ -32,7 +33,9 @@ fn named(program: &Program, steps: &[usize]) -> String {
     some_of(steps.map(|step| format!("\"{}\" in {}", step.summary, program.design.flows[step.flow].name)), 4)
 }
 
-fn assumed(assumption: Assumption, steps: &str) -> String {
+fn assumed(program: &Program, assumption: Assumption, steps: &[usize]) -> String {
+    let flows: IndexSet<_> = steps.iter().map(|&step| &program.design.flows[program.steps[step].flow].name).collect();
+    let (flows, steps) = (join(flows, "or"), named(program, steps));
     match assumption {
         Assumption::ChangedRows => format!(
             "it needs {steps} to count only the rows that change, but {FOUND_ROWS}; test the old value in `where`, or catch the duplicate key of a plain insert"
@@ -44,7 +47,9 @@ fn assumed(assumption: Assumption, steps: &str) -> String {
             format!("it needs the uuids of {steps} to ascend, which random ones do not; sort by a serial")
         }
         Assumption::DistinctTimes => {
-            format!("it fails if two rows of {steps} are from the same second; add a serial to `order by`")
+            format!(
+                "it fails if {flows} compares two times from the same second, which are stored as equal; use a serial or a version instead"
+            )
         }
     }
 }
@@ -73,7 +78,9 @@ pub(super) fn gap(program: &Program, gap: &Gap) -> String {
         Gap::ImpossibleText(text, Some(near)) => {
             format!("no step or table gives the text '{text}'; the nearest is '{near}'")
         }
-        Gap::WholeSeconds(column) => format!("{column} holds whole seconds, so two writes can leave it equal"),
+        Gap::WholeSeconds(column) => {
+            format!("{column} holds whole seconds, so two writes can leave it equal; test only a version number")
+        }
         Gap::QuotedVariable(text, name) => {
             format!("'{text}' is a constant text; for the variable, write :{name} without quotes")
         }
@@ -88,7 +95,7 @@ pub(super) fn gap(program: &Program, gap: &Gap) -> String {
             "\"{}\" needs the primary key in its store; select the keys, and write each item",
             program.steps[*step].summary
         ),
-        Gap::Assumed(assumption, steps) => assumed(*assumption, &named(program, steps)),
+        Gap::Assumed(assumption, steps) => assumed(program, *assumption, steps),
         Gap::OneWay(guard) => one_way(program, guard),
         Gap::NoSuccess(flow, Some((step, why))) => format!(
             "no request of {} can succeed (\"{}\" fails: {why})",

@@ -403,3 +403,56 @@ fn whole_seconds_order_rows_that_are_apart_or_have_a_second_key() {
         expect(&on_tables("mysql", &tables, &steps, "always = '1 not in (select result from f.replies)'"), state, "");
     }
 }
+
+#[test]
+fn two_times_in_one_second_defeat_any_comparison() {
+    for latest in [
+        "n = db: select n from t order by coalesce(edited, c) desc limit 1",
+        "n = db: select n from t order by c desc, u desc limit 1",
+        "n = db: select min(n) from t a where not exists (select 1 from t b where b.c > a.c)",
+        "n, a = db: select min(n), min(c) from t\n  m, b = db: select max(n), max(c) from t\n  if b > a:\n    n = m",
+    ] {
+        for (kind, clock, state) in
+            [("datetime", "now(6)", Open), ("datetime(6)", "now()", Open), ("datetime(6)", "now(6)", Kept)]
+        {
+            let tables = format!(
+                "create table t (n int, c {kind}, edited {kind}, u char(36) default (uuid())); insert into t (n, c) values (1, {clock});
+                create table l (id int primary key); insert into l values (1)"
+            );
+            let steps = format!(
+                "transaction db:\n  db: select id from l where id = 1 for update\n  {latest}\n  db: insert into t (n, c) values (:n + 1, {clock})"
+            );
+            expect(
+                &on_tables("mysql", &tables, &steps, "once = 'db.t(n)'"),
+                state,
+                if state == Open { "same second" } else { "no violation" },
+            );
+        }
+    }
+}
+
+#[test]
+fn mysql_has_its_own_rules_for_ids_times_signs_and_case() {
+    let tables = "create table t (id int auto_increment primary key, c datetime(6), u int unsigned, i int, s text, b text collate utf8mb4_bin);
+        insert into t values (1, null, 1, 1, 'B', 'B')";
+    for (write, works_twice) in [
+        ("insert into t (id) values (0)", true),
+        ("insert into t (id) values (2)", false),
+        ("update t set c = now(6)", true),
+        ("insert into t (id, c) values (1, now(6)) on duplicate key update c = values(c)", true),
+        ("update t set c = coalesce(c, now(6))", false),
+        ("update t set u = greatest(u - 1, 0), i = i + 1", false),
+        ("update t set i = greatest(i - 1, 0), u = u + 1", true),
+        ("update t set i = i + 1 where s like 'b%'", true),
+        ("update t set i = i + 1 where b like 'b%'", false),
+    ] {
+        let text = on_tables(
+            "mysql",
+            tables,
+            &format!("n = db: {write}\nif n > 0:\n  mail: send(to = 1)"),
+            "once = 'mail.send'",
+        );
+        let found = promise(&text);
+        assert!(if works_twice { found.0 == Broken } else { matches!(found.0, Kept | Open) }, "{write}: {found:?}");
+    }
+}

@@ -25,6 +25,7 @@ fn an_error_names_its_place_and_the_nearest_name() {
         ("", "db: select n from t except select 1", "select", "is not modelled"),
         ("", "k = 1\nredis: set idem::k 1 nx", "idem", "write `{k}`"),
         ("", "db: delete from t where n = null", "null", "`is null`"),
+        ("product = 'mysql'", "db: insert ignore into t values (null, 1, 'a')", "db: insert", "does not fit"),
         ("product = 'mysql'", "db: delete from t where s = 'New'", "'New'", "collation"),
         ("", &nested, "if true", "16"),
         ("product = 's3'", "transaction db:\n  db: delete from t", "", "transactions"),

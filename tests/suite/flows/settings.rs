@@ -120,7 +120,7 @@ fn an_invariant_that_cannot_fail_keeps_no_promise() {
 
 #[test]
 fn a_version_in_whole_seconds_keeps_no_promise() {
-    let steps = "n, seen = db: select n, s from t\nif n = 0:\n  db: update t set n = n + 1, s = now() where s = :seen";
+    let steps = "n, seen = db: select n, s from t\nif n = 0:\n  db: update t set n = n + 1, s = current_timestamp(6) where s = :seen";
     for (product, kind, state) in [
         ("mysql", "datetime", Open),
         ("mysql", "datetime(6)", Kept),
@@ -128,7 +128,7 @@ fn a_version_in_whole_seconds_keeps_no_promise() {
         ("postgresql", "timestamp", Kept),
     ] {
         let text = brief(&format!("product = '{product}'"), steps, AT_MOST_ONE).replace("s text", &format!("s {kind}"));
-        assert_eq!(promise(&text.replace("'new'", "now()")).0, state, "{kind}");
+        assert_eq!(promise(&text.replace("'new'", "current_timestamp(6)")).0, state, "{kind}");
     }
 }
 

@@ -7,7 +7,7 @@ use super::expression::bare;
 use super::scope::{Scope, Typed};
 use crate::flows::error::Result;
 use crate::flows::sql::{Comparison, Expr, Function, Node, Operator};
-use crate::flows::value::Value;
+use crate::flows::value::{Type, Value};
 
 const EQUAL: Operator = Operator::Compare(Comparison::Equal);
 
@@ -78,6 +78,13 @@ impl Scope<'_> {
             None => [left.expr, right.expr],
         };
         Ok(self.watched(operator, Box::new(sides), nodes))
+    }
+
+    pub fn like(&mut self, text: &ast::Expr, pattern: &ast::Expr, ignores_case: bool) -> Result<Expr> {
+        let (text, pattern) = (self.value(text)?, self.value_of(Type::Text, pattern)?);
+        let ignores_case = ignores_case || self.symbols.without_case.contains(&text.node);
+        let side = |own: Typed| if ignores_case { Expr::Apply(Function::Lower, vec![own.expr]) } else { own.expr };
+        Ok(Expr::binary(Operator::Like, side(text), side(pattern)))
     }
 
     fn is_present(&self, time: &Expr) -> bool {

@@ -314,7 +314,7 @@ impl Dataflow {
         self.atoms[node].iter().filter_map(|atom| if let Atom::Time(offset) = atom { Some(*offset) } else { None })
     }
 
-    pub fn times(&self, stores: usize, has_deadlines: bool) -> Times {
+    pub fn times(&self, stores: usize, has_deadlines: bool, coarse: &[Node]) -> Times {
         let count = self.atoms.len();
         let is_time = |node: Node| self.births(node).next().is_some();
         let tests = self
@@ -334,6 +334,10 @@ impl Dataflow {
         let moved = |offset: &i64, ms: i64, known: usize| (ms == 0 || known < OFFSETS).then(|| offset + ms);
         propagate(&mut ages, backwards.clone(), moved);
         propagate(&mut shifts, backwards.clone(), moved);
+        let mut in_seconds: Vec<BTreeSet<Node>> =
+            (0..count).map(|node| coarse.contains(&node).then_some(node).into_iter().collect()).collect();
+        propagate(&mut in_seconds, backwards.clone(), |node, _, _| Some(*node));
+        propagate(&mut in_seconds, edges.clone(), |node, _, _| Some(*node));
         // A domain is named by the first clock that is linked with it.
         for (number, &clock) in self.clocks.iter().enumerate() {
             linked[clock].insert(number);
@@ -357,6 +361,7 @@ impl Dataflow {
                 domain: Some(domain),
                 ages: ages[node].iter().copied().collect(),
                 reach: (least.min(0), most.max(0)),
+                is_coarse: !in_seconds[node].is_empty(),
             };
             class_of[node] = classes.iter().position(|known| *known == class).unwrap_or_else(|| {
                 classes.push(class);

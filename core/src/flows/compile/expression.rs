@@ -136,14 +136,11 @@ impl Scope<'_> {
                 let high = self.compare(expr, Operator::Compare(Comparison::AtMost), high)?;
                 (Expr::Apply(Function::And, vec![low, high]), *negated)
             }
-            Sql::Like { negated, any: false, expr, pattern, escape_char: None } => (
-                Expr::binary(Operator::Like, self.value(expr)?.expr, self.value_of(Type::Text, pattern)?.expr),
-                *negated,
-            ),
+            Sql::Like { negated, any: false, expr, pattern, escape_char: None } => {
+                (self.like(expr, pattern, false)?, *negated)
+            }
             Sql::ILike { negated, any: false, expr, pattern, escape_char: None } => {
-                let sides =
-                    [self.value(expr)?, self.value(pattern)?].map(|side| Expr::Apply(Function::Lower, vec![side.expr]));
-                (Expr::Binary(Operator::Like, Box::new(sides)), *negated)
+                (self.like(expr, pattern, true)?, *negated)
             }
             Sql::In { expr, target: InTarget::List(list), negated, global: false } => {
                 (self.in_list(expr, list)?, *negated)
@@ -333,7 +330,11 @@ impl Scope<'_> {
             self.symbols.flow.expect(side.node, Type::Int, self.at);
         }
         let node = self.symbols.flow.calculated(Atom::Int, [left.node, right.node]);
-        Ok(Typed { expr: Expr::binary(operator, left.expr, right.expr), node })
+        let is_unsigned = self.is_mysql()
+            && matches!(operator, Operator::Add | Operator::Subtract)
+            && [left.node, right.node].iter().any(|own| self.symbols.unsigned.contains(own));
+        let expr = Expr::binary(operator, left.expr, right.expr);
+        Ok(Typed { expr: if is_unsigned { Expr::Apply(Function::Unsigned, vec![expr]) } else { expr }, node })
     }
 
     pub fn joined(&mut self, parts: Vec<Typed>) -> Typed {

@@ -104,13 +104,16 @@ impl Scope<'_> {
     }
 
     /// In PostgreSQL `now()` is the start of the transaction.
-    fn clock(&mut self, is_of_transaction: bool) -> Typed {
+    fn clock(&mut self, call: &Call<'_>, is_of_transaction: bool) -> Typed {
         if let Some(variable) = self.started.filter(|_| is_of_transaction) {
             self.uses.variables |= 1 << variable;
             return Typed { expr: Expr::Variable(variable), node: self.variables.nodes[variable] };
         }
         self.uses.clock = true;
         let node = self.symbols.flow.source(Atom::Time(0));
+        if self.is_mysql() && call.arguments.iter().all(|digits| digits.to_string() == "0") {
+            self.symbols.coarse_times.push(node);
+        }
         Typed { expr: Expr::Now(node), node }
     }
 
@@ -119,10 +122,10 @@ impl Scope<'_> {
         let refusal = at.not_modelled(&format!("the function `{called}`"));
         match (called, &call.arguments[..]) {
             ("now" | "current_timestamp" | "transaction_timestamp" | "localtimestamp", [] | [ast::Expr::Value(_)]) => {
-                Ok(self.clock(true))
+                Ok(self.clock(call, true))
             }
             ("clock_timestamp" | "statement_timestamp" | "utc_timestamp", [] | [ast::Expr::Value(_)]) => {
-                Ok(self.clock(false))
+                Ok(self.clock(call, false))
             }
             ("timezone", [zone, time]) => self.in_time_zone(time, zone),
             ("uuid" | "gen_random_uuid" | "uuid_generate_v4" | "uuidv4", []) => Ok(self.typed(Expr::Uuid, Atom::Uuid)),

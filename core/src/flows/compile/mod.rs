@@ -153,11 +153,11 @@ fn program(design: &Design) -> Result<Program> {
     }
     flow.check_types()?;
     flow.check_case(&without_case)?;
-    coarse_times.retain(|&column| flow.is_tested_for_equality(column));
     for (number, invariant) in invariants.iter_mut().enumerate() {
         invariant.impossible_texts = flow.impossible_texts(Source::Condition(number));
     }
-    let (times, generates) = (flow.times(design.stores.len(), has_deadlines), flow.generates());
+    let (times, generates) = (flow.times(design.stores.len(), has_deadlines, &coarse_times), flow.generates());
+    coarse_times.retain(|&column| flow.is_tested_for_equality(column));
     let mut program = Program {
         design: design.clone(),
         steps,

@@ -390,8 +390,7 @@ impl Scope<'_> {
             let is_descending = matches!(key.options.sort, Some(ast::OrderBySort::Desc));
             let nulls_first = key.options.nulls_first.unwrap_or(is_descending != self.is_mysql());
             let Typed { expr, node } = self.key(&key.expr, selected)?;
-            let is_coarse = self.symbols.coarse_times.contains(&node);
-            Ok(SortKey { value: self.with_labels(Function::Rank, expr, node), is_descending, nulls_first, is_coarse })
+            Ok(SortKey { value: self.with_labels(Function::Rank, expr, node), is_descending, nulls_first })
         };
         keys.iter().map(sort_key).collect()
     }

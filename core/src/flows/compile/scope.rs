@@ -33,7 +33,8 @@ pub(super) struct Symbols {
     pub remarks: Vec<(Position, String)>,
     /// Columns that a step changes in place.
     pub updated: Vec<Node>,
-    /// Columns of times that hold whole seconds.
+    pub unsigned: Vec<Node>,
+    /// Columns and clocks with whole seconds.
     pub coarse_times: Vec<Node>,
     /// Columns whose collation ignores case.
     pub without_case: Vec<Node>,

@@ -163,6 +163,7 @@ impl Symbols {
             self.tables[id].checks.push(Check::of_type(Expr::Apply(Function::In, among)));
             self.flow.set_labels(node, labels);
         } else if declared.is_unsigned {
+            self.unsigned.push(node);
             self.tables[id].checks.push(Check::of_type(Expr::binary(
                 Operator::Compare(Comparison::AtLeast),
                 own,
@@ -175,6 +176,7 @@ impl Symbols {
             .extend(((is_mysql && !has_case) || spelled.contains("citext") || spelled == "uuid").then_some(node));
         let is_coarse = declared.kind == Type::Time && (spelled.contains("(0)") || is_mysql && !spelled.contains('('));
         self.coarse_times.extend(is_coarse.then_some(node));
+        self.tables[id].columns[column].is_coarse = is_coarse;
         self.flow.set_composite(node, declared.is_composite);
         if written.is_serial && self.tables[id].serial.is_none() {
             self.flow.add(node, Atom::Int);

@@ -7,7 +7,7 @@ use smallvec::SmallVec;
 
 use super::coverage::GuardResults;
 use super::state::{Change, Rows};
-use super::transition::{Halt, Mistake, Outcome};
+use super::transition::{Failure, Halt, Mistake, Outcome};
 use super::{Assumption, Variation};
 use crate::flows::limits::LONGEST_MS;
 use crate::flows::program::Program;
@@ -95,6 +95,8 @@ impl<'a> Context<'a> {
                 .position(|label| *label == first)
                 .map(|rank| Value::Int(rank as i64))
                 .ok_or(Halt::Mistake(Mistake::NoLabel)),
+            Function::Unsigned if number(first)? < 0 => Err(Halt::Failure(Failure::OutOfRange)),
+            Function::Unsigned => Ok(first),
             Function::Label => Ok(others[number(first)? as usize]),
             Function::Lower => self.text(&text()?.to_lowercase()),
             Function::Upper => self.text(&text()?.to_uppercase()),
@@ -271,7 +273,7 @@ impl Eval<'_> {
             Expr::Scalar(query) => match &self.query(query)?[..] {
                 [] => Value::Null,
                 [row] => row[0],
-                _ => return Err(Halt::Failure(super::transition::Failure::SeveralRows)),
+                _ => return Err(Halt::Failure(Failure::SeveralRows)),
             },
             Expr::Exists(query) => Value::Bool(!self.query(query)?.is_empty()),
             Expr::InQuery(value, query) => {
@@ -302,6 +304,7 @@ impl Eval<'_> {
 
     fn binary(&self, operator: Operator, left: Value, right: Value) -> Outcome<Value> {
         let texts = &self.context.program.texts;
+        let [left, right] = self.context.operands([left, right]);
         let arithmetic = |apply: fn(i64, i64) -> Option<i64>| {
             apply(number(left)?, number(right)?).map(Value::Int).ok_or(Halt::ValueTooLarge)
         };
@@ -364,7 +367,8 @@ impl Eval<'_> {
             | Function::Lower
             | Function::Upper
             | Function::Length
-            | Function::Abs => {
+            | Function::Abs
+            | Function::Unsigned => {
                 let values = self.row(arguments)?;
                 found = values
                     .iter()

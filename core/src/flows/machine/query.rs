@@ -12,7 +12,6 @@ use super::{Assumption, changes};
 use crate::flows::design::Engine;
 use crate::flows::limits::ROWS_READ;
 use crate::flows::sql::{Aggregate, Expr, Fold, Grouping, Query, Relation, SortKey, TableId};
-use crate::flows::texts::is_uuid;
 use crate::flows::value::{Row, Value, order_values};
 
 pub(crate) type Found = SmallVec<[Row; 2]>;
@@ -32,15 +31,10 @@ fn is_repeated(row: &Row, earlier: &[Row]) -> Outcome<bool> {
     earlier.iter().find(may_be_same).map_or(Ok(false), |other| known(other).and(known(row)).map(|_| true))
 }
 
-fn compare_keys(
-    a: &Row,
-    b: &Row,
-    order: &[SortKey],
-    ascending: impl Fn(Value, Value, &SortKey) -> Ordering,
-) -> Ordering {
+fn compare_keys(a: &Row, b: &Row, order: &[SortKey], ascending: impl Fn(Value, Value) -> Ordering) -> Ordering {
     let mut all = a.iter().zip(b.iter()).zip(order).map(|((&a, &b), key)| {
         let is_reversed = if a.is_null() || b.is_null() { !key.nulls_first } else { key.is_descending };
-        if is_reversed { ascending(b, a, key) } else { ascending(a, b, key) }
+        if is_reversed { ascending(b, a) } else { ascending(a, b) }
     });
     all.find(|own| own.is_ne()).unwrap_or(Ordering::Equal)
 }
@@ -261,32 +255,15 @@ impl Eval<'_> {
         self.sort(rows, keys, order)
     }
 
-    fn ascending(&self, a: Value, b: Value, key: &SortKey) -> Ordering {
-        let texts = &self.context.program.texts;
-        let usual = a.order(b, texts);
-        let (assumption, otherwise) = match (a, b) {
-            _ if usual.is_eq() => return usual,
-            (Value::Text(a), Value::Text(b)) if is_uuid(texts.get(a)) && is_uuid(texts.get(b)) => {
-                (Assumption::UuidOrder, usual.reverse())
-            }
-            (Value::Time { ms: a, .. }, Value::Time { ms: b, .. }) if key.is_coarse => {
-                (Assumption::DistinctTimes, a.cmp(&b))
-            }
-            _ => return usual,
-        };
-        self.context.rely_on(assumption);
-        if self.context.assumes(assumption) { usual } else { otherwise }
-    }
-
     fn sort(&self, rows: &mut [Row], keys: Vec<Row>, order: &[SortKey]) -> Outcome<()> {
         if keys.len() < 2 {
             return Ok(());
         }
         keys.iter().try_for_each(|key| known(key).map(drop))?;
-        let usual = |a: Value, b, _: &SortKey| a.order(b, &self.context.program.texts);
+        let usual = |a: Value, b| a.order(b, &self.context.program.texts);
         let mut sorted: Vec<(Row, Row)> = keys.into_iter().zip(rows.iter().cloned()).collect();
         sorted.sort_by(|(a, _), (b, _)| {
-            compare_keys(a, b, order, |a, b, key| self.ascending(a, b, key)).then_with(|| {
+            compare_keys(a, b, order, |a, b| self.context.ascending(a, b)).then_with(|| {
                 self.context.rely_on(Assumption::RowOrder);
                 // Keys that tie only in a variation get the order that the plain search has not tried.
                 compare_keys(b, a, order, usual)

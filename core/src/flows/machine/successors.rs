@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::Assumption;
 use super::coverage::Coverage;
 use super::eval::{Context, Counters};
 use super::runs::Start;
@@ -215,6 +216,13 @@ impl Expansion<'_, '_> {
             let mut transition = self.machine.transition(self.state.clone(), self.faults_left);
             let outcome = body(&mut transition);
             transition.coverage.count(&transition.counters);
+            // An `if` compares times too.
+            if transition.counters.relies_on[Assumption::DistinctTimes as usize].get() {
+                transition
+                    .coverage
+                    .assumptions
+                    .extend(transition.label.cause.place.step().map(|step| (Assumption::DistinctTimes, step)));
+            }
             match outcome {
                 Ok(()) => match transition.conclude() {
                     Ok(successor) => (self.found)(successor),

@@ -71,7 +71,7 @@ impl Failure {
             Self::Null => "null in a required column",
             Self::Check => "a check is violated",
             Self::TooLong => "a text is too long for its column",
-            Self::OutOfRange => "a number is too large for its column",
+            Self::OutOfRange => "a number is out of the range of its type",
             Self::SeveralRows => "a subquery gives several rows",
             Self::ForeignKey => "a foreign key is violated",
             Self::NoSavepoint => "the savepoint does not exist",
@@ -93,6 +93,8 @@ pub(super) enum Mistake {
     NullKey,
     NoArray,
     NoLabel,
+    /// `insert ignore` would store another value.
+    Adjusted,
     /// Something tests an opaque value that has this reason.
     Opaque(u16),
 }
@@ -108,6 +110,7 @@ impl Mistake {
             Self::DivisionByZero => at.error("the divisor can be 0", "test it first"),
             Self::NoArray => at.error("a value here is no array", "write one as `array[1, 2]`, or as the text '{1,2}'"),
             Self::Opaque(reason) => program.opaque[usize::from(reason)].error.clone(),
+            Self::Adjusted => at.not_modelled("`insert ignore` of a value that does not fit its column"),
             Self::NoLabel => at.error("a value here is no label of its enum", "correct its spelling"),
             Self::NullKey => at.error("a variable in the key can be null", "test it first"),
         }

@@ -1,10 +1,14 @@
 //! Changes to the semantics, with which a second search tells what a result depends on.
 
+use std::cmp::Ordering;
+
 use super::eval::Context;
 use super::state::Answer;
 use super::transition::{Outcome, Transition};
 use crate::flows::design::Feature;
 use crate::flows::program::SqlStep;
+use crate::flows::texts::is_uuid;
+use crate::flows::value::Value;
 
 /// A choice that the search makes, and that a server or driver can make differently.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -15,7 +19,7 @@ pub enum Assumption {
     RowOrder,
     /// Generated uuids ascend.
     UuidOrder,
-    /// The times of two steps sort apart, also in a column of whole seconds.
+    /// The times of two steps differ, also in whole seconds.
     DistinctTimes,
 }
 
@@ -33,6 +37,39 @@ pub(crate) enum Variation {
 impl Context<'_> {
     pub fn assumes(self, assumption: Assumption) -> bool {
         self.variation != Some(Variation::Opposite(assumption))
+    }
+
+    /// `None` unless it is a time in whole seconds.
+    fn in_seconds(self, value: Value) -> Option<Value> {
+        let Value::Time { ms, tick, class } = value else { return None };
+        self.program.times.classes[usize::from(class)].is_coarse.then(|| {
+            self.rely_on(Assumption::DistinctTimes);
+            Value::Time { ms, tick: if self.assumes(Assumption::DistinctTimes) { tick } else { 0 }, class }
+        })
+    }
+
+    /// The present stays exact, or else a deadline would never pass.
+    #[inline]
+    pub fn operands(self, both: [Value; 2]) -> [Value; 2] {
+        match both {
+            [a @ Value::Time { tick: i, .. }, b @ Value::Time { tick: j, .. }] if ![i, j].contains(&self.tick) => {
+                self.in_seconds(a).zip(self.in_seconds(b)).map_or(both, Into::into)
+            }
+            _ => both,
+        }
+    }
+
+    /// For `order by`.
+    pub fn ascending(self, a: Value, b: Value) -> Ordering {
+        let (texts, [a, b]) = (&self.program.texts, [a, b].map(|own| self.in_seconds(own).unwrap_or(own)));
+        if a != b && [a, b].iter().all(|own| matches!(own, Value::Text(text) if is_uuid(texts.get(*text)))) {
+            self.rely_on(Assumption::UuidOrder);
+            // A uuid must not stand in for a time that ties.
+            if !(self.assumes(Assumption::UuidOrder) && self.assumes(Assumption::DistinctTimes)) {
+                return b.order(a, texts);
+            }
+        }
+        a.order(b, texts)
     }
 
     pub fn rely_on(self, assumption: Assumption) {

@@ -6,11 +6,12 @@ use super::eval::{Eval, known};
 use super::query::Found;
 use super::state::{Answer, Change, KeyCheck, RowLock};
 use super::statement::{Executor, add_once};
-use super::transition::{Failure, Halt, Outcome};
+use super::transition::{Failure, Halt, Mistake, Outcome};
 use super::{Assumption, changes};
 use crate::flows::design::Engine;
+use crate::flows::program::Times;
 use crate::flows::sql::{
-    Assignments, Index, LockMode, OnConflict, Part, Stage, Statement, Table, TableId, Write, WriteKind,
+    Assignments, Expr, Index, LockMode, OnConflict, Part, Stage, Statement, Table, TableId, Write, WriteKind,
 };
 use crate::flows::value::{Row, Value};
 
@@ -111,9 +112,11 @@ impl<'a> Executor<'a> {
             WriteKind::Update(set) => matches.into_iter().try_for_each(|row| self.update(draft, row, set, None)),
             WriteKind::Insert { sources, on_conflict } => sources.iter().try_for_each(|(columns, query)| {
                 let rows = self.eval().query(query)?;
-                rows.iter().try_for_each(|given| {
-                    let row = self.completed(draft, columns, given)?;
-                    self.insert(draft, row, on_conflict.as_ref())
+                let ignores =
+                    self.engine == Engine::MySql && on_conflict.as_ref().is_some_and(|own| own.set.is_empty());
+                rows.iter().try_for_each(|given| match self.completed(draft, columns, given) {
+                    Err(Halt::Failure(_)) if ignores => Err(Halt::Mistake(Mistake::Adjusted)),
+                    row => self.insert(draft, row?, on_conflict.as_ref()),
                 })
             }),
         }
@@ -125,7 +128,9 @@ impl<'a> Executor<'a> {
         let mut row: Row = (0..draft.table.columns.len()).map(value).collect();
         if let Some((column, counter)) = draft.table.serial {
             let (last, is_mysql) = (&mut self.serials[counter], self.engine == Engine::MySql);
-            match row[column] {
+            // MySQL also numbers a row whose id is 0, except in a dump.
+            let is_zero = is_mysql && !self.is_initial && row[column] == Value::Int(0);
+            match if is_zero { Value::Null } else { row[column] } {
                 Value::Null if is_mysql || !columns.contains(&column) => {
                     *last = last.saturating_add(1);
                     Rc::make_mut(&mut row)[column] = Value::Int(*last);
@@ -219,7 +224,18 @@ impl<'a> Executor<'a> {
             known([old[*column], new[*column]])?;
         }
         if self.engine == Engine::MySql {
-            if new == old && !set.iter().any(|(column, _)| new[*column].is_opaque()) {
+            // Times that nothing compares look alike.
+            let differs = |(column, value): &(usize, Expr)| match new[*column] {
+                Value::Time { class: Times::UNUSED, .. } => {
+                    !draft.table.columns[*column].is_coarse
+                        && matches!(
+                            value,
+                            Expr::Now(_) | Expr::Shift { .. } | Expr::Variable(_) | Expr::Column { slot: 1, .. }
+                        )
+                }
+                other => other.is_opaque(),
+            };
+            if new == old && !set.iter().any(differs) {
                 self.context.rely_on(Assumption::ChangedRows);
                 draft.count += i64::from(!self.context.assumes(Assumption::ChangedRows));
                 return Ok(());

@@ -45,7 +45,7 @@ impl Gap {
                 | Self::NoChange(_)
                 | Self::PartialWrite(_)
                 | Self::WholeSeconds(_)
-                | Self::Assumed(Assumption::ChangedRows, _)
+                | Self::Assumed(Assumption::ChangedRows | Assumption::DistinctTimes, _)
         )
     }
 }

@@ -279,8 +279,9 @@ pub(super) fn play(server: &mut Server, program: &Program, stores: &[usize], sto
             let is_victim =
                 results.find(|own| !own.is_some_and(Expected::is_pending)).flatten() == Some(&Expected::Deadlock);
             commands.next();
+            let goes_on = matches!(command, Command::Statement(sent) if player.connections.get(&(*actor, sent.store)).is_some_and(|own| own.pending.is_some()));
             let Some((sql, result, is_predicted)) = player.command(*actor, command, is_victim)? else { continue };
-            replay.steps.push(ReplayedStep { number, run: story.short_name(*actor), sql: Some(sql), result });
+            replay.steps.push(ReplayedStep { number, run: story.short_name(*actor), sql: Some(sql), result, goes_on });
             if !is_predicted {
                 if player.connections.values().any(|own| own.is_ahead) {
                     return Err(Error::CannotPause);
@@ -291,7 +292,7 @@ pub(super) fn play(server: &mut Server, program: &Program, stores: &[usize], sto
         }
         if replay.steps.len() == before || event.fault.is_some() {
             let run = event.actor.map(|actor| story.short_names[actor].clone());
-            replay.steps.push(ReplayedStep { number, run, sql: None, result: event.text.clone() });
+            replay.steps.push(ReplayedStep { number, run, sql: None, result: event.text.clone(), goes_on: false });
         }
     }
     for table in story.events.last().into_iter().flat_map(|last| last.tables.iter()) {

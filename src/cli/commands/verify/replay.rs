@@ -57,6 +57,7 @@ pub(super) fn write(replay: &Replay, out: &mut Out) -> io::Result<()> {
     let widest = replay.steps.iter().filter_map(|step| step.run.as_deref()).map(width).max().unwrap_or(0);
     for step in &replay.steps {
         let text = match (&step.sql, step.result.as_str()) {
+            (Some(_), result) if step.goes_on => format!("... => {result}"),
             (Some(sql), "") => sql.clone(),
             (Some(sql), result) => format!("{sql} => {result}"),
             (None, event) => format!("[{event}]"),
