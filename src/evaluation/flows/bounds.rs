@@ -30,7 +30,8 @@ pub(super) fn bounds(design: &Design, invariant: usize, flows: &[usize], faults:
 
 fn named(program: &Program, steps: &[usize]) -> String {
     let steps = steps.iter().map(|&step| &program.steps[step]);
-    some_of(steps.map(|step| format!("\"{}\" in {}", step.summary, program.design.flows[step.flow].name)), 4)
+    let names = steps.map(|step| format!("\"{}\" in {}", step.summary, program.design.flows[step.flow].name));
+    some_of(names.collect::<IndexSet<_>>(), 4)
 }
 
 fn assumed(program: &Program, assumption: Assumption, steps: &[usize]) -> String {
@@ -91,6 +92,14 @@ pub(super) fn gap(program: &Program, gap: &Gap) -> String {
         Gap::FarFromLimit([least, most], limit) => {
             format!("the search only reaches {least} to {most}, and the limit is {limit}; start one request before it")
         }
+        Gap::ViolatedLater => {
+            "more requests violate it; to see how, raise `runs`, or change the first rows to start nearer to the limit"
+                .to_owned()
+        }
+        Gap::ReachedLater(step) => format!(
+            "only more requests reach {}; change the first rows so that the second request does, or raise `runs`",
+            named(program, &[*step])
+        ),
         Gap::SearchedWrite(step) => format!(
             "\"{}\" needs the primary key in its store; select the keys, and write each item",
             program.steps[*step].summary

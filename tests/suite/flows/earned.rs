@@ -63,6 +63,32 @@ fn far_from_its_limit_only_a_bound_in_the_write_keeps_it() {
 }
 
 #[test]
+fn a_last_row_that_two_requests_never_reach_leaves_it_open() {
+    let always = "always = 'exists (select 1 from db.owners)'";
+    let leave = "db: delete from owners where id = :id";
+    for (rows, ids) in [("(1), (2), (3)", "1, 2, 3"), ("(1), (2), (3), (4), (5)", "1, 2, 3, 4, 5")] {
+        let tables = format!("create table owners (id int primary key); insert into owners values {rows}");
+        let (other, last) = ("select 1 from owners where id <> :id", "if other is null:\n  return");
+        let checked = format!("other = db: {other} limit 1\n{last}\n{leave}");
+        for (steps, state, words) in [
+            (leave, Open, "more requests violate it"),
+            (&checked, Open, "more requests violate it"),
+            (&format!("more = db: select exists ({other})\nif more:\n  {leave}"), Open, "more requests violate it"),
+            (&format!("{leave} and exists ({other})"), Open, "more requests violate it"),
+            (
+                &format!("transaction db serializable:\n  {}", checked.replace('\n', "\n  ")),
+                Open,
+                "only more requests reach",
+            ),
+            (&format!("{leave} and id > 1"), Kept, "no violation"),
+        ] {
+            let text = on_tables("postgresql", &tables, steps, always);
+            expect(&text.replace("[flow.f]", &format!("[flow.f]\nwith.id = [{ids}]")), state, words);
+        }
+    }
+}
+
+#[test]
 fn a_claim_without_a_lock_gets_one() {
     let steps = "id = db: with next as (select id from t where n = 0 limit 1) update t set n = 1 from next where next.id = t.id returning t.id\nif id = 1:\n  sms: send(to = 1)";
     let printed = Sandbox::new().write("a.toml", &brief("", steps, "once = 'sms.send'")).run(&["check", "a.toml"]).out;

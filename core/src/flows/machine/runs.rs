@@ -61,7 +61,8 @@ impl Transition<'_> {
                 self.run.frame = Frame { lane: Unpacked((self.state.requests[flow], false)), ..self.frame(flow, &[]) };
                 let arguments = Row::from(&self.run.frame.variables[..self.program.flows[flow].with.len()]);
                 self.run.client = Some(Client { arguments, may_repeat: true });
-                self.state.requests[flow] += 1;
+                self.state.requests[flow] +=
+                    u8::from(!self.setup.has_endless_requests || self.setup.runs_of(flow) == 1);
                 self.label.origin = Origin::Request;
             }
             Start::Repeat(place) => {

@@ -40,6 +40,8 @@ impl Reductions {
 #[derive(Clone)]
 pub(crate) struct Setup<'a> {
     pub program: &'a Program,
+    /// The packed state from which the search starts.
+    pub first: &'a [u8],
     pub reductions: Reductions,
     pub invariants: Vec<usize>,
     /// The tables that they read.
@@ -50,8 +52,8 @@ pub(crate) struct Setup<'a> {
     pub lasting_keys: Vec<u16>,
     /// Of each flow.
     pub most_runs: usize,
-    /// Beyond those of the brief, for each flow that has several.
-    pub further_runs: usize,
+    /// Whether a flow with several requests has any number of them.
+    pub has_endless_requests: bool,
     pub variation: Option<Variation>,
     pub flows: Vec<usize>,
     /// Replies and effects outside it are not recorded.
@@ -72,6 +74,7 @@ impl<'a> Setup<'a> {
         let most_rows = vec![crate::flows::limits::INITIAL_ROWS; program.tables.len()];
         Self {
             program,
+            first: &program.initial,
             reductions: Reductions::NONE,
             invariants: Vec::new(),
             observed: 0,
@@ -79,7 +82,7 @@ impl<'a> Setup<'a> {
             within: None,
             lasting_keys: Vec::new(),
             most_runs: usize::MAX,
-            further_runs: 0,
+            has_endless_requests: false,
             variation: None,
             flows: Vec::new(),
             read: 0,
@@ -171,8 +174,7 @@ impl<'a> Setup<'a> {
     }
 
     pub fn runs_of(&self, flow: usize) -> usize {
-        let runs = self.program.design.flows[flow].runs.min(self.most_runs);
-        if runs > 1 { runs + self.further_runs } else { runs }
+        self.program.design.flows[flow].runs.min(self.most_runs)
     }
 
     pub fn allows(&self, fault: Fault) -> bool {

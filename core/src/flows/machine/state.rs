@@ -215,6 +215,10 @@ packed! {
 }
 
 impl State {
+    pub(crate) fn has_runs(&self) -> bool {
+        !self.runs.is_empty()
+    }
+
     pub fn has_sent_other_than(&self, other: &Self) -> bool {
         self.pending.messages != other.pending.messages || self.pending.effects != other.pending.effects
     }

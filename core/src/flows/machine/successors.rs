@@ -49,7 +49,7 @@ impl<'a> Machine<'a> {
     }
 
     pub fn first_state(&self) -> State {
-        let mut state = State::from_bytes(&self.setup.program.initial, self.setup.program);
+        let mut state = State::from_bytes(self.setup.first, self.setup.program);
         state.renumber_times(self.setup);
         state
     }

@@ -1,15 +1,17 @@
 //! The reasons for which a search without a violation shows little.
 
+use super::explore::Explored;
 use super::graph::Graph;
 use super::{Options, explore, ways};
-use crate::flows::machine::{Assumption, Coverage, Reductions, Setup, Variation, show};
+use crate::flows::machine::{Assumption, Coverage, Reductions, Setup, State, Variation, show};
 use crate::flows::program::{Guard, Op, Program, StepId, Trigger};
 
 /// A search with a further fault or a variation ends after this many states.
 const FURTHER_STATES: usize = 20_000;
-/// The bounds of the search that tells whether more requests, one at a time, come nearer to a limit.
-const FURTHER_RUNS: usize = 100;
+/// The same for the search with any number of requests, one at a time.
 const SEQUENTIAL_STATES: usize = 2_000;
+/// And for all searches together that start where it has been.
+const LATER_STATES: usize = 4_000;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Gap {
@@ -34,6 +36,10 @@ pub enum Gap {
     Assumed(Assumption, Vec<StepId>),
     /// A number in the invariant stays in this range, and more requests would bring it nearer to this limit.
     FarFromLimit([i64; 2], i64),
+    /// The invariant is violated after more requests.
+    ViolatedLater,
+    /// Only more requests reach this step.
+    ReachedLater(StepId),
 }
 
 impl Gap {
@@ -113,7 +119,15 @@ pub(super) fn find(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, opt
         }
     }
     gaps.extend(one_way_guards(setup, invariant, coverage, options).into_iter().map(Gap::OneWay));
-    gaps.extend(far_from_limit(setup, invariant, coverage, options));
+    if setup.endings.is_none()
+        && flows().any(|(flow, own)| matches!(own.trigger, Trigger::Request { .. }) && setup.runs_of(flow) > 1)
+    {
+        let later = with_more_requests(setup, invariant, options);
+        gaps.extend(far_from_limit(setup, invariant, coverage, &later));
+        if gaps.is_empty() {
+            gaps.extend(missed_by_few_requests(setup, invariant, coverage, &later, options));
+        }
+    }
     gaps
 }
 
@@ -186,7 +200,7 @@ fn is_bounded_in_writes(setup: &Setup<'_>, invariant: usize) -> bool {
     has_check || condition.guards.iter().any(|&guard| program.guards[guard].is_in_write)
 }
 
-fn far_from_limit(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, options: &Options) -> Option<Gap> {
+fn far_from_limit(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, later: &Explored) -> Option<Gap> {
     let distance = |coverage: &Coverage, bound: usize| {
         let (range, limit) = coverage.guards[bound].range_and_limit()?;
         let ([least, most], limit) = (range?, limit.number()?);
@@ -197,21 +211,60 @@ fn far_from_limit(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, opti
     let far: Vec<_> = one_way
         .filter_map(|&bound| Some((bound, distance(coverage, bound).filter(|(distance, _)| *distance > 0)?)))
         .collect();
-    if far.is_empty() {
-        return None;
-    }
-    let further = Setup {
+    let is_safe =
+        is_bounded_in_writes(setup, invariant) && !later.graph.vertices.iter().any(|state| state.is_violation);
+    far.into_iter()
+        .find_map(|(bound, (before, gap))| (!is_safe && distance(&later.coverage, bound)?.0 < before).then_some(gap))
+}
+
+fn with_more_requests(setup: &Setup<'_>, invariant: usize, options: &Options) -> Explored {
+    let setup = Setup {
         is_sequential: true,
-        further_runs: FURTHER_RUNS,
+        has_endless_requests: true,
         ..Setup::new(setup.program, &[invariant], setup.reductions)
     };
-    let found = explore::explore(
-        &further,
+    explore::explore(
+        &setup,
         &Options { faults: 0, states: SEQUENTIAL_STATES, stops_early: true, ..*options },
         &mut |_| true,
-    );
-    let is_safe =
-        is_bounded_in_writes(setup, invariant) && !found.graph.vertices.iter().any(|state| state.is_violation);
-    far.into_iter()
-        .find_map(|(bound, (before, gap))| (!is_safe && distance(&found.coverage, bound)?.0 < before).then_some(gap))
+    )
+}
+
+/// Whether the requests race once others have used something up. The last states come first, being nearest to that.
+fn has_later_race(setup: &Setup<'_>, invariant: usize, later: &Graph, options: &Options) -> bool {
+    let mut left = LATER_STATES;
+    let states = later.ids().skip(1).rev().map(|id| later.state(id));
+    for first in states.filter(|state| !State::from_bytes(state, setup.program).has_runs()) {
+        let setup = Setup { first, ..Setup::new(setup.program, &[invariant], setup.reductions) };
+        let found =
+            explore::explore(&setup, &Options { faults: 0, states: left, stops_early: true, ..*options }, &mut |_| {
+                true
+            });
+        if !ways::violations(&found.graph).is_empty() {
+            return true;
+        }
+        left = left.saturating_sub(found.states);
+        if left == 0 {
+            break;
+        }
+    }
+    false
+}
+
+/// A limit that is no number, such as the last row that a test for existence finds.
+fn missed_by_few_requests(
+    setup: &Setup<'_>,
+    invariant: usize,
+    coverage: &Coverage,
+    later: &Explored,
+    options: &Options,
+) -> Option<Gap> {
+    let program = setup.program;
+    if !ways::violations(&later.graph).is_empty()
+        || (later.is_complete() && has_later_race(setup, invariant, &later.graph, options))
+    {
+        return Some(Gap::ViolatedLater);
+    }
+    let is_missed = |&step: &StepId| later.coverage.ran[step] && !coverage.ran[step] && !program.steps[step].is_implied;
+    (0..program.steps.len()).find(is_missed).map(Gap::ReachedLater)
 }
