@@ -140,3 +140,13 @@ fn a_pause_within_a_statement_is_no_difference() {
     assert!(all[0]["result"] == "as_predicted" && all.iter().all(|one| one["result"] != "differs"), "{all:#?}");
     assert!(all.iter().any(|one| one["why"].to_string().contains("no client can arrange")), "{all:#?}");
 }
+
+#[test]
+fn an_early_serialization_failure_is_no_difference() {
+    let steps = "transaction db serializable:\n  n = db: select count(*) from t where s is null\n  \
+        if n > 1:\n    db: update t set s = 'off' where id = :id";
+    let text = brief("id = [1, 2]", steps, "always = 'exists (select 1 from db.t where s is null)'");
+    let all = replays_with(&text, &["--samples", "20"]);
+    assert!(all.iter().all(|one| one["result"] != "differs"), "{all:#?}");
+    assert!(all.iter().any(|one| one["why"].to_string().contains("before its commit")), "{all:#?}");
+}

@@ -25,6 +25,8 @@ pub(crate) enum Error {
     Silent,
     #[error("it needs a statement to pause between its subquery and its write, which no client can arrange")]
     CannotPause,
+    #[error("PostgreSQL gave up a serializable transaction before its commit, which it is free to do")]
+    FailedEarly,
     #[error("interrupted")]
     Interrupted,
     #[error("cannot run PostgreSQL: {0}")]

@@ -36,6 +36,9 @@ struct Connection {
     is_in_transaction: bool,
     /// Whether its statement has taken locks that it takes only later in the model.
     is_ahead: bool,
+    level: Level,
+    /// Whether its last statement failed in a serializable transaction, for the sake of another one.
+    was_given_up: bool,
     /// The statement that has begun, and its reply if that has come.
     pending: Option<(String, Option<Reply>)>,
 }
@@ -58,7 +61,10 @@ fn fits(predicted: &Datum, real: Option<&str>) -> bool {
         (Datum::Int(number), Some(text)) => text.parse() == Ok(*number as f64),
         (Datum::Text(own), Some(text)) => {
             let json = |text: &str| serde_json::from_str::<serde_json::Value>(text).ok();
-            own.trim_end() == text.trim_end() || json(own).is_some_and(|own| Some(own) == json(text))
+            // A fixed time is a text here, and the server adds its zone.
+            own.trim_end() == text.trim_end()
+                || text.strip_suffix("+00") == Some(own)
+                || json(own).is_some_and(|own| Some(own) == json(text))
         }
         _ => false,
     }
@@ -100,7 +106,7 @@ impl Connection {
     }
 
     fn begin(&mut self, level: Level) -> Result<String, Error> {
-        self.is_in_transaction = true;
+        (self.is_in_transaction, self.level) = (true, level);
         self.run(&format!("BEGIN ISOLATION LEVEL {}", level.words().to_uppercase()))
     }
 
@@ -123,6 +129,7 @@ impl Connection {
         }
         if let Some(done) = reply.take_if(|_| *expected != Expected::Pending) {
             let (words, is_predicted) = judged(&done, expected);
+            self.was_given_up = self.level == Level::Serializable && done.sql_state == "40001";
             return Ok(((text, words, is_predicted), Some(done)));
         }
         let words = if reply.is_some() { "not committed yet" } else { "waits for a lock" };
@@ -152,6 +159,8 @@ impl Player<'_> {
                     psql,
                     is_in_transaction: false,
                     is_ahead: false,
+                    level: Level::default(),
+                    was_given_up: false,
                     pending: None,
                 })
             }
@@ -266,6 +275,12 @@ fn database(server: &mut Server, program: &Program, store: usize) -> Result<Data
     Ok(Database { name, observer })
 }
 
+/// Whether these commands of one run go on to commit its open transaction.
+fn commits<'a>(mut commands: impl Iterator<Item = &'a Command>) -> bool {
+    let end = commands.find(|own| matches!(own, Command::Commit(..) | Command::Rollback(_)));
+    matches!(end, Some(Command::Commit(_, Expected::Count(_))))
+}
+
 pub(super) fn play(server: &mut Server, program: &Program, stores: &[usize], story: &Story) -> Result<Replay, Error> {
     let databases =
         stores.iter().map(|&store| Ok((store, database(server, program, store)?))).collect::<Result<_, Error>>()?;
@@ -285,6 +300,15 @@ pub(super) fn play(server: &mut Server, program: &Program, stores: &[usize], sto
             if !is_predicted {
                 if player.connections.values().any(|own| own.is_ahead) {
                     return Err(Error::CannotPause);
+                }
+                let was_given_up =
+                    player.connections.iter().any(|((own, _), connection)| own == actor && connection.was_given_up);
+                if was_given_up
+                    && !commits(
+                        std::iter::once(command).chain(commands.filter(|(own, _)| own == actor).map(|(_, own)| own)),
+                    )
+                {
+                    return Err(Error::FailedEarly);
                 }
                 replay.why = Some(format!("step {number} was predicted as \"{}\"", event.text));
                 break 'events;

@@ -18,7 +18,7 @@ use super::psql::Psql;
 /// that has not yet set up its signals.
 const SUPERVISOR: &str = r#"
 if "$1/initdb" --no-sync --no-locale -E UTF8 -A trust -U admin data >/dev/null 2>log </dev/null; then
-  "$1/postgres" -D data -F -k "$2" -c listen_addresses= -c jit=off -c deadlock_timeout=1h -c statement_timeout=15s >>log 2>&1 </dev/null &
+  "$1/postgres" -D data -F -k "$2" -c listen_addresses= -c jit=off -c timezone=UTC -c deadlock_timeout=1h -c statement_timeout=15s >>log 2>&1 </dev/null &
   read -r _; kill -TERM $!; kill -QUIT $!; wait
 else
   echo FATAL >>log; read -r _

@@ -40,11 +40,9 @@ pub(super) fn write_differences(all: &[Replay], out: &mut Out) -> io::Result<()>
 /// Their number, and the first that did not go as predicted.
 pub(super) fn write_samples(all: &[&Replay], out: &mut Out) -> io::Result<()> {
     let (good, others): (Vec<&Replay>, Vec<_>) = all.iter().partition(|own| own.result == ReplayResult::AsPredicted);
-    if !all.is_empty() {
-        say(
-            out,
-            &format!("PostgreSQL did as predicted in {} of {}.", good.len(), count(all.len(), "random schedule")),
-        )?;
+    let played = all.iter().filter(|own| own.result != ReplayResult::NotReplayed).count();
+    if played > 0 {
+        say(out, &format!("PostgreSQL did as predicted in {} of {}.", good.len(), count(played, "random schedule")))?;
     }
     others.iter().min_by_key(|own| own.result != ReplayResult::Differs).map_or(Ok(()), |first| write(first, out))
 }
