@@ -387,7 +387,9 @@ impl<A: FieldValue, B: FieldValue> FieldValue for Or<A, B> {
 /// Reports a node that fits neither type; `first` holds the problems from trying the first.
 fn neither(node: &Node<'_>, first: Vec<RawProblem>, (a, b): (Ty, Ty), reader: &mut Reader) {
     // A value of the right type but out of range keeps its message; otherwise name both types.
-    let out_of_range = first.len() == 1 && !first[0].problem.expected.contains("such as") && number(node).is_some();
+    let has_range = !matches!(a, Ty::Bool | Ty::List(_));
+    let out_of_range =
+        has_range && first.len() == 1 && !first[0].problem.expected.contains("such as") && number(node).is_some();
     if out_of_range || node.get_ref().as_table().is_some() || node.get_ref().as_array().is_some() {
         reader.problems.extend(first);
         return;
