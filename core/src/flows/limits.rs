@@ -45,7 +45,7 @@ impl fmt::Display for Limit {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         const REDUCE: &str = "reduce `runs`, the values of `with` or the rows, and bound counters that timers raise";
         match self {
-            Self::States => write!(f, "too many states; {REDUCE}"),
+            Self::States => write!(f, "too many states; go on with `dsbench verify --max-states N`, or {REDUCE}"),
             Self::Memory => write!(f, "the memory limit is reached; {REDUCE}"),
             Self::NotReplayed => {
                 f.write_str("a violation was found, but its steps could not be replayed; report this brief as a bug")

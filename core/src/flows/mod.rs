@@ -6,6 +6,7 @@
 mod compile;
 pub mod design;
 mod error;
+mod fixed_time;
 pub mod limits;
 mod machine;
 mod program;

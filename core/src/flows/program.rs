@@ -61,6 +61,13 @@ impl Program {
         compiled.chain(defined).collect::<indexmap::IndexSet<_>>().into_iter()
     }
 
+    /// The titles of those that these flows write.
+    pub fn unlogged_tables(&self, flows: &[usize]) -> Vec<String> {
+        let written = flows.iter().fold(0, |all: TableSet, &flow| all | self.flows[flow].access.writes);
+        let unlogged = self.reached.iter().filter(|own| own.definition().is_unlogged && written >> own.id & 1 == 1);
+        unlogged.map(|own| self.tables[own.id].title()).collect()
+    }
+
     pub(crate) fn tables_in(&self, set: TableSet) -> impl Iterator<Item = (TableId, &Table)> {
         self.tables.iter().enumerate().filter(move |(id, _)| set >> id & 1 == 1)
     }

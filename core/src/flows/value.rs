@@ -22,6 +22,8 @@ pub(crate) enum Value {
         tick: u16,
         class: u16,
     },
+    /// See [`super::fixed_time`]. Its distance from the present is not known.
+    FixedTime(i64),
     /// A value that is not modelled. `reason` is the index of a [`super::program::Opaque`].
     Opaque {
         reason: u16,
@@ -60,7 +62,7 @@ impl Value {
             Self::Bool(_) => Some(Type::Bool),
             Self::Int(_) | Self::Token(_) => Some(Type::Int),
             Self::Text(_) => Some(Type::Text),
-            Self::Time { .. } => Some(Type::Time),
+            Self::Time { .. } | Self::FixedTime(_) => Some(Type::Time),
         }
     }
 
@@ -77,7 +79,7 @@ impl Value {
     #[inline]
     pub fn compare(self, other: Self, texts: &Texts) -> Option<Ordering> {
         Some(match (self, other) {
-            (Self::Int(a), Self::Int(b)) => a.cmp(&b),
+            (Self::Int(a), Self::Int(b)) | (Self::FixedTime(a), Self::FixedTime(b)) => a.cmp(&b),
             (Self::Text(a), Self::Text(b)) => texts.get(a).cmp(texts.get(b)),
             (Self::Token(a), Self::Token(b)) => a.cmp(&b),
             (Self::Token(_), Self::Int(_)) => Ordering::Greater,
@@ -99,7 +101,8 @@ impl Value {
 
     /// A total order, with nulls first.
     pub fn order(self, other: Self, texts: &Texts) -> Ordering {
-        self.compare(other, texts).unwrap_or_else(|| self.kind().cmp(&other.kind()))
+        let rank = |own: Self| (own.kind(), matches!(own, Self::Time { .. }));
+        self.compare(other, texts).unwrap_or_else(|| rank(self).cmp(&rank(other)))
     }
 }
 

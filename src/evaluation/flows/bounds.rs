@@ -56,12 +56,16 @@ fn assumed(program: &Program, assumption: Assumption, steps: &[usize]) -> String
 }
 
 pub(super) fn notes(program: &Program, outcome: &Outcome) -> Vec<String> {
-    let is_held = outcome.verdict == Verdict::Held;
+    let (is_held, unlogged) = (outcome.verdict == Verdict::Held, program.unlogged_tables(&outcome.flows));
     let notes = [
         (!outcome.never_ran.is_empty(), format!("never ran: {}", named(program, &outcome.never_ran))),
         (
             !is_held && !outcome.driver_counts.is_empty(),
             format!("{} counts the rows that change, while {FOUND_ROWS}", named(program, &outcome.driver_counts)),
+        ),
+        (
+            is_held && !unlogged.is_empty(),
+            format!("assumes no crash of the server, which empties the unlogged {}", join(&unlogged, "and")),
         ),
         (is_held && outcome.has_bounded_lag, format!("a replica lags by at most {REPLICA_LAG} commits")),
         (is_held && outcome.has_held_timer, format!("at most {EQUAL_MESSAGES} equal messages of a timer wait")),

@@ -66,8 +66,10 @@ const GROUPS: [&[&str]; 5] = [
     ],
     &[
         "insert into log (id) values (ID)",
+        "select '2026-01-31T23:30:00.25Z'::timestamptz + interval 'ID hours', '2026-02-01'::timestamp < '2026-02-01 00:00:01'",
         "insert into log values (ID, clock_timestamp())",
         "select count(*) from log where at > now()",
+        "select count(*) from log where at + make_interval(mins => ID) > now() + '00:01:30'::interval",
         "select id from log order by at desc, id limit 1",
         "update p set size = greatest(size, 'large') where size > 'small'",
         "select min(size), max(size), array_agg(distinct id) from p",

@@ -401,6 +401,37 @@ fn sql_that_its_server_rejects_gets_a_remark() {
 }
 
 #[test]
+fn two_bars_in_mysql_get_a_remark() {
+    for (product, value, has_remark) in
+        [("mysql", "s || 'a'", true), ("mysql", "concat(s, 'a')", false), ("postgresql", "s || 'a'", false)]
+    {
+        let text = brief(&format!("product = '{product}'"), &format!("db: update t set s = {value}"), "once = 'db.t'");
+        assert_eq!(promise(&text).1.contains("`||` as `or`"), has_remark, "{product}: {value}");
+    }
+}
+
+#[test]
+fn an_unlogged_table_assumes_no_crash_of_its_server() {
+    let with = |tables| {
+        on_tables("postgresql", tables, "db: insert into t values (1) on conflict do nothing", "once = 'db.t'")
+    };
+    let unlogged = "create unlogged table t (id int primary key)";
+    for (tables, is_unlogged) in [
+        (unlogged, true),
+        ("create table t (id int primary key); alter table t set unlogged", true),
+        ("create unlogged table t (id int primary key); alter table t set logged", false),
+        ("create table t (id int primary key); create unlogged table u (id int)", false),
+    ] {
+        let (state, evidence) = promise(&with(tables));
+        assert_eq!((state, evidence.contains("empties the unlogged db.t")), (Kept, is_unlogged), "{tables}");
+    }
+    let replicated =
+        with(unlogged).replace("[flow.f]", "replication = { scheme = 'single_leader_async', replicas = 3 }\n[flow.f]");
+    let error = Sandbox::new().write("a.toml", &replicated).run(&["verify", "a.toml"]).wrong();
+    assert!(error.contains("a failover of the unlogged table t"), "{error}");
+}
+
+#[test]
 fn a_small_integer_ends_at_its_largest_value() {
     for (product, kind, largest) in
         [("postgresql", "smallint", 32_767), ("mysql", "tinyint", 127), ("mysql", "tinyint unsigned", 255)]

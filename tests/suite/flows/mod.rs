@@ -7,6 +7,7 @@ mod forms;
 mod keys;
 mod mistakes;
 mod outputs;
+mod parameters;
 mod properties;
 mod schemas;
 #[cfg(all(unix, feature = "tui"))]

@@ -26,6 +26,7 @@ pub(super) enum Atom {
     AnyText,
     /// The present, moved by so many milliseconds.
     Time(i64),
+    FixedTime,
 }
 
 impl Atom {
@@ -34,7 +35,7 @@ impl Atom {
             Self::Bool => Type::Bool,
             Self::Int | Self::Token => Type::Int,
             Self::Uuid | Self::Text(_) | Self::Joined(_) | Self::AnyText => Type::Text,
-            Self::Time(_) => Type::Time,
+            Self::Time(_) | Self::FixedTime => Type::Time,
         }
     }
 }
@@ -220,7 +221,12 @@ impl Dataflow {
                 return Err(at.error("uuids have no order", "test them with `=`, or compare a serial or a time"));
             }
         }
-        for &(node, wanted, at) in self.operands.iter().chain(&self.stored) {
+        // A column of times reads a text as a fixed time.
+        let stored = self
+            .stored
+            .iter()
+            .filter(|(node, wanted, _)| *wanted != Type::Time || !self.kinds(*node).contains(&Type::Text));
+        for &(node, wanted, at) in self.operands.iter().chain(stored) {
             let kinds = self.kinds(node);
             if let Some(found) = kinds.first().filter(|_| !kinds.iter().any(|kind| are_comparable(*kind, wanted))) {
                 let repair = match (wanted, found) {
@@ -304,7 +310,7 @@ impl Dataflow {
                         parts.iter().fold(starts.clone(), |starts, &part| self.ends(part, text, &starts, &within)),
                     );
                 }
-                Atom::Token | Atom::Uuid | Atom::Time(_) => {}
+                Atom::Token | Atom::Uuid | Atom::Time(_) | Atom::FixedTime => {}
             }
         }
         ends

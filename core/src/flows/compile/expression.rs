@@ -165,25 +165,6 @@ impl Scope<'_> {
         Ok(self.truth(test, negated))
     }
 
-    fn other_interval(&mut self) -> Result<Typed> {
-        self.opaque(
-            self.at.error(
-                "this calculation with times is not modelled",
-                "add or subtract a fixed interval of up to 100 years, as in `now() + interval '5 minutes'`",
-            ),
-            false,
-        )
-    }
-
-    pub fn in_time_zone(&mut self, time: &ast::Expr, zone: &ast::Expr) -> Result<Typed> {
-        let time = self.value(time)?;
-        if zone.to_string().to_lowercase().starts_with("'utc'") {
-            Ok(time)
-        } else {
-            self.opaque(self.at.not_modelled("another time zone than UTC"), true)
-        }
-    }
-
     pub fn cast(&mut self, inner: Typed, to: &str) -> Result<Typed> {
         let enums =
             self.symbols.databases.iter().filter(|own| self.store.is_none_or(|store| store.name == own.store.name));
@@ -255,19 +236,15 @@ impl Scope<'_> {
 
     /// A quoted value has the type of the column beside it.
     pub fn adapted(&mut self, value: Typed, beside: usize) -> Result<Typed> {
+        if self.symbols.flow.declared(beside) == Some(Type::Time) {
+            return self.as_time(value);
+        }
         let Expr::Constant(Value::Text(text)) = value.expr else { return Ok(value) };
         let text = self.symbols.texts.get(text).to_owned();
         match (self.symbols.flow.declared(beside), types::whole_number(&text), crate::flows::value::boolean(&text)) {
             (Some(Type::Int), Some(number), _) => self.literal(&Literal::Int(number)),
             (Some(Type::Int), ..) if text.parse::<f64>().is_ok() => self.fraction(&text),
             (Some(Type::Bool), _, Some(flag)) => self.literal(&Literal::Bool(flag)),
-            (Some(Type::Time), ..) => self.opaque(
-                self.at.error(
-                    format!("the fixed time '{text}' is not modelled"),
-                    "write a time as `now() - interval '5 minutes'`",
-                ),
-                false,
-            ),
             _ => Ok(value),
         }
     }
@@ -289,6 +266,9 @@ impl Scope<'_> {
             }
             (BinaryOperator::StringConcat, ..) => {
                 let parts = self.values(&chain(whole, op))?;
+                if self.is_mysql() {
+                    self.symbols.remarks.push((self.at, "MySQL takes `||` as `or`, so write `concat(...)`".to_owned()));
+                }
                 let is_composite = parts.iter().any(|part| self.symbols.flow.is_composite(part.node));
                 return if is_composite {
                     self.opaque(self.at.not_modelled("`||` of arrays or JSON"), true)
@@ -340,34 +320,6 @@ impl Scope<'_> {
     pub fn joined(&mut self, parts: Vec<Typed>) -> Typed {
         let atom = Atom::Joined(parts.iter().map(|part| part.node).collect());
         self.applied(Function::Concat, parts, atom)
-    }
-
-    /// The milliseconds of a fixed interval.
-    pub fn interval(&mut self, expr: &ast::Expr) -> Option<i64> {
-        let (value, unit) = match bare(expr) {
-            ast::Expr::Interval(ast::Interval { value, leading_field, last_field: None, .. }) => {
-                (value, leading_field.as_ref().map(ToString::to_string).unwrap_or_default())
-            }
-            ast::Expr::Cast { expr, data_type: ast::DataType::Interval { .. }, .. } => (expr, String::new()),
-            ast::Expr::BinaryOp { left, op: BinaryOperator::Multiply, right } => {
-                let (factor, other) = [(left, right), (right, left)]
-                    .into_iter()
-                    .find(|(own, _)| matches!(***own, ast::Expr::Value(_)))?;
-                let ms = self.interval(other)?.checked_mul(types::whole_number(&factor.to_string())?);
-                return ms.filter(|ms| (0..=crate::flows::limits::LONGEST_MS).contains(ms));
-            }
-            _ => return None,
-        };
-        if let ast::Expr::Value(value) = &**value {
-            self.go_to(value.span);
-        }
-        types::milliseconds(&format!("{} {unit}", value.to_string().trim_matches('\'')))
-    }
-
-    pub fn shift(&mut self, time: &ast::Expr, ms: i64) -> Result<Typed> {
-        let time = self.value_of(Type::Time, time)?;
-        let node = self.symbols.flow.shifted(time.node, if self.is_initial { 0 } else { ms });
-        Ok(Typed { expr: Expr::Shift { time: Box::new(time.expr), ms, node }, node })
     }
 
     fn case(

@@ -183,8 +183,11 @@ impl Scope<'_> {
                 format!("the function `{called}` is not modelled"),
                 "bind the id at its insert: `id = db: insert ... returning id`",
             )),
-            _ if called.contains("advisory") => {
-                Err(at.not_modelled(&format!("`{called}` beside anything else in a statement")))
+            _ if called.contains("advisory") && !called.contains("unlock") => {
+                Err(at.error(
+                    format!("`{called}` beside anything else in a statement is not modelled"),
+                    "such a statement reads data from before its lock, so make the lock a statement of its own in your code too",
+                ))
             }
             (_, all) if is_pure(called) || self.symbols.flow.is_lenient => {
                 self.values(all).and_then(|_| self.opaque(refusal, true))

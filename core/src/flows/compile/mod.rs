@@ -19,6 +19,7 @@ mod scope;
 mod statement;
 mod steps;
 mod tables;
+mod times;
 mod tokens;
 mod types;
 mod with;

@@ -102,7 +102,8 @@ pub(super) fn declare(design: &Design, bodies: &[Block], symbols: &mut Symbols) 
         head.variables.is_open = trigger == Trigger::Call && callers.clone().next().is_none();
         let arguments = callers.flat_map(|call| call.arguments).map(|(name, _)| name);
         for name in arguments.chain(flatten(body).into_iter().flat_map(|item| &item.binds)) {
-            head.variables.declare(&name.name(), &mut symbols.flow, name.at)?;
+            let bound = head.variables.declare(&name.name(), &mut symbols.flow, name.at)?;
+            head.variables.given.retain(|(own, _)| *own != bound);
         }
         heads.push(head);
     }
@@ -240,6 +241,7 @@ fn head(flow: &design::Flow, number: usize, trigger: Trigger, symbols: &mut Symb
         symbols.flow.connect(given, variables.nodes[variable]);
         reply_column(symbols, trigger, &name, given);
         with.push((variable, values));
+        variables.given.push((variable, literals.clone()));
     }
     let result = symbols.flow.node(None);
     reply_column(symbols, trigger, "result", result);

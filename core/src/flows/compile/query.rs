@@ -207,7 +207,7 @@ impl Scope<'_> {
         let expr = Expr::Column { slot: *slot, column: all.len() };
         all.push(array.expr);
         let atom = match super::types::declared(&kind).map(|own| own.kind) {
-            Some(Type::Time) => return self.opaque(self.at.not_modelled("a time in an array"), true),
+            Some(Type::Time) => Atom::FixedTime,
             Some(Type::Int) => Atom::Int,
             Some(Type::Bool) => Atom::Bool,
             _ => Atom::AnyText,

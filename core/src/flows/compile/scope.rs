@@ -64,9 +64,15 @@ pub(super) struct Variables {
     pub nodes: Vec<Node>,
     /// The arguments of a flow that no step calls are unknown, so any name is accepted.
     pub is_open: bool,
+    /// The values of `with` that no step or caller replaces.
+    pub given: Vec<(Variable, Vec<Literal>)>,
 }
 
 impl Variables {
+    pub fn given(&self, variable: Variable) -> Option<&[Literal]> {
+        self.given.iter().find(|(own, _)| *own == variable).map(|(_, values)| &values[..])
+    }
+
     pub fn find(&self, name: &str) -> Option<Variable> {
         self.names.iter().position(|own| own == name && !name.is_empty())
     }

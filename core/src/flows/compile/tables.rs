@@ -118,6 +118,9 @@ impl Symbols {
         if let Some(error) = &table.error {
             return Err(error.clone());
         }
+        if table.is_unlogged && database.store.is_asynchronous {
+            return Err(table.at.not_modelled(&format!("a failover of the unlogged table {}", table.path.name.key)));
+        }
         let id =
             self.add_table(Owner::Store(database.number), &database.part, &database.schema.title(place), table.at)?;
         let mut reached = Reached { id, database: database.clone(), place, indexes: vec![None] };

@@ -49,9 +49,13 @@ pub(super) fn whole_number(digits: &str) -> Option<i64> {
     whole.parse().ok().filter(|_| fraction.bytes().all(|digit| digit == b'0'))
 }
 
-/// Of `5 minutes` or `1 hour 30min`. A month has 30 days.
+/// Of `5 minutes`, `1 hour 30min` or `1 day 00:05:00`, as dumps and drivers write it. A month has 30 days.
 pub(super) fn milliseconds(interval: &str) -> Option<i64> {
-    let text = interval.to_lowercase().replace(' ', "");
+    let spelled = |word: &str| match word.split(':').collect::<Vec<_>>()[..] {
+        [hours, minutes, seconds] if !hours.starts_with('-') => format!("{hours}h{minutes}min{seconds}s"),
+        _ => word.to_lowercase(),
+    };
+    let text: String = interval.split(' ').map(spelled).collect();
     let counts = text.split(char::is_alphabetic).filter(|count| !count.is_empty());
     let mut units = text.split(|c: char| !c.is_alphabetic()).filter(|unit| !unit.is_empty());
     let mut total = 0.0;

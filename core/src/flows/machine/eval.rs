@@ -1,6 +1,7 @@
 //! Evaluates expressions.
 
 use std::cell::{Cell, RefCell};
+use std::cmp::Ordering;
 use std::fmt::Write;
 
 use smallvec::SmallVec;
@@ -9,6 +10,7 @@ use super::coverage::GuardResults;
 use super::state::{Change, Rows};
 use super::transition::{Failure, Halt, Mistake, Outcome};
 use super::{Assumption, Variation};
+use crate::flows::fixed_time;
 use crate::flows::limits::LONGEST_MS;
 use crate::flows::program::Program;
 use crate::flows::sql::{Comparison, Expr, Function, Operator};
@@ -72,7 +74,7 @@ impl<'a> Context<'a> {
             Value::Int(number) => _ = write!(text, "{number}"),
             Value::Bool(flag) => _ = write!(text, "{flag}"),
             Value::Opaque { reason, .. } => return Err(Halt::Mistake(Mistake::Opaque(reason))),
-            Value::Time { .. } | Value::Null => return Err(Halt::Mistake(Mistake::TimeAsText)),
+            Value::Time { .. } | Value::FixedTime(_) | Value::Null => return Err(Halt::Mistake(Mistake::TimeAsText)),
         }
         Ok(())
     }
@@ -106,6 +108,22 @@ impl<'a> Context<'a> {
         }
     }
 
+    /// A text beside a time stands for a time.
+    #[inline]
+    fn of_one_type(self, both: [Value; 2]) -> [Value; 2] {
+        match both.map(Value::kind) {
+            [Some(Type::Time), Some(Type::Text)] | [Some(Type::Text), Some(Type::Time)] => {
+                both.map(|own| self.cast(own, Type::Time).unwrap_or(own))
+            }
+            _ => both,
+        }
+    }
+
+    fn order(self, both: [Value; 2]) -> Outcome<Option<Ordering>> {
+        let [a, b] = self.of_one_type(both);
+        have_order([a, b]).map(|()| a.compare(b, &self.program.texts))
+    }
+
     pub fn cast(self, value: Value, kind: Type) -> Outcome<Value> {
         match (value, kind) {
             _ if value.kind().is_none_or(|own| own == kind) => Ok(value),
@@ -117,6 +135,9 @@ impl<'a> Context<'a> {
             (Value::Text(text), Type::Bool) => {
                 boolean(self.program.texts.get(text)).map(Value::Bool).ok_or(Halt::Mistake(Mistake::Type(kind)))
             }
+            (Value::Text(text), Type::Time) => fixed_time::parse(self.program.texts.get(text))
+                .map(Value::FixedTime)
+                .ok_or(Halt::Mistake(Mistake::Type(kind))),
             (_, Type::Text) => {
                 let mut text = String::new();
                 self.append(&mut text, value)?;
@@ -133,6 +154,25 @@ pub(super) fn known<T: AsRef<[Value]>>(values: T) -> Outcome<T> {
     match values.as_ref().iter().find(|value| value.is_opaque()) {
         Some(&Value::Opaque { reason, .. }) => Err(Halt::Mistake(Mistake::Opaque(reason))),
         _ => Ok(values),
+    }
+}
+
+/// For values that something is about to sort. Only times of one sort have an order: fixed ones, or those of the clock.
+#[inline]
+pub(super) fn have_order(values: impl IntoIterator<Item = Value>) -> Outcome<()> {
+    let (mut has_clock, mut has_text, mut fixed) = (false, false, None);
+    for value in values {
+        match value {
+            Value::Time { .. } => has_clock = true,
+            Value::Text(_) => has_text = true,
+            Value::FixedTime(time) => fixed = Some(time),
+            _ => {}
+        }
+    }
+    match fixed {
+        Some(time) if has_clock => Err(Halt::Mistake(Mistake::FixedTime(time))),
+        _ if has_text && (has_clock || fixed.is_some()) => Err(Halt::Mistake(Mistake::Type(Type::Time))),
+        _ => Ok(()),
     }
 }
 
@@ -245,6 +285,7 @@ impl Eval<'_> {
             Expr::Now(node) => Value::Time { ms: 0, tick: context.tick, class: context.program.times.class_of[*node] },
             Expr::Shift { time, ms: by, node } => match self.value(time)? {
                 same @ (Value::Null | Value::Opaque { .. }) => same,
+                Value::FixedTime(time) => Value::FixedTime(fixed_time::shifted(time, *by).ok_or(Halt::ValueTooLarge)?),
                 // No time is compared, so one that a loop moves need not grow.
                 Value::Time { tick, class, .. } if !context.program.times.are_used => {
                     Value::Time { ms: *by, tick, class }
@@ -304,7 +345,7 @@ impl Eval<'_> {
 
     fn binary(&self, operator: Operator, left: Value, right: Value) -> Outcome<Value> {
         let texts = &self.context.program.texts;
-        let [left, right] = self.context.operands([left, right]);
+        let [left, right] = self.context.operands(self.context.of_one_type([left, right]));
         let arithmetic = |apply: fn(i64, i64) -> Option<i64>| {
             apply(number(left)?, number(right)?).map(Value::Int).ok_or(Halt::ValueTooLarge)
         };
@@ -327,7 +368,7 @@ impl Eval<'_> {
             Operator::Compare(Comparison::Equal) => Value::Bool(left.same(right)),
             Operator::Compare(Comparison::NotEqual) => Value::Bool(!left.same(right)),
             Operator::Compare(comparison) => {
-                left.compare(right, texts).map_or(Value::Null, |order| Value::Bool(comparison.accepts(order)))
+                self.context.order([left, right])?.map_or(Value::Null, |order| Value::Bool(comparison.accepts(order)))
             }
             Operator::Like => match (self.context.cast(left, Type::Text)?, right) {
                 (Value::Text(text), Value::Text(pattern)) => Value::Bool(is_like(texts.get(text), texts.get(pattern))),
@@ -399,9 +440,7 @@ impl Eval<'_> {
                     match self.value(argument)? {
                         opaque @ Value::Opaque { .. } => return Ok(undecided(opaque)),
                         Value::Null if !skips_nulls => return Ok(Value::Null),
-                        value
-                            if found.is_null() || value.compare(found, &self.context.program.texts) == Some(wanted) =>
-                        {
+                        value if found.is_null() || self.context.order([value, found])? == Some(wanted) => {
                             found = value;
                         }
                         _ => {}

@@ -144,8 +144,9 @@ const TEXT: u8 = 4;
 const TOKEN: u8 = 5;
 const TIME: u8 = 6;
 const OPAQUE: u8 = 7;
+const FIXED_TIME: u8 = 8;
 /// The tags from here on are the numbers from 0.
-const ZERO: u8 = 8;
+const ZERO: u8 = 9;
 
 impl Pack for Value {
     #[inline]
@@ -164,6 +165,10 @@ impl Pack for Value {
                 reason.pack(out);
                 may_be_null.pack(out);
             }
+            Self::FixedTime(time) => {
+                out.push(FIXED_TIME);
+                time.pack(out);
+            }
             Self::Token(number) => out.extend_from_slice(&[TOKEN, number]),
             Self::Time { ms, tick, class } => {
                 out.push(TIME);
@@ -181,6 +186,7 @@ impl Pack for Value {
             INT => Self::Int(Pack::unpack(from)),
             TEXT => Self::Text(from.texts.in_slot(u16::from_le_bytes([Pack::unpack(from), Pack::unpack(from)]))),
             OPAQUE => Self::Opaque { reason: Pack::unpack(from), may_be_null: Pack::unpack(from) },
+            FIXED_TIME => Self::FixedTime(Pack::unpack(from)),
             TOKEN => Self::Token(Pack::unpack(from)),
             TIME => Self::Time { ms: Pack::unpack(from), tick: Pack::unpack(from), class: Pack::unpack(from) },
             tag => Self::Int((tag - ZERO).into()),

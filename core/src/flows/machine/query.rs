@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use smallvec::SmallVec;
 
-use super::eval::{Eval, Slots, known, number};
+use super::eval::{Eval, Slots, have_order, known, number};
 use super::state::Rows;
 use super::transition::{Halt, Outcome};
 use super::{Assumption, changes};
@@ -236,9 +236,11 @@ impl Eval<'_> {
                 .iter()
                 .try_fold(0_i64, |sum, value| sum.checked_add(number(*value)?).ok_or(Halt::ValueTooLarge))
                 .map(Value::Int),
-            Fold::Extreme(wanted) => Ok(values
-                .iter()
-                .fold(values[0], |best, value| if value.order(best, texts) == wanted { *value } else { best })),
+            Fold::Extreme(wanted) => have_order(values.iter().copied()).map(|()| {
+                values
+                    .iter()
+                    .fold(values[0], |best, value| if value.order(best, texts) == wanted { *value } else { best })
+            }),
         }
     }
 
@@ -260,6 +262,7 @@ impl Eval<'_> {
             return Ok(());
         }
         keys.iter().try_for_each(|key| known(key).map(drop))?;
+        (0..order.len()).try_for_each(|place| have_order(keys.iter().map(|key| key[place])))?;
         let usual = |a: Value, b| a.order(b, &self.context.program.texts);
         let mut sorted: Vec<(Row, Row)> = keys.into_iter().zip(rows.iter().cloned()).collect();
         sorted.sort_by(|(a, _), (b, _)| {

@@ -4,6 +4,7 @@ use super::state::Frame;
 use super::story::Actor;
 use super::transition::{Failure, Transition};
 use crate::flows::design::Level;
+use crate::flows::fixed_time;
 use crate::flows::program::{Op, Program};
 use crate::flows::sql::{Action, Write};
 use crate::flows::syntax::Piece;
@@ -97,6 +98,7 @@ pub(crate) fn datum(value: Value, program: &Program) -> Datum {
         Value::Token(number) => Datum::Int(FIRST_TOKEN + i64::from(number)),
         Value::Text(text) => Datum::Text(program.texts.get(text).chars().map(spell).collect()),
         Value::Time { ms, .. } => Datum::Time(ms),
+        Value::FixedTime(time) => Datum::Text(fixed_time::print(time)),
     }
 }
 

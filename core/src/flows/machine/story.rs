@@ -4,6 +4,7 @@ use super::Fault;
 use super::canonical::FAR_MS;
 use super::state::{Answer, Frame};
 use super::transition::Transition;
+use crate::flows::fixed_time;
 use crate::flows::program::{DEADLINE, KeyCommand, KeyStep, Op, Program, SqlStep, StepId, Times, Trigger, VALUE};
 use crate::flows::sql::{Action, Expr, TableId, Write, WriteKind};
 use crate::flows::texts::{marked, uuid_mark};
@@ -45,6 +46,7 @@ pub(super) fn unquoted(value: Value, program: &Program) -> String {
         Value::Bool(flag) => flag.to_string(),
         Value::Int(number) => number.to_string(),
         Value::Token(number) => format!("token-{}", number + 1),
+        Value::FixedTime(time) => fixed_time::print(time),
         Value::Time { ms: 0, .. } => "now".to_owned(),
         Value::Time { ms: ms @ 1.., .. } => format!("now + {}", duration(ms)),
         Value::Time { ms, .. } if ms > -FAR_MS / 2 => format!("now - {}", duration(-ms)),
@@ -66,7 +68,7 @@ pub(super) fn unquoted(value: Value, program: &Program) -> String {
 
 pub(crate) fn show(value: Value, program: &Program) -> String {
     let text = unquoted(value, program);
-    if matches!(value, Value::Text(_)) { format!("'{}'", text.replace('\'', "''")) } else { text }
+    if matches!(value, Value::Text(_) | Value::FixedTime(_)) { format!("'{}'", text.replace('\'', "''")) } else { text }
 }
 
 fn commas(parts: impl Iterator<Item = String>) -> String {

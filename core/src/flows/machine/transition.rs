@@ -8,6 +8,7 @@ use super::setup::Setup;
 use super::state::{Frame, Run, State};
 use super::{Event, Fault};
 use crate::flows::error::{Error, Position};
+use crate::flows::fixed_time;
 use crate::flows::program::{Instruction, Program, StepId};
 use crate::flows::sql::TableId;
 use crate::flows::value::{Type, Value};
@@ -93,6 +94,8 @@ pub(super) enum Mistake {
     NullKey,
     NoArray,
     NoLabel,
+    /// It meets a time of the clock.
+    FixedTime(i64),
     /// `insert ignore` would store another value.
     Adjusted,
     /// Something tests an opaque value that has this reason.
@@ -102,6 +105,17 @@ pub(super) enum Mistake {
 impl Mistake {
     pub fn at(self, at: Position, program: &Program) -> Error {
         match self {
+            Self::Type(Type::Time) => at.error(
+                "a value here is not always a time",
+                "write one as '2026-01-31 10:00' in UTC, or set its variable in a step: `t = now()`",
+            ),
+            Self::FixedTime(time) => at.error(
+                format!(
+                    "the fixed time '{}' is compared with the clock, which is not modelled",
+                    fixed_time::print(time)
+                ),
+                "write it as `now() - interval '5 minutes'`, or set its variable in a step: `t = now()`",
+            ),
             Self::Type(wanted) => {
                 at.error(format!("a value here is not always {}", wanted.words()), "test it first, or give it one type")
             }

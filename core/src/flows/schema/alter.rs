@@ -9,7 +9,7 @@ use crate::flows::error::{Error, Position, Result};
 use crate::flows::syntax::Piece;
 
 /// They change how a table is stored or replicated. A trigger or policy counts even while it is disabled.
-const WITHOUT_EFFECT: [&str; 18] = [
+const WITHOUT_EFFECT: [&str; 17] = [
     "owner to",
     "enable",
     "disable",
@@ -22,7 +22,6 @@ const WITHOUT_EFFECT: [&str; 18] = [
     "reset (",
     "set tablespace",
     "set without",
-    "set logged",
     "algorithm",
     "lock",
     "auto_increment",
@@ -112,6 +111,8 @@ impl Schema {
             "modify",
             "change",
             "set schema",
+            "set logged",
+            "set unlogged",
             "attach partition",
         ]) {
             Some("add") => {
@@ -130,6 +131,10 @@ impl Schema {
             Some("set schema") => words.name().map(|schema| {
                 self.rename_table(table, Path { schema: Some(schema), ..self.tables[table].path.clone() });
             }),
+            Some(switch @ ("set logged" | "set unlogged")) => {
+                self.tables[table].is_unlogged = switch == "set unlogged";
+                Ok(())
+            }
             Some("attach partition") => {
                 let (at, partition) = (words.at(), self.known(&mut words)?);
                 let repair = format!("name its table, {}", self.title(table));

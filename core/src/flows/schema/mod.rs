@@ -106,6 +106,7 @@ pub(crate) struct Table {
     pub options: String,
     pub routines: Vec<Routine>,
     pub has_rows: bool,
+    pub is_unlogged: bool,
     pub error: Option<Error>,
 }
 

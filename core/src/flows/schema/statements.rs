@@ -154,6 +154,7 @@ impl Schema {
             options: String::new(),
             routines: Vec::new(),
             has_rows: false,
+            is_unlogged: false,
             error: None,
         });
         self.tables.len() - 1
@@ -202,11 +203,13 @@ impl Schema {
                     }),
                     None => {
                         let (name, table) = (path.name.key.clone(), self.add_table(path, at));
+                        let is_unlogged = modifiers.starts_with("unlogged");
+                        self.tables[table].is_unlogged = is_unlogged;
                         self.change(table, |own| match kind {
                             "view" => {
                                 Err(at.error(format!("the view {name} is not modelled"), "write its query in the step"))
                             }
-                            _ if modifiers.is_empty() => own.define(table, words),
+                            _ if modifiers.is_empty() || is_unlogged => own.define(table, words),
                             _ => Err(at.not_modelled(&format!("the {} table {name}", modifiers.piece().name()))),
                         });
                     }

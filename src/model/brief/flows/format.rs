@@ -9,7 +9,12 @@ const CALLS_OF_5: &str = "count sum min max bool_and bool_or coalesce ifnull lea
     cast char varchar varying numeric decimal timestamp timestamptz select distinct from join on where by having limit \
     values value conflict returning and or not in exists between like case when then else";
 const COMMANDS_OF_6: [&str; 6] = ["delex", "delifeq", "with", "savepoint", "release", "rollback"];
-const CLAUSES_OF_6: [&str; 13] = [
+const CLAUSES_OF_6: [&str; 18] = [
+    "* interval",
+    "* '",
+    "interval :",
+    "' *",
+    ") : : interval",
     "array",
     "offset",
     "union",
@@ -24,8 +29,19 @@ const CLAUSES_OF_6: [&str; 13] = [
     "/",
     "[",
 ];
-const DEFINITIONS_OF_6: [&str; 10] =
-    ["references", "trigger", "function", "restrict", "drop", "rename", "view", "policy", "stored", "lower ("];
+const DEFINITIONS_OF_6: [&str; 11] = [
+    "unlogged",
+    "references",
+    "trigger",
+    "function",
+    "restrict",
+    "drop",
+    "rename",
+    "view",
+    "policy",
+    "stored",
+    "lower (",
+];
 
 fn is_in_word(letter: char) -> bool {
     letter.is_alphanumeric() || letter == '_'
