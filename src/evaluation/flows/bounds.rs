@@ -97,11 +97,11 @@ pub(super) fn gap(program: &Program, gap: &Gap) -> String {
             format!("the search only reaches {least} to {most}, and the limit is {limit}; start one request before it")
         }
         Gap::ViolatedLater => {
-            "more requests violate it; to see how, raise `runs`, or change the first rows to start nearer to the limit"
+            "more requests violate it; to see how, change the first rows so that the second request meets the limit"
                 .to_owned()
         }
         Gap::ReachedLater(step) => format!(
-            "only more requests reach {}; change the first rows so that the second request does, or raise `runs`",
+            "only more requests reach {}; change the first rows so that the second request does",
             named(program, &[*step])
         ),
         Gap::SearchedWrite(step) => format!(

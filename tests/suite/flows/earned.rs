@@ -89,6 +89,26 @@ fn a_last_row_that_two_requests_never_reach_leaves_it_open() {
 }
 
 #[test]
+fn a_row_at_its_limit_does_not_vouch_for_one_that_is_far_from_it() {
+    let tables = "create table c (id int primary key, used int, most int); insert into c values (1, 3, 10), (2, 5, 5);
+        create table uses (id serial primary key, c int, who text)";
+    for (product, lock, runs, state, words) in [
+        ("postgresql", "", 2, Open, "more requests violate it"),
+        ("postgresql", "", 3, Open, "more requests violate it"),
+        ("mysql", "", 2, Open, "more requests violate it"),
+        ("postgresql", "for update", 2, Kept, "no violation"),
+    ] {
+        let steps = format!(
+            "transaction db:\n  used, most = db: select used, most from c where id = :id {lock}\n  if used < most:\n    \
+             db: update c set used = used + 1 where id = :id\n    db: insert into uses (c, who) values (:id, :who)"
+        );
+        let text = on_tables(product, tables, &steps, "always = 'not exists (select 1 from db.c where used > most)'");
+        let flow = format!("[flow.f]\nruns = {runs}\nwith = {{ id = [1, 2], who = ['a', 'b'] }}");
+        expect(&text.replace("[flow.f]", &flow), state, words);
+    }
+}
+
+#[test]
 fn a_claim_without_a_lock_gets_one() {
     let steps = "id = db: with next as (select id from t where n = 0 limit 1) update t set n = 1 from next where next.id = t.id returning t.id\nif id = 1:\n  sms: send(to = 1)";
     let printed = Sandbox::new().write("a.toml", &brief("", steps, "once = 'sms.send'")).run(&["check", "a.toml"]).out;

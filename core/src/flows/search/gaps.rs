@@ -1,17 +1,13 @@
 //! The reasons for which a search without a violation shows little.
 
-use super::explore::Explored;
 use super::graph::Graph;
+use super::later::Later;
 use super::{Options, explore, ways};
-use crate::flows::machine::{Assumption, Coverage, Reductions, Setup, State, Variation, show};
+use crate::flows::machine::{Assumption, Coverage, Reductions, Setup, Variation, show};
 use crate::flows::program::{Guard, Op, Program, StepId, Trigger};
 
 /// A search with a further fault or a variation ends after this many states.
 const FURTHER_STATES: usize = 20_000;
-/// The same for the search with any number of requests, one at a time.
-const SEQUENTIAL_STATES: usize = 2_000;
-/// And for all searches together that start where it has been.
-const LATER_STATES: usize = 4_000;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Gap {
@@ -122,10 +118,10 @@ pub(super) fn find(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, opt
     if setup.endings.is_none()
         && flows().any(|(flow, own)| matches!(own.trigger, Trigger::Request { .. }) && setup.runs_of(flow) > 1)
     {
-        let later = with_more_requests(setup, invariant, options);
+        let later = Later::search(setup, invariant, options);
         gaps.extend(far_from_limit(setup, invariant, coverage, &later));
         if gaps.is_empty() {
-            gaps.extend(missed_by_few_requests(setup, invariant, coverage, &later, options));
+            gaps.extend(missed_by_few_requests(setup, coverage, &later));
         }
     }
     gaps
@@ -200,7 +196,7 @@ fn is_bounded_in_writes(setup: &Setup<'_>, invariant: usize) -> bool {
     has_check || condition.guards.iter().any(|&guard| program.guards[guard].is_in_write)
 }
 
-fn far_from_limit(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, later: &Explored) -> Option<Gap> {
+fn far_from_limit(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, later: &Later<'_>) -> Option<Gap> {
     let distance = |coverage: &Coverage, bound: usize| {
         let (range, limit) = coverage.guards[bound].range_and_limit()?;
         let ([least, most], limit) = (range?, limit.number()?);
@@ -211,60 +207,17 @@ fn far_from_limit(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, late
     let far: Vec<_> = one_way
         .filter_map(|&bound| Some((bound, distance(coverage, bound).filter(|(distance, _)| *distance > 0)?)))
         .collect();
-    let is_safe =
-        is_bounded_in_writes(setup, invariant) && !later.graph.vertices.iter().any(|state| state.is_violation);
+    let is_safe = is_bounded_in_writes(setup, invariant) && !later.is_violated;
     far.into_iter()
         .find_map(|(bound, (before, gap))| (!is_safe && distance(&later.coverage, bound)?.0 < before).then_some(gap))
 }
 
-fn with_more_requests(setup: &Setup<'_>, invariant: usize, options: &Options) -> Explored {
-    let setup = Setup {
-        is_sequential: true,
-        has_endless_requests: true,
-        ..Setup::new(setup.program, &[invariant], setup.reductions)
-    };
-    explore::explore(
-        &setup,
-        &Options { faults: 0, states: SEQUENTIAL_STATES, stops_early: true, ..*options },
-        &mut |_| true,
-    )
-}
-
-/// Whether the requests race once others have used something up. The last states come first, being nearest to that.
-fn has_later_race(setup: &Setup<'_>, invariant: usize, later: &Graph, options: &Options) -> bool {
-    let mut left = LATER_STATES;
-    let states = later.ids().skip(1).rev().map(|id| later.state(id));
-    for first in states.filter(|state| !State::from_bytes(state, setup.program).has_runs()) {
-        let setup = Setup { first, ..Setup::new(setup.program, &[invariant], setup.reductions) };
-        let found =
-            explore::explore(&setup, &Options { faults: 0, states: left, stops_early: true, ..*options }, &mut |_| {
-                true
-            });
-        if !ways::violations(&found.graph).is_empty() {
-            return true;
-        }
-        left = left.saturating_sub(found.states);
-        if left == 0 {
-            break;
-        }
-    }
-    false
-}
-
-/// A limit that is no number, such as the last row that a test for existence finds.
-fn missed_by_few_requests(
-    setup: &Setup<'_>,
-    invariant: usize,
-    coverage: &Coverage,
-    later: &Explored,
-    options: &Options,
-) -> Option<Gap> {
-    let program = setup.program;
-    if !ways::violations(&later.graph).is_empty()
-        || (later.is_complete() && has_later_race(setup, invariant, &later.graph, options))
-    {
+/// For a limit that no comparison shows, such as the last row that a test for existence finds.
+fn missed_by_few_requests(setup: &Setup<'_>, coverage: &Coverage, later: &Later<'_>) -> Option<Gap> {
+    if later.is_violated || later.has_race() {
         return Some(Gap::ViolatedLater);
     }
-    let is_missed = |&step: &StepId| later.coverage.ran[step] && !coverage.ran[step] && !program.steps[step].is_implied;
-    (0..program.steps.len()).find(is_missed).map(Gap::ReachedLater)
+    let steps = &setup.program.steps;
+    let is_missed = |&step: &StepId| later.coverage.ran[step] && !coverage.ran[step] && !steps[step].is_implied;
+    (0..steps.len()).find(is_missed).map(Gap::ReachedLater)
 }

@@ -4,6 +4,7 @@ mod explore;
 mod gaps;
 mod graph;
 mod judge;
+mod later;
 mod samples;
 mod sequential;
 mod trace;

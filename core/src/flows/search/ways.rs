@@ -51,12 +51,17 @@ fn path_to(state: StateId, arrivals: &[Arrival]) -> Vec<Edge> {
     path
 }
 
+/// The shortest one from the first state.
+pub(super) fn path(graph: &Graph, program: &Program, to: StateId) -> Vec<Edge> {
+    path_to(to, &arrivals(graph, program))
+}
+
 /// The shortest way on which a deadlock fails a request without any fault.
 pub(super) fn deadlock(graph: &Graph, program: &Program) -> Option<Way> {
     let mut states = graph.ids().filter(|&id| graph.vertex(id).faults == 0);
     let (from, last) =
         states.find_map(|id| Some((id, *graph.edges_of(id).iter().find(|edge| edge.label.is_deadlock)?)))?;
-    Some(Way { cause: last.label.cause, path: [path_to(from, &arrivals(graph, program)), vec![last]].concat() })
+    Some(Way { cause: last.label.cause, path: [path(graph, program, from), vec![last]].concat() })
 }
 
 pub(super) fn find(graph: &Graph, program: &Program) -> Vec<Way> {
