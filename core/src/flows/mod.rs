@@ -25,5 +25,5 @@ pub use machine::{Actor, Assumption, Cause, Ending, Event, Fault, Place, Reducti
 pub use program::{Program, Step, StepId};
 pub use search::{
     Bounds, Counterexample, Gap, OneWay, Options, Outcome, TableRows, Verdict, good_endings, sample_schedules, search,
-    search_all,
+    search_all, verdict,
 };

@@ -13,6 +13,7 @@ use crate::flows::program::{Flow, Program};
 pub(super) struct Judge<'a> {
     pub program: &'a Program,
     pub options: Options,
+    pub finds_gaps: bool,
     pub proceed: &'a mut dyn FnMut(usize) -> bool,
 }
 
@@ -158,7 +159,7 @@ impl<'a> Judge<'a> {
                 Options { faults: 0, states: if limit.is_some() { 0 } else { self.options.states }, ..self.options };
             setup.endings = Some(endings);
             let found = explore(&setup, &options, self.proceed);
-            all.add(Judge { options, program: self.program, proceed: self.proceed }.judged(&setup, &found));
+            all.add(Judge { options, proceed: self.proceed, ..*self }.judged(&setup, &found));
         }
         all
     }
@@ -187,7 +188,7 @@ impl<'a> Judge<'a> {
 
     fn outcome(&self, setup: &Setup<'_>, invariant: usize, found: &Explored, verdict: Verdict) -> Outcome {
         let (coverage, mut outcome) = (&found.coverage, Outcome::new(verdict, setup.flows.clone()));
-        if outcome.verdict == Verdict::Held {
+        if outcome.verdict == Verdict::Held && self.finds_gaps {
             let written = self
                 .program
                 .steps

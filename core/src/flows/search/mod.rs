@@ -113,7 +113,14 @@ pub fn search_all(
     options: &Options,
     proceed: &mut dyn FnMut(usize) -> bool,
 ) -> Vec<(usize, Outcome)> {
-    judge::Judge { program, options: *options, proceed }.all(invariants)
+    judge::Judge { program, options: *options, finds_gaps: true, proceed }.all(invariants)
+}
+
+/// The verdict alone, for a model that the program has written. The search for [`Gap`]s in an author's model can take
+/// many times as long.
+pub fn verdict(program: &Program, invariant: usize, options: &Options) -> Verdict {
+    let mut judge = judge::Judge { program, options: *options, finds_gaps: false, proceed: &mut |_| true };
+    judge.all(&[invariant]).swap_remove(0).1.verdict
 }
 
 pub fn search(

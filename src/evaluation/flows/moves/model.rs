@@ -228,7 +228,7 @@ pub(super) fn search(method: &Method, claim: Claim) -> Searched {
     }
     let program = engine::compile(&method.design(claim)).map_err(|error| error.problem)?;
     let options = Options { faults: 0, stops_early: true, ..Depth::CHECK.options(crate::parallel::cores()) };
-    let found = match engine::search(&program, 0, &options, &mut |_| true).verdict {
+    let found = match engine::verdict(&program, 0, &options) {
         Verdict::Held => Ok(None),
         Verdict::Violated(ways) => Ok(Some(Run::new(&program, &ways[0], claim))),
         Verdict::Inconclusive(_) | Verdict::Mistake(_) => Err("it has too many phases for the search".to_owned()),
