@@ -269,3 +269,34 @@ fn damaged_texts_give_a_result_or_an_error_within_the_text() {
     }
     assert!(searched > 20, "{searched}");
 }
+
+#[test]
+fn a_sample_ends_before_the_server_chooses_between_equal_requests_that_wait() {
+    for lock in [
+        "select n from t where id = 1 for update",
+        "update t set n = 1 where id = 1",
+        "select n from t for no key update",
+    ] {
+        let tables = Some("create table t (id int primary key, n int); insert into t values (1, 0)".into());
+        let steps = format!("transaction db:\n  db: {lock}\n  db: update t set n = 2");
+        let design = Design {
+            stores: vec![Store { name: "db".into(), tables, ..Store::default() }],
+            flows: vec![Flow { name: "f".into(), runs: 3, steps, ..Flow::default() }],
+            invariants: vec![Invariant {
+                condition: "exists (select 1 from db.t where n < 3)".into(),
+                ..Invariant::default()
+            }],
+            ..Design::default()
+        };
+        let mut contested = 0;
+        for schedule in dsbench_core::flows::sample_schedules(&compile(&design).unwrap(), 0, 30) {
+            let texts: Vec<&str> = schedule.events.iter().map(|event| &*event.text).collect();
+            let commit = texts.iter().position(|text| text.contains("commit")).unwrap();
+            if texts[..commit].iter().filter(|text| text.contains("waits for a lock")).count() == 2 {
+                contested += 1;
+                assert!(!texts[commit + 1..].iter().any(|text| text.starts_with("db:")), "{texts:?}");
+            }
+        }
+        assert!(contested > 0, "{lock}");
+    }
+}

@@ -30,10 +30,11 @@ fn next(machine: &mut Machine<'_>, state: &State, random: &mut Xoshiro256PlusPlu
 
 /// Up to `count` different ones, the same on every machine.
 pub fn sample_schedules(program: &Program, invariant: usize, count: usize) -> Vec<Counterexample> {
+    // Of two equal runs that wait for one lock, a server can resume either, so both must show as successors.
     let setup = Setup::new(
         program,
         &[invariant],
-        Reductions { merge_private_steps: false, merge_lone_commits: false, ..Reductions::ALL },
+        Reductions { sort_runs: false, merge_private_steps: false, merge_lone_commits: false, ..Reductions::ALL },
     );
     let (mut random, mut all) = (Xoshiro256PlusPlus::seed_from_u64(1), Vec::new());
     for _ in 0..count * TRIES_PER_SAMPLE {
