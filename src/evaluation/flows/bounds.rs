@@ -11,9 +11,13 @@ const FOUND_ROWS: &str = "JDBC, Django and SQLAlchemy count all that match";
 /// "2 requests and 1 fault other than a crash".
 pub(super) fn bounds(design: &Design, invariant: usize, flows: &[usize], faults: u8) -> String {
     let flows = || flows.iter().map(|&flow| &design.flows[flow]);
-    let runs = match flows().filter(|flow| flow.on.is_none()).map(|flow| flow.runs).sum::<usize>() {
-        0 => format!("{} at a time", count(flows().map(|flow| flow.runs).sum::<usize>(), "run")),
-        requests => count(requests, "request"),
+    let requests: Vec<usize> = flows().filter(|flow| flow.on.is_none()).map(|flow| flow.runs).collect();
+    let runs = match requests[..] {
+        [] => format!("{} at a time", count(flows().map(|flow| flow.runs).sum::<usize>(), "run")),
+        [each, _, ..] if requests.iter().all(|runs| *runs == each) => {
+            format!("{} of each flow", count(each, "request"))
+        }
+        _ => count(requests.iter().sum::<usize>(), "request"),
     };
     let faults =
         if design.invariants[invariant].claim == dsbench_core::flows::design::Claim::Sequential { 0 } else { faults };
@@ -97,13 +101,16 @@ pub(super) fn gap(program: &Program, gap: &Gap) -> String {
             format!("the search only reaches {least} to {most}, and the limit is {limit}; start one request before it")
         }
         Gap::ViolatedLater => {
-            "more requests violate it; to see how, change the first rows so that the second request meets the limit"
+            "more requests violate it; to see how, raise `runs`, or leave room for only one request in the initial rows"
                 .to_owned()
         }
         Gap::ReachedLater(step) => format!(
-            "only more requests reach {}; change the first rows so that the second request does",
+            "only more requests reach {}; change the initial rows so that the second request does",
             named(program, &[*step])
         ),
+        Gap::NeverWrites(step) => {
+            format!("no request reaches {}; change the initial rows so that one does", named(program, &[*step]))
+        }
         Gap::SearchedWrite(step) => format!(
             "\"{}\" needs the primary key in its store; select the keys, and write each item",
             program.steps[*step].summary
@@ -132,7 +139,7 @@ fn one_way(program: &Program, guard: &OneWay) -> String {
     match (guard.range, guard.last_before_limit) {
         (Some([least, most]), Some(start)) => {
             format!(
-                "\"{text}\" in {flow} only sees {least} to {most}, and never reaches its limit; change the first rows so that at the start it sees {start}"
+                "\"{text}\" in {flow} only sees {least} to {most}, and never reaches its limit; change the initial rows so that the first request just passes, which is when it sees {start}"
             )
         }
         _ => format!(

@@ -193,7 +193,7 @@ fn cause(program: &Program, found: &Counterexample) -> String {
         step.map(|step| if step.summary == "end" { "its end".to_owned() } else { format!("\"{}\"", step.summary) });
     let last = match (found.cause.fault, step) {
         (None, _) if found.events.is_empty() => "from the start".to_owned(),
-        (None, Some(step)) => format!("without any fault, by {owner} at {step}"),
+        (None, Some(step)) => format!("without any fault, when {owner} reaches {step}"),
         (None, None) => "without any fault".to_owned(),
         (Some(Fault::Crash), Some(step)) => format!("if {owner} crashes before {step}"),
         (Some(Fault::Crash), None) => format!("if a crash loses a message for {owner}"),
@@ -242,7 +242,7 @@ fn end(design: &Design, invariant: usize, found: &Counterexample) -> String {
         facts.push("a final row has changed".to_owned());
     } else if invariant.claim.is_eventual() && !is_comparison {
         let within = invariant.within.map(|ms| format!(" within {}", Span::natural(ms as f64)));
-        facts.push(format!("nothing settles that{}", within.unwrap_or_default()));
+        facts.push(format!("no later step corrects that{}", within.unwrap_or_default()));
     }
     format!("then {}", facts.join("; "))
 }

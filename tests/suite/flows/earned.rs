@@ -244,7 +244,7 @@ fn a_foreign_key_takes_the_lock_of_its_product() {
 #[test]
 fn a_search_that_is_cut_off_names_the_bounds_that_it_has_finished() {
     let text = include_str!("../../../benches/flows/shop.brief.toml");
-    expect(text, Kept, "4 requests and 1 fault");
+    expect(text, Kept, "2 requests of each flow and 1 fault");
     let printed = Sandbox::new().write("a.toml", text).run(&["verify", "a.toml", "--json", "--max-states", "3000"]).out;
     assert!(printed.contains("no violation with") && printed.contains("1 run of each flow and 1 fault"), "{printed}");
 }
@@ -531,5 +531,20 @@ fn mysql_has_its_own_rules_for_ids_times_signs_and_case() {
         );
         let found = promise(&text);
         assert!(if works_twice { found.0 == Broken } else { matches!(found.0, Kept | Open) }, "{write}: {found:?}");
+    }
+}
+
+#[test]
+fn a_handler_that_refuses_every_request_leaves_the_promise_open() {
+    let tables = "create table t (id int primary key, cap int); create table u (n int); insert into t values (1, 9); insert into u values (9)";
+    let condition =
+        "always = '(select sum(n) from db.u) <= (select cap from db.t)'\n[flow.g]\nsteps = 'db: update t set cap = 10'";
+    for (product, write) in [
+        ("postgresql", "insert into u values (4)"),
+        ("mysql", "insert into u values (4)"),
+        ("postgresql", "update u set n = n + 4"),
+    ] {
+        let steps = format!("used = db: select sum(n) from u\nif used + 4 > 9:\n  return 422\ndb: {write}");
+        expect(&on_tables(product, tables, &steps, condition), Open, "no request reaches \"db: ");
     }
 }

@@ -164,7 +164,7 @@ fn syntax_error(text: &Piece, end: Position, error: &ParserError) -> Error {
         Some((expected, found)) => format!("expected {expected}, found `{found}`"),
         None => message.to_owned(),
     };
-    at.error(problem, "correct the SQL")
+    at.error(problem, "correct the SQL; if your database accepts it, write it in a simpler form")
 }
 
 #[allow(clippy::redundant_closure_for_method_calls, reason = "the method is not general over the lifetime")]

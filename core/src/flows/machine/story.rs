@@ -224,7 +224,8 @@ impl Transition<'_> {
             }
             (_, None) => format!("{} finds no row", self.summary()),
             (_, Some(_)) if binds.is_empty() => {
-                format!("{} finds {}", self.summary(), show_rows(&answer.rows, program))
+                let noun = if answer.rows.len() == 1 { "row" } else { "rows" };
+                format!("{} returns the {noun} {}", self.summary(), show_rows(&answer.rows, program))
             }
             (_, Some(row)) => {
                 let names = &program.flows[self.run.frame.flow].variables;

@@ -4,7 +4,7 @@ use super::graph::Graph;
 use super::later::Later;
 use super::{Options, explore, ways};
 use crate::flows::machine::{Assumption, Coverage, Reductions, Setup, Variation, show};
-use crate::flows::program::{Guard, Op, Program, StepId, Trigger};
+use crate::flows::program::{Flow, Guard, Op, Program, StepId, Trigger};
 
 /// A search with a further fault or a variation ends after this many states.
 const FURTHER_STATES: usize = 20_000;
@@ -36,6 +36,8 @@ pub enum Gap {
     ViolatedLater,
     /// Only more requests reach this step.
     ReachedLater(StepId),
+    /// Every request of a flow ends before any write, such as this one to a table of the invariant.
+    NeverWrites(StepId),
 }
 
 impl Gap {
@@ -124,7 +126,26 @@ pub(super) fn find(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, opt
             gaps.extend(missed_by_few_requests(setup, coverage, &later));
         }
     }
+    let requests = flows().filter(|(_, flow)| matches!(flow.trigger, Trigger::Request { .. }));
+    gaps.extend(
+        requests.filter_map(|(_, flow)| never_writes(flow, &|table| condition.reads >> table & 1 == 1, coverage)),
+    );
     gaps
+}
+
+/// Rows that start beyond a limit make a handler refuse every request, which hides its races.
+fn never_writes(flow: &Flow, is_read: &dyn Fn(usize) -> bool, coverage: &Coverage) -> Option<Gap> {
+    let mut missed = None;
+    for instruction in &flow.code {
+        let (Op::Sql(sql), Some(step)) = (&instruction.op, instruction.step) else { continue };
+        for write in sql.statement.writes() {
+            if coverage.ran[step] {
+                return None;
+            }
+            missed = missed.or(is_read(write.table).then_some(step));
+        }
+    }
+    missed.map(Gap::NeverWrites)
 }
 
 /// Whether its flow changes more behind a write, without a look at whether that has found a row.

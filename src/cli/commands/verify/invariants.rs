@@ -24,7 +24,7 @@ pub(super) fn write(
     let (style, mark, result) = match &judged.result {
         Conclusion::Held => (Style::Green, "held ", judged.evidence()),
         Conclusion::Weak(why) | Conclusion::Proposed(why) => {
-            (Style::Yellow, "held ", format!("but the promise stays open: {why}"))
+            (Style::Yellow, "held ", format!("with {}, but the promise stays open: {why}", judged.bounds))
         }
         Conclusion::NotModelled(why) => (Style::Yellow, "open ", format!("not checked: {why}")),
         Conclusion::Inconclusive(why) => {
