@@ -199,7 +199,7 @@ fn the_span_that_receives_a_message_is_joined_to_its_sender() {
 fn queueing_does_not_displace_a_hot_shard() {
     for sign in ["5.4.q1=yes", "5.3.q2=yes", "5.8.q6=yes"] {
         let said = Sandbox::new().run(&["diagnose", "--answer", "error=hot", "--answer", sign]).out;
-        assert!(said.starts_with("Hot key. No cause"), "{said}");
+        assert!(said.starts_with("Hot key. The cause is not known"), "{said}");
     }
 }
 
@@ -372,5 +372,20 @@ fn import_takes_traces_whose_start_is_cut_off_and_says_so() {
         let ran = Sandbox::new().write("tail.jsonl", text).run(&["import", "tail.jsonl", "--brief", "-"]);
         assert!(ran.out.contains("attempts = 3"), "{}", ran.err);
         assert!((ran.out + &ran.err).contains("the start of tail.jsonl"), "{}", ran.err);
+    }
+}
+
+#[test]
+fn members_with_different_data_have_diverged() {
+    for (words, has_diverged) in [
+        ("one key has different values on two etcd members", true),
+        ("two Cassandra nodes return different rows", true),
+        ("the checksums differ between the MySQL primary and its replica", true),
+        ("users see different results on the search page", false),
+        ("no different values on the etcd members", false),
+        ("replication lag, so the replicas have different data", false),
+    ] {
+        let said = Sandbox::new().run(&["diagnose", "--symptom", words]).ok();
+        assert_eq!(said.starts_with("Diverg"), has_diverged, "{words}: {said}");
     }
 }

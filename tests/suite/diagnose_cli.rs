@@ -21,7 +21,7 @@ fn it_starts_with_what_can_be_seen() {
 fn nothing_supported_is_said_and_not_hidden() {
     let w = Sandbox::new();
     let out = w.run(&["diagnose", "--symptom", "load_stays_high"]).ok();
-    assert!(out.contains("No cause is likely yet") && out.contains("--answer 5.3.q"), "{out}");
+    assert!(out.contains("The cause is not known yet") && out.contains("--answer 5.3.q"), "{out}");
     assert!(!out.contains("points, "), "no ranking: {out}");
     let json = w.run(&["diagnose", "--symptom", "load_stays_high", "--json"]).json();
     assert_eq!(json["supported"], false);
@@ -51,7 +51,7 @@ fn a_strong_sign_behind_the_leader_is_not_hidden() {
     let w = Sandbox::new();
     // Both weak signs of H1 put it in front, while each is a strong one of another.
     let out = w.run(&["diagnose", "--answer", "5.1.q4=yes", "--answer", "5.1.q5=yes"]).ok();
-    assert!(out.contains("No cause is likely yet"), "{out}");
+    assert!(out.contains("The cause is not known yet"), "{out}");
     assert!(out.contains("Also supported: 5.1.h2 Quorum is not a majority"), "{out}");
 }
 
@@ -60,7 +60,7 @@ fn answers_rank_with_evidence_and_the_mitigation_first() {
     let w = Sandbox::new();
     let args = ["diagnose", "--symptom", "retry-storm", "--answer", "5.3.q1=yes", "--answer", "5.3.q2=yes", "--answer"];
     let out = w.run(&[&args[..], &["5.3.q6=no"]].concat()).ok();
-    assert!(out.contains("1. H1 Retry amplification: 8 points"), "{out}");
+    assert!(out.contains("metastable failure\n  5.3.h1 Retry amplification: 8 points"), "{out}");
     assert!(out.contains("for (+3): 5.3.q2"), "{out}");
     let (first, lasting) = (out.find("Do first: Disable retries").unwrap(), out.find("permanent fix: ").unwrap());
     assert!(first < lasting, "{out}");

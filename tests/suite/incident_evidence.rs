@@ -72,7 +72,7 @@ fn one_slow_shard_is_asked_about_its_load_before_it_is_removed() {
     assert_eq!(advice("one shard is slow", &["load=no"])["cause"], "5.4.h3");
     for known in [&["load=unknown"][..], &["error=timeout"], &[]] {
         let open = advice("a node hangs", &[known, &["5.4.q3=yes", "replaceable=yes"]].concat());
-        assert!(action(&open).starts_with("Compare the load of the hosts. Only if"), "{open}");
+        assert!(action(&open).starts_with("Compare the load of the hosts, to rule out a hot key. Only if"), "{open}");
     }
     assert!(action(&advice("one shard is slow", &["load=no", "replaceable=yes"])).starts_with("Stop sending"));
     let hot = advice("one shard is slow", &["load=yes"]);

@@ -67,17 +67,17 @@ const LAYERS: &[(&str, &str)] = &[
     ),
     (
         "session",
-        "cards flows templates brief model_check/models system numbers reference rules promises questions diagnose import coverage whatif \
+        "cards flows templates brief secrets model_check/models system numbers reference rules promises questions diagnose import coverage whatif \
          model_check/claims assessment decision export review map simulation generate plan",
     ),
     (
         "tui",
-        "cards flows templates brief model_check/models system numbers reference rules promises questions whatif model_check/claims export \
+        "cards flows templates brief secrets model_check/models system numbers reference rules promises questions whatif model_check/claims export \
          assessment store session report tasks map simulation generate",
     ),
     (
         "mcp",
-        "cards flows templates brief model_check/models system numbers simulation reference rules promises questions diagnose import scan \
+        "cards flows templates brief secrets model_check/models system numbers simulation reference rules promises questions diagnose import scan \
          model_check/claims assessment export review/handoff review store report tasks plan",
     ),
     (

@@ -211,7 +211,7 @@ fn an_incident_is_walked_from_a_symptom_to_a_brief_with_a_change_list() {
         rows.iter().position(|l| l.label.starts_with("load stays high")).expect("the symptom");
     press(&mut app, "<cr>");
     let screen = shown(&mut app, 80, 24);
-    assert!(screen.contains("Retry storm") && screen.contains("No cause is likely yet"), "{screen}");
+    assert!(screen.contains("Retry storm") && screen.contains("The cause is not known yet"), "{screen}");
     assert!(text(&app).contains("trigger = \"retry_storm\""));
     // The question under the cursor is the best one; the sign of retries is answered yes.
     let mut answered = 0;
@@ -349,4 +349,16 @@ fn files_that_changes_name_and_that_are_not_there_are_shown_and_reported() {
     let effects = press(&mut app, "r");
     let [Effect::Write { text, .. }] = effects.as_slice() else { panic!("{effects:?}") };
     assert!(!text.contains("Files listed in changes"));
+}
+
+#[test]
+fn the_description_of_an_incident_is_saved_without_its_password() {
+    for secret in ["postgres://app:okapi@db/shop", "redis://:okapi@cache:6379", "password=okapi"] {
+        let mut app = app_with(EXAMPLE);
+        press(&mut app, "<f1>D<cr>");
+        crate::guide::keys::type_text(&mut app, &format!("timeouts with {secret} since noon"));
+        press(&mut app, "<cr>");
+        let saved = text(&app);
+        assert!(saved.contains("timeouts with") && saved.contains("since noon") && !saved.contains("okapi"), "{saved}");
+    }
 }

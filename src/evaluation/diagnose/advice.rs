@@ -26,7 +26,7 @@ const CHANGE: &str = "5.9.h1";
 const PATIENCE: usize = 6;
 const OTHER_SIGNS: usize = 4;
 const NONE: &str = "None of the known causes is supported so far. Call a second engineer, and ask your provider.";
-const NO_CAUSE: &str = "No cause is likely yet.";
+const NO_CAUSE: &str = "The cause is not known yet.";
 const LIKELY: &str = "it is the sign of a likely cause";
 /// The trees by harm: no writes at all, diverged data, then slow or failing requests.
 const URGENCY: [&str; 9] = ["5.6", "5.1", "5.5", "5.9", "5.3", "5.8", "5.7", "5.2", "5.4"];

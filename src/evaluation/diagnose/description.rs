@@ -180,6 +180,19 @@ const KINDS: [(IncidentKind, &[&str]); 8] = [
     (IncidentKind::TailLatency, &["tail latenc*", "p99 spike*"]),
 ];
 
+/// These describe divergence if their clause also names the members of a store.
+const DIFFERENCES: [&str; 8] = [
+    "different value*",
+    "different data",
+    "different row*",
+    "different result*",
+    "value* differ*",
+    "data differ*",
+    "row* differ*",
+    "checksum* differ*",
+];
+const MEMBERS: [&str; 6] = ["member*", "replica", "replicas", "nodes", "follower*", "standby*"];
+
 /// With these words in its clause, "two masters" counts the ones that failed.
 const LOSSES: [&str; 9] = ["down", "lost", "dead", "died", "crashed", "failed", "killed", "stopped", "restarted"];
 
@@ -349,7 +362,13 @@ fn kind(text: &str) -> Option<IncidentKind> {
         })
     };
     let is_stated = |phrase: &&str| all.iter().any(|clause| states(&words(clause), phrase));
-    KINDS.iter().find(|(_, phrases)| phrases.iter().any(is_stated)).map(|(kind, _)| *kind)
+    let members_differ = |clause: &String| {
+        let clause = words(clause);
+        has_any(&clause, &MEMBERS) && DIFFERENCES.iter().any(|phrase| states(&clause, phrase))
+    };
+    // A named kind comes first: members also differ while one of them lags.
+    let named = KINDS.iter().find(|(_, phrases)| phrases.iter().any(is_stated)).map(|(kind, _)| *kind);
+    named.or_else(|| all.iter().any(members_differ).then_some(IncidentKind::Divergence))
 }
 
 /// "Nothing works since the deploy" names a change, and "no deploy since Monday" denies one.

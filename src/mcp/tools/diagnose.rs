@@ -128,7 +128,7 @@ fn tree(
         _ if ranking.none_fits() => {
             "None of these causes fits. Look at the last change, or try another symptom.".to_owned()
         }
-        (None, _) => "No cause is likely yet.".to_owned(),
+        (None, _) => "The cause is not known yet.".to_owned(),
         (Some(name), _) if is_measured => format!("Confirmed: {name}."),
         (Some(name), Some(second)) if ranking.close() => format!("Close: {name} or {}.", second.hypothesis.name),
         (Some(name), _) => format!("Most likely: {name}."),

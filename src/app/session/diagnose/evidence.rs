@@ -17,6 +17,7 @@ use crate::evaluation::diagnose::table::prompts::{KIND, UNKNOWN};
 use crate::evaluation::diagnose::traced::Traced;
 use crate::model::brief::catalogue::AidStep;
 use crate::model::brief::{Brief, Edit, Symptom};
+use crate::sources::secrets::Masked;
 
 /// The ids of the rows that ask for a description and for traces, that of first aid, and the start of those for a sign.
 const DESCRIBE: &str = "describe";
@@ -193,9 +194,11 @@ impl Session {
     /// Adds to the description of the incident.
     pub(in crate::app::session) fn describe_incident(&mut self, text: &str) -> Result<Vec<Effect>, Error> {
         let said = Some(text.trim()).filter(|text| !text.is_empty()).ok_or(Error::Empty("a description"))?;
+        // A pasted error message can hold a connection string, and the brief gets committed.
+        let said = Masked::message(said);
         let before = incident::incident(self.doc.brief()).and_then(|i| i.description.as_deref());
         let whole =
-            before.map_or_else(|| said.to_owned(), |before| format!("{}. {said}", before.trim_end_matches('.')));
+            before.map_or_else(|| said.to_string(), |before| format!("{}. {said}", before.trim_end_matches('.')));
         let effects =
             self.with_first_aid(|own| own.change("description", &[Edit::set("brief.incident.description", whole)]))?;
         self.diagnose_focus_next();

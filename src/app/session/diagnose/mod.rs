@@ -155,7 +155,7 @@ impl Session {
         }
         if fits && !ranking.supported() {
             let text = "There is no strong evidence yet. Answer the next question. The cause may not be in this list.";
-            out.push(line(About::Note, "No cause is likely yet", text.to_owned()));
+            out.push(line(About::Note, "The cause is not known yet", text.to_owned()));
         } else if fits && ranking.close() {
             let label =
                 if ranking.tied() { "Two causes are equally likely" } else { "Two causes are almost equally likely" };

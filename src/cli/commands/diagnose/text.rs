@@ -207,13 +207,15 @@ fn ranked(
 ) -> io::Result<()> {
     writeln!(out)?;
     out.heading(&format!("{} {}", ranking.tree.id, ranking.tree.name))?;
-    for (place, s) in (1..).zip(&ranking.standings) {
+    for s in &ranking.standings {
+        let is_implied = situation.answers.implied().any(|(asked, _)| asked.id() == s.hypothesis.id);
         let number = match s.number {
             Some(true) => ", confirmed",
+            Some(false) if is_implied => ", which your input speaks against",
             Some(false) => ", ruled out by a measurement",
             None => "",
         };
-        writeln!(out, "  {place}. {} {}: {}{number}", s.hypothesis.short(), s.hypothesis.name, s.points())?;
+        writeln!(out, "  {} {}: {}{number}", s.hypothesis.id, s.hypothesis.name, s.points())?;
         if s.index == leader.index {
             details(s, situation, system).iter().try_for_each(|text| paragraph(5, text, out))?;
         }

@@ -99,7 +99,7 @@ pub(crate) static PRECAUTIONS: &[Precaution] = &[
     of("5.4.h2", "a postponed compaction or vacuum takes longer afterwards.",
         "start it again."),
     of("5.4.h3", "for a primary or the only copy of some data, that is an outage. A hot key moves to the next host.",
-        "send it requests again.").unless("load", "Compare the load of the hosts. Only if the slow one gets no more requests").by("replaceable", &[
+        "send it requests again.").unless("load", "Compare the load of the hosts, to rule out a hot key. Only if the slow one gets no more requests").by("replaceable", &[
         ("yes", "stop sending requests to the host, and keep it running."),
         ("no", "keep the host in service, and pause the work on it that can wait. Prepare a switchover to a replica that has caught up."),
     ]),

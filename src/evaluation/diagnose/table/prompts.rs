@@ -132,7 +132,7 @@ pub(crate) static PROMPTS: &[Prompt] = &[
     },
     Prompt {
         id: "trigger-gone",
-        text: "Did a disturbance start it that is over, while the errors go on?",
+        text: "Do the errors continue although their trigger is over?",
         look: "The end of that trigger and the error rate on one timeline.",
         choices: &[
             choice("yes", "Yes").opens(&["5.3", "5.7"]).implies(&[("5.3.q1", Yes)]),

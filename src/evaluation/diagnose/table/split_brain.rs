@@ -47,7 +47,7 @@ pub static TREE: Tree = Tree {
             onset: "the promotion of a second leader",
             confirmed_by: "writes that the old epoch acknowledged after the new epoch began.",
             checks: &[],
-            first: "make the leader read-only that the clients do not write to, and keep it running.",
+            first: "set the leader without clients to read-only, keep it running, and copy its data before it rejoins.",
             lasting: "check epochs in the storage; elect leaders by majority; require several replicas to accept a write.",
             brief: "`failover.fence_old = true`, a risk of kind split_brain, experiments E05 and E07; FLV-01, FLV-02.",
             rules: &["FLV-01", "FLV-02"],
