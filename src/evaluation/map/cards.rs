@@ -128,7 +128,7 @@ impl Look {
             }),
             "queue" => w.queue(part.name()).map(|q| queue(&q, is_rate_stated)),
             "cache" => w.cache(part.name()).map(|c| cache(&c, is_rate_stated)),
-            _ => w.dataset(part.name()).map(|d| dataset(&d, data_load(w, graph, i, &[]).filter(|_| is_rate_stated))),
+            _ => w.dataset(part.name()).map(|d| dataset(&d, store_load(w, graph, i).filter(|_| is_rate_stated))),
         };
         let card = |part| Card { rows: rows(part).unwrap_or_default(), ..Card::default() };
         let label = |link: &Link| link.call().and_then(|id| w.call(id)).map(|c| call(&c)).unwrap_or_default();
@@ -165,9 +165,17 @@ fn service(s: &ServiceView<'_>, figures: &Figures<'_>, is_rate_stated: bool) -> 
     rows
 }
 
-fn dataset(d: &DatasetView<'_>, load: Option<f64>) -> Vec<Row> {
-    let mut rows: Vec<Row> =
-        load.iter().map(|load| Row::text(marked(&compact_rate(*load), true), Tone::Plain)).collect();
+/// The rate in the box of a dataset: that of its calls, or else the estimate from the services that list it.
+fn store_load<'a>(w: &'a System<'a>, graph: &Graph, part: usize) -> Option<String> {
+    let Some(called) = w.node(graph.parts[part].name()).filter(|node| node.at.kind == "dataset") else {
+        return data_load(w, graph, part, &[]).map(|load| marked(&compact_rate(load), true));
+    };
+    let load = called.load();
+    load.admitted.filter(|rate| *rate > 0.0).map(|rate| marked(&compact_rate(rate), load.sources.any_assumed()))
+}
+
+fn dataset(d: &DatasetView<'_>, load: Option<String>) -> Vec<Row> {
+    let mut rows: Vec<Row> = load.into_iter().map(|load| Row::text(load, Tone::Plain)).collect();
     if let Some(all) = replicas(d).filter(|all| !all.assumed) {
         let mut zones: Vec<&String> = all.zones.iter().collect();
         zones.sort_unstable();

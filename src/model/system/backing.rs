@@ -151,7 +151,9 @@ impl<'a> CacheView<'a> {
         let holds = |s: &ServiceView<'_>| {
             dataset.as_ref().is_some_and(|d| s.raw.datasets.iter().flatten().any(|held| held.id == *d.id))
         };
-        let service = match (named.and_then(|store| w.service(store)), &dataset) {
+        // A service often has the name of its dataset, and is not the store behind its own cache.
+        let is_host = |s: &ServiceView<'_>| *s.id == on.id && dataset.is_some();
+        let service = match (named.and_then(|store| w.service(store)).filter(|s| !is_host(s)), &dataset) {
             (Some(s), _) => Some(s),
             (None, Some(_)) => made.iter().filter_map(CallView::callee).find(holds),
             (None, None) => only(made.iter())?.callee(),

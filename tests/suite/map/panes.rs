@@ -76,3 +76,30 @@ fn the_instances_of_a_site_are_edited_where_they_are_stated() {
         "a lost zone is the worst now: {screen}"
     );
 }
+
+#[test]
+fn a_store_shows_the_rate_of_its_calls() {
+    for (more, rate) in [("per_request = 0.5", "450/s"), ("batch = 10", "90/s"), ("per_request = 0.2", "180/s")] {
+        let mut app = app_with(&format!(
+            "schema = 6\nworkload.w = {{ entry_service = 'shop', rate_peak = '900/s' }}\nservice.shop = {{}}\n\
+             dataset.db.product = 'mysql'\ncall.c = {{ from = 'shop', to = 'db', {more} }}"
+        ));
+        press(&mut app, "<f1>");
+        let screen = shown(&mut app, 80, 24);
+        assert!(screen.lines().any(|line| line.contains("900/s") && line.contains(&format!(" {rate}"))), "{screen}");
+    }
+}
+
+#[test]
+fn a_cache_relieves_a_store_that_has_the_name_of_its_service() {
+    for (store, hits, rate) in [("shop", 90, "~90/s"), ("shop", 50, "~450/s"), ("db", 90, "~90/s")] {
+        let mut app = app_with(&format!(
+            "schema = 5\nworkload.w = {{ entry_service = 'shop', rate_peak = '900/s', mix.read = 1 }}\n\
+             service.shop.datasets = ['{store}']\ndataset.{store}.class = 'config'\n\
+             cache.hot = {{ on = 'shop', store = '{store}', hit_ratio = '{hits}%' }}"
+        ));
+        press(&mut app, "<f1>");
+        let screen = shown(&mut app, 120, 40);
+        assert!(screen.contains(rate), "{screen}");
+    }
+}
