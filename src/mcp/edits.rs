@@ -51,6 +51,13 @@ fn merge(brief: &Brief, path: &str, json: &Json, out: &mut Vec<Result<Edit, Stri
         Ok(Named::Field(field)) => matches!((field.ty)(), Ty::Record(_) | Ty::Map(_)),
         _ => false,
     };
+    // A file lists the zones of a region in this short form.
+    if let (["region", region, "zones"], Json::Array(zones)) = (&path.split('.').collect::<Vec<_>>()[..], json)
+        && let Some(names) = zones.iter().map(Json::as_str).collect::<Option<Vec<_>>>()
+    {
+        let tables = names.into_iter().map(|name| (name.to_owned(), Json::Object(Object::new())));
+        return merge(brief, &format!("region.{region}.zone"), &Json::Object(tables.collect()), out);
+    }
     match json {
         Json::Null => out.push(writable(path).map(Edit::unset)),
         Json::Object(keys) if has_fields() => {

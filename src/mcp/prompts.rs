@@ -40,10 +40,16 @@ pub(super) static PROMPTS: [Prompt; 3] = [
     },
     Prompt {
         name: "review",
-        description: "Review the configuration in a repository, or a brief, for reliability risks",
-        argument: ("path", "A folder or a brief; by default the whole project"),
+        description: "Review the configuration in a repository, a brief or an RFC for reliability risks",
+        argument: ("path", "A folder, a brief or an RFC; by default the whole project"),
         request: "Review this system, using the dsbench tools.",
-        sections: &["Rules", "Review a repository or a brief", "When to ask", "A second opinion"],
+        sections: &[
+            "Rules",
+            "Review a repository or a brief",
+            "Review an existing RFC",
+            "When to ask",
+            "A second opinion",
+        ],
     },
     Prompt {
         name: "diagnose",

@@ -151,7 +151,11 @@ fn zone(brief: &Brief, target: &str) -> Option<(String, Option<String>)> {
         None => target == "*/*",
     });
     let all = brief.region.iter().flat_map(|(r, region)| region.zone.keys().map(move |z| format!("{r}/{z}")));
-    (!known).then(|| ("a zone, written REGION/ZONE".to_owned(), hint(target, &all.collect::<Vec<_>>())))
+    let help = |all: Vec<String>| {
+        let how = if all.is_empty() { "; add them as region.NAME.zones = [\"a\", \"b\"]" } else { "" };
+        hint(target, &all).map(|hint| hint + how)
+    };
+    (!known).then(|| ("a zone, written REGION/ZONE".to_owned(), help(all.collect())))
 }
 
 /// The edits that keep every reference when an entity is renamed; an error when the path names no entity.

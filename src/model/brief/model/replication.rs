@@ -26,6 +26,7 @@ record! {
         /// Time that a new leader needs to catch up with the log.
         catch_up: Span = D range (0.0, f64::INFINITY) default r#""0s""#;
         /// Time to promote a replica once the failure is detected; with replicas in several regions, one in another region.
+        /// If only the whole time of a failover is known, state that as `detect`, and 0s here.
         promotion: Span = O since 6 range (0.0, f64::INFINITY);
         /// Which replica may become leader.
         promote_rule: PromoteRule = D;
