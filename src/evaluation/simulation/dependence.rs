@@ -9,7 +9,7 @@ use super::fault::Fault;
 use super::measured::recovery_ms;
 use super::options::{Control, Error, Options};
 use crate::model::system::{FieldRef, System};
-use crate::text::number::{about, roughly, whole_percent};
+use crate::text::number::{about, amount, roughly, whole_percent};
 use crate::text::some_of;
 
 /// In the order in which they are suspected.
@@ -114,7 +114,7 @@ impl Question<'_> {
                 let least = if safe > 0.0 { "" } else { "more than " };
                 (
                     format!("{name} can do {least}{rate}/s, a peak utilisation of {share}"),
-                    format!("a capacity of {}/s", about(used)),
+                    format!("a capacity of {}/s", amount(used)),
                 )
             }
             K::ServiceTime => {

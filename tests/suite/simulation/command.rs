@@ -99,3 +99,16 @@ fn wrong_input_is_refused_with_the_next_step() {
         assert!(found.contains(message) && next.contains(hint), "{args}: {err}");
     }
 }
+
+#[test]
+fn more_successes_than_the_capacity_allows_are_explained() {
+    for (rate, is_overloaded) in [(40, true), (60, true), (10, false)] {
+        let brief = format!(
+            "schema = 6\nworkload.w = {{ entry_service = 'api', rate_peak = '{rate}/s' }}\n\
+             service.api = {{ replicas = 6, service_time = '200ms' }}\n\
+             limit.t = {{ service = 'api', kind = 'threads', scope = 'instance', limit = 1, waits = true }}"
+        );
+        let text = Sandbox::new().write("x.brief.toml", &brief).run(&["simulate", "--seeds", "1"]).out;
+        assert!(text.contains("succeeded") && text.contains("counts when it arrives") == is_overloaded, "{text}");
+    }
+}

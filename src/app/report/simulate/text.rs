@@ -20,7 +20,8 @@ fn padded(text: &str, width: usize) -> String {
 fn chart(s: &Scenario) -> Vec<String> {
     let (timeline, step) = (&s.timeline, step_of(&s.timeline.requests, CELLS));
     let Some(part) = timeline.part(&s.watch) else { return Vec::new() };
-    let at_end = |seconds: &[f64]| about(peak(&means(&seconds[seconds.len().saturating_sub(20)..], 20)));
+    let final_rate = |seconds: &[f64]| peak(&means(&seconds[seconds.len().saturating_sub(20)..], 20));
+    let at_end = |seconds: &[f64]| about(final_rate(seconds));
     let [requests, good, attempts, queue] =
         [&timeline.requests, &timeline.good, &part.attempts, &part.queue].map(|seconds| means(seconds, step));
     // Requests and attempts share a scale unless that would flatten one of them.
@@ -48,6 +49,10 @@ fn chart(s: &Scenario) -> Vec<String> {
     }
     let axis = padded(&(bracket(timeline.fault_ms, step) + " fault"), requests.len());
     lines.push(row("", axis, format!("after {}s", timeline.requests.len())));
+    let is_above_capacity = |seconds: &[f64]| part.capacity.is_some_and(|per_s| final_rate(seconds) > per_s);
+    if is_above_capacity(&timeline.good) && is_above_capacity(&part.load) {
+        lines.push("  A request counts when it arrives, also if it succeeds only after a long wait.".to_owned());
+    }
     lines
 }
 

@@ -139,7 +139,7 @@ impl Design {
         design.add_workloads(w);
         if design.model.workloads.is_empty() {
             let hint = "state a [workload] with its entry_service and rate_peak";
-            return Err(Error::input("the brief has no workload with an entry service, so there is no load", hint));
+            return Err(Error::input("the brief has no workload with an entry service, so no request can enter", hint));
         }
         design.connect_stores(w);
         design.add_datasets(w);
