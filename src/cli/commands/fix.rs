@@ -5,11 +5,12 @@ use std::collections::HashMap;
 use crate::cli::output::wrapped;
 use crate::cli::prelude::*;
 use crate::evaluation::assessment;
-use crate::evaluation::assessment::fixing::Made;
+use crate::evaluation::assessment::fixing::{Fixed, Made};
 use crate::evaluation::assessment::rows::Found;
-use crate::evaluation::rules::{RULES, rule};
+use crate::evaluation::rules::{RULES, Touches, rule};
+use crate::model::brief::Edit;
 
-/// Apply the suggested settings, or with --rule other edits
+/// Apply suggested fixes to a brief
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// The brief.
@@ -57,7 +58,32 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     write_not_applied(&not_applied, &mut context.out)?;
     (difference.appear, difference.go) = (by_rule(&difference.appear), by_rule(&difference.go));
     effects::write(&difference, &mut context.out)?;
+    if only.is_some() {
+        write_weakened(&fixed, &mut context.out)?;
+    }
     Ok(Verdict::Yes)
+}
+
+/// Where no edit repairs the design, `--rule` weakens the requirement, although `check` has recommended the repair.
+fn write_weakened(fixed: &Fixed, out: &mut Out) -> io::Result<()> {
+    let (before, fixes) = (&fixed.before, fixed.made.iter().flat_map(|together| &together.fixes));
+    let applied: HashMap<_, _> = fixes.map(|(key, _, edits)| (key, edits)).collect();
+    let keys: Vec<_> = before.keys.open.iter().filter(|key| applied.contains_key(&key.text())).collect();
+    for finding in before.in_full(&keys) {
+        let (weakening, repairs): (Vec<_>, Vec<_>) =
+            finding.fixes.iter().partition(|fix| fix.touches == Touches::Promise);
+        let Some(fix) = weakening.iter().find(|fix| applied.get(&finding.key()) == Some(&&fix.edits)) else { continue };
+        writeln!(out, "{}", out.paint(Style::Red, "This weakens a requirement, and does not repair the design."))?;
+        for path in fix.edits.iter().map(Edit::path) {
+            if let Some(value) = before.brief().get(path) {
+                paragraph(2, &format!("before: {path} = {value}"), out)?;
+            }
+        }
+        if let Some(repair) = repairs.first() {
+            paragraph(2, &format!("to keep it instead: {}", repair.text), out)?;
+        }
+    }
+    Ok(())
 }
 
 /// One row for each rule, because a fix often settles dozens of findings.

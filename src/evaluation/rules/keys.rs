@@ -296,7 +296,7 @@ fn worded<'r>(
 }
 
 /// The findings that appear and those that go between two states of a brief. A finding also appears when it becomes
-/// a warning or an error, as an open point does with the answer that proves it.
+/// a warning or an error, as an open point does with the answer that proves it. Such a one goes when it becomes advice.
 pub fn moved<'a>(
     before: &'a FindingSummaries,
     after: &'a FindingSummaries,
@@ -304,8 +304,11 @@ pub fn moved<'a>(
     // The worst finding of a rule and place comes first, and must be the one that stays in the map.
     let was: HashMap<_, Grade> = before.open.iter().rev().map(|k| (k.id(), k.grade())).collect();
     let is_new = |k: &&FindingSummary| was.get(&k.id()).is_none_or(|was| k.grade().is_proven() && k.grade() < *was);
-    let stays: Ids<'_> = after.open.iter().map(FindingSummary::id).collect();
-    let go = before.open.iter().filter(|k| !stays.contains(&k.id()));
+    let now: HashMap<_, Grade> = after.open.iter().rev().map(|k| (k.id(), k.grade())).collect();
+    let go = before
+        .open
+        .iter()
+        .filter(|k| now.get(&k.id()).is_none_or(|now| k.grade().is_proven() && *now == Grade::Advice));
     (after.open.iter().filter(is_new).collect(), go.collect())
 }
 

@@ -63,7 +63,6 @@ pub(crate) use shortages::{SLOW_RECOVERY, TOO_SMALL};
 pub(crate) use transactions::saga;
 
 pub use grouped::{Answer, Answers, Group, Listed, answers, by_rule, worst};
-pub(crate) use keys::Ids;
 pub use keys::{FindingSummaries, FindingSummary, Places, check_first, in_full, keys, moved};
 pub(crate) use merge::reporting;
 pub use out::{Detail, Finding, NotJudged, Out};

@@ -138,3 +138,16 @@ fn a_unique_index_is_one_that_the_server_accepts() {
         assert!(after.contains(index) && promise(&after).0 == PromiseState::Kept, "{after}");
     }
 }
+
+#[test]
+fn one_repair_of_two_invariants_names_both_and_is_one_change_with_or_without_an_owner() {
+    let steps =
+        "s = db: select s from t\nif s = 'new':\n  db: update t set s = 'x'\n  bank: pay(n = 1)\n  mail: send(n = 1)";
+    let both = "text = 'Paid once'\nonce = 'bank.pay'\n[invariant.j]\ntext = 'Sent once'\nonce = 'mail.send'";
+    for (product, about) in [(POSTGRESQL, ""), (POSTGRESQL, "[brief]\nowner = 'shop'"), ("product = 'mysql'", "")] {
+        let text = brief(product, steps, both) + about;
+        let document = crate::page::exported(&text).0;
+        assert!(document.contains("The steps also violate \"Sent once\""), "{document}");
+        assert_eq!(dsbench::brief::read(&fixed(&text)).unwrap().change.len(), 1, "{text}");
+    }
+}

@@ -238,7 +238,9 @@ impl FileText<'_> {
                 Self::origin(page, f);
                 f.fixes.clone()
             } else {
-                let made = f.fixes.iter().find(|fix| plan.as_ref().is_some_and(|plan| plan.makes(fix))).cloned();
+                // One fix can contain another, as a third replica contains the wait for a follower.
+                let made = f.fixes.iter().filter(|fix| plan.as_ref().is_some_and(|plan| plan.makes(fix)));
+                let made = made.min_by_key(|fix| std::cmp::Reverse(fix.edits.len())).cloned();
                 Vec::from_iter(made.or_else(|| facts.fixes(&f.key()).into_iter().next()))
             };
             for (i, fix) in fixes.iter().enumerate() {

@@ -17,7 +17,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
 pub(crate) fn fixes_of_repairs(w: &System<'_>, invariant: &Judged, repairs: Vec<Repair>) -> Vec<Fix> {
     if repairs.iter().all(|repair| repair.edits.is_empty()) {
         let text = repairs.first().map_or_else(
-            || "no small edit was found; change the steps so that this order does no harm".to_owned(),
+            || "no small edit was found; change the steps so that this sequence of events does no harm".to_owned(),
             |partial| format!("for the race without a fault: {}. Other ways to fail remain", partial.words),
         );
         return vec![Fix { text, edits: Vec::new(), weight: 3, touches: Touches::Design }];
@@ -28,7 +28,7 @@ pub(crate) fn fixes_of_repairs(w: &System<'_>, invariant: &Judged, repairs: Vec<
 /// The longest text of a change.
 const LONGEST: usize = 199;
 
-/// With its row in the change list, since the code has yet to follow the steps; such a row needs an owner.
+/// With its row in the change list, since the code has yet to follow the steps.
 fn fix(brief: &Brief, invariant: &Judged, Repair { words, mut edits, cost }: Repair) -> Fix {
     let parts: Vec<Vec<&str>> = edits.iter().map(|edit| edit.path().split('.').collect()).collect();
     let service = |flow: &str| brief.flow.get(flow).and_then(|flow| flow.service.as_deref());
@@ -47,12 +47,12 @@ fn fix(brief: &Brief, invariant: &Judged, Repair { words, mut edits, cost }: Rep
     let row: [(&str, Value); 5] = [
         ("target", Vec::from_iter(targets).into()),
         ("kind", kind.into()),
-        ("after", clip(&words, LONGEST).into()),
+        ("after", clip(&words.replace('`', "\""), LONGEST).into()),
         ("guardrail", clip(&invariant.text, LONGEST).into()),
         ("rollback", rollback.into()),
     ];
     let owner = brief.brief.as_ref().and_then(|about| about.owner.as_deref()).map(|owner| ("owner", owner.into()));
-    let path = paths.find(|path| !brief.has(path)).filter(|_| owner.is_some());
+    let path = paths.find(|path| !brief.has(path));
     let row: toml::Table = row.into_iter().chain(owner).map(|(field, value)| (field.to_owned(), value)).collect();
     edits.extend(path.map(|path| Edit::set(path, row)));
     Fix { text: format!("{words} (checked with {})", invariant.bounds), edits, weight: 2, touches: Touches::Design }

@@ -39,5 +39,7 @@ pub(super) const RULES: &[&Rule] = &[
 
 /// Edits that write the event in the same transaction as the change.
 fn outbox(x: &TransactionView<'_>) -> Vec<Edit> {
-    vec![set(&x.at, "protocol", "outbox"), set(&x.at, "outbox.via", "cdc")]
+    // In a transaction with the name of its sender, `via` would mean that the sender still calls the broker itself.
+    let via = x.system().service(x.id).is_none().then(|| set(&x.at, "outbox.via", "cdc"));
+    std::iter::once(set(&x.at, "protocol", "outbox")).chain(via).collect()
 }

@@ -2,8 +2,8 @@
 
 use std::collections::{HashMap, HashSet, VecDeque};
 
-use super::new_errors;
-use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary, Fix, Ids, Rule, Touches, UNSTATED};
+use super::{new_errors, remains};
+use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary, Fix, Listed, Rule, Touches, UNSTATED};
 use crate::model::brief::{Brief, Date, Edit, misfits, with_edits};
 use crate::model::system::FieldRef;
 
@@ -65,7 +65,10 @@ pub(crate) fn apply_all(current: &mut impl Analysis, which: Which<'_>, today: Op
     let (mut made, mut tried) = (Vec::new(), HashSet::new());
     while let Some(batch) = next_batch(current, which, &tried) {
         tried.extend(batch.iter().map(|(key, fix)| attempt_key(key, fix, which)));
+        let known = made.len();
         apply_batch(current, &mut made, batch, today);
+        // A settled finding can stay as advice, and must not get its other fixes too.
+        tried.extend(made[known..].iter().flat_map(|together| &together.fixes).map(|(key, ..)| key.clone()));
     }
     made
 }
@@ -85,13 +88,14 @@ fn apply_batch<A: Analysis>(current: &mut A, made: &mut Vec<Made>, batch: Vec<Pl
             );
             continue;
         };
-        let open: Ids<'_> = after.summaries().open.iter().map(FindingSummary::id).collect();
+        let grades: foldhash::HashMap<_, _> =
+            after.summaries().open.iter().map(|key| (key.id(), key.grade())).collect();
         let all = batch.len();
-        batch.retain(|(key, _)| !open.contains(&key.id()));
+        batch.retain(|(key, _)| grades.get(&key.id()).is_none_or(|grade| !remains(key.grade(), *grade)));
         if batch.len() < all {
             waiting.extend((!batch.is_empty()).then_some(batch));
         } else {
-            let fixes: Vec<_> = batch.into_iter().map(|(key, fix)| (key.text(), fix.text, fix.edits)).collect();
+            let fixes: Vec<_> = batch.into_iter().map(|(key, fix)| (key.text(), fix.says(), fix.edits)).collect();
             made.push(Made { fixes });
             *current = after;
         }
@@ -177,7 +181,11 @@ impl Batch {
         let own: Vec<(FieldRef, Vec<Edit>)> = key.at.iter().map(|at| (*at, edits_at(at))).collect();
         let agrees = own.iter().all(|(at, edits)| self.edits.get(at).is_none_or(|planned| planned == edits))
             && fix.edits.iter().all(|e| self.fields.get(e.path()).is_none_or(|planned| planned == e));
-        if agrees && fix.edits.iter().any(|e| !self.fields.contains_key(e.path())) {
+        // A second row in the change list does not make the same repair a new one.
+        let is_row = |edit: &Edit| edit.path().starts_with("change.");
+        let has_only_rows = fix.edits.iter().all(is_row);
+        let is_new = |edit: &Edit| (has_only_rows || !is_row(edit)) && !self.fields.contains_key(edit.path());
+        if agrees && fix.edits.iter().any(is_new) {
             self.edits.extend(own);
             self.fields.extend(fix.edits.iter().map(|e| (e.path().to_owned(), e.clone())));
             self.planned.push((key, fix.clone()));

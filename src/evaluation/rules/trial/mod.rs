@@ -52,6 +52,12 @@ enum Outcome {
     Harms(Option<&'static Rule>),
 }
 
+/// Whether a finding that is still reported after its fix counts as not fixed. A proven finding is settled once it is
+/// advice, or only a default keeps it open.
+fn remains(before: Grade, after: Grade) -> bool {
+    after.is_proven() || after == before || !before.is_proven() && after != Grade::Open
+}
+
 /// The errors that fixes of a rule cause.
 pub fn new_errors<'k>(
     before: &FindingSummaries,
@@ -118,12 +124,7 @@ impl<'a> Trial<'a> {
         } else if after
             .open
             .iter()
-            // A proven finding is settled once it is advice, or only a default keeps it open.
-            .filter(|k| {
-                k.grade().is_proven()
-                    || !finding.grade().is_proven() && k.grade() != Grade::Open
-                    || k.grade() == finding.grade()
-            })
+            .filter(|k| remains(finding.grade(), k.grade()))
             .any(|k| k.id() == finding.id() || k.grade() == finding.grade() && k.is_merged_into(finding))
         {
             Outcome::Remains
@@ -203,7 +204,11 @@ impl<'a> Trial<'a> {
         if let Some((rule, fix)) = blocked.filter(|_| are_all_tried)
             && working.iter().all(|own| own.touches == Touches::Promise)
         {
-            let text = format!("{}; this needs a second change, or else {}", fix.text, rule.title);
+            let text = if rule == finding.rule {
+                format!("{}; this alone is not enough", fix.text)
+            } else {
+                format!("{}; by itself this causes another error: {}", fix.text, rule.title)
+            };
             working.push(Fix { text, edits: Vec::new(), ..fix.clone() });
         }
         working.order_by_key(|fix| fix.touches == Touches::Promise);
