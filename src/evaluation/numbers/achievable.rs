@@ -307,15 +307,15 @@ fn freshness(
             show_ms(ms),
             show_ms(threshold - ms)
         )),
-        _ if x.system().queues().any(|q| !q.is_awaited()) => {
-            unknown("no lag of a replica is stated, and the wait in a queue needs an objective on queue_age")
-        }
+        _ if x.system().queues().any(|q| !q.is_awaited()) => unknown(
+            "no read from a replica with a stated lag is described, and the wait in a queue needs an objective on queue_age",
+        ),
         _ => unknown("the lag of the replica that serves reads is not stated"),
     }
 }
 
 /// Whether the consumers of a queue use a dataset in the background, so that its backlog makes data stale.
-fn feeds_store(q: &QueueView<'_>) -> bool {
+pub(crate) fn feeds_store(q: &QueueView<'_>) -> bool {
     let network = q.system().network();
     let consumer = q.consumer().filter(|_| !q.is_awaited()).and_then(|s| network.part(&s.at));
     consumer.is_some_and(|part| {

@@ -58,7 +58,14 @@ fn kinds_survive_a_new_name_and_a_new_entry() {
 
 #[test]
 fn a_load_does_not_become_part_of_a_name() {
-    for text in ["browse 85%, buy 15%", "browse 900/s, buy 40/s", "browse: menu; buy: orders"] {
+    for text in [
+        "browse 85%, buy 15%",
+        "browse 900/s, buy 40/s",
+        "browse: menu; buy: orders",
+        "600 rps",
+        "20k/s",
+        "90 per minute",
+    ] {
         let mut app = begun(NEW, "Which parts = web -> menu, orders");
         go_to(&mut app, "kinds of request");
         type_text(&mut app, text);

@@ -67,8 +67,9 @@ pub(super) fn shares(w: &System<'_>, workload: Id) -> impl Iterator<Item = Row> 
         let (row, to) = (per_request(w, &line, &format!("call.{}", line.call?), ""), line.to.0);
         let question = format!("Which share of the requests to {} goes on to {to}?", line.from);
         let header = Id::from(crate::text::clip::head(&format!("To {to}"), 12)).text();
+        let value = if row.value == "1" { "100%".to_owned() } else { row.value.clone() };
         Some(
-            Row { header, question, default: String::new(), choices: Vec::new(), ..row }
+            Row { header, question, value, default: String::new(), choices: Vec::new(), ..row }
                 .offering(each_write(w, &line))
                 .expecting("a percentage, or the rate at the peak"),
         )

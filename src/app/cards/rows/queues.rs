@@ -177,7 +177,10 @@ fn of_consumer(w: &System<'_>, id: Id, is_log: bool) -> Vec<Row> {
     let workload = stores::main_workload(w, id);
     let is_first = b.queue.keys().find(|other| stores::main_workload(w, **other) == workload) == Some(&id);
     if let Some(workload) = workload.filter(|_| is_first) {
-        let (sli, header, verb) = if is_log {
+        // Freshness is about data that readers see. A consumer without a store can only be late.
+        let is_of_data = w.queues().any(|q| crate::evaluation::numbers::achievable::feeds_store(&q))
+            || b.slo.values().any(|slo| slo.sli == Some(Sli::Freshness));
+        let (sli, header, verb) = if is_log && is_of_data {
             (Sli::Freshness, "Freshness", "be processed")
         } else {
             (Sli::QueueAge, "Longest wait", "be started")

@@ -42,10 +42,12 @@ fn listed(ids: &[Id]) -> String {
 
 /// A new name in the place of an old one keeps its goals.
 fn set_kinds(draft: &mut Draft, entry: Id, now: &[Id], text: &str) -> Result<(), Error> {
-    if text.contains(['%', ':', '>']) || text.split([' ', '(']).skip(1).any(|word| word.starts_with(char::is_numeric)) {
+    let is_one = ["onekind", "one", "1", "none", "no"].contains(&&*typed::bare(text));
+    let has_load = !is_one && typed::rate(text).is_some()
+        || text.split([' ', '(']).skip(1).any(|word| word.starts_with(char::is_numeric));
+    if has_load || text.contains(['%', ':', '>']) {
         return Err(Error::Syntax("type only the names; their paths and loads are asked next".to_owned()));
     }
-    let is_one = ["onekind", "one", "1", "none", "no"].contains(&&*typed::bare(text));
     let wanted: Vec<Id> =
         if is_one { now[..1].to_vec() } else { typed::names(text)?.iter().map(|name| Id::from(&**name)).collect() };
     let mut new = wanted.iter().filter(|id| !now.contains(id));

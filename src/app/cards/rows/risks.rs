@@ -6,12 +6,33 @@ use crate::documents::decision::typeset::plain_sentence;
 use crate::documents::review;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::assessment::risks::Risk;
+use crate::evaluation::assessment::tables::{NOT_STATED, safeguards};
 use crate::evaluation::rules::Waivable;
 use crate::model::system::hazards::is_record;
+use crate::text::clip::clip;
 
 pub(in crate::app::cards) fn decisions(facts: &Assessment) -> Vec<Row> {
     let w = facts.system();
     facts.open_risks().iter().zip(1..).take(PAGE).map(|(risk, number)| decision(facts, &w, risk, number)).collect()
+}
+
+/// The row of the change list for an applied fix: the brief has it at once, but the system does not.
+fn as_change(w: &System<'_>, risk: &Risk) -> Option<Edit> {
+    const LONGEST: usize = 199;
+    let (brief, fix, part) = (w.written(), risk.fix.as_ref()?, risk.lead().at.first()?.id?);
+    let (guardrail, rollback) = safeguards::of(w, risk);
+    // A change lists its differences anyway, and the fix of a flow brings its row. A new target is no work, and has no guardrail.
+    if brief.is_of_change() || fix.edits.iter().any(|edit| edit.path().starts_with("change.")) || guardrail.is_empty() {
+        return None;
+    }
+    let plain = |text: &str| clip(plain_sentence(w, text).trim_end_matches('.'), LONGEST);
+    let mut row = toml::Table::from_iter([("target".to_owned(), vec![part.text()].into())]);
+    for (field, text) in [("after", fix.text.split("; ").next()?), ("guardrail", &guardrail), ("rollback", &rollback)] {
+        row.extend((text != NOT_STATED).then(|| (field.to_owned(), plain(text).into())));
+    }
+    row.extend(brief.get("brief.owner").map(|owner| ("owner".to_owned(), owner)));
+    let mut paths = (1..=brief.change.len() + 1).map(|number| format!("change.fix-{number}"));
+    Some(Edit::set(paths.find(|path| !brief.has(path))?, row))
 }
 
 fn decision(facts: &Assessment, w: &System<'_>, risk: &Risk, number: usize) -> Row {
@@ -24,6 +45,7 @@ fn decision(facts: &Assessment, w: &System<'_>, risk: &Risk, number: usize) -> R
         .showing(Some(headline))
         .offers(&[("leave", "The document asks for a decision")]);
     let fix = fix.filter(|(_, edits)| !edits.is_empty());
+    let fix = fix.map(|(says, edits)| (says, edits.into_iter().chain(as_change(w, risk)).collect::<Vec<_>>()));
     row.choices.extend(fix.iter().map(|(text, _)| Choice::new("fix", text.trim_end_matches('.'))));
     let keys: Vec<String> = risk.findings.iter().map(crate::evaluation::rules::Finding::key).collect();
     let (can_waive, today) = (risk.findings.iter().all(|finding| finding.waivable != Waivable::Never), facts.today());
