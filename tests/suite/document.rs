@@ -63,7 +63,7 @@ fn an_approval_is_named_and_does_not_hide_an_error() {
     let approved = changed(&read(DEMO), &[Edit::set("brief.approval", approval)]);
     assert!(document(&approved).contains("Approved by platform on 2026-10-01, but an error is open now."));
     let page = document(&changed(&approved, &[Edit::set("call.gateway-orders.attempts", 1)]));
-    assert!(page.contains("**The stated values prove no risk.**") && page.contains("on 2026-10-01."), "{page}");
+    assert!(page.contains("**No risk was found in the stated values.**") && page.contains("on 2026-10-01."), "{page}");
 }
 
 #[test]

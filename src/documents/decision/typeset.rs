@@ -8,7 +8,6 @@ use crate::model::brief::field_at;
 use crate::model::brief::field_names::fields_in_words;
 use crate::model::system::System;
 use crate::text::number::thousands;
-use crate::text::{agree, listed};
 
 /// After these, the name of a part is an ordinary noun: "the cache", "all orders".
 const DETERMINERS: &[&str] = &[
@@ -119,10 +118,7 @@ pub(crate) fn consequence(w: &System<'_>, risk: &Risk) -> String {
 pub(crate) fn consequence_before(w: &System<'_>, risk: &Risk, steps: &[String]) -> String {
     let harm = &risk.consequence(w);
     let harm = harm.strip_suffix(&format!(": {}", steps.join("; "))).unwrap_or(harm);
-    let others = risk.elsewhere(w);
-    let have = agree(others.len(), "has", "have");
-    let more = (!others.is_empty())
-        .then(|| format!(" {}", sentence(w, &format!("{} {have} the same problem", listed(others, 4)))));
+    let more = risk.elsewhere(w).map(|others| format!(" {}", sentence(w, &others)));
     let further = risk.further_harms(w).into_iter().take(2).collect::<Vec<_>>();
     let further =
         (!further.is_empty()).then(|| format!(" {}", sentence(w, &format!("also, {}", further.join(", and ")))));

@@ -36,7 +36,7 @@ pub(crate) fn assumptions(w: &System<'_>) -> Vec<String> {
         all.push("no further retries inside client libraries".to_owned());
     }
     if w.calls().any(|call| call.stated_retries().is_some() && !call.retry_on().stated()) {
-        all.push("timeouts are retried, for loads and waits".to_owned());
+        all.push("calls are also retried after a timeout".to_owned());
     }
     let takes_mix = |call: CallView<'_>| {
         let is_to_store = call.callee().is_some_and(|to| to.at.kind == "dataset") && w.caches().next().is_none();

@@ -8,6 +8,7 @@ use crate::evaluation::rules::{
 use crate::model::brief::{Brief, Date, Edit, Id, OptionVerdict};
 use crate::model::system::facts::CallView;
 use crate::model::system::{FieldRef, System};
+use crate::text::{agree, listed};
 
 /// A rule with more findings than this gives one risk for all of them.
 const APART: usize = 3;
@@ -49,8 +50,22 @@ impl Risk {
         phase.to_owned() + name.and_then(|name| text.strip_prefix(&format!("{name}: "))).unwrap_or(text)
     }
 
-    /// The other entities that the rule of its first finding reports.
-    pub fn elsewhere(&self, w: &System<'_>) -> indexmap::IndexSet<String> {
+    /// A sentence on the other entities that the rule of its first finding reports.
+    pub fn elsewhere(&self, w: &System<'_>) -> Option<String> {
+        let others = Some(self.other_entities(w)).filter(|others| !others.is_empty())?;
+        if self.lead().rule == &VIOLATED {
+            // Another invariant can fail in another race, and readers know it by its text.
+            let violated = w.invariant_texts().filter(|(at, _)| others.contains(at.name()));
+            return Some(format!(
+                "the steps also violate {}",
+                listed(violated.map(|(_, text)| format!("\"{text}\"")), 4)
+            ));
+        }
+        let have = agree(others.len(), "has", "have");
+        Some(format!("{} {have} the same problem", listed(others, 4)))
+    }
+
+    fn other_entities(&self, w: &System<'_>) -> indexmap::IndexSet<String> {
         let (lead, others) = (self.lead(), &self.findings[1..]);
         let alike = others.iter().filter(|finding| finding.rule == lead.rule);
         // Paths of calls often share their beginning, and retries add up at their end.
@@ -80,8 +95,11 @@ impl Risk {
 
     /// Whether a row of the table of failures shows its harm to data.
     pub fn harms_data_in(&self, row: &Row) -> bool {
+        // Surviving the loss of a machine would not save the data of a lost region.
+        let is_of_region = row.causes.iter().all(|(kind, _)| *kind == Kind::Region);
         let loses = |finding: &Finding| {
-            let is_of_place = matches!(finding.rule.topic, Topic::LostMachine | Topic::LostPlace);
+            let is_of_place =
+                finding.rule.topic == Topic::LostPlace || finding.rule.topic == Topic::LostMachine && !is_of_region;
             is_of_place || finding.rule.breaks.contains(&PromiseKind::NoLoss)
         };
         row.effect.is_tolerated

@@ -113,7 +113,7 @@ static FIVE_REGIONS: Shape = led(
 
 static HOME_ZONES: Shape = Shape {
     id: "home-zones",
-    name: "a home region for each tenant",
+    name: "only a home region for each tenant",
     words: "A home region for each tenant, in three zones of {all}",
     spread: Spread::Homes,
     ..ZONES

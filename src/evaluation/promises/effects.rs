@@ -57,16 +57,30 @@ pub(super) fn once(judge: &mut Judge<'_>) {
     }
 }
 
+/// A consumer that has crashed can plausibly stay away for so long, and repeats its last calls afterwards.
+const PLAUSIBLE_REDELIVERY_MS: f64 = 3_600_000.0;
+
+/// The field that would say whether a redelivery repeats a call after its key has expired.
+fn untimed_redelivery(call: &CallView<'_>) -> Option<FieldRef> {
+    let queue = horizon::consumed_queue(call).filter(|q| q.delivery().value != Some(Delivery::AtMostOnce))?;
+    let is_timed = queue.visibility().stated() || queue.stated().retry_span().is_some();
+    let window = call.stated().idempotency().as_ref()?.window?;
+    (!is_timed && window.get() < PLAUSIBLE_REDELIVERY_MS).then(|| queue.at.field("retry_span"))
+}
+
 /// The result of the model check of the keys of a call or a queue, with the reason why it holds.
 fn deduplicated(judge: &Judge<'_>, at: &FieldRef) -> Option<Evidence> {
     let call = at.id.filter(|_| at.kind == "call").and_then(|id| judge.system.call(&id));
+    let untimed = call.as_ref().and_then(untimed_redelivery);
     let why = if call.is_none_or(|c| c.idempotency_atomic_with_effect().value == Some(true)) {
         "its key is stored together with the effect, and kept until after the last repeat"
     } else {
         "nothing in the brief repeats it"
     };
     judge.searched(at, |_| true).map(|evidence| match evidence {
-        Evidence::Shown(text, inputs) if !text.is_empty() => Evidence::Shown(why.to_owned(), inputs),
+        Evidence::Shown(text, inputs) if !text.is_empty() => {
+            Evidence::Shown(why.to_owned(), inputs).over(untimed, |field| Some(Evidence::needs(field)))
+        }
         other => other,
     })
 }

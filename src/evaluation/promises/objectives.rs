@@ -11,10 +11,19 @@ use crate::text::number::{percent, whole_percent};
 pub(super) fn objectives(judge: &mut Judge<'_>) {
     let w = judge.system;
     for (slo, judged) in w.slos().zip(achievable(w, judge.figures)) {
-        let Some(objective) = *slo.stated().objective() else { continue };
+        let objective = *slo.stated().objective();
         let (workload, sli) = (slo.stated().workload().as_ref().and_then(|id| w.workload(id)), slo.sli().value);
         let name = workload.as_ref().map_or(slo.id, |x| x.id);
         let within = slo.stated().threshold().map_or_else(String::new, |limit| format!(" within {limit}"));
+        let Some(objective) = objective else {
+            // A time limit without its percentile is still a requirement, and must not vanish from the goals.
+            if let Some(sli) = sli.filter(|_| !within.is_empty()) {
+                let text = format!("the {} of {name} is{within}", sli.in_prose());
+                let subject = Subject { kind: PromiseKind::Objective, slug: "objective", at: slo.at, text };
+                judge.add(subject, Evidence::needs(slo.at.field("objective")), &|finding| is_about(finding, &slo.at));
+            }
+            continue;
+        };
         let text = match sli {
             Some(Sli::Availability) | None => format!("{objective} of the requests of {name} succeed"),
             Some(Sli::Latency) => format!("{objective} of the requests of {name} end{within}"),
@@ -95,7 +104,13 @@ fn along_path(judge: &Judge<'_>, slo: &SloView<'_>, place: Option<usize>, eviden
         is_of_age && row.is_of_provider() && row.is_exceeded() && is_reached(&row.at) && is_behind_queue()
     };
     let evidence = evidence.over(sizing(w).rows.iter().filter(is_overrun), |row| {
-        Some(Evidence::Gap(format!("holds only if the calls to {} are limited to {}", row.name(), row.cells()[2])))
+        let mut text = format!("holds only if the calls to {} are limited to {}", row.name(), row.cells()[2]);
+        if let Some(ms) =
+            row.usual.zip(*slo.stated().threshold()).and_then(|(load, wait)| row.falls_behind_in(load, wait.get()))
+        {
+            text += &format!(", and the peak lasts at most {}", show_ms(ms));
+        }
+        Some(Evidence::Gap(text))
     });
     let asked = workload.as_ref().filter(|_| matches!(sli, None | Some(Sli::Availability)));
     let evidence = evidence.over(asked.zip(slo.objective().value), |(x, objective)| unserved(x, objective.get()));

@@ -83,7 +83,7 @@ impl Unchecked {
         if !partly.is_empty() {
             let one = |u: &&Self| format!("{} ({})", u.topic, join(u.needs.iter().copied().take(FIELDS), "or"));
             sentences.push(format!(
-                "Partly checked, as some parts lack a value: {}.",
+                "Some checks need more values: {}.",
                 partly.iter().map(one).collect::<Vec<_>>().join(", ")
             ));
         }

@@ -35,7 +35,7 @@ fn usual_name(field: &str) -> Option<&'static str> {
         ("replication.r", "read quorum"),
         ("replication.k", "number of synchronous standbys"),
         ("shard_cap", "shard capacity"),
-        ("arbiter_placement", "zones of the failover arbiter"),
+        ("arbiter_placement", "zones of the nodes that elect the leader"),
         ("cap_on_partition", "behaviour in a partition"),
         ("pacelc_else", "choice of latency or consistency"),
         ("lease_recheck_after_read", "lease check after a read"),

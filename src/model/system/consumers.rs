@@ -188,7 +188,11 @@ impl<'a> QueueView<'a> {
         let is_measured = self.raw.rate_out.is_some() || worker.raw.capacity.is_some() || worker.raw.latency.is_some();
         // A capacity from a load test includes the batches that the brief does not mention.
         let waited = || worker.held().filter(|_| worker.raw.capacity.is_none() || self.raw.batch.is_some());
-        let held = worker.busy_time().filter(|_| is_measured).or_else(waited)?;
+        let held = match worker.busy_time().filter(|_| is_measured) {
+            // A thread is blocked during its calls, also if the stated time leaves them out.
+            Some(_) if self.raw.rate_out.is_none() && self.system().threads_of(worker.id).is_some() => worker.held(),
+            busy => busy.or_else(waited),
+        }?;
         let (at, mut trace) = (count.at, held.trace);
         let count = trace.take(count)?;
         let batch = self.raw.batch.and_then(|_| trace.take(self.batch())).unwrap_or(1);

@@ -67,7 +67,7 @@ fn the_end_of_the_guide_shows_a_utilisation_only_if_one_was_answered() {
 fn enter_alone_reaches_a_document_that_names_the_hazards() {
     let text = document(&with_parts(SHOP, ""));
     let opening = text.split("## 1 ").next().unwrap();
-    assert!(opening.contains("The stated values prove no risk.**"), "{opening}");
+    assert!(opening.contains("No risk was found in the stated values.**"), "{opening}");
     let questions = text.split("**Open questions**").nth(1).unwrap();
     assert!(questions.contains("`stripe`"), "{text}");
     assert!(questions.contains("commit its write and its message together"), "{text}");

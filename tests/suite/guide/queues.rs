@@ -33,7 +33,7 @@ fn a_provider_gets_no_more_than_the_threads_of_the_workers_send() {
         document(&session(NEW, &script))
     };
     for (threads, wait, wanted) in [
-        (10, "1 h", "prove no risk"),
+        (10, "1 h", "No risk was found"),
         (10, "5 min", "**One risk needs"),
         (10, "5 min", "raise the limit of `sendgrid` first"),
         (15, "1 h", "`sendgrid` receives 150/s"),

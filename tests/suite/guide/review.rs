@@ -89,7 +89,7 @@ fn a_guarantee_without_evidence_is_a_requirement_and_no_fact() {
 fn a_missing_answer_is_no_risk() {
     for more in ["", "change.ship = { kind = 'code', target = ['shipper'] }\n", "dataset.bills = {}\n"] {
         let document = exported(more);
-        assert!(document.contains("**The stated values prove no risk.**"), "{document}");
+        assert!(document.contains("**No risk was found in the stated values.**"), "{document}");
     }
 }
 

@@ -138,7 +138,7 @@ fn the_picture_of_a_transaction_follows_its_protocol() {
 fn replicas_that_are_not_stated_prove_no_lost_write() {
     for product in ["postgres", "mysql", "mariadb"] {
         let script = format!("Which parts = api -> {product}\nreaders of = latest");
-        assert_documents(&session(NEW, &script), &["prove no risk"]);
+        assert_documents(&session(NEW, &script), &["No risk was found"]);
         assert_documents(&session(NEW, &format!("{script}\nmany replicas = 3")), &["can miss acknowledged writes"]);
     }
 }

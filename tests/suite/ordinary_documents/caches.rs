@@ -73,3 +73,27 @@ fn a_call_with_the_name_of_a_common_word_changes_no_sentence() {
         assert_has(&text(name), &["75% reads", "but writes are acknowledged"]);
     }
 }
+
+#[test]
+fn a_store_that_a_lost_zone_overloads_names_the_cache_that_is_lost_with_it() {
+    for (product, guard) in [("redis", "single_flight"), ("memcached", "lease"), ("redis", "lease")] {
+        let cache = format!(
+            "[dataset.hot]\nproduct = '{product}'\nclass = 'cache'\nreplication = {{ n = 1, placement = ['eu/b'] }}\n\
+             [cache.hot]\non = 'tracker'\nstore = 'parcels'\nhit_ratio = '95%'\ncold_tested = true\nstampede_guard = '{guard}'"
+        );
+        let changes = [("rpo = \"0s\"", "node_capacity = '400/s'"), ("n = 3", "n = 3\nread_path = 'leader_local'")];
+        assert_has(&super::document(&changes, &cache), &["(the cache `hot` is lost too), but", "misses coalesced"]);
+    }
+}
+
+#[test]
+fn a_cache_is_not_blamed_for_a_store_that_writes_overload() {
+    for (mix, is_blamed) in
+        [("read = 0, write = 1", false), ("read = 0.02, write = 0.98", false), ("read = 0.3, write = 0.7", true)]
+    {
+        let changes = [("rpo = \"0s\"", "capacity = '400/s'"), ("read = 0.75, write = 0.25", mix)];
+        let brief = super::brief(&changes, "[cache.hot]\non = 'tracker'\nstore = 'parcels'\nhit_ratio = '80%'");
+        let report = crate::cli_support::Sandbox::new().write("a.brief.toml", &brief).run(&["check", "--design"]).no();
+        assert!(report.contains("of its capacity") && report.contains("OVL-05") == is_blamed, "{report}");
+    }
+}

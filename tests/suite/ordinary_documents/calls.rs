@@ -97,3 +97,21 @@ fn a_threshold_names_the_attempts_that_it_assumes() {
     assert_has(&text(""), &[&format!("is below 1,900/s{ASSUMED}")]);
     assert_has(&text("attempts = 1"), &["is below 1,700/s."]);
 }
+
+#[test]
+fn the_retries_of_one_kind_of_request_do_not_multiply_the_calls_of_another() {
+    // The app sends 100/s with its retries, beside 800/s that enter at tracker without any.
+    for (attempts, kinds, load) in
+        [(4, "['scans', 'saves']", Some("1,200/s")), (2, "['saves']", Some("200/s")), (3, "['scans']", None)]
+    {
+        let more = format!(
+            "[workload.saves]\nentry_service = 'app'\nrate_peak = '100/s'\n[service.app]\n[service.audit]\n\
+             [call.in]\nfrom = 'app'\nto = 'tracker'\nattempts = {attempts}\n\
+             [call.log]\nfrom = 'tracker'\nto = 'audit'\nattempts = 1\nworkloads = {kinds}"
+        );
+        let text = super::document(&[], &more);
+        let row = text.lines().find(|line| line.starts_with("| `tracker` → `audit`")).unwrap();
+        let cell = load.map_or_else(|| "| 1x |".to_owned(), |load| format!("| {attempts}x by its callers, {load} |"));
+        assert!(row.contains(&cell), "{row}");
+    }
+}

@@ -37,7 +37,7 @@ fn retries_to_a_provider_without_a_key_are_a_question_or_a_risk() {
                 &format!("[service.{provider}]\nexternal = true\n[call.out]\nto = '{provider}'\n{call}\n{more}"),
             )
         };
-        let open = ["retry after a timeout? It is not safe to repeat", "; timeouts are retried"];
+        let open = ["retry after a timeout? It is not safe to repeat", "; calls are also retried after a timeout"];
         assert_has(&text(""), &open);
         let stated = text("retry_on = ['timeout']");
         assert_has(&stated, &["twice.**"]);

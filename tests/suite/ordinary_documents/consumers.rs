@@ -124,3 +124,52 @@ fn a_write_of_a_consumer_that_is_not_repeatable_raises_a_question() {
         assert_has(&text, &["Does `counter` recognise a message of `scans`", "`parcels` | Writes resume within"]);
     }
 }
+
+#[test]
+fn a_stated_capacity_does_not_hide_that_partitions_wait_for_a_provider() {
+    let threads = "per_request = 1\ntimeout = '5s'\n[limit.t]\nservice = 'notifier'\nkind = 'threads'\nscope = 'instance'\nlimit = 200";
+    // Each partition handles one message in 200 ms, and 800/s arrive.
+    for (capacity, shards, rate, share) in [
+        ("instance_capacity = '1500/s'", 24, 120, 15),
+        ("capacity = '9000/s'", 48, 240, 30),
+        ("capacity = '5000/s'", 8, 40, 5),
+    ] {
+        let text = notifier(&[
+            ("replicas = 6", &format!("replicas = 4\n{capacity}")),
+            ("consumers = 24\n", ""),
+            ("shards = 24", &format!("shards = {shards}")),
+            ("per_request = 0.05\ntimeout = \"5s\"", threads),
+        ]);
+        assert_has(
+            &text,
+            &[&format!("processes {rate}/s, so its backlog never drains"), &format!("at {share}% of today's peak")],
+        );
+    }
+}
+
+#[test]
+fn throttling_for_a_provider_keeps_the_age_of_messages_only_for_a_short_peak() {
+    // 40 calls/s arrive, so the wait reaches 5 min after 5 min x limit / (40 - limit).
+    for (limit, peak) in [(20, "5 min"), (30, "15 min"), (32, "20 min")] {
+        let more = NOTIFIER.replace("external = true", &format!("external = true\ncapacity = '{limit}/s'"))
+            + "[slo.soon]\nworkload = 'scans'\nsli = 'queue_age'\nobjective = '99%'\nthreshold = '5min'";
+        let text = document(&[("rate_peak", "rate_avg = '100/s', rate_peak")], &more);
+        assert_has(&text, &[&format!("limited to {limit}/s, and the peak lasts at most {peak}")]);
+    }
+}
+
+#[test]
+fn a_short_lived_key_is_not_enough_while_the_time_of_a_redelivery_is_unknown() {
+    for (window, span, state) in
+        [("30s", "", "Open"), ("10min", "", "Open"), ("24h", "", "Kept"), ("30min", "retry_span = '1min'", "Kept")]
+    {
+        let key = format!(
+            "timeout = '5s'\nattempts = 1\nidempotency = {{ mode = 'keyed', window = '{window}', atomic_with_effect = true }}"
+        );
+        let text = notifier(&[
+            ("timeout = \"5s\"", &key),
+            ("consumers = 24", &format!("consumers = 24\nmax_receives = 5\n{span}")),
+        ]);
+        assert_has(&text, &[&format!("`sms` takes effect once | {state}")]);
+    }
+}

@@ -25,7 +25,7 @@ fn a_repair_that_needs_a_second_change_comes_before_giving_up() {
             &[],
             "[dataset.parcels.operation.get]\nkind = 'read'\nconsistency = ['ryw']",
         );
-        assert_has(&text, &["*Fix:* use overlapping quorums", "a second change, or else the loss of a zone"]);
+        assert_has(&text, &["*Fix:* use overlapping quorums", "causes another error: the loss of a zone"]);
         assert_lacks(&text, &["claim eventual consistency"]);
     }
 }
@@ -36,7 +36,7 @@ fn threads_that_wait_for_the_lost_quorum_are_no_second_risk() {
     for product in ["etcd", "zookeeper", "cockroachdb"] {
         let text = in_two_zones(product, "", &[], threads);
         assert_has(&text, &["The loss of a zone can stop `parcels`"]);
-        assert_lacks(&text, &["A tolerated failure stops requests", "raise the limit"]);
+        assert_lacks(&text, &["A tolerated failure stops requests", "allow more threads"]);
     }
 }
 
@@ -50,5 +50,17 @@ fn writes_are_lost_only_with_the_disks_of_the_majority() {
         assert_has(&text, &["loses no acknowledged write | **Broken**", "prepare a way to restore only"]);
         let goal = text.lines().find(|line| line.starts_with("| Data loss")).unwrap();
         assert!(goal.ends_with("(risk 1) |"), "{goal}");
+    }
+}
+
+#[test]
+fn neither_are_the_threads_of_a_caller_further_up() {
+    let gateway = "[service.gateway]\nreplicas = 6\nplacement = ['eu/*']\n\
+        [call.in]\nfrom = 'gateway'\nto = 'tracker'\ntimeout = '1s'\nattempts = 1\n\
+        [limit.threads]\nservice = 'gateway'\nkind = 'threads'\nscope = 'instance'\nlimit = 20";
+    for product in ["etcd", "zookeeper", "cockroachdb"] {
+        let text = in_two_zones(product, "", &[("entry_service = \"tracker\"", "entry_service = 'gateway'")], gateway);
+        assert_has(&text, &["The loss of a zone can stop `parcels`"]);
+        assert_lacks(&text, &["A tolerated failure stops requests"]);
     }
 }

@@ -1,5 +1,6 @@
 //! The documents of ordinary systems. Each test varies the product, a field or a number of one small brief.
 
+mod applied_fixes;
 mod caches;
 mod calls;
 mod changes;
@@ -7,6 +8,7 @@ mod conditions;
 mod consumers;
 mod failover;
 mod fixes;
+mod goals;
 mod limits;
 mod load;
 mod lost_quorum;

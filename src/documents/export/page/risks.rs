@@ -51,7 +51,7 @@ fn without_risks(p: &Page<'_>) -> String {
     }
     let accepted = p.design.report.waived.iter().filter(|(finding, _)| finding.grade().is_proven()).count();
     let verdict = match accepted {
-        0 => "**The stated values prove no risk.**".to_owned(),
+        0 => "**No risk was found in the stated values.**".to_owned(),
         n => format!("**No risk needs a decision; {} {} accepted.**", count(n as u64), agree(n, "is", "are")),
     };
     let questions = open_questions(p.system(), &p.design.report.open, &[]).len();

@@ -20,20 +20,20 @@ pub fn summary(s: &Source<'_>) -> Block {
     let awaited = s.report.open.iter().flat_map(crate::evaluation::rules::Finding::waits_for).collect();
     let required = crate::evaluation::rules::required::required_for(w, &awaited);
     let is_incomplete = required.iter().any(|r| !r.met);
-    let errors = s
+    let blocking = s
         .report
         .open
         .iter()
-        .filter(|f| f.severity == Severity::Error && f.rule.id != crate::evaluation::rules::UNSTATED)
-        .count();
-    let state = state(w, errors);
+        .filter(|f| f.severity == Severity::Error && f.rule.id != crate::evaluation::rules::UNSTATED);
+    let (missing, errors): (Vec<_>, Vec<_>) = blocking.partition(|f| f.rule.reports_missing());
+    let state = state(w, missing.len() + errors.len());
     if state == "draft" {
         let mut parts = Vec::new();
-        if is_incomplete {
+        if is_incomplete || !missing.is_empty() {
             parts.push("required answers missing".to_owned());
         }
-        if errors > 0 {
-            parts.push(count(errors, "open error"));
+        if !errors.is_empty() {
+            parts.push(count(errors.len(), "open error"));
         }
         block.text(format!("> **Draft:** {}.", parts.join(", ")));
     }

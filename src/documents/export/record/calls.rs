@@ -152,7 +152,7 @@ pub fn idempotency_transactions(s: &Source<'_>) -> Block {
         table.row(idempotency(s, &q.at, q.id, known(s, &q.idempotency_mode()), q.stated().idempotency().is_some()));
     }
     if table.rows.is_empty() {
-        block.text("No call or queue carries writes.");
+        block.text("No call or queue is stated to carry writes.");
     }
     block.table(&table);
     transactions(s, &mut block);
@@ -199,7 +199,11 @@ fn transactions(s: &Source<'_>, block: &mut Block) {
         ]);
     }
     if table.rows.is_empty() {
-        block.text("No transactions: no writes need to be atomic with others.");
+        block.text(if s.system.written().flow.is_empty() {
+            "No transactions are stated."
+        } else {
+            "No transactions are stated outside the flows."
+        });
     }
     block.table(&table);
     block.rest([Place::each("transaction")]);
@@ -268,7 +272,7 @@ pub fn locks(s: &Source<'_>) -> Block {
     let mut block = Block::new();
     let w = s.system;
     if w.stated().lock().is_empty() {
-        block.text("No locks.");
+        block.text("No distributed locks.");
     }
     let mut table = Table::new(&[
         "Lock",

@@ -211,7 +211,7 @@ fn queued(w: &System<'_>, world: &World, result: &Served) -> Vec<Stake> {
                 Some((format!("no loss in {} unless it lasts {}{sooner}", q.id, roughly(ms)), None))
             }
             (None, _) if backlog.is_redelivered => {
-                Some(("no loss, if a message that fails is delivered again".to_owned(), None))
+                Some((format!("no loss, if {} delivers a failed message again", q.id), None))
             }
             _ => None,
         });

@@ -188,7 +188,7 @@ fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit
     }
     let amount = match (least > 0.995, most > 0.995) {
         (true, _) => "all requests".to_owned(),
-        (false, true) => format!("from {} to all of the requests", share(least)),
+        (false, true) => format!("{} to 100% of the requests", share(least)),
         (false, false) if most - least > 0.01 => format!("{} to {} of the requests", share(least), share(most)),
         (false, false) => format!("{} of the requests", share(most)),
     };

@@ -57,6 +57,7 @@ fn rows(w: &System<'_>) -> Vec<CallRow> {
     // Each answer walks the graph, and many calls share a callee.
     let mut is_bound = vec![None; network.parts.len()];
     let (mut above, mut rows) = (vec![Above::default(); network.parts.len()], Vec::new());
+    let mut by_workloads = ByWorkloads::new(w);
     // The parts of a cycle are in no order.
     let parts: indexmap::IndexSet<usize> = network.order.iter().copied().chain(0..network.parts.len()).collect();
     for place in parts.into_iter().flat_map(|part| network.leaving(part)) {
@@ -65,7 +66,10 @@ fn rows(w: &System<'_>) -> Vec<CallRow> {
         match edge.call.and_then(|call| w.call_at(call)) {
             Some(_) if edge.kind == EdgeKind::Webhook => {}
             Some(call) => {
-                let here = through(&call, &above[edge.from]);
+                let mut here = through(&call, &above[edge.from]);
+                if let Some(own) = by_workloads.through(&call, edge) {
+                    (here.factors, here.rates) = (own.factors, own.rates);
+                }
                 let is_bound = *is_bound[edge.to]
                     .get_or_insert_with(|| call.callee().is_some_and(|callee| callee.load_is_upper_bound()));
                 rows.push(of_call(&call, place, &here, is_bound));
@@ -104,6 +108,46 @@ impl Above {
         self.rates = [0, 1, 2].map(|place| self.rates[place] + other.rates[place]);
         self.is_redelivered |= other.is_redelivered;
         self.deliveries = self.deliveries.max(other.deliveries);
+    }
+}
+
+/// The retries above each part, for each group of workloads that make the same calls. The retries of one kind of
+/// request do not multiply the calls of another.
+struct ByWorkloads(Vec<Vec<Above>>);
+
+impl ByWorkloads {
+    fn new(w: &System<'_>) -> Self {
+        let mut groups = vec![vec![Above::default(); w.network().parts.len()]; w.graph.flows.len()];
+        for (flow, above) in w.graph.flows.iter().zip(&mut groups) {
+            for reach in flow.workloads.iter().map(|workload| &w.graph.reach[*workload]) {
+                if let Some(entry) = reach.entry {
+                    above[entry].add(Above { rates: [reach.rate; 3], ..Above::default() });
+                }
+            }
+        }
+        Self(groups)
+    }
+
+    /// The sum over the groups that make a call; `None` if the call graph has no load for it.
+    fn through(&mut self, call: &CallView<'_>, edge: Edge) -> Option<Above> {
+        let (w, number) = (call.system(), edge.call?);
+        let (caller, _) = w.graph.ends[number]?;
+        let (total, mut sum) = (w.graph.load_of(number)?, Above::default());
+        for (flow, above) in w.graph.flows.iter().zip(&mut self.0) {
+            let load = flow.loads.base[caller] * flow.calls.made[number];
+            if load <= 0.0 {
+                continue;
+            }
+            // Callers that no workload reaches have attempts, but no rate.
+            let share = if flow.workloads.is_empty() { 0.0 } else { load / total };
+            let mut own = through(call, &above[edge.from]);
+            own.rates = own.rates.map(|rate| rate * share);
+            if w.network().parts[edge.to].kind != "queue" {
+                above[edge.to].add(own.clone());
+            }
+            sum.add(own);
+        }
+        (total > 0.0).then_some(sum)
     }
 }
 

@@ -52,6 +52,12 @@ fn as_cache(cache: &CacheView<'_>) -> String {
     let mut parts = vec!["a cache".to_owned()];
     parts.extend(cache.stated().hit_ratio().map(|hits| format!("{} hits", crate::text::number::percent(hits.get()))));
     parts.extend(cache.stated().ttl().as_ref().and_then(Or::value).map(|ttl| format!("TTL {ttl}")));
+    if *cache.stated().invalidation() == Some(CacheInvalidation::Versioned) {
+        parts.push("versions checked on each read".to_owned());
+    }
+    if matches!(cache.stated().stampede_guard(), Some(StampedeGuard::SingleFlight | StampedeGuard::Lease)) {
+        parts.push("misses coalesced".to_owned());
+    }
     parts.join(", ")
 }
 

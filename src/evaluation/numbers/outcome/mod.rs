@@ -171,7 +171,7 @@ impl Outcome {
             (Writes::Continue, _) => "continue".to_owned(),
             (Writes::AfterFailover, _) => match self.longest_pause(d) {
                 Some(ms) => format!("resume after about {}", show_ms(ms)),
-                None => "resume after a failover, whose time is not stated".to_owned(),
+                None => "resume after a failover, whose detection time is not stated".to_owned(),
             },
             (Writes::ByHand, _) => "stop until a person promotes a replica".to_owned(),
             (Writes::Stop { text, .. }, _) => format!("stop; {text}"),

@@ -150,3 +150,15 @@ pub(crate) fn mean_demand(w: &System<'_>) -> Demand {
 pub(crate) fn burst_demand(w: &System<'_>, world: &World, workload: FieldRef, ratio: f64) -> Demand {
     walk::demand(Model::of(w), State::new(w, world), walk::Rates::Burst(workload, ratio))
 }
+
+/// The parts behind a cache that a failure takes along, each with that cache.
+pub(crate) fn behind_lost_caches(w: &System<'_>, world: &World, state: &State) -> Vec<(FieldRef, Id)> {
+    let (model, network) = (Model::of(w), w.network());
+    let is_lost = |cache: &usize| state.conditions[*cache].stop.is_some() && !world.down.contains(&model.at(*cache));
+    let mut lost = vec![None; network.parts.len()];
+    for number in network.order.iter().flat_map(|part| network.leaving(*part)) {
+        let (edge, own) = (network.edges[number], model.caches_of_edge(number).iter().copied().find(is_lost));
+        lost[edge.to] = lost[edge.to].or(own).or(lost[edge.from]);
+    }
+    network.parts.iter().zip(lost).filter_map(|(at, cache)| Some((*at, model.at(cache?).id?))).collect()
+}

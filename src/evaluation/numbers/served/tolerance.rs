@@ -4,7 +4,10 @@ use super::limit::{Cause, Harm, Limit};
 use super::model::{Link, Model};
 use super::state::{instance_inputs, is_own};
 use super::stores::spread_reads;
-use super::{Backlog, Served, Stop, World, healthy, misdirected, served, steering_ms, unnoticed_ms, unread, writes};
+use super::{
+    Backlog, Served, Stop, World, behind_lost_caches, healthy, misdirected, served, steering_ms, unnoticed_ms, unread,
+    writes,
+};
 use crate::evaluation::numbers::outcome::Event;
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::admitted::exceeds;
@@ -233,13 +236,13 @@ impl Trial<'_> {
         };
         // More threads or instances do not help requests that all wait for a lost part, or retry because of it.
         let is_lost = |part: usize| result.state.conditions[part].is_silent;
+        let fails_anyway =
+            |own: usize| serves_none(own) && (0..parts.len()).any(|part| is_lost(part) && model.is_needed[part]);
         let is_symptom = |limit: &Limit| match limit.cause {
             Cause::Gate { stall: Some(stall), is_moot: true, .. } => {
-                w.network().edges.get(stall.edge).is_some_and(|edge| is_lost(edge.to))
+                w.network().edges.get(stall.edge).is_some_and(|edge| is_lost(edge.to) || fails_anyway(limit.part))
             }
-            Cause::Capacity { has_retries: true, .. } => {
-                serves_none(limit.part) && (0..parts.len()).any(|part| is_lost(part) && model.is_needed[part])
-            }
+            Cause::Capacity { has_retries: true, .. } => fails_anyway(limit.part),
             _ => false,
         };
         for limit in result.deciding().into_iter().filter(|limit| !is_symptom(limit)) {
@@ -257,6 +260,11 @@ impl Trial<'_> {
                 let (mut harm, text) = (limit.harm(w, world), limit.text(w));
                 if healthy(w).deciding().iter().any(|own| own.part == limit.part && own.text(w) == text) {
                     harm.text = format!("even without a failure, {text}");
+                } else if limit.is_of_load()
+                    && let Some((_, cache)) =
+                        behind_lost_caches(w, world, &result.state).iter().find(|(at, _)| *at == harm.at)
+                {
+                    harm.text += &format!(" (the cache {cache} is lost too)");
                 }
                 self.add(harm);
             }

@@ -1,7 +1,9 @@
 //! The worlds that the parts are sized for, each with its demand.
 
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::{Demand, Model, World, burst_demand, demand, load_inputs, mean_demand};
+use crate::evaluation::numbers::served::{
+    Demand, Model, World, behind_lost_caches, burst_demand, demand, load_inputs, mean_demand,
+};
 use crate::model::system::admitted::exceeds;
 
 /// The limit of Amazon SQS, and about the default of Kafka's `message.max.bytes`.
@@ -91,18 +93,6 @@ fn is_specific(failure: &FailureView<'_>) -> bool {
     }
 }
 
-fn behind_lost_caches(w: &System<'_>, world: &World, demand: &Demand) -> Vec<(FieldRef, Id)> {
-    let (model, network) = (Model::of(w), w.network());
-    let is_lost =
-        |cache: &usize| demand.state.conditions[*cache].stop.is_some() && !world.down.contains(&model.at(*cache));
-    let mut lost = vec![None; network.parts.len()];
-    for number in network.order.iter().flat_map(|part| network.leaving(*part)) {
-        let (edge, own) = (network.edges[number], model.caches_of_edge(number).iter().copied().find(is_lost));
-        lost[edge.to] = lost[edge.to].or(own).or(lost[edge.from]);
-    }
-    network.parts.iter().zip(lost).filter_map(|(at, cache)| Some((*at, model.at(cache?).id?))).collect()
-}
-
 impl<'a> Cases<'a> {
     pub fn new(w: &'a System<'a>) -> Self {
         // A default hit ratio would be printed as a need, so such a cache counts as empty.
@@ -111,7 +101,7 @@ impl<'a> Cases<'a> {
         let case = |kind, failure, world: World| {
             let whole = world.and(&base);
             let demand = demand(w, &whole);
-            Case { kind, failure, uncached: behind_lost_caches(w, &whole, &demand), demand, world }
+            Case { kind, failure, uncached: behind_lost_caches(w, &whole, &demand.state), demand, world }
         };
         let mut all = vec![case(Kind::Peak, None, World::default())];
         for failure in w.failures().filter(|f| f.is_tolerated() && is_specific(f)) {

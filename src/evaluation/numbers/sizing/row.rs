@@ -227,7 +227,12 @@ impl Row {
 
     /// The time for which a queue can level a load before new messages wait for so long, ms.
     pub fn levels_for(&self, load: f64, wait_ms: f64) -> Option<f64> {
-        let has = self.has.filter(|has| self.relief == Some(Relief::Queue) && exceeds(load, *has))?;
+        self.falls_behind_in(load, wait_ms).filter(|_| self.relief == Some(Relief::Queue))
+    }
+
+    /// The time until the excess of a load amounts to so long a wait, ms.
+    pub fn falls_behind_in(&self, load: f64, wait_ms: f64) -> Option<f64> {
+        let has = self.has.filter(|has| exceeds(load, *has))?;
         Some(wait_ms * has / (load - has))
     }
 

@@ -77,18 +77,18 @@ fn supply(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>, t: &mut Provenanc
     [own, by_use, of_queue].into_iter().flatten().min_by(|a, b| a.0.total_cmp(&b.0))
 }
 
-/// Whether only the partitions limit a consumer. Idle threads then take over those of a lost instance, and the row of the
-/// threads says whether they are enough.
-fn has_spare_threads(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> bool {
+/// Whether only the partitions limit a consumer of which the share `left` runs. Idle threads then take over those of a
+/// lost instance, and the row of the threads says whether they are enough.
+fn has_spare_threads(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>, left: f64) -> bool {
     let rates = cases
         .only_inbox(part)
         .filter(|q| q.stated().consumers().is_none())
         .and_then(|q| q.throughput_of(s).zip(q.thread_rate()));
-    s.load().capacity.is_none()
-        && rates.is_some_and(|(found, threads)| {
-            found.active.is_some_and(|active| active.by == Bottleneck::Partitions)
-                && exceeds(threads.per_s, found.per_s)
-        })
+    rates.is_some_and(|(found, threads)| {
+        s.load().capacity.is_none_or(|all| exceeds(all * left, found.per_s))
+            && found.active.is_some_and(|active| active.by == Bottleneck::Partitions)
+            && exceeds(threads.per_s, found.per_s)
+    })
 }
 
 pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> Option<Row> {
@@ -104,10 +104,9 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
         Some(own) => own.share(own.most_of(all * left)),
         None => cases.model.imbalance(part) / (all * left),
     };
-    let takes_over = has_spare_threads(cases, part, s);
     let worst = cases.worst(|case| {
         let left = case.left(part).filter(|_| counts(cases, case, part, is_consumer) && !lacks_instances(case))?;
-        if takes_over && left < 1.0 {
+        if left < 1.0 && has_spare_threads(cases, part, s, left) {
             return None;
         }
         Some(case.demand.parts[part].admitted * share(left))
@@ -141,7 +140,7 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
         ..Row::new(s.at, Resource::Requests, subject, Measure::Rate, has.map_or(field, |(_, at)| at))
     };
     let mut row = row.needing(worst, has.map(|(per_s, _)| per_s / all), &arithmetic);
-    if subject == Subject::Each("instance") && partitions.is_none() {
+    if subject == Subject::Each("instance") && partitions.is_none() && row.field.field != "rate_out" {
         row.count_instances(all * left);
     }
     row.remarks.extend(longest_request(cases, part, s, row.need? * if noun == "instance" { 1.0 } else { all }));

@@ -11,7 +11,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         return;
     }
     let mut t = out.trace();
-    if d.is_broker() || t.take(d.system_of_record()) != Some(true) {
+    if d.is_cache() || d.is_broker() || t.take(d.system_of_record()) != Some(true) {
         return;
     }
     out.report(rule, &[&d.at], t, |finding| {

@@ -40,6 +40,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 (Some(rate), Some(to)) if threads(w, &c).is_some_and(|all| all < rate * 60.0) => {
                     format!("; if {} hangs, it can take all threads of its caller within a minute", to.id)
                 }
+                // Messages wait in their queue, so the calls of a consumer do not pile up.
+                (Some(_), Some(to)) if c.caller().is_some_and(|caller| caller.only_consumes()) => {
+                    format!("; if {} hangs, it can block every consumer", to.id)
+                }
                 (Some(rate), Some(to)) => {
                     let held = show_short((rate * 60.0).ceil());
                     format!("; if {} hangs for a minute, {held} calls are blocked", to.id)

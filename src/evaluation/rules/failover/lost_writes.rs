@@ -44,6 +44,10 @@ fn gap(w: &System<'_>, d: &DatasetView<'_>, n: u64, t: &mut Provenance) -> Optio
             inner.take(r.w());
         }
         let empty = match scheme {
+            Scheme::SingleLeaderAsync if acked < 2 && r.may_be_one_instance() => Some((
+                "no replication is stated, and by default writes are acknowledged before they are replicated",
+                "replication.scheme",
+            )),
             Scheme::SingleLeaderAsync if acked < 2 => {
                 Some(("writes are acknowledged before they are replicated", "replication.scheme"))
             }

@@ -164,7 +164,10 @@ fn replace_provider(w: &System<'_>, provider: &ServiceView<'_>, enough: bool, mu
                 set(&c.at, "idempotency.mode", "keyed"),
             ]);
         }
-        let words = format!("queue the call to {}, with an idempotency key: confirm the request first", provider.id);
+        let words = format!(
+            "queue the call to {}, with an idempotency key: confirm the request first; this works only if the response does not depend on that call",
+            provider.id
+        );
         finding = finding.fix(3, words, edits);
     }
     finding.advise(format!("add a second provider, and switch to it while {} is down", provider.id))

@@ -31,6 +31,14 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
     let mut t = capacity.trace.clone();
     let Some(load) = cold.beyond(capacity.per_s, &mut t) else { return };
     let hits = t.mention(c.hit_ratio()).filter(|_| c.hit_ratio().stated());
+    // If nearly all requests bypass the cache, an overloaded store has another problem, and its own finding.
+    let store = backing.service.as_ref().filter(|store| store.at.kind == "dataset");
+    if let Some((warm, hits)) = store.and_then(ServiceView::load_peak).zip(hits)
+        && warm > capacity.per_s
+        && (load - warm).abs() < 0.05 * load * hits.get()
+    {
+        return;
+    }
     let guarded = t.take(c.stampede_guard()).is_some_and(|guard| guard != StampedeGuard::None);
     let tested = t.take(c.cold_tested()) == Some(true);
     // The cache fills again if misses are limited, and may do so if they are coalesced.

@@ -101,7 +101,7 @@ fn service(rule: &'static Rule, w: &System<'_>, s: &ServiceView<'_>, out: &mut O
                 None => finding.set(
                     1,
                     if s.is_external() {
-                        format!("agree on a limit of {need} with {}; until then, send it at most {capacity}", s.id)
+                        format!("agree on a limit of {need} with {}, for {percent}% utilisation; until then, send it at most {capacity}", s.id)
                     } else {
                         format!("provide capacity for {percent}% utilisation{why}: {need}")
                     },

@@ -28,7 +28,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     }
                     None => finding.fix(
                         3,
-                        format!("give each node {disk} of {medium}"),
+                        format!("give each node {disk} of {medium}; it is then {:.0}% full", 100.0 * super::FULL),
                         vec![Edit::set(row.field.to_string(), disk)],
                     ),
                 };

@@ -4,7 +4,8 @@ use crate::evaluation::numbers::served::{Harm, tolerance::tolerance};
 use crate::evaluation::rules::prelude::*;
 use crate::order::Order;
 
-rule!("PRM-01" "tolerated-failure-stops-requests" Error Justified Outage, "a tolerated failure stops requests", topic Failover; looks_back);
+rule!("PRM-01" "tolerated-failure-stops-requests" Error Justified Outage, "a tolerated failure stops requests", topic Failover,
+    headline "a tolerated failure stops requests at {part}"; looks_back);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let mut harms: Vec<(FailureView<'_>, &Harm)> = Vec::new();
@@ -42,7 +43,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 "rto" => with_rto(finding, w, harm),
                 "capacity" => finding.advise("add capacity for that load"),
                 "limit" | "max_concurrency" | "crashes_at" => {
-                    finding.advise("raise the limit, or shorten the timeouts of the calls that wait")
+                    finding.advise("allow more threads or connections, or shorten the timeouts of the calls that wait")
                 }
                 "readiness.depends_on" | "liveness.depends_on" => {
                     finding.fix(0, "probe only the instance itself", vec![Edit::unset(harm.field.to_string())])
@@ -50,9 +51,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 "timeout" | "" => finding.advise("let each call give up before its caller does"),
                 "traffic_steering.ttl" => finding.advise("shorten the TTL, or steer with anycast or a load balancer"),
                 "detect" => finding.advise("check the health of instances more often"),
-                field if field.starts_with("partitioning") || field.starts_with("node_capacity") => {
-                    finding.advise("add shards or nodes for that load")
+                field if field.starts_with("node_capacity") => {
+                    finding.advise("use larger nodes, or spread that load over more of them")
                 }
+                field if field.starts_with("partitioning") => finding.advise("add shards or nodes for that load"),
                 "fallback" => finding.set(2, "respond without the callee while it is down", "fallback", "degrade"),
                 "dlq" => finding.set(2, "keep failed messages in a dead-letter queue", "dlq", true),
                 "max_age" | "bound" | "retention" => finding.advise("keep messages for longer than the outage"),

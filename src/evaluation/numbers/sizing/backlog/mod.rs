@@ -194,6 +194,10 @@ impl<'a> Flow<'a> {
             let when = if exceeds(self.peak, self.mean) { "at the mean rate " } else { "" };
             let scaled = if self.unscaled.is_some() { " after autoscaling" } else { "" };
             format!("{when}it drains in {time}{best} with {spare} to spare{scaled}{limit}{later}")
+        } else if done <= 0.0
+            && let Some((_, shared)) = lower
+        {
+            format!("it does not drain while other requests take all that {}", allows(shared))
         } else {
             format!(
                 "it never drains{}",
