@@ -18,7 +18,7 @@ use crate::app::store::is_brief;
 use crate::evaluation::assessment;
 use crate::evaluation::numbers::NUMBERS;
 use crate::evaluation::questions::table::QUESTIONS;
-use crate::evaluation::reference::PAGES;
+use crate::evaluation::reference::{PAGES, glossary};
 use crate::evaluation::rules::{FindingSummary, RULES, Severity};
 use crate::model::brief::path::{Named, named};
 use crate::model::brief::{Brief, Field, Symptom, Trigger, Ty};
@@ -128,7 +128,7 @@ pub fn claims() -> ArgValueCandidates {
     })
 }
 
-/// Topics of `explain`: pages and questions, and after a dot the fields and entities of the brief.
+/// Topics of `explain`: pages, questions and the glossary, and after a dot the fields and entities of the brief.
 pub fn topics() -> ArgValueCompleter {
     ArgValueCompleter::new(|current: &OsStr| {
         let current = current.to_string_lossy();
@@ -144,7 +144,8 @@ pub fn topics() -> ArgValueCompleter {
         let fits = |c: &CompletionCandidate| {
             c.get_value().to_string_lossy().to_lowercase().starts_with(&current.to_lowercase())
         };
-        pages.chain(questions).filter(fits).collect()
+        let words = glossary::names().map(|word| candidate(word.to_lowercase().replace(' ', "-"), ""));
+        pages.chain(questions).chain(words).filter(fits).collect()
     })
 }
 

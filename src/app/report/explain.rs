@@ -1,4 +1,4 @@
-//! The report of `explain`: the lookup of a name among pages, questions, fields and settings of products.
+//! The report of `explain`: the lookup of a name among pages, the glossary, questions, fields and settings of products.
 
 use serde::Serialize;
 
@@ -7,7 +7,7 @@ use crate::evaluation::model_check::models::Property;
 use crate::evaluation::numbers::number;
 use crate::evaluation::questions::record::Question;
 use crate::evaluation::reference::terms::{self, Term};
-use crate::evaluation::reference::{PAGES, Page, page, patterns_for, source};
+use crate::evaluation::reference::{PAGES, Page, glossary, page, patterns_for, source};
 use crate::model::brief::path::{Named, named, tables_with};
 use crate::model::brief::{Field, Symptom, Ty, field_at};
 
@@ -45,7 +45,15 @@ pub(crate) struct FieldEntry {
 
 /// Looks up a name, or the beginning of exactly one name.
 pub(crate) fn report(id: &str) -> Option<ExplainReport<'_>> {
-    let explanation = look_up(id).or_else(|| look_up(complete_prefix(id)?))?;
+    let explanation = match (glossary::definition(id), look_up(id)) {
+        (Some(text), None) => Explanation { kind: "term", text, fields: Vec::new() },
+        // A word such as `risk` is also a table of the brief.
+        (Some(definition), Some(found)) if page(id).is_none() => {
+            Explanation { text: format!("{definition}\n\n{}", found.text).trim_end().to_owned(), ..found }
+        }
+        (_, Some(found)) => found,
+        (None, None) => look_up(complete_prefix(id)?)?,
+    };
     Some(ExplainReport { schema: "dsbench/explain/1", id, explanation })
 }
 

@@ -10,15 +10,15 @@ use crate::cli::{Context, Failure, Out, Outcome, Style, Verdict, complete};
 use crate::evaluation::numbers::NUMBERS;
 use crate::evaluation::questions::table::QUESTIONS;
 use crate::evaluation::reference::terms::{self, Term};
-use crate::evaluation::reference::{PAGES, Page};
+use crate::evaluation::reference::{PAGES, Page, glossary};
 use crate::order::Order;
 
 pub use crate::app::report::explain::with_names;
 
-/// Explain a rule, number, question, field or a setting of a product
+/// Explain a word, rule, number, field or a setting of a product
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// An id (RTY-01, D20, Q22, P13, E05, K14, 5.1.q3), a field's path, a setting (min.insync.replicas) or a term (RPO).
+    /// A word (promise, RPO), an id (RTY-01, D20, Q22, P13, E05, K14, 5.1.q3), a field's path or a setting (min.insync.replicas).
     #[arg(add = complete::topics())]
     pub id: String,
 
@@ -78,7 +78,10 @@ fn unknown(name: &str) -> Failure {
     let pages = PAGES.iter().map(Page::name);
     let questions = QUESTIONS.iter().flat_map(|q| [q.id, q.slug]);
     let numbers = NUMBERS.iter().map(|n| n.slug);
-    nearest(name, pages.chain(questions).chain(numbers).chain(terms::all().flat_map(Term::names)))
+    nearest(
+        name,
+        pages.chain(questions).chain(numbers).chain(glossary::names()).chain(terms::all().flat_map(Term::names)),
+    )
 }
 
 /// A failure that names the nearest of some names.
@@ -90,7 +93,7 @@ pub fn nearest(name: &str, names: impl Iterator<Item = &'static str>) -> Failure
     let near: Vec<&str> = near.iter().filter(|n| n.0 >= 0.82).map(|n| n.1).take(4).collect();
     let failure = Failure::new(format_args!("there is nothing called \"{name}\" to explain"));
     if near.is_empty() {
-        failure.hint("`dsbench reference` lists the pages")
+        failure.hint("`dsbench reference` lists the pages, and `dsbench reference glossary` the words")
     } else {
         failure.hint(format_args!("the nearest names: {}", near.join(", ")))
     }

@@ -1,6 +1,7 @@
 //! The pages of `reference/` as one table, shared by `explain`, `reference` and the reader on screen. A test fails if a
 //! page of the folder is not listed.
 
+pub(crate) mod glossary;
 pub mod terms;
 
 use crate::evaluation::numbers::number;
@@ -129,11 +130,12 @@ macro_rules! pages {
     };
 }
 
-/// All pages: those at the top first, then folder by folder.
+/// All pages: the manuals in their order of reading, then folder by folder.
 pub static PAGES: &[Page] = pages! {
     "" => [
-        "blocks", "capacity", "change", "compact-mcp-list", "diagnose", "failures", "flows", "formats", "generate", "guide", "json", "keys", "map", "mcp", "metrics", "plan", "products", "published", "scan", "settings",
-        "simulate", "sources", "terms", "usage", "verdict", "verify",
+        "tutorial", "glossary", "guide", "briefs", "import", "verdict", "blocks", "ci", "map", "capacity", "failures",
+        "simulate", "plan", "settings", "change", "flows", "verify", "scan", "diagnose", "generate", "mcp", "usage",
+        "keys", "formats", "products", "terms", "json", "metrics", "published", "sources", "compact-mcp-list",
     ],
     "experiments/" => [
         "E01", "E02", "E03", "E04", "E05", "E06", "E07", "E08", "E09", "E10", "E11", "E12", "E13", "E14", "E15", "E16",

@@ -109,6 +109,6 @@ pub fn find(name: &str) -> Vec<Term> {
 }
 
 /// A name without upper case, spaces and punctuation: `perTryTimeout` and `per_try_timeout` are one.
-fn normal(name: &str) -> String {
+pub(super) fn normal(name: &str) -> String {
     name.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }

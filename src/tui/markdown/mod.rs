@@ -57,8 +57,8 @@ struct Writer<'a> {
     /// The bullet or number for the next line.
     marker: Option<String>,
     code: bool,
-    /// The code block is a diff.
-    diff: bool,
+    /// The language of the code block.
+    language: String,
     html: bool,
     table: Option<table::Table>,
     link: Option<(String, usize)>,
@@ -77,7 +77,7 @@ impl<'a> Writer<'a> {
             quotes: 0,
             marker: None,
             code: false,
-            diff: false,
+            language: String::new(),
             html: false,
             table: None,
             link: None,
@@ -133,7 +133,7 @@ impl<'a> Writer<'a> {
                 if let CodeBlockKind::Fenced(lang) = kind
                     && !lang.is_empty()
                 {
-                    self.diff = &*lang == "diff";
+                    self.language = lang.to_string();
                     let lang = text::visible(&lang).into_owned();
                     self.line(vec![Span::styled(format!("  {lang}"), self.theme.style(Role::Muted))], at);
                 }
@@ -194,7 +194,7 @@ impl<'a> Writer<'a> {
                 self.gap();
             }
             TagEnd::CodeBlock | TagEnd::MetadataBlock(_) => {
-                (self.code, self.diff) = (false, false);
+                (self.code, self.language) = (false, String::new());
                 self.gap();
             }
             TagEnd::List(_) => {
@@ -248,17 +248,22 @@ impl<'a> Writer<'a> {
     }
 
     fn code_lines(&mut self, source: &str, at: usize) {
-        let mut base = at;
+        let (mut base, is_diff) = (at, self.language == "diff");
+        let cells = self.room().saturating_sub(2).max(1);
         for row in source.split_inclusive('\n') {
             let role = match row.as_bytes().first() {
-                Some(b'+') if self.diff => Role::Good,
-                Some(b'-') if self.diff => Role::Danger,
-                _ if self.diff => Role::Muted,
+                Some(b'+') if is_diff => Role::Good,
+                Some(b'-') if is_diff => Role::Danger,
+                _ if is_diff => Role::Muted,
                 _ => Role::Code,
             };
             let style = self.theme.style(role);
-            let shown = text::visible(row.trim_end_matches('\n')).into_owned();
-            for part in text::wrap(&shown, self.room().saturating_sub(2).max(1)) {
+            let mut shown = text::visible(row.trim_end_matches('\n')).into_owned();
+            // Wrapping would tear the picture of a screen apart.
+            if self.language == "screen" {
+                shown = text::truncate(&shown, cells, "").into_owned();
+            }
+            for part in text::wrap(&shown, cells) {
                 self.line(vec![Span::styled(format!("  {part}"), style)], base);
             }
             base += row.len();
@@ -332,6 +337,12 @@ mod tests {
         let (_, text) = rendered(source, 16);
         let want = "Checkout\n\nCharged once,\nnever twice.\n\n* one\n* two words that\n  wrap\n  * deep\n\n1. first\n2. second\n\n| quoted\n\n  toml\n  n = 3";
         assert_eq!(text, want);
+    }
+
+    #[test]
+    fn a_wide_screen_is_cut_and_other_code_is_wrapped() {
+        assert_eq!(rendered("```screen\n| one two three |\n```", 12).1, "  screen\n  | one two");
+        assert_eq!(rendered("```text\n| one two three |\n```", 12).1, "  text\n  | one two\n  three |");
     }
 
     #[test]

@@ -97,6 +97,8 @@ impl Session {
                 // Scattered letters match almost any sentence, so terms need whole words and rank after the brief.
                 Target::Term(term) if term.is_called(query) => Some(SCATTERED / 2),
                 Target::Term(_) => found.filter(|score| *score < SCATTERED).map(|score| score + SCATTERED / 2),
+                // Manuals are named after tasks, and `verify` means the command rather than its manual.
+                Target::Page(ref path) if !path.contains('/') => found.map(|score| score + SCATTERED / 4),
                 _ => found,
             };
             if let Some(score) = found {
