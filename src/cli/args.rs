@@ -10,14 +10,11 @@ use super::commands as c;
 use super::complete;
 use super::output::ColorChoice;
 
-/// A terminal workbench for distributed-systems architecture briefs.
-///
-/// dsbench reads a brief, one text file with your design decisions, and shows the open questions, the calculated numbers
-/// and the findings. Without a command it opens the interactive session.
+/// Describe a system, fix its risks, and export the design document.
 #[derive(Debug, Parser)]
 #[command(name = "dsbench", version, max_term_width = 100, args_conflicts_with_subcommands = true)]
 #[command(after_help = usage(
-    &["", "checkout.brief.toml", "new checkout.brief.toml --preset dynamo-cart", "help check"],
+    &["", "check --design checkout.brief.toml", "export checkout.brief.toml", "explain promise"],
     "done, and the answer is no; or failed after a file was written, which the error names",
 ))]
 pub struct Cli {

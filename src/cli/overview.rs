@@ -4,11 +4,16 @@ use std::fmt::Write as _;
 
 /// Each task with its commands, the main ones first.
 const TASKS: [(&str, &[&str]); 4] = [
-    ("Design", &["demo", "new", "import", "plan", "check", "simulate", "fix"]),
-    ("Review", &["export", "review", "scan", "diff"]),
-    ("Diagnose", &["diagnose", "explain"]),
-    ("Automate", &["mcp", "generate"]),
+    ("From a brief to its document", &["new", "check", "fix", "export"]),
+    ("Test and improve a design", &["simulate", "verify", "plan", "review"]),
+    ("Start from a running system", &["import", "scan", "diagnose"]),
+    ("Learn", &["demo", "explain", "reference"]),
 ];
+
+const FIRST_STEPS: &str = "\
+Run `dsbench` and fill in one card for each part of your distributed system.
+Your answers are kept in one text file, the brief. The document goes to docs/.
+`dsbench reference tutorial` shows each step, in ten minutes.";
 
 /// The width of the help.
 const WIDTH: usize = 100;
@@ -20,7 +25,7 @@ pub(super) fn grouped(root: clap::Command) -> clap::Command {
     for (task, names) in TASKS {
         let _ = writeln!(text, "{heading}{task}:{heading:#}");
         for command in names.iter().filter_map(|name| root.find_subcommand(name)) {
-            let _ = writeln!(text, "  {:<9} {}", command.get_name(), command.get_about().cloned().unwrap_or_default());
+            let _ = writeln!(text, "  {:<10} {}", command.get_name(), command.get_about().cloned().unwrap_or_default());
         }
         text.push('\n');
     }
@@ -32,7 +37,7 @@ pub(super) fn grouped(root: clap::Command) -> clap::Command {
     }
     let options = format!("{heading}Options:{heading:#}\n{{positionals}}\n{{options}}");
     root.help_template(format!(
-        "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n{text}\n\n{options}{{after-help}}"
+        "{{about-with-newline}}\n{FIRST_STEPS}\n\n{{usage-heading}} {{usage}}\n\n{text}\n\n{options}{{after-help}}"
     ))
 }
 
@@ -50,7 +55,9 @@ mod tests {
             assert!(help.split_whitespace().any(|word| word == command.get_name()), "{}\n{help}", command.get_name());
         }
         let place = |text: &str| help.find(text).unwrap_or_else(|| panic!("{text}\n{help}"));
-        assert!(place("Design:") < place("  plan  ") && place("  plan  ") < place("Review:"), "{help}");
+        let main_job =
+            ["Describe a system", "reference tutorial", "  check  ", "  fix  ", "  export  ", "Test and improve"];
+        assert!(main_job.map(place).is_sorted() && place("Test and improve") < place("  plan  "), "{help}");
         assert!(!help.contains("roff") && help.lines().all(|line| line.len() <= WIDTH), "{help}");
     }
 }

@@ -48,7 +48,7 @@ fn it_opens_the_only_brief_answers_a_key_saves_and_restores_on_quit() {
 fn enter_alone_leads_from_the_start_screen_to_an_exported_document() {
     let home = tempfile::tempdir().expect("a folder");
     let mut terminal = Terminal::start(home.path(), &[], &[]);
-    terminal.wait_for("New brief");
+    terminal.wait_for("Describe a system");
     terminal.press("\r");
     terminal.wait_for("[System]");
     terminal.press("Web or mobile app\r");

@@ -243,7 +243,7 @@ fn a_kill_at_any_byte_of_the_screen_loses_no_answer_that_was_shown() {
         let limit = 3000 + seed as usize % 9000;
         let home = tempfile::tempdir().expect("a folder");
         let mut terminal = Terminal::start(home.path(), &["shop.brief.toml"], &[]);
-        terminal.wait_for("New brief");
+        terminal.wait_for("Describe a system");
         terminal.press("\r");
         terminal.wait_for("[System]");
         terminal.press("\u{1b}[H");

@@ -13,7 +13,7 @@ use crate::evaluation::rules::Listed;
 use crate::model::brief::Date;
 use crate::model::templates::{DEMO, EXAMPLE_FILE};
 
-/// Show an example: its goals, its risks, a fix and the exported document
+/// Show a finished example with one risk to fix
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// Output folder; by default a new temporary folder.

@@ -10,7 +10,7 @@ use crate::cli::prelude::*;
 use crate::documents::export::RECORD;
 use crate::text::diff::{Line, compare};
 
-/// Export briefs as Markdown documents
+/// Write the design document to docs/, or update your own RFC
 ///
 /// Writes two files for each brief: NAME.md for a design review, and NAME/record.md with all values, formulas and findings.
 /// Write your own text anywhere in NAME.md: an export replaces only the blocks between its markers (dsbench explain blocks). Files

@@ -12,14 +12,14 @@ use crate::model::brief::schema::with_directive;
 use crate::model::brief::{Edit, Trigger, rewrite};
 use crate::model::templates;
 
-/// Create a brief, with examples of the common tables
+/// Create a brief to edit by hand
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// File to create, usually NAME.brief.toml.
     pub file: PathBuf,
 
     /// Your parts, as in "web -> orders -> postgres"; or topics for a working example: regions, shards, queue, cache,
-    /// overload, lock, saga, rollout; or one pattern of flows, such as seat, idempotency-key or outbox-inbox.
+    /// overload, lock, saga, rollout; or one flow template, such as seat, idempotency-key or outbox-inbox.
     #[arg(value_name = "WORDS", conflicts_with = "preset")]
     words: Vec<String>,
 
@@ -80,7 +80,7 @@ fn written(title: &str, words: &str) -> Result<String, Failure> {
     example::about(title, &topics).map(|text| with_directive(&text)).map_err(|word| {
         let patterns: Vec<&str> = PATTERNS.iter().map(|pattern| pattern.name).collect();
         Failure::new(format_args!(
-            "found \"{word}\", expected one of {}; or a pattern by itself: {}",
+            "found \"{word}\", expected one of {}; or a flow template by itself: {}",
             example::topics().join(", "),
             patterns.join(", ")
         ))

@@ -5,10 +5,10 @@ use crate::cli::commands::explain;
 use crate::cli::{Context, Outcome, Style, Table, Verdict, complete};
 use crate::evaluation::reference::PAGES;
 
-/// List the reference pages or print one
+/// List the pages of the manual, or print one
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Page or folder: metrics, rules/RTY-01, patterns.
+    /// Page or folder: tutorial, rules/RTY-01, patterns.
     #[arg(add = complete::pages())]
     pub name: Option<String>,
 

@@ -89,7 +89,7 @@ pub static BINDINGS: &[Binding] = &[
     b(Flows, &["left", "h"], Back, "", "Show the previous one"),
     b(Flows, &["n"], NextMatch, "next way", "Show the next way to fail"),
     b(Flows, &["c"], Yes, "confirm", "Confirm the proposed steps as yours"),
-    b(Flows, &["a"], Add, "add", "Add a pattern or an empty flow"),
+    b(Flows, &["a"], Add, "add", "Add a template or an empty flow"),
     b(Flows, &["i"], AddInvariant, "invariant", "Add an invariant"),
     b(Flows, &["F"], OtherFixes, "other fix", "Show the next fix"),
     b(Flows, &["x"], Waive, "waive", "Accept this way to fail, and enter a reason"),

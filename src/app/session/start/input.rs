@@ -59,6 +59,8 @@ impl Session {
             }
             Begin::Read => {
                 self.go(Screen::Reference);
+                self.reference.cursor =
+                    self.pages_shown().iter().position(|shown| shown.page.path == "tutorial").unwrap_or(0);
                 Vec::new()
             }
             Begin::Diagnose => {

@@ -125,12 +125,12 @@ impl Start {
             description: description.to_owned(),
             does,
         };
-        let (new, existing, learn) = ("New brief", "Existing system", "Example and reference");
+        let (new, existing, learn) = ("Write a design document", "Work on an existing system", "Learn");
         let mut items = vec![
             item(
                 new,
                 "Describe a system",
-                "One card for each part. Enter what you know, and get a design document.",
+                "Fill in one card for each part, fix the risks, and export the document.",
                 Begin::New("early_design"),
             ),
             item(
@@ -142,7 +142,7 @@ impl Start {
             item(new, "Start from a preset", "Published systems, such as Dynamo's cart.", Begin::List(PRESETS)),
             item(
                 new,
-                "Another reason",
+                "Start from a specific problem",
                 "A new region, an incident, a missed objective, a lock or a transaction.",
                 Begin::List(REASONS),
             ),
@@ -171,7 +171,12 @@ impl Start {
                 "A shop that takes orders and charges cards, with one deliberate mistake.",
                 Begin::Example,
             ),
-            item(learn, "Required reading", "How to choose tools, research on the web and search code.", Begin::Read),
+            item(
+                learn,
+                "Tutorial and manual",
+                "With the glossary, and the required reading on research tools.",
+                Begin::Read,
+            ),
         ];
         items.extend(recent.iter().map(|path| {
             let folder = path.parent().map(Path::to_string_lossy).unwrap_or_default();

@@ -21,7 +21,7 @@ use crate::cli::prelude::*;
 use crate::evaluation::rules::{Finding, Report, Severity};
 use crate::model::brief::read::Lines;
 
-/// Check the design of briefs, and what their review still needs
+/// List the risks of a brief, and the answers that it still lacks
 #[derive(Debug, Default, clap::Args)]
 pub struct Args {
     /// Briefs, or folders with briefs; - reads stdin.

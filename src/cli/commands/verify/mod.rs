@@ -14,7 +14,7 @@ use crate::evaluation::model_check::models::{CAP, Verdict as ModelVerdict};
 use crate::evaluation::rules::{self, Finding};
 use crate::model::system::{FieldRef, System};
 
-/// Search for counterexamples to the claims of a brief, with bounded models
+/// Search for races and for violations of consistency
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// The brief; - reads stdin.

@@ -41,7 +41,7 @@ patterns! {
 }
 
 #[derive(Debug, thiserror::Error)]
-#[error("the pattern needs the name {0}, which is taken. Rename or remove yours first")]
+#[error("the template needs the name {0}, which is taken. Rename or remove yours first")]
 pub(crate) struct NameTaken(String);
 
 fn is_cache(dataset: &Dataset) -> bool {

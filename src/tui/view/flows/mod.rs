@@ -17,7 +17,7 @@ use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 
 const EMPTY: &str = "A flow is the steps of one request, in SQL. dsbench tries every order of two requests, with crashes and \
-    timeouts, and shows how they charge twice, oversell or lose a message.\n\nEnter lists patterns to start from.";
+    timeouts, and shows how they charge twice, oversell or lose a message.\n\nEnter lists templates to start from.";
 
 #[derive(Default)]
 struct Pane {
