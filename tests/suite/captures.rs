@@ -1,4 +1,4 @@
-//! The pictures of the README, made by walking the program in a real terminal: a recorded walk, and every screen as text and
+//! The pictures of the manuals, made by walking the program in a real terminal: a recorded walk, and every screen as text and
 //! as a picture. The same walk in every run gives the same bytes, so a picture that no longer shows the program is found.
 //!
 //! `assets/record` makes all of them again.
@@ -18,14 +18,14 @@ fn assert_assets(made: &[(String, String)]) {
     assert_files(made.iter().map(|(name, text)| (assets(name), text.clone())));
 }
 
-fn started(home: &Path, args: &[&str], width: u16, height: u16) -> Terminal {
+pub fn started(home: &Path, args: &[&str], width: u16, height: u16) -> Terminal {
     let mut command = command(home, args);
     command.env("SOURCE_DATE_EPOCH", "1795478400");
     Terminal::run(command, width, height)
 }
 
 /// The screen as text, without blanks at the ends of its rows.
-fn text(terminal: &Terminal) -> String {
+pub fn text(terminal: &Terminal) -> String {
     let (_, width) = terminal.emulator.screen().size();
     let rows: Vec<String> = terminal.emulator.screen().rows(0, width).map(|row| row.trim_end().to_owned()).collect();
     rows.join("\n") + "\n"
@@ -68,7 +68,7 @@ fn every_screen_is_captured() {
     for (width, height) in [(80, 24), (120, 40)] {
         let home = tempfile::tempdir().expect("a folder");
         let mut terminal = started(home.path(), &[], width, height);
-        terminal.wait_for("New brief");
+        terminal.wait_for("Describe a system");
         let mut keep = |name: &str, terminal: &Terminal| {
             made.push((format!("{name}-{width}x{height}.txt"), text(terminal)));
             if width == 80 {
@@ -163,10 +163,6 @@ fn the_walk_is_recorded() {
     assert_assets(&[
         ("simulate.svg".to_owned(), picture(&[Frame { caption: String::new(), ..storm }], 100, "dsbench: simulate")),
         ("walk.svg".to_owned(), walk),
-        (
-            "map.svg".to_owned(),
-            picture(&[Frame { caption: String::new(), ..frames.swap_remove(0) }], 100, "dsbench: map"),
-        ),
     ]);
 }
 
@@ -191,19 +187,6 @@ fn a_race_is_captured() {
         "race.svg".to_owned(),
         picture(&[frame], 120, "dsbench: a race between two requests, and its fix"),
     )]);
-}
-
-#[test]
-fn a_scan_is_captured() {
-    let home = tempfile::tempdir().expect("a folder");
-    std::fs::create_dir(home.path().join("deploy")).expect("a folder");
-    std::fs::write(home.path().join("deploy/shop.yaml"), include_str!("../data/shop.yaml")).expect("a manifest");
-    let mut terminal = started(home.path(), &["scan"], 100, 32);
-    terminal.until("the last line", |terminal| terminal.text().contains("objectives and load."));
-    let frame = Frame::of(terminal.emulator.screen(), "", 1.0);
-    assert!(text(&terminal).contains("error OVL-09"), "{}", text(&terminal));
-    assert_eq!(terminal.end().0, 1);
-    assert_assets(&[("scan.svg".to_owned(), picture(&[frame], 100, "dsbench scan"))]);
 }
 
 #[test]

@@ -41,7 +41,18 @@ impl Sandbox {
 
     /// The program with a cleared environment, to be run in the folder.
     pub fn command(&self, args: &[&str]) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_dsbench"));
+        self.isolated(env!("CARGO_BIN_EXE_dsbench"), args)
+    }
+
+    /// Runs a script with the program on its `PATH`, and with stderr sent to stdout.
+    pub fn shell(&self, script: &str) -> Ran {
+        let folder = Path::new(env!("CARGO_BIN_EXE_dsbench")).parent().unwrap();
+        let mut shell = self.isolated("/bin/sh", &["-c", &format!("exec 2>&1; {script}")]);
+        Ran::from(shell.env("PATH", format!("{}:/usr/bin:/bin", folder.display())).output().unwrap())
+    }
+
+    fn isolated(&self, program: &str, args: &[&str]) -> Command {
+        let mut command = Command::new(program);
         command.args(args).current_dir(self.dir.path()).env_clear();
         command.env("HOME", self.dir.path().join("home")).env("SOURCE_DATE_EPOCH", "1795478400").stdin(Stdio::null());
         command

@@ -108,9 +108,9 @@ fn the_tables_of_what_can_be_added_name_records_that_exist() {
 }
 
 #[test]
-fn every_command_of_the_readme_is_accepted_and_every_command_for_people_is_there() {
+fn the_table_of_commands_has_every_command_for_people_with_valid_options() {
     let mut named = Vec::new();
-    for row in rows(README, "Commands").into_iter().chain(rows(USAGE, "More commands")) {
+    for row in rows(USAGE, "Commands") {
         for line in spans(row.rsplit(" | ").next().unwrap_or_default()).filter(|s| s.starts_with("dsbench")) {
             // Double quotes hold an argument together.
             let parts = line.split('"').enumerate();
@@ -130,7 +130,7 @@ fn every_command_of_the_readme_is_accepted_and_every_command_for_people_is_there
     for command in Cli::command().get_subcommands().map(|c| c.get_name().to_owned()) {
         assert!(
             named.contains(&command.as_str()) || spared.contains(&command.as_str()),
-            "{command} is neither in the README nor in the usage"
+            "{command} is not in the table"
         );
     }
 }

@@ -72,6 +72,8 @@ mod layers;
 mod lifecycle;
 mod limits;
 mod load;
+#[cfg(all(feature = "tui", unix))]
+mod manuals;
 mod map;
 mod mistakes;
 #[cfg(feature = "tui")]

@@ -306,26 +306,6 @@ fn every_published_measurement_is_quoted() {
 }
 
 #[test]
-fn links_between_pages_lead_somewhere() {
-    let mut wrong = vec![];
-    for (path, text) in markdown_below("reference") {
-        let folder = root().join(&path).parent().expect("a folder").to_path_buf();
-        for target in text.split("](").skip(1).filter_map(|rest| rest.split(')').next()) {
-            let (page, heading) = target.split_once('#').unwrap_or((target, ""));
-            let page = folder.join(page);
-            if page.extension().is_none_or(|end| end != "md") {
-                continue;
-            }
-            let leads = |text: String| text.lines().any(|line| line.to_lowercase() == format!("## {heading}"));
-            if !page.is_file() || (!heading.is_empty() && !leads(read(&page))) {
-                wrong.push(format!("{path}: {target} does not exist"));
-            }
-        }
-    }
-    none(&wrong);
-}
-
-#[test]
 fn pages_stand_alone() {
     // Traces of the place where a page was written, of no use to a reader elsewhere.
     let forbidden = [
