@@ -112,3 +112,16 @@ fn more_successes_than_the_capacity_allows_are_explained() {
         assert!(text.contains("succeeded") && text.contains("counts when it arrives") == is_overloaded, "{text}");
     }
 }
+
+#[test]
+fn requests_that_only_publish_are_not_said_to_wait_for_slow_consumers() {
+    for (kind, rate) in [("broker_log", 30), ("broker_queue", 30), ("broker_queue", 60)] {
+        let brief = format!(
+            "schema = 6\nworkload.w = {{ entry_service = 'api', rate_peak = '{rate}/s' }}\n\
+             service = {{ api.capacity = '200/s', worker.service_time.mean = '200ms' }}\n\
+             queue.jobs = {{ on = 'worker', kind = '{kind}', consumers = 2 }}\ncall.c = {{ from = 'api', to = 'jobs' }}"
+        );
+        let text = Sandbox::new().write("x.brief.toml", &brief).run(&["simulate", "--seeds", "1"]).no();
+        assert!(text.contains("of 10/s, jobs") && !text.contains("counts when it arrives"), "{text}");
+    }
+}

@@ -50,7 +50,8 @@ fn chart(s: &Scenario) -> Vec<String> {
     let axis = padded(&(bracket(timeline.fault_ms, step) + " fault"), requests.len());
     lines.push(row("", axis, format!("after {}s", timeline.requests.len())));
     let is_above_capacity = |seconds: &[f64]| part.capacity.is_some_and(|per_s| final_rate(seconds) > per_s);
-    if is_above_capacity(&timeline.good) && is_above_capacity(&part.load) {
+    // A request that only publishes does not wait for the consumers.
+    if !s.watch.starts_with("queue.") && is_above_capacity(&timeline.good) && is_above_capacity(&part.load) {
         lines.push("  A request counts when it arrives, also if it succeeds only after a long wait.".to_owned());
     }
     lines
