@@ -382,6 +382,9 @@ fn members_with_different_data_have_diverged() {
         ("two Cassandra nodes return different rows", true),
         ("the checksums differ between the MySQL primary and its replica", true),
         ("users see different results on the search page", false),
+        ("team members see different results in search", false),
+        ("kubernetes nodes have different values for max_pods", false),
+        ("followers of an account get different results", false),
         ("no different values on the etcd members", false),
         ("replication lag, so the replicas have different data", false),
     ] {

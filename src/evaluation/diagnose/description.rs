@@ -191,7 +191,9 @@ const DIFFERENCES: [&str; 8] = [
     "row* differ*",
     "checksum* differ*",
 ];
-const MEMBERS: [&str; 6] = ["member*", "replica", "replicas", "nodes", "follower*", "standby*"];
+const REPLICAS: [&str; 3] = ["replica", "replicas", "standby*"];
+/// These mean replicas only beside the name of a store: a team has members too.
+const MEMBERS: [&str; 3] = ["member*", "nodes", "follower*"];
 
 /// With these words in its clause, "two masters" counts the ones that failed.
 const LOSSES: [&str; 9] = ["down", "lost", "dead", "died", "crashed", "failed", "killed", "stopped", "restarted"];
@@ -364,7 +366,8 @@ fn kind(text: &str) -> Option<IncidentKind> {
     let is_stated = |phrase: &&str| all.iter().any(|clause| states(&words(clause), phrase));
     let members_differ = |clause: &String| {
         let clause = words(clause);
-        has_any(&clause, &MEMBERS) && DIFFERENCES.iter().any(|phrase| states(&clause, phrase))
+        let names_replicas = has_any(&clause, &REPLICAS) || has_any(&clause, &MEMBERS) && !stores(text).is_empty();
+        names_replicas && DIFFERENCES.iter().any(|phrase| states(&clause, phrase))
     };
     // A named kind comes first: members also differ while one of them lags.
     let named = KINDS.iter().find(|(_, phrases)| phrases.iter().any(is_stated)).map(|(kind, _)| *kind);
