@@ -362,3 +362,14 @@ fn the_description_of_an_incident_is_saved_without_its_password() {
         assert!(saved.contains("timeouts with") && saved.contains("since noon") && !saved.contains("okapi"), "{saved}");
     }
 }
+
+#[test]
+fn a_password_is_also_masked_where_it_is_a_word_by_itself() {
+    for secret in ["password: okapi", "password = okapi", "Authorization: Bearer okapi"] {
+        let mut app = app_with(EXAMPLE);
+        press(&mut app, "<f1>D<cr>");
+        crate::guide::keys::type_text(&mut app, &format!("timeouts with {secret}"));
+        press(&mut app, "<cr>");
+        assert!(text(&app).contains("timeouts with") && !text(&app).contains("okapi"), "{secret}");
+    }
+}

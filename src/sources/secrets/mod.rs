@@ -28,6 +28,13 @@ impl Masked {
         Self(text.split(' ').map(masked).collect::<Vec<_>>().join(" "))
     }
 
+    /// Sentences that a person has typed. A credential within one word ends with that word, so that the rest stays.
+    pub(crate) fn prose(text: &str) -> Self {
+        let words: Vec<&str> = text.split(' ').collect();
+        let pieces = words.split_inclusive(|word| masked(word) != *word).map(|piece| masked(&piece.join(" ")));
+        Self(pieces.collect::<Vec<_>>().join(" "))
+    }
+
     /// The path or the address of a file. Only scheme and host of an address stay, because a token can be anywhere else.
     pub(crate) fn location(text: &str) -> Self {
         match text.split_once("://") {

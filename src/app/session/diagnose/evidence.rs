@@ -195,7 +195,7 @@ impl Session {
     pub(in crate::app::session) fn describe_incident(&mut self, text: &str) -> Result<Vec<Effect>, Error> {
         let said = Some(text.trim()).filter(|text| !text.is_empty()).ok_or(Error::Empty("a description"))?;
         // A pasted error message can hold a connection string, and the brief gets committed.
-        let said = Masked::message(said);
+        let said = Masked::prose(said);
         let before = incident::incident(self.doc.brief()).and_then(|i| i.description.as_deref());
         let whole =
             before.map_or_else(|| said.to_string(), |before| format!("{}. {said}", before.trim_end_matches('.')));
