@@ -130,6 +130,12 @@ pub struct FindingSummaries {
 }
 
 impl FindingSummaries {
+    /// The worst grade of each rule and place.
+    pub(super) fn grades(&self) -> HashMap<(&'static str, &[FieldRef]), Grade> {
+        // The worst finding comes first, and must be the one that stays in the map.
+        self.open.iter().rev().map(|key| (key.id(), key.grade())).collect()
+    }
+
     /// The number of open findings with exactly this severity.
     pub fn count(&self, severity: Severity) -> usize {
         self.open.iter().filter(|k| k.severity == severity).count()
@@ -301,10 +307,8 @@ pub fn moved<'a>(
     before: &'a FindingSummaries,
     after: &'a FindingSummaries,
 ) -> (Vec<&'a FindingSummary>, Vec<&'a FindingSummary>) {
-    // The worst finding of a rule and place comes first, and must be the one that stays in the map.
-    let was: HashMap<_, Grade> = before.open.iter().rev().map(|k| (k.id(), k.grade())).collect();
+    let (was, now) = (before.grades(), after.grades());
     let is_new = |k: &&FindingSummary| was.get(&k.id()).is_none_or(|was| k.grade().is_proven() && k.grade() < *was);
-    let now: HashMap<_, Grade> = after.open.iter().rev().map(|k| (k.id(), k.grade())).collect();
     let go = before
         .open
         .iter()

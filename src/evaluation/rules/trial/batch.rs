@@ -88,8 +88,7 @@ fn apply_batch<A: Analysis>(current: &mut A, made: &mut Vec<Made>, batch: Vec<Pl
             );
             continue;
         };
-        let grades: foldhash::HashMap<_, _> =
-            after.summaries().open.iter().map(|key| (key.id(), key.grade())).collect();
+        let grades = after.summaries().grades();
         let all = batch.len();
         batch.retain(|(key, _)| grades.get(&key.id()).is_none_or(|grade| !remains(key.grade(), *grade)));
         if batch.len() < all {
