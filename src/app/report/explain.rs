@@ -45,14 +45,14 @@ pub(crate) struct FieldEntry {
 
 /// Looks up a name, or the beginning of exactly one name.
 pub(crate) fn report(id: &str) -> Option<ExplainReport<'_>> {
-    let explanation = match (glossary::definition(id), look_up(id)) {
+    let found = look_up(id).or_else(|| look_up(complete_prefix(id)?));
+    let explanation = match (glossary::definition(id), found) {
         (Some(text), None) => Explanation { kind: "term", text, fields: Vec::new() },
         // A word such as `risk` is also a table of the brief.
         (Some(definition), Some(found)) if page(id).is_none() => {
             Explanation { text: format!("{definition}\n\n{}", found.text).trim_end().to_owned(), ..found }
         }
-        (_, Some(found)) => found,
-        (None, None) => look_up(complete_prefix(id)?)?,
+        (_, found) => found?,
     };
     Some(ExplainReport { schema: "dsbench/explain/1", id, explanation })
 }

@@ -34,5 +34,6 @@ fn a_word_that_is_also_a_table_or_a_page_keeps_that_meaning() {
         assert!(report["kind"] == "field" && report["fields"][0]["path"] == table, "{report}");
         assert!(report["text"].as_str().unwrap().contains("# Fields of"), "{report}");
     }
+    assert_eq!(folder.run(&["explain", "records", "--json"]).json()["kind"], "setting");
     assert_eq!(folder.run(&["explain", "flows"]).ok(), folder.run(&["reference", "flows"]).ok());
 }
