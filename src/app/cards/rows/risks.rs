@@ -45,7 +45,7 @@ fn decision(facts: &Assessment, w: &System<'_>, risk: &Risk, number: usize) -> R
         .showing(Some(headline))
         .offers(&[("leave", "The document asks for a decision")]);
     let fix = fix.filter(|(_, edits)| !edits.is_empty());
-    let fix = fix.map(|(says, edits)| (says, edits.into_iter().chain(as_change(w, risk)).collect::<Vec<_>>()));
+    let change = as_change(w, risk);
     row.choices.extend(fix.iter().map(|(text, _)| Choice::new("fix", text.trim_end_matches('.'))));
     let keys: Vec<String> = risk.findings.iter().map(crate::evaluation::rules::Finding::key).collect();
     let (can_waive, today) = (risk.findings.iter().all(|finding| finding.waivable != Waivable::Never), facts.today());
@@ -54,8 +54,13 @@ fn decision(facts: &Assessment, w: &System<'_>, risk: &Risk, number: usize) -> R
             match (text, &fix) {
                 ("leave", _) => Ok(()),
                 ("fix", Some((says, edits))) => {
-                    draft.remarks.push(format!("Applied: {says}"));
-                    draft.apply(edits.clone())
+                    draft.remarks.push(match change {
+                        Some(_) => {
+                            "Applied. Check its suggested owner, guardrail and rollback under Rollout.".to_owned()
+                        }
+                        None => format!("Applied: {says}"),
+                    });
+                    draft.apply(edits.iter().chain(&change).cloned())
                 }
                 _ if !can_waive => {
                     Err(Error::Syntax("this risk cannot be accepted; change the design or the goal".to_owned()))
