@@ -55,7 +55,9 @@ fn merge(brief: &Brief, path: &str, json: &Json, out: &mut Vec<Result<Edit, Stri
     if let (["region", region, "zones"], Json::Array(zones)) = (&path.split('.').collect::<Vec<_>>()[..], json)
         && let Some(names) = zones.iter().map(Json::as_str).collect::<Option<Vec<_>>>()
     {
-        let tables = names.into_iter().map(|name| (name.to_owned(), Json::Object(Object::new())));
+        let stated = brief.region.get(region).into_iter().flat_map(|region| region.zone.keys());
+        let removed = stated.filter(|zone| !names.contains(&zone.text())).map(|zone| (zone.to_string(), Json::Null));
+        let tables = names.iter().map(|name| ((*name).to_owned(), Json::Object(Object::new()))).chain(removed);
         return merge(brief, &format!("region.{region}.zone"), &Json::Object(tables.collect()), out);
     }
     match json {

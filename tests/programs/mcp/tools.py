@@ -176,3 +176,7 @@ async def the_plugin_and_the_manual_match_the_tools():
             assert re.findall(r"`(\w+)`", row) == list(tool.input_schema["properties"]), tool.name
         await server.call("new", brief=BRIEF)
         await server.call("set", **json.loads(re.search(r"```json(.*?)```", skill, re.S)[1]))
+        for zones in (["a", "b"], ["a", "b", "d"], ["b", "d"]):
+            await server.call("set", brief=BRIEF, source="user", values={"region.eu.zones": zones})
+            stated = await server.call("explain", brief=BRIEF, name="region.eu")
+            assert re.findall(r"region\.eu\.zone\.(\w+)", str(stated["values"])) == zones, stated
