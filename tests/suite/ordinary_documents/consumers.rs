@@ -140,6 +140,7 @@ fn a_stated_capacity_does_not_hide_that_partitions_wait_for_a_provider() {
             ("shards = 24", &format!("shards = {shards}")),
             ("per_request = 0.05\ntimeout = \"5s\"", threads),
         ]);
+        assert_has(&text, &[&format!("{shards} messages at a time / 200 ms = {rate}/s")]);
         assert_has(
             &text,
             &[&format!("processes {rate}/s, so its backlog never drains"), &format!("at {share}% of today's peak")],

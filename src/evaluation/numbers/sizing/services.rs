@@ -143,6 +143,15 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
     if subject == Subject::Each("instance") && partitions.is_none() && row.field.field != "rate_out" {
         row.count_instances(all * left);
     }
+    // Without this, the row would seem to misquote the stated capacity.
+    if s.stated().capacity().is_some()
+        && let Some(found) =
+            cases.only_inbox(part).and_then(|q| q.throughput_of(s)).filter(|found| found.at == row.field)
+        && let Some(active) = found.active
+    {
+        let (messages, each) = (count(active.count, "message"), show_ms(active.ms));
+        row.remarks.push(format!("{messages} at a time / {each} = {}, below its stated capacity", rate(found.per_s)));
+    }
     row.remarks.extend(longest_request(cases, part, s, row.need? * if noun == "instance" { 1.0 } else { all }));
     if let Some((own, each)) = partitions.zip(row.has).filter(|(_, each)| *each > 0.0) {
         let used = whole_percent(load / (each * all * left));
