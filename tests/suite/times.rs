@@ -240,3 +240,12 @@ fn keys_are_held_against_stated_repeats() {
     assert_eq!(keys("IDM-01", &call("1h")), ["IDM-01/call.ab"]);
     assert_eq!(keys("IDM-01", &call("1d")), Vec::<String>::new());
 }
+
+#[test]
+fn dates_count_days_across_leap_years_and_stay_within_the_years_of_toml() {
+    for (date, days) in [("1969-12-31", -1), ("2000-02-29", 11_016), ("2026-11-24", 20_781), ("2100-03-01", 47_541)] {
+        assert_eq!(date.parse::<Date>().unwrap().days(), days);
+        assert_eq!(Date::from_days(days).to_string(), date);
+    }
+    assert_eq!([i64::MIN, i64::MAX].map(|days| Date::from_days(days).to_string()), ["0000-01-01", "9999-12-31"]);
+}

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use jiff::{SignedDuration, civil};
 use toml::de::DeValue;
 use toml::value::Datetime;
 
@@ -212,31 +213,20 @@ impl FieldValue for Money {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Date(pub toml::value::Date);
 
+const EPOCH: civil::Date = civil::Date::constant(1970, 1, 1);
+const DAY_S: i64 = 86_400;
+
 impl Date {
     /// Days since 1970-01-01, for differences between dates.
     pub fn days(self) -> i64 {
-        let (y, m, d) = (i64::from(self.0.year), i64::from(self.0.month), i64::from(self.0.day));
-        // Howard Hinnant's days_from_civil: exact in the proleptic Gregorian calendar.
-        let y = if m <= 2 { y - 1 } else { y };
-        let era = y.div_euclid(400);
-        let yoe = y - era * 400;
-        let doy = (153 * (m + if m > 2 { -3 } else { 9 }) + 2) / 5 + d - 1;
-        let doe = yoe * 365 + yoe / 4 - yoe / 100 + doy;
-        era * 146_097 + doe - 719_468
+        let date = civil::Date::new(self.0.year as i16, self.0.month as i8, self.0.day as i8);
+        date.map_or(0, |date| date.duration_since(EPOCH).as_secs() / DAY_S)
     }
 
-    /// The date that many days after 1970-01-01.
+    /// The date that many days after 1970-01-01, within the years 0 to 9999 of TOML.
     pub fn from_days(days: i64) -> Self {
-        let z = days + 719_468;
-        let era = z.div_euclid(146_097);
-        let doe = z - era * 146_097;
-        let yoe = (doe - doe / 1460 + doe / 36_524 - doe / 146_096) / 365;
-        let doy = doe - (365 * yoe + yoe / 4 - yoe / 100);
-        let mp = (5 * doy + 2) / 153;
-        let day = doy - (153 * mp + 2) / 5 + 1;
-        let month = if mp < 10 { mp + 3 } else { mp - 9 };
-        let year = yoe + era * 400 + i64::from(month <= 2);
-        Self(toml::value::Date { year: year as u16, month: month as u8, day: day as u8 })
+        let date = EPOCH.saturating_add(SignedDuration::from_secs(days.saturating_mul(DAY_S))).max(civil::Date::ZERO);
+        Self(toml::value::Date { year: date.year() as u16, month: date.month() as u8, day: date.day() as u8 })
     }
 }
 
