@@ -2,6 +2,8 @@
 
 use dsbench_core::flows::syntax;
 
+use crate::model::brief::Date;
+
 const LONGEST_TABLES_OF_5: usize = 100_000;
 /// Functions, types and keywords: all that could stand before a parenthesis.
 const CALLS_OF_5: &str = "count sum min max bool_and bool_or coalesce ifnull least greatest concat if date_add date_sub \
@@ -9,12 +11,11 @@ const CALLS_OF_5: &str = "count sum min max bool_and bool_or coalesce ifnull lea
     cast char varchar varying numeric decimal timestamp timestamptz select distinct from join on where by having limit \
     values value conflict returning and or not in exists between like case when then else";
 const COMMANDS_OF_6: [&str; 6] = ["delex", "delifeq", "with", "savepoint", "release", "rollback"];
-const CLAUSES_OF_6: [&str; 18] = [
+const CLAUSES_OF_6: [&str; 17] = [
     "* interval",
     "* '",
     "interval :",
     "' *",
-    ") : : interval",
     "array",
     "offset",
     "union",
@@ -83,13 +84,25 @@ fn has_new_clause(sql: &str) -> bool {
     CLAUSES_OF_6.iter().any(|phrase| count(&all, phrase) > 0)
         || (0..all.len().saturating_sub(1)).any(is_new_call)
         || all.windows(2).any(is_decimal)
+        || count(&all, ": : interval") > count(&all, "' : : interval")
         || updates_from(&all)
+        || has_fixed_time(sql)
+}
+
+/// A date with a time of day. A date alone can be the value of a `date` column, which format 5 has.
+fn is_fixed_time(text: &str) -> bool {
+    text.contains(':') && text.get(..10).is_some_and(|date| date.parse::<Date>().is_ok())
+}
+
+fn has_fixed_time(sql: &str) -> bool {
+    sql.split('\'').skip(1).step_by(2).any(is_fixed_time)
 }
 
 fn has_new_definition(sql: &str) -> bool {
     let all = tokens(sql);
     DEFINITIONS_OF_6.iter().any(|phrase| count(&all, phrase) > 0)
         || count(&all, "create table") > count(&all, "primary key")
+        || has_fixed_time(sql)
 }
 
 fn has_new_step(steps: &str) -> bool {
@@ -106,6 +119,7 @@ pub(crate) fn format_of_text(field: &str, text: &str) -> u64 {
         "tables" => text.chars().count() > LONGEST_TABLES_OF_5 || has_new_definition(text),
         "steps" => has_new_step(text),
         "always" | "eventually" => has_new_clause(text),
+        "with" => is_fixed_time(text),
         _ => false,
     };
     if is_newer { 6 } else { 1 }
