@@ -15,6 +15,9 @@ use crate::text::some_of;
 const PASSING: &str = "Pod Job CronJob Workflow CronWorkflow Task Pipeline Template Definition Policy ConfigMap Secret Release \
     Application ApplicationSet Kustomization Component Transformer List Configuration Config";
 
+/// Keys of a `spec` that count the copies of a program.
+const COUNTS: [&str; 4] = ["replicas", "instances", "members", "nodeSets"];
+
 /// Starts of the groups of resources that run or observe the cluster itself.
 const OF_CLUSTER: [&str; 8] =
     ["monitoring.", "opentelemetry.", "install.", "kind.x-k8s", "cluster.x-k8s", "kops.", "eksctl.", "builtin"];
@@ -57,11 +60,25 @@ fn workload(text: &str) -> Option<&str> {
     let (version, kind) = (value("apiVersion:")?, value("kind:").unwrap_or_default());
     let starts = ["Cluster", "Deployment"].iter().any(|end| kind.ends_with(end))
         || text.contains("containers:")
-        || ["  replicas:", "  instances:", "  members:", "  nodeSets:"].into_iter().any(|key| value(key).is_some());
-    let is_beside = PASSING.split_whitespace().any(|end| kind.ends_with(end))
+        || COUNTS.iter().any(|key| value(&format!("  {key}:")).is_some());
+    let counts = starts && !is_beside(version, kind, value("  namespace:").unwrap_or_default());
+    counts.then_some(if kind.chars().all(|c| c.is_ascii_alphanumeric()) { kind } else { "" })
+}
+
+/// Whether a manifest within another file looks like a workload. It is judged by its words, as it can be YAML, JSON or HCL.
+pub(super) fn is_embedded_workload(text: &str) -> bool {
+    let words: Vec<&str> =
+        text.split(|c: char| c.is_whitespace() || "\"':=,{}".contains(c)).filter(|w| !w.is_empty()).collect();
+    let value = |key: &str| words.windows(2).find(|pair| pair[0] == key).map_or("", |pair| pair[1]);
+    words.iter().any(|word| *word == "containers" || COUNTS.contains(word))
+        && !is_beside(value("apiVersion"), value("kind"), value("namespace"))
+}
+
+/// Whether a resource of Kubernetes is no running part of the product.
+fn is_beside(version: &str, kind: &str, namespace: &str) -> bool {
+    PASSING.split_whitespace().any(|end| kind.ends_with(end))
         || OF_CLUSTER.iter().any(|group| version.starts_with(group))
-        || roles::is_add_on("", value("  namespace:").unwrap_or_default());
-    (starts && !is_beside).then_some(if kind.chars().all(|c| c.is_ascii_alphanumeric()) { kind } else { "" })
+        || roles::is_add_on("", namespace)
 }
 
 /// The format that the name or the words of a whole file announce.

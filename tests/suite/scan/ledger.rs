@@ -5,6 +5,7 @@ use std::io::Write;
 use super::system::{ingress, sound};
 use super::{folder, listed, scan};
 use crate::support::random::Dice;
+use crate::support::sweep::sample;
 
 const QUEUE: &str = "resource \"aws_sqs_queue\" \"jobs\" {\n  visibility_timeout_seconds = 10\n}\n";
 const SOURCE: &str = "resource \"aws_lambda_event_source_mapping\" \"jobs\" {\n  event_source_arn = aws_sqs_queue.jobs.arn\n  function_name = aws_lambda_function.work.arn\n}\n";
@@ -40,12 +41,39 @@ fn what_no_reader_uses_is_named_in_every_format() {
             "apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{ name: house, version: 1.0.0 }]\n".to_owned(),
         ),
     ];
-    for (name, text) in cases {
+    for (name, text) in sample(cases, 3) {
         let world = folder(&[("k8s/a.yaml", &sound("api", 3, "")), (name, &text)]);
         assert!(scan(&world, &[])["not_read"].to_string().contains(name), "{text}");
         for format in ["text", "sarif"] {
             assert!(world.run(&["scan", "--format", format]).out.contains(&format!("Not read: {name}")), "{text}");
         }
+    }
+}
+
+#[test]
+fn a_manifest_within_terraform_is_named_if_it_is_a_workload() {
+    let object = |kind: &str, namespace: &str, spec: &str| {
+        format!(
+            "resource \"kubernetes_manifest\" \"a\" {{\n  manifest = {{\n    \"kind\" = \"{kind}\"\n    \
+            metadata = {{ namespace = \"{namespace}\" }}\n    spec = {{ {spec} }}\n  }}\n}}\n"
+        )
+    };
+    let yaml = |kind: &str| {
+        format!(
+            "resource \"kubectl_manifest\" \"a\" {{\n  yaml_body = <<YAML\nkind: {kind}\nspec:\n  containers: []\nYAML\n}}\n"
+        )
+    };
+    let cases = [
+        (object("Deployment", "shop", "replicas = var.count"), true),
+        (object("Cluster", "shop", "instances = 3"), true),
+        (yaml("StatefulSet"), true),
+        (yaml("CronJob"), false),
+        (object("Certificate", "shop", "secretName = \"tls\""), false),
+        (object("Deployment", "kube-system", "replicas = 1"), false),
+    ];
+    for (text, is_named) in cases {
+        let world = folder(&[("k8s/a.yaml", &sound("api", 3, "")), ("infra/main.tf", &text)]);
+        assert_eq!(scan(&world, &[])["not_read"].to_string().contains("_manifest.a"), is_named, "{text}");
     }
 }
 

@@ -160,8 +160,9 @@ fn project(sources: &Sources<'_>, root: &Module, unit: Option<&File<'_>>) -> Pro
             let kind = name.split('.').next().unwrap_or(name);
             cloud::Kind::from_type(kind) == cloud::Kind::Other && ledger::runs(kind) && !name.contains("bastion")
         };
-        let blocks =
-            module.blocks.iter().filter(|(name, blocks)| is_unread(name) || installs_remote_chart(name, blocks));
+        let blocks = module.blocks.iter().filter(|(name, blocks)| {
+            is_unread(name) || installs_remote_chart(name, blocks) || applies_workload(name, blocks)
+        });
         others.extend(blocks.map(|(name, blocks)| (name.clone(), blocks[0].1.place(&blocks[0].0))));
         project.files.extend(module.files.iter().cloned());
         project.unreadable.extend(module.unreadable.iter().cloned());
@@ -207,6 +208,16 @@ fn installs_remote_chart(name: &str, blocks: &syntax::Blocks) -> bool {
     name.starts_with("helm_release.")
         && (syntax::attribute(blocks, "repository").is_some() || text("chart").contains("://"))
         && !roles::is_add_on(text("chart").rsplit('/').next().unwrap_or_default(), text("namespace"))
+}
+
+/// Whether a block applies a manifest of Kubernetes that is written in it, and has containers or replicas.
+fn applies_workload(name: &str, blocks: &syntax::Blocks) -> bool {
+    let key = match name.split('.').next() {
+        Some("kubernetes_manifest") => "manifest",
+        Some("kubectl_manifest") => "yaml_body",
+        _ => return false,
+    };
+    syntax::attribute(blocks, key).is_some_and(|(manifest, _)| ledger::is_embedded_workload(&manifest.to_string()))
 }
 
 /// The root module that a file of variables is for: the nearest one above it, else one beside its folder.
