@@ -60,9 +60,10 @@ impl Transition<'_> {
             Start::Request(flow) => {
                 self.run.frame = Frame { lane: Unpacked((self.state.requests[flow], false)), ..self.frame(flow, &[]) };
                 let arguments = Row::from(&self.run.frame.variables[..self.program.flows[flow].with.len()]);
-                self.run.client = Some(Client { arguments, may_repeat: true });
-                self.state.requests[flow] +=
-                    u8::from(!self.setup.has_endless_requests || self.setup.runs_of(flow) == 1);
+                // Endless requests include every retry. Pending ones would pile up behind a step that always fails.
+                let is_endless = self.setup.has_endless_requests && self.setup.runs_of(flow) > 1;
+                self.run.client = Some(Client { arguments, may_repeat: !is_endless });
+                self.state.requests[flow] += u8::from(!is_endless);
                 self.label.origin = Origin::Request;
             }
             Start::Repeat(place) => {
