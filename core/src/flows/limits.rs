@@ -43,7 +43,7 @@ pub enum Limit {
 
 impl fmt::Display for Limit {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        const REDUCE: &str = "reduce `runs`, the values of `with` or the rows, and bound counters that timers raise";
+        const REDUCE: &str = "set `runs = 1` in all flows but the one that you suspect, or use fewer rows and values of `with`; if a timer raises a counter, bound it";
         match self {
             Self::States => write!(f, "too many states; go on with `dsbench verify --max-states N`, or {REDUCE}"),
             Self::Memory => write!(f, "the memory limit is reached; {REDUCE}"),

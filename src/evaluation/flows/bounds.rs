@@ -83,7 +83,9 @@ pub(super) fn notes(program: &Program, outcome: &Outcome) -> Vec<String> {
 
 pub(super) fn gap(program: &Program, gap: &Gap) -> String {
     match gap {
-        Gap::ImpossibleText(text, None) => format!("no step or table gives the text '{text}'"),
+        Gap::ImpossibleText(text, None) => {
+            format!("no step or table gives the text '{text}'; add a row or a flow with it")
+        }
         Gap::ImpossibleText(text, Some(near)) => {
             format!("no step or table gives the text '{text}'; the nearest is '{near}'")
         }
@@ -111,6 +113,10 @@ pub(super) fn gap(program: &Program, gap: &Gap) -> String {
         Gap::NeverWrites(step) => {
             format!("no request reaches {}; change the initial rows so that one does", named(program, &[*step]))
         }
+        Gap::HiddenByLimit(step) => format!(
+            "only the limit of {} stops a race; to see it, leave room for two requests in the initial rows",
+            guard_in_words(program, *step)
+        ),
         Gap::SearchedWrite(step) => format!(
             "\"{}\" needs the primary key in its store; select the keys, and write each item",
             program.steps[*step].summary
@@ -130,21 +136,21 @@ pub(super) fn gap(program: &Program, gap: &Gap) -> String {
     }
 }
 
+fn guard_in_words(program: &Program, step: usize) -> String {
+    let step = &program.steps[step];
+    let text = if step.summary == "if" { step.text.trim_end_matches(':') } else { &step.summary };
+    format!("\"{text}\" in {}", program.design.flows[step.flow].name)
+}
+
 fn one_way(program: &Program, guard: &OneWay) -> String {
-    let (step, limit) = (&program.steps[guard.step], &guard.limit);
-    let (text, flow) = (
-        if step.summary == "if" { step.text.trim_end_matches(':') } else { &step.summary },
-        &program.design.flows[step.flow].name,
-    );
+    let (step, limit) = (guard_in_words(program, guard.step), &guard.limit);
     match (guard.range, guard.last_before_limit) {
         (Some([least, most]), Some(start)) => {
             format!(
-                "\"{text}\" in {flow} only sees {least} to {most}, and never reaches its limit; change the initial rows so that the first request just passes, which is when it sees {start}"
+                "{step} only sees {least} to {most}, and never reaches its limit; change the initial rows so that the first request just passes, which is when it sees {start}"
             )
         }
-        _ => format!(
-            "\"{text}\" in {flow} always goes the same way; add the row or flow that changes its comparison with {limit}"
-        ),
+        _ => format!("{step} always goes the same way; add the row or flow that changes its comparison with {limit}"),
     }
 }
 

@@ -69,6 +69,8 @@ pub(crate) struct Judged {
     /// "2 requests and 1 fault".
     pub bounds: String,
     pub states: usize,
+    /// Whether the search ended at a limit, so that it cannot confirm a fix either.
+    pub is_cut_off: bool,
     /// Commands that the product lacks, steps that never ran, and limits that the search met.
     pub notes: Vec<String>,
     /// The fields that it waits for.
@@ -143,6 +145,7 @@ impl Judged {
             }
         }
         (self.states, self.bounds) = (outcome.states, bounds::bounds(&program.design, number, &outcome.flows, faults));
+        self.is_cut_off = !outcome.is_complete;
         remarks.extend(
             program.remarks.iter().filter(|(flow, _)| outcome.flows.contains(flow)).map(|(_, text)| text.clone()),
         );
@@ -220,6 +223,7 @@ impl Flows {
                 result: Conclusion::Inconclusive(why.clone()),
                 bounds: String::new(),
                 states: 0,
+                is_cut_off: false,
                 notes: Vec::new(),
                 inputs: Provenance::new(),
                 parts: IndexSet::new(),

@@ -548,3 +548,34 @@ fn a_handler_that_refuses_every_request_leaves_the_promise_open() {
         expect(&on_tables(product, tables, &steps, condition), Open, "no request reaches \"db: ");
     }
 }
+
+/// Pays a claim of 3 out of a balance, which the flow locks.
+pub(super) fn payout(product: &str, balance: u32, spend: &str, lock: &str) -> String {
+    let tables = format!(
+        "create table claims (id int primary key, s varchar(9)); create table funds (id int primary key, n int);
+        insert into claims values (1, 'new'), (2, 'new'); insert into funds values (1, {balance})"
+    );
+    let steps = format!(
+        "transaction db:\n  s = db: select s from claims where id = :claim{lock}\n  if s <> 'new':\n    fail\n{spend}\n  \
+        db: update claims set s = 'paid' where id = :claim\nbank: pay(claim)"
+    );
+    on_tables(product, &tables, &steps, "once = 'bank.pay(claim)'")
+        .replace("[invariant", "with.claim = [1, 2]\n[invariant")
+}
+
+pub(super) const SPENDINGS: [&str; 3] = [
+    "  n = db: select n from funds where id = 1 for update\n  if n < 3:\n    fail\n  db: update funds set n = n - 3 where id = 1",
+    "  n = db: select n from funds where id = 1 for update\n  if n - 3 >= 0:\n    db: update funds set n = :n - 3 where id = 1\n  else:\n    fail",
+    "  won = db: update funds set n = n - 3 where id = 1 and n >= 3\n  if won = 0:\n    fail",
+];
+
+#[test]
+fn a_balance_that_covers_one_request_does_not_prove_that_a_duplicate_is_stopped() {
+    for product in ["postgresql", "mysql"] {
+        for spend in SPENDINGS {
+            expect(&payout(product, 5, spend, ""), Open, "stops a race; to see it, leave room for two requests");
+            expect(&payout(product, 6, spend, ""), Broken, "without any fault");
+            expect(&payout(product, 5, spend, " for update"), Kept, "");
+        }
+    }
+}

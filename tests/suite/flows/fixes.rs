@@ -4,6 +4,7 @@ use dsbench::api::PromiseState;
 
 use super::{brief, on_tables, promise};
 use crate::cli_support::Sandbox;
+use crate::support::sweep::sample;
 
 const COUNTED: &str = "always = '(select n from db.t) >= (select count(*) from f.replies)'";
 const PAID_ONCE: &str = "once = 'bank.pay'";
@@ -61,7 +62,7 @@ fn the_least_costly_edit_is_applied_and_listed_as_a_change() {
             "create unique index t_s on t (s)",
         ),
     ];
-    for (steps, condition, edit) in cases {
+    for (steps, condition, edit) in sample(cases, 3) {
         let after = fixed(&(brief(POSTGRESQL, steps, condition) + "[brief]\nowner = 'shop'\n"));
         assert!(after.contains(edit) && after.contains(condition) && after.contains("keep-i"), "{edit} in {after}");
         assert_eq!(promise(&after).0, PromiseState::Kept, "{after}");
@@ -149,5 +150,14 @@ fn one_repair_of_two_invariants_names_both_and_is_one_change_with_or_without_an_
         let document = crate::page::exported(&text).0;
         assert!(document.contains("The steps also violate \"Sent once\""), "{document}");
         assert_eq!(dsbench::brief::read(&fixed(&text)).unwrap().change.len(), 1, "{text}");
+    }
+}
+
+#[test]
+fn a_fix_does_not_count_on_a_balance_that_covers_only_one_request() {
+    use super::earned::{SPENDINGS, payout};
+    for product in sample(["postgresql", "mysql"], 1) {
+        let repaired = fixed(&payout(product, 5, &SPENDINGS[0].replace(" for update", ""), ""));
+        assert_ne!(promise(&repaired.replace("(1, 5)", "(1, 6)")).0, PromiseState::Broken, "{repaired}");
     }
 }

@@ -336,10 +336,10 @@ impl Eval<'_> {
             .guards
             .borrow_mut()
             .push((number, GuardResults { results: [is_false, result == Value::Bool(true)], sides }));
-        Ok(if self.context.variation == Some(Variation::InvertedGuard(number)) {
-            Value::Bool(is_false)
-        } else {
-            result
+        Ok(match self.context.variation {
+            Some(Variation::InvertedGuard(guard)) if guard == number => Value::Bool(is_false),
+            Some(Variation::ConstantGuard(guard, constant)) if guard == number => Value::Bool(constant),
+            _ => result,
         })
     }
 

@@ -208,6 +208,7 @@ impl Transition<'_> {
     pub fn describe_first_half(&self, step: &SqlStep) -> String {
         match self.run.frame.progress().and_then(|progress| progress.answer.as_ref()) {
             Some(answer) => format!("{}, not yet committed", self.describe_sql(step, answer)),
+            None if step.statement.writes().next().is_none() => format!("{} takes its snapshot", self.summary()),
             None => format!("{} reads its subquery", self.summary()),
         }
     }

@@ -31,6 +31,8 @@ impl Assumption {
 pub(crate) enum Variation {
     /// This guard gives the opposite result, as if its limit were reached.
     InvertedGuard(usize),
+    /// This guard always gives this result, as if its limit were far away.
+    ConstantGuard(usize, bool),
     Opposite(Assumption),
 }
 

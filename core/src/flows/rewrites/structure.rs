@@ -74,8 +74,11 @@ pub(super) fn transaction(site: &Site<'_>) -> Option<Rewrite> {
 pub(super) fn level(site: &Site<'_>, higher: Level) -> Option<Rewrite> {
     let Kind::Transaction { store, level, .. } = &site.item.kind else { return None };
     (level.unwrap_or(site.store(store)?.1.default_level) < higher).then(|| {
-        let words =
-            format!("in {}, use the level {}, at which a conflict fails the transaction", site.name(), higher.words());
+        let words = format!(
+            "in {}, use the level {}, at which a conflict fails the transaction and needs a retry",
+            site.name(),
+            higher.words()
+        );
         site.rewrite(Cost::Level, words, vec![(store.end()..site.item.line.end(), format!(" {}:", higher.words()))])
     })
 }

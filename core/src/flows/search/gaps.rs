@@ -5,6 +5,7 @@ use super::later::Later;
 use super::{Options, explore, ways};
 use crate::flows::machine::{Assumption, Coverage, Reductions, Setup, Variation, show};
 use crate::flows::program::{Flow, Guard, Op, Program, StepId, Trigger};
+use crate::flows::sql::Comparison;
 
 /// A search with a further fault or a variation ends after this many states.
 const FURTHER_STATES: usize = 20_000;
@@ -38,6 +39,8 @@ pub enum Gap {
     ReachedLater(StepId),
     /// Every request of a flow ends before any write, such as this one to a table of the invariant.
     NeverWrites(StepId),
+    /// The limit that this step tests happens to stop the second request of a race.
+    HiddenByLimit(StepId),
 }
 
 impl Gap {
@@ -49,6 +52,7 @@ impl Gap {
                 | Self::NoChange(_)
                 | Self::PartialWrite(_)
                 | Self::WholeSeconds(_)
+                | Self::HiddenByLimit(_)
                 | Self::Assumed(Assumption::ChangedRows | Assumption::DistinctTimes, _)
         )
     }
@@ -122,6 +126,7 @@ pub(super) fn find(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, opt
     {
         let later = Later::search(setup, invariant, options);
         gaps.extend(far_from_limit(setup, invariant, coverage, &later));
+        gaps.extend(hidden_by_limit(setup, invariant, coverage, options));
         if gaps.is_empty() {
             gaps.extend(missed_by_few_requests(setup, coverage, &later));
         }
@@ -146,6 +151,42 @@ fn never_writes(flow: &Flow, is_read: &dyn Fn(usize) -> bool, coverage: &Coverag
         }
     }
     missed.map(Gap::NeverWrites)
+}
+
+/// A race that shows once a limit leaves room for both requests, although serial requests do not need that limit.
+/// A balance that covers one withdrawal also stops its duplicate, but a higher balance does not.
+fn hidden_by_limit(setup: &Setup<'_>, invariant: usize, coverage: &Coverage, options: &Options) -> Option<Gap> {
+    let program = setup.program;
+    let is_reached_limit = |coverage: &Coverage, guard: usize| {
+        let seen = &coverage.guards[guard];
+        seen.results == [true; 2]
+            && seen.range_and_limit().is_some_and(|(range, limit)| range.is_some() && limit.number().is_some())
+            && !matches!(program.guards[guard].comparison, Comparison::Equal | Comparison::NotEqual)
+            && program.invariants.iter().all(|condition| !condition.bounds.contains(&guard))
+    };
+    let mut limits: Vec<usize> = (0..program.guards.len()).filter(|&guard| is_reached_limit(coverage, guard)).collect();
+    if limits.is_empty() {
+        return None;
+    }
+    let options = Options { faults: 0, states: FURTHER_STATES, stops_early: true, ..*options };
+    let search = |variation, is_sequential| {
+        let setup = Setup { variation, is_sequential, ..Setup::new(program, &[invariant], setup.reductions) };
+        explore::explore(&setup, &options, &mut |_| true)
+    };
+    // A guard that only concurrent requests reach, such as a second look under a lock, is the protection itself.
+    let serial = search(None, true).coverage;
+    limits.retain(|&guard| is_reached_limit(&serial, guard));
+    for guard in limits {
+        for result in [false, true] {
+            let variation = Some(Variation::ConstantGuard(guard, result));
+            let serial = search(variation, true);
+            let is_needless = serial.is_complete() && ways::violations(&serial.graph).is_empty();
+            if is_needless && !ways::violations(&search(variation, false).graph).is_empty() {
+                return Some(Gap::HiddenByLimit(program.guards[guard].step));
+            }
+        }
+    }
+    None
 }
 
 /// Whether its flow changes more behind a write, without a look at whether that has found a row.

@@ -16,8 +16,13 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
 
 pub(crate) fn fixes_of_repairs(w: &System<'_>, invariant: &Judged, repairs: Vec<Repair>) -> Vec<Fix> {
     if repairs.iter().all(|repair| repair.edits.is_empty()) {
+        let none = if invariant.is_cut_off {
+            "the search is too large to test fixes; set `runs = 1` in the other flows, and check again"
+        } else {
+            "no small edit was found; change the steps so that this sequence of events does no harm"
+        };
         let text = repairs.first().map_or_else(
-            || "no small edit was found; change the steps so that this sequence of events does no harm".to_owned(),
+            || none.to_owned(),
             |partial| format!("for the race without a fault: {}. Other ways to fail remain", partial.words),
         );
         return vec![Fix { text, edits: Vec::new(), weight: 3, touches: Touches::Design }];
@@ -55,7 +60,12 @@ fn fix(brief: &Brief, invariant: &Judged, Repair { words, mut edits, cost }: Rep
     let path = paths.find(|path| !brief.has(path));
     let row: toml::Table = row.into_iter().chain(owner).map(|(field, value)| (field.to_owned(), value)).collect();
     edits.extend(path.map(|path| Edit::set(path, row)));
-    Fix { text: format!("{words} (checked with {})", invariant.bounds), edits, weight: 2, touches: Touches::Design }
+    Fix {
+        text: format!("{words} (checked with {}, on your rows only)", invariant.bounds),
+        edits,
+        weight: 2,
+        touches: Touches::Design,
+    }
 }
 
 /// The findings of a deep search, with the waivers of the brief applied.
