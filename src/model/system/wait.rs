@@ -1,5 +1,6 @@
 //! The maximum duration of a call, and the time that the deadlines and timeouts above leave for it.
 
+use super::Origin;
 use super::facts::CallView;
 use super::graph::made_for;
 use super::provenance::Provenance;
@@ -22,14 +23,43 @@ pub(crate) enum Waiter {
     Deadline(usize),
 }
 
-/// The shortest wait above each service, ms, and its source.
+impl Waiter {
+    fn origin(self, w: &System<'_>) -> Option<Origin> {
+        Some(match self {
+            Self::Workload(i) => w.workload(w.brief.workload.get_index(i)?.0)?.deadline().origin,
+            Self::Timeout(i) => w.call_at(i)?.timeout().origin,
+            Self::Deadline(i) => w.call_at(i)?.deadline_value().origin,
+        })
+    }
+}
+
+/// The waits above all services.
 #[derive(Debug)]
 pub(crate) struct Waiting {
+    /// With defaults, such as a latency objective in place of a deadline.
+    all: Waits,
+    /// Without them; `None` if there are no defaults.
+    stated: Option<Waits>,
+}
+
+/// The shortest wait above each service, ms, and its source.
+#[derive(Debug)]
+struct Waits {
     /// One list over the services, or one for each workload if some call is restricted to workloads.
     by_workload: Vec<Vec<Option<(f64, Waiter)>>>,
 }
 
-impl Waiting {
+impl Waits {
+    fn new(w: &System<'_>, limits: &[(f64, usize, Waiter)]) -> Self {
+        let by_workload = if w.brief.call.values().any(|c| c.workloads.is_some()) && w.brief.workload.len() > 1 {
+            let each = w.brief.workload.keys().enumerate();
+            each.map(|(i, id)| shortest_waits(w, limits, |call| made_for(call, id), Some(i))).collect()
+        } else {
+            vec![shortest_waits(w, limits, |_| true, None)]
+        };
+        Self { by_workload }
+    }
+
     /// The shortest wait above the caller, among the workloads that make the call.
     fn above(&self, w: &System<'_>, c: &CallView<'_>) -> Option<(f64, Waiter)> {
         let caller = *w.graph.index.get(&c.raw.from.as_ref()?.id)?;
@@ -41,17 +71,12 @@ impl Waiting {
     }
 }
 
-/// The waits above all services.
-pub(crate) fn waiting<'a>(w: &'a System<'_>) -> &'a Waiting {
+fn waiting<'a>(w: &'a System<'_>) -> &'a Waiting {
     w.memo.waiting.get_or_init(|| {
-        let limits = limits(w);
-        let by_workload = if w.brief.call.values().any(|c| c.workloads.is_some()) && w.brief.workload.len() > 1 {
-            let each = w.brief.workload.keys().enumerate();
-            each.map(|(i, id)| shortest_waits(w, &limits, |call| made_for(call, id), Some(i))).collect()
-        } else {
-            vec![shortest_waits(w, &limits, |_| true, None)]
-        };
-        Waiting { by_workload }
+        let all = limits(w);
+        let stated: Vec<_> =
+            all.iter().copied().filter(|(.., who)| who.origin(w).is_some_and(Origin::stated)).collect();
+        Waiting { all: Waits::new(w, &all), stated: (stated.len() < all.len()).then(|| Waits::new(w, &stated)) }
     })
 }
 
@@ -135,7 +160,24 @@ fn fixed(c: &CallView<'_>) -> Option<f64> {
 
 /// Time left for a call, ms: the wait above its caller less the reserve, or its own deadline.
 pub(crate) fn left_for(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Option<(f64, Limit)> {
-    let above = if c.raw.r#async == Some(true) { None } else { waiting(w).above(w, c) };
+    left_below(w, c, waiting(w).all.above(w, c), t)
+}
+
+/// The same, but a stated limit outranks a shorter default. No caller gives up at its latency objective.
+pub(crate) fn hard_limit(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Option<(f64, Limit)> {
+    let Waiting { all, stated } = waiting(w);
+    let above = stated.as_ref().and_then(|stated| stated.above(w, c));
+    let has_own = fixed(c).is_some() && c.deadline_value().origin == Origin::Stated;
+    left_below(w, c, if above.is_some() || has_own && stated.is_some() { above } else { all.above(w, c) }, t)
+}
+
+fn left_below(
+    w: &System<'_>,
+    c: &CallView<'_>,
+    above: Option<(f64, Waiter)>,
+    t: &mut Provenance,
+) -> Option<(f64, Limit)> {
+    let above = above.filter(|_| c.raw.r#async != Some(true));
     let own = fixed(c);
     if let (Some(own), true) = (own, above.is_none_or(|(ms, _)| own.is_some_and(|own| own <= ms))) {
         t.take(c.deadline_source());
@@ -169,9 +211,9 @@ pub(crate) fn must_fit(w: &System<'_>, c: &CallView<'_>) -> bool {
     let deadline = c.raw.deadline.as_ref();
     let stops = deadline.is_some_and(|d| d.source == Some(brief::DeadlineSource::Inherit) && d.min_remaining.is_some());
     let until_deadline =
-        c.client().is_some_and(|p| p.defaults.attempts.is_none()) && c.attempts().origin != super::Origin::Stated;
+        c.client().is_some_and(|p| p.defaults.attempts.is_none()) && c.attempts().origin != Origin::Stated;
     let stated = c.timeout().stated() && c.attempts().stated();
-    stated && !stops && !until_deadline && left_for(w, c, &mut limit).is_some() && !limit.any_assumed()
+    stated && !stops && !until_deadline && hard_limit(w, c, &mut limit).is_some() && !limit.any_assumed()
 }
 
 /// The backoff between the attempts of a call.

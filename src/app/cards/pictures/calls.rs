@@ -4,7 +4,7 @@ use super::canvas::{Bar, Picture, Tone, bars, rate, time};
 use crate::evaluation::assessment::tables::calls::{CallRow, calls};
 use crate::evaluation::questions::step::covers;
 use crate::model::brief::Or;
-use crate::model::system::wait::left_for;
+use crate::model::system::wait::hard_limit;
 use crate::model::system::{Provenance, System};
 
 fn awaited<'a>(w: &'a System<'_>) -> Vec<&'a CallRow> {
@@ -77,7 +77,7 @@ pub(super) fn waterfall(w: &System<'_>, path: &str, cells: usize) -> Option<Pict
         };
         let (ms, attempts) = (timeout.get(), if call.attempts().stated() { call.retry().attempts } else { 1 });
         let (total, mut limit) = (ms * f64::from(attempts), Provenance::new());
-        let is_late = left_for(w, &call, &mut limit).is_some_and(|(left, _)| total > left) && !limit.any_assumed();
+        let is_late = hard_limit(w, &call, &mut limit).is_some_and(|(left, _)| total > left) && !limit.any_assumed();
         let tone = if is_late { Tone::Warn } else { Tone::Accent };
         let value = if attempts > 1 { format!("{attempts} x {} = {}", time(ms), time(total)) } else { time(ms) };
         all.push(Bar::new(label, vec![(start, ' ', tone), (start + ms, '█', tone), (start + total, '▒', tone)], value));

@@ -1,7 +1,7 @@
 //! D24: how long a call with all of its retries can take.
 
 use crate::evaluation::numbers::prelude::*;
-use crate::model::system::wait::{left_for, must_fit, waits};
+use crate::model::system::wait::{hard_limit, left_for, must_fit, waits};
 use crate::text;
 
 number! {
@@ -16,11 +16,11 @@ number! {
 fn compute(w: &System<'_>, out: &mut Figures) {
     for (c, known) in w.calls().zip(waits(w)) {
         let Some((wait, t)) = known else { continue };
-        let left = || left_for(w, &c, &mut Provenance::new()).filter(|(ms, _)| *ms > 0.0);
         let Some(longest) = wait.worst_ms() else {
             // An inherited deadline ends the call when its caller gives up.
             let inherits = c.deadline_source().value == Some(DeadlineSource::Inherit);
-            let (mut t, above) = (t.clone(), left().filter(|_| inherits));
+            let above = left_for(w, &c, &mut Provenance::new()).filter(|(ms, _)| inherits && *ms > 0.0);
+            let mut t = t.clone();
             let amount = match &above {
                 Some((ms, _)) => Amount::Ms(*ms),
                 None => Amount::Undefined("no timeout and no deadline: a call may never end".to_owned()),
@@ -37,7 +37,7 @@ fn compute(w: &System<'_>, out: &mut Figures) {
         let amount = or_undefined(longest.map(Amount::Ms));
         let f = out.push(&WORST, &c.at, amount, t);
         f.tell(|| text::count(wait.attempts, "attempt"));
-        if let Some((ms, limit)) = left() {
+        if let Some((ms, limit)) = hard_limit(w, &c, &mut Provenance::new()).filter(|(ms, _)| *ms > 0.0) {
             f.aim(must_fit(w, &c).then_some(Amount::Ms(ms))).tell(|| limit.describe(w));
         }
         if let (Some(Ok(time)), true) = (wait.attempts_ms(), wait.attempts > 1) {

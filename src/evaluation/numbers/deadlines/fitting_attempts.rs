@@ -2,7 +2,7 @@
 
 use crate::evaluation::numbers::prelude::*;
 use crate::formulas::deadline::attempts_that_fit;
-use crate::model::system::wait::{Wait, left_for, must_fit, waits};
+use crate::model::system::wait::{Wait, hard_limit, must_fit, waits};
 
 number! {
     "D26" "attempts-that-fit" "attempts within deadline", compute;
@@ -15,7 +15,7 @@ number! {
 fn compute(w: &System<'_>, out: &mut Figures) {
     for (c, known) in w.calls().zip(waits(w)) {
         let mut t = w.trace();
-        let Some((ms, _)) = left_for(w, &c, &mut t) else { continue };
+        let Some((ms, _)) = hard_limit(w, &c, &mut t) else { continue };
         let Some((Wait { attempts, timeout: Some(timeout), backoff, .. }, inputs)) = known else { continue };
         t.extend(inputs);
         let fit = attempts_that_fit(ms, *timeout, backoff, (*attempts).max(10)).map(|n| Amount::Count(f64::from(n)));

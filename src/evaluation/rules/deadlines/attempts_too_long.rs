@@ -3,7 +3,7 @@
 use super::fit::with_fixes;
 use super::{checks_remaining, waits};
 use crate::evaluation::rules::prelude::*;
-use crate::model::system::wait::{Wait, left_for, waits as waits_of};
+use crate::model::system::wait::{Wait, hard_limit, waits as waits_of};
 
 rule!(
     "DDL-02" "attempts-exceed-deadline" Error Justified Latency, "the attempts take longer than the deadline", suppressed_by ["DDL-01"], topic LongWait, scan IN_FILES,
@@ -18,7 +18,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let (attempts, timeout, mut t) = (*attempts, *timeout, out.trace());
         t.extend(inputs);
         let mut above = out.trace();
-        let Some((left, whose)) = left_for(w, &c, &mut above) else {
+        let Some((left, whose)) = hard_limit(w, &c, &mut above) else {
             without_deadline(rule, w, &c, out);
             continue;
         };

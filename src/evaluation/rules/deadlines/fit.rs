@@ -7,7 +7,7 @@ use super::healthy::round_trip;
 use super::{callee_p99, checks_remaining, down, meet, source, timeout_ms, waits};
 use crate::evaluation::rules::prelude::*;
 use crate::formulas::deadline::{attempts_that_fit, timeout_that_fits};
-use crate::model::system::wait::{left_for, wait_of};
+use crate::model::system::wait::{hard_limit, left_for, wait_of};
 
 /// A fix that raises more limits than this is no small change, and `plan --calls` sets them all at once.
 const MOST_RAISED: usize = 40;
@@ -67,7 +67,7 @@ fn may_shorten(w: &System<'_>, c: &CallView<'_>, from: f64, to: f64) -> bool {
 /// defaults.
 pub(super) fn fewer_attempts(w: &System<'_>, c: &CallView<'_>, timeout: f64) -> Option<u32> {
     let mut t = Provenance::new();
-    let (wait, (left, _)) = (wait_of(c, &mut Provenance::new())?, left_for(w, c, &mut t)?);
+    let (wait, (left, _)) = (wait_of(c, &mut Provenance::new())?, hard_limit(w, c, &mut t)?);
     let stated = c.attempts().stated() && !t.any_assumed();
     let fit = attempts_that_fit(left, timeout, &wait.backoff, wait.attempts).unwrap_or(0).max(1);
     (stated && fit < wait.attempts && !checks_remaining(c)).then_some(fit)
