@@ -62,7 +62,8 @@ fn the_tutorial_leads_from_an_empty_folder_to_a_checked_document() {
     let quoted: String = readme.lines().filter_map(|line| line.strip_prefix('>')).collect();
     assert!(quoted.contains("risk") && is_excerpt(&format!("...\n{quoted}\n..."), &document), "{document}");
     let changes = document.split_once("Change list").unwrap().1;
-    assert!(changes.contains("| Send stripe one idempotency key for all attempts |"), "{changes}");
+    let change = "| Send stripe one idempotency key for all attempts (today: a call to stripe can take effect twice) |";
+    assert!(changes.contains(change), "{changes}");
 
     for step in steps {
         match step {

@@ -26,7 +26,11 @@ fn as_change(w: &System<'_>, risk: &Risk) -> Option<Edit> {
         return None;
     }
     let plain = |text: &str| clip(plain_sentence(w, text).trim_end_matches('.'), LONGEST);
-    let mut row = toml::Table::from_iter([("target".to_owned(), vec![part.text()].into())]);
+    let edited: indexmap::IndexSet<&str> = fix.edits.iter().filter_map(|edit| edit.path().split('.').nth(1)).collect();
+    let targets = if edited.is_empty() { vec![part.text()] } else { Vec::from_iter(edited) };
+    // The risk leaves the document with its fix, so the row has to give the reason.
+    let reason = clip(&risk.headline(w).replace('`', ""), LONGEST);
+    let mut row = toml::Table::from_iter([("target".to_owned(), targets.into()), ("before".to_owned(), reason.into())]);
     for (field, text) in [("after", fix.text.split("; ").next()?), ("guardrail", &guardrail), ("rollback", &rollback)] {
         row.extend((text != NOT_STATED).then(|| (field.to_owned(), plain(text).into())));
     }

@@ -51,7 +51,10 @@ fn guardrail(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<String> {
 fn rollback(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<String> {
     let (kind, _, field) = edits.first().and_then(split).unwrap_or((risk.lead().at.first()?.kind, "", ""));
     let old = |edit: &Edit| {
-        w.written().get(edit.path()).filter(|old| old.as_str().is_some_and(|text| text.starts_with(char::is_numeric)))
+        let old = w.written().get(edit.path())?;
+        // A number without a unit does not say what it is.
+        let number = old.as_integer().zip(split(edit)).map(|(number, (.., field))| format!("{field} = {number}"));
+        number.or_else(|| old.as_str().filter(|text| text.starts_with(char::is_numeric)).map(str::to_owned))
     };
     Some(match edits {
         _ if kind == "transaction" => "drain the outbox, then revert the code".to_owned(),
@@ -63,9 +66,7 @@ fn rollback(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<String> {
         _ if edits.iter().any(|edit| adds_replicas(w, edit)) => {
             "restore the present settings, then remove the new replicas".to_owned()
         }
-        [only] if old(only).is_some() => {
-            format!("restore {}", old(only)?.as_str()?)
-        }
+        [only] if old(only).is_some() => format!("restore {}", old(only)?),
         _ => "restore the present settings".to_owned(),
     })
 }
