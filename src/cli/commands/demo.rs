@@ -42,7 +42,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     for (file, _) in &written {
         writeln!(out, "{}", shown(file))?;
     }
-    writeln!(out, "\nTo start your own brief: dsbench new NAME.brief.toml, then dsbench ask NAME.brief.toml")?;
+    writeln!(out, "\nTo describe your own system, run dsbench in a terminal. Each step: dsbench reference tutorial")?;
     Ok(Verdict::Yes)
 }
 
