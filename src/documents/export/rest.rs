@@ -94,8 +94,12 @@ impl Rest {
     /// The remaining stated values and the missing answers of these places, as Markdown.
     pub fn render(&self, places: &[Place]) -> String {
         let total = places.iter().map(|p| self.count.get(&p.at).copied().unwrap_or_default()).sum();
+        // The author's text can end in a full stop of its own.
+        let in_one_sentence = |fields: &[String]| {
+            fields.iter().map(|text| text.strip_suffix('.').unwrap_or(text)).collect::<Vec<_>>().join("; ")
+        };
         let texts = [
-            field_list(places, &self.also, total, "Also", |fields| fields.join("; ")),
+            field_list(places, &self.also, total, "Also", in_one_sentence),
             field_list(places, &self.missing, total, "Also required, **not stated**", |fields| fields.join(", ")),
         ];
         texts.into_iter().filter(|t| !t.is_empty()).collect::<Vec<_>>().join("\n")
@@ -125,7 +129,9 @@ fn field_list(
     };
     match alike.first() {
         None => String::new(),
-        Some((text, names)) if alike.len() == 1 => format!("{head}{}: {text}.\n", of(names)),
+        Some((text, names)) if alike.len() == 1 => {
+            format!("{head}{}: {text}.\n", of(names))
+        }
         Some(_) => {
             let lines: Vec<String> =
                 alike.iter().map(|(text, names)| format!("- {}: {text}", names.join(", "))).collect();

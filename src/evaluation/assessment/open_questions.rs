@@ -106,7 +106,11 @@ fn shortage(w: &System<'_>, risks: &[Risk]) -> Option<String> {
     let mut findings = risks.iter().flat_map(|risk| &risk.findings);
     findings.all(|finding| finding.rule.topic != Topic::ColdCache).then_some(())?;
     let is_short = |row: &&Row| {
-        row.weight == Weight::Advice && row.verdict() == Verdict::Short && row.resource == Resource::Requests
+        // The excess of a consumer waits in its queue.
+        row.weight == Weight::Advice
+            && row.verdict() == Verdict::Short
+            && row.resource == Resource::Requests
+            && !row.levels_peak()
     };
     let row = sizing(w).rows.iter().find(is_short)?;
     Some(format!(
@@ -150,7 +154,9 @@ fn repeated_write(w: &System<'_>, risks: &[Risk]) -> Option<String> {
     }
     let names = crate::text::listed(rows.iter().map(|row| row.at.name()), 3);
     (!rows.is_empty()).then(|| {
-        format!("Are the writes over {names} safe to repeat? Otherwise each retry after a timeout takes effect again")
+        format!(
+            "Are the calls over {names} safe to repeat? If they write, each retry after a timeout can take effect again"
+        )
     })
 }
 

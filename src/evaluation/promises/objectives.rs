@@ -4,7 +4,7 @@ use super::judge::{Evidence, Judge, Subject, is_about};
 use crate::evaluation::numbers::achievable::{Achievable, Verdict, achievable};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Model, healthy, unread};
-use crate::evaluation::numbers::sizing::{Row, Weight, sizing};
+use crate::evaluation::numbers::sizing::{Row, sizing};
 use crate::evaluation::rules::{FindingSummary, MISSED, PromiseKind};
 use crate::text::number::{percent, whole_percent};
 
@@ -64,13 +64,12 @@ fn along_path(judge: &Judge<'_>, slo: &SloView<'_>, place: Option<usize>, eviden
         let lag = crate::evaluation::numbers::failover::lag_of(&d, &mut Provenance::new()).map_or(0.0, |(ms, _)| ms);
         Some(super::caches::age(&super::caches::before(&d, None), lag, slo.threshold().value?.get()))
     });
-    let late = sizing(w)
-        .rows
-        .iter()
-        .filter(|row| row.field == slo.at.field("threshold") && row.is_exceeded() && row.weight != Weight::Advice);
+    let late = sizing(w).rows.iter().filter(|row| row.misses(&slo.at));
     let evidence = evidence.over(late, |row| {
+        let is_peak = workload.as_ref().and_then(|x| x.stated().burst().as_ref()?.ratio) == Some(1.0);
+        let bursts = if is_peak { "peaks" } else { "bursts" };
         Some(Evidence::Gap(format!(
-            "holds only if bursts are rare: after one, the wait in {} is {} ({})",
+            "holds only if {bursts} are rare: after one, the wait in {} is {} ({})",
             row.name(),
             row.cells()[1],
             row.because
@@ -115,13 +114,15 @@ fn along_path(judge: &Judge<'_>, slo: &SloView<'_>, place: Option<usize>, eviden
     let asked = workload.as_ref().filter(|_| matches!(sli, None | Some(Sli::Availability)));
     let evidence = evidence.over(asked.zip(slo.objective().value), |(x, objective)| unserved(x, objective.get()));
     // Both formulas assume that healthy parts answer every request.
+    let is_awaited =
+        |at: &FieldRef| is_reached(at) && w.network().part(at).is_none_or(|part| Model::of(w).is_needed[part]);
     let fails_requests = |error: &&FindingSummary| {
-        (error.rule.breaks.contains(&PromiseKind::Load) || error.rule.id == "DDL-04") && error.at.iter().any(is_reached)
+        (error.rule.breaks.contains(&PromiseKind::Load) || error.rule.id == "DDL-04") && error.at.iter().any(is_awaited)
     };
     let failing =
         judge.errors().filter(|_| matches!(sli, None | Some(Sli::Availability | Sli::Latency))).find(fails_requests);
     evidence.over(failing, |error| {
-        Some(Evidence::NoMethod(format!("its calculation leaves out that {}", error.rule.title)))
+        Some(Evidence::NoMethod(format!("its calculation assumes that healthy parts answer, but {}", error.rule.title)))
     })
 }
 

@@ -39,6 +39,11 @@ pub(crate) fn in_stated_terms(brief: &Brief, edits: &mut Vec<Edit>) {
     }
 }
 
+/// The instances that an edit of a capacity asks for, if the brief states that of one instance.
+pub(crate) fn instances_after(brief: &Brief, edit: &Edit) -> Option<u64> {
+    instances_for(brief, edit).map(|(.., needed)| needed)
+}
+
 /// The service of such an edit, and the instances that it asks for.
 fn instances_for<'a, 'b>(brief: &'a Brief, edit: &'b Edit) -> Option<(&'b str, &'a Service, u64)> {
     let Edit::Set { path, value } = edit else { return None };

@@ -97,3 +97,19 @@ fn a_cache_is_not_blamed_for_a_store_that_writes_overload() {
         assert!(report.contains("of its capacity") && report.contains("OVL-05") == is_blamed, "{report}");
     }
 }
+
+#[test]
+fn it_is_named_as_an_assumption_that_callers_do_without_their_cache() {
+    for (response, is_assumed) in
+        [("", true), ("critical = false", false), ("critical = true", false), ("fallback = 'degrade'", false)]
+    {
+        let more = format!(
+            "[cache.hot]\non = 'tracker'\nstore = 'parcels'\n[call.look]\nfrom = 'tracker'\nto = 'hot'\n{response}"
+        );
+        assert_eq!(
+            super::document(&[], &more).contains("a failed call to a cache counts as a miss"),
+            is_assumed,
+            "{response}"
+        );
+    }
+}

@@ -115,3 +115,75 @@ fn the_retries_of_one_kind_of_request_do_not_multiply_the_calls_of_another() {
         assert!(row.contains(&cell), "{row}");
     }
 }
+
+#[test]
+fn a_latency_objective_does_not_hide_attempts_that_outlast_a_stated_limit() {
+    let gateway = "[service.gateway]\n[call.in]\nfrom = 'gateway'\nto = 'tracker'\ntimeout = '3s'\nattempts = 1\n";
+    let behind_gateway = [("entry_service = \"tracker\"", "entry_service = 'gateway'")];
+    let cases: [(&[(&str, &str)], _, _, _); 5] = [
+        (&behind_gateway, gateway, "", true),
+        (&[], "", "deadline = { source = 'fixed', value = '3s' }", true),
+        (&[("rate_peak", "deadline = '3s', rate_peak")], "", "", true),
+        (&behind_gateway, &gateway.replace("3s", "7s"), "", false),
+        (&[], "", "", false),
+    ];
+    for (changes, above, own, is_too_long) in cases {
+        let more = format!(
+            "{above}[service.labels]\n[call.label]\nfrom = 'tracker'\nto = 'labels'\ntimeout = '2s'\nattempts = 3\n{own}\n\
+             [slo.fast]\nworkload = 'scans'\nsli = 'latency'\nobjective = '99%'\nthreshold = '800ms'"
+        );
+        let text = super::document(changes, &more);
+        assert_eq!(text.contains("for 3 attempts, but has only 3 s"), is_too_long, "{text}");
+    }
+}
+
+#[test]
+fn a_slow_provider_gives_no_time_to_requests_that_fail_for_another_part() {
+    for (share, p50) in [(0.6, "300ms"), (0.8, "900ms"), (0.9, "2s")] {
+        let more = format!(
+            "[service.maps]\nexternal = true\nlatency.p50 = '{p50}'\n\
+             [call.route]\nfrom = 'tracker'\nto = 'maps'\nper_request = {share}\ntimeout = '9s'\nattempts = 1"
+        );
+        let store = ("timeout = \"300ms\"", "per_request = 0.5, timeout = '300ms'");
+        let text = super::document(&[store], &more);
+        let row = |cause: &str| text.lines().find(|line| line.starts_with(cause)).unwrap_or_else(|| panic!("{text}"));
+        assert!(row("| `parcels` is down").contains("| 50% of the requests fail |"), "{text}");
+        assert!(row("| `maps` hangs").contains("fail after 9"), "{text}");
+    }
+}
+
+/// Scans only write through tracker, and lookups only read through viewer. Neither workload states a mix.
+fn reads_and_writes(more: &str) -> String {
+    let tables = "[dataset.parcels.operation]\nadd = { kind = 'write', idempotent = 'keyed' }\nget.kind = 'read'\n\
+        [workload.lookups]\nentry_service = 'app'\nrate_peak = '100/s'\n[service.app]\n[service.viewer]\n\
+        [call.view]\nfrom = 'app'\nto = 'viewer'\n[call.get]\nfrom = 'viewer'\nto = 'parcels'\n";
+    let changes = [
+        (", mix = { read = 0.75, write = 0.25 }", ""),
+        ("attempts = 1", "attempts = 1, operations = ['parcels.add']"),
+        ("rpo = \"0s\"", "node_capacity = '500/s'"),
+        ("n = 3", "n = 3\nread_path = 'leader_local'"),
+    ];
+    super::document(&changes, &format!("{tables}{more}"))
+}
+
+#[test]
+fn a_call_to_a_service_has_only_the_operations_that_the_service_uses() {
+    for (operations, has_key) in
+        [("operations = ['parcels.get']", false), ("operations = ['parcels.add']", true), ("", true)]
+    {
+        let text = reads_and_writes(operations);
+        let row = text.lines().find(|line| line.starts_with("| `app` → `viewer`")).unwrap();
+        assert_eq!(row.contains("With a key"), has_key, "{operations}: {row}");
+    }
+}
+
+#[test]
+fn calls_that_name_their_operations_need_no_mix_for_the_load_of_a_node() {
+    for (operations, is_known) in
+        [("['parcels.get']", true), ("['parcels.add']", true), ("['parcels.get', 'parcels.add']", false)]
+    {
+        let text = reads_and_writes(&format!("operations = {operations}"));
+        assert_eq!(text.contains("| 500/s: short |"), is_known, "{text}");
+        assert_eq!(text.contains("risk needs a decision"), is_known, "{text}");
+    }
+}

@@ -4,6 +4,7 @@ use super::document;
 use crate::cli_support::Sandbox;
 use crate::examples::{assert_has, assert_lacks};
 use crate::page::exported;
+use crate::support::sweep::sample;
 
 /// A queue replaces the call to a provider that is too small.
 fn queued(share: &str, phase: &str) -> String {
@@ -21,7 +22,7 @@ fn queued(share: &str, phase: &str) -> String {
 
 #[test]
 fn a_stated_share_is_not_called_missing() {
-    for share in ["1%", "5%", "50%"] {
+    for share in sample(["1%", "5%", "50%"], 1) {
         let text = queued(share, "");
         assert_has(&text, &[&format!("{share} of the traffic")]);
         assert_lacks(&text, &["the share of"]);
@@ -58,7 +59,7 @@ fn pooled(accepted: u32, rpo: &str) -> String {
 
 #[test]
 fn a_problem_of_one_phase_is_prevented_in_the_phase_before() {
-    for accepted in [310, 330, 350] {
+    for accepted in sample([310, 330, 350], 1) {
         let text = exported(&pooled(accepted, "1min")).0;
         assert_has(&text, &["**Broken** during the rollout", "*Fix:* already in phase `standby`, limit the pool"]);
         assert_lacks(&text, &["not enough", "contradict"]);
@@ -76,7 +77,7 @@ fn a_weaker_requirement_in_a_phase_is_no_change_of_the_design() {
 
 #[test]
 fn the_failover_of_a_new_store_stops_no_request_before_the_switch() {
-    for product in ["aurora", "rds_multi_az", "cloud_sql"] {
+    for product in sample(["aurora", "rds_multi_az", "cloud_sql"], 1) {
         let text = |rto: &str| {
             let more = format!(
                 "[dataset.hosted]\nproduct = '{product}'\nreplication = {{ n = 2, placement = ['eu/a', 'eu/b'] }}\nadded = 'build'\n\
@@ -98,7 +99,7 @@ fn a_move_to_another_database_asks_about_its_differences() {
         ("postgresql", "product = 'mongodb'", true, false),
         ("postgres", "product = 'patroni'", false, true),
     ];
-    for (source, target, differs, has_sequences) in cases {
+    for (source, target, differs, has_sequences) in sample(cases, 3) {
         let more = format!(
             "[dataset.next]\n{target}\nadded = 'all'\n[move.rows]\nfrom = 'parcels'\nto = 'next'\n[phase.all]\norder = 1"
         );

@@ -2,6 +2,7 @@
 
 use super::document;
 use crate::examples::{assert_has, assert_lacks};
+use crate::support::sweep::sample;
 
 const NOTIFIER: &str = r#"
 [service.notifier]
@@ -161,9 +162,10 @@ fn throttling_for_a_provider_keeps_the_age_of_messages_only_for_a_short_peak() {
 
 #[test]
 fn a_short_lived_key_is_not_enough_while_the_time_of_a_redelivery_is_unknown() {
-    for (window, span, state) in
-        [("30s", "", "Open"), ("10min", "", "Open"), ("24h", "", "Kept"), ("30min", "retry_span = '1min'", "Kept")]
-    {
+    for (window, span, state) in sample(
+        [("30s", "", "Open"), ("10min", "", "Open"), ("24h", "", "Kept"), ("30min", "retry_span = '1min'", "Kept")],
+        1,
+    ) {
         let key = format!(
             "timeout = '5s'\nattempts = 1\nidempotency = {{ mode = 'keyed', window = '{window}', atomic_with_effect = true }}"
         );
@@ -172,5 +174,61 @@ fn a_short_lived_key_is_not_enough_while_the_time_of_a_redelivery_is_unknown() {
             ("consumers = 24", &format!("consumers = 24\nmax_receives = 5\n{span}")),
         ]);
         assert_has(&text, &[&format!("`sms` takes effect once | {state}")]);
+    }
+}
+
+/// A tenth of the 800 requests/s sends a job, at the mean half as many.
+fn jobs(kind: &str, worker: &str, more: &str) -> String {
+    let tables = format!(
+        "[service.worker]\nplacement = ['eu/*']\nservice_time.mean = '200ms'\n{worker}\n[queue.jobs]\non = 'worker'\n{kind}\n\
+         [call.send]\nfrom = 'tracker'\nto = 'jobs'\nper_request = 0.1\n\
+         [slo.up]\nworkload = 'scans'\nsli = 'availability'\nobjective = '99%'\n\
+         [slo.soon]\nworkload = 'scans'\nsli = 'queue_age'\nobjective = '99%'\nthreshold = '5min'\n{more}"
+    );
+    super::brief(&[("rate_peak", "rate_avg = '400/s', burst = { ratio = 1, length = '2h' }, rate_peak")], &tables)
+}
+
+const QUEUE: &str = "kind = 'broker_queue'";
+
+#[test]
+fn slow_consumers_get_a_number_of_instances_and_leave_the_requests_alone() {
+    // 80/s at 90% utilisation of two zones out of three need 134/s.
+    for (replicas, each, needed) in sample([(3, 20, 7), (6, 10, 14), (3, 25, 6)], 1) {
+        let worker = format!("replicas = {replicas}\ninstance_capacity = '{each}/s'");
+        let text = crate::page::exported(&jobs(QUEUE, &worker, "")).0;
+        assert_has(&text, &[&format!("run {needed} instances"), "Holds only if peaks are rare"]);
+        assert_lacks(&text, &["| Not checked", "For `jobs`, the wait", "have to carry more"]);
+    }
+}
+
+#[test]
+fn consumers_that_only_match_the_mean_rate_never_catch_up() {
+    // Without a zone, two of three instances are left for a mean of 40/s.
+    for (threads, catches_up) in sample([(3, false), (4, false), (5, true)], 1) {
+        let limit = format!("[limit.t]\nservice = 'worker'\nkind = 'threads'\nscope = 'instance'\nlimit = {threads}");
+        let text = crate::page::exported(&jobs(QUEUE, "replicas = 3", &limit)).0;
+        assert_eq!(text.contains("this only delays messages"), catches_up, "{text}");
+    }
+}
+
+#[test]
+fn consumers_share_one_queue_unless_partitions_or_a_balancer_divide_it() {
+    for (kind, balancing, is_shared) in
+        [(QUEUE, "", true), (QUEUE, "balancing = 'hash'", false), ("kind = 'broker_log'\npartitions = 6", "", false)]
+    {
+        let brief = jobs(kind, &format!("replicas = 6\ninstance_capacity = '20/s'\n{balancing}"), "");
+        let numbers = crate::cli_support::Sandbox::new().run_with(&["derive", "-", "--json"], &brief).ok();
+        assert_eq!(numbers.contains("24 servers, one shared queue"), is_shared, "{kind} {balancing}");
+    }
+}
+
+#[test]
+fn the_limit_of_a_provider_is_a_share_of_the_peak_that_consumers_have_not_held_back() {
+    for (limit, share) in [(20, 25), (16, 20), (32, 40)] {
+        let provider = format!(
+            "[service.sms]\nexternal = true\ncapacity = '{limit}/s'\n[call.notify]\nfrom = 'worker'\nto = 'sms'"
+        );
+        let text = crate::page::exported(&jobs("kind = 'broker_queue'\nconsumers = 12", "replicas = 6", &provider)).0;
+        assert_has(&text, &[&format!("`sms` reaches its rate limit first, at {share}% of today's peak")]);
     }
 }

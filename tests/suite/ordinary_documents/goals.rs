@@ -19,3 +19,41 @@ fn an_rpo_without_any_replication_names_the_default_that_breaks_it() {
         assert_has(&text, &["no replication is stated, and by default"]);
     }
 }
+
+#[test]
+fn a_dependency_that_alone_breaks_an_objective_is_named_whoever_runs_it() {
+    for (kind, up) in [("", "99.5%"), ("external = true", "99.5%"), ("replicas = 3", "99%")] {
+        let more = format!(
+            "[service.eta]\navailability = '{up}'\n{kind}\n[call.eta]\nfrom = 'tracker'\nto = 'eta'\ncritical = true\n\
+             [slo.up]\nworkload = 'scans'\nsli = 'availability'\nobjective = '99.9%'"
+        );
+        assert_has(&document(&[], &more), &["every request needs `eta`, which promises only 99"]);
+    }
+}
+
+#[test]
+fn a_backup_with_only_an_interval_is_a_backup() {
+    for (backup, is_missed) in [("backup.interval = '24h'", false), ("backup.kind = 'pitr'", false), ("", true)] {
+        let brief = format!("schema = 6\n[dataset.db]\nproduct = 'postgresql'\nsystem_of_record = true\n{backup}");
+        let report = crate::cli_support::Sandbox::new().run_with(&["check", "-", "--all"], &brief).out;
+        assert_eq!(report.contains("no backup is stated"), is_missed, "{report}");
+    }
+}
+
+#[test]
+fn an_objective_that_defaults_would_miss_is_an_open_question() {
+    // The SLA of the store is a default, and uses the whole budget of 99.95%.
+    for (share, up, objective, is_asked) in
+        [(0.3, "99.9%", "99.95%", true), (0.8, "99.95%", "99.95%", true), (0.3, "99.9%", "99%", false)]
+    {
+        let text = exported(&format!(
+            "schema = 6\nworkload.w = {{ entry_service = 'api', rate_peak = '9/s' }}\n\
+             service = {{ api = {{}}, maps = {{ external = true, availability = '{up}' }} }}\n\
+             dataset.db = {{ product = 'rds', replication = {{ scheme = 'external_managed', n = 2 }} }}\n\
+             call.store = {{ from = 'api', to = 'db' }}\ncall.route = {{ from = 'api', to = 'maps', per_request = {share} }}\n\
+             slo.up = {{ workload = 'w', sli = 'availability', objective = '{objective}' }}"
+        ))
+        .0;
+        assert_eq!(text.contains("How available is each part that the objective `up` needs?"), is_asked, "{text}");
+    }
+}

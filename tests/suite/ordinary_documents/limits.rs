@@ -64,6 +64,8 @@ fn a_percentile_of_the_lag_is_no_maximum() {
     let text = |lag| document(&[("n = 3", &format!("n = 3\nasync_lag = {{ {lag} }}"))], "");
     assert_has(&text("p99 = '4s'"), &["loses up to 4 s of writes at the p99 lag"]);
     assert_lacks(&text("p99 = '4s', max = '9s'"), &["at the p99 lag"]);
+    assert_has(&text("p50 = '1s'"), &["loses 1 s of writes at the median lag"]);
+    assert_has(&text("p50 = '1s', max = '9s'"), &["loses up to 9 s of writes"]);
 }
 
 #[test]

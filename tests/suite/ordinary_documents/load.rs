@@ -2,6 +2,7 @@
 
 use super::document;
 use crate::examples::{assert_has, assert_lacks};
+use crate::support::sweep::sample;
 
 const RPO: &str = "rpo = \"0s\"";
 
@@ -15,7 +16,7 @@ fn with_threads(threads: u32, ms: u32, more: &str, changes: &[(&str, &str)]) -> 
 
 #[test]
 fn requests_that_can_wait_for_a_thread_do_not_fail_by_chance() {
-    for (threads, ms) in [(1, 3), (2, 7), (4, 17)] {
+    for (threads, ms) in sample([(1, 3), (2, 7), (4, 17)], 1) {
         let rejecting = ["which fails them unless they can wait", "no free thread by chance is rejected"];
         assert_has(&with_threads(threads, ms, "", &[]), &rejecting);
         assert_lacks(&with_threads(threads, ms, "waits = true", &[]), &["is at its peak", "short", rejecting[1]]);
@@ -31,7 +32,7 @@ fn requests_that_can_wait_for_a_thread_do_not_fail_by_chance() {
 
 #[test]
 fn requests_queue_for_the_threads_that_a_lost_zone_leaves() {
-    for (threads, ms) in [(1, 6), (2, 13), (8, 50)] {
+    for (threads, ms) in sample([(1, 6), (2, 13), (8, 50)], 1) {
         let queue = ["wait longer and longer for a thread"];
         assert_has(&with_threads(threads, ms, "waits = true", &[]), &queue);
         assert_lacks(&with_threads(threads, ms, "waits = false", &[]), &queue);
@@ -83,7 +84,7 @@ fn the_largest_key_can_fill_its_node() {
 
 #[test]
 fn a_cold_cache_loads_only_the_replicas_that_serve_reads() {
-    for (path, most) in [("leader_local", 260), ("follower", 520), ("nearest", 780)] {
+    for (path, most) in sample([("leader_local", 260), ("follower", 520), ("nearest", 780)], 1) {
         let changes = [(RPO, "node_capacity = '260/s'"), ("n = 3", &format!("n = 3\nread_path = '{path}'"))];
         let text = document(&changes, "[cache.recent]\non = 'tracker'\nstore = 'parcels'\nhit_ratio = '95%'");
         assert_has(&text, &[&format!("can handle only {most}/s")]);

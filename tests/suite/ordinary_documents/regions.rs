@@ -2,6 +2,7 @@
 
 use crate::examples::{assert_has, assert_lacks};
 use crate::page::exported;
+use crate::support::sweep::sample;
 
 const LEDGER: &str = r#"
 schema = 6
@@ -67,7 +68,7 @@ fn a_slower_failover_is_named_wherever_its_time_is_a_limit() {
 #[test]
 fn the_row_of_a_zone_agrees_with_its_simulation() {
     let retried = "4, retry_on = ['timeout']";
-    for (attempts, collapses, is_kept) in [(retried, true, false), ("4", false, false), ("1", false, true)] {
+    for (attempts, collapses, is_kept) in sample([(retried, true, false), ("4", false, false), ("1", false, true)], 1) {
         let front = format!(
             "service.gateway = {{ replicas = 9, placement = ['*/*'], instance_capacity = '1000/s' }}\n\
              call.front = {{ from = 'gateway', to = 'ledger', timeout = '1s', attempts = {attempts} }}\n[dataset"

@@ -120,7 +120,7 @@ pub fn open_questions(s: &Source<'_>) -> Block {
         ]);
     }
     if table.rows.is_empty() {
-        block.text("No open questions.");
+        block.text("The brief records none. Those that follow from its values are in the document.");
     }
     block.table(&table);
     let mut skipped = Table::new(&["Skipped", "Why", "Reason"]).caption("Deliberately skipped:");

@@ -95,7 +95,11 @@ pub fn goals(s: &Source<'_>) -> Block {
     let mut block = Block::new();
     let w = s.system;
     if w.stated().goal().is_empty() {
-        block.text("**not stated** (Q03): without goals, the effect of the design cannot be measured.");
+        block.text(if w.slos().next().is_some() {
+            "The objectives below are the goals."
+        } else {
+            "**not stated** (Q03): without goals, the effect of the design cannot be measured."
+        });
     }
     let mut table = Table::new(&["Goal", "Measure", "Target", "Priority"]);
     for id in w.stated().goal().keys() {

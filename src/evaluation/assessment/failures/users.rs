@@ -7,8 +7,8 @@ use crate::evaluation::numbers::served::{
     hot_share, instance_inputs, misdirected, steering_ms, still_reads, workloads_of,
 };
 use crate::model::system::callees::EdgeKind;
+use crate::text::listed;
 use crate::text::number::{per_s, roughly, whole_percent};
-use crate::text::some_of;
 
 /// Smaller changes of a share are not reported.
 const NOTICEABLE: f64 = 1e-3;
@@ -103,7 +103,7 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
             .to_owned(),
         );
     } else if !own.is_harmful && !own.undescribed.is_empty() {
-        parts.push(format!("{} may stop, as no replicas are stated", some_of(own.undescribed.clone(), 3)));
+        parts.push(format!("{} may stop, as no replicas are stated", listed(own.undescribed.clone(), 3)));
     }
     if own.is_harmful {
         own.waits_for.retain(|field| matches!(field.field, "placement" | "replicas"));
@@ -157,8 +157,7 @@ pub(in crate::evaluation::assessment) fn failing(w: &System<'_>, world: &World, 
         }
     }
     let clause = |((amount, verb), names): ((String, String), Vec<&str>)| {
-        let of =
-            if names.len() == result.requests.len() { String::new() } else { format!(" of {}", some_of(names, 3)) };
+        let of = if names.len() == result.requests.len() { String::new() } else { format!(" of {}", listed(names, 3)) };
         format!("{amount}{of} {verb}")
     };
     by_effect.into_iter().map(clause).collect()
@@ -193,6 +192,8 @@ fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit
         (false, false) => format!("{} of the requests", share(most)),
     };
     let verb = match own.stalled {
+        // Those that wait for a slow provider are not the ones that fail for another part.
+        _ if own.stalled_good > 0.999 => "fail".to_owned(),
         (stalled, ms) if stalled < 0.5 * most || least < most || ms < 100.0 => "fail".to_owned(),
         (_, f64::INFINITY)
             if w.calls().next().is_some()
@@ -397,7 +398,7 @@ pub(in crate::evaluation::assessment) fn degraded(w: &System<'_>, result: &Serve
         Some(ms) => format!(", after up to {}", show_ms(ms)),
         None => String::new(),
     };
-    (!names.is_empty()).then(|| format!("callers respond without {}{time}", some_of(names, 3)))
+    (!names.is_empty()).then(|| format!("callers respond without {}{time}", listed(names, 3)))
 }
 
 /// The load on the store behind a cache that answers nothing.
@@ -436,7 +437,7 @@ fn delayed(w: &System<'_>, result: &Served) -> Option<String> {
         } else {
             ""
         };
-        return Some(format!("messages wait in {}{stuck}{blocked}{end}", some_of(queues, 3)));
+        return Some(format!("messages wait in {}{stuck}{blocked}{end}", listed(queues, 3)));
     }
     let (network, conditions) = (w.network(), &result.state.conditions);
     let consumed = network.edges.iter().filter(|edge| network.parts[edge.from].kind == "queue");
@@ -445,7 +446,7 @@ fn delayed(w: &System<'_>, result: &Served) -> Option<String> {
         .map(|edge| name(&network.parts[edge.from]))
         .collect();
     let by = late.first().filter(|_| late.len() == 1).and_then(|id| takeover_delay(&w.queue(id)?)).unwrap_or_default();
-    (!late.is_empty()).then(|| format!("unfinished messages of {} are late{by}", some_of(late, 3)))
+    (!late.is_empty()).then(|| format!("unfinished messages of {} are late{by}", listed(late, 3)))
 }
 
 fn keeps_failing_messages(q: &QueueView<'_>) -> bool {

@@ -206,7 +206,9 @@ fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (String, boo
         if !names_gap && (!known.is_empty() || is_timed && (others.is_empty() || !promise.conditions.is_empty())) {
             sentences.clear();
         }
-        sentences.extend(known);
+        // The gap of an objective on the age of messages has the wait in it.
+        let repeats_wait = names_gap && sizing(w).rows.iter().any(|row| row.misses(&promise.at));
+        sentences.extend(known.into_iter().filter(|_| !repeats_wait));
     }
     let mut sentences = sentences.into_iter();
     let first = sentences.next().unwrap_or_default();

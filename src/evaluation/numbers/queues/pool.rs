@@ -22,7 +22,9 @@ pub(in crate::evaluation::numbers) struct Pool {
 /// instances level, so that they are nearly one.
 pub(crate) fn separate_queues(s: &ServiceView<'_>, servers: u32, t: &mut Provenance) -> u32 {
     let replicas = s.stated().replicas().unwrap_or(1).min(servers.into());
-    if replicas < 2 || !matches!(t.take(s.balancing()), Some(Balancing::Random | Balancing::Hash)) {
+    // Consumers take their messages from one queue, unless partitions divide it.
+    let shares_queue = s.stated().balancing().is_none() && s.only_consumes() && s.most_readers().is_none();
+    if replicas < 2 || shares_queue || !matches!(t.take(s.balancing()), Some(Balancing::Random | Balancing::Hash)) {
         return 1;
     }
     t.take(s.replicas());

@@ -48,6 +48,8 @@ pub(crate) struct Requests {
     pub least_good: f64,
     /// The share that waits for a slow part, and for how long, ms.
     pub stalled: (f64, f64),
+    /// The share of those for which that part responds well in the end.
+    pub stalled_good: f64,
 }
 
 /// Messages that arrive faster than they are processed.
@@ -161,4 +163,18 @@ pub(crate) fn behind_lost_caches(w: &System<'_>, world: &World, state: &State) -
         lost[edge.to] = lost[edge.to].or(own).or(lost[edge.from]);
     }
     network.parts.iter().zip(lost).filter_map(|(at, cache)| Some((*at, model.at(cache?).id?))).collect()
+}
+
+/// Whether only the mix of the workloads tells the reads of a store from its writes. The operations of its calls can
+/// do so too, unless a cache takes a share of the reads.
+pub(crate) fn needs_mix(w: &System<'_>, store: &FieldRef) -> bool {
+    let has_one_kind = |call: CallView<'_>| {
+        let named = if call.stated().operations().is_some() { call.carried() } else { Vec::new() };
+        !named.is_empty() && named.iter().all(|own| own.stated().kind().is_some() && own.writes() == named[0].writes())
+    };
+    let network = w.network();
+    let mut incoming = network.edges.iter().filter(|edge| network.parts[edge.to] == *store).peekable();
+    w.caches().next().is_some()
+        || incoming.peek().is_none()
+        || !incoming.all(|edge| edge.call.and_then(|number| w.call_at(number)).is_some_and(has_one_kind))
 }

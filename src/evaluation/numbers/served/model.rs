@@ -308,7 +308,8 @@ fn part(w: &System<'_>, at: &FieldRef) -> Part {
             let own =
                 w.nodes().skip(w.stated().service().len()).find(|node| node.at == *at).map(|node| of_service(&node));
             let room = if d.is_opaque() { Room { ms: 0.0, ..Room::default() } } else { Room::default() };
-            let unstated_mix = d.workloads().find(|x| x.stated().mix().is_none()).map(|x| x.at.field("mix"));
+            let unmixed = d.workloads().find(|x| x.stated().mix().is_none()).filter(|_| super::needs_mix(w, at));
+            let unstated_mix = unmixed.map(|x| x.at.field("mix"));
             Part {
                 ceilings: ceilings(&d, LostReplicas::default()),
                 room,

@@ -2,7 +2,7 @@
 
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{
-    Demand, Model, World, behind_lost_caches, burst_demand, demand, load_inputs, mean_demand,
+    Demand, Model, World, behind_lost_caches, burst_demand, demand, load_inputs, mean_demand, needs_mix,
 };
 use crate::model::system::admitted::exceeds;
 
@@ -204,7 +204,7 @@ impl<'a> Cases<'a> {
     /// A mix without which the reads and the writes of a dataset are not known. A broker gets only messages.
     pub fn unstated_mix(&self, part: usize) -> Option<FieldRef> {
         let unstated = self.workloads(part).find(|x| x.stated().mix().is_none() && self.is_called(part))?;
-        Some(unstated.at.field("mix"))
+        needs_mix(self.w, &self.model.at(part)).then(|| unstated.at.field("mix"))
     }
 
     /// The remark for a load that includes the hits of the cache before an edge.

@@ -210,7 +210,10 @@ impl Guard<'_> {
             row.runs_out_at = row.runs_out_at.map(|_| busy_for(gate.size) / each);
         }
         row.remarks.extend(is_raised.then(|| {
-            format!("random arrivals need the rest, so that under {} find all busy", whole_percent(BY_CHANCE))
+            format!(
+                "the need adds a margin, so that under {} of random arrivals are rejected",
+                whole_percent(BY_CHANCE)
+            )
         }));
         row.remarks.extend(untimed.map(|_| "that is only the time of its calls".to_owned()));
         row.remarks.extend(self.edge.and_then(|edge| cases.uncounted_cache(edge)));

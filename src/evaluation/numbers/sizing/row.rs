@@ -220,6 +220,11 @@ impl Row {
         self.need.zip(self.has).is_some_and(|(need, has)| exceeds(need, has))
     }
 
+    /// Whether it is a wait above the threshold of an objective.
+    pub fn misses(&self, slo: &FieldRef) -> bool {
+        self.field == slo.field("threshold") && self.is_exceeded() && self.weight != Weight::Advice
+    }
+
     /// Whether each peak exceeds it, and a queue holds the excess.
     pub fn levels_peak(&self) -> bool {
         self.relief == Some(Relief::Queue) && self.usual.zip(self.has).is_some_and(|(usual, has)| exceeds(usual, has))

@@ -265,7 +265,8 @@ fn longest_request(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>, per_s: f
 /// A consumer that keeps up with the mean may fall behind at the peak, unless an objective limits the age of messages.
 pub(super) fn level(cases: &Cases<'_>, part: usize, row: &mut Row) {
     let mean_share = cases.mean.parts[part].admitted / cases.peak().parts[part].admitted;
-    let keeps_up = |need: f64| row.has.is_some_and(|has| !exceeds(need * mean_share, has));
+    // Without a rate to spare, the backlog of a peak never drains.
+    let keeps_up = |need: f64| row.has.is_some_and(|has| exceeds(has, need * mean_share));
     if !row.need.is_some_and(keeps_up) {
         // Only the worlds in which it never catches up count against a promise.
         row.by_failure.retain(|(_, need)| !keeps_up(*need));
@@ -276,13 +277,14 @@ pub(super) fn level(cases: &Cases<'_>, part: usize, row: &mut Row) {
     if let Some((_, target)) = cases.freshness(part) {
         let late =
             |ms| format!("after {} of the peak, they wait longer than the target of {}", show_ms(ms), show_ms(target));
-        row.remarks.extend(row.need.and_then(|need| row.levels_for(need, target)).map(late));
         // With the length of the peak, the row of the wait judges it.
         let is_timed = |x: WorkloadView<'_>| {
             x.stated().burst().as_ref().is_some_and(|own| own.ratio == Some(1.0) && own.length.is_some())
         };
         if row.failure.is_none() && cases.workloads(part).all(is_timed) {
             row.weight = Weight::Advice;
+        } else {
+            row.remarks.extend(row.need.and_then(|need| row.levels_for(need, target)).map(late));
         }
     } else {
         (row.weight, row.runs_out_at) = (Weight::Advice, row.runs_out_at.map(|at| at / mean_share));
@@ -306,7 +308,14 @@ fn of_provider(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> Option<Ro
     let is_full = cases.model.is_needed[part]
         && s.admitted().is_some_and(|load| !load.limited)
         && worst.usual.zip(has).is_some_and(|(usual, has)| !exceeds(has, usual));
-    let row = row.needing(worst, has, &arithmetic);
+    let mut row = row.needing(worst, has, &arithmetic);
+    // Consumers that hold a part of today's peak back would pass on all of a lower one.
+    if let Some(has) = has.filter(|_| row.is_exceeded() && !cases.model.is_needed[part]) {
+        let caused =
+            |x: WorkloadView<'_>| Some(x.stated().rate_peak().as_ref()?.get() * cases.model.share_of(&x.at, part));
+        let wanted: f64 = cases.workloads(part).filter_map(caused).sum();
+        row.runs_out_at = row.runs_out_at.map(|times| times.min(has / wanted));
+    }
     Some(Row { is_risk: is_full && !row.is_exceeded(), ..row })
 }
 

@@ -105,7 +105,7 @@ pub(super) fn tight(w: &System<'_>, c: &CallView<'_>) -> Option<Span> {
 pub(super) fn proposed(w: &System<'_>, c: &CallView<'_>) -> (Span, &'static str) {
     match (allotted(w, c).filter(|own| own.attempts > 0), tight(w, c)) {
         (Some(own), _) => (Span::base(own.timeout), "its share of the deadline"),
-        (None, Some(least)) => (least, "few healthy calls take longer"),
+        (None, Some(least)) => (least, "well above the usual latency"),
         (None, None) => match by_threads(w, c) {
             Some(timeout) => (timeout, "a hanging callee then holds a quarter of the threads"),
             None => (Span::natural(1000.0), "no measurements yet"),

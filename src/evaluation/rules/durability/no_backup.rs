@@ -36,7 +36,9 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         });
         return;
     }
-    if !kind.absent() && kind.value != Some(BackupKind::None) || kind.origin == Origin::NotApplicable {
+    let has_interval = d.stated().backup().as_ref().is_some_and(|backup| backup.interval.is_some());
+    let has_backup = if kind.absent() { has_interval } else { kind.value != Some(BackupKind::None) };
+    if has_backup || kind.origin == Origin::NotApplicable {
         return;
     }
     // MET-02 asks for a backup that is not stated.

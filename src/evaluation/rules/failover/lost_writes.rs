@@ -61,7 +61,12 @@ fn gap(w: &System<'_>, d: &DatasetView<'_>, n: u64, t: &mut Provenance) -> Optio
             }
             _ if dynamic && inner.take(r.in_sync_min()).is_none_or(|min| min < 2) => {
                 inner.take(r.in_sync_set());
-                Some(("the in-sync set can shrink to the leader alone", "replication.in_sync.min"))
+                let text = if r.in_sync_min().origin == Origin::Stated {
+                    "the in-sync set can shrink to the leader alone"
+                } else {
+                    "by default the in-sync set can shrink to the leader alone"
+                };
+                Some((text, "replication.in_sync.min"))
             }
             _ if acked < 2 => Some(("writes wait only for the leader", "replication.w")),
             _ => None,

@@ -9,7 +9,8 @@ use crate::text::number::percent;
 rule!(
     "SLO-02" "objective-above-dependencies" Error Justified Outage,
     "an objective exceeds what its dependencies provide", reads ["D04"], topic MissedObjective, breaks [Objective],
-    headline "the objective `{part}` exceeds what its dependencies provide"
+    headline "the objective `{part}` exceeds what its dependencies provide",
+    asks "How available is each part that the objective `{part}` needs? It is missed if {condition}"
 );
 
 /// The unavailability of a workload that does not need one of its services.
@@ -89,7 +90,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 show_short((down - allowed) * window / 60_000.0),
                 show_ms(window)
             );
-            let too_weak = needs.services.iter().filter(|n| n.service.is_external()).find_map(|n| {
+            let too_weak = needs.services[1..].iter().find_map(|n| {
                 let promised = n.service.stated().availability().map(Fraction::get)?;
                 let share = n.share.min(1.0);
                 (proven && share * (1.0 - promised) > allowed * (1.0 + 1e-9)).then_some((n.service.id, promised, share))
@@ -110,8 +111,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     show_ms(window)
                 )
             });
-            let mut finding =
-                finding.says(text).fields(["objective"]).condition("its parts fail as often as their defaults say");
+            let mut finding = finding
+                .says(text)
+                .fields(["objective"])
+                .condition("the parts without a stated availability fail as often as their defaults say");
             // The dependency with the largest share of the downtime.
             let weakest = needs.services[1..]
                 .iter()

@@ -4,6 +4,7 @@ use super::{PLANNED, slow_consumers};
 use crate::evaluation::numbers::capacity::{UtilisationCheck, beside, busiest_first};
 use crate::evaluation::rules::partitioning::highest_safe_utilisation;
 use crate::evaluation::rules::prelude::*;
+use crate::model::system::totals;
 
 rule!(
     "OVL-02" "utilisation-of-one" Error Never Overload, "peak load exceeds the capacity", topic OverCapacity, breaks [Load],
@@ -102,6 +103,8 @@ fn service(rule: &'static Rule, w: &System<'_>, s: &ServiceView<'_>, out: &mut O
                     1,
                     if s.is_external() {
                         format!("agree on a limit of {need} with {}, for {percent}% utilisation; until then, send it at most {capacity}", s.id)
+                    } else if let Some(instances) = totals::instances_after(w.written(), &set(&s.at, "capacity", &*need)) {
+                        format!("run {instances} instances, for {percent}% utilisation{why}")
                     } else {
                         format!("provide capacity for {percent}% utilisation{why}: {need}")
                     },

@@ -137,7 +137,7 @@ record! {
         via: Vec<ClientProduct> = O since 2 unstated "none" remark "the call retries only as stated"
             served Read;
         /// Dataset operations that the call performs.
-        operations: Vec<Ref<ToOperation>> = H unstated "every operation of service.datasets of the callee" effect Simulated
+        operations: Vec<Ref<ToOperation>> = H unstated "those that the callee uses on its service.datasets" effect Simulated
             served Read;
         /// Workloads that cause the call; by default, all that reach the caller.
         workloads: Vec<Ref<ToWorkload>> = O unstated "all that reach the caller" effect Simulated

@@ -88,18 +88,31 @@ impl<'a> CallView<'a> {
         self.system().node(self.raw.to.as_ref()?)
     }
 
-    /// Its operations: stated, else every operation of the callee's datasets.
+    /// Its operations: stated, else those of the callee's datasets that the callee can use.
     pub fn operations(&self) -> Known<Vec<Ref<ToOperation>>> {
         resolve(self.system(), self.at.field("operations"), self.raw.operations.clone(), || {
-            let callee = self.callee()?;
-            let mut all = Vec::new();
-            for dataset in callee.raw.datasets.iter().flatten() {
-                if let Some(set) = self.system().dataset(dataset) {
-                    all.extend(set.operations().map(|o| Ref::new(&format!("{dataset}.{}", o.id))));
-                }
-            }
-            Some(all)
+            self.callee()?;
+            Some(self.operations_of_callee().iter().map(|o| Ref::new(&format!("{}.{}", o.dataset.id, o.id))).collect())
         })
+    }
+
+    /// All operations of its datasets, except where each of its calls to a dataset names some.
+    fn operations_of_callee(&self) -> Vec<OperationView<'a>> {
+        let (w, mut all) = (self.system(), Vec::new());
+        let Some(callee) = self.callee() else { return all };
+        for dataset in callee.raw.datasets.iter().flatten().filter_map(|id| w.dataset(id)) {
+            let is_to_dataset = |call: &CallView<'_>| call.raw.to.as_ref().is_some_and(|to| to.id == *dataset.id);
+            let named: Option<Vec<_>> =
+                w.calls_from(callee.id).filter(is_to_dataset).map(|call| call.raw.operations.as_ref()).collect();
+            match named.filter(|lists| !lists.is_empty()) {
+                Some(lists) => {
+                    let used: Vec<_> = lists.into_iter().flatten().filter_map(|name| w.operation(name)).collect();
+                    all.extend(dataset.operations().filter(|own| used.iter().any(|other| other.at == own.at)));
+                }
+                None => all.extend(dataset.operations()),
+            }
+        }
+        all
     }
 
     /// The views of [`CallView::operations`], without building the names of default operations.
@@ -110,8 +123,7 @@ impl<'a> CallView<'a> {
         if self.system().set_aside(&self.at.field("operations")) == Some(Origin::NotApplicable) {
             return Vec::new();
         }
-        let datasets = self.callee().and_then(|s| s.raw.datasets.as_ref());
-        datasets.into_iter().flatten().filter_map(|d| self.system().dataset(d)).flat_map(|d| d.operations()).collect()
+        self.operations_of_callee()
     }
 
     /// Whether it is made for requests of a workload.
