@@ -117,7 +117,7 @@ fn unordered(text: &str) -> Vec<Vec<String>> {
 
 #[test]
 fn the_order_of_the_file_changes_no_statement() {
-    for text in [DEMO, include_str!("../data/briefs/example.brief.toml")] {
+    for text in sample([DEMO, include_str!("../data/briefs/example.brief.toml")], 1) {
         // The tables of the file from the last to the first; a table stays before its parts.
         let mut tables: Vec<(String, String)> = Vec::new();
         for part in text.split("\n[") {

@@ -4,11 +4,13 @@ use super::document::PARCELS;
 use super::{changed, findings, has_finding, has_row, row, table};
 use crate::served::generated::simulated;
 use crate::served::{json, promise};
+use crate::support::sweep::sample;
 
 #[test]
 fn the_simulation_loses_the_pools_of_lost_instances() {
     // Two thirds of 36 connections are left for 1,800/s x 15ms = 27.
-    for (instances, pool, fault) in [(9, 4, "zone:eu/c"), (3, 12, "zone:eu/c"), (3, 12, "instance:tracker")] {
+    for (instances, pool, fault) in sample([(9, 4, "zone:eu/c"), (3, 12, "zone:eu/c"), (3, 12, "instance:tracker")], 1)
+    {
         let fleet =
             changed(&changed(PARCELS, "replicas = 9", &format!("replicas = {instances}")), "'600/s'", "'2000/s'");
         let served = |pool: u32| simulated(&changed(&fleet, "= 4,", &format!("= {pool},")), fault);

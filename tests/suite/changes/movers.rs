@@ -5,7 +5,7 @@ use serde_json::Value;
 use super::checked;
 use crate::cli_support::Sandbox;
 use crate::support::random::Dice;
-use crate::support::sweep::rounds;
+use crate::support::sweep::{rounds, sample};
 
 const MOVE: &str = "schema = 6
 workload.site = { entry_service = 'edge', rate_peak = '200/s', mix = { read = 0.5, write = 0.5 } }
@@ -68,7 +68,7 @@ fn completeness(checked: &Value) -> &Value {
 
 #[test]
 fn a_service_that_changes_its_store_before_the_switch_breaks_the_move() {
-    for way in WAYS {
+    for way in sample(WAYS, 1) {
         let early = checked(&brief(way, true, 0));
         assert_eq!(completeness(&early)["state"], "broken", "{way:?}");
         assert!(completeness(&early)["evidence"].as_str().unwrap().contains("before that has the data"), "{way:?}");

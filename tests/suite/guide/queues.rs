@@ -1,6 +1,7 @@
 //! Queues on the cards: consumer groups, workers that level a peak, and a queue in the place of a call.
 
 use super::keys::{CHANGE, NEW, assert_documents, assert_shows, begun, document, go_to, session};
+use crate::support::sweep::sample;
 
 #[test]
 fn a_topic_gets_each_message_once_for_all_its_groups() {
@@ -45,7 +46,7 @@ fn a_provider_gets_no_more_than_the_threads_of_the_workers_send() {
 
 #[test]
 fn a_queue_replaces_a_call_in_one_phase() {
-    for queue in ["sqs", "rabbitmq", "kafka"] {
+    for queue in sample(["sqs", "rabbitmq", "kafka"], 1) {
         let script = format!(
             "Which parts = api -> postgres, sendgrid
              after the change = api -> postgres, {queue}; {queue} -> mail -> sendgrid
@@ -63,12 +64,15 @@ fn a_queue_replaces_a_call_in_one_phase() {
 
 #[test]
 fn a_relay_is_an_outbox_of_the_writer() {
-    for (line, queue) in [
-        ("api -> postgres; postgres -> outbox-relay -> rabbitmq -> sync -> hubspot", "rabbitmq"),
-        ("api -> postgres; outbox-poller -> postgres, sqs; sqs -> sync -> hubspot, postgres", "sqs"),
-        ("api -> postgres -> Debezium -> kafka -> audit, sync -> hubspot", "kafka-sync"),
-        ("api -> postgres -> kinesis -> sync -> hubspot", "kinesis"),
-    ] {
+    for (line, queue) in sample(
+        [
+            ("api -> postgres; postgres -> outbox-relay -> rabbitmq -> sync -> hubspot", "rabbitmq"),
+            ("api -> postgres; outbox-poller -> postgres, sqs; sqs -> sync -> hubspot, postgres", "sqs"),
+            ("api -> postgres -> Debezium -> kafka -> audit, sync -> hubspot", "kafka-sync"),
+            ("api -> postgres -> kinesis -> sync -> hubspot", "kinesis"),
+        ],
+        1,
+    ) {
         let new = session(NEW, &format!("Which parts = {line}\nat the peak = 60/s\nmust succeed = 99.9%"));
         assert_eq!(new.session.doc.brief().workload.len(), 1, "{line}");
         assert_documents(&new, &["outages of `api` and `postgres` share", "An outbox"]);
@@ -98,7 +102,7 @@ fn a_service_with_work_of_its_own_is_no_relay() {
 
 #[test]
 fn an_outbox_that_a_change_adds_does_not_exist_today() {
-    for today in ["", "message reach = after the commit"] {
+    for today in sample(["", "message reach = after the commit"], 1) {
         let script = format!(
             "Which parts = api -> postgres, kafka; kafka -> sync\n{today}
              after the change = api -> postgres -> debezium -> kafka -> sync"

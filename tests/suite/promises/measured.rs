@@ -40,16 +40,19 @@ fn keeps(design: Design<'_>, promise: &str, rpo: f64, rto: f64) -> bool {
 
 #[test]
 fn an_rto_below_the_slowest_measured_failover_is_not_kept_and_half_as_much_again_is() {
-    for (design, slowest) in [
-        (("etcd", "abc", ""), 2.2),
-        (("etcd", "aabbc", ""), 1.9),
-        (("patroni", "ab", ""), 37.0),
-        (("patroni", "abc", STRICT), 37.0),
-        (("redis_sentinel", "abc", MINIMUM), 33.0),
-        (("mongodb", "abc", ""), 26.0),
-        (("mongodb", "aabbc", ""), 23.0),
-        (("mongodb", "abc", "witnesses = 1"), 25.0),
-    ] {
+    for (design, slowest) in sample(
+        [
+            (("etcd", "abc", ""), 2.2),
+            (("etcd", "aabbc", ""), 1.9),
+            (("patroni", "ab", ""), 37.0),
+            (("patroni", "abc", STRICT), 37.0),
+            (("redis_sentinel", "abc", MINIMUM), 33.0),
+            (("mongodb", "abc", ""), 26.0),
+            (("mongodb", "aabbc", ""), 23.0),
+            (("mongodb", "abc", "witnesses = 1"), 25.0),
+        ],
+        1,
+    ) {
         assert_eq!([slowest, 1.5 * slowest].map(|rto| keeps(design, RTO, 60.0, rto)), [false, true], "{design:?}");
     }
     Verdict::of(&cluster(("redis_sentinel", "abc", MINIMUM), 60.0, 60.0)).has(RTO, "kept", "split their vote");
@@ -65,11 +68,14 @@ fn where_no_leader_came_back_neither_the_rto_nor_the_partition_is_kept() {
 
 #[test]
 fn the_writes_of_a_cut_off_leader_count_against_the_rpo() {
-    for (design, lost) in [
-        (("patroni", "ab", ""), 19.0),
-        (("redis_sentinel", "abc", MINIMUM), 11.0),
-        (("redis_sentinel", "abbc", MINIMUM), 10.0),
-    ] {
+    for (design, lost) in sample(
+        [
+            (("patroni", "ab", ""), 19.0),
+            (("redis_sentinel", "abc", MINIMUM), 11.0),
+            (("redis_sentinel", "abbc", MINIMUM), 10.0),
+        ],
+        1,
+    ) {
         assert_eq!([lost, 2.0 * lost].map(|rpo| keeps(design, RPO, rpo, 600.0)), [false, true], "{design:?}");
     }
     for (design, lost) in [

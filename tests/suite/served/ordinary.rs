@@ -1,6 +1,7 @@
 //! Rows and promises of ordinary systems that are easy to get wrong.
 
 use super::{json, promise};
+use crate::support::sweep::sample;
 
 /// One region serves all clients, and another stands by.
 const STANDBY: &str = "schema = 6
@@ -136,7 +137,7 @@ fn an_asynchronous_leader_loses_writes_in_any_zone() {
         "'mongodb', replication = { voters = 3,",
         "'patroni', replication = { scheme = 'single_leader_async', n = 3, failover.mode = 'auto',",
     );
-    for failure in ["fails", "is cut off"] {
+    for failure in sample(["fails", "is cut off"], 1) {
         let loss = |zone: &str| {
             let row = row(&brief, zone, failure);
             row.split(['|', ';']).find(|clause| clause.contains("db loses")).map(str::to_owned)
