@@ -55,7 +55,6 @@ mod evaluation;
 mod model;
 mod sources;
 
-mod order;
 mod released;
 mod text;
 
@@ -65,6 +64,6 @@ mod sweep;
 
 #[doc(hidden)]
 pub use dsbench_core::formulas;
-use dsbench_core::{geography, parallel};
+use dsbench_core::{geography, order, parallel};
 #[doc(hidden)]
 pub use released::*;

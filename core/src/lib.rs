@@ -7,6 +7,7 @@ pub mod flows;
 pub mod formulas;
 pub mod geography;
 pub mod model_check;
+pub mod order;
 pub mod parallel;
 pub mod simulation;
 pub mod text;

@@ -10,6 +10,7 @@ use crate::flows::machine::Datum;
 use crate::flows::program::Program;
 use crate::flows::schema::ConstraintKind;
 use crate::flows::syntax::Piece;
+use crate::order::Order;
 
 /// For `standard_conforming_strings = on`.
 fn quoted(text: &str) -> String {
@@ -141,7 +142,7 @@ pub fn definitions(program: &Program, store: usize) -> Result<Vec<Definition>> {
         return Ok(Vec::new());
     };
     let mut tables: Vec<&Reached> = program.reached.iter().filter(|own| own.database.number == store).collect();
-    tables.sort_by_key(|table| table.place);
+    tables.order_by_key(|table| table.place);
     let paths = tables.iter().map(|own| &own.definition().path).chain(schema.enums.iter().flat_map(|own| &own.path));
     let schemas: indexmap::IndexSet<_> = paths.filter_map(|path| Some(&path.schema.as_ref()?.written)).collect();
     let schemas = schemas.into_iter().map(|name| (format!("create schema if not exists {name}"), false));

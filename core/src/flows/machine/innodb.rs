@@ -11,6 +11,7 @@ use crate::flows::design::Level;
 use crate::flows::limits::BRANCHES;
 use crate::flows::sql::{Comparison, Expr, IfLocked, Restriction, Scan, Table, TableId};
 use crate::flows::value::{Row, Value, order_values, same_values};
+use crate::order::Order;
 
 /// The index that a scan uses.
 #[derive(Clone, Copy, Default)]
@@ -76,7 +77,7 @@ impl Executor<'_> {
         let rows =
             self.context.tables[id].iter().chain(open.filter(|change| change.table == id).flat_map(Change::versions));
         let mut all: Vec<(Row, Row)> = rows.map(|row| (entry(&program.tables[id], index, row), row.clone())).collect();
-        all.sort_by(|a, b| order_values(&a.0, &b.0, &program.texts));
+        all.order_by(|a, b| order_values(&a.0, &b.0, &program.texts));
         all.dedup_by(|a, b| same_values(&a.0, &b.0));
         all
     }
@@ -89,7 +90,7 @@ impl Executor<'_> {
         for part in columns[..path.equal].iter().filter_map(|&column| equality(scan, column)) {
             let mut values = known(self.context.eval().row(&part.values)?)?.to_vec();
             values.retain(|value| !value.is_null());
-            values.sort_by(|a, b| a.order(*b, &program.texts));
+            values.order_by(|a, b| a.order(*b, &program.texts));
             values.dedup_by(|a, b| a.same(*b));
             if prefixes.len() * values.len() > BRANCHES {
                 return Err(Halt::TooManyReads);

@@ -13,6 +13,7 @@ use crate::flows::design::Engine;
 use crate::flows::limits::ROWS_READ;
 use crate::flows::sql::{Aggregate, Expr, Fold, Grouping, Query, Relation, SortKey, TableId};
 use crate::flows::value::{Row, Value, order_values};
+use crate::order::Order;
 
 pub(crate) type Found = SmallVec<[Row; 2]>;
 
@@ -225,7 +226,7 @@ impl Eval<'_> {
             return Ok(*opaque);
         }
         if aggregate.is_distinct {
-            values.sort_by(|a, b| a.order(*b, texts));
+            values.order_by(|a, b| a.order(*b, texts));
             values.dedup_by(|a, b| a.same(*b));
         }
         match aggregate.fold {
@@ -265,7 +266,7 @@ impl Eval<'_> {
         (0..order.len()).try_for_each(|place| have_order(keys.iter().map(|key| key[place])))?;
         let usual = |a: Value, b| a.order(b, &self.context.program.texts);
         let mut sorted: Vec<(Row, Row)> = keys.into_iter().zip(rows.iter().cloned()).collect();
-        sorted.sort_by(|(a, _), (b, _)| {
+        sorted.order_by(|(a, _), (b, _)| {
             compare_keys(a, b, order, |a, b| self.context.ascending(a, b)).then_with(|| {
                 self.context.rely_on(Assumption::RowOrder);
                 // Keys that tie only in a variation get the order that the plain search has not tried.

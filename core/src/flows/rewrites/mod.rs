@@ -11,6 +11,7 @@ use std::ops::Range;
 use super::design::{Design, Store, identifier};
 use super::error::Source;
 use super::syntax::{self, Item, Kind, Piece, flatten};
+use crate::order::Order;
 
 /// The kinds of edit, the least costly first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -151,7 +152,7 @@ impl Site<'_> {
     /// Splices at one offset keep their order.
     fn rewrite(&self, cost: Cost, words: String, mut splices: Vec<Splice>) -> Rewrite {
         let mut text = self.steps().to_owned();
-        splices.sort_by_key(|(bytes, _)| bytes.start);
+        splices.order_by_key(|(bytes, _)| bytes.start);
         for (bytes, new) in splices.into_iter().rev() {
             text.replace_range(bytes, &new);
         }

@@ -9,6 +9,7 @@ use crate::flows::design::Claim;
 use crate::flows::limits::Limit;
 use crate::flows::machine::{Assumption, Machine, Reductions, Setup, State};
 use crate::flows::program::{Flow, Program};
+use crate::order::Order;
 
 pub(super) struct Judge<'a> {
     pub program: &'a Program,
@@ -68,7 +69,7 @@ impl<'a> Judge<'a> {
         for (_, group) in groups {
             self.together(group, &mut outcomes);
         }
-        outcomes.sort_by_key(|(invariant, _)| *invariant);
+        outcomes.order_by_key(|(invariant, _)| *invariant);
         outcomes
     }
 
@@ -236,6 +237,6 @@ fn distinct(mut all: Vec<Counterexample>) -> Vec<Counterexample> {
     all.retain(|one| {
         !one.has_idle_fault || !known.iter().any(|&(step, faults)| step == one.last_change && faults < one.faults.len())
     });
-    all.sort_by_key(|one| (one.faults.len(), one.events.len()));
+    all.order_by_key(|one| (one.faults.len(), one.events.len()));
     all
 }

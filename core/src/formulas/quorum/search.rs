@@ -11,6 +11,7 @@ use super::profile::{Mix, Profile};
 use super::strategy::Strategy;
 use super::{Error, Limits, Objective, Result, System};
 use crate::formulas::{OutOfDomain, checks};
+use crate::order::Order;
 
 /// The most nodes searched over.
 pub const MOST_NODES: usize = 12;
@@ -218,7 +219,7 @@ fn bound(w: &Wanted<'_>, r: usize, wr: usize) -> Option<f64> {
         Objective::Load => {
             let top = |caps: &[f64], n: f64| -> f64 {
                 let mut caps = caps.to_vec();
-                caps.sort_by(|a, b| b.total_cmp(a));
+                caps.order_by(|a, b| b.total_cmp(a));
                 caps.iter().take(n as usize).sum()
             };
             let caps = || p.read_capacity.iter().zip(&p.write_capacity);
@@ -350,7 +351,7 @@ fn promising<'a>(wanted: &Wanted<'_>, shapes: &'a [Rc<Shape>]) -> Vec<&'a Shape>
         bound(wanted, r, w).unwrap_or(0.0)
     };
     let mut all: Vec<(f64, &Shape)> = shapes.iter().map(|s| (score(s), s.as_ref())).collect();
-    all.sort_by(|a, b| a.0.total_cmp(&b.0));
+    all.order_by(|a, b| a.0.total_cmp(&b.0));
     all.into_iter().map(|(_, s)| s).collect()
 }
 
@@ -366,7 +367,7 @@ fn some_orders(best: &mut Best<'_>, n: usize) -> Result<()> {
     let p = best.wanted.profile;
     let speed = |i: &usize| p.read_capacity[*i] + p.write_capacity[*i];
     let mut fast: Vec<usize> = (0..n).collect();
-    fast.sort_by(|a, b| speed(b).total_cmp(&speed(a)).then(p.latency[*a].total_cmp(&p.latency[*b])));
+    fast.order_by(|a, b| speed(b).total_cmp(&speed(a)).then(p.latency[*a].total_cmp(&p.latency[*b])));
     let slow: Vec<usize> = fast.iter().rev().copied().collect();
     let mixed: Vec<usize> = (0..n).map(|i| if i % 2 == 0 { fast[i / 2] } else { fast[n - 1 - i / 2] }).collect();
     let mut good: Vec<(f64, &Shape, Vec<usize>)> = Vec::new();
@@ -382,7 +383,7 @@ fn some_orders(best: &mut Best<'_>, n: usize) -> Result<()> {
             }
         }
     }
-    good.sort_by(|a, b| a.0.total_cmp(&b.0));
+    good.order_by(|a, b| a.0.total_cmp(&b.0));
     good.truncate(MOST_IMPROVED);
     for (mut value, shape, mut order) in good {
         let mut better = true;

@@ -23,6 +23,10 @@ pub struct Census {
     pub largest: usize,
 }
 
+fn smallest_first(sets: &mut [u64]) {
+    sets.sort_unstable_by_key(|s| (s.count_ones(), *s));
+}
+
 /// Counts the minimal quorums: from the tree when each node appears once, else by listing them.
 pub fn census(e: &Expr) -> Result<Census> {
     if !e.is_read_once() {
@@ -68,7 +72,7 @@ pub fn minimal(e: &Expr) -> Result<Vec<u64>> {
     if sets.len() > MOST_SETS {
         return Err(too_many());
     }
-    sets.sort_unstable_by_key(|s| (s.count_ones(), *s));
+    smallest_first(&mut sets);
     Ok(sets)
 }
 
@@ -128,7 +132,7 @@ impl List {
 
     /// Drops every set that contains another.
     fn absorb(&mut self, sets: &mut Vec<u64>) -> Result<()> {
-        sets.sort_unstable_by_key(|s| (s.count_ones(), *s));
+        smallest_first(sets);
         sets.dedup();
         let (mut kept, mut smaller, mut size): (Vec<u64>, usize, u32) = (Vec::with_capacity(sets.len()), 0, 0);
         for &s in sets.iter() {
@@ -171,7 +175,7 @@ pub fn surviving(e: &Expr, f: usize) -> Result<Vec<u64>> {
     let blocks = minimal(&e.dual())?;
     let mut search = Search { blocks: &blocks, need: f as u32 + 1, out: Vec::new(), work: 0 };
     search.grow(0, 0, &blocks)?;
-    search.out.sort_unstable_by_key(|s| (s.count_ones(), *s));
+    smallest_first(&mut search.out);
     Ok(search.out)
 }
 
@@ -266,7 +270,7 @@ mod tests {
         };
         let all: Vec<u64> = (0..1u64 << n).filter(|s| survives(*s)).collect();
         let mut out: Vec<u64> = all.iter().copied().filter(|s| !all.iter().any(|t| t != s && t & s == *t)).collect();
-        out.sort_unstable_by_key(|s| (s.count_ones(), *s));
+        smallest_first(&mut out);
         out
     }
 

@@ -6,6 +6,7 @@ use super::parse::{MOST_NODES, parse};
 use super::sets::{members, minimal};
 use super::{Error, Expr, Result};
 use crate::formulas::OutOfDomain;
+use crate::order::Order;
 
 /// The most pairs of quorums that are compared one by one; beyond them a decision diagram finds a disjoint pair.
 const MOST_PAIRS: usize = 10_000_000;
@@ -127,7 +128,7 @@ pub(super) fn smallest(e: &Expr, n: usize) -> Result<Vec<usize>> {
         return Ok(cheapest(e, n, true)?.unwrap_or_default());
     }
     Ok(e.fold(&mut |i| vec![i], &mut |k, mut parts: Vec<Vec<usize>>| {
-        parts.sort_by_key(Vec::len);
+        parts.order_by_key(Vec::len);
         let mut set = parts[..k].concat();
         set.sort_unstable();
         set
@@ -137,7 +138,7 @@ pub(super) fn smallest(e: &Expr, n: usize) -> Result<Vec<usize>> {
 /// The first quorum to answer when all nodes are contacted, without redundant members.
 pub(super) fn fastest(e: &Expr, latency: &[f64]) -> Vec<usize> {
     let mut order = e.nodes();
-    order.sort_by(|a, b| latency[*a].total_cmp(&latency[*b]));
+    order.order_by(|a, b| latency[*a].total_cmp(&latency[*b]));
     let mut up = vec![false; latency.len()];
     for &i in &order {
         up[i] = true;

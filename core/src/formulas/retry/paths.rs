@@ -1,6 +1,7 @@
 //! The worst paths of a call graph, by dynamic programming over the highest products at each service.
 
 use super::graph::{Graph, LIMIT};
+use crate::order::Order;
 
 /// The measure by which paths are ranked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -78,7 +79,7 @@ impl Graph {
         for &v in self.order.iter().filter(|&&v| self.outgoing(v).is_empty()) {
             ends.extend(tips.at(v).iter().enumerate().filter(|(_, t)| t.edge != ENTRY).map(|(p, t)| (t.product, v, p)));
         }
-        ends.sort_by(|a, b| b.0.total_cmp(&a.0));
+        ends.order_by(|a, b| b.0.total_cmp(&a.0));
         ends.truncate(count);
         ends.into_iter().map(|(_, v, place)| self.path(&tips, tips.at(v)[place])).collect()
     }
@@ -89,7 +90,7 @@ impl Graph {
         let tips = self.tips(entries, 1, Rank::Attempts);
         let product = |i: usize| Some(tips.at(self.edges[i].from).first()?.product * f64::from(self.edges[i].attempts));
         let mut ends: Vec<(f64, usize)> = (0..self.edges.len()).filter_map(|i| Some((product(i)?, i))).collect();
-        ends.sort_by(|a, b| b.0.total_cmp(&a.0));
+        ends.order_by(|a, b| b.0.total_cmp(&a.0));
         let mut covered = vec![false; self.edges.len()];
         let paths = ends.into_iter().filter_map(|(product, i)| {
             if covered[i] {
@@ -183,7 +184,7 @@ mod tests {
         for entry in 0..4 {
             all_products(&edges, entry, 1.0, &mut all, 0);
         }
-        all.sort_by(|a, b| b.total_cmp(a));
+        all.order_by(|a, b| b.total_cmp(a));
         let graph = Graph::new(nodes, edges).unwrap();
         let got = graph.worst_paths(&[0, 1, 2, 3], 5, Rank::Attempts);
         let products: Vec<f64> = got.iter().map(|p| p.attempts).collect();

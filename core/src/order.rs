@@ -1,10 +1,10 @@
 //! Stable sorting that is compiled once. The sorts of the standard library are compiled again for each comparison,
-//! which made up an eighth of the code of this crate. Inner loops of formulas and model checks still use those.
+//! and would be an eighth of the program's code. Only inner loops use those.
 
 use std::cmp::Ordering;
 
 /// Sorts a slice by way of its indices.
-pub(crate) trait Order<T> {
+pub trait Order<T> {
     /// Like `sort_by`.
     fn order_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
 
