@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::cli_support::Sandbox;
-use crate::page::exported;
+use crate::page::document_of;
 use crate::support::expected::assert_files;
 
 fn folder() -> PathBuf {
@@ -18,7 +18,7 @@ pub fn example(name: &str, changes: &[(&str, &str)]) -> String {
         assert!(text.contains(old), "{name} has no {old}");
         text = text.replace(old, new);
     }
-    exported(&text).0
+    document_of(&text)
 }
 
 #[track_caller]

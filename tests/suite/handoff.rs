@@ -5,9 +5,15 @@ use serde_json::Value;
 use crate::cli_support::Sandbox;
 
 const FULL: &str = include_str!("../data/briefs/full.brief.toml");
+/// Enough for the tests that are not about the content of the prompt.
+const SHOP: &str = "schema = 6\nbrief.title = 'Shop'\n[service.pay]\n[lock.settlement]\nttl = '10s'\n[[review_note]]\nverdict = 'agree'\n";
 
 fn package(world: &Sandbox, more: &[&str]) -> Value {
-    world.write("shop.brief.toml", FULL);
+    package_of(SHOP, world, more)
+}
+
+fn package_of(brief: &str, world: &Sandbox, more: &[&str]) -> Value {
+    world.write("shop.brief.toml", brief);
     let args = [&["handoff", "shop.brief.toml", "--to", "clink", "--out", "out"][..], more].concat();
     world.run(&args).ok();
     serde_json::from_str(&world.read("out/clink.json")).unwrap()
@@ -30,7 +36,7 @@ fn the_request_has_the_names_of_the_schema_and_no_others() {
     }
     assert_eq!(found, ["shop.brief.toml", "findings.json", "reply.md"]);
     assert_eq!(request["prompt"], world.read("out/prompt.txt").as_str(), "the two prompts differ");
-    assert_eq!(world.read("out/shop.brief.toml"), FULL);
+    assert_eq!(world.read("out/shop.brief.toml"), SHOP);
     let findings: Value = serde_json::from_str(&world.read("out/findings.json")).unwrap();
     assert_eq!(findings["schema"], "dsbench/check/1");
     assert!(world.read("out/sentence.txt").contains("cli_name \"codex\""));
@@ -67,7 +73,7 @@ fn the_prompt_says_read_only_asks_for_a_summary_and_carries_claims_and_numbers()
         ("design", "codereviewer", vec!["contradictions between decisions", "Critical|High|Medium|Low"]),
         ("changes", "codereviewer", vec!["guardrail", "rollback"]),
     ] {
-        let request = package(&world, &["--about", about]);
+        let request = package_of(FULL, &world, &["--about", about]);
         assert_eq!(request["role"], role, "{about}");
         let prompt = request["prompt"].as_str().unwrap();
         for want in wants.into_iter().chain([
@@ -105,7 +111,7 @@ fn a_huge_brief_stays_below_the_limit_and_says_what_was_left_out() {
 #[test]
 fn wrong_words_are_named_and_write_nothing() {
     let world = Sandbox::new();
-    world.write("shop.brief.toml", FULL);
+    world.write("shop.brief.toml", SHOP);
     for (args, want) in [
         (["--cli", "vim"], "claude, codex, gemini"),
         (["--role", "boss"], "default, planner, codereviewer"),
@@ -120,9 +126,9 @@ fn wrong_words_are_named_and_write_nothing() {
 #[test]
 fn a_reply_becomes_points_that_a_person_accepts_or_rejects() {
     let world = Sandbox::new();
-    world.write("shop.brief.toml", FULL);
-    let notes = FULL.matches("[[review_note]]").count();
-    let line = FULL.lines().position(|l| l.starts_with("[lock.settlement]")).unwrap() + 1;
+    world.write("shop.brief.toml", SHOP);
+    let notes = SHOP.matches("[[review_note]]").count();
+    let line = SHOP.lines().position(|l| l.starts_with("[lock.settlement]")).unwrap() + 1;
     let text = format!(
         "High: shop.brief.toml:{line} - the margin ignores drift. Impact: two holders. Fix: add drift x ttl\n\
          Low: src/pay.rs:7 - a name \u{1b}[31mis wrong\n<SUMMARY>\nVERDICT: object\n</SUMMARY>"

@@ -7,7 +7,7 @@ use dsbench::model_check::claims::{check, claims};
 use dsbench::numbers::{System, derive_in};
 use dsbench::templates::DEMO;
 
-use crate::page::exported;
+use crate::page::{document_of, exported};
 use crate::support::sweep::sample;
 
 fn page(brief: &Brief) -> String {
@@ -199,7 +199,7 @@ fn consensus_is_not_rejected_for_the_defaults_of_another_product() {
 
 #[test]
 fn a_tolerated_failure_that_overloads_a_service_is_a_risk_and_breaks_its_goal() {
-    let (text, _) = exported(&system(&mysql(), "").replace("[service.store]", "[service.store]\nutil_peak = 0.8"));
+    let text = document_of(&system(&mysql(), "").replace("[service.store]", "[service.store]\nutil_peak = 0.8"));
     assert!(
         line(&text, "**`store` has too little capacity left after a failure.**").contains("from 80% to 120%"),
         "{text}"
@@ -209,13 +209,14 @@ fn a_tolerated_failure_that_overloads_a_service_is_a_risk_and_breaks_its_goal() 
 
 #[test]
 fn a_read_is_stale_in_a_partition_only_if_it_needs_no_quorum() {
-    let is_stale = |dataset: String| line(&exported(&system(&dataset, "")).0, "**CAP stance.**").contains("stale data");
+    let is_stale =
+        |dataset: String| line(&document_of(&system(&dataset, "")), "**CAP stance.**").contains("stale data");
     assert_eq!([cassandra(2), cassandra(1), etcd()].map(is_stale), [false, true, true]);
 }
 
 #[test]
 fn a_queue_stands_between_its_sender_and_its_consumer() {
-    let (text, _) = exported(&system(&mysql(), ""));
+    let text = document_of(&system(&mysql(), ""));
     assert!(text.contains("[[\"jobs<br/>queue") && text.contains("| `jobs` → `loader` (message) |"), "{text}");
     assert!(!line(&text, "| Availability |").contains("`loader`"), "{text}");
 }

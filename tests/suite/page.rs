@@ -28,6 +28,15 @@ pub fn exported(text: &str) -> (String, String) {
     (without_markers(export::unwrapped(document)), export::unwrapped(record).to_owned())
 }
 
+/// The document alone, because the record takes most of the time of an export.
+pub fn document_of(text: &str) -> String {
+    let brief = read(text);
+    let world = System::new(&brief);
+    let figures = derive_whole(&world);
+    let (report, checked) = (export::report(&world, &figures, None), export::searched(&world, &figures));
+    export::document(&world, &figures, &report, &checked, "x.brief.toml", &Overrides::new(), "x.md").unwrap()
+}
+
 /// A document as its readers see it.
 pub fn without_markers(document: &str) -> String {
     let paragraphs = document.trim_end().split("\n\n").filter(|paragraph| !paragraph.starts_with("<!--"));

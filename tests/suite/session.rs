@@ -181,8 +181,7 @@ fn a_wrong_value_stays_in_the_entry_with_its_error() {
 
 #[test]
 fn a_number_is_a_bound_of_a_queue() {
-    let full = include_str!("../data/briefs/full.brief.toml");
-    let mut app = app_with(full);
+    let mut app = app_with("schema = 6\nservice.mailer = {}\nqueue.receipts = { on = 'mailer', bound = 500 }");
     press(&mut app, ":queue.receipts.bound<cr><cr>");
     press(&mut app, "<ctrl-u>10000<cr>");
     assert!(app.session.dialogs.is_empty(), "{}", shown(&mut app, 100, 30));

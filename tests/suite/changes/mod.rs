@@ -23,6 +23,12 @@ fn checked(text: &str) -> Value {
     serde_json::from_str(&ran.out).unwrap()
 }
 
+/// The errors of the design in any state of a change. Unlike `check`, the library tries no fixes for the other findings.
+fn errors(text: &str) -> usize {
+    let report = dsbench::api::check(&dsbench::brief::read(text).unwrap(), None);
+    report.open.iter().filter(|f| f.severity == dsbench::api::Severity::Error && !f.rule.reports_missing()).count()
+}
+
 fn published(table: &str) -> Vec<(toml::Value, String)> {
     let all: toml::Table = include_str!("../../data/changes/published.toml").parse().unwrap();
     let cases = all[table].as_array().unwrap();
@@ -44,7 +50,7 @@ fn a_failed_transition_leads_with_its_fault_and_its_repair_passes() {
 #[test]
 fn a_good_transition_gets_no_error() {
     for (_, text) in sample(published("good"), 3) {
-        assert_eq!(checked(&text)["counts"]["error"], 0, "{text}");
+        assert_eq!(errors(&text), 0, "{text}");
     }
 }
 
@@ -156,8 +162,8 @@ fn the_default_of_a_product_proves_nothing_if_its_author_is_unsure() {
             "schema = 5\ndataset.db = {{ product = '{product}', rpo = '0s', operation.put = {{ kind = 'write', consistency = ['ryw'] }}, operation.get = {{ kind = 'read', consistency = ['ryw'] }} }}\n"
         );
         let unsure = format!("{text}[[open_question]]\npath = 'dataset.db.replication.scheme'\ntext = 'How?'\n");
-        assert_ne!(checked(&text)["counts"]["error"], 0, "{product}");
-        assert_eq!(checked(&unsure)["counts"]["error"], 0, "{product}");
+        assert_ne!(errors(&text), 0, "{product}");
+        assert_eq!(errors(&unsure), 0, "{product}");
     }
 }
 

@@ -3,7 +3,7 @@
 use dsbench::brief::{Brief, differences, read};
 
 use super::proposal::{DIFFERENCES, target};
-use super::{LAUNCH, checked};
+use super::{LAUNCH, checked, errors};
 use crate::cli_support::Sandbox;
 use crate::support::random::Dice;
 use crate::support::sweep::sample;
@@ -108,7 +108,7 @@ fn phases_keep_their_order_and_all_that_they_state() {
         }
         assert_eq!(after.text.matches("# remark").count(), text.matches("# remark").count(), "{both}");
         assert!(differences(&target(&text), &target(&after.text)).is_empty(), "{both}");
-        assert_eq!(checked(&after.text)["counts"]["error"], 0, "{both}");
+        assert_eq!(errors(&after.text), 0, "{both}");
         assert_eq!(applied(&after.text).text, after.text);
     }
 }

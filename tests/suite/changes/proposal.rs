@@ -2,7 +2,7 @@
 
 use dsbench::brief::{differences, read, record::record_value};
 
-use super::{checked, published};
+use super::{checked, errors, published};
 use crate::cli_support::Sandbox;
 use crate::support::random::Dice;
 use crate::support::sweep::sample;
@@ -52,7 +52,7 @@ fn every_proposed_rollout_passes_and_ends_at_the_target() {
         );
         folder.write("a.toml", &text).run(&["plan", "a.toml", "--rollout", "--apply"]).ok();
         let planned = folder.read("a.toml");
-        assert_eq!(checked(&planned)["counts"]["error"], 0, "{planned}");
+        assert_eq!(errors(&planned), 0, "{planned}");
         assert!(differences(&target(&text), &target(&planned)).is_empty(), "{planned}");
         folder.run(&["plan", "a.toml", "--rollout", "--apply"]).ok();
         assert_eq!(checked(&folder.read("a.toml"))["changes"], checked(&planned)["changes"], "{planned}");
@@ -136,7 +136,7 @@ fn sound_dual_writes_keep_their_way_back_without_a_pause() {
     folder.write("a.toml", &format!("{head}versions = true\ntombstones = true\nrepair = true\n[phase.log]\n"));
     folder.run(&["plan", "a.toml", "--rollout", "--apply"]).ok();
     let planned = folder.read("a.toml");
-    assert!(!planned.contains("pause_writes") && checked(&planned)["counts"]["error"] == 0, "{planned}");
+    assert!(!planned.contains("pause_writes") && errors(&planned) == 0, "{planned}");
     for (old, new, words) in [
         ("versions = true", "", "both stores take writes"),
         ("tombstones = true", "", "both stores take writes"),

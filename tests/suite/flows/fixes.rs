@@ -147,7 +147,7 @@ fn one_repair_of_two_invariants_names_both_and_is_one_change_with_or_without_an_
     let both = "text = 'Paid once'\nonce = 'bank.pay'\n[invariant.j]\ntext = 'Sent once'\nonce = 'mail.send'";
     for (product, about) in [(POSTGRESQL, ""), (POSTGRESQL, "[brief]\nowner = 'shop'"), ("product = 'mysql'", "")] {
         let text = brief(product, steps, both) + about;
-        let document = crate::page::exported(&text).0;
+        let document = crate::page::document_of(&text);
         assert!(document.contains("The steps also violate \"Sent once\""), "{document}");
         assert_eq!(dsbench::brief::read(&fixed(&text)).unwrap().change.len(), 1, "{text}");
     }

@@ -4,6 +4,7 @@ use dsbench::session::Screen;
 use dsbench::tui::app::App;
 
 use crate::support::app::{app_with, shown, walk};
+use crate::support::sweep::is_exhaustive;
 
 /// The keys that start the guide for a new brief, a lock, a transaction and a change.
 pub const NEW: &str = "<cr>";
@@ -57,7 +58,14 @@ pub fn answer(app: &mut App, script: &str) {
     for line in script.lines().map(str::trim).filter(|line| !line.is_empty()) {
         let (words, text) = line.split_once(" = ").expect("a question and its answer");
         go_to(app, words);
-        type_text(app, text);
+        // Each key starts a preview, so every beginning of an answer is a case of its own.
+        let typed = if is_exhaustive() { text.len() } else { text.chars().next().map_or(0, char::len_utf8) };
+        type_text(app, &text[..typed]);
+        if app.session.line().is_some() {
+            app.paste(&text[typed..]);
+        } else {
+            type_text(app, &text[typed..]);
+        }
         walk(app, "<cr>");
         assert!(app.session.dialogs.is_empty(), "{text} is refused:\n{}", shown(app, 80, 24));
     }
@@ -100,7 +108,7 @@ pub fn document(app: &App) -> String {
 }
 
 pub fn assert_documents(app: &App, parts: &[&str]) {
-    let text = document(app);
+    let text = app.session.sheet_of_paper().markdown();
     let lacking: Vec<_> = parts.iter().filter(|part| !text.contains(**part)).collect();
     assert!(lacking.is_empty(), "no {lacking:?}:\n{text}");
 }

@@ -15,7 +15,7 @@ mod lost_quorum;
 mod regions;
 mod replication_fixes;
 
-use crate::page::exported;
+use crate::page::document_of;
 
 const TRACKER: &str = r#"
 schema = 6
@@ -51,5 +51,5 @@ fn brief(changes: &[(&str, &str)], more: &str) -> String {
 }
 
 fn document(changes: &[(&str, &str)], more: &str) -> String {
-    exported(&brief(changes, more)).0
+    document_of(&brief(changes, more))
 }

@@ -4,7 +4,9 @@
 
 use std::fmt::Write;
 
-use super::{json, promise};
+use dsbench::simulation::{Control, Fault, Options, simulate};
+
+use super::promise;
 use crate::support::random::Dice;
 use crate::support::sweep::rounds;
 
@@ -128,14 +130,15 @@ fn design(seed: u32) -> (String, Vec<String>) {
 
 /// The share of good requests in the second half of a fault.
 pub fn simulated(brief: &str, fault: &str) -> f64 {
-    let study = json(&["simulate", "--fault", &format!("{fault},length=40s"), "--seeds", "1"], brief);
-    let line = &study["scenarios"][0]["timeline"];
-    let [begin, end, step] =
-        [&line["fault_ms"][0], &line["fault_ms"][1], &line["step_ms"]].map(|ms| ms.as_f64().unwrap());
-    let during = (begin.midpoint(end) / step) as usize..((end - 3000.0) / step) as usize;
-    let sum =
-        |key: &str| line[key].as_array().unwrap()[during.clone()].iter().map(|n| n.as_f64().unwrap()).sum::<f64>();
-    sum("good") / sum("requests")
+    let brief = dsbench::brief::read(brief).unwrap();
+    let w = dsbench::system::System::new(&brief);
+    let fault = Fault::parse(&w, &format!("{fault},length=40s")).unwrap();
+    // A run with a stated length has the full size.
+    let options = Options { seeds: 1, duration_ms: Some(fault.end_ms() + 30_000.0), ..Options::default() };
+    let line = simulate(&w, &fault, &options, &Control::NONE).unwrap().timeline;
+    let (begin, end) = (line.fault_ms.0 / 1000.0, line.fault_ms.1 / 1000.0);
+    let sum = |each_second: &[f64]| each_second[begin.midpoint(end) as usize..(end - 3.0) as usize].iter().sum::<f64>();
+    sum(&line.good) / sum(&line.requests)
 }
 
 #[test]

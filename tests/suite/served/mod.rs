@@ -22,11 +22,10 @@ pub fn json(words: &[&str], brief: &str) -> Value {
     serde_json::from_str(&ran.out).unwrap()
 }
 
-/// The state and the evidence of a promise.
+/// The state and the evidence of a promise. Unlike `check`, the library tries no fixes, which take most of its time.
 #[track_caller]
 pub fn promise(brief: &str, id: &str) -> (String, String) {
-    let checked = json(&["check", "--design"], brief);
-    let all = checked["promises"].as_array().unwrap();
-    let found = all.iter().find(|promise| promise["id"] == id).unwrap_or_else(|| panic!("no {id} in {all:#?}"));
-    ["state", "evidence"].map(|key| found[key].as_str().unwrap().to_owned()).into()
+    let all = dsbench::api::promises(&dsbench::brief::read(brief).unwrap(), None);
+    let found = all.iter().find(|promise| promise.id == id).unwrap_or_else(|| panic!("no {id} in {all:#?}"));
+    (serde_json::json!(found.state).as_str().unwrap().to_owned(), found.evidence.clone())
 }
