@@ -12,7 +12,7 @@ use crate::model::system::{FieldRef, System};
 use crate::order::Order;
 use crate::parallel::{self, PAIR};
 
-/// Bisection steps, enough to settle the two printed digits of a turning point.
+/// The most bisection steps. The search ends as soon as the two printed digits of a turning point are settled.
 const STEPS: usize = 11;
 /// The most variants of one value: its default written out, and both ends with their bisections.
 const MOST_OF_ONE: usize = 1 + 2 * (1 + STEPS);
@@ -267,7 +267,13 @@ fn turning_point(
     end: VerdictChange,
 ) -> Option<TurningPoint> {
     let (mut low, mut high, mut turn) = (1.0_f64, input.factor, end);
+    let printed = |factor: f64| {
+        input.unit.number(input.unit.scaled(input.value, if up { factor } else { 1.0 / factor }), 1.0 - input.value)
+    };
     for _ in 0..STEPS {
+        if high < input.factor && printed(low) == printed(high) {
+            break;
+        }
         let middle = (low * high).sqrt();
         match verdict_change(design, basis, input, up, middle, before) {
             Some(found) => (high, turn) = (middle, found),
@@ -277,10 +283,9 @@ fn turning_point(
     let margin = high.ln() / input.factor.ln();
     // An availability is better the higher it is, so its unavailability moves the other way.
     let above = up != (input.unit == Unit::Availability);
-    let at = input.unit.scaled(input.value, if up { high } else { 1.0 / high });
     (margin < 1.0).then(|| TurningPoint {
         side: if above { ABOVE } else { BELOW },
-        at: input.unit.number(at, 1.0 - input.value),
+        at: printed(high),
         headline: turn.headline,
         appears: turn.appears,
         margin,
