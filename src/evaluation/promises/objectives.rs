@@ -5,8 +5,10 @@ use crate::evaluation::numbers::achievable::{Achievable, Verdict, achievable};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Model, healthy, unread};
 use crate::evaluation::numbers::sizing::{Row, sizing};
-use crate::evaluation::rules::{FindingSummary, MISSED, PromiseKind};
-use crate::text::number::{percent, whole_percent};
+use crate::evaluation::rules::{FindingSummary, LONG_BACKLOG, MISSED, PromiseKind};
+use crate::model::system::admitted::exceeds;
+use crate::text::count;
+use crate::text::number::{percent, thousands, whole_percent};
 
 pub(super) fn objectives(judge: &mut Judge<'_>) {
     let w = judge.system;
@@ -65,16 +67,7 @@ fn along_path(judge: &Judge<'_>, slo: &SloView<'_>, place: Option<usize>, eviden
         Some(super::caches::age(&super::caches::before(&d, None), lag, slo.threshold().value?.get()))
     });
     let late = sizing(w).rows.iter().filter(|row| row.misses(&slo.at));
-    let evidence = evidence.over(late, |row| {
-        let is_peak = workload.as_ref().and_then(|x| x.stated().burst().as_ref()?.ratio) == Some(1.0);
-        let bursts = if is_peak { "peaks" } else { "bursts" };
-        Some(Evidence::Gap(format!(
-            "holds only if {bursts} are rare: after one, the wait in {} is {} ({})",
-            row.name(),
-            row.cells()[1],
-            row.because
-        )))
-    });
+    let evidence = evidence.over(late, |row| Some(after_burst(row, slo, workload.as_ref())));
     let is_untimed = |f: &FailureView<'_>| {
         let f = f.stated();
         *f.stance() == Some(Stance::FailStop) && f.rate().is_some() && f.duration().is_none() && f.repair().is_none()
@@ -126,13 +119,33 @@ fn along_path(judge: &Judge<'_>, slo: &SloView<'_>, place: Option<usize>, eviden
     })
 }
 
+/// The evidence of a row whose wait exceeds the threshold. The brief does not say how often a burst occurs.
+fn after_burst(row: &Row, slo: &SloView<'_>, workload: Option<&WorkloadView<'_>>) -> Evidence {
+    let is_peak = workload.and_then(|x| x.stated().burst().as_ref()?.ratio) == Some(1.0);
+    let burst = if is_peak { "peak" } else { "burst" };
+    let condition = match row.budget_per_burst(slo).zip(slo.window().value) {
+        Some((used, window)) if exceeds(used, 1.0) => {
+            let text = format!("one {burst} uses {} of the error budget of {window}", whole_percent(used));
+            return Evidence::Refuted { text, inputs: row.trace.clone(), rule: &LONG_BACKLOG, entities: vec![row.at] };
+        }
+        Some((used, window)) => {
+            format!("with at most {} in {window}", count(thousands((1.0 / used).floor().max(1.0)), burst))
+        }
+        None => format!("if {burst}s are rare"),
+    };
+    let (name, wait) = (row.name(), &row.cells()[1]);
+    Evidence::Gap(format!("holds only {condition}: after one, the wait in {name} is {wait} ({})", row.because))
+}
+
 /// The requests that fail at the peak although every part is up, if they alone exceed the error budget.
 fn unserved(x: &WorkloadView<'_>, objective: f64) -> Option<Evidence> {
     let (w, model) = (x.system(), Model::of(x.system()));
     let failing = 1.0 - healthy(w).of(&x.at)?.least_good;
     let limits = healthy(w).limits.iter().filter(|limit| limit.is_needed && model.needs(&x.at, limit.part));
     match limits.max_by(|a, b| a.lost.total_cmp(&b.lost)).filter(|_| failing >= (1.0 - objective) * (1.0 - 1e-9)) {
-        Some(limit) => Some(Evidence::Gap(format!("{} of them fail at the peak: {}", percent(failing), limit.text(w)))),
+        Some(limit) => {
+            Some(Evidence::Gap(format!("{} of the requests fail at the peak: {}", percent(failing), limit.text(w))))
+        }
         None => Some(Evidence::NoMethod(format!(
             "its calculation leaves out {}",
             unread(w, &|part| model.needs(&x.at, part)).or_else(|| lock_on_path(x))?

@@ -59,7 +59,7 @@ pub(crate) use flows::{VIOLATED, fixes_of_repairs, violations};
 pub(crate) use meta::AT_ODDS;
 pub(crate) use promises::{MISSED, STOPPED, UNSERVED};
 pub(crate) use rollout::{INCOMPLETE_MOVE, LATE_MOVE, UNSAFE_ROLLBACK};
-pub(crate) use shortages::{SLOW_RECOVERY, TOO_SMALL};
+pub(crate) use shortages::{LONG_BACKLOG, SLOW_RECOVERY, TOO_SMALL};
 pub(crate) use transactions::saga;
 
 pub use grouped::{Answer, Answers, Group, Listed, answers, by_rule, worst};

@@ -195,9 +195,42 @@ fn slow_consumers_get_a_number_of_instances_and_leave_the_requests_alone() {
     // 80/s at 90% utilisation of two zones out of three need 134/s.
     for (replicas, each, needed) in sample([(3, 20, 7), (6, 10, 14), (3, 25, 6)], 1) {
         let worker = format!("replicas = {replicas}\ninstance_capacity = '{each}/s'");
-        let text = crate::page::exported(&jobs(QUEUE, &worker, "")).0;
-        assert_has(&text, &[&format!("run {needed} instances"), "Holds only if peaks are rare"]);
+        let text = crate::page::document_of(&jobs(QUEUE, &worker, ""));
+        assert_has(&text, &[&format!("run {needed} instances"), "Holds only with at most"]);
         assert_lacks(&text, &["| Not checked", "For `jobs`, the wait", "have to carry more"]);
+    }
+}
+
+#[test]
+fn the_late_messages_of_a_peak_are_counted_against_the_budget() {
+    // Against 60/s, a peak of 80/s for 2 h ends with a wait of 40 min. Of its 576,000 messages, 7/8 wait over 5 min.
+    // The budget is 1% of 40/s for 30 days, or 1,036,800 messages.
+    let brief = jobs(QUEUE, "replicas = 3\ninstance_capacity = '20/s'", "");
+    for (old, new, state, evidence) in [
+        ("5min", "5min", "open", "at most 2 peaks in 30d"),
+        ("5min", "30min", "open", "at most 7 peaks in 30d"),
+        ("ratio = 1,", "ratio = 1.2,", "open", "at most 1 burst in 30d"),
+        ("'99%'\nthreshold", "'99.9%'\nthreshold", "broken", "486% of the error budget of 30d"),
+        ("threshold", "window = '7d'\nthreshold", "broken", "208% of the error budget of 7d"),
+        ("'2h'", "'5h'", "broken", "132% of the error budget"),
+        ("replicas = 3\n", "replicas = 3\nmax_replicas = 6\nscaling.delay = '1h'\n", "open", "if peaks are rare"),
+    ] {
+        let found = crate::served::promise(&brief.replace(old, new), "objective/slo.soon");
+        assert!(found.0 == state && found.1.contains(evidence), "{new}: {found:?}");
+    }
+    let text = crate::page::document_of(&brief.replace("'2h'", "'5h'"));
+    assert_has(&text, &["5 min | **Broken** (risk 2)", "**Two risks"]);
+}
+
+#[test]
+fn an_overload_that_fails_requests_comes_before_one_that_delays_messages() {
+    for (name, part) in [("tax", "external = true"), ("zip", "replicas = 3"), ("auth", "")] {
+        let more = format!("[service.{name}]\n{part}\ncapacity = '700/s'\n[call.c]\nfrom = 'tracker'\nto = '{name}'");
+        let text = crate::page::document_of(&jobs(QUEUE, "replicas = 3\ninstance_capacity = '20/s'", &more));
+        assert_has(
+            &text,
+            &[&format!("2. **The peak load overloads `{name}`"), "3. **The peak load overloads `worker`"],
+        );
     }
 }
 
@@ -206,7 +239,7 @@ fn consumers_that_only_match_the_mean_rate_never_catch_up() {
     // Without a zone, two of three instances are left for a mean of 40/s.
     for (threads, catches_up) in sample([(3, false), (4, false), (5, true)], 1) {
         let limit = format!("[limit.t]\nservice = 'worker'\nkind = 'threads'\nscope = 'instance'\nlimit = {threads}");
-        let text = crate::page::exported(&jobs(QUEUE, "replicas = 3", &limit)).0;
+        let text = crate::page::document_of(&jobs(QUEUE, "replicas = 3", &limit));
         assert_eq!(text.contains("this only delays messages"), catches_up, "{text}");
     }
 }
@@ -228,7 +261,7 @@ fn the_limit_of_a_provider_is_a_share_of_the_peak_that_consumers_have_not_held_b
         let provider = format!(
             "[service.sms]\nexternal = true\ncapacity = '{limit}/s'\n[call.notify]\nfrom = 'worker'\nto = 'sms'"
         );
-        let text = crate::page::exported(&jobs("kind = 'broker_queue'\nconsumers = 12", "replicas = 6", &provider)).0;
+        let text = crate::page::document_of(&jobs("kind = 'broker_queue'\nconsumers = 12", "replicas = 6", &provider));
         assert_has(&text, &[&format!("`sms` reaches its rate limit first, at {share}% of today's peak")]);
     }
 }

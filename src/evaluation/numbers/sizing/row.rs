@@ -139,6 +139,8 @@ pub(crate) struct Row {
     /// Whether some of its backlog is never worked off.
     pub is_endless: bool,
     pub needed_rate: Option<NeededRate>,
+    /// For a wait that grows evenly during a burst, the time that the mean rate takes to send as many messages, ms.
+    pub(super) burst_ms: Option<f64>,
     /// For the busiest partition, the load of the average one.
     pub mean: Option<f64>,
     /// For a backlog, the time in which it is worked off, ms.
@@ -182,6 +184,7 @@ impl Row {
             medium: "disk",
             is_endless: false,
             needed_rate: None,
+            burst_ms: None,
             drains_in: None,
             mean: None,
             steps: Vec::new(),
@@ -223,6 +226,14 @@ impl Row {
     /// Whether it is a wait above the threshold of an objective.
     pub fn misses(&self, slo: &FieldRef) -> bool {
         self.field == slo.field("threshold") && self.is_exceeded() && self.weight != Weight::Advice
+    }
+
+    /// The share of an objective's error budget that one burst uses at least. Messages after its end are not counted.
+    pub fn budget_per_burst(&self, slo: &SloView<'_>) -> Option<f64> {
+        let late = 1.0 - slo.threshold().value?.get() / self.need?;
+        let budget_ms = (1.0 - slo.objective().value?.get()) * slo.window().value?.get();
+        (late > 0.0 && self.weight != Weight::Advice && self.trace.is_proven())
+            .then_some(late * self.burst_ms? / budget_ms)
     }
 
     /// Whether each peak exceeds it, and a queue holds the excess.

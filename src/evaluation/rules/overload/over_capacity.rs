@@ -19,7 +19,10 @@ fn planned(w: &System<'_>, s: &ServiceView<'_>) -> (f64, &'static str) {
 }
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
-    for s in busiest_first(w) {
+    // Failed requests matter more than late messages.
+    let (delaying, failing): (Vec<_>, Vec<_>) =
+        busiest_first(w).partition(|s| s.admitted().is_some_and(|load| !load.awaited));
+    for s in failing.into_iter().chain(delaying) {
         let mut t = out.trace();
         if let Some(rates) = beside(&s, &mut t).filter(|x| x.stated < 1.0 && x.by_rates() >= 1.0) {
             w.calls_to(s.id).filter_map(|c| c.uncounted_cache()).for_each(|field| t.wait_for(field));

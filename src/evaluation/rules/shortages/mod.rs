@@ -10,6 +10,7 @@ mod too_small;
 use super::Rule;
 use crate::evaluation::numbers::sizing::{Resource, Row, Weight};
 use crate::evaluation::rules::prelude::*;
+pub(crate) use long_backlog::RULE as LONG_BACKLOG;
 pub(crate) use slow_recovery::RULE as SLOW_RECOVERY;
 pub(crate) use too_small::RULE as TOO_SMALL;
 

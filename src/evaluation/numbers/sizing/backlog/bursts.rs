@@ -185,7 +185,13 @@ impl Flow<'_> {
         let needed_rate = missed.and_then(|(ramp, limit_ms)| self.needed_rate(ramp, (all, per_s), limit_ms));
         let met = ramp.zip(row.has).zip(surge).filter(|_| !row.is_exceeded() && row.trace.is_proven());
         let runs_out_at = met.map(|((ramp, limit_ms), (per_s, seconds))| ramp.highest_load(seconds, limit_ms) / per_s);
-        Row { remarks, needed_rate, runs_out_at, doubt: self.unstated_rate().or(row.doubt), ..row }
+        let is_even = self.unscaled.is_none() && self.busiest.is_none() && !has_hot_key;
+        // Other workloads are held up for as long, but send no more than usual.
+        let is_alone = self.cases.workloads(self.part).count() == 1;
+        let burst_ms = surge.filter(|_| is_even).map(|(per_s, seconds)| {
+            1000.0 * seconds * if is_alone && self.mean > 0.0 { per_s / self.mean } else { 1.0 }
+        });
+        Row { remarks, needed_rate, burst_ms, runs_out_at, doubt: self.unstated_rate().or(row.doubt), ..row }
     }
 
     /// The longest wait behind a burst.
