@@ -174,6 +174,11 @@ impl<'a> Judge<'a> {
             waits_for.retain(|field| seen.insert(*field));
             match evidence {
                 Evidence::Gap(gap) if findings.is_empty() => (State::Open, gap),
+                // The conditions of an objective read as sufficient, but no answer closes a gap.
+                Evidence::Gap(gap) if subject.kind == PromiseKind::Objective => {
+                    waits_for.clear();
+                    (State::Open, gap)
+                }
                 Evidence::NoMethod(why) if findings.is_empty() => (State::NotChecked, why),
                 Evidence::Shown(text, _) if waits_for.is_empty() && findings.is_empty() => (State::Kept, text),
                 _ => {

@@ -2,7 +2,7 @@
 
 use super::document;
 use crate::examples::assert_has;
-use crate::page::exported;
+use crate::page::{document_of, exported};
 
 #[test]
 fn a_time_limit_without_its_percentile_stays_a_goal() {
@@ -15,7 +15,7 @@ fn a_time_limit_without_its_percentile_stays_a_goal() {
 #[test]
 fn an_rpo_without_any_replication_names_the_default_that_breaks_it() {
     for product in ["postgresql", "mysql"] {
-        let text = exported(&format!("schema = 6\ndataset.db = {{ product = '{product}', rpo = '0s' }}")).0;
+        let text = document_of(&format!("schema = 6\ndataset.db = {{ product = '{product}', rpo = '0s' }}"));
         assert_has(&text, &["no replication is stated, and by default"]);
     }
 }
@@ -55,5 +55,22 @@ fn an_objective_that_defaults_would_miss_is_an_open_question() {
         ))
         .0;
         assert_eq!(text.contains("How available is each part that the objective `up` needs?"), is_asked, "{text}");
+    }
+}
+
+#[test]
+fn an_objective_names_the_requests_that_fail_at_the_peak() {
+    for (part, share) in [
+        ("external = true, capacity = '600/s'", 25),
+        ("external = true, capacity = '720/s', availability = '99.99%'", 10),
+        ("capacity = '400/s', replicas = 2", 100),
+    ] {
+        let more = format!(
+            "service.tax = {{ {part} }}\n[call.tax]\nfrom = 'tracker'\nto = 'tax'\n\
+             [slo.up]\nworkload = 'scans'\nsli = 'availability'\nobjective = '99.5%'"
+        );
+        let text = document(&[("[dataset.parcels]", &format!("{more}\n[dataset.parcels]"))], "");
+        let row = text.lines().find(|line| line.starts_with("| Availability")).unwrap();
+        assert_has(row, &[&format!("{share}% of the requests fail at the peak")]);
     }
 }

@@ -201,8 +201,7 @@ fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (String, boo
     {
         // A condition that only repeats the target gives room to the facts.
         let is_timed = name(promise, w).1 != "Availability";
-        let names_gap =
-            is_timed && promise.state == State::Open && promise.waits_for.is_empty() && promise.conditions.is_empty();
+        let names_gap = promise.state == State::Open && promise.waits_for.is_empty() && promise.conditions.is_empty();
         if !names_gap && (!known.is_empty() || is_timed && (others.is_empty() || !promise.conditions.is_empty())) {
             sentences.clear();
         }
