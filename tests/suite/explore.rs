@@ -4,6 +4,9 @@ use super::cli_support::Sandbox;
 use serde_json::Value;
 
 const EXAMPLE: &str = include_str!("../data/briefs/example.brief.toml");
+/// Its three attempts take longer than its deadline.
+const SMALL: &str = "schema = 6\nworkload.w = { entry_service = 'a', deadline = '1s' }\nservice = { a = {}, b = {} }\n\
+                 call.ab = { from = 'a', to = 'b', timeout = '900ms', attempts = 3 }";
 
 fn world() -> Sandbox {
     let w = Sandbox::new();
@@ -56,7 +59,7 @@ fn a_goal_that_nothing_reaches_is_a_no() {
 fn without_fields_every_decision_is_tried_and_the_mistake_of_the_demo_is_found() {
     let w = Sandbox::new();
     w.write("demo.brief.toml", dsbench::templates::DEMO);
-    let text = w.run(&["explore", "demo.brief.toml", "--goal", "no errors"]).ok();
+    let text = w.write("small.brief.toml", SMALL).run(&["explore", "small.brief.toml", "--goal", "no errors"]).ok();
     assert!(text.contains("one at a time") && text.contains("attempts 3 -> "), "{text}");
     let doc = w.run(&["explore", "demo.brief.toml", "--goal", "no errors", "--json"]).json();
     let front = doc["front"].as_array().unwrap();
@@ -91,4 +94,15 @@ fn wrong_paths_ranges_and_goals_are_all_said_with_what_would_be_right() {
     let err = w.run(&["explore", "orders.brief.toml", "--vary", "workload.place-order.fan_out=1..9", "--limit", "5"]);
     assert!(err.wrong().contains("exceed the limit of 5"));
     assert!(w.run(&["explore", "orders.brief.toml"]).wrong().contains("no field to vary"));
+}
+
+#[test]
+fn the_gaps_of_a_review_do_not_keep_a_design_from_its_goal() {
+    for more in ["", "brief.trigger = 'early_design'", "dataset.notes.product = 'postgresql'"] {
+        let text = format!("{SMALL}\n{more}");
+        let w = Sandbox::new();
+        assert!(w.write("a.toml", &text).run(&["check", "a.toml"]).no().contains("Design: 1 error"));
+        let found = w.run(&["explore", "a.toml", "--vary", "call.ab.attempts=1..3", "--goal", "no errors"]).ok();
+        assert!(found.contains("attempts 3 -> 1"), "{found}");
+    }
 }

@@ -43,13 +43,9 @@ impl State {
         State { report: judged.report(), figures: judged.into_figures() }
     }
 
-    /// Counts the open findings of a severity, except missing answers, which a sweep cannot supply.
+    /// Counts the open findings of a severity, except the gaps of the review, which a sweep cannot fill.
     pub fn count(&self, severity: rules::Severity) -> usize {
-        self.report
-            .open
-            .iter()
-            .filter(|f| f.severity == severity && f.rule.id != crate::evaluation::rules::UNSTATED)
-            .count()
+        self.report.open.iter().filter(|f| f.severity == severity && !f.rule.reports_missing()).count()
     }
 }
 
