@@ -1,5 +1,8 @@
 //! `dsbench check`: its formats for CI, folders, and what people read.
 
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, OnceLock};
+
 use serde_json::Value;
 
 use crate::cli_support::Sandbox;
@@ -178,6 +181,14 @@ fn nine() -> Sandbox {
     w
 }
 
+/// The output of `check` for that brief with some options. Its simulations take seconds, so the tests share each run.
+fn nine_checked(options: &'static [&'static str]) -> String {
+    type Runs = BTreeMap<&'static [&'static str], Arc<OnceLock<String>>>;
+    static RUNS: Mutex<Runs> = Mutex::new(BTreeMap::new());
+    let run = Arc::clone(RUNS.lock().unwrap().entry(options).or_default());
+    run.get_or_init(|| nine().run(&[&["check", "nine.brief.toml"], options].concat()).no()).clone()
+}
+
 /// Text without its line breaks.
 fn flat(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
@@ -185,11 +196,10 @@ fn flat(text: &str) -> String {
 
 #[test]
 fn of_many_problems_the_worst_is_in_full_and_each_other_has_its_sentence() {
-    let w = nine();
-    let out = w.run(&["check", "nine.brief.toml"]).no();
+    let out = nine_checked(&[]);
     assert!(out.starts_with("error ") && out.lines().all(|l| l.chars().count() <= 80), "{out}");
     assert_eq!(out.matches("\n  --> nine.brief.toml:").count(), 1, "{out}");
-    let doc: Value = serde_json::from_str(&w.run(&["check", "nine.brief.toml", "--json"]).no()).unwrap();
+    let doc: Value = serde_json::from_str(&nine_checked(&["--json"])).unwrap();
     let proven: Vec<&Value> = doc["findings"].as_array().unwrap().iter().filter(|f| f["proven"] == true).collect();
     assert!(proven.len() > 5);
     for f in proven {
@@ -199,8 +209,7 @@ fn of_many_problems_the_worst_is_in_full_and_each_other_has_its_sentence() {
 
 #[test]
 fn the_listed_changes_are_those_of_the_command() {
-    let w = nine();
-    let out = w.run(&["check", "nine.brief.toml"]).no();
+    let (w, out) = (nine(), nine_checked(&[]));
     let listed = out.lines().filter_map(|l| l.strip_prefix("    line ")?.split(':').next()?.parse().ok());
     let listed: Vec<usize> = listed.collect();
     w.run(&["fix", "nine.brief.toml", "--rule", "RTY-02"]).ok();
@@ -218,21 +227,49 @@ fn a_finding_shows_its_consequence_and_what_the_fix_leaves() {
     let out = world().run(&["check", "services/shop"]).no();
     assert!(out.contains("payments: worst-case load 2430/s, capacity 1200/s; after the fix 810/s\n"), "{out}");
     assert!(!out.contains("note") && !out.contains("do not exist"), "outside a repository: {out}");
-    let out = nine().run(&["check", "."]).no();
+    let out = nine_checked(&[]);
     assert!(out.contains("mail: worst-case load 97200/s, capacity 2000/s; after the fix still 5400/s\n"), "{out}");
 }
 
 #[test]
+fn the_effect_of_a_fix_is_measured_against_a_target_that_stays() {
+    for (outer, inner, attempts) in [("1s", "400ms", 3), ("5s", "2s", 4), ("500ms", "300ms", 2)] {
+        let text = format!(
+            "schema = 6\nservice = {{ web = {{}}, api = {{}}, db = {{}} }}\n\
+             call.in = {{ from = 'web', to = 'api', timeout = '{outer}', attempts = 1 }}\n\
+             call.out = {{ from = 'api', to = 'db', timeout = '{inner}', attempts = {attempts}, backoff.kind = 'none' }}"
+        );
+        let out = flat(&Sandbox::new().run_with(&["check", "-", "--design"], &text).out);
+        let (before, after) = out.split_once("; after the fix ").unwrap_or_else(|| panic!("{out}"));
+        assert!(before.ends_with(&format!("target {outer}")) && !after.contains("target"), "{out}");
+    }
+}
+
+#[test]
+fn a_stated_backoff_limits_the_attempts_that_would_fit_however_many_are_made() {
+    for (attempts, delay, fit) in [(1, "300ms", 1), (3, "300ms", 1), (1, "50ms", 2), (3, "50ms", 2)] {
+        let text = format!(
+            "schema = 6\nservice = {{ api = {{}}, db = {{}} }}\nworkload.w = {{ entry_service = 'api', deadline = '1s' }}\n\
+             [call.out]\nfrom = 'api'\nto = 'db'\ntimeout = '400ms'\nattempts = {attempts}\n\
+             backoff = {{ kind = 'fixed', base = '{delay}', jitter = 'none' }}"
+        );
+        let brief = dsbench::brief::read(&text).unwrap();
+        let figures = dsbench::numbers::derive_whole(&dsbench::numbers::System::new(&brief));
+        let found = figures.iter().find(|f| f.id == "D26").and_then(|f| f.amount.number());
+        assert_eq!(found, Some(f64::from(fit)), "{text}");
+    }
+}
+
+#[test]
 fn every_output_counts_as_the_session_does() {
-    let w = nine();
     let n = dsbench::session::analysis::of(&dsbench::brief::read(NINE).unwrap(), None).counts();
     let counts = format!("Design: {} errors, {} warning", n.errors, n.warnings);
     let review = format!("Review: {} answers are missing", n.required);
-    for args in [&["check", "."][..], &["check", ".", "--all"]] {
-        let out = flat(&w.run(args).no());
+    for options in [&[][..], &["--all"]] {
+        let out = flat(&nine_checked(options));
         assert!(out.contains(&counts) && out.contains(&review), "{out}");
     }
-    let doc: Value = serde_json::from_str(&w.run(&["check", ".", "--json"]).no()).unwrap();
+    let doc: Value = serde_json::from_str(&nine_checked(&["--json"])).unwrap();
     let groups = ["errors", "warnings", "on_defaults", "missing_answers", "missing_protections", "required"]
         .map(|key| &doc["counts"]["groups"][key]);
     assert_eq!(groups, [n.errors, n.warnings, n.on_defaults, n.to_state, n.absent, n.required]);
@@ -240,15 +277,13 @@ fn every_output_counts_as_the_session_does() {
 
 #[test]
 fn every_format_has_one_order_and_the_column() {
-    let w = nine();
-    let run = |more: &[&str]| w.run(&[&["check", "nine.brief.toml"], more].concat()).no();
-    let doc: Value = serde_json::from_str(&run(&["--json"])).unwrap();
+    let doc: Value = serde_json::from_str(&nine_checked(&["--json"])).unwrap();
     let findings = doc["findings"].as_array().unwrap();
     let mut grades: Vec<&Value> = findings.iter().map(|f| &f["grade"]).collect();
     grades.dedup();
     assert_eq!(grades, ["error", "warn", "advice", "missing"]);
-    let (all, github) = (run(&["--all"]), run(&["--format", "github"]));
-    let sarif: Value = serde_json::from_str(&run(&["--format", "sarif"])).unwrap();
+    let (all, github) = (nine_checked(&["--all"]), nine_checked(&["--format", "github"]));
+    let sarif: Value = serde_json::from_str(&nine_checked(&["--format", "sarif"])).unwrap();
     let (mut rest, mut annotations) = (all.as_str(), github.lines());
     for (f, result) in findings.iter().zip(sarif["runs"][0]["results"].as_array().unwrap()) {
         let (key, annotation) = (f["key"].as_str().unwrap(), annotations.next().unwrap());

@@ -357,7 +357,9 @@ fn effect(page: &mut Page, before: &[Figure], after: &[Figure]) {
     let changed = changes(before, after);
     let changed = changed.iter().filter_map(|c| Some((c.before.filter(|f| missed(f))?, c.after?)));
     let changed = changed.filter(|(before, after)| before.shown() != after.shown());
-    let worst = changed.min_by(|(a, _), (b, _)| a.assumed().cmp(&b.assumed()).then_with(|| by_distance(a, b)));
+    // Two values are hard to compare if their target moves too.
+    let rank = |(before, after): &(&Figure, &Figure)| (before.assumed(), before.target != after.target);
+    let worst = changed.min_by(|a, b| rank(a).cmp(&rank(b)).then_with(|| by_distance(a.0, b.0)));
     let Some((before, after)) = worst else { return };
     let name = before.at.id.map_or_else(|| before.at.kind.to_owned(), |id| id.to_string());
     let limit = if (before.id, before.part) == ("D20", "load") { "capacity" } else { "target" };

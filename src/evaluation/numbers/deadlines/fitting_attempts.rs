@@ -2,7 +2,7 @@
 
 use crate::evaluation::numbers::prelude::*;
 use crate::formulas::deadline::attempts_that_fit;
-use crate::model::system::wait::{Wait, hard_limit, must_fit, waits};
+use crate::model::system::wait::{Wait, backoff_of, hard_limit, must_fit, waits};
 
 number! {
     "D26" "attempts-that-fit" "attempts within deadline", compute;
@@ -18,7 +18,11 @@ fn compute(w: &System<'_>, out: &mut Figures) {
         let Some((ms, _)) = hard_limit(w, &c, &mut t) else { continue };
         let Some((Wait { attempts, timeout: Some(timeout), backoff, .. }, inputs)) = known else { continue };
         t.extend(inputs);
-        let fit = attempts_that_fit(ms, *timeout, backoff, (*attempts).max(10)).map(|n| Amount::Count(f64::from(n)));
+        // A single attempt has no delays, but further ones would have those of a stated backoff.
+        let unused =
+            (*attempts == 1 && c.backoff_kind().stated() && 2.0 * timeout <= ms).then(|| backoff_of(&c, &mut t));
+        let backoff = unused.flatten().unwrap_or(*backoff);
+        let fit = attempts_that_fit(ms, *timeout, &backoff, (*attempts).max(10)).map(|n| Amount::Count(f64::from(n)));
         let f = out.push(&VALUE, &c.at, or_undefined(fit), &t);
         f.aim(must_fit(w, &c).then_some(Amount::Count(f64::from(*attempts))));
     }
