@@ -338,3 +338,19 @@ fn a_call_names_products_whose_retries_are_known() {
     let problem = brief::read(text).unwrap_err()[0].to_string();
     assert!(problem.contains("expected one of envoy, istio") && problem.ends_with("did you mean `grpc`?"), "{problem}");
 }
+
+#[test]
+fn an_edit_names_the_entity_whose_id_is_invalid() {
+    for (path, entity, near) in [
+        ("dataset.mail.operation.mark_sent.kind", "dataset.mail.operation.mark_sent", "mark-sent"),
+        ("service.Orders.replicas", "service.Orders", "orders"),
+        ("region.eu_west.zone.a", "region.eu_west", "eu-west"),
+        ("call.get_cart", "call.get_cart", "get-cart"),
+    ] {
+        let mut edited = read("schema = 6");
+        let problems = brief::apply(&mut edited, &[Edit::set(path, 3)]).unwrap_err();
+        assert_eq!(problems[0].path, entity);
+        assert_eq!(problems[0].help, Some(format!("did you mean `{near}`?")));
+        assert!(edited == read("schema = 6"), "{path}");
+    }
+}

@@ -194,7 +194,7 @@ fn one(brief: &mut Brief, edit: &Edit) -> Result<Vec<Edit>, Vec<Problem>> {
     let path = edit.path();
     let named = named(path).map_err(|why| fail(path, why.to_string(), "a path of the brief"))?;
     match edit {
-        Edit::Set { value, .. } => set(brief, path, value, &named),
+        Edit::Set { value, .. } => set(brief, path, value),
         Edit::Unset { .. } => unset(brief, path, &named),
         Edit::Append { value, .. } => {
             let mut list = match brief.get(path) {
@@ -206,12 +206,12 @@ fn one(brief: &mut Brief, edit: &Edit) -> Result<Vec<Edit>, Vec<Problem>> {
                 return Ok(Vec::new());
             }
             list.push(value.clone());
-            set(brief, path, &Value::Array(list), &named)
+            set(brief, path, &Value::Array(list))
         }
         Edit::Rename { to, .. } => rename(brief, path, to),
         Edit::Place { value, index, .. } => {
             let replaced = unset(brief, path, &named)?;
-            let inverse = set(brief, path, value, &named).inspect_err(|_| drop(apply_plainly(brief, &replaced)))?;
+            let inverse = set(brief, path, value).inspect_err(|_| drop(apply_plainly(brief, &replaced)))?;
             let inverse = if replaced.is_empty() { inverse } else { replaced };
             if let Some((parent, id)) = parent_of(brief, path) {
                 parent.reposition(&id, *index);
@@ -306,14 +306,23 @@ fn first_new(brief: &Brief, path: &Path) -> Option<String> {
     )
 }
 
-fn set(brief: &mut Brief, path: &str, value: &Value, what: &Named) -> Result<Vec<Edit>, Vec<Problem>> {
-    let parsed = Path::parse(path).map_err(|why| fail(path, why.to_string(), "a path"))?;
-    if let Named::Entity { id, .. } = what
-        && !super::is_id(id)
-        && !path.starts_with("notes.")
-    {
-        return Err(fail(path, format!("the name `{id}`"), "lower case letters, digits and `-`, at most 64"));
+/// Rejects a path that names an entity with an invalid id, at its end or on the way. The keys of notes are paths.
+fn check_names(path: &Path) -> Result<(), Vec<Problem>> {
+    let (keys, _) = path.split_at_index();
+    for (i, key) in keys.iter().enumerate().filter(|(_, key)| keys[0] != "notes" && !super::is_id(key)) {
+        let entity = Path(path.0[..=i].to_vec()).to_string();
+        if matches!(named(&entity), Ok(Named::Entity { .. })) {
+            let help = Some(super::to_id(key)).filter(|id| !id.is_empty()).map(|id| format!("did you mean `{id}`?"));
+            let expected = "lower case letters, digits and `-`, at most 64";
+            return Err(vec![Problem::new(&entity, format!("the name `{key}`"), expected, help)]);
+        }
     }
+    Ok(())
+}
+
+fn set(brief: &mut Brief, path: &str, value: &Value) -> Result<Vec<Edit>, Vec<Problem>> {
+    let parsed = Path::parse(path).map_err(|why| fail(path, why.to_string(), "a path"))?;
+    check_names(&parsed)?;
     let old = brief.get(path);
     let inverse = match (&old, first_new(brief, &parsed)) {
         (Some(old), _) => vec![Edit::set(path, old.clone())],
