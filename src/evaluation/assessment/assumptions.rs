@@ -76,13 +76,7 @@ pub(crate) fn assumptions(w: &System<'_>) -> Vec<String> {
     if w.calls().any(|call| call.broker().is_some() && !call.is_relayed()) {
         all.push("senders wait for their broker".to_owned());
     }
-    let bypasses_cache = |call: CallView<'_>| {
-        let own = w.written().call.get(call.id).filter(|own| own.critical.is_none() && own.fallback.is_none());
-        call.is_optional()
-            && own.is_some_and(|own| own.client_avail_dependency.is_none())
-            && call.callee().is_some_and(|to| to.at.kind != "service")
-    };
-    if w.calls().any(bypasses_cache) {
+    if w.calls().any(|call| call.fails_as_miss()) {
         all.push("a failed call to a cache counts as a miss".to_owned());
     }
     let loses_machine = w

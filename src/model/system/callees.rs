@@ -113,8 +113,10 @@ impl Running {
             // A failed lookup is a miss, unless the brief states another response.
             let is_cache = table == "cache"
                 || table == "dataset" && self.brief.dataset.get(&callee).is_some_and(Dataset::is_cache);
-            if is_cache && call.fallback.is_none() && call.client_avail_dependency.is_none() {
-                call.critical.get_or_insert(false);
+            if is_cache && call.fallback.is_none() && call.client_avail_dependency.is_none() && call.critical.is_none()
+            {
+                call.critical = Some(false);
+                self.failing_as_miss.insert(*id);
             }
             let caller = stated.from.as_ref().and_then(|from| self.brief.service.get_mut(from));
             if let Some(caller) = caller.filter(|_| table == "dataset") {
@@ -182,6 +184,11 @@ impl<'a> CallView<'a> {
     /// Whether its attempts end at a broker, so that a failing consumer causes none.
     pub(crate) fn is_to_broker(&self) -> bool {
         self.system().running.as_ref().is_some_and(|running| running.to_brokers.contains(self.id))
+    }
+
+    /// Whether its failure counts as a miss of a cache, because the brief states no other response.
+    pub(crate) fn fails_as_miss(&self) -> bool {
+        self.system().running.as_ref().is_some_and(|running| running.failing_as_miss.contains(self.id))
     }
 
     /// The queue through which it goes without a wait for its result.

@@ -70,6 +70,8 @@ pub struct Running {
     pub(super) stores: Vec<FieldRef>,
     /// The calls that name a queue, so that their attempts go to its broker and not to its consumer.
     pub(super) to_brokers: foldhash::HashSet<Id>,
+    /// The calls to a cache that state no response to a failure.
+    pub(super) failing_as_miss: foldhash::HashSet<Id>,
 }
 
 /// The library of a broker, for a call that names its queue and says nothing about its own timing.
@@ -96,6 +98,7 @@ impl Running {
             behind: HashMap::default(),
             stores: Vec::new(),
             to_brokers: foldhash::HashSet::default(),
+            failing_as_miss: foldhash::HashSet::default(),
         };
         if has_totals {
             running.resolve_totals(brief);

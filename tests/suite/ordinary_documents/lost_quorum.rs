@@ -45,7 +45,8 @@ fn writes_are_lost_only_with_the_disks_of_the_majority() {
     let restore = ("rpo =", "rto = '1min'\nbackup = { kind = 'snapshot', restore_time = '20min' }\nrpo =");
     for product in ["etcd", "consul", "cockroachdb"] {
         let text = in_two_zones(product, "async_lag.p99 = '10ms'", &[restore], "");
-        let loss = ["10 ms of writes if the outage destroys its disks", "data lost in a forced failover"];
+        let loss =
+            ["10 ms of writes at the p99 lag if the outage destroys its disks", "data lost in a forced failover"];
         assert_has(&text, &loss);
         assert_has(&text, &["loses no acknowledged write | **Broken**", "prepare a way to restore only"]);
         let goal = text.lines().find(|line| line.starts_with("| Data loss")).unwrap();

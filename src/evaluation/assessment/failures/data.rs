@@ -81,15 +81,12 @@ fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
                 // Without a quorum no replica takes over, so the writes come back with the place.
                 let is_halted = matches!(outcome.writes, Writes::Stop { lack: Lack::Quorum, .. });
                 let may_return = (outcome.lost == Lost::All || is_halted) && matches!(struck.event, Event::Places(_));
-                let (r, is_lag) = (d.replication(), outcome.lost == Lost::Recent && outcome.old_leader_ms == 0.0);
-                let is_p99 = is_lag && r.async_lag_p99().stated() && !matches!(r.async_lag_max().value, Some(Or::A(_)));
                 let unless = match () {
                     () if may_return => DESTROYED,
                     // For a store that requests need, the effect on users has this condition.
                     () if struck.outcome.lost == Lost::Nothing && !Model::of(w).is_needed[struck.part] => {
                         ", if its leader is there"
                     }
-                    () if is_p99 => " at the p99 lag",
                     () => "",
                 };
                 (

@@ -126,7 +126,8 @@ impl Outcome {
     /// "up to 30s of writes".
     pub fn loss_in_words(&self, d: &DatasetView<'_>) -> String {
         let r = d.replication();
-        let is_median = r.async_lag_p99().value.is_none() && !matches!(r.async_lag_max().value, Some(Or::A(_)));
+        let is_percentile = self.old_leader_ms == 0.0 && !matches!(r.async_lag_max().value, Some(Or::A(_)));
+        let p99 = r.async_lag_p99();
         match (self.lost, self.lost_ms(d)) {
             (Lost::Nothing, _) => "no acknowledged write".to_owned(),
             (Lost::Unknown, _) => "not known".to_owned(),
@@ -134,7 +135,8 @@ impl Outcome {
             (_, f64::INFINITY) => "all writes of the old leader until the repair".to_owned(),
             (_, 0.0) => "the writes that are not yet replicated".to_owned(),
             (_, ms) if ms == self.old_leader_ms => format!("up to {} of writes plus the lag", show_ms(ms)),
-            (_, ms) if is_median && self.old_leader_ms == 0.0 => format!("{} of writes at the median lag", show_ms(ms)),
+            (_, ms) if is_percentile && p99.value.is_none() => format!("{} of writes at the median lag", show_ms(ms)),
+            (_, ms) if is_percentile && p99.stated() => format!("up to {} of writes at the p99 lag", show_ms(ms)),
             (_, ms) => format!("up to {} of writes", show_ms(ms)),
         }
     }
