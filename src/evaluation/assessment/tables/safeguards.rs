@@ -53,7 +53,11 @@ fn rollback(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<String> {
     let old = |edit: &Edit| {
         let old = w.written().get(edit.path())?;
         // A number without a unit does not say what it is.
-        let number = old.as_integer().zip(split(edit)).map(|(number, (.., field))| format!("{field} = {number}"));
+        let number = old.as_integer().zip(split(edit)).map(|(number, (.., field))| match field {
+            "replicas" => crate::text::count(number, "instance"),
+            "attempts" | "consumers" | "partitions" => crate::text::count(number, field.trim_end_matches('s')),
+            _ => format!("the present value, {number}"),
+        });
         number.or_else(|| old.as_str().filter(|text| text.starts_with(char::is_numeric)).map(str::to_owned))
     };
     Some(match edits {
