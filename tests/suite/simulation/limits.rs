@@ -104,6 +104,25 @@ fn an_outbox_keeps_the_messages_of_a_queue_that_is_down() {
 }
 
 #[test]
+fn an_outbox_sends_only_the_messages_of_requests_that_succeed() {
+    for (protocol, fault, sent) in [
+        ("outbox", "refuses:db", 0.0),
+        ("outbox", "errors:db,share=0.5", 40.0),
+        ("outbox", "refuses:jobs", 80.0),
+        ("none", "refuses:db", 80.0),
+    ] {
+        let changes = format!(
+            "service.worker.capacity = '500/s'\nqueue.jobs = {{ on = 'worker', kind = 'broker_queue' }}\n\
+             call.web-db.attempts = 1\ncall.send = {{ from = 'web', to = 'worker', async = true, queue = 'jobs' }}\n\
+             transaction.web = {{ participants = ['db', 'jobs'], protocol = '{protocol}' }}"
+        );
+        let scenario = run(&changes, &format!("{fault},length=30s"));
+        let found = during(&scenario.timeline.part("call.send").unwrap().load, 22..50);
+        assert!((found - sent).abs() < 4.0, "{protocol}, {fault}: {found}");
+    }
+}
+
+#[test]
 fn a_limit_on_connections_admits_as_many_requests_as_erlang_b_says() {
     let changes = "call.web-db.attempts = 1\nservice.db = { capacity = \"1000/s\", service_time.mean = \"100ms\" }\n\
                    limit.connections = { service = \"db\", kind = \"connections\", limit = 10 }";

@@ -102,7 +102,7 @@ impl Engine<'_> {
         }
         for &index in calls {
             let (call, used) = (&model.calls[index], model.workloads[job.workload as usize].uses[index]);
-            let count = (used.per_request + fraction(mix(job.traits, !call.selector))) as usize;
+            let count = if call.has_outbox { 0 } else { self.times_made(index, &job) };
             let mut traits = mix(job.traits, index as u32);
             for made in 0..count {
                 if made > 0 && self.is_full() {
@@ -130,6 +130,29 @@ impl Engine<'_> {
         }
         self.jobs[handle.slot].open_calls = awaited;
         if is_refused { Some(Err(Failure::Unavailable)) } else { (awaited == 0).then_some(Ok(())) }
+    }
+
+    #[inline(always)]
+    fn times_made(&self, call: usize, job: &Job) -> usize {
+        let used = self.model.workloads[job.workload as usize].uses[call];
+        (used.per_request + fraction(mix(job.traits, !self.model.calls[call].selector))) as usize
+    }
+
+    /// Publishes the outbox of a job that has succeeded. One that fails has committed nothing.
+    #[inline(never)]
+    pub(super) fn relay(&mut self, job: &Job) {
+        let model = self.model;
+        let calls = &model.stations[self.replicas[job.replica as usize].station].calls;
+        for &index in calls.iter().filter(|index| model.calls[**index].has_outbox) {
+            let mut traits = mix(job.traits, index as u32);
+            for made in 0..self.times_made(index, job) {
+                if made > 0 && self.is_full() {
+                    break;
+                }
+                traits = mix(traits, 0);
+                self.publish(index, job.workload, traits);
+            }
+        }
     }
 
     /// Returns whether the broker accepts the message.

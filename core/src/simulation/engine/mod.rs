@@ -64,6 +64,7 @@ enum Step {
 struct Engine<'a> {
     model: &'a Model,
     plan: &'a Plan,
+    has_outboxes: bool,
     now: Time,
     /// The end of the measurements. The run continues until the requests that arrived before it have ended.
     end: Time,
@@ -134,6 +135,7 @@ impl<'a> Engine<'a> {
         let mut engine = Self {
             model,
             plan,
+            has_outboxes: model.calls.iter().any(|call| call.has_outbox),
             now: 0,
             end: Time::from(plan.seconds.max(1)) * SECOND,
             agenda,

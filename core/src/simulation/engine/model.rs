@@ -278,7 +278,7 @@ pub enum Dependency {
 pub struct Call {
     pub to: usize,
     pub dependency: Dependency,
-    /// Whether an outbox keeps its messages while the broker accepts none.
+    /// Whether its messages go through an outbox: only if the caller succeeds, and even while the broker is down.
     pub has_outbox: bool,
     /// Calls of one station with the same selector are made by the same requests.
     pub selector: u32,

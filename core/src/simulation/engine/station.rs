@@ -464,6 +464,9 @@ impl Engine<'_> {
     pub(super) fn answer(&mut self, handle: Handle, outcome: Outcome) {
         let job = self.jobs[handle.slot];
         self.release(handle.slot);
+        if self.has_outboxes && outcome.is_ok() {
+            self.relay(&job);
+        }
         if outcome.is_err() && job.caller != Caller::Gone {
             let s = &mut self.stations[self.replicas[job.replica as usize].station];
             s.counts.failed += 1;
