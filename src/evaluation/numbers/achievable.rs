@@ -419,13 +419,13 @@ fn wait_in(
     if let Some(delay) = burst.and_then(|row| row.doubt).filter(|at| at.kind == "service") {
         t.wait_for(delay);
     }
+    if let Some(row) = burst.filter(|row| row.need.is_some_and(|ms| ms > threshold)) {
+        return Err(unknown(format!("after a burst, the wait in {} is {}", q.id, row.cells()[1])));
+    }
     let burst = burst.and_then(|row| row.need);
     let when = if burst.is_some() { "after a burst" } else { "at its peak rate (estimated, without a failure)" };
     match spare.map(|rates| wait_at_peak(q, x, objective, rates).max(burst.unwrap_or(0.0))) {
         Some(ms) if ms <= threshold => Ok((ms, format!("the wait in {} {when}", q.id))),
-        Some(ms) if burst == Some(ms) => {
-            Err(unknown(format!("after a burst, the wait in {} is {}", q.id, show_ms(ms))))
-        }
         _ => Err(unknown(format!("the stated rates do not show that the wait in {} is short enough", q.id))),
     }
 }

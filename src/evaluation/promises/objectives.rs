@@ -125,7 +125,7 @@ fn after_burst(row: &Row, slo: &SloView<'_>, workload: Option<&WorkloadView<'_>>
     let burst = if is_peak { "peak" } else { "burst" };
     let condition = match row.budget_per_burst(slo).zip(slo.window().value) {
         Some((used, window)) if exceeds(used, 1.0) => {
-            let text = format!("one {burst} uses {} of the error budget of {window}", whole_percent(used));
+            let text = format!("one {burst} uses at least {} of the error budget of {window}", whole_percent(used));
             return Evidence::Refuted { text, inputs: row.trace.clone(), rule: &LONG_BACKLOG, entities: vec![row.at] };
         }
         Some((used, window)) => {

@@ -218,7 +218,8 @@ fn the_late_messages_of_a_peak_are_counted_against_the_budget() {
         let found = crate::served::promise(&brief.replace(old, new), "objective/slo.soon");
         assert!(found.0 == state && found.1.contains(evidence), "{new}: {found:?}");
     }
-    let text = crate::page::document_of(&brief.replace("'2h'", "'5h'"));
+    let (text, record) = crate::page::exported(&brief.replace("'2h'", "'5h'"));
+    assert_has(&record, &["**no**  | after a burst, the wait in jobs is 100min"]);
     assert_has(&text, &["5 min | **Broken** (risk 2)", "**Two risks"]);
 }
 

@@ -90,9 +90,10 @@ fn with_higher_limit(finding: Finding, row: &Row) -> Finding {
     };
     let size = (need / PLANNED).ceil() as i64;
     let edits = vec![set(&row.field, row.field.field, size)];
+    let headroom = format!("for at most {} utilisation", whole_percent(PLANNED));
     match row.field.field {
-        "max_concurrency" => finding.fix(1, format!("raise the pool of each instance to {size}"), edits),
-        "limit" => finding.fix(1, format!("raise the limit to {size}"), edits),
+        "max_concurrency" => finding.fix(1, format!("raise the pool of each instance to {size}, {headroom}"), edits),
+        "limit" => finding.fix(1, format!("raise the limit to {size}, {headroom}"), edits),
         _ => finding,
     }
 }
