@@ -1,7 +1,6 @@
-//! The inner loops of `dsbench`: formulas, state models, flows and the event simulation, all on plain arguments.
+//! The inner loops of `dsbench`: formulas, state models, the machine of flows and the event simulation, all on plain arguments.
 //!
-//! They are a crate of their own so that every build optimises them. It has no stable interface; `dsbench` exports each
-//! module at the same path.
+//! They are a crate of their own so that every build optimises them. It has no stable interface.
 
 pub mod flows;
 pub mod formulas;

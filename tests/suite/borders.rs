@@ -32,13 +32,14 @@ fn sources(below: &str) -> Vec<(PathBuf, String)> {
     out
 }
 
-/// The sources of both crates, each with its path below `src`.
+/// The sources of all crates, each with its path below `src`. Those of `flows/` count as the folder `compiler`.
 pub(super) fn program() -> Vec<(PathBuf, String)> {
     let below = |folder: &'static str| {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
         sources(folder).into_iter().map(move |(path, text)| (path.strip_prefix(&root).unwrap().to_owned(), text))
     };
-    below("src").chain(below("core/src")).collect()
+    let compiler = below("flows/src").map(|(path, text)| (Path::new("compiler").join(path), text));
+    below("src").chain(below("core/src")).chain(compiler).collect()
 }
 
 /// Code without comments: what is only talked about is not used.

@@ -80,7 +80,7 @@ fn every_file_that_a_manual_names_exists() {
         .into_iter()
         .flat_map(spans)
         .filter(|s| {
-            ["src/", "core/", "tests/", "reference/", "templates/", "benches/", "assets/", ".ci/"]
+            ["src/", "core/", "flows/src/", "tests/", "reference/", "templates/", "benches/", "assets/", ".ci/"]
                 .iter()
                 .any(|p| s.starts_with(p))
         })

@@ -31,7 +31,7 @@ fn packages() -> Vec<Value> {
     let cargo = std::env::var("CARGO").unwrap_or_else(|_| "cargo".to_owned());
     let ask = |more: &[&str]| {
         Command::new(&cargo)
-            .args(["metadata", "--format-version", "1", "--locked", "--offline"])
+            .args(["metadata", "--format-version", "1", "--locked", "--offline", "--all-features"])
             .args(more)
             .current_dir(env!("CARGO_MANIFEST_DIR"))
             .output()
@@ -69,7 +69,7 @@ fn every_dependency_may_be_used_and_comes_from_the_registry() {
     assert!(all.len() > 50, "only {} packages are known", all.len());
     for package in all {
         let name = package["name"].as_str().unwrap_or_default();
-        if ["dsbench", "dsbench-core"].contains(&name) {
+        if ["dsbench", "dsbench-core", "dsbench-flows"].contains(&name) {
             continue;
         }
         let license = package["license"].as_str().unwrap_or("no licence");

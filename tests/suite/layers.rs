@@ -181,6 +181,10 @@ fn each_layer_uses_only_the_layers_listed_for_it() {
         let file = path.with_extension("");
         let mut module: Vec<&str> =
             file.iter().map(|part| part.to_str().unwrap()).filter(|part| *part != "mod").collect();
+        // That crate is one layer, and can name nothing but the core.
+        if module[0] == "compiler" {
+            continue;
+        }
         // The core crate has no wings.
         let mut source = source;
         if let ["flows" | "model_check" | "simulation", ..] = module[..] {

@@ -1,6 +1,6 @@
 //! The input of the engine: parts, flows and invariants as texts and plain settings. Durations are milliseconds.
 
-use super::Fault;
+use super::machine::Fault;
 
 /// The name of a part as steps and conditions write it.
 pub fn identifier(name: &str) -> String {

@@ -34,20 +34,20 @@ pub struct Error {
     pub repair: String,
 }
 
-pub(crate) type Result<T> = std::result::Result<T, Error>;
+pub type Result<T> = std::result::Result<T, Error>;
 
 impl Position {
-    pub(crate) fn error(self, problem: impl Into<String>, repair: impl Into<String>) -> Error {
+    pub fn error(self, problem: impl Into<String>, repair: impl Into<String>) -> Error {
         Error { at: self, problem: problem.into(), repair: repair.into() }
     }
 
-    pub(crate) fn not_modelled(self, construct: &str) -> Error {
+    pub fn not_modelled(self, construct: &str) -> Error {
         let repair = "`dsbench reference flows` lists the supported SQL";
         self.error(format!("{construct} is not modelled"), repair)
     }
 
     /// Suggests the nearest of the `known` names, or lists them.
-    pub(crate) fn unknown<'a>(self, kind: &str, name: &str, known: impl IntoIterator<Item = &'a str>) -> Error {
+    pub fn unknown<'a>(self, kind: &str, name: &str, known: impl IntoIterator<Item = &'a str>) -> Error {
         let known: indexmap::IndexSet<&str> = known.into_iter().filter(|name| !name.is_empty()).collect();
         let repair = match nearest(name, known.iter().copied()) {
             Some(near) => format!("did you mean `{near}`?"),
@@ -59,7 +59,7 @@ impl Position {
 }
 
 /// The error for a character that a word processor, chat or web page puts in place of one of SQL.
-pub(crate) fn pasted_character(letter: char, at: Position) -> Option<Error> {
+pub fn pasted_character(letter: char, at: Position) -> Option<Error> {
     let (name, repair) = match letter {
         '‘' | '’' | '‚' => ("a smart quote", "type `'` instead"),
         '“' | '”' | '„' => ("a smart quote", "type `\"` instead"),

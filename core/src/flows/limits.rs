@@ -3,23 +3,23 @@
 use std::fmt;
 
 /// Of blocks, and of parentheses.
-pub(crate) const NESTING: usize = 16;
-pub(crate) const STEPS_OF_FLOW: usize = 500;
-pub(crate) const VARIABLES: usize = u128::BITS as usize;
-pub(crate) const TABLES: usize = u128::BITS as usize;
-pub(crate) const TOKENS_OF_STATEMENT: usize = 5_000;
-pub(crate) const DEPTH_OF_EXPRESSION: usize = 100;
-pub(crate) const SCHEMA_MEGABYTES: usize = 4;
-pub(crate) const ATTEMPTS: u64 = 100;
-pub(crate) const INITIAL_ROWS: usize = 100;
+pub const NESTING: usize = 16;
+pub const STEPS_OF_FLOW: usize = 500;
+pub const VARIABLES: usize = u128::BITS as usize;
+pub const TABLES: usize = u128::BITS as usize;
+pub const TOKENS_OF_STATEMENT: usize = 5_000;
+pub const DEPTH_OF_EXPRESSION: usize = 100;
+pub const SCHEMA_MEGABYTES: usize = 4;
+pub const ATTEMPTS: u64 = 100;
+pub const INITIAL_ROWS: usize = 100;
 /// Beyond the initial rows of a table.
 pub(crate) const ADDED_ROWS: usize = 24;
 pub(crate) const MESSAGES: usize = 24;
-pub(crate) const TEXT_BYTES: usize = 1_000;
+pub const TEXT_BYTES: usize = 1_000;
 pub(crate) const BRANCHES: usize = 2_000;
 pub(crate) const ROWS_READ: usize = 100_000;
 /// Of an interval: a hundred years.
-pub(crate) const LONGEST_MS: i64 = 100 * 365 * 86_400_000;
+pub const LONGEST_MS: i64 = 100 * 365 * 86_400_000;
 /// The commits by which a replica can be behind.
 pub const REPLICA_LAG: usize = 8;
 /// A timer waits while this many equal messages of its own are not yet handled.

@@ -1,8 +1,5 @@
 //! A compiled design: the instructions of its flows and the conditions of its invariants.
 
-use std::sync::Arc;
-
-use super::compile::{Database, Reached};
 use super::design::{Channel, Design, Level};
 use super::error::{Error, Position};
 use super::sql::{Comparison, Expr, ForeignKey, Node, Owner, Statement, Table, TableId, TableSet, Variable};
@@ -12,29 +9,27 @@ use super::value::Value;
 pub struct Program {
     pub design: Design,
     pub steps: Vec<Step>,
-    pub(crate) tables: Vec<Table>,
-    pub(crate) databases: Vec<Arc<Database>>,
-    pub(crate) reached: Vec<Reached>,
-    pub(crate) foreign_keys: Vec<ForeignKey>,
+    pub tables: Vec<Table>,
+    pub foreign_keys: Vec<ForeignKey>,
     /// Whether anything takes the row lock that only a change of the key disturbs.
-    pub(crate) shares_keys: bool,
+    pub shares_keys: bool,
     /// The tables in which a run cannot tell a row that was locked for a while from one that was locked for an instant.
-    pub(crate) locked_by_key: TableSet,
-    pub(crate) opaque: Vec<Opaque>,
-    pub(crate) guards: Vec<Guard>,
-    pub(crate) flows: Vec<Flow>,
-    pub(crate) invariants: Vec<Condition>,
-    pub(crate) subscriptions: Vec<Channel>,
-    pub(crate) times: Times,
+    pub locked_by_key: TableSet,
+    pub opaque: Vec<Opaque>,
+    pub guards: Vec<Guard>,
+    pub flows: Vec<Flow>,
+    pub invariants: Vec<Condition>,
+    pub subscriptions: Vec<Channel>,
+    pub times: Times,
     /// The columns of whole seconds that a step tests for equality.
-    pub(crate) coarse_times: Vec<Node>,
+    pub coarse_times: Vec<Node>,
     /// About SQL that has one meaning, but that its server rejects; each with the number of its flow.
     pub remarks: Vec<(usize, String)>,
-    pub(crate) texts: Texts,
+    pub texts: Texts,
     /// Whether any uuid or token can come up.
-    pub(crate) generates: bool,
+    pub generates: bool,
     /// The first state, packed.
-    pub(crate) initial: Vec<u8>,
+    pub initial: Vec<u8>,
 }
 
 impl std::fmt::Debug for Program {
@@ -44,36 +39,12 @@ impl std::fmt::Debug for Program {
 }
 
 impl Program {
-    /// `db.seats(id, guest)` for each table that a condition can read; those that no step uses come last.
-    pub fn table_heads(&self) -> impl Iterator<Item = String> {
-        let head = |title: String, columns: Vec<&str>| format!("{title}({})", columns.join(", "));
-        let compiled = self
-            .shown_tables(TableSet::MAX)
-            .map(|(_, table)| head(table.title(), table.named_columns().map(|column| &*column.name).collect()));
-        let defined = self.databases.iter().flat_map(|own| {
-            own.schema.existing().map(move |(place, table)| {
-                head(
-                    format!("{}.{}", own.part, own.schema.title(place)),
-                    table.columns.iter().map(|column| &*column.name.key).collect(),
-                )
-            })
-        });
-        compiled.chain(defined).collect::<indexmap::IndexSet<_>>().into_iter()
-    }
-
-    /// The titles of those that these flows write.
-    pub fn unlogged_tables(&self, flows: &[usize]) -> Vec<String> {
-        let written = flows.iter().fold(0, |all: TableSet, &flow| all | self.flows[flow].access.writes);
-        let unlogged = self.reached.iter().filter(|own| own.definition().is_unlogged && written >> own.id & 1 == 1);
-        unlogged.map(|own| self.tables[own.id].title()).collect()
-    }
-
-    pub(crate) fn tables_in(&self, set: TableSet) -> impl Iterator<Item = (TableId, &Table)> {
+    pub fn tables_in(&self, set: TableSet) -> impl Iterator<Item = (TableId, &Table)> {
         self.tables.iter().enumerate().filter(move |(id, _)| set >> id & 1 == 1)
     }
 
     /// Those of datasets come first, and queues have none.
-    pub(crate) fn shown_tables(&self, set: TableSet) -> impl Iterator<Item = (TableId, &Table)> {
+    pub fn shown_tables(&self, set: TableSet) -> impl Iterator<Item = (TableId, &Table)> {
         let stored = self.tables_in(set).filter(|(_, table)| matches!(table.owner, Owner::Store(_)));
         stored.chain(self.tables_in(set).filter(|(_, table)| !matches!(table.owner, Owner::Store(_) | Owner::Queue(_))))
     }
@@ -94,7 +65,7 @@ impl Program {
 
 /// The reason for which a value is not modelled.
 #[derive(Debug)]
-pub(crate) struct Opaque {
+pub struct Opaque {
     pub error: Error,
     /// Whether a unique index can take it as different from all others: it is a default, or left out of the first rows.
     pub is_distinct: bool,
@@ -102,7 +73,7 @@ pub(crate) struct Opaque {
 
 /// A comparison whose results the search records.
 #[derive(Debug)]
-pub(crate) struct Guard {
+pub struct Guard {
     pub step: StepId,
     pub comparison: Comparison,
     /// Whether a write tests its own row with it, so that no other run can come between.
@@ -128,7 +99,7 @@ pub struct Step {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Trigger {
+pub enum Trigger {
     Request {
         replies: TableId,
     },
@@ -142,7 +113,7 @@ pub(crate) enum Trigger {
 }
 
 #[derive(Debug)]
-pub(crate) struct Flow {
+pub struct Flow {
     pub trigger: Trigger,
     /// Those of the compiler have no name.
     pub variables: Vec<String>,
@@ -166,7 +137,7 @@ impl Flow {
 
 /// The tables, locks and flows that a flow or condition uses.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Access {
+pub struct Access {
     pub reads: TableSet,
     pub stale_reads: TableSet,
     pub writes: TableSet,
@@ -179,7 +150,7 @@ pub(crate) struct Access {
 }
 
 #[derive(Debug)]
-pub(crate) struct Instruction {
+pub struct Instruction {
     pub op: Op,
     pub step: Option<StepId>,
     /// The variables that get its result.
@@ -193,7 +164,7 @@ pub(crate) struct Instruction {
 
 /// The place at which a failure is caught, and the blocks that are still open there.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Handler {
+pub struct Handler {
     pub pc: usize,
     pub in_transaction: bool,
     pub locks: usize,
@@ -201,7 +172,7 @@ pub(crate) struct Handler {
 }
 
 #[derive(Debug)]
-pub(crate) enum Op {
+pub enum Op {
     Assign(Expr),
     JumpUnless(Expr, usize),
     /// To any of the targets.
@@ -250,7 +221,7 @@ pub(crate) enum Op {
 }
 
 #[derive(Debug)]
-pub(crate) struct SqlStep {
+pub struct SqlStep {
     /// As the step names it.
     pub part: String,
     /// `None` for a read at a provider.
@@ -264,14 +235,14 @@ pub(crate) struct SqlStep {
     pub can_start_later: bool,
     /// Whether a later commit could see its test of the clock fail.
     pub depends_on_moment: bool,
-    pub text: super::syntax::Piece,
+    pub text: super::piece::Piece,
     /// The number of variables of the loop that takes the rows.
     pub feeds: Option<usize>,
 }
 
 /// How a write outside a transaction commits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum LoneCommit {
+pub enum LoneCommit {
     Atomic,
     /// In a second step, which no other run can tell from the first.
     Unnoticed,
@@ -279,12 +250,12 @@ pub(crate) enum LoneCommit {
 }
 
 /// The columns of a table of keys.
-pub(crate) const KEY: usize = 0;
-pub(crate) const VALUE: usize = 1;
+pub const KEY: usize = 0;
+pub const VALUE: usize = 1;
 pub(crate) const DEADLINE: usize = 2;
 
 #[derive(Debug)]
-pub(crate) struct KeyStep {
+pub struct KeyStep {
     pub store: usize,
     pub table: TableId,
     pub is_stale: bool,
@@ -296,7 +267,7 @@ pub(crate) struct KeyStep {
 }
 
 #[derive(Debug)]
-pub(crate) enum KeyCommand {
+pub enum KeyCommand {
     Get,
     Set(Expr),
     Delete,
@@ -305,14 +276,14 @@ pub(crate) enum KeyCommand {
 }
 
 #[derive(Debug)]
-pub(crate) enum KeyCondition {
+pub enum KeyCondition {
     Absent,
     Present,
     Equal(Expr),
 }
 
 #[derive(Debug)]
-pub(crate) enum Test {
+pub enum Test {
     Holds(Expr),
     Final(FinalRows),
     Sequential,
@@ -320,7 +291,7 @@ pub(crate) enum Test {
 
 /// Rows that keep some columns, and are never deleted, once they pass the filter.
 #[derive(Debug)]
-pub(crate) struct FinalRows {
+pub struct FinalRows {
     pub table: TableId,
     pub slot: usize,
     pub filter: Option<Expr>,
@@ -328,7 +299,7 @@ pub(crate) struct FinalRows {
 }
 
 #[derive(Debug)]
-pub(crate) struct Condition {
+pub struct Condition {
     pub test: Test,
     pub reads: TableSet,
     /// Those that it names.
@@ -342,7 +313,7 @@ pub(crate) struct Condition {
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct Times {
+pub struct Times {
     /// Whether a deadline can come up, or a time that is compared.
     pub are_used: bool,
     pub classes: Vec<TimeClass>,
@@ -364,7 +335,7 @@ impl Times {
 
 /// The uses of a time, which decide how much of it a state must keep.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct TimeClass {
+pub struct TimeClass {
     /// Times of different domains are never compared. The deadline of a key or lease has none.
     pub domain: Option<usize>,
     /// The ages at which a comparison with the present changes its result.

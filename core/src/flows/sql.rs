@@ -6,16 +6,16 @@ use std::sync::Arc;
 
 use super::value::{Row, Type, Value};
 
-pub(crate) type TableId = usize;
-pub(crate) type Variable = usize;
+pub type TableId = usize;
+pub type Variable = usize;
 /// A column, variable or expression in the analysis of data flow.
-pub(crate) type Node = usize;
+pub type Node = usize;
 
 /// A bit for each table.
-pub(crate) type TableSet = u128;
+pub type TableSet = u128;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Owner {
+pub enum Owner {
     Store(usize),
     /// The table holds the effects of one kind.
     Provider,
@@ -26,7 +26,7 @@ pub(crate) enum Owner {
 }
 
 #[derive(Debug)]
-pub(crate) struct Table {
+pub struct Table {
     pub owner: Owner,
     pub part: String,
     pub name: String,
@@ -38,6 +38,18 @@ pub(crate) struct Table {
     pub checks: Vec<Check>,
     /// The column that counts, and the index of its counter in a state.
     pub serial: Option<(usize, usize)>,
+    /// As its schema spells it; empty if it has none.
+    pub path: String,
+    pub routines: Vec<Routine>,
+}
+
+/// Code on the server that bears on a table: a trigger, a rule, a policy or a `do` block. The machine does not run it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Routine {
+    /// "the trigger audit".
+    pub title: String,
+    /// The verbs of the statements that it bears on.
+    pub verbs: Vec<&'static str>,
 }
 
 impl Table {
@@ -89,7 +101,7 @@ impl Table {
 }
 
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Column {
+pub struct Column {
     /// Empty for those at the end: a deadline, the expression of an index, or the id of a row without a key.
     pub name: String,
     /// Without one, values keep their type.
@@ -111,7 +123,7 @@ pub(crate) struct Column {
 }
 
 #[derive(Debug)]
-pub(crate) struct Check {
+pub struct Check {
     /// On the row in slot 0.
     pub holds: Expr,
     /// An opaque result passes unless a step has changed one of these columns.
@@ -125,7 +137,7 @@ impl Check {
 }
 
 #[derive(Debug)]
-pub(crate) struct ForeignKey {
+pub struct ForeignKey {
     pub child: TableId,
     pub columns: Vec<usize>,
     pub parent: TableId,
@@ -136,7 +148,7 @@ pub(crate) struct ForeignKey {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ReferentialAction {
+pub enum ReferentialAction {
     NoAction,
     Restrict,
     Cascade,
@@ -157,7 +169,7 @@ impl ReferentialAction {
 }
 
 #[derive(Debug)]
-pub(crate) struct Index {
+pub struct Index {
     pub columns: Vec<usize>,
     /// The columns that its expressions and its condition name.
     pub inputs: Vec<usize>,
@@ -181,7 +193,7 @@ impl Index {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Comparison {
+pub enum Comparison {
     Equal,
     NotEqual,
     Less,
@@ -203,6 +215,7 @@ impl Comparison {
     }
 
     /// With its sides swapped.
+    #[must_use]
     pub fn mirrored(self) -> Self {
         match self {
             Self::Less => Self::Greater,
@@ -215,7 +228,7 @@ impl Comparison {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Operator {
+pub enum Operator {
     Compare(Comparison),
     Same,
     Like,
@@ -228,7 +241,7 @@ pub(crate) enum Operator {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Function {
+pub enum Function {
     And,
     Or,
     Concat,
@@ -257,7 +270,7 @@ pub(crate) enum Function {
 }
 
 #[derive(Debug, Clone)]
-pub(crate) enum Expr {
+pub enum Expr {
     Constant(Value),
     Variable(Variable),
     /// A slot holds the current row of one table of a statement.
@@ -303,7 +316,7 @@ impl Expr {
 }
 
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Query {
+pub struct Query {
     pub from: Vec<Join>,
     pub filter: Option<Expr>,
     pub grouping: Option<Grouping>,
@@ -315,7 +328,7 @@ pub(crate) struct Query {
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct Join {
+pub struct Join {
     pub relation: Relation,
     pub slot: usize,
     pub on: Option<Expr>,
@@ -329,7 +342,7 @@ impl Join {
 }
 
 #[derive(Debug, Clone)]
-pub(crate) enum Relation {
+pub enum Relation {
     Table(TableId),
     /// The rows that a stage of the statement has locked or returned.
     Stage(usize),
@@ -342,7 +355,7 @@ pub(crate) enum Relation {
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct Grouping {
+pub struct Grouping {
     pub keys: Vec<Expr>,
     pub aggregates: Vec<Aggregate>,
     /// It holds the values of the aggregates.
@@ -351,14 +364,14 @@ pub(crate) struct Grouping {
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct Aggregate {
+pub struct Aggregate {
     pub fold: Fold,
     pub of: Expr,
     pub is_distinct: bool,
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Fold {
+pub enum Fold {
     Count,
     Sum,
     Array,
@@ -366,7 +379,7 @@ pub(crate) enum Fold {
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct SortKey {
+pub struct SortKey {
     pub value: Expr,
     pub is_descending: bool,
     pub nulls_first: bool,
@@ -374,14 +387,14 @@ pub(crate) struct SortKey {
 
 /// A part of a `where` that compares a column with any of some fixed values.
 #[derive(Debug, Clone)]
-pub(crate) struct Restriction {
+pub struct Restriction {
     pub column: usize,
     pub comparison: Comparison,
     pub values: Vec<Expr>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum IfLocked {
+pub enum IfLocked {
     Wait,
     /// InnoDB's semi-consistent read: it waits only if the committed version matches.
     WaitIfMatching,
@@ -391,7 +404,7 @@ pub(crate) enum IfLocked {
 
 /// The row locks of PostgreSQL, the weakest first. InnoDB and advisory locks have only `Share` and `Update`.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum LockMode {
+pub enum LockMode {
     KeyShare,
     Share,
     NoKeyUpdate,
@@ -413,7 +426,7 @@ impl LockMode {
 
 /// The columns of one relation in the rows of a scan.
 #[derive(Debug, Clone)]
-pub(crate) struct Part {
+pub struct Part {
     pub slot: usize,
     pub columns: Range<usize>,
     pub locks: Option<TableId>,
@@ -423,7 +436,7 @@ pub(crate) struct Part {
 
 /// A pass over a table or join that locks the matching rows.
 #[derive(Debug)]
-pub(crate) struct Scan {
+pub struct Scan {
     /// The first that it locks.
     pub table: TableId,
     pub slot: usize,
@@ -440,14 +453,14 @@ pub(crate) struct Scan {
 }
 
 #[derive(Debug)]
-pub(crate) enum Stage {
+pub enum Stage {
     Scan(Scan),
     /// One within a `with`.
     Write(Write),
 }
 
 #[derive(Debug)]
-pub(crate) struct Statement {
+pub struct Statement {
     /// They run in order, and none sees the writes of another.
     pub stages: Vec<Stage>,
     pub stages_before_action: usize,
@@ -485,7 +498,7 @@ impl Statement {
 }
 
 #[derive(Debug)]
-pub(crate) enum Action {
+pub enum Action {
     Select(Query),
     Write(Write),
     Advisory(Advisory),
@@ -496,14 +509,14 @@ pub(crate) enum Action {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum SavepointCommand {
+pub enum SavepointCommand {
     Set,
     Release,
     RollBack,
 }
 
 #[derive(Debug)]
-pub(crate) struct Advisory {
+pub struct Advisory {
     pub key: Vec<Expr>,
     pub mode: LockMode,
     /// `None` releases the lock.
@@ -513,7 +526,7 @@ pub(crate) struct Advisory {
 
 /// Its expressions find the row in slot 0, and the proposed row of an upsert in slot 1.
 #[derive(Debug)]
-pub(crate) struct Write {
+pub struct Write {
     pub table: TableId,
     pub kind: WriteKind,
     /// For an update or delete, the stage that has locked its rows.
@@ -543,10 +556,10 @@ impl Write {
     }
 }
 
-pub(crate) type Assignments = Vec<(usize, Expr)>;
+pub type Assignments = Vec<(usize, Expr)>;
 
 #[derive(Debug)]
-pub(crate) enum WriteKind {
+pub enum WriteKind {
     /// Each query gives rows for its list of columns.
     Insert {
         sources: Vec<(Vec<usize>, Query)>,
@@ -557,7 +570,7 @@ pub(crate) enum WriteKind {
 }
 
 #[derive(Debug)]
-pub(crate) struct OnConflict {
+pub struct OnConflict {
     pub indexes: Vec<usize>,
     /// Empty for `do nothing`.
     pub set: Assignments,

@@ -16,7 +16,7 @@ pub(crate) const GENERATED: u8 = u128::BITS as u8;
 
 /// It is ordered by its hash, because the slot depends on which thread came first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Text {
+pub struct Text {
     hash: u32,
     pub slot: u16,
 }
@@ -27,7 +27,7 @@ struct Entry {
     generated: u128,
 }
 
-pub(crate) struct Texts(Box<[OnceLock<Box<Entry>>]>);
+pub struct Texts(Box<[OnceLock<Box<Entry>>]>);
 
 impl Default for Texts {
     fn default() -> Self {
@@ -48,7 +48,7 @@ pub(crate) fn token_mark(number: u8) -> char {
 }
 
 /// The number of the uuid or token that a character marks.
-pub(crate) fn marked(letter: char) -> Option<u8> {
+pub fn marked(letter: char) -> Option<u8> {
     let code = u32::from(letter);
     (code >= FIRST_UUID && (code & 0xFFFF) < u32::from(GENERATED)).then_some(code as u8)
 }

@@ -7,7 +7,7 @@ use super::texts::{Text, Texts};
 
 /// The derived order only makes states canonical; [`Value::compare`] is that of SQL.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Value {
+pub enum Value {
     #[default]
     Null,
     Bool(bool),
@@ -31,10 +31,10 @@ pub(crate) enum Value {
     },
 }
 
-pub(crate) type Row = Rc<[Value]>;
+pub type Row = Rc<[Value]>;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Type {
+pub enum Type {
     Bool,
     Int,
     Text,
@@ -116,7 +116,7 @@ pub(crate) fn order_values(a: &[Value], b: &[Value], texts: &Texts) -> Ordering 
 }
 
 /// The value of a quoted boolean.
-pub(crate) fn boolean(text: &str) -> Option<bool> {
+pub fn boolean(text: &str) -> Option<bool> {
     match &*text.to_lowercase() {
         "t" | "true" | "1" => Some(true),
         "f" | "false" | "0" => Some(false),

@@ -24,7 +24,7 @@ impl<'a> Counterexample<'a> {
         let steps = story.events.iter().map(|event| Step {
             run: event.actor.map(|actor| story.actors[actor].as_str()),
             text: &event.text,
-            fault: event.fault.map(dsbench_core::flows::Fault::word),
+            fault: event.fault.map(dsbench_flows::Fault::word),
             line: event.spot.and_then(|spot| place(spot, lines)).map(|(line, _)| line),
         });
         Self { steps: steps.collect(), end: &story.end }

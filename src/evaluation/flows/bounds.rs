@@ -1,7 +1,7 @@
 //! The words for the reach of a search, and for what it could not show.
 
-use dsbench_core::flows::limits::{EQUAL_MESSAGES, Limit, REPLICA_LAG};
-use dsbench_core::flows::{Assumption, Bounds, Design, Gap, OneWay, Outcome, Program, Verdict};
+use dsbench_flows::limits::{EQUAL_MESSAGES, Limit, REPLICA_LAG};
+use dsbench_flows::{Assumption, Bounds, Design, Gap, OneWay, Outcome, Program, Verdict};
 use indexmap::IndexSet;
 
 use crate::text::{count, join, some_of};
@@ -20,7 +20,7 @@ pub(super) fn bounds(design: &Design, invariant: usize, flows: &[usize], faults:
         _ => count(requests.iter().sum::<usize>(), "request"),
     };
     let faults =
-        if design.invariants[invariant].claim == dsbench_core::flows::design::Claim::Sequential { 0 } else { faults };
+        if design.invariants[invariant].claim == dsbench_flows::design::Claim::Sequential { 0 } else { faults };
     match (faults, &design.invariants[invariant].except[..]) {
         (0, _) => format!("{runs} and no fault"),
         (_, []) => format!("{runs} and {}", count(faults, "fault")),

@@ -14,7 +14,7 @@ pub(crate) use story::{Story, Way};
 
 use std::sync::Arc;
 
-use dsbench_core::flows::{self as engine, Design, Outcome, Position, Program, Verdict};
+use dsbench_flows::{self as engine, Design, Outcome, Position, Program, Verdict};
 use indexmap::IndexSet;
 
 use crate::model::brief::{Brief, Waiver};

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use dsbench_core::flows::{Design, Error, Options, Outcome, Program, Reductions, Verdict, compile, search_all};
+use dsbench_flows::{Design, Error, Options, Outcome, Program, Reductions, Verdict, compile, search_all};
 
 use super::Flows;
 use crate::model::system::resolved::Simulates;

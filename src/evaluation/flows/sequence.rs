@@ -1,6 +1,6 @@
 //! A flow or a counterexample as a sequence diagram, for the screen and the document.
 
-use dsbench_core::flows::syntax::{Form, Item, Kind, Piece, Request};
+use dsbench_flows::syntax::{Form, Item, Kind, Piece, Request};
 use indexmap::IndexSet;
 
 use super::{Spot, Story};

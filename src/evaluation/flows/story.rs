@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use dsbench_core::flows::design::Claim;
-use dsbench_core::flows::script::Command;
-use dsbench_core::flows::{Actor, Cause, Counterexample, Design, Fault, Place, Program, Source, TableRows};
+use dsbench_flows::design::Claim;
+use dsbench_flows::script::Command;
+use dsbench_flows::{Actor, Cause, Counterexample, Design, Fault, Place, Program, Source, TableRows};
 use indexmap::IndexSet;
 
 use super::Spot;

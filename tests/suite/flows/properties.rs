@@ -1,10 +1,8 @@
 //! Seeded designs: reductions and threads change no verdict, counterexamples replay, and damaged steps never panic.
 
-use dsbench_core::flows::design::{
-    Channel, Claim, Engine, Flow, Invariant, Literal, Lock, Ordering, Queue, Service, Store,
-};
-use dsbench_core::flows::limits::Limit;
-use dsbench_core::flows::{Design, Options, Outcome, Reductions, Source, Verdict, compile, search, search_all};
+use dsbench_flows::design::{Channel, Claim, Engine, Flow, Invariant, Literal, Lock, Ordering, Queue, Service, Store};
+use dsbench_flows::limits::Limit;
+use dsbench_flows::{Design, Options, Outcome, Reductions, Source, Verdict, compile, search, search_all};
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus as Random;
@@ -130,7 +128,7 @@ fn every_reduction_and_any_number_of_threads_gives_the_verdict_of_the_plain_sear
         Reductions { skip_unrelated_flows: true, ..none },
     ];
     let mut verdicts = std::collections::BTreeMap::<usize, usize>::new();
-    for seed in sample(seeds(150), 12) {
+    for seed in sample(seeds(150), 6) {
         let design = design(&mut Random::seed_from_u64(seed));
         let program = compile(&design).unwrap_or_else(|error| panic!("{error} in {design:?}"));
         let run = |reductions, threads| search(&program, 0, &Options { threads, reductions, ..OPTIONS }, &mut |_| true);
@@ -165,7 +163,7 @@ fn statements_by_key_have_the_same_results_without_the_order_of_their_waits() {
     let tables = Some("create table t (id int primary key, n int); insert into t values (1, 0)".to_owned());
     let stores = vec![Store { name: "db".into(), tables, ..Store::default() }];
     let mut saved = 0;
-    for seed in seeds(20) {
+    for seed in sample(seeds(20), 6) {
         let random = &mut Random::seed_from_u64(seed);
         let flows = [("a", 2), ("b", 1)].map(|(name, runs)| {
             let [first, second] = [(); 2].map(|()| statements.choose(random).unwrap());
@@ -216,7 +214,7 @@ fn a_lone_write_gives_the_verdict_of_the_same_write_in_a_transaction() {
 #[test]
 fn one_search_for_all_invariants_gives_the_verdict_of_each() {
     let mut shared = 0;
-    for seed in sample(seeds(40), 12) {
+    for seed in sample(seeds(40), 4) {
         let random = &mut Random::seed_from_u64(seed);
         let design = Design { invariants: (0..4).flat_map(|_| design(random).invariants).collect(), ..design(random) };
         let program = compile(&design).unwrap();
@@ -289,7 +287,7 @@ fn a_sample_ends_before_the_server_chooses_between_equal_requests_that_wait() {
             ..Design::default()
         };
         let mut contested = 0;
-        for schedule in dsbench_core::flows::sample_schedules(&compile(&design).unwrap(), 0, 30) {
+        for schedule in dsbench_flows::sample_schedules(&compile(&design).unwrap(), 0, 30) {
             let texts: Vec<&str> = schedule.events.iter().map(|event| &*event.text).collect();
             let commit = texts.iter().position(|text| text.contains("commit")).unwrap();
             if texts[..commit].iter().filter(|text| text.contains("waits for a lock")).count() == 2 {

@@ -1,8 +1,8 @@
 //! Dumps and migrations: only what the steps reach is compiled, and what they need and the model lacks is named.
 
 use dsbench::api::PromiseState::{Broken, Kept, NotChecked, Open};
-use dsbench_core::flows::design::{Engine, Flow, Store};
-use dsbench_core::flows::{Design, Source, compile};
+use dsbench_flows::design::{Engine, Flow, Store};
+use dsbench_flows::{Design, Source, compile};
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus as Random;

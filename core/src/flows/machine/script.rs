@@ -5,9 +5,9 @@ use super::story::Actor;
 use super::transition::{Failure, Transition};
 use crate::flows::design::Level;
 use crate::flows::fixed_time;
+use crate::flows::piece::Piece;
 use crate::flows::program::{Op, Program};
 use crate::flows::sql::{Action, Write};
-use crate::flows::syntax::Piece;
 use crate::flows::texts::{marked, uuid_mark};
 use crate::flows::value::{Row, Value};
 

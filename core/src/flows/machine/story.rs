@@ -29,7 +29,7 @@ pub struct Event {
     /// Whether time passes.
     pub takes_time: bool,
     /// The committed rows after it.
-    pub tables: std::sync::Arc<[crate::flows::TableRows]>,
+    pub tables: std::sync::Arc<[crate::flows::search::TableRows]>,
 }
 
 /// In the largest unit that divides it.

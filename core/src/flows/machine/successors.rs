@@ -447,7 +447,7 @@ impl Expansion<'_, '_> {
 }
 
 /// The packed state after the inserts of all `tables`.
-pub(crate) fn initial_state(
+pub fn initial_state(
     program: &Program,
     inserts: &[(Position, Statement)],
     keys: &[(TableId, [Value; 3])],
@@ -489,4 +489,9 @@ pub(crate) fn initial_state(
     let mut bytes = Vec::new();
     State { generated: own.counters.generated.get(), ..own.state }.write_to(&mut bytes);
     Ok(bytes)
+}
+
+/// For each table.
+pub fn initial_row_counts(program: &Program) -> Vec<usize> {
+    State::from_bytes(&program.initial, program).tables.iter().map(|rows| rows.len()).collect()
 }

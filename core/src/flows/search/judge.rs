@@ -23,27 +23,28 @@ fn routine(setup: &Setup<'_>) -> Option<Limit> {
     let program = setup.program;
     let written = program.flows.iter().fold(0, |all, flow| all | flow.access.writes);
     // A trigger can write to any table of its store.
-    program.reached.iter().filter(|table| setup.stores.contains(&table.database.number)).find_map(|table| {
+    let is_used = |id| program.store_of(id).is_some_and(|store| setup.stores.contains(&store));
+    program.tables.iter().enumerate().filter(|&(id, _)| is_used(id)).find_map(|(id, table)| {
         let writes = || {
             program
                 .flows
                 .iter()
                 .flat_map(Flow::statements)
                 .flat_map(|step| step.statement.writes())
-                .filter(|own| own.table == table.id)
+                .filter(|own| own.table == id)
         };
         let cascades = program
             .foreign_keys
             .iter()
-            .any(|key| key.child == table.id && (key.on_delete.writes() || key.on_update.writes()));
+            .any(|key| key.child == id && (key.on_delete.writes() || key.on_update.writes()));
         let occurs = |verb: &&str| match *verb {
-            "select" => setup.is_read(table.id),
-            "update" | "delete" if cascades => written >> table.id & 1 == 1,
+            "select" => setup.is_read(id),
+            "update" | "delete" if cascades => written >> id & 1 == 1,
             "update" => writes().any(|own| !own.assignments().is_empty()),
             verb => writes().any(|own| own.verb() == verb),
         };
-        let routine = table.definition().routines.iter().find(|own| own.verbs.iter().any(occurs))?;
-        Some(Limit::Routine(format!("{} on {}", routine.title, program.tables[table.id].title())))
+        let routine = table.routines.iter().find(|own| own.verbs.iter().any(occurs))?;
+        Some(Limit::Routine(format!("{} on {}", routine.title, table.title())))
     })
 }
 

@@ -53,17 +53,11 @@ fn tables(state: &State, wanted: TableSet, program: &Program) -> Vec<TableRows> 
             .iter()
             .map(|row| places.iter().map(|&column| datum(row[column], program)).collect())
             .collect();
-        let path = program
-            .reached
-            .iter()
-            .find(|own| own.id == id)
-            .map(|own| own.definition().path.written())
-            .unwrap_or_default();
         TableRows {
             store: program.store_of(id),
             values,
             places,
-            path,
+            path: table.path.clone(),
             name: table.title(),
             columns,
             rows,

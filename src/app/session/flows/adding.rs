@@ -1,6 +1,6 @@
 //! Adds a pattern, an empty flow or an invariant.
 
-use dsbench_core::flows::design::Claim;
+use dsbench_flows::design::Claim;
 
 use crate::app::session::dialog::{Dialog, Pick, Purpose};
 use crate::app::session::status::Status;

@@ -6,8 +6,8 @@ mod server;
 
 pub(crate) use server::Server;
 
-use dsbench_core::flows::script::{Command, Datum};
-use dsbench_core::flows::{Design, Fault, Program};
+use dsbench_flows::script::{Command, Datum};
+use dsbench_flows::{Design, Fault, Program};
 
 use crate::app::report::replay::{Replay, ReplayResult};
 use crate::evaluation::flows::Way;
@@ -32,7 +32,7 @@ pub(crate) enum Error {
     #[error("cannot run PostgreSQL: {0}")]
     Io(#[from] std::io::Error),
     #[error("{0}")]
-    Text(#[from] dsbench_core::flows::Error),
+    Text(#[from] dsbench_flows::Error),
 }
 
 /// The stores of a counterexample that a PostgreSQL can play, or why it cannot be replayed.

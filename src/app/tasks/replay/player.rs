@@ -3,10 +3,10 @@
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 
-use dsbench_core::flows::design::Level;
-use dsbench_core::flows::printing::{Value, definitions, print};
-use dsbench_core::flows::script::{Command, Datum, Expected, Sent};
-use dsbench_core::flows::{Actor, Program, TableRows};
+use dsbench_flows::design::Level;
+use dsbench_flows::printing::{Value, definitions, print};
+use dsbench_flows::script::{Command, Datum, Expected, Sent};
+use dsbench_flows::{Actor, Program, TableRows};
 use indexmap::IndexMap;
 
 use super::psql::{Psql, Reply, Rows};

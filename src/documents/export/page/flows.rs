@@ -1,6 +1,6 @@
 //! Section 2, the mechanism: each flow as a sequence diagram, and the accepted ways to fail.
 
-use dsbench_core::flows::syntax::flatten;
+use dsbench_flows::syntax::flatten;
 
 use super::Page;
 use crate::documents::decision::prose::{Paragraph, codes, quoted};

@@ -5,8 +5,8 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use dsbench_core::flows::design::{Flow, Invariant, Literal, Store};
-use dsbench_core::flows::{self as engine, Counterexample, Design, Options, Program, Verdict};
+use dsbench_flows::design::{Flow, Invariant, Literal, Store};
+use dsbench_flows::{self as engine, Counterexample, Design, Options, Program, Verdict};
 
 use crate::evaluation::flows::{Depth, Story};
 use crate::model::brief::{Id, PhaseKind};

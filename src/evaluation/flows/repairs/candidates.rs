@@ -1,8 +1,8 @@
 //! The edits that are worth a try: of steps, of tables, and of the settings of stores and queues.
 
-use dsbench_core::flows::Design;
-use dsbench_core::flows::design::{Delivery, Ordering};
-use dsbench_core::flows::rewrites::{Cost, rewrites};
+use dsbench_flows::Design;
+use dsbench_flows::design::{Delivery, Ordering};
+use dsbench_flows::rewrites::{Cost, rewrites};
 
 use super::Repair;
 use crate::model::brief::{Brief, Edit, with_edits};

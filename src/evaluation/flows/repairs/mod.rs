@@ -5,8 +5,8 @@ mod candidates;
 use std::collections::{BTreeSet, HashSet};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
-use dsbench_core::flows::rewrites::Cost;
-use dsbench_core::flows::{Ending, Options, Outcome, Program, Verdict, compile, good_endings, search};
+use dsbench_flows::rewrites::Cost;
+use dsbench_flows::{Ending, Options, Outcome, Program, Verdict, compile, good_endings, search};
 
 use super::searches::{Depth, may_search, uncached};
 use super::{Flows, Judged, story};

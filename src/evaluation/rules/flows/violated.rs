@@ -41,7 +41,7 @@ fn fix(brief: &Brief, invariant: &Judged, Repair { words, mut edits, cost }: Rep
         parts.iter().map(|path| service(path[1]).filter(|_| path[0] == "flow").unwrap_or(path[1])).collect();
     let (kind, rollback) = match parts[0][2] {
         "steps" => ("code", "deploy the previous version"),
-        "tables" if cost == dsbench_core::flows::rewrites::Cost::Default => ("schema", "restore the default"),
+        "tables" if cost == dsbench_flows::rewrites::Cost::Default => ("schema", "restore the default"),
         "tables" => ("schema", "drop the index"),
         _ => ("config", "restore the setting"),
     };

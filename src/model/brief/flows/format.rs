@@ -1,6 +1,6 @@
 //! Tells by its words whether SQL needs format 6. A miss does no harm to the brief: an older program names what it lacks.
 
-use dsbench_core::flows::syntax;
+use dsbench_flows::syntax;
 
 use crate::model::brief::Date;
 

@@ -1,8 +1,8 @@
 //! A flow implies its service, providers, caches, queues and calls, so that they need no tables of their own.
 
-use dsbench_core::flows::design::identifier;
-use dsbench_core::flows::syntax::{Form, Item, flatten};
 use dsbench_core::text::nearest;
+use dsbench_flows::design::identifier;
+use dsbench_flows::syntax::{Form, Item, flatten};
 
 use crate::model::brief::catalogue::Kind;
 use crate::model::brief::{Brief, Edit, Id, StoreProduct, Value, apply, is_id, to_id};

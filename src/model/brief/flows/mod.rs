@@ -10,8 +10,8 @@ pub(crate) use implied::implied_parts;
 pub use implied::with_implied_parts;
 pub(super) use renaming::renamed_in_steps;
 
-use dsbench_core::flows::design::{Claim, identifier};
-use dsbench_core::flows::syntax::{self, Block};
+use dsbench_flows::design::{Claim, identifier};
+use dsbench_flows::syntax::{self, Block};
 
 use super::{Brief, FlowInvariant, FlowSteps, Id};
 

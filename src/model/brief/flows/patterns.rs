@@ -1,6 +1,6 @@
 //! Complete flows with their invariants, to start from. In a template, `@db` is the id of a part and `$db` its name in SQL.
 
-use dsbench_core::flows::design::identifier;
+use dsbench_flows::design::identifier;
 
 use crate::model::brief::catalogue::Kind;
 use crate::model::brief::{Brief, DataClass, Dataset, Edit, StoreProduct, Value};

@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use dsbench_core::flows::design::identifier;
-use dsbench_core::flows::syntax::{Form, Item, Kind, Piece, flatten};
+use dsbench_flows::design::identifier;
+use dsbench_flows::syntax::{Form, Item, Kind, Piece, flatten};
 
 use crate::model::brief::{Brief, Edit};
 

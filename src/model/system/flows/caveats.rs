@@ -1,6 +1,6 @@
 //! The fields that bear on a step and that the search does not reflect.
 
-use dsbench_core::flows::syntax::{Item, flatten};
+use dsbench_flows::syntax::{Item, flatten};
 use indexmap::IndexSet;
 
 use super::{Use, bounded};

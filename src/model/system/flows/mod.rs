@@ -7,8 +7,8 @@ mod uses;
 pub(crate) use caveats::Caveat;
 pub(crate) use uses::Use;
 
-use dsbench_core::flows::design::{self, Channel, Design};
-use dsbench_core::flows::{Fault, Source};
+use dsbench_flows::design::{self, Channel, Design};
+use dsbench_flows::{Fault, Source};
 
 use super::facts::{CallView, DatasetView, LockView, QueueView};
 use super::{FieldRef, System};

@@ -1,6 +1,6 @@
 //! A dataset as the search sees it, from its record in the catalogue and its replication.
 
-use dsbench_core::flows::design::{Engine, Feature, Level, StaleReads, Store};
+use dsbench_flows::design::{Engine, Feature, Level, StaleReads, Store};
 
 use crate::model::brief::catalogue::{Ability, Fact, Kind};
 use crate::model::brief::{AckLevel, DataClass, FailoverMode, Isolation, ReadPath, Replication, Scheme, StoreProduct};

@@ -1,6 +1,6 @@
 //! The entities of a brief that each step uses.
 
-use dsbench_core::flows::syntax::{Form, Item, Kind, Request, flatten};
+use dsbench_flows::syntax::{Form, Item, Kind, Request, flatten};
 
 use crate::model::brief::{FlowSteps, Id};
 use crate::model::system::facts::CallView;
