@@ -23,6 +23,7 @@ pub mod export_target;
 mod helm;
 pub(crate) mod history;
 pub mod identity;
+mod ignored;
 pub mod imports;
 pub mod journal;
 pub(crate) mod listing;

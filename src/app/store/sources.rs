@@ -6,9 +6,8 @@ use std::fs;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use ignore::gitignore::Gitignore;
-
 use super::error::{Error, shown};
+use super::ignored::Gitignore;
 use super::load::bytes;
 use crate::sources::import::text::may_be_latin_1;
 
@@ -122,7 +121,7 @@ pub(super) fn sources_within(paths: &[PathBuf], border: Option<&Path>) -> Result
     for path in paths {
         let meta = fs::metadata(path).map_err(|e| Error::io("read", path, e))?;
         if meta.is_dir() {
-            walk.ignores = ignores_above(path);
+            walk.ignores = Gitignore::above(path);
             walk.below(path)?;
         } else if !walk.files.contains(path) {
             walk.files.push(path.clone());
@@ -188,22 +187,6 @@ struct Walk {
     out: Sources,
 }
 
-fn ignores_of(folder: &Path) -> Option<Gitignore> {
-    let path = folder.join(".gitignore");
-    // A wrong pattern costs only itself.
-    path.is_file().then(|| Gitignore::new(path).0)
-}
-
-/// The rules between a folder and the root of its repository. A folder that they ignore is read whole if it is given.
-fn ignores_above(folder: &Path) -> Vec<Gitignore> {
-    let real = fs::canonicalize(folder).unwrap_or_default();
-    let Some(root) = real.ancestors().position(|one| one.join(".git").exists()) else { return Vec::new() };
-    let mut all: Vec<Gitignore> = real.ancestors().take(root + 1).skip(1).filter_map(ignores_of).collect();
-    all.retain(|rules| !rules.matched_path_or_any_parents(&real, true).is_ignore());
-    all.reverse();
-    all
-}
-
 impl Walk {
     fn below(&mut self, folder: &Path) -> Result<(), Error> {
         let real = fs::canonicalize(folder).unwrap_or_else(|_| folder.into());
@@ -227,7 +210,7 @@ impl Walk {
         });
         entries.sort_unstable();
         let outer = self.ignores.len();
-        self.ignores.extend(ignores_of(&real));
+        self.ignores.extend(Gitignore::of(&real));
         for path in entries {
             let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
             if SKIPPED.contains(&name.as_str()) || name.starts_with("bazel-") && path.is_symlink() {
@@ -235,8 +218,7 @@ impl Walk {
             }
             let meta = fs::metadata(&path);
             let (whole, is_folder) = (real.join(&name), meta.as_ref().is_ok_and(fs::Metadata::is_dir));
-            let mut rules = self.ignores.iter().rev().map(|rules| rules.matched(&whole, is_folder));
-            if rules.find(|rule| !rule.is_none()).is_some_and(|rule| rule.is_ignore()) {
+            if self.ignores.iter().rev().find_map(|file| file.ignores(&whole, is_folder)) == Some(true) {
                 continue;
             }
             match meta {
