@@ -1,5 +1,7 @@
 //! Finds the trees to open from a symptom keyword, the name of a tree, or free text.
 
+use std::sync::LazyLock;
+
 use indexmap::IndexSet;
 
 use super::commands::product;
@@ -96,9 +98,10 @@ const COMMON: &str = "the and for with are has not although its that than then t
 
 /// The words of a text without stop words, in lower case and roughly stemmed.
 pub(super) fn keywords(text: &str) -> impl Iterator<Item = String> {
+    static STOP_WORDS: LazyLock<foldhash::HashSet<&str>> = LazyLock::new(|| COMMON.split_whitespace().collect());
     text.split(|c: char| !c.is_alphanumeric())
         .map(str::to_lowercase)
-        .filter(|w| w.len() > 2 && !COMMON.split_whitespace().any(|c| c == w))
+        .filter(|w| w.len() > 2 && !STOP_WORDS.contains(w.as_str()))
         .map(|mut w| {
             if w.len() > 3 && w.ends_with('s') && !w.ends_with("ss") {
                 w.pop();
