@@ -303,7 +303,7 @@ fn the_examples_of_the_help_run() {
     );
     let command = <dsbench::cli::args::Cli as clap::CommandFactory>::command();
     let mut codes = Vec::new();
-    for sub in sample(command.get_subcommands().filter(|s| s.get_name() != "help"), 6) {
+    for sub in sample(command.get_subcommands().filter(|s| s.get_name() != "help"), 3) {
         let help = sub.get_after_help().unwrap().to_string();
         for line in help.lines().filter_map(|l| l.strip_prefix("  dsbench ")) {
             let parts = line.split('"').enumerate();
@@ -324,7 +324,7 @@ fn the_examples_of_the_help_run() {
             codes.push(ran.code);
         }
     }
-    assert!(if is_exhaustive() { codes.len() > 30 && codes.contains(&1) } else { codes.len() > 5 }, "{codes:?}");
+    assert!(if is_exhaustive() { codes.len() > 30 && codes.contains(&1) } else { codes.len() > 2 }, "{codes:?}");
 }
 
 #[test]

@@ -223,7 +223,9 @@ fn the_quick_path_can_be_walked_with_enter_and_exports() {
 #[test]
 fn export_refuses_what_was_edited_and_checks_what_stands_there() {
     let w = Sandbox::new();
-    w.write("a.brief.toml", EXAMPLE);
+    let brief = "schema = 6\nworkload.buy = { entry_service = 'shop', rate_peak = '5/s' }\nservice.shop = {}\n\
+                 slo.up = { workload = 'buy', sli_kind = 'availability', target = '99.95%' }";
+    w.write("a.brief.toml", brief);
     assert!(w.run(&["export", "a.brief.toml", "--check"]).no().contains("not written yet"));
     assert!(!w.exists("docs"), "--check writes nothing");
     w.run(&["export", "a.brief.toml"]).ok();
@@ -238,7 +240,7 @@ fn export_refuses_what_was_edited_and_checks_what_stands_there() {
     assert_eq!(w.read("docs/a.md"), edited);
     assert!(w.run(&["export", "a.brief.toml", "--force"]).err.contains("a.md.bak"));
     assert_eq!(w.read("docs/a.md"), exported);
-    w.write("a.brief.toml", &EXAMPLE.replace("99.95%", "99.9%"));
+    w.write("a.brief.toml", &brief.replace("99.95%", "99.9%"));
     assert!(w.run(&["export", "a.brief.toml", "--check"]).no().contains("out of date"));
 }
 

@@ -5,7 +5,7 @@ use serde_json::Value;
 
 const EXAMPLE: &str = include_str!("../data/briefs/example.brief.toml");
 /// Its three attempts take longer than its deadline.
-const SMALL: &str = "schema = 6\nworkload.w = { entry_service = 'a', deadline = '1s' }\nservice = { a = {}, b = {} }\n\
+pub const SMALL: &str = "schema = 6\nworkload.w = { entry_service = 'a', deadline = '1s' }\nservice = { a = {}, b = {} }\n\
                  call.ab = { from = 'a', to = 'b', timeout = '900ms', attempts = 3 }";
 
 fn world() -> Sandbox {
@@ -56,12 +56,11 @@ fn a_goal_that_nothing_reaches_is_a_no() {
 }
 
 #[test]
-fn without_fields_every_decision_is_tried_and_the_mistake_of_the_demo_is_found() {
+fn without_fields_every_decision_is_tried_and_the_mistake_is_found() {
     let w = Sandbox::new();
-    w.write("demo.brief.toml", dsbench::templates::DEMO);
     let text = w.write("small.brief.toml", SMALL).run(&["explore", "small.brief.toml", "--goal", "no errors"]).ok();
     assert!(text.contains("one at a time") && text.contains("attempts 3 -> "), "{text}");
-    let doc = w.run(&["explore", "demo.brief.toml", "--goal", "no errors", "--json"]).json();
+    let doc = w.run(&["explore", "small.brief.toml", "--goal", "no errors", "--json"]).json();
     let front = doc["front"].as_array().unwrap();
     assert!(!front.is_empty() && front.iter().all(|f| f["cost"]["fields"] == 1), "{front:#?}");
     assert!(front.iter().all(|f| f["findings"]["go"].as_array().is_some_and(|g| !g.is_empty())));

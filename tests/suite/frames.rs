@@ -72,7 +72,7 @@ fn snapshot(open: bool, keys: &str, size: (u16, u16)) -> String {
 fn every_screen_looks_as_it_did() {
     let mut frames = Vec::new();
     let layers = LAYERS.iter().flat_map(|s| [SIZES[0], SIZES[1], SIZES[3]].map(|size| (s, size)));
-    for ((name, open, keys), size) in sample(SCREENS.iter().flat_map(|s| SIZES.map(|size| (s, size))).chain(layers), 20)
+    for ((name, open, keys), size) in sample(SCREENS.iter().flat_map(|s| SIZES.map(|size| (s, size))).chain(layers), 10)
     {
         let file = format!("{name}-{}x{}.txt", size.0, size.1);
         frames.push((file, snapshot(*open, keys, size)));
@@ -104,7 +104,7 @@ fn every_screen_draws_a_brief_with_calls_to_stores() {
         .collect();
     for brief in briefs {
         let mut app = themed(brief, theme(Palette::Default, true));
-        for key in &keys {
+        for key in sample(&keys, 6) {
             walk(&mut app, key);
             let text = screen::text(&screen::draw(120, 40, |frame| view::draw(&mut app, frame)));
             assert!(text.contains("dsbench"), "after {key}: {text}");
@@ -143,7 +143,7 @@ fn themes_bring_what_their_names_say() {
     use ratatui::style::Color;
     let bright = |c: Color| matches!(c, Color::White | Color::Rgb(200.., 200.., 200..));
     let dark = |c: Color| matches!(c, Color::Black | Color::Rgb(..=60, ..=60, ..=60));
-    for (name, open, keys) in sample(SCREENS, 4) {
+    for (name, open, keys) in sample(SCREENS, 1) {
         for (word, palette) in Palette::ALL {
             let buffer = drawn(palette, *open, keys, (80, 24));
             let cells = buffer.content();

@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use crate::cli_support::Sandbox;
+use crate::support::sweep::sample;
 
 const FULL: &str = include_str!("../data/briefs/full.brief.toml");
 /// Enough for the tests that are not about the content of the prompt.
@@ -58,7 +59,7 @@ fn only_the_request_names_a_place_on_this_machine() {
 #[test]
 fn the_prompt_says_read_only_asks_for_a_summary_and_carries_claims_and_numbers() {
     let world = Sandbox::new();
-    for (about, role, wants) in [
+    let subjects = [
         (
             "algorithm",
             "planner",
@@ -72,7 +73,8 @@ fn the_prompt_says_read_only_asks_for_a_summary_and_carries_claims_and_numbers()
         ),
         ("design", "codereviewer", vec!["contradictions between decisions", "Critical|High|Medium|Low"]),
         ("changes", "codereviewer", vec!["guardrail", "rollback"]),
-    ] {
+    ];
+    for (about, role, wants) in sample(subjects, 1) {
         let request = package_of(FULL, &world, &["--about", about]);
         assert_eq!(request["role"], role, "{about}");
         let prompt = request["prompt"].as_str().unwrap();

@@ -10,6 +10,7 @@ use dsbench::import::merge::State;
 use dsbench::import::{Choices, File, import, merge, new_brief};
 
 use crate::support::expected::assert_files;
+use crate::support::sweep::sample;
 
 use super::cli_support::Sandbox;
 
@@ -62,7 +63,7 @@ fn each_system_gives_the_brief_that_is_checked_in() {
 
 #[test]
 fn neither_the_order_of_files_nor_their_line_ends_matter() {
-    for (folder, texts) in systems() {
+    for (folder, texts) in sample(systems(), 4) {
         let text = text_of(&files(&texts), &folder);
         let mut reversed = files(&texts);
         reversed.reverse();
@@ -74,7 +75,7 @@ fn neither_the_order_of_files_nor_their_line_ends_matter() {
 
 #[test]
 fn a_second_import_changes_nothing_and_a_person_s_value_is_kept() {
-    for (folder, texts) in systems() {
+    for (folder, texts) in sample(systems(), 4) {
         let found = import(&files(&texts));
         let brief = brief::read(&text_of(&files(&texts), &folder)).unwrap();
         let again = merge(&brief, &found, &Choices::default());

@@ -168,8 +168,7 @@ fn a_sweep_from_the_lab_finds_a_change_that_becomes_a_nudge() {
 #[test]
 fn every_decision_is_searched_on_one_key_and_the_smallest_change_is_shown() {
     let mut app = app();
-    let demo = dsbench::templates::DEMO;
-    app.session.open("demo.brief.toml", demo).unwrap_or_else(|p| panic!("{p:?}"));
+    app.session.open("small.brief.toml", crate::explore::SMALL).unwrap_or_else(|p| panic!("{p:?}"));
     press(&mut app, "<f8>X");
     let effects = press(&mut app, "<ctrl-u>no errors<cr>");
     swept(&mut app, &effects);

@@ -3,6 +3,8 @@
 use super::cli_support::Sandbox;
 
 const EXAMPLE: &str = include_str!("../data/briefs/example.brief.toml");
+const SMALL: &str = "schema = 6\nregion.eu.zones = ['a', 'b', 'c']\nservice.shop = { datasets = ['db'], placement = ['eu/*'] }\n\
+                     dataset.db.replication = { scheme = 'single_leader', n = 3, placement = ['eu/*'] }";
 
 fn world(text: &str) -> Sandbox {
     let w = Sandbox::new();
@@ -94,7 +96,7 @@ fn without_pictures_the_document_is_complete_and_names_none() {
 
 #[test]
 fn a_check_covers_the_pictures_and_an_edited_one_is_not_written_over() {
-    let w = world(EXAMPLE);
+    let w = world(SMALL);
     let check = ["export", "orders.brief.toml", "--with", "svg", "--check"];
     w.run(&WITH).ok();
     w.run(&check).ok();

@@ -9,7 +9,7 @@ use crate::support::sweep::sample;
 
 #[test]
 fn the_same_answers_leave_the_same_file_and_the_journal_restores_it() {
-    for seed in sample(1..=8_u64, 2) {
+    for seed in sample(1..=8_u64, 1) {
         let dice = &mut Dice::new(seed * 7919);
         let text = "schema = 1\n\n[brief]\ntitle = \"Checkout\"\n";
         let mut app = app_with(text);

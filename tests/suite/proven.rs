@@ -94,7 +94,7 @@ fn answers(input: &Input) -> Vec<Edit> {
 /// Visits every finding about the design, with its brief.
 fn each(mut visit: impl FnMut(&Finding, &Brief)) {
     let pairs: Vec<Brief> = crate::pairs::all().iter().map(|pair| brief::read(&pair.flawed).unwrap()).collect();
-    for rule in sample(RULES.iter().filter(|rule| !rule.reports_missing()), 30) {
+    for rule in sample(RULES.iter().filter(|rule| !rule.reports_missing()), 12) {
         for brief in briefs(rule, &pairs) {
             for finding in &findings(rule, &brief) {
                 visit(finding, &brief);

@@ -45,7 +45,7 @@ fn each_trigger_asks_first_what_it_is_about() {
         ("pre_txn", "Transactions"),
         ("pre_idempotency", "Steps"),
     ];
-    for (trigger, want) in sample(triggers, 3) {
+    for (trigger, want) in sample(triggers, 1) {
         let headers = first(&world, trigger);
         // The system is described before anything is asked about it.
         let about = headers

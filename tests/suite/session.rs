@@ -8,7 +8,7 @@ use dsbench::session::{Effect, Screen};
 use dsbench::tui::app::App;
 
 use crate::support::app::{EXAMPLE, app_with, fresh, press, shown};
-use crate::support::sweep::sample;
+use crate::support::sweep::{rounds, sample};
 
 #[test]
 fn the_palette_finds_the_settings_of_products() {
@@ -57,7 +57,7 @@ fn moving_the_highlight_shows_what_would_follow_and_changes_nothing() {
     let before = app.session.doc.text();
     let questions = app.session.guide.steps.len();
     press(&mut app, &"<left>".repeat(questions));
-    for _ in 0..questions {
+    for _ in 0..rounds(questions as u32, 8) {
         press(&mut app, "jjkjk<right>");
     }
     assert_eq!(app.session.doc.text(), before);

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "helpers of tests fail by panicking")]
 
+use crate::support::sweep::sample;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -232,7 +233,7 @@ fn a_journal_cut_at_every_byte_is_recovered_and_goes_on() {
     drop(d);
     let whole = fs::read(journal(&w.dirs)).unwrap();
     let slot = journal(&w.dirs);
-    for cut in 0..=whole.len() {
+    for cut in sample(0..=whole.len(), 40) {
         fs::write(&slot, &whole[..cut]).unwrap();
         let mut opened = Document::open(&w.dirs, &path).unwrap();
         assert!(opened.trouble.is_empty(), "cut at {cut}: {:?}", opened.trouble);

@@ -4,6 +4,7 @@
 use std::path::Path;
 
 use crate::support::pty::{Terminal, assert_restored};
+use crate::support::sweep::rounds;
 
 const EXAMPLE: &str = include_str!("../data/briefs/example.brief.toml");
 const NAME: &str = "orders.brief.toml";
@@ -120,7 +121,9 @@ fn an_older_brief_that_cannot_be_read_names_its_own_problems() {
 #[test]
 fn leaving_waits_for_the_document_that_is_being_written() {
     let call = |i: u32| format!("[call.many-{i}]\nfrom = \"gateway\"\nto = \"orders\"\n");
-    let calls = (0..200).map(call).collect::<String>();
+    // Without optimisation, fewer calls make the export as slow.
+    let count = rounds(200, 20);
+    let calls = (0..count).map(call).collect::<String>();
     let home = home_with(&format!("{EXAMPLE}\n{calls}"));
     let mut terminal = Terminal::start(home.path(), &[NAME], &[]);
     terminal.wait_for("Load at the peak");
@@ -132,5 +135,5 @@ fn leaving_waits_for_the_document_that_is_being_written() {
     let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_dsbench"));
     let command = command.current_dir(home.path()).args(["export", NAME, "--check"]).output().expect("a command");
     assert!(command.status.success(), "{}", String::from_utf8_lossy(&command.stderr));
-    assert!(record.contains("many-199"), "not the whole export");
+    assert!(record.contains(&format!("many-{}", count - 1)), "not the whole export");
 }

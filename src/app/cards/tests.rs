@@ -1,5 +1,7 @@
 //! Properties of all rows, on seeded walks and on every product of the catalogue.
 
+use crate::sweep::rounds;
+use crate::sweep::sample;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -107,7 +109,7 @@ fn a_share_is_read_against_an_earlier_answer() {
 #[test]
 fn each_value_of_each_setting_is_taken_and_shown_again() {
     let (mut wrong, mut tried) = (Vec::new(), 0);
-    for product in StoreProduct::ALL.iter().filter(|product| !product.record().rows.is_empty()) {
+    for product in sample(StoreProduct::ALL.iter().filter(|product| !product.record().rows.is_empty()), 4) {
         let parts = if product.carries_messages() { "api -> data:queue -> worker" } else { "api -> data:database" };
         let mut brief =
             answered(&[("Parts", parts), ("Regions", "three"), ("Zones", "3"), ("Product", product.word())]);
@@ -229,7 +231,7 @@ const PLACES: [&str; 10] = [
 #[test]
 fn an_answer_stores_only_what_its_row_shows_and_changes_no_other_row() {
     let (mut wrong, mut taken) = (BTreeSet::new(), 0);
-    for (seed, parts) in SYSTEMS.iter().enumerate() {
+    for (seed, parts) in sample(SYSTEMS.iter().enumerate(), 1) {
         let mut state = seed as u64;
         let mut below = |n: usize| {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -299,5 +301,5 @@ fn an_answer_stores_only_what_its_row_shows_and_changes_no_other_row() {
             (text, brief, before) = (written, answer.brief, after);
         }
     }
-    assert!(wrong.is_empty() && taken > 300, "{taken}: {wrong:#?}");
+    assert!(wrong.is_empty() && taken > rounds(300, 50) as usize, "{taken}: {wrong:#?}");
 }

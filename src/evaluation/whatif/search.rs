@@ -168,7 +168,7 @@ mod tests {
 
     #[test]
     fn two_fields_are_tried_together_where_one_is_not_enough() {
-        let text = include_str!("../../../tests/data/briefs/example.brief.toml");
+        let text = "schema = 1\ndataset.cart.replication = { scheme = 'leaderless_quorum', n = 3, r = 2, w = 2 }";
         let (_, single) = searched(text, "D10/dataset.cart#read-write >= 2");
         assert!(single.front().iter().all(|p| p.cost.fields == 1));
         let (_, pair) = searched(text, "D10/dataset.cart#read-write >= 3 and D10/dataset.cart#write-losses >= 0");

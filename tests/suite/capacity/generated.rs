@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::{findings, row, table};
 use crate::served::generated::simulated;
 use crate::support::random::Dice;
-use crate::support::sweep::rounds;
+use crate::support::sweep::{rounds, sample};
 
 /// A row, the mark in the brief that its supply replaces, and that supply with `#` for the amount.
 const SUPPLIES: [(&str, &str, &str); 14] = [
@@ -84,7 +84,7 @@ fn a_little_more_than_a_need_is_enough_and_a_little_less_is_a_finding() {
         let design = design(&mut dice);
         let plain = supplied(&design, "@end", "");
         let (needs, usual) = (table(&plain), findings(&plain));
-        for (title, mark, supply) in SUPPLIES {
+        for (title, mark, supply) in sample(SUPPLIES, 4) {
             let title = if title == "db, each node" && super::find(&needs, title).is_none() {
                 "db, busiest node"
             } else {

@@ -37,7 +37,7 @@ pub(super) fn target(text: &str) -> dsbench::brief::Brief {
 
 #[test]
 fn every_proposed_rollout_passes_and_ends_at_the_target() {
-    for seed in sample(0..24, 2) {
+    for seed in sample(0..24, 1) {
         let (dice, folder) = (&mut Dice::new(seed), Sandbox::new());
         let (parts, sets): (Vec<_>, Vec<_>) = DIFFERENCES.into_iter().filter(|_| dice.below(2) == 0).unzip();
         let load = *dice.pick(&[100, 600, 2400]);

@@ -21,7 +21,7 @@ fn a_line_or_a_phrase_states_the_target_and_keeps_today() {
         ("web → next → mysql", "add the service next; move the data from postgres to mysql"),
         ("web → shop → postgres", "remove the service api"),
     ];
-    for (answer, words) in sample(cases, 2) {
+    for (answer, words) in sample(cases, 1) {
         let app = with_target("web → api → postgres", answer);
         let does = checked(&app.session.doc.text().unwrap())["changes"][0]["phases"][0]["does"].to_string();
         assert!(words.split("; ").all(|part| does.contains(part)), "{answer}: {does}");

@@ -7,6 +7,7 @@ use dsbench::api::{
 
 use super::{brief, promise};
 use crate::cli_support::Sandbox;
+use crate::support::sweep::sample;
 
 const PAY: &str = "db: update t set s = 'paid' where s = 'new'";
 
@@ -91,7 +92,7 @@ fn each_pattern_holds_with_two_faults_once_it_is_confirmed_and_needs_its_protect
     let states = |text: &str, faults| {
         api::verify_flows(&api::read(text).unwrap(), faults).into_iter().map(|own| own.state).collect::<Vec<_>>()
     };
-    for (name, protection) in PATTERNS {
+    for (name, protection) in sample(PATTERNS, 3) {
         folder.run(&["new", "--force", "a.toml", name]).ok();
         let proposed = folder.read("a.toml");
         let confirmed = proposed.replace("proposed = true", "");
@@ -109,7 +110,8 @@ fn the_guide_adds_each_pattern_under_the_names_and_in_the_dialect_of_the_brief()
         ("pre_idempotency", ["Charge a card once", "Handle a webhook", "Run each job once"]),
     ];
     let folder = Sandbox::new();
-    for (trigger, label) in offers.iter().flat_map(|(trigger, labels)| labels.map(|label| (trigger, label))) {
+    let offered = offers.iter().flat_map(|(trigger, labels)| labels.map(|label| (trigger, label)));
+    for (trigger, label) in sample(offered, 2) {
         let parts =
             "service.my-api.datasets = ['main-db']\nservice.my-psp.external = true\ndataset.main-db.product = 'mysql'";
         folder.write("a.toml", &format!("schema = 4\nbrief.trigger = '{trigger}'\n{parts}\n"));

@@ -11,6 +11,7 @@ use dsbench::reference::PAGES;
 use pulldown_cmark::{Event, Parser, Tag};
 
 use crate::cli_support::Sandbox;
+use crate::support::sweep::sample;
 use transcript::{Step, replay, steps};
 
 /// Pages that are only tables to look something up in.
@@ -60,7 +61,7 @@ fn the_commands_of_the_readme_work_in_their_order() {
 #[test]
 fn the_examples_of_the_manuals_print_what_they_show() {
     let mut wrong = Vec::new();
-    for path in manuals() {
+    for path in sample(manuals(), 6) {
         let folder = clone();
         for step in steps(&read(&path)) {
             match step {

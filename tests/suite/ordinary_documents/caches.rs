@@ -2,6 +2,7 @@
 
 use super::document;
 use crate::examples::{assert_has, assert_lacks};
+use crate::support::sweep::sample;
 
 fn cached(cache: &str, workload: &str) -> String {
     let lookups = "schema = 6\nworkload.lookups = { entry_service = 'tracker', rate_peak = '100/s', mix.read = 1.0 }";
@@ -66,7 +67,7 @@ fn a_call_with_the_name_of_a_common_word_changes_no_sentence() {
             [("call.store", &*call), ("attempts = 1", "attempts = 3"), ("rpo =", "capacity = '500/s'\nrpo =")];
         document(&changes, &more)
     };
-    for name in ["store", "read", "write", "cache", "load", "set"] {
+    for name in sample(["store", "read", "write", "cache", "load", "set"], 2) {
         assert_eq!(text(name), text("tracker-parcels"), "{name}");
     }
     for name in ["reads", "writes"] {

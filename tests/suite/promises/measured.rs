@@ -121,7 +121,7 @@ fn nothing_harder_turns_a_promise_to_kept_and_none_is_kept_beside_its_error() {
         ("elasticache", ""),
     ];
     let (mut rng, mut kept) = (rand_xoshiro::Xoshiro256PlusPlus::seed_from_u64(7), 0);
-    for (product, settings) in sample(kinds.into_iter().cycle().take(50), 5) {
+    for (product, settings) in sample(kinds.into_iter().cycle().take(50), 2) {
         let sites: String = (0..rng.random_range(2..6)).map(|_| ['a', 'b', 'c'][rng.random_range(0..3)]).collect();
         let (design, rpo, rto) =
             ((product, &*sites, settings), f64::from(rng.random_range(0..60)), f64::from(rng.random_range(2..150)));

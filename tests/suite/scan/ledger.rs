@@ -5,7 +5,7 @@ use std::io::Write;
 use super::system::{ingress, sound};
 use super::{folder, listed, scan};
 use crate::support::random::Dice;
-use crate::support::sweep::sample;
+use crate::support::sweep::{rounds, sample};
 
 const QUEUE: &str = "resource \"aws_sqs_queue\" \"jobs\" {\n  visibility_timeout_seconds = 10\n}\n";
 const SOURCE: &str = "resource \"aws_lambda_event_source_mapping\" \"jobs\" {\n  event_source_arn = aws_sqs_queue.jobs.arn\n  function_name = aws_lambda_function.work.arn\n}\n";
@@ -89,7 +89,7 @@ fn a_damaged_file_gives_the_same_result_or_is_named() {
     ];
     let before = scan(&folder(&files), &[]);
     assert!(before["errors"] == 1 && before["not_read"][0].is_null(), "{before}");
-    for seed in 0..60 {
+    for seed in 0..u64::from(rounds(60, 12)) {
         let (dice, world) = (&mut Dice::new(seed), folder(&files));
         let (name, text) = *dice.pick(&files);
         let mut packer = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());

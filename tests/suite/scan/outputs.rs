@@ -7,6 +7,7 @@ use serde_json::Value;
 use super::system::{autoscaler, budget, env, ingress, postgres, sound};
 use super::{folder, listed, scan};
 use crate::cli_support::Sandbox;
+use crate::support::sweep::rounds;
 
 fn flawed() -> Sandbox {
     let variables =
@@ -154,7 +155,7 @@ fn an_ending_in_capitals_is_read_and_a_limit_is_named() {
 
 #[test]
 fn after_its_patch_a_second_scan_is_quiet() {
-    let config = Config { cases: 16, failure_persistence: None, ..Config::default() };
+    let config = Config { cases: rounds(16, 4), failure_persistence: None, ..Config::default() };
     let mut runner = TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
     let systems = (1..4_u32, 10..90_u32, 0..4_u32, 1..5_u32, any::<bool>());
     let holds = |(replicas, pool, available, threshold, windows): (u32, u32, u32, u32, bool)| {

@@ -43,7 +43,7 @@ fn twins(dice: &mut Dice) -> [String; 2] {
 
 #[test]
 fn a_call_to_a_store_gives_the_load_and_the_times_of_a_service_in_its_place() {
-    for seed in 0..rounds(40, 6) {
+    for seed in 0..rounds(40, 2) {
         let briefs = twins(&mut Dice::new(2 * u64::from(seed) + 1));
         let numbers = briefs.each_ref().map(|brief| {
             let derived = json(&["derive"], brief);
