@@ -224,7 +224,7 @@ fn the_quick_path_can_be_walked_with_enter_and_exports() {
 fn export_refuses_what_was_edited_and_checks_what_stands_there() {
     let w = Sandbox::new();
     let brief = "schema = 6\nworkload.buy = { entry_service = 'shop', rate_peak = '5/s' }\nservice.shop = {}\n\
-                 slo.up = { workload = 'buy', sli_kind = 'availability', target = '99.95%' }";
+                 slo.up = { workload = 'buy', sli = 'availability', objective = '99.95%' }";
     w.write("a.brief.toml", brief);
     assert!(w.run(&["export", "a.brief.toml", "--check"]).no().contains("not written yet"));
     assert!(!w.exists("docs"), "--check writes nothing");

@@ -4,7 +4,7 @@ use super::cli_support::Sandbox;
 
 const EXAMPLE: &str = include_str!("../data/briefs/example.brief.toml");
 const SMALL: &str = "schema = 6\nregion.eu.zones = ['a', 'b', 'c']\nservice.shop = { datasets = ['db'], placement = ['eu/*'] }\n\
-                     dataset.db.replication = { scheme = 'single_leader', n = 3, placement = ['eu/*'] }";
+                     dataset.db.replication = { scheme = 'single_leader_async', n = 3, placement = ['eu/*'] }";
 
 fn world(text: &str) -> Sandbox {
     let w = Sandbox::new();
