@@ -2,6 +2,7 @@
 //!
 //! No function reads a file, the clock or the environment. Texts and today's date are arguments, and results are values.
 
+use crate::collect::CollectVec;
 use crate::documents::export;
 use crate::evaluation::assessment::{self, claims};
 use crate::evaluation::flows::{self, Conclusion, Depth};
@@ -128,10 +129,10 @@ pub fn promises(brief: &Brief, today: Option<Date>) -> Vec<Promise> {
         text: promise.text.clone(),
         state: promise.state,
         evidence: promise.reason(),
-        findings: promise.findings.iter().map(rules::FindingSummary::text).collect(),
-        waits_for: promise.waits_for.iter().map(ToString::to_string).collect(),
+        findings: promise.findings.iter().map(rules::FindingSummary::text).collect_vec(),
+        waits_for: promise.waits_for.iter().map(ToString::to_string).collect_vec(),
     });
-    public.collect()
+    public.collect_vec()
 }
 
 /// A new brief from [`import()`].
@@ -171,7 +172,7 @@ pub struct ImportedBrief {
 /// # Ok::<(), api::Error>(())
 /// ```
 pub fn import(title: &str, files: &[(&str, &str)]) -> Result<ImportedBrief, Error> {
-    let files: Vec<_> = files.iter().map(|&(name, text)| import::File::new(name, text)).collect();
+    let files = files.iter().map(|&(name, text)| import::File::new(name, text)).collect_vec();
     let found = import::import(&files);
     let text = import::new_brief(&found, title)?;
     Ok(ImportedBrief { text, complete: found.is_complete(), remarks: found.remarks })
@@ -243,10 +244,10 @@ pub fn verify_flows(brief: &Brief, faults: u8) -> Vec<SearchedInvariant> {
                 (PromiseState::NotChecked, format!("{why}{error}"))
             }
         };
-        let counterexamples = judged.ways().iter().map(|way| way.story.sentences()).collect();
+        let counterexamples = judged.ways().iter().map(|way| way.story.sentences()).collect_vec();
         SearchedInvariant { entity: judged.at.to_string(), state, evidence, counterexamples }
     });
-    public.collect()
+    public.collect_vec()
 }
 
 /// One file from [`export()`].
@@ -281,5 +282,5 @@ pub fn export(brief: &Brief, name: &str) -> Result<Vec<ExportedFile>, TemplateEr
     let extras = export::Extras::default();
     let (source, document) = (format!("{name}.brief.toml"), format!("{name}.md"));
     let files = export::files_of(&whole, &whole.system(), &source, &export::Overrides::new(), &document, extras)?.files;
-    Ok(files.into_iter().map(|(path, text)| ExportedFile { path, text }).collect())
+    Ok(files.into_iter().map(|(path, text)| ExportedFile { path, text }).collect_vec())
 }

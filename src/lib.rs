@@ -55,6 +55,7 @@ mod evaluation;
 mod model;
 mod sources;
 
+mod collect;
 mod released;
 mod text;
 

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use unicode_width::UnicodeWidthStr;
 
 use super::output::{Out, Style, clean, wrapped};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::sizing::{MINIMUMS, Row, Sizing, Verdict};
 
 /// A longer title moves its cells to the right, and not those of the other rows.
@@ -16,14 +17,14 @@ pub(super) fn write(table: &Sizing, out: &mut Out) -> io::Result<()> {
         let [usual, need, has] = row.cells();
         [clean(&row.title()).to_string(), usual, need, has]
     };
-    let all: Vec<[String; 4]> = std::iter::once(heads).chain(table.rows.iter().map(cells)).collect();
+    let all: Vec<[String; 4]> = std::iter::once(heads).chain(table.rows.iter().map(cells)).collect_vec();
     let widths: [usize; 4] =
         std::array::from_fn(|i| all.iter().map(|row| row[i].width()).max().unwrap_or(0).min(WIDEST_TITLE));
     let line = |row: &[String; 4]| {
         row.iter()
             .zip(widths)
             .map(|(cell, width)| format!("{cell}{:1$}  ", "", width.saturating_sub(cell.width())))
-            .collect::<Vec<_>>()
+            .collect_vec()
             .concat()
     };
     out.heading("Needs and limits")?;
@@ -48,8 +49,8 @@ pub(super) fn write(table: &Sizing, out: &mut Out) -> io::Result<()> {
 
 /// A number stays on one line with the word after it, which is often its unit.
 fn words(text: &str) -> Vec<String> {
-    let all: Vec<&str> = text.split(' ').collect();
+    let all: Vec<&str> = text.split(' ').collect_vec();
     let is_joined =
         |a: &&str, b: &&str| a.ends_with(|c: char| c.is_ascii_digit()) && b.starts_with(char::is_alphabetic);
-    all.chunk_by(is_joined).map(|words| words.join(" ")).collect()
+    all.chunk_by(is_joined).map(|words| words.join(" ")).collect_vec()
 }

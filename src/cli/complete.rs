@@ -15,6 +15,7 @@ use super::commands::explain::with_names;
 use super::error::{Outcome, Verdict};
 use super::output::Out;
 use crate::app::store::is_brief;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment;
 use crate::evaluation::numbers::NUMBERS;
 use crate::evaluation::questions::table::QUESTIONS;
@@ -44,14 +45,14 @@ pub fn answer(args: &[OsString], out: &mut Out) -> Option<Outcome> {
 fn typed(args: impl Iterator<Item = OsString>) -> Vec<OsString> {
     let quoting = std::env::var(VARIABLE).is_ok_and(|shell| matches!(shell.as_str(), "bash" | "zsh" | "fish"));
     let plain = |word: OsString| word.to_str().filter(|_| quoting).map(unquoted).map_or(word, OsString::from);
-    args.skip_while(|a| a != "--").skip(1).map(plain).collect()
+    args.skip_while(|a| a != "--").skip(1).map(plain).collect_vec()
 }
 
 fn unquoted(word: &str) -> String {
     if let Some(quote) = word.chars().next().filter(|c| matches!(c, '"' | '\'')) {
         return word.trim_matches(quote).to_owned();
     }
-    word.split("\\\\").map(|part| part.replace('\\', "")).collect::<Vec<_>>().join("\\")
+    word.split("\\\\").map(|part| part.replace('\\', "")).collect_vec().join("\\")
 }
 
 /// Hides the options, so that names are suggested until a dash is typed.
@@ -81,19 +82,19 @@ pub fn briefs_and_documents() -> ArgValueCompleter {
 }
 
 pub fn presets() -> ArgValueCandidates {
-    names(|| PRESETS.iter().map(|p| candidate(p.name, p.about)).collect())
+    names(|| PRESETS.iter().map(|p| candidate(p.name, p.about)).collect_vec())
 }
 
 pub fn triggers() -> ArgValueCandidates {
-    names(|| Trigger::WORDS.iter().map(|word| candidate(*word, "")).collect())
+    names(|| Trigger::WORDS.iter().map(|word| candidate(*word, "")).collect_vec())
 }
 
 pub fn symptoms() -> ArgValueCandidates {
-    names(|| Symptom::WORDS.iter().map(|word| candidate(word.replace('_', "-"), "")).collect())
+    names(|| Symptom::WORDS.iter().map(|word| candidate(word.replace('_', "-"), "")).collect_vec())
 }
 
 pub fn numbers() -> ArgValueCandidates {
-    names(|| NUMBERS.iter().map(|n| candidate(n.id, &n.title())).collect())
+    names(|| NUMBERS.iter().map(|n| candidate(n.id, &n.title())).collect_vec())
 }
 
 /// Rules; those with an open finding, where the command names a brief.
@@ -102,7 +103,7 @@ pub fn rules() -> ArgValueCandidates {
         let open = brief().map(|brief| assessment::of_own(brief, None).keys);
         let found = |k: &FindingSummary, id| k.rule.id == id && k.severity > Severity::Info;
         let fits = |id| open.as_ref().is_none_or(|keys| keys.open.iter().any(|k| found(k, id)));
-        RULES.iter().filter(|r| fits(r.id)).map(|r| candidate(r.id, r.title)).collect()
+        RULES.iter().filter(|r| fits(r.id)).map(|r| candidate(r.id, r.title)).collect_vec()
     })
 }
 
@@ -111,7 +112,7 @@ pub fn findings() -> ArgValueCandidates {
     names(|| {
         let keys = brief().map(|brief| assessment::of_own(brief, None).keys);
         let open = keys.iter().flat_map(|keys| &keys.open);
-        open.map(|key: &FindingSummary| candidate(key.text(), key.rule.title)).collect()
+        open.map(|key: &FindingSummary| candidate(key.text(), key.rule.title)).collect_vec()
     })
 }
 
@@ -120,11 +121,11 @@ pub fn claims() -> ArgValueCandidates {
     names(|| {
         let Some(brief) = brief() else { return Vec::new() };
         let claims = assessment::claims::all(&brief);
-        let mut all: Vec<String> = claims.iter().flat_map(|c| [c.at.to_string(), c.id.clone()]).collect();
+        let mut all: Vec<String> = claims.iter().flat_map(|c| [c.at.to_string(), c.id.clone()]).collect_vec();
         all.extend(brief.ids("invariant").map(|id| format!("invariant.{id}")));
         all.sort();
         all.dedup();
-        all.into_iter().map(|id| candidate(id, "")).collect()
+        all.into_iter().map(|id| candidate(id, "")).collect_vec()
     })
 }
 
@@ -136,7 +137,11 @@ pub fn topics() -> ArgValueCompleter {
             let fields = fields_of(table).iter().filter(|field| !field.is_only_recorded());
             let fields = fields.map(|field| format!("{table}.{}", field.name));
             let paths: BTreeSet<String> = stated().into_iter().chain(fields).collect();
-            return paths.into_iter().filter(|path| path.starts_with(&*current)).map(|p| candidate(p, "")).collect();
+            return paths
+                .into_iter()
+                .filter(|path| path.starts_with(&*current))
+                .map(|p| candidate(p, ""))
+                .collect_vec();
         }
         let pages = PAGES.iter().map(|p| candidate(p.name(), p.title()));
         let questions = QUESTIONS.iter().map(|q| candidate(q.id, q.header));
@@ -145,7 +150,7 @@ pub fn topics() -> ArgValueCompleter {
             c.get_value().to_string_lossy().to_lowercase().starts_with(&current.to_lowercase())
         };
         let words = glossary::names().map(|word| candidate(word.to_lowercase().replace(' ', "-"), ""));
-        pages.chain(questions).chain(words).filter(fits).collect()
+        pages.chain(questions).chain(words).filter(fits).collect_vec()
     })
 }
 
@@ -165,10 +170,10 @@ fn fields_of(table: &str) -> &'static [Field] {
 pub fn pages() -> ArgValueCandidates {
     names(|| {
         let mut folders: Vec<&str> =
-            PAGES.iter().map(crate::evaluation::reference::Page::kind).filter(|k| !k.is_empty()).collect();
+            PAGES.iter().map(crate::evaluation::reference::Page::kind).filter(|k| !k.is_empty()).collect_vec();
         folders.dedup();
         let folders = folders.into_iter().map(|kind| candidate(kind, "folder"));
-        folders.chain(PAGES.iter().map(|p| candidate(p.name(), p.title()))).collect()
+        folders.chain(PAGES.iter().map(|p| candidate(p.name(), p.title()))).collect_vec()
     })
 }
 
@@ -179,19 +184,19 @@ pub fn varied() -> ArgValueCandidates {
             Ok(Named::Field(field)) => !matches!((field.ty)(), Ty::Id(_) | Ty::Text | Ty::List(_)),
             _ => false,
         };
-        stated().into_iter().filter(varies).map(|path| candidate(path + "=", "")).collect()
+        stated().into_iter().filter(varies).map(|path| candidate(path + "=", "")).collect_vec()
     })
 }
 
 /// The briefs that the command names, or else those in this folder.
 fn files() -> Vec<PathBuf> {
     let typed = typed(std::env::args_os()).into_iter().map(PathBuf::from);
-    let typed: Vec<PathBuf> = typed.filter(|word| word.is_file() && is_brief(word)).collect();
+    let typed: Vec<PathBuf> = typed.filter(|word| word.is_file() && is_brief(word)).collect_vec();
     if !typed.is_empty() {
         return typed;
     }
     let here = std::fs::read_dir(".").into_iter().flatten().filter_map(Result::ok);
-    here.map(|entry| PathBuf::from(entry.file_name())).filter(|path| is_brief(path)).collect()
+    here.map(|entry| PathBuf::from(entry.file_name())).filter(|path| is_brief(path)).collect_vec()
 }
 
 /// The brief that the command is about.
@@ -221,5 +226,5 @@ fn stated() -> Vec<String> {
     for text in files().iter().filter_map(|path| crate::app::store::load::read(path).ok()) {
         walk(&text.body.parse().unwrap_or_default(), "", &mut out);
     }
-    out.into_iter().collect()
+    out.into_iter().collect_vec()
 }

@@ -34,6 +34,8 @@ use output::{Out, Style, clean};
 use progress::Progress;
 use table::Table;
 
+use crate::collect::CollectVec;
+
 /// Imports that all commands share.
 mod prelude {
     pub use super::briefs::{Loaded, change, not_stdin};
@@ -41,6 +43,7 @@ mod prelude {
     pub use super::*;
     pub(crate) use crate::app::report;
     pub use crate::app::store::error::shown;
+    pub(crate) use crate::collect::CollectVec;
     pub use std::io::{self, Write};
     pub use std::path::{Path, PathBuf};
 }
@@ -83,7 +86,7 @@ impl briefs::WriteLog for Context {
 
 /// Runs the program on its arguments, the program's name first.
 pub fn run(args: impl IntoIterator<Item = OsString>) -> ExitCode {
-    let args: Vec<OsString> = args.into_iter().collect();
+    let args: Vec<OsString> = args.into_iter().collect_vec();
     let choice = output::choice_in(&args);
     let mut out = Out::stdout(choice);
     if let Some(answered) = complete::answer(&args, &mut out) {
@@ -103,7 +106,7 @@ pub fn run(args: impl IntoIterator<Item = OsString>) -> ExitCode {
                 _ if e.use_stderr() => {
                     let text = e.render().to_string();
                     let reason = text.split("\n\n").next().unwrap_or_default().split_whitespace();
-                    print_json_failure(&Failure::at(vec![reason.collect::<Vec<_>>().join(" ")]), &args, &mut out);
+                    print_json_failure(&Failure::at(vec![reason.collect_vec().join(" ")]), &args, &mut out);
                     usage(&e)
                 }
                 _ => usage(&e),
@@ -138,7 +141,7 @@ fn with_only_brief(args: &[OsString], error: &clap::Error) -> Option<[Vec<OsStri
 /// Prints a failure as JSON if JSON was requested and none was printed. It reads the raw arguments, because parsing
 /// them may have failed.
 fn print_json_failure(failure: &Failure, args: &[OsString], out: &mut Out) {
-    let words: Vec<&str> = args.iter().skip(1).filter_map(|a| a.to_str()).take_while(|a| *a != "--").collect();
+    let words: Vec<&str> = args.iter().skip(1).filter_map(|a| a.to_str()).take_while(|a| *a != "--").collect_vec();
     let asked = words.iter().any(|word| matches!(*word, "--json" | "--format=json"))
         || words.windows(2).any(|pair| pair == ["--format", "json"]);
     let command = words.iter().find(|word| args::Command::has_subcommand(word));

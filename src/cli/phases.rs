@@ -1,6 +1,7 @@
 //! The phases of a change as lines of text, and the flag that chooses one state.
 
 use super::output::wrapped;
+use crate::collect::CollectVec;
 use crate::evaluation::rules::course::Summary;
 use crate::text::number::roughly;
 
@@ -26,7 +27,7 @@ pub(crate) fn lines(summary: &Summary, with_gates: bool) -> Vec<String> {
             .map(roughly)
             .into_iter()
             .chain(rules.map(|(word, all)| format!("{word} {}", all.join(", "))))
-            .collect();
+            .collect_vec();
         let remarks = if remarks.is_empty() { String::new() } else { format!(" ({})", remarks.join("; ")) };
         let mut head = wrapped(
             5,

@@ -12,6 +12,7 @@ use super::{Context, count};
 use crate::app::cards::interview::{self, PathName};
 use crate::app::cards::{CardId, Row, pictures};
 use crate::app::store::{Text, create_new, error::shown, schema_beside};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::{self, Assessment};
 use crate::evaluation::questions::answer_text::RECOMMENDED;
 use crate::evaluation::questions::skeleton;
@@ -93,7 +94,7 @@ fn new_brief(path: &Path) -> Result<Loaded, Failure> {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let body = skeleton::blank("early_design", name.split('.').next().unwrap_or(&name));
     let brief =
-        crate::model::brief::read(&body).map_err(|p| Failure::at(p.iter().map(ToString::to_string).collect()))?;
+        crate::model::brief::read(&body).map_err(|p| Failure::at(p.iter().map(ToString::to_string).collect_vec()))?;
     Ok(Loaded { name: shown(path), text: Text { body, ..Text::default() }, brief, migrated: None })
 }
 

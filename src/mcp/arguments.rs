@@ -3,6 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use crate::app::tasks::failure::Failure;
+use crate::collect::CollectVec;
 use crate::model::brief::reader::did_you_mean;
 use crate::text::clip::clip;
 
@@ -79,7 +80,7 @@ pub(super) fn schema(parameters: &[Parameter]) -> Value {
     json!({
         "type": "object",
         "properties": parameters.iter().map(property).collect::<Object>(),
-        "required": parameters.iter().filter(|p| p.required).map(|p| p.name).collect::<Vec<_>>(),
+        "required": parameters.iter().filter(|p| p.required).map(|p| p.name).collect_vec(),
         "additionalProperties": false,
     })
 }
@@ -112,7 +113,7 @@ impl Arguments {
                     parameter.kind.mismatch(value).map(|what| format!("{name}: found {}, expected {what}", found())),
                 );
             } else {
-                let all = || format!("the arguments are {}", names().collect::<Vec<_>>().join(", "));
+                let all = || format!("the arguments are {}", names().collect_vec().join(", "));
                 wrong.push(format!("{name}: unknown argument; {}", did_you_mean(name, names()).unwrap_or_else(all)));
             }
         }
@@ -127,7 +128,7 @@ impl Arguments {
 
     pub fn texts(&self, name: &str) -> Vec<String> {
         let single = self.text(name).into_iter();
-        single.chain(self.list(name).iter().filter_map(Value::as_str)).map(Into::into).collect()
+        single.chain(self.list(name).iter().filter_map(Value::as_str)).map(Into::into).collect_vec()
     }
 
     pub fn count(&self, name: &str) -> Option<usize> {

@@ -4,6 +4,7 @@ use serde_json::Value as Json;
 
 use super::arguments::Object;
 use crate::app::tasks::failure::Failure;
+use crate::collect::CollectVec;
 use crate::model::brief::path::{Named, named};
 use crate::model::brief::{self, Brief, Edit, NoteSource, Problem, Ty, Value, entry};
 
@@ -22,7 +23,7 @@ pub(super) fn read(brief: &Brief, values: Option<&Object>, listed: &[Json]) -> R
     let (mut work, mut edits, mut wrong) = (brief.clone(), Vec::new(), Vec::new());
     for edit in given {
         let applied = edit.map_err(|why| vec![why]).and_then(|edit| {
-            let all: Vec<Edit> = superseded(&work, &edit).into_iter().chain([edit]).collect();
+            let all: Vec<Edit> = superseded(&work, &edit).into_iter().chain([edit]).collect_vec();
             brief::apply(&mut work, &all).map_err(|problems| words(&problems))?;
             Ok(all)
         });
@@ -41,7 +42,7 @@ pub(super) fn read(brief: &Brief, values: Option<&Object>, listed: &[Json]) -> R
 }
 
 fn words(problems: &[Problem]) -> Vec<String> {
-    problems.iter().map(Problem::words).collect()
+    problems.iter().map(Problem::words).collect_vec()
 }
 
 /// An object sets its keys one by one, so that the other fields of an entity stay.
@@ -52,7 +53,7 @@ fn merge(brief: &Brief, path: &str, json: &Json, out: &mut Vec<Result<Edit, Stri
         _ => false,
     };
     // A file lists the zones of a region in this short form.
-    if let (["region", region, "zones"], Json::Array(zones)) = (&path.split('.').collect::<Vec<_>>()[..], json)
+    if let (["region", region, "zones"], Json::Array(zones)) = (&path.split('.').collect_vec()[..], json)
         && let Some(names) = zones.iter().map(Json::as_str).collect::<Option<Vec<_>>>()
     {
         let stated = brief.region.get(region).into_iter().flat_map(|region| region.zone.keys());
@@ -124,12 +125,12 @@ fn value(path: &str, json: &Json) -> Result<Value, String> {
 fn superseded(brief: &Brief, edit: &Edit) -> Vec<Edit> {
     let (Edit::Set { path, .. } | Edit::Unset { path }) = edit else { return Vec::new() };
     let below = |of: &str| of.strip_prefix(path).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']));
-    let mut gone: Vec<String> = brief.notes.keys().filter(|of| below(of)).map(|of| note_path(of)).collect();
+    let mut gone: Vec<String> = brief.notes.keys().filter(|of| below(of)).map(|of| note_path(of)).collect_vec();
     let open = brief.open_question.iter().position(|row| row.path.as_deref() == Some(path));
     let skipped = brief.skipped.iter().position(|row| row.path.as_deref() == Some(path));
     gone.extend(open.map(|i| format!("open_question[{i}]")));
     gone.extend(skipped.map(|i| format!("skipped[{i}]")));
-    gone.into_iter().map(Edit::unset).collect()
+    gone.into_iter().map(Edit::unset).collect_vec()
 }
 
 fn note_path(path: &str) -> String {

@@ -2,6 +2,7 @@
 
 use super::arguments::Object;
 use crate::app::report::explain::with_names;
+use crate::collect::CollectVec;
 use crate::model::brief::path::{Named, named};
 use crate::model::brief::record::Record;
 use crate::model::brief::{Brief, Field, Ty, field_at};
@@ -74,7 +75,7 @@ pub(super) fn table(name: &str) -> Option<(String, &'static [Field])> {
 pub(super) fn unknown(path: &str) -> String {
     let mut above = path.rmatch_indices('.').map(|(end, _)| &path[..end]).chain([""]);
     let fields = above.find_map(table).map_or(&[][..], |(_, fields)| fields);
-    let names: Vec<&str> = fields.iter().map(|field| field.name).collect();
+    let names: Vec<&str> = fields.iter().map(|field| field.name).collect_vec();
     format!("{path}: unknown field; expected one of {}", names.join(", "))
 }
 

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::arguments::Object;
+use crate::collect::CollectVec;
 use crate::evaluation::questions::askuser::Asked;
 
 const UNSURE: &str = "Unsure";
@@ -34,7 +35,7 @@ impl Question {
     pub(super) fn new(asked: &Asked, example: &str) -> Self {
         let Asked { question, header, options, several } = asked.clone();
         let options = options.into_iter().map(|one| Choice { label: one.label, description: one.description });
-        Self { text: question, header, options: options.collect(), several, example: example.to_owned() }
+        Self { text: question, header, options: options.collect_vec(), several, example: example.to_owned() }
     }
 }
 
@@ -65,8 +66,8 @@ pub(super) fn schema(questions: &[Question]) -> Value {
             }
         } else {
             let lines: Vec<String> =
-                question.options.iter().map(|o| format!("{}: {}", o.label, o.description)).collect();
-            let labels: Vec<&str> = question.options.iter().map(|o| o.label.as_str()).chain([UNSURE]).collect();
+                question.options.iter().map(|o| format!("{}: {}", o.label, o.description)).collect_vec();
+            let labels: Vec<&str> = question.options.iter().map(|o| o.label.as_str()).chain([UNSURE]).collect_vec();
             let field =
                 json!({ "type": "string", "title": question.text, "description": lines.join("\n"), "enum": labels });
             fields.insert(format!("q{n}"), field);
@@ -88,7 +89,8 @@ pub(super) fn answers(questions: &[Question], content: &Object) -> Object {
     let text = |key: String| content.get(&key).and_then(Value::as_str).map(str::trim).filter(|text| !text.is_empty());
     let answer = |(n, question): (usize, &Question)| {
         let ticked = |(i, _): &(usize, &Choice)| content.get(&format!("q{n}_{i}")) == Some(&Value::Bool(true));
-        let mut parts: Vec<&str> = (1..).zip(&question.options).filter(ticked).map(|(_, o)| o.label.as_str()).collect();
+        let mut parts: Vec<&str> =
+            (1..).zip(&question.options).filter(ticked).map(|(_, o)| o.label.as_str()).collect_vec();
         let typed = text(format!("q{n}_text"));
         parts.extend(text(format!("q{n}")).filter(|label| *label != UNSURE || typed.is_none()));
         parts.extend(typed);

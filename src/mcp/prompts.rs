@@ -1,5 +1,6 @@
 //! The instructions of the server and its prompts. The prompts are sections of the plugin's skill, so both say the same.
 
+use crate::collect::CollectVec;
 use crate::evaluation::reference::Page;
 
 /// Some clients show only this text and the names of the tools at first, and cut it at 2 KB.
@@ -65,7 +66,7 @@ impl Prompt {
         let argument = argument.map(str::trim).filter(|text| !text.is_empty());
         let subject = argument.map(|text| format!("The {}: {text}", self.argument.0));
         let sections = self.sections.iter().filter_map(|name| Some(format!("## {name}\n\n{}", SKILL.section(name)?)));
-        [self.request.to_owned()].into_iter().chain(subject).chain(sections).collect::<Vec<_>>().join("\n\n")
+        [self.request.to_owned()].into_iter().chain(subject).chain(sections).collect_vec().join("\n\n")
     }
 }
 

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use super::arguments::Object;
 use crate::app::tasks::failure::Failure;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::{self, Assessment};
 use crate::evaluation::rules::{self, Counts, FindingSummary, Grade, Listed};
 use crate::order::Order;
@@ -53,7 +54,7 @@ pub(super) fn next(tool: &str, arguments: Value, why: impl Into<String>) -> Valu
 /// The first `most` texts, and a last one that counts the others.
 pub(super) fn first(items: impl IntoIterator<Item = String>, most: usize) -> Vec<String> {
     let mut items = items.into_iter();
-    let mut listed: Vec<String> = items.by_ref().take(most).collect();
+    let mut listed: Vec<String> = items.by_ref().take(most).collect_vec();
     listed.extend(Some(items.count()).filter(|more| *more > 0).map(|more| format!("and {more} more")));
     listed
 }
@@ -107,7 +108,7 @@ pub(super) fn new_findings(before: &Assessment, after: &Assessment) -> Vec<Strin
     appear.retain(|finding| is_of_design(finding));
     let worst = after.in_full(&appear[..appear.len().min(EFFECTS)]);
     let worst = worst.iter().map(|f| format!("{} {}: {}", f.grade().word(), f.rule.id, f.text));
-    worst.chain((appear.len() > EFFECTS).then(|| format!("and {} more", appear.len() - EFFECTS))).collect()
+    worst.chain((appear.len() > EFFECTS).then(|| format!("and {} more", appear.len() - EFFECTS))).collect_vec()
 }
 
 /// The keys `new_findings`, `resolved` and `changed_numbers`: the effect of a change on the design.

@@ -25,6 +25,7 @@ use super::root::Root;
 use super::tools::{Access, Call, Reply, TOOLS, Tool};
 use super::{input, pages, result};
 use crate::app::tasks::failure::Failure;
+use crate::collect::CollectVec;
 use crate::model::brief::Date;
 use crate::text::clip::clip;
 
@@ -171,7 +172,7 @@ fn internal(error: impl std::fmt::Display) -> ErrorData {
 }
 
 fn unknown<'a>(kind: &str, name: &str, known: impl Iterator<Item = &'a str>) -> ErrorData {
-    let known = known.collect::<Vec<_>>().join(", ");
+    let known = known.collect_vec().join(", ");
     ErrorData::invalid_params(format!("unknown {kind} \"{}\"; expected one of {known}", clip(name, 60)), None)
 }
 
@@ -201,7 +202,7 @@ impl ServerHandler for Server {
     }
 
     async fn list_tools(&self, _: Option<PaginatedRequestParams>, _: Context) -> Result<ListToolsResult, ErrorData> {
-        Ok(ListToolsResult::with_all_items(TOOLS.iter().map(|tool| described(tool)).collect()))
+        Ok(ListToolsResult::with_all_items(TOOLS.iter().map(|tool| described(tool)).collect_vec()))
     }
 
     async fn call_tool(&self, request: CallToolRequestParams, context: Context) -> Result<CallToolResponse, ErrorData> {
@@ -240,7 +241,7 @@ impl ServerHandler for Server {
             resource.description = purpose.map(Into::into);
             resource
         });
-        let mut list = ListResourcesResult::with_all_items(listed.collect());
+        let mut list = ListResourcesResult::with_all_items(listed.collect_vec());
         list.next_cursor = rest.next().map(|_| (offset + RESOURCES_PER_PAGE).to_string());
         Ok(list)
     }
@@ -268,7 +269,7 @@ impl ServerHandler for Server {
             let argument = PromptArgument::new(name).with_description(description).with_required(false);
             Prompt::new(prompt.name, Some(prompt.description), Some(vec![argument]))
         });
-        Ok(ListPromptsResult::with_all_items(prompts.collect()))
+        Ok(ListPromptsResult::with_all_items(prompts.collect_vec()))
     }
 
     async fn get_prompt(&self, request: GetPromptRequestParams, _: Context) -> Result<GetPromptResponse, ErrorData> {

@@ -1,5 +1,6 @@
 //! The claims of a brief as earlier releases listed them, before there were promises.
 
+use crate::collect::CollectVec;
 use crate::evaluation::coverage::row;
 pub use crate::evaluation::coverage::{Claim, KINDS, Kind, Row};
 use crate::model::brief::record::in_prose;
@@ -26,7 +27,7 @@ fn survives(brief: &Brief) -> Vec<(String, String)> {
         .iter()
         .filter_map(|(id, f)| Some((id, f.mode?, tolerated(f.stance)?)))
         .map(|(id, mode, how)| (format!("failure.{id}"), format!("survives {}, {how}", mode.in_prose())))
-        .collect()
+        .collect_vec()
 }
 
 fn objectives(brief: &Brief) -> Vec<(String, String)> {
@@ -35,7 +36,7 @@ fn objectives(brief: &Brief) -> Vec<(String, String)> {
         let within = s.threshold.map_or_else(String::new, |t| format!(" within {t}"));
         s.objective.map(|o| format!("{what} {o}{within}"))
     };
-    brief.slo.iter().filter_map(|(id, s)| Some((format!("slo.{id}"), text(s)?))).collect()
+    brief.slo.iter().filter_map(|(id, s)| Some((format!("slo.{id}"), text(s)?))).collect_vec()
 }
 
 /// The path and the consistency level of each operation that states one.
@@ -54,7 +55,7 @@ fn one_order(brief: &Brief) -> Vec<(String, String)> {
         }
         _ => false,
     };
-    promised(brief).filter(|(_, c)| strong(c)).map(|(at, c)| (at, format!("is {}", consistency_name(c)))).collect()
+    promised(brief).filter(|(_, c)| strong(c)).map(|(at, c)| (at, format!("is {}", consistency_name(c)))).collect_vec()
 }
 
 fn session(brief: &Brief) -> Vec<(String, String)> {
@@ -66,11 +67,11 @@ fn session(brief: &Brief) -> Vec<(String, String)> {
         G::Wfr => "provides writes-follow-reads",
     };
     let text = |c: &Consistency| match c {
-        Consistency::Session(list) => Some(list.iter().map(say).collect::<Vec<_>>().join(", ")),
+        Consistency::Session(list) => Some(list.iter().map(say).collect_vec().join(", ")),
         Consistency::Level(Level::Causal) => Some("is causally consistent".to_owned()),
         _ => None,
     };
-    promised(brief).filter_map(|(at, c)| Some((at, text(c)?))).collect()
+    promised(brief).filter_map(|(at, c)| Some((at, text(c)?))).collect_vec()
 }
 
 fn bounded_age(brief: &Brief) -> Vec<(String, String)> {
@@ -78,7 +79,7 @@ fn bounded_age(brief: &Brief) -> Vec<(String, String)> {
         Consistency::Bounded(bound) => Some(format!("returns data at most {bound} old")),
         _ => None,
     };
-    promised(brief).filter_map(|(at, c)| Some((at, text(c)?))).collect()
+    promised(brief).filter_map(|(at, c)| Some((at, text(c)?))).collect_vec()
 }
 
 fn no_loss(brief: &Brief) -> Vec<(String, String)> {
@@ -87,7 +88,7 @@ fn no_loss(brief: &Brief) -> Vec<(String, String)> {
         Or::A(span) => Some(format!("loses at most {span} of acknowledged writes")),
         Or::B(_) => None,
     };
-    brief.dataset.iter().filter_map(|(id, d)| Some((format!("dataset.{id}"), text(d.rpo.as_ref()?)?))).collect()
+    brief.dataset.iter().filter_map(|(id, d)| Some((format!("dataset.{id}"), text(d.rpo.as_ref()?)?))).collect_vec()
 }
 
 fn back_within(brief: &Brief) -> Vec<(String, String)> {
@@ -95,14 +96,14 @@ fn back_within(brief: &Brief) -> Vec<(String, String)> {
         Or::A(span) => Some(format!("recovers within {span}")),
         Or::B(_) => None,
     };
-    brief.dataset.iter().filter_map(|(id, d)| Some((format!("dataset.{id}"), text(d.rto.as_ref()?)?))).collect()
+    brief.dataset.iter().filter_map(|(id, d)| Some((format!("dataset.{id}"), text(d.rto.as_ref()?)?))).collect_vec()
 }
 
 fn one_holder(brief: &Brief) -> Vec<(String, String)> {
     let correct = brief.lock.iter().filter(|(_, l)| l.purpose == Some(LockPurpose::Correctness));
     correct
         .map(|(id, _)| (format!("lock.{id}"), "never has two holders whose writes are accepted".to_owned()))
-        .collect()
+        .collect_vec()
 }
 
 fn once(brief: &Brief) -> Vec<(String, String)> {
@@ -112,7 +113,7 @@ fn once(brief: &Brief) -> Vec<(String, String)> {
     let text = || "takes effect once, however often it is sent".to_owned();
     let calls = brief.call.iter().filter(|(_, c)| keyed(&c.idempotency)).map(|(id, _)| (format!("call.{id}"), text()));
     let queues = brief.queue.iter().filter(|(_, q)| keyed(&q.idempotency));
-    calls.chain(queues.map(|(id, _)| (format!("queue.{id}"), text()))).collect()
+    calls.chain(queues.map(|(id, _)| (format!("queue.{id}"), text()))).collect_vec()
 }
 
 fn consistency_name(consistency: &Consistency) -> String {

@@ -5,6 +5,7 @@ pub use crate::documents::decision::{
 };
 
 use super::export::page::{Page, topics};
+use crate::collect::CollectVec;
 use crate::documents::decision::inputs::{Input, inputs};
 use crate::documents::decision::options::Options;
 use crate::documents::decision::typeset::{consequence, task, typeset};
@@ -100,14 +101,14 @@ impl<'a> Argument<'a> {
             let claims =
                 design.checked.iter().filter(|own| own.steps().is_some() && risk.concerns(&own.claim.at, |_| true));
             let kind = if lead.grade() == Grade::Error { Kind::Error } else { Kind::Warning };
-            Risk { kind, words, findings: risk.findings.iter().collect(), claims: claims.collect() }
+            Risk { kind, words, findings: risk.findings.iter().collect_vec(), claims: claims.collect_vec() }
         });
         let fix = design.risks().first().and_then(|risk| risk.fix.as_ref()).map(|fix| {
             let effect = fix.text.split_once("; ").map_or_else(String::new, |(_, effect)| typeset(w, effect));
             Fix { text: task(w, fix), edits: fix.edits.clone(), touches: fix.touches, effect }
         });
         let (before, options) = (design.keys(), design.options().clone());
-        Self { design, before, risks: risks.collect(), fixes: Vec::from_iter(fix), inputs: inputs(design), options }
+        Self { design, before, risks: risks.collect_vec(), fixes: Vec::from_iter(fix), inputs: inputs(design), options }
     }
 
     /// The worst risk.

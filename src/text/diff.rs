@@ -2,6 +2,8 @@
 
 use similar::{Algorithm, ChangeTag, capture_diff_slices};
 
+use crate::collect::CollectVec;
+
 /// Unchanged lines shown before and after a change.
 const CONTEXT: usize = 2;
 /// Limit on old lines times new lines, because a diff of two unrelated texts takes quadratic time.
@@ -17,11 +19,11 @@ pub enum Line<'a> {
 
 /// Every line of both texts in order.
 pub fn compare<'a>(old: &'a str, new: &'a str) -> Vec<Line<'a>> {
-    let (a, b): (Vec<&str>, Vec<&str>) = (old.lines().collect(), new.lines().collect());
+    let (a, b): (Vec<&str>, Vec<&str>) = (old.lines().collect_vec(), new.lines().collect_vec());
     let head = a.iter().zip(&b).take_while(|(x, y)| x == y).count();
     let tail = a[head..].iter().rev().zip(b[head..].iter().rev()).take_while(|(x, y)| x == y).count();
     let (mid_a, mid_b) = (&a[head..a.len() - tail], &b[head..b.len() - tail]);
-    let mut out: Vec<Line<'a>> = a[..head].iter().map(|l| Line::Same(l)).collect();
+    let mut out: Vec<Line<'a>> = a[..head].iter().map(|l| Line::Same(l)).collect_vec();
     compare_middle(mid_a, mid_b, &mut out);
     out.extend(a[a.len() - tail..].iter().map(|l| Line::Same(l)));
     out
@@ -47,7 +49,7 @@ fn compare_middle<'a>(old: &[&'a str], new: &[&'a str], out: &mut Vec<Line<'a>>)
 pub fn difference(old: &str, new: &str) -> String {
     let lines = compare(old, new);
     let changed: Vec<usize> =
-        lines.iter().enumerate().filter(|(_, l)| !matches!(l, Line::Same(_))).map(|(i, _)| i).collect();
+        lines.iter().enumerate().filter(|(_, l)| !matches!(l, Line::Same(_))).map(|(i, _)| i).collect_vec();
     let mut out = String::new();
     let mut next = 0;
     for (n, at) in changed.iter().enumerate() {

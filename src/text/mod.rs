@@ -5,6 +5,8 @@ pub mod diff;
 
 use std::fmt::Display;
 
+use crate::collect::CollectVec;
+
 pub(crate) use dsbench_core::text::number;
 
 /// The plural of a noun, or of the last word of a phrase: "calls", "retries", "fixes".
@@ -44,7 +46,7 @@ fn is_one(n: impl Display) -> bool {
 
 /// "a, b and c", with `last` as the word before the last item.
 pub(crate) fn join(items: impl IntoIterator<Item = impl Display>, last: &str) -> String {
-    match &items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>()[..] {
+    match &items.into_iter().map(|item| item.to_string()).collect_vec()[..] {
         [first @ .., end] if !first.is_empty() => format!("{} {last} {end}", first.join(", ")),
         all => all.concat(),
     }
@@ -52,14 +54,14 @@ pub(crate) fn join(items: impl IntoIterator<Item = impl Display>, last: &str) ->
 
 /// "a, b and c", or like [`some_of`] if there are more than `most` items.
 pub(crate) fn listed(items: impl IntoIterator<Item = impl Display>, most: usize) -> String {
-    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect_vec();
     if items.len() > most { some_of(items, most) } else { join(items, "and") }
 }
 
 /// "a, b, c and 4 more": names at most `most` items, and counts the rest.
 pub(crate) fn some_of(items: impl IntoIterator<Item = impl Display>, most: usize) -> String {
     let mut items = items.into_iter();
-    let named: Vec<String> = items.by_ref().take(most).map(|item| item.to_string()).collect();
+    let named: Vec<String> = items.by_ref().take(most).map(|item| item.to_string()).collect_vec();
     match items.count() {
         0 => named.join(", "),
         more => format!("{} and {more} more", named.join(", ")),

@@ -9,6 +9,7 @@ use crate::app::store::{listing, source_of};
 use crate::app::tasks::authored::{self, Authored};
 use crate::app::tasks::failure::Failure;
 use crate::app::tasks::files::{self, Compared, NotWritten, Planned};
+use crate::collect::CollectVec;
 use crate::documents::export::{Standing, standing};
 use crate::documents::generate::{self, KINDS, Kind, Output, stamp};
 use crate::text::diff::difference;
@@ -103,7 +104,7 @@ impl Generated {
     /// The path within the export folder and the text of each file.
     fn files(&self) -> Vec<(String, String)> {
         let files = self.output.iter().flat_map(|output| &output.files);
-        files.map(|file| (format!("{}/{}", self.folder, file.name), file.text.clone())).collect()
+        files.map(|file| (format!("{}/{}", self.folder, file.name), file.text.clone())).collect_vec()
     }
 }
 
@@ -137,11 +138,11 @@ fn look(files: Vec<Planned<'_>>) -> Vec<Target> {
             difference: difference(&old, &file.text),
         }
     };
-    files.into_iter().map(target).collect()
+    files.into_iter().map(target).collect_vec()
 }
 
 fn write(files: &[Planned<'_>], folder: &Path, diagrams: usize, force: bool) -> Msg {
-    let skipped: Vec<String> = files.iter().flat_map(|file| &file.authored).flat_map(Authored::skipped).collect();
+    let skipped: Vec<String> = files.iter().flat_map(|file| &file.authored).flat_map(Authored::skipped).collect_vec();
     match files::write(files, folder, force, &mut Vec::<String>::new()) {
         Ok(_) if !skipped.is_empty() => Msg::Trouble(format!("Exported, but {}", skipped[0])),
         Ok(written) => Msg::Exported(Written {
@@ -157,5 +158,5 @@ fn write(files: &[Planned<'_>], folder: &Path, diagrams: usize, force: bool) -> 
 /// The first problem with its repair, for the status line.
 fn in_a_line(failure: &Failure) -> String {
     let problem = failure.lines.first().map(|line| line.trim_start_matches("error: "));
-    problem.into_iter().chain(failure.hints.first().map(String::as_str)).collect::<Vec<_>>().join("; ")
+    problem.into_iter().chain(failure.hints.first().map(String::as_str)).collect_vec().join("; ")
 }

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use crate::app::session::Msg;
 use crate::app::store::imports::{Request, import, name, nothing};
+use crate::collect::CollectVec;
 
 /// Reads a file or a folder. `base` is the folder of the brief.
 pub fn run(path: PathBuf, base: PathBuf) -> Msg {
@@ -20,7 +21,7 @@ pub fn run(path: PathBuf, base: PathBuf) -> Msg {
 
 /// Reads the traces of an incident, and those of its baseline.
 pub fn traces(now: PathBuf, baseline: Vec<PathBuf>) -> Msg {
-    let baseline: Vec<PathBuf> = baseline.into_iter().map(at_home).collect();
+    let baseline: Vec<PathBuf> = baseline.into_iter().map(at_home).collect_vec();
     match crate::app::tasks::diagnosis::traced(&[at_home(now)], &baseline, None, &|_| ()) {
         Ok(traced) => Msg::Traced(Box::new(traced)),
         Err(failure) => Msg::Trouble(failure.lines.join("; ").trim_start_matches("error: ").to_owned()),

@@ -15,6 +15,7 @@ use crate::app::session::status::{Status, Tone};
 use crate::app::session::{Effect, Msg, exporting, start};
 use crate::app::store::marks::Marks;
 use crate::app::store::{Change, Dirs, Document, Error, Found, Opened, briefs, recent, targets};
+use crate::collect::CollectVec;
 use crate::model::brief::Edit;
 use crate::model::brief::migrate::OLDEST;
 
@@ -135,7 +136,7 @@ impl Files {
             Some(older) => crate::model::brief::read(&older.text),
             None => crate::model::brief::read(text),
         };
-        read.err().into_iter().flatten().map(|p| format!("{}:{p}", document.path.display())).collect()
+        read.err().into_iter().flatten().map(|p| format!("{}:{p}", document.path.display())).collect_vec()
     }
 
     /// Carries out the effects in order.
@@ -336,7 +337,7 @@ impl Files {
         }
         let inside = targets::in_repository(&document.path);
         let missing = if inside { targets::missing(&document.path, brief) } else { Vec::new() };
-        let missing: Vec<(String, String)> = missing.into_iter().map(|m| (m.change, m.target)).collect();
+        let missing: Vec<(String, String)> = missing.into_iter().map(|m| (m.change, m.target)).collect_vec();
         let news = missing != app.session.missing_files;
         if news {
             app.update(Msg::FilesMissing(missing));
@@ -463,7 +464,7 @@ impl Files {
             }
         };
         if let Some(problems) = problems {
-            app.update(Msg::Unreadable(problems.iter().map(ToString::to_string).collect()));
+            app.update(Msg::Unreadable(problems.iter().map(ToString::to_string).collect_vec()));
             return;
         }
         match document.reload() {
@@ -490,7 +491,7 @@ impl Files {
         let Some(document) = &mut self.document else { return };
         let all = std::mem::take(&mut self.found);
         let edits = all.iter().flat_map(|f| &f.edits).filter_map(|v| serde_json::from_value(v.clone()).ok());
-        let edits: Vec<Vec<Edit>> = edits.collect();
+        let edits: Vec<Vec<Edit>> = edits.collect_vec();
         app.update(Msg::Recovered(edits));
         for found in all {
             if let Err(error) = document.recover(found) {

@@ -18,6 +18,7 @@ use crate::app::session::Session;
 use crate::app::session::status::Status;
 use crate::app::store::marks::Marks;
 use crate::app::store::{Dirs, briefs, config, load, recent};
+use crate::collect::CollectVec;
 use crate::model::brief::Date;
 use crate::model::templates::{DEMO, EXAMPLE_FILE};
 use crate::order::Order;
@@ -61,7 +62,7 @@ fn session(options: &Options, example: Option<MakeExample<'_>>) -> u8 {
     let (config, problems) = config::read(&options.dirs);
     let keymap = match Keymap::with(&config.keys) {
         Ok(keymap) if problems.is_empty() => keymap,
-        Ok(_) => return fail(&problems.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")),
+        Ok(_) => return fail(&problems.iter().map(ToString::to_string).collect_vec().join("\n")),
         Err(mut all) => {
             all.extend(problems.iter().map(ToString::to_string));
             return fail(&all.join("\n"));
@@ -112,9 +113,9 @@ fn prepare(
     theme: Theme,
 ) -> Result<(App, Files), Failure> {
     let (marks, _) = Marks::load(&options.dirs);
-    let read: Vec<String> = marks.pages_read.iter().cloned().collect();
+    let read: Vec<String> = marks.pages_read.iter().cloned().collect_vec();
     let recent = if start { recent::list(&options.dirs).0 } else { Vec::new() };
-    let recent: Vec<PathBuf> = recent.into_iter().filter(recent::Recent::exists).map(|r| r.path).collect();
+    let recent: Vec<PathBuf> = recent.into_iter().filter(recent::Recent::exists).map(|r| r.path).collect_vec();
     let mut session = Session::new(options.today, &recent, missing.map(Path::to_path_buf), &read);
     (session.beside, session.opening) = (true, true);
     session.templates = crate::app::store::templates::read(&options.dirs)?;
@@ -154,12 +155,12 @@ fn unsaved(dirs: &Dirs) -> Vec<(PathBuf, usize, &'static str)> {
             };
             (f.file.clone(), answers_in(&f.edits), standing)
         })
-        .collect()
+        .collect_vec()
 }
 
 /// Prints an error and returns the exit code.
 fn fail(why: &str) -> u8 {
-    let shown: Vec<_> = why.lines().map(super::text::visible).collect();
+    let shown = why.lines().map(super::text::visible).collect_vec();
     let _ = writeln!(io::stderr(), "dsbench: {}", shown.join("\n"));
     2
 }
@@ -266,7 +267,7 @@ fn event_loop(
                     Vec::new()
                 }
                 Event::Worker(Source::Jobs) => {
-                    files.worker.receive().into_iter().flat_map(|msg| app.update(msg)).collect()
+                    files.worker.receive().into_iter().flat_map(|msg| app.update(msg)).collect_vec()
                 }
                 Event::Worker(Source::Sampler) => {
                     if sampler.receive() {

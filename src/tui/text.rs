@@ -8,6 +8,7 @@ use std::ops::Range;
 use ratatui::buffer::Buffer;
 use unicode_width::UnicodeWidthChar;
 
+use crate::collect::CollectVec;
 use crate::text::clip::printable_ascii;
 pub use crate::text::clip::{fit, truncate, width};
 
@@ -154,7 +155,7 @@ fn cluster_start(text: &str, start: usize, at: usize) -> usize {
 
 /// The lines of `text` at most `cells` wide. An empty text is one empty line.
 pub fn wrap(text: &str, cells: usize) -> Vec<&str> {
-    wrap_ranges(text, cells).into_iter().map(|range| &text[range]).collect()
+    wrap_ranges(text, cells).into_iter().map(|range| &text[range]).collect_vec()
 }
 
 #[cfg(test)]

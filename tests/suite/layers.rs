@@ -6,13 +6,14 @@ use std::path::Path;
 use crate::borders::{code, program};
 
 /// The modules that every layer may use. Only unit tests have `sweep`.
-const HELPERS: [&str; 4] = ["text", "order", "parallel", "sweep"];
+const HELPERS: [&str; 5] = ["text", "collect", "order", "parallel", "sweep"];
 
 /// The layers from the bottom up, each with the layers that it may use.
 const LAYERS: &[(&str, &str)] = &[
     ("text", ""),
     ("parallel", ""),
     ("order", ""),
+    ("collect", ""),
     ("formulas", ""),
     ("geography", "formulas"),
     ("templates", ""),

@@ -3,6 +3,7 @@
 use super::draft::Draft;
 use super::row::{Choice, Row};
 use super::{Time, typed};
+use crate::collect::CollectVec;
 use crate::evaluation::questions::Given;
 use crate::evaluation::questions::answer_text::{RECOMMENDED, shortcut};
 use crate::model::brief::{self, Brief, Edit, Error, Field, Value, field_at};
@@ -63,7 +64,7 @@ impl Row {
             .filter(|edit| matches!(edit, Edit::Unset { .. }))
             .map(|edit| edit.path().to_owned())
             .filter(|path| self.time == Time::Afterwards && self.answers(path) && !draft.brief.has(path))
-            .collect();
+            .collect_vec();
         let edits = match self.time {
             Time::Today => brief.of_today(&draft.edits),
             Time::Afterwards => brief.of_target(&draft.edits),
@@ -109,7 +110,7 @@ impl Row {
             .iter()
             .map(Edit::path)
             .filter(|path| draft.brief.notes.get(*path).is_some_and(|note| note.hash.is_none()));
-        let notes: Vec<Edit> = noted.map(|path| Edit::unset(format!("notes.\"{path}\""))).collect();
+        let notes: Vec<Edit> = noted.map(|path| Edit::unset(format!("notes.\"{path}\""))).collect_vec();
         draft.apply(notes)
     }
 
@@ -136,7 +137,7 @@ impl Row {
     }
 
     fn no_option(&self, text: &str) -> Error {
-        let labels: Vec<&str> = self.choices.iter().map(|choice| choice.label.as_str()).collect();
+        let labels: Vec<&str> = self.choices.iter().map(|choice| choice.label.as_str()).collect_vec();
         Error::unexpected(clip(text, 30), format!("one of: {}", labels.join(", ")))
     }
 
@@ -155,7 +156,7 @@ impl Row {
         let open = brief.open_question.iter().map(|row| ("open_question", &row.path)).enumerate();
         let skipped = brief.skipped.iter().map(|row| ("skipped", &row.path)).enumerate();
         let own = open.chain(skipped).filter(|(_, (_, path))| path.as_deref() == Some(&self.path));
-        let edits: Vec<Edit> = own.map(|(place, (table, _))| Edit::unset(format!("{table}[{place}]"))).collect();
+        let edits: Vec<Edit> = own.map(|(place, (table, _))| Edit::unset(format!("{table}[{place}]"))).collect_vec();
         draft.apply(edits.into_iter().rev())
     }
 

@@ -1,6 +1,7 @@
 //! The edits of one answer, with the brief as they leave it.
 
 use super::typed;
+use crate::collect::CollectVec;
 use crate::evaluation::questions::{self, Known, Walk};
 use crate::model::brief::{Brief, Edit, Error, Value, apply, links};
 
@@ -17,7 +18,7 @@ impl Draft {
     }
 
     pub fn apply(&mut self, edits: impl IntoIterator<Item = Edit>) -> Result<(), Error> {
-        let edits: Vec<Edit> = edits.into_iter().collect();
+        let edits: Vec<Edit> = edits.into_iter().collect_vec();
         apply(&mut self.brief, &edits)?;
         self.edits.extend(edits);
         Ok(())

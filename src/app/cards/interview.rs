@@ -1,6 +1,7 @@
 //! The rows for clients without a screen: which to ask next, their JSON for AskUserQuestion, and the answers to it.
 
 use super::{Card, CardId, Rank, Row, deck};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::questions::askuser::{self, Applied, Asked, Offered, RECOMMENDED};
 use crate::evaluation::questions::fields::{OPENS, UNKNOWN};
@@ -47,7 +48,7 @@ pub(crate) fn all_rows<'a>(brief: &'a Brief, facts: &'a Assessment) -> impl Iter
 /// The rows of a path, with or without a value. Without a name: those that Enter visits, then the other required ones.
 pub(crate) fn path(facts: &Assessment, name: Option<PathName>) -> Vec<(CardId, Row)> {
     let mut all: Vec<(CardId, Row)> =
-        all_rows(facts.brief(), facts).filter(|(_, row)| !row.is_proposal || row.rank != Rank::Repeated).collect();
+        all_rows(facts.brief(), facts).filter(|(_, row)| !row.is_proposal || row.rank != Rank::Repeated).collect_vec();
     // A row of the state after a change is no question if it only repeats that of today.
     let today: foldhash::HashSet<String> = all.iter().map(|(_, row)| format!("afterwards/{}", row.key())).collect();
     all.retain(|(_, row)| row.is_visited() && row.header != "Regions" || !today.contains(&row.key()));
@@ -73,7 +74,7 @@ fn keep_quick(all: &mut Vec<(CardId, Row)>, brief: &Brief) {
     let mut turn = |row: &Row| {
         (row.is_open(brief), *seen.entry(row.header).and_modify(|count| *count += 1).or_default(), row.cell.is_none())
     };
-    let mut ranked: Vec<_> = all.iter().map(|(_, row)| (turn(row), row.key())).collect();
+    let mut ranked = all.iter().map(|(_, row)| (turn(row), row.key())).collect_vec();
     ranked.order_by_key(|(turn, _)| *turn);
     ranked.truncate(QUICK);
     all.retain(|(_, row)| ranked.iter().any(|(_, key)| *key == row.key()));
@@ -83,7 +84,7 @@ fn keep_quick(all: &mut Vec<(CardId, Row)>, brief: &Brief) {
 pub(crate) fn next(facts: &Assessment, name: Option<PathName>, limit: usize) -> (Vec<Row>, usize) {
     let mut open = path(facts, name);
     // A guess is confirmed together with the row behind it, because a confirmation leaves no trace in the brief.
-    let mut is_wanted: Vec<bool> = open.iter().map(|(_, row)| row.is_open(facts.brief())).collect();
+    let mut is_wanted: Vec<bool> = open.iter().map(|(_, row)| row.is_open(facts.brief())).collect_vec();
     (1..open.len())
         .for_each(|place| is_wanted[place - 1] |= limit > 1 && open[place - 1].1.is_guessed && is_wanted[place]);
     let mut is_wanted = is_wanted.into_iter();
@@ -106,7 +107,7 @@ impl Row {
     /// The recommended option comes first. For a fact about the system, that is to leave it open.
     pub fn asked(&self, preview: &dyn Fn(&str) -> String) -> Asked {
         let mut options: Vec<(&str, String)> =
-            self.options().iter().map(|own| (&*own.label, format!("{}.", own.effect))).collect();
+            self.options().iter().map(|own| (&*own.label, format!("{}.", own.effect))).collect_vec();
         let unknown = |others: &[(&str, String)]| {
             let other = Some(self.other()).filter(|text| !text.is_empty());
             let typed = crate::text::join(others.iter().map(|(label, _)| (*label).to_owned()).chain(other), "or");
@@ -132,7 +133,7 @@ impl Row {
             description,
             preview: Some(preview(label)),
         };
-        let options = options.into_iter().enumerate().map(offered).collect();
+        let options = options.into_iter().enumerate().map(offered).collect_vec();
         Asked { question: self.question.clone(), header: self.header.to_owned(), options, several: false }
     }
 }
@@ -150,7 +151,7 @@ struct Rows<'a>(&'a Assessment);
 
 impl askuser::Further for Rows<'_> {
     fn texts(&self, brief: &Brief) -> Vec<String> {
-        all_rows(brief, self.0).map(|(_, row)| row.question).collect()
+        all_rows(brief, self.0).map(|(_, row)| row.question).collect_vec()
     }
 
     fn answer(&self, brief: &Brief, question: &str, text: &str, note: &str) -> Option<askuser::Taken> {

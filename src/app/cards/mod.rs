@@ -20,6 +20,7 @@ use std::borrow::Cow;
 pub(crate) use answer::Answer;
 pub(crate) use row::{Choice, Rank, Row};
 
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::Assessment;
 use crate::model::brief::states::Stage;
 use crate::model::brief::{Brief, Edit, Id, Trigger, entry};
@@ -117,7 +118,7 @@ pub(crate) fn deck(brief: &Brief) -> Vec<CardId> {
     let at = |time: Time| subjects(&time.state(brief)).into_iter().map(move |subject| CardId { subject, time });
     let afterwards = is_change(brief).then(|| at(Time::Afterwards)).into_iter().flatten();
     let last = [Subject::Risks, Subject::Rollout, Subject::Export].map(|subject| CardId { subject, time: Time::Any });
-    at(Time::Today).chain(afterwards).chain(last).collect()
+    at(Time::Today).chain(afterwards).chain(last).collect_vec()
 }
 
 fn subjects(brief: &Brief) -> Vec<Subject> {

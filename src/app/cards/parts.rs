@@ -2,6 +2,7 @@
 
 use super::draft::Draft;
 use super::places;
+use crate::collect::CollectVec;
 use crate::evaluation::questions::free_text::services::{self, place};
 use crate::evaluation::questions::graph::{Edge, Graph, Kind, Outbox};
 use crate::evaluation::questions::skeleton::untouched;
@@ -29,7 +30,7 @@ pub(super) fn holders(brief: &Brief) -> Vec<Id> {
     let brokers =
         brief.queue.iter().filter(|(_, own)| !matches!(own.kind, Some(QueueKind::InMemory | QueueKind::DbOutbox)));
     let caches = brief.cache.iter().filter(|(id, own)| own.store.as_ref().is_some_and(|store| store.id != **id));
-    brokers.map(|(id, _)| broker(brief, *id)).chain(caches.map(|(id, _)| *id)).collect()
+    brokers.map(|(id, _)| broker(brief, *id)).chain(caches.map(|(id, _)| *id)).collect_vec()
 }
 
 /// The part that a call goes to first: its queue, or else its callee.
@@ -68,7 +69,7 @@ pub(super) fn graph(brief: &Brief) -> Graph {
         let behind = cached_store(brief, &to.0).filter(|_| to.1 == Kind::Cache);
         let path = [Some(from), cache.map(|[name, ..]| (Id::from(*name), Kind::Cache)), Some(to), behind];
         let path: Vec<usize> =
-            path.into_iter().flatten().map(|(id, kind)| place(&mut graph.nodes, &id, kind)).collect();
+            path.into_iter().flatten().map(|(id, kind)| place(&mut graph.nodes, &id, kind)).collect_vec();
         for edge in path.windows(2).map(|pair| Edge { from: pair[0], to: pair[1], attempts: None }) {
             graph.edges.extend((edge.from != edge.to && !graph.edges.contains(&edge)).then_some(edge));
         }
@@ -103,7 +104,7 @@ pub(super) fn line(graph: &Graph) -> String {
     let known = |name: &str| kind_in(graph, name);
     // A cache does not call its store. Its user names both, where that reads as the same graph.
     let mut flat = graph.clone();
-    let misses: Vec<Edge> = flat.edges.extract_if(.., |edge| graph.nodes[edge.from].kind == Kind::Cache).collect();
+    let misses: Vec<Edge> = flat.edges.extract_if(.., |edge| graph.nodes[edge.from].kind == Kind::Cache).collect_vec();
     for miss in &misses {
         flat.edges
             .extend(graph.edges.iter().filter(|edge| edge.to == miss.from).map(|edge| Edge { to: miss.to, ..*edge }));
@@ -171,20 +172,18 @@ pub(super) fn with_kind(brief: &Brief, name: &str, kind: Kind) -> Result<Graph, 
     if let Some(store) = store.filter(|_| now.nodes[at].kind == Kind::Cache && kind == Kind::Dataset) {
         let to = now.edges.remove(store).to;
         let direct: Vec<Edge> =
-            now.edges.iter().filter(|edge| edge.to == at).map(|edge| Edge { to, ..*edge }).collect();
+            now.edges.iter().filter(|edge| edge.to == at).map(|edge| Edge { to, ..*edge }).collect_vec();
         now.edges.extend(direct);
     }
     now.nodes[at].kind = kind;
     let named = |place: usize| format!("{}:{}", now.nodes[place].name, now.nodes[place].kind.word());
     let arrows = now.edges.iter().map(|edge| format!("{} -> {}", named(edge.from), named(edge.to)));
-    Graph::read(&(0..now.nodes.len()).map(named).chain(arrows).collect::<Vec<_>>().join("; "), &|name| {
-        kind_in(&now, name)
-    })
+    Graph::read(&(0..now.nodes.len()).map(named).chain(arrows).collect_vec().join("; "), &|name| kind_in(&now, name))
 }
 
 /// The parts of one table that only the first graph has.
 pub(super) fn only_in<'g>(one: &'g Graph, other: &Graph, table: &str) -> Vec<&'g str> {
-    one.in_table(table).filter(|name| other.in_table(table).all(|own| own != *name)).collect()
+    one.in_table(table).filter(|name| other.in_table(table).all(|own| own != *name)).collect_vec()
 }
 
 /// The parts that a new one replaces, each with it: the only two that differ, or two with the same neighbours.
@@ -195,13 +194,13 @@ pub(super) fn replaced<'g>(now: &'g Graph, wanted: &'g Graph, kind: Kind) -> Vec
         let place = new.iter().position(|name| is_only || now.around(old, kind) == wanted.around(name, kind))?;
         Some((old, new.remove(place)))
     };
-    gone.into_iter().filter_map(&mut successor).collect()
+    gone.into_iter().filter_map(&mut successor).collect_vec()
 }
 
 /// Gives the brief the parts and arrows of a graph. With `renames`, a part in the place of another keeps its values.
 pub(super) fn write(draft: &mut Draft, mut wanted: Graph, renames: bool) -> Result<(), Error> {
     if has_placeholders(&draft.brief) {
-        let unused: Vec<&str> = PLACEHOLDERS.into_iter().filter(|path| untouched(&draft.brief, path)).collect();
+        let unused: Vec<&str> = PLACEHOLDERS.into_iter().filter(|path| untouched(&draft.brief, path)).collect_vec();
         unused.into_iter().try_for_each(|path| draft.unset(path))?;
     }
     let topics = split_topics(&mut wanted, &graph(&draft.brief));
@@ -232,7 +231,7 @@ fn split_topics(wanted: &mut Graph, now: &Graph) -> Vec<(String, String)> {
         {
             continue;
         }
-        let own: Vec<Edge> = wanted.edges.extract_if(.., |edge| edge.from == at || edge.to == at).collect();
+        let own: Vec<Edge> = wanted.edges.extract_if(.., |edge| edge.from == at || edge.to == at).collect_vec();
         for delivery in own.iter().filter(|edge| edge.from == at) {
             let name = group_name(&topic, &wanted.nodes[delivery.to].name);
             if wanted.nodes[at].name == topic {
@@ -344,7 +343,7 @@ fn remove_arrows(draft: &mut Draft, now: &Graph, wanted: &Graph) -> Result<(), E
             .iter()
             .map(|own| own.id.text())
             .filter(|own| is_kept(id, own) || !now.datasets_of(id).contains(own))
-            .collect();
+            .collect_vec();
         draft.set(&format!("service.{id}.datasets"), left)?;
     }
     for [cache, user, _] in now.caches().into_iter().filter(|own| !wanted.caches().contains(own)) {
@@ -365,7 +364,7 @@ fn remove_parts(draft: &mut Draft, now: &Graph, wanted: &Graph) -> Result<(), Er
                 own.participants.as_ref().is_some_and(|all| all.len() == 2 && all.iter().any(|part| **part == *name))
             };
             let transactions = brief.transaction.iter().filter(|(_, own)| !brief.is_of_change() && is_outbox(own));
-            let mut paths: Vec<String> = limits.map(|(id, _)| format!("limit.{id}")).collect();
+            let mut paths: Vec<String> = limits.map(|(id, _)| format!("limit.{id}")).collect_vec();
             paths.extend(transactions.map(|(id, _)| format!("transaction.{id}")));
             paths.extend((table != "dataset").then(|| format!("{table}.{name}")));
             paths.extend((table != "service" && !is_stored).then(|| format!("dataset.{name}")));
@@ -414,8 +413,8 @@ fn entries(graph: &Graph) -> Vec<&str> {
     let is_called =
         |place: usize| graph.edges.iter().any(|edge| edge.to == place && graph.nodes[edge.from].kind != Kind::External);
     let own = graph.nodes.iter().enumerate().filter(|(place, node)| node.kind == Kind::Service && !is_called(*place));
-    let all: Vec<&str> = own.map(|(_, node)| node.name.as_str()).collect();
-    if all.is_empty() { graph.entry().into_iter().collect() } else { all }
+    let all: Vec<&str> = own.map(|(_, node)| node.name.as_str()).collect_vec();
+    if all.is_empty() { graph.entry().into_iter().collect_vec() } else { all }
 }
 
 /// The service that requests most likely enter at.
@@ -459,7 +458,7 @@ pub(super) fn remove_workload(draft: &mut Draft, id: Id) -> Result<(), Error> {
     let b = &draft.brief;
     let objectives = b.slo.iter().filter(|(_, slo)| slo.workload.as_deref() == Some(&id));
     let calls = b.call.iter().filter(|(_, call)| matches!(call.workloads.as_deref(), Some([only]) if only.id == id));
-    let mut paths: Vec<String> = objectives.map(|(slo, _)| format!("slo.{slo}")).collect();
+    let mut paths: Vec<String> = objectives.map(|(slo, _)| format!("slo.{slo}")).collect_vec();
     paths.extend(calls.map(|(call, _)| format!("call.{call}.workloads")));
     paths.push(format!("workload.{id}"));
     paths.iter().try_for_each(|path| draft.unset(path))

@@ -2,6 +2,7 @@
 
 use super::draft::Draft;
 use super::typed;
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Error, Id, Scheme, Service, Value};
 use crate::model::system::facts::region_of;
 use crate::text::{count, join};
@@ -14,12 +15,12 @@ const MOST_REGIONS: usize = 12;
 const MOST_REPLICAS: usize = 1000;
 
 pub(super) fn regions(brief: &Brief) -> Vec<&'static str> {
-    brief.region.keys().map(Id::text).collect()
+    brief.region.keys().map(Id::text).collect_vec()
 }
 
 /// As a placement names them.
 pub(super) fn zones(brief: &Brief, region: &str) -> Vec<String> {
-    brief.region.get(region).iter().flat_map(|own| own.zone.keys()).map(|zone| format!("{region}/{zone}")).collect()
+    brief.region.get(region).iter().flat_map(|own| own.zone.keys()).map(|zone| format!("{region}/{zone}")).collect_vec()
 }
 
 pub(super) fn has_zones(brief: &Brief) -> bool {
@@ -36,7 +37,7 @@ pub(super) fn counts(brief: &Brief, text: &str) -> Result<Vec<usize>, Error> {
             return Err(Error::unexpected(text, "the total; multiply it first"));
         }
         let each = typed::count(number)? as usize;
-        return Ok(regions.iter().map(|region| each * zones(brief, region).len()).collect());
+        return Ok(regions.iter().map(|region| each * zones(brief, region).len()).collect_vec());
     }
     let is_leader = |text: &str| ["primary", "leader", "master", "writer"].contains(&&*typed::bare(text));
     let number = |text: &str| if is_leader(text) { Ok(1) } else { typed::count(text).map(|count| count as usize) };
@@ -44,7 +45,7 @@ pub(super) fn counts(brief: &Brief, text: &str) -> Result<Vec<usize>, Error> {
         return Ok(vec![lower.replace(" and ", "+").split('+').map(number).sum::<Result<_, _>>()?]);
     }
     let listed = lower.replace(" and ", ",");
-    let pieces: Vec<&str> = listed.split([',', '+', ';', '/']).collect();
+    let pieces: Vec<&str> = listed.split([',', '+', ';', '/']).collect_vec();
     let mut all = vec![0; regions.len()];
     for (place, piece) in pieces.iter().enumerate() {
         let (named, rest): (Vec<&str>, Vec<&str>) =
@@ -54,7 +55,7 @@ pub(super) fn counts(brief: &Brief, text: &str) -> Result<Vec<usize>, Error> {
             Some(region) => all[region] = count,
             None if pieces.len() == regions.len() => all[place] = count,
             None if pieces.len() == 1 && (lower.ends_with("total") || lower.ends_with("in all")) => {
-                return Ok((0..all.len()).map(|region| (count + all.len() - 1 - region) / all.len()).collect());
+                return Ok((0..all.len()).map(|region| (count + all.len() - 1 - region) / all.len()).collect_vec());
             }
             None if pieces.len() == 1 && (!rest.contains(&"in") || rest.contains(&"each")) => all.fill(count),
             None => {
@@ -74,18 +75,18 @@ pub(super) fn counts_expected(brief: &Brief) -> String {
 
 /// "3 + 3".
 pub(super) fn sum(counts: &[usize]) -> String {
-    counts.iter().map(usize::to_string).collect::<Vec<_>>().join(" + ")
+    counts.iter().map(usize::to_string).collect_vec().join(" + ")
 }
 
 /// The zones of a list with patterns.
 fn expanded(brief: &Brief, path: &str) -> Vec<String> {
-    let all: Vec<String> = regions(brief).into_iter().flat_map(|region| zones(brief, region)).collect();
+    let all: Vec<String> = regions(brief).into_iter().flat_map(|region| zones(brief, region)).collect_vec();
     let fits = |pattern: &str, zone: &str| {
         pattern.split('/').zip(zone.split('/')).all(|(own, part)| own == "*" || own == part)
     };
     let stated = brief.get(path);
     let patterns = stated.iter().filter_map(Value::as_array).flatten().filter_map(Value::as_str);
-    patterns.flat_map(|pattern| all.iter().filter(move |zone| fits(pattern, zone))).cloned().collect()
+    patterns.flat_map(|pattern| all.iter().filter(move |zone| fits(pattern, zone))).cloned().collect_vec()
 }
 
 fn by_region(brief: &Brief, zones: &[String], total: usize) -> Vec<usize> {
@@ -96,7 +97,7 @@ fn by_region(brief: &Brief, zones: &[String], total: usize) -> Vec<usize> {
     let of = |region| {
         zones.iter().enumerate().filter(|(_, zone)| region_of(zone) == region).map(|(place, _)| share(place)).sum()
     };
-    regions(brief).into_iter().map(of).collect()
+    regions(brief).into_iter().map(of).collect_vec()
 }
 
 /// A list of zones without the name of the only region.
@@ -104,12 +105,12 @@ pub(super) fn shown_zones(brief: &Brief, path: &str) -> Option<String> {
     let all = expanded(brief, path);
     let short =
         all.iter().map(|zone| zone.split_once('/').filter(|_| brief.region.len() == 1).map_or(&**zone, |(_, own)| own));
-    Some(short.collect::<Vec<_>>().join(", ")).filter(|text| !text.is_empty())
+    Some(short.collect_vec().join(", ")).filter(|text| !text.is_empty())
 }
 
 /// A typed list of zones; a region stands for its first one.
 pub(super) fn typed_zones(brief: &Brief, text: &str) -> Result<Vec<String>, Error> {
-    let all: Vec<String> = regions(brief).into_iter().flat_map(|region| zones(brief, region)).collect();
+    let all: Vec<String> = regions(brief).into_iter().flat_map(|region| zones(brief, region)).collect_vec();
     let find = |name: &str| {
         let found = all.iter().find(|zone| **zone == name || zone.split('/').any(|part| part == name));
         found.cloned().ok_or_else(|| Error::unexpected(name, format!("one of the zones {}", join(&all, "and"))))
@@ -135,7 +136,7 @@ pub(super) fn scheme(brief: &Brief, dataset: Id) -> Option<Scheme> {
 /// Replicas take the zones of their region in turn, and each witness the emptiest place.
 fn spread(brief: &Brief, dataset: Id, counts: &[usize]) -> Vec<String> {
     let of_region = |(region, count): (&str, &usize)| zones(brief, region).into_iter().cycle().take(*count);
-    let mut all: Vec<String> = regions(brief).into_iter().zip(counts).flat_map(of_region).collect();
+    let mut all: Vec<String> = regions(brief).into_iter().zip(counts).flat_map(of_region).collect_vec();
     for _ in 0..brief.dataset.get(&dataset).and_then(|d| d.replication.as_ref()?.witnesses).unwrap_or(0) {
         let load = |zone: &String| {
             (all.iter().any(|own| region_of(own) == region_of(zone)), all.iter().filter(|own| *own == zone).count())
@@ -194,7 +195,7 @@ pub(super) fn by_zone(brief: &Brief, service: Id, total: usize) -> Vec<usize> {
     if used.is_empty() {
         vec![total]
     } else {
-        regions(brief).into_iter().flat_map(|region| zones(brief, region)).map(count).collect()
+        regions(brief).into_iter().flat_map(|region| zones(brief, region)).map(count).collect_vec()
     }
 }
 
@@ -204,7 +205,7 @@ pub(super) fn has_standby(brief: &Brief) -> bool {
 
 pub(super) fn own_services(brief: &Brief) -> Vec<Id> {
     let is_own = |own: &Service| !own.is_external() && own.role.is_none_or(|role| role.word() != "client");
-    brief.service.iter().filter(|(_, own)| is_own(own)).map(|(id, _)| *id).collect()
+    brief.service.iter().filter(|(_, own)| is_own(own)).map(|(id, _)| *id).collect_vec()
 }
 
 /// Places a service in several regions; with `has_standby`, all but the first wait for a failure.
@@ -216,7 +217,7 @@ pub(super) fn set_sites(
 ) -> Result<(), Error> {
     let (at, regions) = (format!("service.{service}"), regions(&draft.brief));
     let used = regions.iter().enumerate().map(|(place, region)| (*region, counts.map(|all| all[place])));
-    let used: Vec<(&str, Option<usize>)> = used.filter(|(_, count)| *count != Some(0)).collect();
+    let used: Vec<(&str, Option<usize>)> = used.filter(|(_, count)| *count != Some(0)).collect_vec();
     let is_like_first = |(region, count): &(&str, Option<usize>)| {
         let zones = |region| zones(&draft.brief, region).len();
         count.is_none_or(|count| {
@@ -227,7 +228,7 @@ pub(super) fn set_sites(
         draft.unset(&format!("{at}.sites"))?;
         counts.map_or(Ok(()), |all| draft.set(&format!("{at}.replicas"), all.iter().sum::<usize>() as i64))?;
         return draft
-            .set(&format!("{at}.placement"), used.iter().map(|(region, _)| format!("{region}/*")).collect::<Vec<_>>());
+            .set(&format!("{at}.placement"), used.iter().map(|(region, _)| format!("{region}/*")).collect_vec());
     }
     let site = |(region, count): &(&str, Option<usize>)| {
         let mut site = toml::Table::from_iter([("place".to_owned(), format!("{region}/*").into())]);
@@ -235,7 +236,7 @@ pub(super) fn set_sites(
         site.extend((has_standby && *region != used[0].0).then(|| ("standby".to_owned(), true.into())));
         site
     };
-    draft.set(&format!("{at}.sites"), used.iter().map(site).collect::<Vec<_>>())?;
+    draft.set(&format!("{at}.sites"), used.iter().map(site).collect_vec())?;
     ["replicas", "placement"].iter().try_for_each(|field| draft.unset(&format!("{at}.{field}")))
 }
 
@@ -247,7 +248,7 @@ pub(super) fn set_regions(draft: &mut Draft, text: &str) -> Result<(), Error> {
         Ok(n) => {
             let name =
                 |place: usize| now.get(place).map_or_else(|| format!("region-{}", place + 1), |own| (*own).to_owned());
-            (0..(n as usize).min(MOST_REGIONS + 1)).map(name).collect()
+            (0..(n as usize).min(MOST_REGIONS + 1)).map(name).collect_vec()
         }
         Err(_) => typed::names(text)?,
     };
@@ -262,7 +263,7 @@ pub(super) fn set_regions(draft: &mut Draft, text: &str) -> Result<(), Error> {
         }
     }
     let like_first: Vec<Id> =
-        draft.brief.region.values().take(1).flat_map(|first| first.zone.keys()).copied().collect();
+        draft.brief.region.values().take(1).flat_map(|first| first.zone.keys()).copied().collect_vec();
     for name in new {
         draft.create(&format!("region.{name}"))?;
         like_first.iter().try_for_each(|zone| draft.create(&format!("region.{name}.zone.{zone}")))?;
@@ -270,7 +271,7 @@ pub(super) fn set_regions(draft: &mut Draft, text: &str) -> Result<(), Error> {
     let bare: Vec<&str> = regions(&draft.brief)
         .into_iter()
         .filter(|region| wanted.len() > 1 && zones(&draft.brief, region).is_empty())
-        .collect();
+        .collect_vec();
     bare.into_iter().try_for_each(|region| draft.create(&format!("region.{region}.zone.{WHOLE}")))
 }
 

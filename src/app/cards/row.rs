@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::draft::Draft;
 use super::pictures::View;
 use super::{Time, typed};
+use crate::collect::CollectVec;
 use crate::evaluation::questions::step::covers;
 use crate::evaluation::questions::writes::same;
 use crate::evaluation::questions::{QUESTIONS, Question};
@@ -177,7 +178,7 @@ impl Row {
             let value = word.parse::<bool>().map_or_else(|_| Value::from(*word), Value::from);
             Choice::new(*label, *effect).sets(&self.path, value)
         };
-        let choices = words.iter().map(choice).collect();
+        let choices = words.iter().map(choice).collect_vec();
         self.choosing(brief, choices)
     }
 
@@ -206,7 +207,7 @@ impl Row {
     }
 
     pub(super) fn owning(self, paths: impl IntoIterator<Item = String>) -> Self {
-        Self { owns: paths.into_iter().collect(), ..self }
+        Self { owns: paths.into_iter().collect_vec(), ..self }
     }
 
     pub(super) fn settling(mut self, path: impl Into<String>) -> Self {

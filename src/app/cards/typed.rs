@@ -1,5 +1,6 @@
 //! Values as people type them, such as `20k rps` or `3 days`, and as a row shows them.
 
+use crate::collect::CollectVec;
 use crate::documents::decision::typeset::spaced;
 use crate::model::brief::units::{Dimension, FractionDim, GrowthDim, RateDim, SpanDim, bare as bare_number, reading};
 use crate::model::brief::{Brief, Error, Fraction, Ty, Value, entry, field_at};
@@ -245,5 +246,5 @@ pub(super) fn stated(brief: &Brief, path: &str) -> Option<String> {
 pub(super) fn names(text: &str) -> Result<Vec<String>, Error> {
     let all = crate::evaluation::questions::graph::names(text)?.into_iter().flatten().flatten();
     let all: indexmap::IndexSet<String> = all.map(|name| name.id).collect();
-    if all.is_empty() { Err(Error::Empty("a name")) } else { Ok(all.into_iter().collect()) }
+    if all.is_empty() { Err(Error::Empty("a name")) } else { Ok(all.into_iter().collect_vec()) }
 }

@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use super::difference::Difference;
 use super::list::strings;
+use crate::collect::CollectVec;
 use crate::evaluation::questions::askuser::Applied;
 use crate::model::brief::Edit;
 
@@ -37,7 +38,7 @@ pub(crate) fn report<'a>(
         file,
         answered: answered
             .map(|(question, header, answer)| AnsweredQuestion { question, header, edits: &answer.edits })
-            .collect(),
+            .collect_vec(),
         unanswered: &applied.unanswered,
         invalid: strings(&applied.refused),
         remarks: &applied.says,

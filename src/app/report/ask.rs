@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use crate::app::cards::Row;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::difference::{Delta, Difference};
 use crate::evaluation::assessment::rows::Found;
 use crate::evaluation::assessment::{self, Assessment};
@@ -16,7 +17,7 @@ pub(crate) struct AskReport {
 pub(crate) fn report(facts: &Assessment, rows: &[Row]) -> AskReport {
     let asked =
         |row: &Row| row.asked(&|label| preview(facts, row, label).unwrap_or_else(|| "No numbers change.".to_owned()));
-    AskReport { questions: rows.iter().map(asked).collect() }
+    AskReport { questions: rows.iter().map(asked).collect_vec() }
 }
 
 /// The effect of choosing an option, in a few lines.
@@ -37,7 +38,7 @@ fn summary(d: &Difference) -> Vec<String> {
         let before = if n.before.is_empty() { "new" } else { &n.before };
         format!("{} {}: {before} -> {}", n.name, n.place, if n.after.is_empty() { "gone" } else { &n.after })
     };
-    let mut out: Vec<String> = moved.iter().chain(&new).take(6).map(number).collect();
+    let mut out: Vec<String> = moved.iter().chain(&new).take(6).map(number).collect_vec();
     let found = |sign: &str, f: &Found| format!("{sign} {}: {}", f.key, f.title);
     let rule = |f: &&Found| f.rule != crate::evaluation::rules::UNSTATED;
     out.extend(d.appear.iter().filter(rule).take(2).map(|f| found("appears", f)));

@@ -4,6 +4,7 @@ use indexmap::IndexMap;
 use serde::Serialize;
 
 use super::figure::Scalar;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::Amount;
 use crate::evaluation::reference::{Page, page, with_sources};
 
@@ -38,7 +39,7 @@ struct Formula {
 
 /// `numbers` are the ids of the numbers that the calculator computes.
 pub(crate) fn report<'a>(name: &'a str, numbers: &[&str], inputs: Values<'a>, results: Values<'a>) -> CalcReport<'a> {
-    let provenance = numbers.iter().filter_map(|id| page(id)).map(formula).collect();
+    let provenance = numbers.iter().filter_map(|id| page(id)).map(formula).collect_vec();
     CalcReport { schema: "dsbench/calc/1", name, inputs, results, provenance }
 }
 

@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::input::Input;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::sizing::{self, Sizing};
 use crate::text::number::rounded;
 
@@ -34,7 +35,7 @@ struct Row {
 
 impl<'a> Capacity<'a> {
     pub fn new(table: &'a Sizing) -> Self {
-        Self { first_limit: table.first_limit.as_deref(), rows: table.rows.iter().map(Row::new).collect() }
+        Self { first_limit: table.first_limit.as_deref(), rows: table.rows.iter().map(Row::new).collect_vec() }
     }
 }
 
@@ -57,7 +58,7 @@ impl Row {
             waits_for: row.waits_for().map(|at| at.to_string()),
             runs_out_at: short(row.runs_out_at, 3),
             full_in_ms: short(row.full_in, 3),
-            inputs: row.trace.inputs.iter().map(Input::new).collect(),
+            inputs: row.trace.inputs.iter().map(Input::new).collect_vec(),
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use crate::collect::CollectVec;
 use crate::evaluation::flows::{Spot, Story};
 use crate::model::brief::read::Lines;
 
@@ -27,7 +28,7 @@ impl<'a> Counterexample<'a> {
             fault: event.fault.map(dsbench_flows::Fault::word),
             line: event.spot.and_then(|spot| place(spot, lines)).map(|(line, _)| line),
         });
-        Self { steps: steps.collect(), end: &story.end }
+        Self { steps: steps.collect_vec(), end: &story.end }
     }
 }
 

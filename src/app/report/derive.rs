@@ -5,6 +5,7 @@ use serde::Serialize;
 use super::capacity::Capacity;
 use super::figure::{Figure, Scalar};
 use super::list::LazyList;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers;
 use crate::evaluation::numbers::sensitivity::{Deciding, Influence, deciding, sensitivity};
 use crate::evaluation::numbers::sizing::Sizing;
@@ -19,7 +20,10 @@ pub(crate) struct Sensitivity {
 
 impl Sensitivity {
     pub fn analyse(brief: &Brief, figures: &[numbers::Figure]) -> Self {
-        Self { influences: figures.iter().map(|f| sensitivity(brief, f)).collect(), deciding: deciding(brief, figures) }
+        Self {
+            influences: figures.iter().map(|f| sensitivity(brief, f)).collect_vec(),
+            deciding: deciding(brief, figures),
+        }
     }
 }
 
@@ -73,10 +77,12 @@ pub(crate) fn report<'a>(
     let figures = LazyList::new(move || {
         figures.iter().enumerate().map(move |(i, figure)| DerivedFigure {
             figure: Figure::new(figure),
-            influences: sensitivity.and_then(|s| s.influences.get(i)).map(|all| all.iter().map(influence).collect()),
+            influences: sensitivity
+                .and_then(|s| s.influences.get(i))
+                .map(|all| all.iter().map(influence).collect_vec()),
         })
     });
-    let deciding = sensitivity.map(|s| s.deciding.iter().map(deciding_default).collect());
+    let deciding = sensitivity.map(|s| s.deciding.iter().map(deciding_default).collect_vec());
     DeriveReport { schema: "dsbench/derive/1", capacity: capacity.map(Capacity::new), figures, deciding }
 }
 
@@ -100,6 +106,6 @@ fn deciding_default(default: &Deciding) -> DecidingDefault<'_> {
             .figures
             .iter()
             .map(|(key, elasticity)| AffectedFigure { key, elasticity: *elasticity })
-            .collect(),
+            .collect_vec(),
     }
 }

@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::figure::Figure;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment;
 use crate::evaluation::diagnose::advice::Advice;
 use crate::evaluation::diagnose::members::Comparison;
@@ -23,14 +24,14 @@ pub(crate) struct AffectedSystem {
 impl AffectedSystem {
     pub fn analyse(brief: Brief, today: Date) -> Self {
         let assessed = assessment::of(&brief, Some(today));
-        let findings = assessed.keys.open.iter().map(|key| (key.rule.id, key.text())).collect();
+        let findings = assessed.keys.open.iter().map(|key| (key.rule.id, key.text())).collect_vec();
         Self { brief, figures: assessed.figures, findings }
     }
 
     /// The keys of the findings whose rule is related to a hypothesis.
     pub fn findings(&self, hypothesis: &diagnose::Hypothesis) -> Vec<&str> {
         let related = self.findings.iter().filter(|(rule, _)| hypothesis.rules.contains(rule));
-        related.map(|(_, key)| key.as_str()).collect()
+        related.map(|(_, key)| key.as_str()).collect_vec()
     }
 }
 
@@ -72,7 +73,7 @@ impl<'a> Traces<'a> {
             title: &sign.title,
             evidence: &sign.evidence,
         });
-        Some(Self { signs: signs.collect(), times: &traced.times, limits: &traced.limits })
+        Some(Self { signs: signs.collect_vec(), times: &traced.times, limits: &traced.limits })
     }
 }
 
@@ -167,7 +168,7 @@ pub(crate) fn report<'a>(situation: &'a Situation, system: Option<&'a AffectedSy
         id: t.id,
         slug: t.slug,
         name: t.name,
-        symptoms: t.symptoms.iter().map(|s| s.word()).collect(),
+        symptoms: t.symptoms.iter().map(|s| s.word()).collect_vec(),
     });
     DiagnoseReport {
         schema: "dsbench/diagnose/1",
@@ -177,15 +178,15 @@ pub(crate) fn report<'a>(situation: &'a Situation, system: Option<&'a AffectedSy
         advice: situation.advice(),
         traces: Traces::of(situation),
         status: situation.compared.as_ref(),
-        answers: answers.all().map(answer).collect(),
-        implied_answers: chosen.chain(answers.implied().map(answer)).collect(),
-        trees: diagnosis.trees.iter().map(|opened| tree(opened, situation, system)).collect(),
+        answers: answers.all().map(answer).collect_vec(),
+        implied_answers: chosen.chain(answers.implied().map(answer)).collect_vec(),
+        trees: diagnosis.trees.iter().map(|opened| tree(opened, situation, system)).collect_vec(),
         entry_questions: diagnosis
             .entries
             .iter()
             .map(|e| EntryQuestion { id: e.id, text: e.text, opens: e.opens })
-            .collect(),
-        all_trees: all_trees.collect(),
+            .collect_vec(),
+        all_trees: all_trees.collect_vec(),
     }
 }
 
@@ -200,7 +201,7 @@ fn tree<'a>(opened: &'a Opened, situation: &Situation, system: Option<&'a Affect
         close_call: ranking.close(),
         tie: ranking.tied(),
         lead: ranking.lead(),
-        hypotheses: ranking.standings.iter().map(|ranked| hypothesis(ranked, system)).collect(),
+        hypotheses: ranking.standings.iter().map(|ranked| hypothesis(ranked, system)).collect_vec(),
         next: opened.next.as_ref().map(next_question),
         afterwards: ranking.tree.afterwards,
         shed_to: situation.shedding.as_ref().filter(|_| ranking.tree.id == shedding::TREE).map(Shedding::rate),
@@ -218,10 +219,13 @@ fn hypothesis<'a>(ranked: &Standing, system: Option<&'a AffectedSystem>) -> Hypo
         supported: ranked.supported,
         confirmed: ranked.number,
         contradicted: ranked.contradicted,
-        r#for: ranked.speaks_for().map(evidence).collect(),
-        against: ranked.speaks_against().map(evidence).collect(),
+        r#for: ranked.speaks_for().map(evidence).collect_vec(),
+        against: ranked.speaks_against().map(evidence).collect_vec(),
         confirmed_by: h.confirmed_by,
-        figures: related.iter().map(|r| RelatedFigure { says: r.says.word(), figure: Figure::new(r.figure) }).collect(),
+        figures: related
+            .iter()
+            .map(|r| RelatedFigure { says: r.says.word(), figure: Figure::new(r.figure) })
+            .collect_vec(),
         findings: system.map(|system| system.findings(h)).unwrap_or_default(),
         first: h.first,
         lasting: h.lasting,

@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::difference::Difference;
+use crate::collect::CollectVec;
 use crate::documents::export::page::changed;
 use crate::documents::export::{self, Overrides};
 use crate::evaluation::assessment::{self, Assessment};
@@ -36,9 +37,9 @@ pub(crate) fn compare(a: &Brief, b: &Brief, today: Option<Date>) -> Result<Compa
     let difference = assessment::difference_in_full(&old, &new);
     let topics = changed(&document(&old)?, &document(&new)?).into_iter();
     Ok(Comparison {
-        decisions: decisions.map(|d| DecisionChange { path: d.path, before: d.before, after: d.after }).collect(),
+        decisions: decisions.map(|d| DecisionChange { path: d.path, before: d.before, after: d.after }).collect_vec(),
         difference,
-        document: topics.map(|t| TopicChange { topic: t.topic, before: t.before, after: t.after }).collect(),
+        document: topics.map(|t| TopicChange { topic: t.topic, before: t.before, after: t.after }).collect_vec(),
     })
 }
 

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::difference::Delta;
 use crate::evaluation::assessment::rows::{Found, Severity};
 
@@ -41,10 +42,10 @@ struct ChangedFinding {
 impl Difference {
     pub fn new(difference: &crate::evaluation::assessment::difference::Difference) -> Self {
         Self {
-            numbers: difference.numbers.iter().map(NumberChange::new).collect(),
+            numbers: difference.numbers.iter().map(NumberChange::new).collect_vec(),
             findings: FindingChanges {
-                appear: difference.appear.iter().map(ChangedFinding::new).collect(),
-                go: difference.go.iter().map(ChangedFinding::new).collect(),
+                appear: difference.appear.iter().map(ChangedFinding::new).collect_vec(),
+                go: difference.go.iter().map(ChangedFinding::new).collect_vec(),
             },
         }
     }

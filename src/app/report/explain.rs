@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use crate::collect::CollectVec;
 use crate::evaluation::diagnose::symptoms::tree;
 use crate::evaluation::model_check::models::Property;
 use crate::evaluation::numbers::number;
@@ -93,7 +94,7 @@ fn look_up(id: &str) -> Option<Explanation> {
     }
     if let Ok(Named::Entity { fields, .. }) = named(id) {
         let kind = id.rsplit_once('.').and_then(|(kind, _)| field_at(kind));
-        let names: Vec<&str> = fields.iter().map(|f| f.name).collect();
+        let names: Vec<&str> = fields.iter().map(|f| f.name).collect_vec();
         let doc = kind.map_or("", |f| f.doc.trim());
         return text("entity", format!("# {id}\n\n{doc}\n\nfields: {}", names.join(", ")));
     }
@@ -102,7 +103,7 @@ fn look_up(id: &str) -> Option<Explanation> {
     let fields: Vec<FieldEntry> = paths
         .filter(|path| !terms.iter().any(|term| term.target == path))
         .filter_map(|path| field_at(&path).map(|field| field_entry(path.clone(), field)))
-        .collect();
+        .collect_vec();
     let key = id.to_uppercase();
     let source = source(&key).map(|source| format!("[{key}] {source}"));
     let kind = match (terms.is_empty(), fields.is_empty()) {
@@ -110,7 +111,7 @@ fn look_up(id: &str) -> Option<Explanation> {
         (true, false) => "field",
         (true, true) => source.as_ref().map(|_| "source")?,
     };
-    let text: Vec<String> = terms.iter().map(ToString::to_string).chain(source).collect();
+    let text: Vec<String> = terms.iter().map(ToString::to_string).chain(source).collect_vec();
     Some(Explanation { kind, text: text.join("\n\n"), fields })
 }
 
@@ -119,7 +120,7 @@ fn table(path: &str, field: &'static Field) -> String {
     let Some(fields) = (field.ty)().inner_fields() else { return String::new() };
     let (recorded, used): (Vec<&Field>, Vec<&Field>) = fields.iter().partition(|field| field.is_only_recorded());
     let lines = used.iter().map(|field| format!("- `{}`: {}\n", field.name, field.doc.trim()));
-    let names: Vec<String> = recorded.iter().map(|field| format!("`{}`", field.name)).collect();
+    let names: Vec<String> = recorded.iter().map(|field| format!("`{}`", field.name)).collect_vec();
     let rest = if names.is_empty() { String::new() } else { format!("\nOnly recorded: {}.", names.join(", ")) };
     format!("# Fields of {path}\n\n{}{rest}", lines.collect::<String>())
 }
@@ -141,14 +142,14 @@ pub fn with_names(path: &str) -> String {
 fn metric(id: &str) -> Option<String> {
     let page = page("metrics")?;
     let cells =
-        |line: &str| -> Vec<String> { line.trim_matches('|').split('|').map(|c| c.trim().to_owned()).collect() };
+        |line: &str| -> Vec<String> { line.trim_matches('|').split('|').map(|c| c.trim().to_owned()).collect_vec() };
     let rows = || page.text.lines().filter(|l| l.starts_with('|'));
     let is = |row: &Vec<String>| row.first().is_some_and(|first| first.eq_ignore_ascii_case(id));
     let row = rows().map(cells).find(|row| is(row) && id.starts_with(['K', 'k']))?;
     let head = rows().map(cells).next()?;
     let name = row.get(1)?;
     let lines = head.iter().zip(&row).skip(2).filter(|(_, cell)| !cell.is_empty());
-    let lines: Vec<String> = lines.map(|(what, cell)| format!("- {}: {cell}", what.to_lowercase())).collect();
+    let lines: Vec<String> = lines.map(|(what, cell)| format!("- {}: {cell}", what.to_lowercase())).collect_vec();
     Some(format!("# {} {name}\n\n{}\n\nAn entry of `dsbench reference metrics`.", row[0], lines.join("\n")))
 }
 
@@ -156,7 +157,7 @@ fn metric(id: &str) -> Option<String> {
 fn symptom(word: &str) -> Option<String> {
     let symptom = word.replace('-', "_").parse::<Symptom>().ok()?;
     let trees = crate::evaluation::diagnose::symptoms::trees_of(symptom);
-    let list: Vec<String> = trees.map(|t| format!("- {} {}", t.id, t.name)).collect();
+    let list: Vec<String> = trees.map(|t| format!("- {} {}", t.id, t.name)).collect_vec();
     Some(format!(
         "# {}\n\nA symptom of an incident. It opens these trees:\n\n{}\n\nStart with `dsbench diagnose --symptom {}`.",
         symptom.word(),
@@ -179,11 +180,11 @@ fn property(name: &str) -> Option<String> {
 
 fn question(q: &Question) -> String {
     let several = if q.multi { " (several answers)" } else { "" };
-    let options: Vec<String> = q.options.iter().map(|o| format!("- {}: {}", o.label, o.description)).collect();
-    let patterns: Vec<String> = patterns_for(q.id).iter().map(|p| format!("{} {}", p.name(), p.title())).collect();
+    let options: Vec<String> = q.options.iter().map(|o| format!("- {}: {}", o.label, o.description)).collect_vec();
+    let patterns: Vec<String> = patterns_for(q.id).iter().map(|p| format!("{} {}", p.name(), p.title())).collect_vec();
     let related = [("Numbers", q.shows.join(", ")), ("Rules", q.rules.join(", ")), ("Patterns", patterns.join(", "))];
     let related: Vec<String> =
-        related.iter().filter(|(_, ids)| !ids.is_empty()).map(|(what, ids)| format!("- {what}: {ids}")).collect();
+        related.iter().filter(|(_, ids)| !ids.is_empty()).map(|(what, ids)| format!("- {what}: {ids}")).collect_vec();
     let more = if related.is_empty() {
         String::new()
     } else {
@@ -210,7 +211,7 @@ fn field_entry(path: String, field: &'static Field) -> FieldEntry {
         default: field.when_unstated(),
         often_chosen: (!field.suggested.is_empty()).then_some(field.suggested),
         effect: field.effect_in_words(),
-        settings: settings.collect(),
+        settings: settings.collect_vec(),
         path,
     }
 }

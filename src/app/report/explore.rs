@@ -4,6 +4,7 @@ use indexmap::IndexMap;
 use serde::Serialize;
 
 use super::difference::{Difference, FindingChanges, NumberChange};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment;
 use crate::evaluation::whatif::{self, Plan, Point, cost};
 use crate::model::brief::{Brief, Date, with_edits};
@@ -104,18 +105,18 @@ pub(crate) fn report<'a>(sweep: &Sweep<'a>) -> ExploreReport<'a> {
     let axes = plan.axes.iter().map(|axis| Axis {
         path: &axis.path,
         stated: axis.stated.is_some(),
-        values: axis.values.iter().map(|value| axis.shown(value.as_ref())).collect(),
+        values: axis.values.iter().map(|value| axis.shown(value.as_ref())).collect_vec(),
     });
     ExploreReport {
         schema: "dsbench/explore/1",
         file: sweep.file,
-        axes: axes.collect(),
-        goals: plan.goals.iter().map(|goal| goal.text.as_str()).collect(),
-        columns: outcome.columns.iter().map(|(key, name)| Column { key, name }).collect(),
+        axes: axes.collect_vec(),
+        goals: plan.goals.iter().map(|goal| goal.text.as_str()).collect_vec(),
+        columns: outcome.columns.iter().map(|(key, name)| Column { key, name }).collect_vec(),
         reached: outcome.reached(),
         refused: outcome.refused(),
-        points: outcome.points.iter().map(|point| combination(plan, point)).collect(),
-        front: outcome.front().into_iter().map(|point| smallest_change(sweep, point)).collect(),
+        points: outcome.points.iter().map(|point| combination(plan, point)).collect_vec(),
+        front: outcome.front().into_iter().map(|point| smallest_change(sweep, point)).collect_vec(),
     }
 }
 
@@ -128,7 +129,9 @@ fn combination<'a>(plan: &'a Plan, point: &'a Point) -> Combination<'a> {
                 errors: result.errors,
                 warnings: result.warnings,
                 worse: result.worse,
-                goals: goals.map(|(goal, m)| GoalResult { goal: &goal.text, met: m.met, value: &m.shown }).collect(),
+                goals: goals
+                    .map(|(goal, m)| GoalResult { goal: &goal.text, met: m.met, value: &m.shown })
+                    .collect_vec(),
                 reached: result.reached(),
                 shown: &result.shown,
             }

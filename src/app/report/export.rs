@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::files::FileState;
+use crate::collect::CollectVec;
 use crate::documents::export::blocks::ChangedBlock;
 
 #[derive(Serialize)]
@@ -23,5 +24,5 @@ pub(crate) struct ExportedFile {
 }
 
 pub(crate) fn report<'a>(files: impl Iterator<Item = &'a ExportedFile>) -> ExportReport<'a> {
-    ExportReport { schema: "dsbench/export/1", files: files.collect() }
+    ExportReport { schema: "dsbench/export/1", files: files.collect_vec() }
 }

@@ -2,6 +2,8 @@
 
 use serde::Serialize;
 
+use crate::collect::CollectVec;
+
 #[derive(Serialize)]
 pub(crate) struct FailureReport<'a> {
     schema: String,
@@ -15,6 +17,6 @@ struct Error<'a> {
 }
 
 pub(crate) fn report<'a>(command: &str, lines: &'a [String], hints: &'a [String]) -> FailureReport<'a> {
-    let messages = lines.iter().map(|line| line.strip_prefix("error: ").unwrap_or(line)).collect();
+    let messages = lines.iter().map(|line| line.strip_prefix("error: ").unwrap_or(line)).collect_vec();
     FailureReport { schema: format!("dsbench/{command}/1"), error: Error { messages, hints } }
 }

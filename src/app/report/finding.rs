@@ -7,6 +7,7 @@ use serde::Serialize;
 use super::counterexample::{Counterexample, place};
 use super::input::InputList;
 use super::list::{strings, truncated};
+use crate::collect::CollectVec;
 use crate::evaluation::rules::{self, Group, Listed};
 use crate::model::brief::Edit;
 use crate::model::brief::read::Lines;
@@ -90,7 +91,7 @@ impl<'a> Finding<'a> {
     pub fn new(finding: &'a rules::Finding, file: &'a str, lines: &Lines<'_>) -> Self {
         let (line, column) = position(finding, lines).unzip();
         // Listing the inputs walks a graph, so the list is shared with `rests_on`.
-        let inputs: Vec<_> = finding.trace.inputs.iter().collect();
+        let inputs = finding.trace.inputs.iter().collect_vec();
         let defaults = inputs.iter().filter(|input| input.origin.assumed());
         let (rests_on, rests_on_omitted) = truncated(defaults, |input| input.at.to_string());
         let (waits_for, waits_for_omitted) = truncated(finding.waits_for(), |field| field.to_string());
@@ -124,7 +125,7 @@ impl<'a> Finding<'a> {
             rests_on_omitted,
             only_assumed: finding.only_assumed(),
             inputs: InputList::new(inputs),
-            fixes: finding.fixes.iter().map(Fix::new).collect(),
+            fixes: finding.fixes.iter().map(Fix::new).collect_vec(),
             waivable: finding.waivable.words(),
         }
     }

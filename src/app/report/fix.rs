@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::difference::Difference;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment;
 use crate::evaluation::assessment::fixing::{self, Fixed, Which};
 use crate::evaluation::rules::{self, Rule};
@@ -50,7 +51,7 @@ pub(crate) fn report<'a>(file: &'a str, fixed: &'a Fixed, only: Option<&Rule>, d
         schema: "dsbench/fix/1",
         file,
         written: !fixed.made.is_empty() && !dry_run,
-        fixes: fixes.collect(),
+        fixes: fixes.collect_vec(),
         not_applied: not_applied(fixed, only),
         difference: Difference::new(&assessment::difference(&fixed.before, &fixed.after)),
     }

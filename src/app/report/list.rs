@@ -2,6 +2,8 @@
 
 use serde::{Serialize, Serializer};
 
+use crate::collect::CollectVec;
+
 /// A list whose items are built one at a time while it is serialised.
 pub(crate) struct LazyList<'a, T>(Box<dyn Fn() -> Box<dyn Iterator<Item = T> + 'a> + 'a>);
 
@@ -26,12 +28,12 @@ pub(super) fn truncated<T, U>(
     convert: impl FnMut(T) -> U,
 ) -> (Vec<U>, Option<usize>) {
     let mut items = items.into_iter();
-    let listed = items.by_ref().take(MAX_INPUTS).map(convert).collect();
+    let listed = items.by_ref().take(MAX_INPUTS).map(convert).collect_vec();
     (listed, Some(items.count()).filter(|omitted| *omitted > 0))
 }
 
 pub(super) fn strings<T: ToString>(items: &[T]) -> Vec<String> {
-    items.iter().map(ToString::to_string).collect()
+    items.iter().map(ToString::to_string).collect_vec()
 }
 
 #[cfg(test)]

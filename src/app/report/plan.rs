@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::show_ms;
 use crate::evaluation::plan::{Candidate, Plan, Recovery, Shards, Times};
 use crate::model::brief::Edit;
@@ -61,12 +62,12 @@ pub(crate) fn report<'a>(plan: &'a Plan, written: Option<&'a str>, with_edits: b
         written,
         dataset: &plan.dataset,
         requirements: &plan.requirements,
-        designs: (1..).zip(&plan.designs).map(design).collect(),
+        designs: (1..).zip(&plan.designs).map(design).collect_vec(),
         rejected: plan
             .rejected
             .iter()
             .map(|one| Rejected { name: &one.name, reason: &one.reason, rule: one.rule })
-            .collect(),
+            .collect_vec(),
         notes: &plan.notes,
         relaxations: &plan.relaxations,
     }

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use crate::collect::CollectVec;
 use crate::evaluation::reference::{PAGES, Page, page};
 
 #[derive(Serialize)]
@@ -24,7 +25,7 @@ pub(crate) fn report(name: Option<&str>) -> ReferenceReport {
     let in_folder = |p: &&Page| name.is_none_or(|name| p.kind().eq_ignore_ascii_case(name));
     let pages = match name.and_then(page) {
         Some(page) => vec![entry(page, Some(page.read()))],
-        None => PAGES.iter().filter(in_folder).map(|page| entry(page, None)).collect(),
+        None => PAGES.iter().filter(in_folder).map(|page| entry(page, None)).collect_vec(),
     };
     ReferenceReport { schema: "dsbench/reference/1", pages }
 }

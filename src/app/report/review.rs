@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use super::check::MissingTarget;
 use super::promise::Promise;
+use crate::collect::CollectVec;
 use crate::documents::review::{self, Review, State};
 use crate::evaluation::promises::Promises;
 use crate::model::brief::{self, PointSeverity};
@@ -127,12 +128,16 @@ pub(crate) fn report<'a>(file: ReviewedFile<'a>, review: &'a Review<'a>, promise
         obstacles: review.obstacles(),
         undecided: review.undecided(),
         required_not_stated: review.missing,
-        findings: findings.collect(),
-        promises: promises.all().iter().map(Promise::new).collect(),
-        fixed: review.fixed.iter().map(|(key, d)| FixedFinding { key, decision: decision(d) }).collect(),
-        checklist: checklist.collect(),
-        points: comments.collect(),
-        verdicts: review.verdicts.iter().map(|(v, d)| Verdict { verdict: v.word(), decision: decision(d) }).collect(),
+        findings: findings.collect_vec(),
+        promises: promises.all().iter().map(Promise::new).collect_vec(),
+        fixed: review.fixed.iter().map(|(key, d)| FixedFinding { key, decision: decision(d) }).collect_vec(),
+        checklist: checklist.collect_vec(),
+        points: comments.collect_vec(),
+        verdicts: review
+            .verdicts
+            .iter()
+            .map(|(v, d)| Verdict { verdict: v.word(), decision: decision(d) })
+            .collect_vec(),
         missing_targets: file.missing_targets,
     }
 }

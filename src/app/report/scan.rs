@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::check::annotation::{Annotation, UNREADABLE};
+use crate::collect::CollectVec;
 use crate::evaluation::rules::{Grade, Severity};
 use crate::evaluation::scan;
 use crate::evaluation::scan::survey::Survey;
@@ -53,7 +54,7 @@ pub(crate) fn document<'a>(scan: &'a Survey) -> Document<'a> {
         severity: f.severity().word(),
         title: &f.title,
         entity: &f.entity,
-        evidence: f.evidence.iter().map(evidence).collect(),
+        evidence: f.evidence.iter().map(evidence).collect_vec(),
         detail: &f.detail,
         path: &f.path,
         fix: &f.fix,
@@ -62,12 +63,12 @@ pub(crate) fn document<'a>(scan: &'a Survey) -> Document<'a> {
     Document {
         schema: "dsbench/scan/1",
         system: &scan.systems[0].system,
-        systems: scan.systems.iter().map(|one| &*one.system).collect(),
+        systems: scan.systems.iter().map(|one| &*one.system).collect_vec(),
         commands: &scan.systems[0].commands,
         errors: scan.count(Grade::Error),
         warnings: scan.count(Grade::Warning),
         advice: scan.count(Grade::Advice),
-        findings: scan.findings.iter().map(finding).collect(),
+        findings: scan.findings.iter().map(finding).collect_vec(),
         not_read: scan.unread(),
         notes: scan.all_notes(),
         others: &scan.others,
@@ -96,7 +97,7 @@ pub(crate) fn annotations(scan: &Survey) -> impl Iterator<Item = Annotation<'_>>
             rule: f.rule.id,
             key: f.key.clone(),
             severity: f.severity(),
-            text: lines.filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n"),
+            text: lines.filter(|line| !line.is_empty()).collect_vec().join("\n"),
         }
     }))
 }

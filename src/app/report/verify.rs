@@ -6,6 +6,7 @@ use super::finding::Finding;
 use super::input::InputList;
 use super::list::strings;
 use super::replay::Replay;
+use crate::collect::CollectVec;
 use crate::evaluation::flows::{Conclusion, Flows, Judged};
 use crate::evaluation::model_check::claims::Checked;
 use crate::evaluation::model_check::models::Verdict;
@@ -107,7 +108,7 @@ pub(crate) fn report<'a>(
         schema: "dsbench/verify/1",
         replays: None,
 
-        findings: findings.iter().map(|finding| Finding::new(finding, file, &lines)).collect(),
+        findings: findings.iter().map(|finding| Finding::new(finding, file, &lines)).collect_vec(),
         counts: VerdictCounts::new(&claims),
         claims,
     }
@@ -115,7 +116,7 @@ pub(crate) fn report<'a>(
 
 /// The invariants, and then the claims of fields.
 pub(crate) fn all_claims<'a>(flows: &'a Flows, checked: &'a [Checked]) -> Vec<Claim<'a>> {
-    flows.invariants.iter().map(invariant).chain(checked.iter().map(claim)).collect()
+    flows.invariants.iter().map(invariant).chain(checked.iter().map(claim)).collect_vec()
 }
 
 fn invariant(judged: &Judged) -> Claim<'_> {
@@ -137,7 +138,7 @@ fn invariant(judged: &Judged) -> Claim<'_> {
         holds_with: Vec::new(),
         why_not: judged.reservation().map(str::to_owned),
         notes: &judged.notes,
-        paths: judged.ways().iter().take(1).map(|way| way.spot.field.to_string()).collect(),
+        paths: judged.ways().iter().take(1).map(|way| way.spot.field.to_string()).collect_vec(),
         inputs: InputList::new(&judged.inputs.inputs),
     }
 }
@@ -155,7 +156,11 @@ fn claim(checked: &Checked) -> Claim<'_> {
         states: checked.found.as_ref().map(|(_, states)| *states),
         counterexample: checked.steps().map(<[String]>::to_vec),
         notes: &[],
-        holds_with: checked.remedies.iter().map(|fix| VerifiedFix { edits: &fix.edits, states: fix.states }).collect(),
+        holds_with: checked
+            .remedies
+            .iter()
+            .map(|fix| VerifiedFix { edits: &fix.edits, states: fix.states })
+            .collect_vec(),
         why_not: case.err().map(ToString::to_string),
         paths: strings(&claim.paths),
         inputs: InputList::new(&claim.trace.inputs),

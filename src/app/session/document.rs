@@ -4,6 +4,7 @@
 use std::cell::RefCell;
 use std::sync::Arc;
 
+use crate::collect::CollectVec;
 use crate::model::brief::{self, Brief, Edit, Problem};
 
 #[derive(Debug, Clone)]
@@ -128,7 +129,7 @@ impl Document {
 
     /// The names of all changes, in order; those from [`Document::at`] on are undone.
     pub fn changes(&self) -> Vec<&str> {
-        self.log.iter().map(|c| c.what.as_str()).collect()
+        self.log.iter().map(|c| c.what.as_str()).collect_vec()
     }
 
     /// The number of applied changes.

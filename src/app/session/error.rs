@@ -1,12 +1,13 @@
 //! Why the session does not accept an answer, an entry or a change.
 
+use crate::collect::CollectVec;
 use crate::evaluation::questions;
 use crate::model::brief::{self, Problem};
 
 #[derive(Debug, Clone, PartialEq, thiserror::Error)]
 pub enum Error {
     /// The question does not accept the answer.
-    #[error("{}", .0.iter().map(beside_question).collect::<Vec<_>>().join("; "))]
+    #[error("{}", .0.iter().map(beside_question).collect_vec().join("; "))]
     Answer(Vec<questions::Error>),
     #[error("{0} is no longer asked")]
     NotAsked(String),

@@ -4,6 +4,7 @@ use super::dialog::{Dialog, Entry, Pick, Purpose};
 use super::export::panel::Panel;
 use super::lists::{matches, moved};
 use super::{Screen, Session};
+use crate::collect::CollectVec;
 
 impl Entry {
     /// Whether a filter is being typed: then the list below it stays in sight.
@@ -117,24 +118,26 @@ impl Session {
         let filter = &self.over_filter;
         let fit = |texts: Vec<String>| {
             let fits = |text: &String| matches(filter, &[text]);
-            texts.iter().enumerate().filter(|(_, text)| fits(text)).map(|(i, _)| i).collect()
+            texts.iter().enumerate().filter(|(_, text)| fits(text)).map(|(i, _)| i).collect_vec()
         };
         match self.over() {
-            Some(Dialog::Pick(pick)) => fit(pick.items.iter().map(|(label, what)| format!("{label} {what}")).collect()),
-            Some(Dialog::Answers { .. }) if filter.is_empty() => (0..self.guide.steps.len()).collect(),
+            Some(Dialog::Pick(pick)) => {
+                fit(pick.items.iter().map(|(label, what)| format!("{label} {what}")).collect_vec())
+            }
+            Some(Dialog::Answers { .. }) if filter.is_empty() => (0..self.guide.steps.len()).collect_vec(),
             Some(Dialog::Answers { .. }) => {
                 let all = self.guide.steps.iter().zip(self.guide.rows());
                 fit(all
                     .map(|(stop, row)| format!("{} {} {} {}", stop.header, stop.about, row.value, row.question))
-                    .collect())
+                    .collect_vec())
             }
             Some(Dialog::History { .. }) => {
                 let first = "initial state".to_owned();
-                fit(std::iter::once(first).chain(self.doc.changes().into_iter().map(str::to_owned)).collect())
+                fit(std::iter::once(first).chain(self.doc.changes().into_iter().map(str::to_owned)).collect_vec())
             }
             Some(Dialog::Explored { .. }) => {
                 let job = self.lab.job.iter();
-                fit(job.flat_map(|job| job.rows().into_iter().map(|point| job.words(point).0)).collect())
+                fit(job.flat_map(|job| job.rows().into_iter().map(|point| job.words(point).0)).collect_vec())
             }
             _ => Vec::new(),
         }

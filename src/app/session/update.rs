@@ -7,6 +7,7 @@ use super::filters::move_among;
 use super::msg::{Effect, Msg};
 use super::status::Status;
 use super::{Paper, Screen, Session, Side, lists};
+use crate::collect::CollectVec;
 use crate::text::{agree, count};
 
 /// Rows of a page up or down in a list.
@@ -119,7 +120,7 @@ impl Session {
                 };
             }
             Msg::Unreadable(problems) => {
-                let list: Vec<String> = problems.iter().map(|p| format!("- {p}")).collect();
+                let list: Vec<String> = problems.iter().map(|p| format!("- {p}")).collect_vec();
                 let text = format!(
                     "The file contains errors. This session and the file are both unchanged. Correct the file (press E \
                       to open the editor), or save to overwrite it with this session.\n\n{}\n",
@@ -134,7 +135,7 @@ impl Session {
             Msg::Imported { name, found } => self.receive_import(name, *found),
             Msg::Opened { name, text } => {
                 if let Err(problems) = self.open(&name, &text) {
-                    let list: Vec<String> = problems.iter().map(|p| format!("- {p}")).collect();
+                    let list: Vec<String> = problems.iter().map(|p| format!("- {p}")).collect_vec();
                     let text = format!(
                         "{name} contains errors. Correct them and open the file again.\n\n{}\n",
                         list.join("\n")

@@ -12,6 +12,7 @@ use toml::de::{DeTable, DeValue};
 use super::dirs::Dirs;
 use super::error::shown;
 use super::load;
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 pub use super::config_sample::SAMPLE;
@@ -67,7 +68,7 @@ pub fn read(dirs: &Dirs) -> (Config, Vec<Problem>) {
     match load::read(&file) {
         Ok(text) => {
             let (config, notes) = parse(&text.body);
-            (config, notes.into_iter().map(|n| n.at(&file, &text.body)).collect())
+            (config, notes.into_iter().map(|n| n.at(&file, &text.body)).collect_vec())
         }
         Err(e) if e.is_missing() => (Config::default(), Vec::new()),
         Err(e) => {

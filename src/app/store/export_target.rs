@@ -10,6 +10,7 @@ use super::error::Error;
 use super::identity::resolve;
 use super::load::{self, LIMIT};
 use super::source_link::other_brief;
+use crate::collect::CollectVec;
 
 /// A folder for exported files.
 #[derive(Debug, Clone)]
@@ -126,7 +127,7 @@ impl OutDir {
                 }
             }
         }
-        Ok(done.into_iter().map(|(path, written, _)| (path, written)).collect())
+        Ok(done.into_iter().map(|(path, written, _)| (path, written)).collect_vec())
     }
 
     /// Checks whether `write` would fail without `force`, so that several files can be checked before the first is
@@ -164,7 +165,7 @@ impl OutDir {
     /// The file behind all links, proved to be below the root at every step.
     fn target(&self, name: &str, make: bool) -> Result<PathBuf, Error> {
         let outside = || Error::Outside { path: self.path.join(name), root: self.path.clone() };
-        let mut parts: Vec<_> = Path::new(name).components().collect();
+        let mut parts = Path::new(name).components().collect_vec();
         let plain = parts.iter().all(|c| matches!(c, Component::Normal(_)));
         let (true, Some(last)) = (plain, parts.pop()) else { return Err(outside()) };
         let mut dir = self.root.clone();

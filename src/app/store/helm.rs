@@ -9,6 +9,7 @@ use std::time::Duration;
 use super::programs::{Failed, Workspace, installed, output};
 use super::render::{Outcome, Renderer, here};
 use super::sources::{FILES, is_within};
+use crate::collect::CollectVec;
 use crate::sources::import::render::Texts;
 use crate::sources::import::render::charts::Chart;
 use crate::sources::import::render::values::{UNKNOWN_VALUE, Values, nested};
@@ -94,7 +95,7 @@ impl Renderer<'_> {
                 continue;
             }
             if let Some(name) = absent_value(&said).filter(is_new) {
-                let value = nested(&name.split('.').collect::<Vec<_>>(), UNKNOWN_VALUE.into());
+                let value = nested(&name.split('.').collect_vec(), UNKNOWN_VALUE.into());
                 values.insert(0, written(&temporary, &format!("absent-{}", stubs.len()), &value).map_err(not_copied)?);
                 // Each pipeline sets the image.
                 let why = format!("no file sets this value of {}. Give it with --values", here(&chart.folder));
@@ -137,7 +138,7 @@ impl Renderer<'_> {
             .flatten()
             .flatten()
             .map(|e| e.file_name().to_string_lossy().into_owned())
-            .collect();
+            .collect_vec();
         for one in &chart.dependencies {
             let packed = |file: &String| {
                 file.strip_prefix(&one.name)
@@ -201,7 +202,7 @@ fn failing_template(said: &str) -> Option<&str> {
     let words = said.split(|c: char| c.is_whitespace() || "():\"".contains(c));
     let paths = words.filter(|word| word.contains("/templates/") && !word.contains("/_") && !word.contains(".."));
     let paths: Vec<&str> =
-        paths.filter_map(|word| Some(word.split_once('/')?.1)).filter(|path| !path.starts_with('/')).collect();
+        paths.filter_map(|word| Some(word.split_once('/')?.1)).filter(|path| !path.starts_with('/')).collect_vec();
     // A template that includes another one is named first.
     paths.last().copied()
 }

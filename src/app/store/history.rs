@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use super::programs::{Failed, Workspace, bytes, installed};
 use super::sources::{FILE, counts};
+use crate::collect::CollectVec;
 use crate::sources::import::text::{below, folder_of};
 
 const TIME_LIMIT: Duration = Duration::from_secs(60);
@@ -49,13 +50,13 @@ fn text(args: &[&str], failure: &str) -> Result<String, String> {
 fn blobs(listing: &str) -> Vec<Blob<'_>> {
     let blob = |entry| {
         let (head, path) = str::split_once(entry, '\t')?;
-        let [mode, "blob", id, size] = head.split_whitespace().collect::<Vec<_>>()[..] else { return None };
+        let [mode, "blob", id, size] = head.split_whitespace().collect_vec()[..] else { return None };
         let is_inside =
             Path::new(path).components().all(|part| matches!(part, Component::Normal(name) if name != ".git"));
         // A partial clone has no size for an object that it lacks, which must fail when it is read.
         (is_inside && size.parse::<u64>().unwrap_or(0) <= FILE).then_some(Blob { is_link: mode == "120000", id, path })
     };
-    let mut all: Vec<Blob<'_>> = listing.split('\0').filter_map(blob).collect();
+    let mut all: Vec<Blob<'_>> = listing.split('\0').filter_map(blob).collect_vec();
     let name = |blob: &Blob<'_>| blob.path.rsplit('/').next().unwrap_or_default().to_owned();
     let is_root = |blob: &&Blob<'_>| name(blob) == "Chart.yaml" || name(blob).starts_with("kustomization.");
     let roots: std::collections::HashSet<&str> = all.iter().filter(is_root).map(|blob| folder_of(blob.path)).collect();

@@ -11,6 +11,7 @@ use super::error::{Error, shown};
 use super::render::{Prepared, Renderer, TIME_LIMIT};
 use super::sources::{counts, is_within, relative, sources_within};
 use super::traces;
+use crate::collect::CollectVec;
 use crate::model::brief::to_id;
 use crate::order::Order;
 use crate::sources::import::render::Texts;
@@ -81,7 +82,7 @@ pub(crate) fn read(request: Request, with_peers: bool) -> Result<Read, Error> {
         base,
         border,
         environment: request.environment.as_deref(),
-        values: request.values.iter().map(|path| relative(base, path).into()).collect(),
+        values: request.values.iter().map(|path| relative(base, path).into()).collect_vec(),
         limit: (!request.no_render).then(|| request.render_limit.unwrap_or(TIME_LIMIT)),
     };
     let Prepared { rendering, replaced, others, gaps, superseded, unread } = renderer.prepare(&mut texts);
@@ -93,7 +94,7 @@ pub(crate) fn read(request: Request, with_peers: bool) -> Result<Read, Error> {
     let readable = |name: &str| given.contains(name) || counts(name.rsplit('/').next().unwrap_or(name));
     let plain = texts.iter().filter(|(name, _)| !replaced.contains(*name) && readable(name));
     let mut files: Vec<File<'_>> =
-        plain.map(|(name, text)| File { name: name.clone(), text, given: given.contains(name) }).collect();
+        plain.map(|(name, text)| File { name: name.clone(), text, given: given.contains(name) }).collect_vec();
     let outputs = rendering.outputs.iter().map(|one| File::new(one.input.output_name(), &one.text));
     files.extend(outputs.filter(|file| !superseded.contains(&file.name)));
     files.order_by(|a, b| a.name.cmp(&b.name));
@@ -113,11 +114,14 @@ pub(crate) fn read(request: Request, with_peers: bool) -> Result<Read, Error> {
     let mut found = located(import_rendered(&files, &options, &rendering.failures, unread, streamed));
     let peer = |(_, own): &(String, Vec<Arc<str>>)| {
         let beside = |file: &&File<'_>| own.iter().any(|one| folder_of(one) == folder_of(&file.name));
-        let files: Vec<File<'_>> =
-            files.iter().filter(beside).map(|file| File { given: own.contains(&file.name), ..file.clone() }).collect();
+        let files: Vec<File<'_>> = files
+            .iter()
+            .filter(beside)
+            .map(|file| File { given: own.contains(&file.name), ..file.clone() })
+            .collect_vec();
         located(import_rendered(&files, &options, &rendering.failures, Vec::new(), Traces::default()))
     };
-    let peers = found.scope.peers.iter().filter(|_| with_peers).map(peer).collect();
+    let peers = found.scope.peers.iter().filter(|_| with_peers).map(peer).collect_vec();
     found.read = count;
     found.scope.others.extend(others);
     found.title = found.title.or_else(|| title(&request.paths));
@@ -125,10 +129,10 @@ pub(crate) fn read(request: Request, with_peers: bool) -> Result<Read, Error> {
         found.missed(relative(base, &path), why);
     }
     if !read.skipped.is_empty() {
-        let names: Vec<String> = read.skipped.iter().map(|path| shown(path)).collect();
+        let names: Vec<String> = read.skipped.iter().map(|path| shown(path)).collect_vec();
         found.remarks.push(Remark {
             kind: RemarkKind::LeftOut,
-            what: report::listed(&names.iter().map(String::as_str).collect::<Vec<_>>()),
+            what: report::listed(&names.iter().map(String::as_str).collect_vec()),
             text: "dependencies, build output, test data or a link to a parent folder. To read one, give its path"
                 .into(),
             question: None,
@@ -150,7 +154,7 @@ fn map(given: Option<&Path>, base: &Path, border: Option<&Path>) -> Result<Map, 
 
 /// Why nothing was imported, where no file has a known format.
 pub fn nothing(found: &Found, paths: &[PathBuf]) -> Option<String> {
-    let given = || paths.iter().map(|p| shown(p)).collect::<Vec<_>>().join(", ");
+    let given = || paths.iter().map(|p| shown(p)).collect_vec().join(", ");
     let what = match (found.not_read().next(), found.read) {
         (Some(first), _) if !found.scope.others.is_empty() => {
             format!("{} was not read, and no other file describes production", first.what)

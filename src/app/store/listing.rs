@@ -5,6 +5,7 @@ use std::io::Read;
 use std::path::Path;
 
 use super::source_link::other_brief;
+use crate::collect::CollectVec;
 
 /// The levels of folders below a document in which its generated files are looked for.
 pub(crate) const BELOW_DOCUMENT: usize = 2;
@@ -28,8 +29,8 @@ pub(crate) fn generated(folder: &Path, depth: usize, brief: &Path, origin: Origi
         let same = Path::new(&source).file_name() == brief.file_name() && other_brief(path, &source, brief).is_none();
         same.then_some(kind)
     };
-    let mut all: Vec<_> =
-        file_names(folder).into_iter().filter_map(|name| Some((kind(&folder.join(&name))?, name))).collect();
+    let mut all =
+        file_names(folder).into_iter().filter_map(|name| Some((kind(&folder.join(&name))?, name))).collect_vec();
     let Some(depth) = depth.checked_sub(1) else { return all };
     for name in names(folder, fs::FileType::is_dir).iter().filter(|name| !name.starts_with('.')) {
         let below = generated(&folder.join(name), depth, brief, origin);
@@ -41,7 +42,7 @@ pub(crate) fn generated(folder: &Path, depth: usize, brief: &Path, origin: Origi
 fn names(folder: &Path, wanted: fn(&fs::FileType) -> bool) -> Vec<String> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     let fitting = entries.filter(|entry| entry.file_type().is_ok_and(|kind| wanted(&kind)));
-    let mut names: Vec<String> = fitting.filter_map(|entry| entry.file_name().into_string().ok()).collect();
+    let mut names: Vec<String> = fitting.filter_map(|entry| entry.file_name().into_string().ok()).collect_vec();
     names.sort();
     names
 }

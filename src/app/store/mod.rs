@@ -48,6 +48,8 @@ pub mod write_new;
 
 use std::path::{Path, PathBuf};
 
+use crate::collect::CollectVec;
+
 pub use atomic::write_atomic;
 pub use config::Config;
 pub use dirs::Dirs;
@@ -82,5 +84,5 @@ pub(crate) fn briefs(folder: &Path) -> Vec<PathBuf> {
     let folder = if folder.as_os_str().is_empty() { Path::new(".") } else { folder };
     let entries = std::fs::read_dir(folder).into_iter().flatten().filter_map(Result::ok);
     let brief = |p: &PathBuf| p.is_file() && is_brief(p);
-    entries.map(|e| e.path()).filter(brief).collect()
+    entries.map(|e| e.path()).filter(brief).collect_vec()
 }

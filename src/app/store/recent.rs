@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::dirs::Dirs;
 use super::error::Error;
 use super::state_file::{load, save};
+use crate::collect::CollectVec;
 
 const NAME: &str = "recent.json";
 /// How many are remembered.
@@ -55,7 +56,7 @@ pub fn forget(dirs: &Dirs, path: &Path) -> Result<(), Error> {
 fn change(dirs: &Dirs, path: &Path, first: Option<Recent>) -> Result<(), Error> {
     let (old, _) = list(dirs);
     let rest = old.into_iter().filter(|r| r.path != path);
-    let files = first.into_iter().chain(rest).take(MOST).collect();
+    let files = first.into_iter().chain(rest).take(MOST).collect_vec();
     save(dirs, NAME, &File { files })
 }
 

@@ -13,6 +13,7 @@ use super::identity::{Identity, sha256};
 use super::journal::{FORMAT, LIMIT, remove};
 use super::load;
 use super::lock::Locked;
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 /// Whether the edits start from what the file holds now.
@@ -89,7 +90,7 @@ fn gather(dirs: &Dirs, start: &str, current: impl Fn(&Path) -> Option<String>) -
     let mut out = Recovery::default();
     // No folder: no journal was ever written.
     let Ok(entries) = fs::read_dir(dirs.state.join("journal")) else { return out };
-    let mut paths: Vec<PathBuf> = entries.flatten().map(|e| e.path()).collect();
+    let mut paths: Vec<PathBuf> = entries.flatten().map(|e| e.path()).collect_vec();
     paths.sort();
     for path in paths {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
@@ -199,7 +200,7 @@ fn unsaved(log: &Log, current: Option<&str>) -> (Standing, Vec<Value>) {
         Entry::Edit(v) => Some(v.clone()),
         Entry::Saving(_) => None,
     });
-    (standing, edits.collect())
+    (standing, edits.collect_vec())
 }
 
 #[cfg(test)]

@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use super::programs::{Failed, Workspace, installed, output};
 use super::sources::one_file;
+use crate::collect::CollectVec;
 use crate::parallel;
 use crate::sources::import::Remark;
 use crate::sources::import::render::charts::{self, Chart, within};
@@ -78,7 +79,7 @@ impl Renderer<'_> {
         out.replaced.extend(strays);
         let (changed, plain): (Vec<_>, Vec<_>) = chosen.into_iter().partition(|o| o.transforms || o.obstacle.is_some());
         let mut needed: HashSet<Arc<str>> = plain.iter().flat_map(Overlay::all_files).cloned().collect();
-        for input in self.render(changed.into_iter().map(Input::Overlay).collect(), texts, &mut out) {
+        for input in self.render(changed.into_iter().map(Input::Overlay).collect_vec(), texts, &mut out) {
             if let Input::Overlay(overlay) = input {
                 needed.extend(overlay.all_files().cloned());
             }
@@ -90,9 +91,9 @@ impl Renderer<'_> {
         let deployed = texts
             .iter()
             .filter(|(file, _)| (!out.replaced.contains(*file) || needed.contains(*file)) && !is_template(file));
-        let releases = deployed.flat_map(|(file, text)| repository.releases(file, text, None)).collect();
+        let releases = deployed.flat_map(|(file, text)| repository.releases(file, text, None)).collect_vec();
         for chart in charts.iter_mut().filter(|_| !self.values.is_empty()) {
-            chart.values = self.values.iter().cloned().map(Values::File).collect();
+            chart.values = self.values.iter().cloned().map(Values::File).collect_vec();
         }
         let unrendered = self.install(&repository, charts, releases, &mut out);
         // Files beside a kustomization that it does not list are not deployed, and neither are templates as such.
@@ -114,7 +115,7 @@ impl Renderer<'_> {
             };
             folders.iter().any(of) && !unrendered.iter().any(|folder| within(file, folder).is_some())
         };
-        let more: Vec<Arc<str>> = texts.keys().filter(|file| unlisted(file) || template(file)).cloned().collect();
+        let more: Vec<Arc<str>> = texts.keys().filter(|file| unlisted(file) || template(file)).cloned().collect_vec();
         out.replaced.extend(more);
         out.replaced.retain(|file| !needed.contains(file));
         out
@@ -144,7 +145,7 @@ impl Renderer<'_> {
                     && !one.chart.as_ref().is_ok_and(|own| settled.contains(own))
             });
             remote.extend(new.extract_if(.., |one| one.chart.is_err()));
-            let mut new: Vec<Chart> = new.into_iter().filter_map(|one| Chart::of(one, repository.texts)).collect();
+            let mut new: Vec<Chart> = new.into_iter().filter_map(|one| Chart::of(one, repository.texts)).collect_vec();
             for chart in &mut new {
                 out.replaced.extend(chart.values.iter().filter_map(Values::file).cloned());
                 chart.values.extend(self.values.iter().cloned().map(Values::File));
@@ -167,7 +168,11 @@ impl Renderer<'_> {
                 out.rendering.outputs.iter().filter(|one| is_replaced(&one.input)).map(|one| one.input.output_name()),
             );
             settled.extend(charts.iter().filter(|chart| !chart.values.is_empty()).map(|chart| chart.folder.clone()));
-            failed.extend(self.render(charts.drain(..).chain(new).map(Input::Chart).collect(), repository.texts, out));
+            failed.extend(self.render(
+                charts.drain(..).chain(new).map(Input::Chart).collect_vec(),
+                repository.texts,
+                out,
+            ));
         }
         out.unread.extend(remote_charts(&remote));
         // A chart whose workloads all come from absent dependencies yields no part that could carry its gap.
@@ -188,7 +193,7 @@ impl Renderer<'_> {
             .extend(wrappers(hollow.chain(failed.iter().filter(|input| !has_templates(input))), self.environment));
         let current = out.rendering.outputs.iter().filter(|one| !out.superseded.contains(&one.input.output_name()));
         out.unread.extend(turned_off(current, repository.texts, self.environment));
-        failed.iter().map(|input| input.folder().to_owned()).collect()
+        failed.iter().map(|input| input.folder().to_owned()).collect_vec()
     }
 
     /// Returns the inputs that could not be rendered.
@@ -265,7 +270,7 @@ impl Renderer<'_> {
             .iter()
             .map(|file| (file.clone(), "it is missing, so its variables are not known. Add it".to_owned()));
         match output(command, limit) {
-            Ok(text) => Ok((text, format!("{name} {verb} {}", here(&overlay.folder)), gaps.collect())),
+            Ok(text) => Ok((text, format!("{name} {verb} {}", here(&overlay.folder)), gaps.collect_vec())),
             Err(Failed::Said(_)) => Err(format!("{name} reports an error").into()),
             Err(other) => Err(other),
         }

@@ -5,6 +5,7 @@ use std::fs;
 use std::path::{Component, Path, PathBuf};
 
 use super::identity::folder;
+use crate::collect::CollectVec;
 
 /// Where the brief of a document in `folder` is looked for.
 fn near(folder: &Path) -> [PathBuf; 3] {
@@ -19,7 +20,7 @@ pub fn source_of(folder: &Path, brief: &Path) -> String {
     let whole = real(super::identity::folder(brief)).join(name);
     let below = near(folder).into_iter().find_map(|from| whole.strip_prefix(real(&from)).ok().map(Path::to_path_buf));
     let steps = below.unwrap_or_else(|| name.into());
-    steps.iter().map(|step| step.to_string_lossy()).collect::<Vec<_>>().join("/")
+    steps.iter().map(|step| step.to_string_lossy()).collect_vec().join("/")
 }
 
 /// Finds the brief that a document calls `source`: at that path, else by file name. Documents are untrusted, so an

@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use super::error::{Error, shown};
 use super::ignored::Gitignore;
 use super::load::bytes;
+use crate::collect::CollectVec;
 use crate::sources::import::text::may_be_latin_1;
 
 /// The largest file, in bytes.
@@ -314,7 +315,7 @@ fn has_ending(name: &str) -> bool {
 /// UTF-8, or UTF-16 with its mark, as shells of Windows write it. With `latin_1`, any other text is ISO 8859-1.
 pub(super) fn decode(bytes: Vec<u8>, latin_1: bool) -> Result<String, String> {
     let wide = |from: fn([u8; 2]) -> u16| {
-        let units: Vec<u16> = bytes[2..].chunks_exact(2).map(|pair| from([pair[0], pair[1]])).collect();
+        let units: Vec<u16> = bytes[2..].chunks_exact(2).map(|pair| from([pair[0], pair[1]])).collect_vec();
         String::from_utf16(&units).ok()
     };
     let text = match bytes.as_slice() {
@@ -348,12 +349,12 @@ pub fn relative(folder: &Path, path: &Path) -> String {
     let in_place = path.parent().zip(path.file_name()).filter(|_| path.is_symlink() && path.is_file());
     let in_place = in_place.map(|(above, name)| whole(&Path::new(".").join(above)).join(name));
     let (from, to) = (whole(folder), in_place.unwrap_or_else(|| whole(path)));
-    let (from, to): (Vec<_>, Vec<_>) = (from.components().collect(), to.components().collect());
+    let (from, to): (Vec<_>, Vec<_>) = (from.components().collect_vec(), to.components().collect_vec());
     let shared = from.iter().zip(&to).take_while(|(a, b)| a == b).count();
     if shared == 0 {
         return shown(path);
     }
     let up = std::iter::repeat_n("..".to_owned(), from.len() - shared);
     let down = to[shared..].iter().map(|c| shown(Path::new(c.as_os_str())));
-    up.chain(down).collect::<Vec<_>>().join("/")
+    up.chain(down).collect_vec().join("/")
 }

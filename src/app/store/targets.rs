@@ -3,6 +3,7 @@
 
 use std::path::{Component, Path, PathBuf};
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, is_id};
 
 /// A file that a change names and that is not there.
@@ -44,7 +45,7 @@ pub fn missing(path: &Path, brief: &Brief) -> Vec<Missing> {
         .into_iter()
         .filter(|f| !f.there)
         .map(|f| Missing { change: f.change, target: f.target })
-        .collect()
+        .collect_vec()
 }
 
 /// Whether the brief is in a repository, in which case missing files are reported by default.

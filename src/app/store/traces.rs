@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::error::{Error, shown};
 use super::sources::{decode, is_within};
+use crate::collect::CollectVec;
 use crate::sources::traces::{Flow, HEAD, Traces, is_traces};
 
 /// The bytes that are read at a time.
@@ -79,7 +80,7 @@ pub(super) fn files(path: &Path, border: Option<&Path>) -> Result<(Vec<PathBuf>,
         .map_err(failed)?
         .flatten()
         .filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
-    let mut all: Vec<PathBuf> = listed.map(|entry| entry.path()).collect();
+    let mut all: Vec<PathBuf> = listed.map(|entry| entry.path()).collect_vec();
     all.sort_unstable();
     Ok(all.into_iter().partition(|file| is_within(file, border) && has_traces(file)))
 }

@@ -6,6 +6,7 @@ use super::briefs::Loaded;
 use super::failure::Failure;
 pub use crate::app::cards::interview::PathName;
 use crate::app::cards::interview::apply_answers;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::{self, Assessment};
 use crate::evaluation::questions::askuser::Applied;
 use crate::evaluation::questions::{Known, Route, Step, Walk};
@@ -37,7 +38,7 @@ pub fn route(known: &Known<'_>, walk: &Walk, path: Option<PathName>) -> Result<R
 pub fn seen(known: &Known<'_>, step: &Step) -> bool {
     let brief = known.brief;
     let open = brief.open_question.iter().filter_map(|q| q.path.as_deref());
-    let rows: Vec<&str> = open.chain(brief.skipped.iter().filter_map(|s| s.path.as_deref())).collect();
+    let rows: Vec<&str> = open.chain(brief.skipped.iter().filter_map(|s| s.path.as_deref())).collect_vec();
     step.key_paths(known).iter().all(|path| rows.contains(&path.as_str()))
 }
 

@@ -9,6 +9,7 @@ use crate::app::report::files::FileState;
 use crate::app::store::export_target::OutDir;
 use crate::app::store::source_link::other_brief;
 use crate::app::store::{self, error::shown};
+use crate::collect::CollectVec;
 use crate::documents::export::blocks::{MarkerProblem, Update, has_markers, skipped};
 use crate::documents::export::{Export, Standing, is_same_record, origin, standing, update_of};
 use crate::evaluation::assessment::Assessment;
@@ -93,7 +94,7 @@ pub(crate) fn plan_into<'a>(
 }
 
 fn located(file: &Path, problems: &[MarkerProblem]) -> Vec<String> {
-    problems.iter().map(|problem| format!("{}:{}: {}", shown(file), problem.line, problem.text)).collect()
+    problems.iter().map(|problem| format!("{}:{}: {}", shown(file), problem.line, problem.text)).collect_vec()
 }
 
 impl Authored {
@@ -122,7 +123,7 @@ impl Authored {
         let edited = self.update.changed.iter().filter(|block| block.edited);
         let lines: Vec<String> = edited
             .map(|block| format!("{}:{}: the block `{}` was edited by hand", shown(&self.path), block.line, block.name))
-            .collect();
+            .collect_vec();
         let keep = "to keep the text, delete the two markers around it, or move it outside them";
         (!lines.is_empty()).then(|| Failure::at(lines).hint(keep))
     }

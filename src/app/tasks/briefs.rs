@@ -8,6 +8,7 @@ use super::failure::Failure;
 pub use super::files::judge;
 use crate::app::report::check::{MissingTarget, ReadProblem, UnreadableFile};
 use crate::app::store::{self, Text, error::shown};
+use crate::collect::CollectVec;
 use crate::documents::export::{self, brief_hash, origin};
 use crate::evaluation::flows::{Flows, Mistake};
 use crate::model::brief::read::Lines;
@@ -62,18 +63,18 @@ impl From<Unread> for Failure {
             Cause::Store(error) => error.into(),
             Cause::Problems(problems, _) if is_configuration(&unread.name) => {
                 let name = &unread.name;
-                Self::at(problems.iter().map(|p| line(name, p)).collect())
+                Self::at(problems.iter().map(|p| line(name, p)).collect_vec())
                     .hint(format_args!("a brief is TOML; `dsbench import {name}` makes one from this file"))
             }
             Cause::Problems(problems, text) => {
-                let lines: Vec<&str> = text.lines().collect();
+                let lines: Vec<&str> = text.lines().collect_vec();
                 let quoted = |p: &Problem| match lines.get(p.line.wrapping_sub(1)).filter(|l| !l.trim().is_empty()) {
                     Some(source) => {
                         format!("{}\n{}", line(&unread.name, p), clipped(&format!("  {} | ", p.line), source))
                     }
                     None => line(&unread.name, p),
                 };
-                Self::at(problems.iter().map(quoted).collect())
+                Self::at(problems.iter().map(quoted).collect_vec())
             }
         }
     }
@@ -90,7 +91,7 @@ impl Unread {
     pub fn problems(&self) -> Vec<(Option<&Problem>, String)> {
         match &self.cause {
             Cause::Store(error) => vec![(None, format!("{error}; {}", error.hint()))],
-            Cause::Problems(problems, _) => problems.iter().map(|p| (Some(p), p.words())).collect(),
+            Cause::Problems(problems, _) => problems.iter().map(|p| (Some(p), p.words())).collect_vec(),
         }
     }
 
@@ -101,14 +102,14 @@ impl Unread {
             path: at.map(|p| p.path.clone()),
             text,
         });
-        UnreadableFile { name: self.name.clone(), problems: problems.collect() }
+        UnreadableFile { name: self.name.clone(), problems: problems.collect_vec() }
     }
 }
 
 /// The files that the changes of the brief at `path` list and that do not exist.
 pub(crate) fn missing_targets(path: &Path, brief: &Brief) -> Vec<MissingTarget> {
     let missing = store::targets::missing(path, brief).into_iter();
-    missing.map(|m| MissingTarget { change: m.change, target: m.target }).collect()
+    missing.map(|m| MissingTarget { change: m.change, target: m.target }).collect_vec()
 }
 
 /// Reads a brief; `-` is stdin.
@@ -187,7 +188,7 @@ pub fn briefs_in(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
 fn collect_briefs(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), Failure> {
     let failed = |error: std::io::Error| Failure::new(format_args!("cannot read {}: {error}", shown(folder)));
     let entries = std::fs::read_dir(folder).map_err(failed)?.collect::<Result<Vec<_>, _>>().map_err(failed)?;
-    let mut paths: Vec<PathBuf> = entries.iter().map(std::fs::DirEntry::path).collect();
+    let mut paths: Vec<PathBuf> = entries.iter().map(std::fs::DirEntry::path).collect_vec();
     paths.sort_unstable();
     for path in paths {
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
@@ -239,7 +240,7 @@ pub fn line(name: &str, problem: &Problem) -> String {
 
 /// A line for each value that may be meant otherwise than it is read.
 fn warnings(name: &str, text: &Text) -> Vec<String> {
-    brief::read::doubts(&text.body).iter().map(|doubt| format!("warning: {}", line(name, doubt))).collect()
+    brief::read::doubts(&text.body).iter().map(|doubt| format!("warning: {}", line(name, doubt))).collect_vec()
 }
 
 impl Loaded {
@@ -275,7 +276,7 @@ impl Loaded {
                 brief: brief.at(self.brief.stage().unwrap_or_default()),
                 migrated: self.migrated.clone(),
             }),
-            Err(problems) => Err(Failure::at(problems.iter().map(|p| format!("{}: {p}", self.name)).collect())),
+            Err(problems) => Err(Failure::at(problems.iter().map(|p| format!("{}: {p}", self.name)).collect_vec())),
         }
     }
 

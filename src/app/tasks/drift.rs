@@ -1,5 +1,6 @@
 //! The consequences of the differences between a brief and the traces of its system.
 
+use crate::collect::CollectVec;
 use crate::evaluation::assessment;
 use crate::evaluation::promises;
 use crate::evaluation::rules::{self, Listed as _};
@@ -17,9 +18,9 @@ pub(crate) fn consequences(brief: &Brief, found: &Found, today: Date) -> Vec<Str
     let rows = merge(brief, found, &Choices::default()).rows;
     let is_traced =
         |row: &&merge::Row| row.source.as_ref().and_then(|source| found.measured.of(&row.path, source)).is_some();
-    let drifted: Vec<_> =
-        rows.iter().filter(is_traced).filter(|row| matches!(row.state, State::Differs | State::Updated)).collect();
-    let take = drifted.iter().map(|row| row.path.clone()).collect();
+    let drifted =
+        rows.iter().filter(is_traced).filter(|row| matches!(row.state, State::Differs | State::Updated)).collect_vec();
+    let take = drifted.iter().map(|row| row.path.clone()).collect_vec();
     let running = merge(brief, found, &Choices { take, ..Choices::default() }).applied(brief);
     let Some(running) = running.ok().filter(|_| !drifted.is_empty()) else { return Vec::new() };
     let (before, after) = (assessment::of(brief, Some(today)), assessment::of_own(running, Some(today)));
@@ -48,5 +49,9 @@ pub(crate) fn consequences(brief: &Brief, found: &Found, today: Date) -> Vec<Str
     let problem =
         |finding: rules::Finding| format!("{} ({})", finding.text.lines().next().unwrap_or_default(), finding.rule.id);
     all.extend(after.in_full(&appear).into_iter().map(problem));
-    if all.is_empty() { vec!["no promise breaks, and no problem is new".to_owned()] } else { all.into_iter().collect() }
+    if all.is_empty() {
+        vec!["no promise breaks, and no problem is new".to_owned()]
+    } else {
+        all.into_iter().collect_vec()
+    }
 }

@@ -12,6 +12,7 @@ use crate::app::store::error::shown;
 use crate::app::store::export_target::{Existing, OutDir, Written};
 use crate::app::store::staged::Staged;
 use crate::app::store::write_new::backup;
+use crate::collect::CollectVec;
 use crate::documents::export::{Standing, format_of, links_in, origin};
 use crate::documents::generate::stamp;
 
@@ -29,7 +30,10 @@ pub(crate) struct Planned<'a> {
 
 /// The names and texts of the files of one brief.
 pub(crate) fn plan(brief: &Path, files: impl IntoIterator<Item = (String, String)>) -> Vec<Planned<'_>> {
-    files.into_iter().map(|(name, text)| Planned { brief, name, text, keeps_backup: false, authored: None }).collect()
+    files
+        .into_iter()
+        .map(|(name, text)| Planned { brief, name, text, keeps_backup: false, authored: None })
+        .collect_vec()
 }
 
 /// The file on disk in the place of a planned one.
@@ -171,7 +175,7 @@ pub(crate) fn write(
         staged.push(one);
     }
     let whole = files.iter().filter(|file| file.authored.is_none());
-    let whole: Vec<(&Path, &str, &str)> = whole.map(|file| (file.brief, &*file.name, &*file.text)).collect();
+    let whole: Vec<(&Path, &str, &str)> = whole.map(|file| (file.brief, &*file.name, &*file.text)).collect_vec();
     let mut written = OutDir::make(folder)?.write_all(&whole, force, judge)?.into_iter();
     let mut states = Vec::new();
     for (file, staged) in files.iter().zip(staged) {

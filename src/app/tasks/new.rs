@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use super::briefs::WriteLog;
 use super::failure::Failure;
 use crate::app::store::{create_new, schema_beside};
+use crate::collect::CollectVec;
 
 /// Writes a brief and the schema for editors beside it. Returns the path of the schema if that was written.
 pub(crate) fn create(path: &Path, text: &str, force: bool, log: &mut dyn WriteLog) -> Result<Option<PathBuf>, Failure> {
@@ -20,7 +21,7 @@ pub(crate) fn title(name: Option<&OsStr>) -> String {
     let stem = name.strip_suffix(".toml").unwrap_or(&name);
     let stem = stem.strip_suffix(".brief").unwrap_or(stem);
     let words: String = stem.chars().map(|c| if matches!(c, '-' | '_' | '.') { ' ' } else { c }).collect();
-    let words: String = words.split_whitespace().collect::<Vec<_>>().join(" ").chars().take(80).collect();
+    let words: String = words.split_whitespace().collect_vec().join(" ").chars().take(80).collect();
     let mut chars = words.chars().filter(|c| !c.is_control());
     chars.next().map_or_else(|| "Untitled".to_owned(), |first| first.to_uppercase().chain(chars).collect())
 }

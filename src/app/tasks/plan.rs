@@ -5,6 +5,7 @@ use std::path::Path;
 use super::briefs::{self, WriteLog};
 use super::failure::Failure;
 use super::new::{create, title};
+use crate::collect::CollectVec;
 use crate::evaluation::plan::{self, Plan, Request, requirements, rollout::Rollout, sheet::Sheet};
 use crate::evaluation::questions::skeleton::{for_plan, region_to_name};
 use crate::model::brief::comments;
@@ -37,14 +38,14 @@ impl Task<'_> {
     /// The plan, and the edits if a design is to be written and one exists.
     fn planned(&self, brief: &Brief) -> Result<(Plan, Vec<Edit>), Failure> {
         let provider = self.request.provider.map(|name| ("provider".to_owned(), name.to_owned()));
-        let given: Vec<(String, String)> = self.requirements.iter().cloned().chain(provider).collect();
+        let given: Vec<(String, String)> = self.requirements.iter().cloned().chain(provider).collect_vec();
         // The placeholder region of a new brief is that of the first clients.
         let clients = given
             .iter()
             .filter(|(name, _)| name == "clients")
             .filter_map(|(_, text)| text.split([',', '=', ' ']).next());
         let first: Vec<String> =
-            clients.filter(|name| crate::geography::region(name).is_some()).map(String::from).collect();
+            clients.filter(|name| crate::geography::region(name).is_some()).map(String::from).collect_vec();
         let mut stated = Vec::from_iter(region_to_name(brief, &first).map(|(path, to)| Edit::Rename { path, to }));
         stated.extend(requirements::edits(
             &brief::with_edits(brief, &stated).map_err(invalid)?,

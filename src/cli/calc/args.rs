@@ -4,6 +4,7 @@ use clap::{Arg, ArgAction, ArgMatches, Command};
 
 use super::{CALCULATORS, Calculator, Need};
 use crate::cli::args::usage;
+use crate::collect::CollectVec;
 
 /// The arguments after `calc`.
 #[derive(Debug, Clone, Default)]
@@ -61,7 +62,7 @@ impl clap::FromArgMatches for Args {
         let values = flags
             .iter()
             .filter_map(|f| sub.get_one::<String>(f.name).map(|v| (f.name.to_owned(), v.clone())))
-            .collect();
+            .collect_vec();
         Ok(Self { calculator, values, json: sub.get_flag("json") })
     }
 

@@ -7,11 +7,12 @@ use crate::app::report::calc::{self, CalculatorEntry, FlagEntry, ResultEntry};
 use crate::cli::Context;
 use crate::cli::output::Style;
 use crate::cli::table::Table;
+use crate::collect::CollectVec;
 
 pub fn write(json: bool, context: &mut Context) -> io::Result<()> {
     let out = &mut context.out;
     if json {
-        return out.json(&calc::list(CALCULATORS.iter().map(|c| calculator_entry(c)).collect()));
+        return out.json(&calc::list(CALCULATORS.iter().map(|c| calculator_entry(c)).collect_vec()));
     }
     for c in CALCULATORS {
         let name = out.paint(Style::Bold, c.name);
@@ -27,7 +28,7 @@ pub fn write(json: bool, context: &mut Context) -> io::Result<()> {
             table.row([left, flag.doc.to_owned(), need]);
         }
         table.write(out, 2, Some((0, Style::Cyan)))?;
-        let keys: Vec<String> = c.results.iter().map(|(key, unit, _)| format!("{key} ({unit})")).collect();
+        let keys: Vec<String> = c.results.iter().map(|(key, unit, _)| format!("{key} ({unit})")).collect_vec();
         writeln!(out, "  results: {}", keys.join(", "))?;
         writeln!(out, "  dsbench calc {} {}\n", c.name, c.example)?;
     }
@@ -38,8 +39,8 @@ fn calculator_entry(c: &Calculator) -> CalculatorEntry {
     CalculatorEntry {
         name: c.name,
         about: c.about,
-        flags: c.flags.iter().map(flag_entry).collect(),
-        results: c.results.iter().map(|&(key, unit, label)| ResultEntry { key, unit, label }).collect(),
+        flags: c.flags.iter().map(flag_entry).collect_vec(),
+        results: c.results.iter().map(|&(key, unit, label)| ResultEntry { key, unit, label }).collect_vec(),
         numbers: c.numbers,
         example: c.example,
     }

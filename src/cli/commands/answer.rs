@@ -45,7 +45,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     })?;
     let (after, (before, applied)) = change(loaded, &args.file, context, |loaded| {
         let (before, applied) = read_answers(loaded, &document, today)
-            .map_err(|all| Failure::at(all.iter().map(|p| format!("{name}: {p}")).collect()))?;
+            .map_err(|all| Failure::at(all.iter().map(|p| format!("{name}: {p}")).collect_vec()))?;
         Ok((loaded.edited(&applied.edits)?, (before, applied)))
     })?;
     let difference = assessment::difference(&before, &assessment::of(&after.brief, Some(today)));
@@ -62,7 +62,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     for text in &applied.says {
         context.say(text);
     }
-    let refused: Vec<String> = applied.refused.iter().map(|why| format!("{name}: {why}")).collect();
+    let refused: Vec<String> = applied.refused.iter().map(|why| format!("{name}: {why}")).collect_vec();
     if failed {
         return Err(Failure::at(refused).and(Failure::new(unchanged)));
     }

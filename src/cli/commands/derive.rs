@@ -96,7 +96,7 @@ fn write_sensitivity(figures: &[Figure], sensitivity: &Sensitivity, out: &mut Ou
         writeln!(out, "\n{heading}")?;
         let mut table = Table::new();
         for d in sensitivity.deciding.iter().take(MOST_INPUTS) {
-            let keys: Vec<&str> = d.figures.iter().take(MOST_INPUTS).map(|(key, _)| key.as_str()).collect();
+            let keys: Vec<&str> = d.figures.iter().take(MOST_INPUTS).map(|(key, _)| key.as_str()).collect_vec();
             table.row([d.at.to_string(), format!("= {}", d.shown), format!("affects {}", keys.join(", "))]);
         }
         table.write(out, 2, None)?;
@@ -134,13 +134,13 @@ fn text(figures: &[Figure], out: &mut Out) -> io::Result<()> {
             groups.push(number.group);
         }
     }
-    let group_of: Vec<&str> = figures.iter().map(|f| number(f.id).map_or("", |n| n.group)).collect();
+    let group_of: Vec<&str> = figures.iter().map(|f| number(f.id).map_or("", |n| n.group)).collect_vec();
     for group in groups {
         let mut table = Table::new();
         for (f, _) in figures.iter().zip(&group_of).filter(|(_, name)| **name == group) {
             let target = f.target.as_ref().map(|t| format!("(target {t})"));
             let remark = f.remark.clone().map(|r| format!("({r})"));
-            let notes: Vec<String> = target.into_iter().chain(remark).collect();
+            let notes: Vec<String> = target.into_iter().chain(remark).collect_vec();
             table.row([f.id, &f.at.to_string(), f.label, &f.shown(), &notes.join(" ")]);
         }
         if !table.is_empty() {

@@ -7,6 +7,7 @@ use strsim::jaro_winkler;
 
 use crate::app::report::explain::{FieldEntry, report};
 use crate::cli::{Context, Failure, Out, Outcome, Style, Verdict, complete};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::NUMBERS;
 use crate::evaluation::questions::table::QUESTIONS;
 use crate::evaluation::reference::terms::{self, Term};
@@ -38,7 +39,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     out.markdown(&explanation.text)?;
     // A field name that many tables share is listed only by its paths.
     if explanation.fields.len() > MOST_FIELDS {
-        let paths: Vec<&str> = explanation.fields.iter().map(|f| f.path.as_str()).collect();
+        let paths: Vec<&str> = explanation.fields.iter().map(|f| f.path.as_str()).collect_vec();
         let gap = if explanation.text.is_empty() { "" } else { "\n" };
         writeln!(out, "{gap}fields of that name: {}", paths.join(", "))?;
         return Ok(Verdict::Yes);
@@ -87,10 +88,10 @@ fn unknown(name: &str) -> Failure {
 /// A failure that names the nearest of some names.
 pub fn nearest(name: &str, names: impl Iterator<Item = &'static str>) -> Failure {
     let lower = name.to_lowercase();
-    let mut near: Vec<(f64, &str)> = names.map(|n| (jaro_winkler(&lower, &n.to_lowercase()), n)).collect();
+    let mut near: Vec<(f64, &str)> = names.map(|n| (jaro_winkler(&lower, &n.to_lowercase()), n)).collect_vec();
     near.order_by(|a, b| b.0.total_cmp(&a.0).then(a.1.cmp(b.1)));
     near.dedup_by_key(|n| n.1);
-    let near: Vec<&str> = near.iter().filter(|n| n.0 >= 0.82).map(|n| n.1).take(4).collect();
+    let near: Vec<&str> = near.iter().filter(|n| n.0 >= 0.82).map(|n| n.1).take(4).collect_vec();
     let failure = Failure::new(format_args!("there is nothing called \"{name}\" to explain"));
     if near.is_empty() {
         failure.hint("`dsbench reference` lists the pages, and `dsbench reference glossary` the words")

@@ -49,7 +49,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let today = Some(context.today()?);
     let loaded = load(&args.file)?.at_named(args.at.name())?;
     let plan = Plan::read(&loaded.brief, &args.vary, &args.goal, args.limit)
-        .map_err(|all| Failure::at(all.into_iter().map(|p| format!("error: {p}")).collect()))?;
+        .map_err(|all| Failure::at(all.into_iter().map(|p| format!("error: {p}")).collect_vec()))?;
     let progress = Progress::start("combinations");
     let outcome = whatif::run(&loaded.brief, &plan, today, &mut |done, total| {
         progress.parts(done, total);
@@ -90,7 +90,7 @@ fn write_text(sweep: &Sweep<'_>, out: &mut Out) -> io::Result<()> {
     if sweep.plan.goals.is_empty() {
         return Ok(());
     }
-    let goal: Vec<&str> = sweep.plan.goals.iter().map(|g| g.text.as_str()).collect();
+    let goal: Vec<&str> = sweep.plan.goals.iter().map(|g| g.text.as_str()).collect_vec();
     let goal = clean(&goal.join(" and ")).into_owned();
     if sweep.outcome.reached() == 0 {
         let line = out.paint(Style::Red, &format!("No combination reaches the goal: {goal}"));
@@ -150,7 +150,7 @@ fn write_change(sweep: &Sweep<'_>, point: &Point, out: &mut Out) -> io::Result<(
         .zip(&point.values)
         .filter(|(_, v)| v.is_some())
         .map(|(a, v)| format!("{} {} -> {}", a.path, a.shown(None), a.shown(v.as_ref())))
-        .collect();
+        .collect_vec();
     let fields = count(point.cost.fields, "field");
     let change = out.paint(Style::Cyan, &parts.join(", "));
     writeln!(out, "{change}  ({fields}, {})", cost::words(point.cost.weight))?;

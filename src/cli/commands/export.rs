@@ -132,7 +132,7 @@ fn print_blocks(file: &ExportedFile, out: &mut Out) -> io::Result<()> {
         // The padding of a table changes with its widest cell, and with a formatter.
         let [old, new] = [&block.old, &block.new].map(|text| {
             let rows = text.lines().filter(|line| !line.chars().all(|c| "|-: ".contains(c)));
-            rows.fold(String::new(), |all, row| all + &row.split_whitespace().collect::<Vec<_>>().join(" ") + "\n")
+            rows.fold(String::new(), |all, row| all + &row.split_whitespace().collect_vec().join(" ") + "\n")
         });
         for line in compare(&old, &new) {
             match line {
@@ -147,7 +147,7 @@ fn print_blocks(file: &ExportedFile, out: &mut Out) -> io::Result<()> {
 
 /// The files of an export by name, the document first, with the templates of the user.
 pub fn files(loaded: &Loaded, path: &Path, folder: &Path, pictures: bool) -> Result<Vec<(String, String)>, Failure> {
-    Ok(planned(loaded, path, folder, pictures)?.into_iter().map(|file| (file.name, file.text)).collect())
+    Ok(planned(loaded, path, folder, pictures)?.into_iter().map(|file| (file.name, file.text)).collect_vec())
 }
 
 pub(super) fn planned<'a>(

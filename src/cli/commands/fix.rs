@@ -68,7 +68,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
 fn write_weakened(fixed: &Fixed, out: &mut Out) -> io::Result<()> {
     let (before, fixes) = (&fixed.before, fixed.made.iter().flat_map(|together| &together.fixes));
     let applied: HashMap<_, _> = fixes.map(|(key, _, edits)| (key, edits)).collect();
-    let keys: Vec<_> = before.keys.open.iter().filter(|key| applied.contains_key(&key.text())).collect();
+    let keys = before.keys.open.iter().filter(|key| applied.contains_key(&key.text())).collect_vec();
     for finding in before.in_full(&keys) {
         let (weakening, repairs): (Vec<_>, Vec<_>) =
             finding.fixes.iter().partition(|fix| fix.touches == Touches::Promise);
@@ -92,7 +92,7 @@ fn by_rule(found: &[Found]) -> Vec<Found> {
         [one] => Found { key: one.rule.clone(), ..one.clone() },
         _ => Found { key: format!("{} x{}", group[0].rule, group.len()), ..group[0].clone() },
     };
-    found.chunk_by(|a, b| a.rule == b.rule).map(row).collect()
+    found.chunk_by(|a, b| a.rule == b.rule).map(row).collect_vec()
 }
 
 fn paragraph(indent: usize, text: &str, out: &mut Out) -> io::Result<()> {

@@ -74,7 +74,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let states: Vec<FileState> = if args.check {
         planned.iter().map(|file| file.compare(&folder).map(|found| found.state)).collect::<Result<_, _>>()?
     } else {
-        files::write(&planned, &folder, args.force, context)?.into_iter().map(|(_, state)| state).collect()
+        files::write(&planned, &folder, args.force, context)?.into_iter().map(|(_, state)| state).collect_vec()
     };
     let mut report = GenerateReport::new(kind.name, shown(&args.file), output.missing, output.notes);
     let row = |name: &str, state, about: &str| GeneratedFile {
@@ -125,7 +125,7 @@ fn print(report: &GenerateReport, args: &Args, out: &mut Out) -> io::Result<()> 
             format!("{words} {path}\n{}", out.paint(Style::Dim, &prose(2, &file.about)))
         }
     });
-    blocks.push(files.collect::<Vec<_>>().join("\n"));
+    blocks.push(files.collect_vec().join("\n"));
     if !report.missing.is_empty() {
         let n = report.missing.len();
         let effect = if report.files.is_empty() { "nothing is generated" } else { "some files are not generated" };
@@ -138,7 +138,7 @@ fn print(report: &GenerateReport, args: &Args, out: &mut Out) -> io::Result<()> 
         blocks.push([prose(0, &field), prose(2, &question), format!("  {}", clean(&example))].join("\n"));
     }
     if !args.check {
-        blocks.push(report.notes.iter().map(|note| prose(0, &format!("note: {note}"))).collect::<Vec<_>>().join("\n"));
+        blocks.push(report.notes.iter().map(|note| prose(0, &format!("note: {note}"))).collect_vec().join("\n"));
     }
     blocks.extend(report.next.iter().map(|next| format!("Next: {}", clean(next))));
     blocks.retain(|block| !block.is_empty());

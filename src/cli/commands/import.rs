@@ -168,7 +168,7 @@ fn ask(merged: &Merge, context: &mut Context) -> Result<(bool, Vec<String>), Fai
         Ok(line.trim().chars().next().unwrap_or('n').to_ascii_lowercase())
     };
     match answer("Use the values of the files? [n]o, [a]ll, [o]ne by one", context)? {
-        'a' => Ok((true, differ.into_iter().map(|line| line.what).collect())),
+        'a' => Ok((true, differ.into_iter().map(|line| line.what).collect_vec())),
         'o' => {
             let mut take = Vec::new();
             for Line { what, text, .. } in differ {
@@ -217,7 +217,7 @@ fn summary_line(name: &str, merged: &Merge, complete: bool, new: bool, write: bo
 /// The only brief of the current folder, else a new one, named after the first folder given.
 fn default_brief(paths: &[PathBuf]) -> Result<(PathBuf, bool), Failure> {
     let here = std::fs::read_dir(".").map_err(|e| Failure::new(format_args!("cannot read the current folder: {e}")))?;
-    let mut briefs: Vec<PathBuf> = here.filter_map(|e| Some(PathBuf::from(e.ok()?.file_name()))).collect();
+    let mut briefs: Vec<PathBuf> = here.filter_map(|e| Some(PathBuf::from(e.ok()?.file_name()))).collect_vec();
     briefs.retain(|p| p.to_string_lossy().ends_with(".brief.toml") && p.is_file());
     briefs.sort_unstable();
     match briefs.as_slice() {
@@ -255,7 +255,7 @@ fn read(args: &Args, base: &Path) -> Result<Found, Failure> {
         Some(why) => {
             let mut failure = Failure::new(why);
             failure.lines.extend(found.remarks.iter().map(|r| format!("{}: {}", r.what, r.text)));
-            let formats = FORMATS.iter().map(|f| f.name).collect::<Vec<_>>().join(", ");
+            let formats = FORMATS.iter().map(|f| f.name).collect_vec().join(", ");
             Err(failure.hint(format!("known formats: {formats}; describe a private format in import.map.toml")))
         }
     }

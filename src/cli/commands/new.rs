@@ -68,17 +68,19 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
 fn written(title: &str, words: &str) -> Result<String, Failure> {
     if words.contains(['>', '→']) {
         let parts = example::of_parts(title, words);
-        return Ok(example::below(&parts.map_err(|all| Failure::at(all.iter().map(ToString::to_string).collect()))?));
+        return Ok(example::below(
+            &parts.map_err(|all| Failure::at(all.iter().map(ToString::to_string).collect_vec()))?,
+        ));
     }
     if let Some(pattern) = Pattern::named(&words.replace(' ', "-")) {
         return Ok(with_directive(&pattern.brief(title)));
     }
-    let topics: Vec<&str> = words.split([' ', ',']).filter(|word| !word.is_empty()).collect();
+    let topics: Vec<&str> = words.split([' ', ',']).filter(|word| !word.is_empty()).collect_vec();
     if topics.is_empty() {
         return Ok(example::below(&skeleton(Trigger::EarlyDesign.word(), title)));
     }
     example::about(title, &topics).map(|text| with_directive(&text)).map_err(|word| {
-        let patterns: Vec<&str> = PATTERNS.iter().map(|pattern| pattern.name).collect();
+        let patterns: Vec<&str> = PATTERNS.iter().map(|pattern| pattern.name).collect_vec();
         Failure::new(format_args!(
             "found \"{word}\", expected one of {}; or a flow template by itself: {}",
             example::topics().join(", "),
@@ -92,7 +94,7 @@ fn not_a_trigger(word: &str) -> Failure {
     let words = Trigger::ALL.iter().map(|t| t.word());
     let failure = Failure::new(format_args!(
         "--trigger: found \"{word}\", expected one of {}",
-        words.clone().collect::<Vec<_>>().join(", ")
+        words.clone().collect_vec().join(", ")
     ));
     match did_you_mean(word, words) {
         Some(hint) => failure.hint(hint),

@@ -136,7 +136,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     }
     if args.diff {
         let stored = |file: &str| sources::stored(Path::new(file));
-        let systems: Vec<_> = std::iter::once(&found).chain(&peers).collect();
+        let systems = std::iter::once(&found).chain(&peers).collect_vec();
         return diff(&Patch::new(&scan, &systems, &texts, &stored), scan.findings.len(), context);
     }
     let (denied, out) = (args.deny.severity(), &mut context.out);
@@ -147,15 +147,15 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         Format::Sarif => {
             out.json(&sarif::log(&annotations(&scan).map(|one| one.rule).collect(), || annotations(&scan)))?;
         }
-        Format::Gitlab => out.json(&annotations(&scan).map(|one| gitlab::issue(one, "")).collect::<Vec<_>>())?,
+        Format::Gitlab => out.json(&annotations(&scan).map(|one| gitlab::issue(one, "")).collect_vec())?,
         Format::Github => {
             for one in annotations(&scan) {
                 writeln!(out, "{}", github::command(one.severity, one.file, Some((one.line, 1)), &one.key, &one.text))?;
             }
-            github::count_hidden(&annotations(&scan).map(|one| one.severity).collect::<Vec<_>>(), out)?;
+            github::count_hidden(&annotations(&scan).map(|one| one.severity).collect_vec(), out)?;
         }
         Format::Junit => {
-            let failed: Vec<_> = annotations(&scan).filter(|one| one.severity >= denied).collect();
+            let failed = annotations(&scan).filter(|one| one.severity >= denied).collect_vec();
             let files: BTreeSet<&str> =
                 found.files.iter().map(|file| &**file).chain(failed.iter().map(|one| one.file)).collect();
             junit::suites("scan", files.into_iter(), &failed, &|_| None, out)?;
@@ -171,7 +171,7 @@ fn earlier(args: &Args, reference: &str) -> Result<Survey, Failure> {
     let then = |paths: &[PathBuf]| -> Vec<PathBuf> {
         let all = paths.iter().map(|path| tree.base.join(sources::relative(Path::new("."), path)));
         all.filter(|path| path.exists() && fs::canonicalize(path).is_ok_and(|real| real.starts_with(&tree.root)))
-            .collect()
+            .collect_vec()
     };
     let now = args.rendering.request();
     let (paths, values, base) = (then(&args.paths), then(&now.values), tree.base.clone());
@@ -195,7 +195,7 @@ fn read(args: &Args) -> Result<Read, Failure> {
 }
 
 fn text(scan: &Survey, args: &Args, out: &mut Out) -> io::Result<()> {
-    let paths: Vec<String> = args.paths.iter().map(|path| shown(path)).collect();
+    let paths: Vec<String> = args.paths.iter().map(|path| shown(path)).collect_vec();
     let environment = args.env.as_ref().map_or_else(String::new, |name| format!(" --env {name}"));
     let next = format!(
         "Next: dsbench import {}{environment} keeps this as a brief, to add objectives and load.",
@@ -229,7 +229,7 @@ fn text(scan: &Survey, args: &Args, out: &mut Out) -> io::Result<()> {
 
 fn diff(patch: &Patch, findings: usize, context: &mut Context) -> Outcome {
     // A line end of Windows is part of the line that a patch must match.
-    let parts: Vec<_> = patch.diff.split("\r\n").map(clean).collect();
+    let parts = patch.diff.split("\r\n").map(clean).collect_vec();
     write!(context.out, "{}", parts.join("\r\n"))?;
     context.out.flush()?;
     for (why, change) in &patch.withheld {

@@ -5,6 +5,7 @@ use super::prose::{self, count};
 use super::sides::{allowed, needs_quorum, session_limit};
 use super::typeset::typeset;
 use super::variants::other_system;
+use crate::collect::CollectVec;
 use crate::evaluation::rules::Judged;
 use crate::evaluation::rules::{CONTRADICTED, Finding, FindingSummary, Topic};
 use crate::model::brief::escape::code;
@@ -35,7 +36,7 @@ pub struct Choice {
 pub(crate) fn every_choice(design: &Design<'_>) -> Vec<Choice> {
     let data = design.system().datasets().flat_map(|d| replicas(&d).into_iter().chain(partition(&d)));
     let all = data.chain(retries(design)).chain(transactions(design.system()));
-    all.map(|choice| Choice { changes: to_change(design, &choice), ..choice }).collect()
+    all.map(|choice| Choice { changes: to_change(design, &choice), ..choice }).collect_vec()
 }
 
 /// Whether the recommended change sets one of the fields of a decision.
@@ -52,8 +53,10 @@ fn to_change(design: &Design<'_>, choice: &Choice) -> bool {
 fn placement_text(d: &DatasetView<'_>) -> Option<String> {
     let Some(Ok(zones)) = d.replication().zones(&mut Provenance::new()) else { return None };
     let distinct = |names: Vec<&str>| names.into_iter().collect::<std::collections::BTreeSet<_>>().len() as u64;
-    let (regions, places) =
-        (distinct(zones.iter().map(|z| region_of(z)).collect()), distinct(zones.iter().map(AsRef::as_ref).collect()));
+    let (regions, places) = (
+        distinct(zones.iter().map(|z| region_of(z)).collect_vec()),
+        distinct(zones.iter().map(AsRef::as_ref).collect_vec()),
+    );
     Some(if regions > 1 { prose::counted(regions, "region") } else { prose::counted(places, "zone") })
 }
 
@@ -154,7 +157,7 @@ fn weaker_replication(d: &DatasetView<'_>) -> Vec<Vec<Edit>> {
         let mut edits = vec![set(count, Value::from(i64::try_from(left).unwrap_or(1)))];
         if let Some(places) = r.stated().placement() {
             let kept =
-                places.iter().take(usize::try_from(left).unwrap_or(1)).map(|z| Value::from(z.id.text())).collect();
+                places.iter().take(usize::try_from(left).unwrap_or(1)).map(|z| Value::from(z.id.text())).collect_vec();
             edits.push(set("placement", Value::Array(kept)));
         }
         all.push(edits);
@@ -242,7 +245,7 @@ fn retries(design: &Design<'_>) -> Option<Choice> {
         |c: &CallView<'_>| c.stated().idempotency().as_ref().and_then(|i| i.mode) == Some(IdempotencyMode::Keyed);
     // A client can repeat a request even if the call has no retries of its own.
     let repeats = |c: &CallView<'_>| c.retries() || has_key(c) && c.is_awaited();
-    let repeated: Vec<CallView<'_>> = system.calls().filter(|c| repeats(c) && writes(c)).collect();
+    let repeated: Vec<CallView<'_>> = system.calls().filter(|c| repeats(c) && writes(c)).collect_vec();
     if repeated.iter().any(at_risk) {
         return None;
     }
@@ -251,25 +254,27 @@ fn retries(design: &Design<'_>) -> Option<Choice> {
         of.iter()
             .all(|r| matches!(r, RetryOn::ConnectFail | RetryOn::Unavailable | RetryOn::Throttled | RetryOn::Conflict))
     };
-    let with_keys: Vec<&CallView<'_>> = repeated.iter().filter(|c| has_key(c)).collect();
+    let with_keys: Vec<&CallView<'_>> = repeated.iter().filter(|c| has_key(c)).collect_vec();
     if repeated.is_empty() {
         return None;
     }
     let more = |c: &CallView<'_>| {
-        let mut of: Vec<Value> = c.retry_on().value.unwrap_or_default().iter().map(|r| Value::from(r.word())).collect();
+        let mut of: Vec<Value> =
+            c.retry_on().value.unwrap_or_default().iter().map(|r| Value::from(r.word())).collect_vec();
         of.push(Value::from("timeout"));
         Edit::set(c.at.field("retry_on").to_string(), Value::Array(of))
     };
     let text = if !with_keys.is_empty() {
-        let to: Vec<&str> = with_keys.iter().filter_map(|c| Some(c.callee()?.id.text())).collect();
+        let to: Vec<&str> = with_keys.iter().filter_map(|c| Some(c.callee()?.id.text())).collect_vec();
         format!("Calls to {} carry an idempotency key, so that a repeated call is recognised.", prose::names(&to, 3))
     } else if repeated.iter().all(|c| c.retry_on().stated() && certain(c)) {
         "A call is retried only if the first attempt was certainly not executed.".to_owned()
     } else {
         return None;
     };
-    let changed: Vec<&CallView<'_>> = if with_keys.is_empty() { repeated.iter().collect() } else { with_keys.clone() };
-    let mut weaker: Vec<Edit> = changed.iter().map(|c| more(c)).collect();
+    let changed: Vec<&CallView<'_>> =
+        if with_keys.is_empty() { repeated.iter().collect_vec() } else { with_keys.clone() };
+    let mut weaker: Vec<Edit> = changed.iter().map(|c| more(c)).collect_vec();
     weaker.extend(with_keys.iter().map(|c| {
         Edit::set(
             c.at.field("idempotency").to_string(),
@@ -277,7 +282,7 @@ fn retries(design: &Design<'_>) -> Option<Choice> {
         )
     }));
     let held = if with_keys.is_empty() { "retry_on" } else { "idempotency" };
-    let fields = changed.iter().map(|c| c.at.field(held).to_string()).collect();
+    let fields = changed.iter().map(|c| c.at.field(held).to_string()).collect_vec();
     Some(Choice { text, weaker: vec![weaker], fields, ..Choice::default() })
 }
 
@@ -287,7 +292,7 @@ fn transactions(system: &System<'_>) -> Vec<Choice> {
     let mut all: Vec<Choice> = Vec::new();
     let (sagas, others): (Vec<_>, Vec<_>) = system.transactions().partition(crate::evaluation::rules::saga::is_saga);
     for x in sagas.into_iter().chain(others) {
-        let who: Vec<String> = x.stated().participants().iter().flatten().map(|p| name(p.id.text())).collect();
+        let who: Vec<String> = x.stated().participants().iter().flatten().map(|p| name(p.id.text())).collect_vec();
         let Some(protocol) = x.stated().protocol().filter(|_| who.len() > 1) else { continue };
         let how = match protocol {
             TxnProtocol::SagaOrchestrated | TxnProtocol::Outbox => format!("an {}", protocol.in_prose()),
@@ -326,7 +331,7 @@ pub(crate) fn violated(design: &Design<'_>, tried: &Judged<'_>, edits: &[Edit]) 
     let is_set = |at: &FieldRef| edits.iter().any(|edit| edit.path() == at.field("under_partition").to_string());
     let is_own = |key: &FindingSummary| key.rule.topic == Topic::NeedsQuorum && key.at.iter().any(is_set);
     let new: Vec<&FindingSummary> =
-        tried.new_problems(design.findings()).filter(|key| !key.guessed && !is_own(key)).collect();
+        tried.new_problems(design.findings()).filter(|key| !key.guessed && !is_own(key)).collect_vec();
     let broken = design.promises().all().iter().filter(|promise| {
         let is_entity = |at: &FieldRef| (at.kind, at.id) == (promise.at.kind, promise.at.id);
         new.iter().any(|key| match key.rule {
@@ -334,5 +339,5 @@ pub(crate) fn violated(design: &Design<'_>, tried: &Judged<'_>, edits: &[Edit]) 
             rule => rule.breaks.contains(&promise.kind) && key.at.iter().any(is_entity),
         })
     });
-    broken.map(|promise| format!("\"{}\"", typeset(design.system(), &promise.text))).collect()
+    broken.map(|promise| format!("\"{}\"", typeset(design.system(), &promise.text))).collect_vec()
 }

@@ -4,6 +4,7 @@ use std::sync::OnceLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::options::{Options, options};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::risks::{Risk, risks};
 use crate::evaluation::assessment::{Assessment, failures};
 use crate::evaluation::model_check::claims::Checked;
@@ -259,7 +260,7 @@ fn main_path<'a>(system: &'a System<'a>, workload: &WorkloadView<'a>) -> Vec<Cal
     let mut best: Vec<Option<Vec<usize>>> = vec![None; graph.services.len()];
     best[*entry] = Some(Vec::new());
     let name = |way: &[usize]| -> Vec<&str> {
-        way.iter().filter_map(|n| system.call_at(*n)?.stated().to().as_ref().map(|s| s.id.text())).collect()
+        way.iter().filter_map(|n| system.call_at(*n)?.stated().to().as_ref().map(|s| s.id.text())).collect_vec()
     };
     for link in &graph.links {
         let (Some(before), Some(call)) = (&best[link.from], system.call_at(link.call)) else { continue };
@@ -281,7 +282,7 @@ fn main_path<'a>(system: &'a System<'a>, workload: &WorkloadView<'a>) -> Vec<Cal
         let longer = b.len() > a.len() || (b.len() == a.len() && name(&b) < name(&a));
         if longer { b } else { a }
     });
-    longest.unwrap_or_default().into_iter().filter_map(|n| system.call_at(n)).collect()
+    longest.unwrap_or_default().into_iter().filter_map(|n| system.call_at(n)).collect_vec()
 }
 
 /// The fields that the open points of a report depend on.

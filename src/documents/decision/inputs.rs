@@ -4,6 +4,7 @@
 use super::design::Design;
 use super::prose::{self, Number, Stated};
 use super::typeset::typeset;
+use crate::collect::CollectVec;
 use crate::evaluation::rules::Judged;
 use crate::evaluation::rules::{FindingSummary, Severity, Topic};
 use crate::model::brief::{Confidence, Edit, NoteSource, Value};
@@ -180,7 +181,7 @@ fn varied(
         (Some(stated.clone()), 0)
     } else {
         let value = fact.unit.written(fact.value);
-        let written: Vec<Edit> = fact.paths.iter().map(|path| Edit::set(path, value.clone())).collect();
+        let written: Vec<Edit> = fact.paths.iter().map(|path| Edit::set(path, value.clone())).collect_vec();
         (verdict(design, &[basis, &written].concat()), 1)
     };
     let Some(before) = before else { return (None, variants) };
@@ -221,7 +222,7 @@ fn decides(k: &FindingSummary) -> bool {
 /// The turning points of all inputs take hundreds of variants, so both sides are judged without a simulation.
 fn verdict(design: &Design<'_>, edits: &[Edit]) -> Option<Verdict> {
     design.try_change(edits, Simulates::Never, |tried| {
-        tried.findings().open.iter().filter(|key| decides(key)).cloned().collect()
+        tried.findings().open.iter().filter(|key| decides(key)).cloned().collect_vec()
     })
 }
 
@@ -335,7 +336,7 @@ fn uncertain_values(design: &Design<'_>) -> Vec<UncertainValue> {
         }
         inputs.push(UncertainValue {
             what,
-            names: name.into_iter().collect(),
+            names: name.into_iter().collect_vec(),
             paths: vec![path],
             unit,
             value,

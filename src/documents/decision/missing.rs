@@ -5,6 +5,7 @@ use indexmap::IndexSet;
 
 use super::design::Design;
 use super::prose;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::dependencies;
 use crate::model::brief::escape::code;
 use crate::model::system::Provenance;
@@ -120,7 +121,7 @@ fn without_availability(d: &Design<'_>) -> Vec<&'static str> {
         awaited.as_ref().is_none_or(|all| all.contains(&s.id.address()))
             || d.missing.contains(&s.at.field("availability").to_string())
     };
-    d.system().services().filter(|s| s.availability().absent() && counts(s)).map(|s| s.id.text()).collect()
+    d.system().services().filter(|s| s.availability().absent() && counts(s)).map(|s| s.id.text()).collect_vec()
 }
 
 /// Paths of availabilities that are not stated. They are not required, but an objective needs them.
@@ -142,7 +143,7 @@ pub fn most_important(design: &Design<'_>, most: usize) -> Vec<Wanted> {
         let rests = |t: &Provenance| t.assumed().any(|input| belongs(&input.at.to_string(), g.fields));
         design.report.open.iter().filter(|f| rests(&f.trace)).count()
     };
-    let mut groups: Vec<(usize, &Group)> = GROUPS.iter().filter(open).map(|g| (findings(g), g)).collect();
+    let mut groups: Vec<(usize, &Group)> = GROUPS.iter().filter(open).map(|g| (findings(g), g)).collect_vec();
     groups.order_by_key(|(n, _)| std::cmp::Reverse(*n));
     let item = |(_, g): &(usize, &Group)| Wanted {
         name: (g.name)(design),
@@ -150,13 +151,13 @@ pub fn most_important(design: &Design<'_>, most: usize) -> Vec<Wanted> {
         paths: missing_availabilities(design, g.fields)
             .chain(g.fields.iter().flat_map(|f| design.missing.iter().filter(|path| belongs(path, &[*f]))).cloned())
             .filter(|path| !is_derivable(design, path))
-            .collect(),
+            .collect_vec(),
     };
-    groups.iter().take(most).map(item).collect()
+    groups.iter().take(most).map(item).collect_vec()
 }
 
 fn placement(d: &Design<'_>) -> String {
-    let open: Vec<&String> = d.missing.iter().filter(|path| path.ends_with(".placement")).collect();
+    let open: Vec<&String> = d.missing.iter().filter(|path| path.ends_with(".placement")).collect_vec();
     let services: Option<Vec<&str>> =
         open.iter().map(|path| path.strip_prefix("service.")?.strip_suffix(".placement")).collect();
     if let Some(services) = services.filter(|all| !all.is_empty()) {
@@ -177,7 +178,7 @@ fn together(_: &Design<'_>) -> Option<String> {
 }
 
 fn timeouts(d: &Design<'_>) -> String {
-    let open: Vec<_> = d.system().calls().filter(|c| c.is_awaited() && c.timeout().absent()).collect();
+    let open = d.system().calls().filter(|c| c.is_awaited() && c.timeout().absent()).collect_vec();
     match open.as_slice() {
         [c] => match (c.caller(), c.callee()) {
             (Some(from), Some(to)) => format!("Timeout of the call from {} to {}", code(from.id), code(to.id)),
@@ -218,7 +219,7 @@ fn wait(d: &Design<'_>) -> Option<String> {
 
 /// Services whose capacity is a missing answer.
 fn without_capacity<'a>(d: &'a Design<'_>) -> Vec<&'a str> {
-    d.missing.iter().filter_map(|path| path.strip_prefix("service.")?.strip_suffix(".capacity")).collect()
+    d.missing.iter().filter_map(|path| path.strip_prefix("service.")?.strip_suffix(".capacity")).collect_vec()
 }
 
 fn capacity(d: &Design<'_>) -> String {
@@ -255,14 +256,14 @@ fn objective(d: &Design<'_>) -> Option<String> {
 
 fn recovery(d: &Design<'_>) -> String {
     let open = |field: &str| {
-        d.missing.iter().filter_map(|path| path.strip_prefix("dataset.")?.strip_suffix(field)).collect::<Vec<_>>()
+        d.missing.iter().filter_map(|path| path.strip_prefix("dataset.")?.strip_suffix(field)).collect_vec()
     };
     let fields = [(".rpo", "RPO"), (".rto", "RTO"), (".backup", "backup")];
     let Some(id) = fields.iter().find_map(|(field, _)| open(field).first().copied()) else {
         return "RPO and RTO".to_owned();
     };
     let names: Vec<&str> =
-        fields.iter().filter(|(field, _)| open(field).contains(&id)).map(|(_, name)| *name).collect();
+        fields.iter().filter(|(field, _)| open(field).contains(&id)).map(|(_, name)| *name).collect_vec();
     format!("{} of {}", prose::capital(&prose::list(&names)), code(id))
 }
 
@@ -282,7 +283,7 @@ fn consistency(d: &Design<'_>) -> String {
         return format!("Behaviour{name} during a network partition");
     }
     let all = d.data.iter().flat_map(crate::model::system::facts::DatasetView::operations);
-    let names: Vec<&str> = all.filter(|o| !o.claimed().stated()).map(|o| o.id.text()).collect();
+    let names: Vec<&str> = all.filter(|o| !o.claimed().stated()).map(|o| o.id.text()).collect_vec();
     if names.is_empty() {
         "Consistency of the operations".to_owned()
     } else {

@@ -8,6 +8,7 @@ use super::design::{Design, number};
 use super::prose::{self, OtherRows, count};
 use super::typeset::task;
 use super::variants::{Side, Variant, label, replaced, variants};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::rules::Judged;
 use crate::evaluation::rules::{FindingSummaries, Listed, Touches};
@@ -82,7 +83,7 @@ pub struct Options {
 
 impl Row {
     fn same(&self, other: &Row) -> bool {
-        let texts = |row: &Row| row.cells.iter().map(|c| c.as_ref().map(|c| c.text.clone())).collect::<Vec<_>>();
+        let texts = |row: &Row| row.cells.iter().map(|c| c.as_ref().map(|c| c.text.clone())).collect_vec();
         texts(self) == texts(other)
     }
 }
@@ -104,17 +105,18 @@ impl Options {
         if self.all.is_empty() {
             return Vec::new();
         }
-        let used: Vec<usize> = (0..ALL.len()).filter(|i| self.all.iter().any(|r| r.cells[*i].is_some())).collect();
+        let used: Vec<usize> = (0..ALL.len()).filter(|i| self.all.iter().any(|r| r.cells[*i].is_some())).collect_vec();
         let row =
             |first: [String; 2], cells: Vec<String>, last: [String; 2]| [first.to_vec(), cells, last.to_vec()].concat();
-        let head = used.iter().map(|i| self.head[*i].clone()).collect();
+        let head = used.iter().map(|i| self.head[*i].clone()).collect_vec();
         let told = |r: &Row| {
-            let edits: Vec<String> = r.edits.iter().map(|e| code(&e.headline())).collect();
-            let cells = used.iter().map(|i| r.cells[*i].as_ref().map_or(String::new(), |c| c.text.clone())).collect();
+            let edits: Vec<String> = r.edits.iter().map(|e| code(&e.headline())).collect_vec();
+            let cells =
+                used.iter().map(|i| r.cells[*i].as_ref().map_or(String::new(), |c| c.text.clone())).collect_vec();
             row([r.name.clone(), edits.join(", ")], cells, [r.assessment.clone(), r.new.join(", ")])
         };
         let first = row(["Option".into(), "Change".into()], head, ["Assessment".into(), "New findings".into()]);
-        std::iter::once(first).chain(self.all.iter().map(told)).collect()
+        std::iter::once(first).chain(self.all.iter().map(told)).collect_vec()
     }
 }
 
@@ -142,7 +144,7 @@ fn compared(design: &Design<'_>, data: &DatasetView<'_>) -> Option<Options> {
     let recommended = about.and(design.recommended()).filter(|fix| !fix.edits.is_empty());
     let all = variants(data);
     let judged = parallel::map(all.len(), PAIR, |i| compare.variant(data, Some(&all[i]), &all[i].edits, &all[i].task));
-    let tried: Vec<(&Variant, Row)> = all.iter().zip(judged).filter_map(|(v, row)| Some((v, row?))).collect();
+    let tried: Vec<(&Variant, Row)> = all.iter().zip(judged).filter_map(|(v, row)| Some((v, row?))).collect_vec();
     if let Some(fix) = recommended {
         let condition = match replaced(design.system(), &fix.edits) {
             Some(product) => format!(", but replaces {product}"),
@@ -230,9 +232,9 @@ impl Compare<'_> {
 
     fn row_of(&self, tried: &Judged<'_>, name: String, edits: &[Edit], own: Option<&DatasetView<'_>>) -> Option<Row> {
         let data = tried.system.dataset(self.data.id)?;
-        let cells: Vec<Option<Cell>> = ALL.iter().map(|c| self.cell(*c, &data, tried)).collect();
+        let cells: Vec<Option<Cell>> = ALL.iter().map(|c| self.cell(*c, &data, tried)).collect_vec();
         let replicas = data.replication().n().value.unwrap_or(1);
-        let mut new: Vec<&str> = tried.new_problems(self.before).map(|k| k.rule.id).collect();
+        let mut new: Vec<&str> = tried.new_problems(self.before).map(|k| k.rule.id).collect_vec();
         new.dedup();
         let mut row =
             Row { name, cells, replicas, assessment: String::new(), edits: edits.to_vec(), new, stated: false };
@@ -395,7 +397,7 @@ fn heads(data: &DatasetView<'_>) -> Vec<String> {
         Column::Losses => "Tolerated machine losses".to_owned(),
         Column::Traffic => "Traffic between regions".to_owned(),
     };
-    ALL.iter().map(head).collect()
+    ALL.iter().map(head).collect_vec()
 }
 
 impl Options {
@@ -406,18 +408,18 @@ impl Options {
             let mut cells = rows.iter().filter_map(|r| r.cells[*i].as_ref());
             rows[0].cells[*i].as_ref().is_some_and(|own| cells.any(|cell| cell.text != own.text))
         };
-        let columns: Vec<usize> = (0..ALL.len()).filter(differs).take(COLUMNS).collect();
+        let columns: Vec<usize> = (0..ALL.len()).filter(differs).take(COLUMNS).collect_vec();
         if columns.is_empty() {
             return None;
         }
-        let heads = columns.iter().map(|i| self.head[*i].clone()).collect();
+        let heads = columns.iter().map(|i| self.head[*i].clone()).collect_vec();
         let line = |cells: Vec<String>| format!("| {} |", cells.join(" | "));
         let mut out =
             vec![line([vec!["Option".to_owned()], heads].concat()), format!("|{}", "---|".repeat(columns.len() + 1))];
         for (i, row) in rows.iter().enumerate() {
             let name = if i == 0 { "**This design**".to_owned() } else { row.name.clone() };
             let text = |cell: &Option<Cell>| cell.as_ref().map_or("not known", |cell| &cell.text).to_owned();
-            let cells = columns.iter().map(|c| text(&row.cells[*c])).collect();
+            let cells = columns.iter().map(|c| text(&row.cells[*c])).collect_vec();
             out.push(line([vec![name], cells].concat()));
         }
         Some(out.join("\n"))

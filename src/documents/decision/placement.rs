@@ -1,6 +1,7 @@
 //! The case for a placement in several regions: its price for the clients.
 
 use super::prose;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::latency::access::Times;
 use crate::model::brief::escape::code;
 use crate::model::brief::{DesignOption, OptionVerdict};
@@ -24,7 +25,7 @@ pub(crate) fn price(d: &DatasetView<'_>) -> Option<String> {
             format!("{} from each region, and a read up to {} ms", ms(first), slowest_read.round().max(1.0))
         }
         _ => prose::list(
-            &times.iter().take(CLIENTS).map(|t| format!("{} from {}", ms(t), code(&t.region))).collect::<Vec<_>>(),
+            &times.iter().take(CLIENTS).map(|t| format!("{} from {}", ms(t), code(&t.region))).collect_vec(),
         ),
     };
     let write = if times.iter().any(|t| t.estimated) { "With estimated round trips, a write" } else { "A write" };

@@ -1,6 +1,7 @@
 //! The answers and decisions that a review still needs, as the last message of the guide.
 
 use super::prose;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::promises::{Promise, Promises, State};
 use crate::evaluation::rules::{FindingSummaries, FindingSummary, Grade, Listed, PromiseKind, Severity, UNSTATED};
@@ -14,7 +15,7 @@ fn named_gaps(findings: &FindingSummaries) -> String {
     const NAMED: usize = 4;
     let gaps = findings.open.iter().filter(|gap| gap.grade() == Grade::Missing && gap.severity == Severity::Error);
     let (fields, others): (Vec<&FindingSummary>, Vec<_>) = gaps.partition(|gap| gap.rule.id == UNSTATED);
-    let paths: Vec<String> = fields.iter().filter_map(|gap| gap.at.first()).map(ToString::to_string).collect();
+    let paths: Vec<String> = fields.iter().filter_map(|gap| gap.at.first()).map(ToString::to_string).collect_vec();
     let title = |gap: &&FindingSummary| match others.iter().filter(|other| other.rule == gap.rule).count() {
         1 => gap.rule.title.to_owned(),
         n => format!("{} ({n} times)", gap.rule.title),
@@ -24,7 +25,7 @@ fn named_gaps(findings: &FindingSummaries) -> String {
         return String::new();
     }
     let fields = (!paths.is_empty()).then(|| fields_in_words(&paths));
-    format!(": {}", fields.into_iter().chain(titles).collect::<Vec<_>>().join("; "))
+    format!(": {}", fields.into_iter().chain(titles).collect_vec().join("; "))
 }
 
 /// The conditions of a review that no finding reports, each as the task that meets it.
@@ -43,8 +44,8 @@ fn preconditions(system: &System<'_>, promises: &Promises) -> Vec<String> {
         0 => {}
         n => tasks.push(format!("keep or withdraw the broken {}", agree(n, "promise", "promises"))),
     }
-    let stated: Vec<_> =
-        system.slos().filter_map(|slo| Some((promises.of(PromiseKind::Objective, &slo.at)?.state, slo))).collect();
+    let stated =
+        system.slos().filter_map(|slo| Some((promises.of(PromiseKind::Objective, &slo.at)?.state, slo))).collect_vec();
     if stated.is_empty() {
         tasks.push("state an objective".to_owned());
     }

@@ -1,5 +1,6 @@
 //! The error budget that a failed phase of a rollout uses.
 
+use crate::collect::CollectVec;
 use crate::formulas::slo::{detection_ms, outage_spend};
 use crate::model::system::facts::{PhaseView, SloView};
 
@@ -9,7 +10,7 @@ const FIRST_ALERT: (f64, f64) = (14.4, 3_600_000.0);
 /// Burn rate and longer window of each alert; none where it is stated that there is none.
 pub fn alerts(slo: &SloView<'_>) -> Vec<(f64, f64)> {
     let Some(pairs) = slo.stated().alert_pairs() else { return vec![FIRST_ALERT] };
-    pairs.iter().filter_map(|p| Some((p.burn?, p.long?.get()))).collect()
+    pairs.iter().filter_map(|p| Some((p.burn?, p.long?.get()))).collect_vec()
 }
 
 /// The error budget that a failed phase uses: every affected request fails until the first alert or the end of the bake

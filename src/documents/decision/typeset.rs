@@ -1,6 +1,7 @@
 //! The plain text of the assessment as Markdown: names become code, numbers get their spaces and commas, and all else is
 //! escaped. Text between backticks is code, and text between quotation marks is only escaped.
 
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::rules::{Fix, Touches};
 use crate::model::brief::escape::{code, markdown};
@@ -106,7 +107,7 @@ pub(crate) fn spaced(text: &str) -> String {
         let bare = word.trim_start_matches('(').trim_end_matches([',', ';', ':', '.', ')']);
         quantity(bare).map_or_else(|| word.to_owned(), |shown| word.replacen(bare, &shown, 1))
     };
-    text.split(' ').map(word).collect::<Vec<_>>().join(" ")
+    text.split(' ').map(word).collect_vec().join(" ")
 }
 
 /// The harm and the arithmetic of a risk, without its headline.
@@ -119,7 +120,7 @@ pub(crate) fn consequence_before(w: &System<'_>, risk: &Risk, steps: &[String]) 
     let harm = &risk.consequence(w);
     let harm = harm.strip_suffix(&format!(": {}", steps.join("; "))).unwrap_or(harm);
     let more = risk.elsewhere(w).map(|others| format!(" {}", sentence(w, &others)));
-    let further = risk.further_harms(w).into_iter().take(2).collect::<Vec<_>>();
+    let further = risk.further_harms(w).into_iter().take(2).collect_vec();
     let further =
         (!further.is_empty()).then(|| format!(" {}", sentence(w, &format!("also, {}", further.join(", and ")))));
     (sentence(w, harm) + &more.unwrap_or_default() + &further.unwrap_or_default()).trim_start().to_owned()

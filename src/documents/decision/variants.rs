@@ -1,6 +1,7 @@
 //! Small variants of a dataset's replication, for the table of options.
 
 use super::prose::{capital, count};
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 use crate::model::brief::{
     AckLevel, ConcurrentWriters, ConflictPolicy, DegradedMode, Edit, Scheme, UnderPartition, Value,
@@ -62,14 +63,14 @@ fn resolution(d: &DatasetView<'_>) -> String {
 /// The zones of the regions in use, round-robin by region, those with replicas first.
 fn in_turn(d: &DatasetView<'_>) -> Vec<String> {
     let Some(stated) = d.replication().stated().placement() else { return Vec::new() };
-    let used: Vec<String> = d.system().zones_of(stated).iter().map(ToString::to_string).collect();
+    let used: Vec<String> = d.system().zones_of(stated).iter().map(ToString::to_string).collect_vec();
     let mut regions: Vec<Vec<String>> = Vec::new();
     for zone in &used {
         let region = region_of(zone);
         if regions.iter().any(|r| r.first().is_some_and(|z| region_of(z) == region)) {
             continue;
         }
-        let mut zones: Vec<String> = used.iter().filter(|z| region_of(z) == region).cloned().collect();
+        let mut zones: Vec<String> = used.iter().filter(|z| region_of(z) == region).cloned().collect_vec();
         zones.dedup();
         let all = d.system().stated().region().get(region).into_iter().flat_map(|r| r.zone.keys());
         for other in all.map(|z| format!("{region}/{z}")) {
@@ -80,7 +81,7 @@ fn in_turn(d: &DatasetView<'_>) -> Vec<String> {
         regions.push(zones);
     }
     let longest = regions.iter().map(Vec::len).max().unwrap_or(0);
-    (0..longest).flat_map(|i| regions.iter().filter_map(move |zones| zones.get(i).cloned())).collect()
+    (0..longest).flat_map(|i| regions.iter().filter_map(move |zones| zones.get(i).cloned())).collect_vec()
 }
 
 /// The edits that make the minority side reject requests.
@@ -117,13 +118,13 @@ pub fn variants(d: &DatasetView<'_>) -> Vec<Variant> {
     };
     let placed = |n: u64| -> Option<Edit> {
         let zones = in_turn(d);
-        let turn = zones.iter().cycle().take(usize::try_from(n).ok()?).map(|z| Value::from(z.as_str())).collect();
+        let turn = zones.iter().cycle().take(usize::try_from(n).ok()?).map(|z| Value::from(z.as_str())).collect_vec();
         (!zones.is_empty()).then(|| field("replication.placement", Value::Array(turn)))
     };
     // Stated quorums belong to the stated number of replicas.
     let quorums = || ["w", "r", "election_quorum"].map(|f| Edit::unset(format!("dataset.{}.replication.{f}", d.id)));
     let sized = |name: &str, n: u64| -> Vec<Edit> {
-        [Some(field(name, number(n))), placed(n)].into_iter().flatten().chain(quorums()).collect()
+        [Some(field(name, number(n))), placed(n)].into_iter().flatten().chain(quorums()).collect_vec()
     };
     // The new acknowledgement level keeps the durability of the present one, but waits for a replica.
     let waits = match r.ack_level().value {

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::fmt::Write;
 
 use super::rest::{Place, Rest};
+use crate::collect::CollectVec;
 
 /// A table with a heading row.
 #[derive(Debug, Clone, Default)]
@@ -19,7 +20,7 @@ pub struct Table {
 impl Table {
     /// An empty table with these columns.
     pub fn new(head: &[&str]) -> Self {
-        Self { head: head.iter().map(|h| (*h).to_owned()).collect(), ..Self::default() }
+        Self { head: head.iter().map(|h| (*h).to_owned()).collect_vec(), ..Self::default() }
     }
 
     /// Sets the line above the table.
@@ -43,13 +44,13 @@ impl Table {
     /// Markdown without padding, for cells that hold sentences. Empty columns are left out, and so is a table without rows.
     pub(crate) fn compact(&self) -> String {
         let used: Vec<usize> =
-            (0..self.head.len()).filter(|c| self.rows.iter().any(|row| !row[*c].is_empty())).collect();
+            (0..self.head.len()).filter(|c| self.rows.iter().any(|row| !row[*c].is_empty())).collect_vec();
         let line = |row: &Vec<String>| {
             used.iter().fold("|".to_owned(), |line, c| format!("{line} {} |", row[*c]).replace("|  |", "| |"))
         };
         let lines =
             [line(&self.head), format!("|{}", "---|".repeat(used.len()))].into_iter().chain(self.rows.iter().map(line));
-        if used.is_empty() { String::new() } else { lines.collect::<Vec<_>>().join("\n") }
+        if used.is_empty() { String::new() } else { lines.collect_vec().join("\n") }
     }
 
     /// Renders Markdown without empty columns. Padding is limited so that the raw text stays readable.
@@ -58,7 +59,7 @@ impl Table {
             .filter(|c| {
                 *c == 0 || self.rows.iter().any(|r| r.get(*c).is_some_and(|cell| !cell.is_empty() && cell != DASH))
             })
-            .collect();
+            .collect_vec();
         let cell =
             |row: &[String], c: usize| row.get(c).filter(|t| !t.is_empty()).map_or(DASH, String::as_str).to_owned();
         let width = |c: usize| {
@@ -66,24 +67,24 @@ impl Table {
                 self.rows.iter().map(|r| width_of(&cell(r, c))).chain([width_of(&self.head[c]), 3]).max().unwrap_or(3);
             widest.min(44)
         };
-        let widths: Vec<usize> = used.iter().map(|c| width(*c)).collect();
+        let widths: Vec<usize> = used.iter().map(|c| width(*c)).collect_vec();
         let line = |cells: Vec<String>| {
             let padded: Vec<String> = cells
                 .iter()
                 .zip(&widths)
                 .map(|(text, w)| format!("{text}{}", " ".repeat(w.saturating_sub(width_of(text)))))
-                .collect();
+                .collect_vec();
             format!("| {} |\n", padded.join(" | ").trim_end())
         };
         let mut out = String::new();
         if !self.caption.is_empty() {
             let _ = write!(out, "{}\n\n", self.caption);
         }
-        out.push_str(&line(used.iter().map(|c| self.head[*c].clone()).collect()));
-        let rule: Vec<String> = widths.iter().map(|w| "-".repeat(*w)).collect();
+        out.push_str(&line(used.iter().map(|c| self.head[*c].clone()).collect_vec()));
+        let rule: Vec<String> = widths.iter().map(|w| "-".repeat(*w)).collect_vec();
         let _ = writeln!(out, "| {} |", rule.join(" | "));
         for row in &self.rows {
-            out.push_str(&line(used.iter().map(|c| cell(row, *c)).collect()));
+            out.push_str(&line(used.iter().map(|c| cell(row, *c)).collect_vec()));
         }
         out
     }
@@ -161,7 +162,7 @@ impl Block {
 
     /// Adds the fields at these places that no table prints.
     pub fn rest(&mut self, places: impl IntoIterator<Item = Place>) {
-        self.pieces.push(Piece::Rest(places.into_iter().collect()));
+        self.pieces.push(Piece::Rest(places.into_iter().collect_vec()));
     }
 
     /// The places whose remaining fields this block lists.
@@ -187,7 +188,7 @@ impl Block {
                 Piece::Rest(places) => Cow::Owned(rest.render(places)),
             })
             .filter(|text| !text.is_empty())
-            .collect();
+            .collect_vec();
         pieces.join("\n")
     }
 }

@@ -8,6 +8,7 @@ use std::sync::LazyLock;
 use super::escape::{code, markdown};
 use super::plain;
 use super::source::Source;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::Figure;
 use crate::evaluation::questions::QUESTIONS;
 use crate::model::brief::record::{Ty, in_prose};
@@ -21,7 +22,7 @@ pub fn value_text(ty: &Ty, value: &Value) -> String {
     match (ty, value) {
         (Ty::Either(a, b), _) => value_text(if has_type(a, value) { a } else { b }, value),
         (_, Value::Array(list)) if list.is_empty() => "none".to_owned(),
-        (Ty::List(of), Value::Array(list)) => list.iter().map(|v| value_text(of, v)).collect::<Vec<_>>().join(", "),
+        (Ty::List(of), Value::Array(list)) => list.iter().map(|v| value_text(of, v)).collect_vec().join(", "),
         (Ty::Record(fields), Value::Table(table)) => {
             let of = |name: &str| fields.iter().find(|f| f.name == name).map_or(Ty::Text, |f| (f.ty)());
             // The kind needs no label: "dns, ttl 60s".
@@ -29,10 +30,10 @@ pub fn value_text(ty: &Ty, value: &Value) -> String {
                 "kind" => value_text(&of(k), v),
                 _ => format!("{} {}", in_prose(k), value_text(&of(k), v)),
             };
-            table.iter().map(one).collect::<Vec<_>>().join(", ")
+            table.iter().map(one).collect_vec().join(", ")
         }
         (Ty::Shares(of), Value::Table(table)) => {
-            table.iter().map(|(k, v)| format!("{k} {}", value_text(of, v))).collect::<Vec<_>>().join(", ")
+            table.iter().map(|(k, v)| format!("{k} {}", value_text(of, v))).collect_vec().join(", ")
         }
         (Ty::Words(_), Value::String(word)) => plain::word(word),
         (Ty::Quantity { units, .. }, Value::Float(x)) if units.contains(&"%") => Shown::Share(*x).to_string(),
@@ -42,9 +43,9 @@ pub fn value_text(ty: &Ty, value: &Value) -> String {
         (_, Value::Float(x)) => crate::text::number::show_number(*x),
         (_, Value::Boolean(b)) => if *b { "yes" } else { "no" }.to_owned(),
         (_, Value::Datetime(d)) => d.to_string(),
-        (_, Value::Array(list)) => list.iter().map(|v| value_text(ty, v)).collect::<Vec<_>>().join(", "),
+        (_, Value::Array(list)) => list.iter().map(|v| value_text(ty, v)).collect_vec().join(", "),
         (_, Value::Table(table)) => {
-            table.iter().map(|(k, v)| format!("{k} {}", value_text(&Ty::Text, v))).collect::<Vec<_>>().join(", ")
+            table.iter().map(|(k, v)| format!("{k} {}", value_text(&Ty::Text, v))).collect_vec().join(", ")
         }
     }
 }
@@ -77,15 +78,15 @@ struct QuestionFields {
 
 /// Indexed by entity kind, in question order, because one document needs thousands of look-ups.
 static ASKS: LazyLock<HashMap<&'static str, Vec<QuestionFields>>> = LazyLock::new(|| {
-    let cut = |pattern: &'static str| -> Vec<&'static str> { pattern.split('.').collect() };
+    let cut = |pattern: &'static str| -> Vec<&'static str> { pattern.split('.').collect_vec() };
     let mut by: HashMap<&str, Vec<QuestionFields>> = HashMap::new();
     for q in QUESTIONS {
         let settles = q.settled.split(['(', ')', ' ', ';']).filter(|word| word.contains('.')).map(cut);
         let writes = q.options.iter().flat_map(|o| o.writes).map(|w| cut(w.path));
-        let (settles, writes): (Vec<_>, Vec<_>) = (settles.collect(), writes.collect());
+        let (settles, writes): (Vec<_>, Vec<_>) = (settles.collect_vec(), writes.collect_vec());
         let kinds: BTreeSet<&str> = settles.iter().chain(&writes).map(|p| p[0]).collect();
         for kind in kinds {
-            let of = |all: &[Vec<&'static str>]| all.iter().filter(|p| p[0] == kind).cloned().collect();
+            let of = |all: &[Vec<&'static str>]| all.iter().filter(|p| p[0] == kind).cloned().collect_vec();
             by.entry(kind).or_default().push(QuestionFields { id: q.id, settles: of(&settles), writes: of(&writes) });
         }
     }
@@ -94,7 +95,7 @@ static ASKS: LazyLock<HashMap<&'static str, Vec<QuestionFields>>> = LazyLock::ne
 
 /// The question that asks for a field, or else the first one that writes it.
 pub fn question_for(path: &str) -> Option<&'static str> {
-    let path: Vec<&str> = path.split('.').collect();
+    let path: Vec<&str> = path.split('.').collect_vec();
     let any = |patterns: &[Vec<&str>]| patterns.iter().any(|p| matches(p, &path));
     let mut writers = ASKS.get(path[0])?.iter().filter(|asks| any(&asks.writes));
     let first = writers.clone().next();
@@ -224,7 +225,7 @@ fn readable<'t>(path: &str, text: &'t str) -> Cow<'t, str> {
     }
     let letters = |c: char| c.is_ascii_lowercase() || "_, ".contains(c);
     if text.chars().all(letters) && field_at(path).is_some_and(|f| fixed(&(f.ty)())) {
-        return Cow::Owned(text.split(", ").map(plain::word).collect::<Vec<_>>().join(", "));
+        return Cow::Owned(text.split(", ").map(plain::word).collect_vec().join(", "));
     }
     Cow::Borrowed(text)
 }
@@ -262,7 +263,7 @@ pub fn assumed<'i>(inputs: impl Iterator<Item = &'i Input>) -> String {
         return String::new();
     }
     let named = all.iter().take(MOST_ASSUMED).map(|(path, value)| format!("{} = {}", code(path), markdown(value)));
-    let mut list: Vec<String> = named.collect();
+    let mut list: Vec<String> = named.collect_vec();
     if all.len() > MOST_ASSUMED {
         list.push(format!("and {} more", all.len() - MOST_ASSUMED));
     }

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::collect::CollectVec;
 use crate::model::brief::Fallback;
 use crate::model::system::{Provenance, System};
 use crate::text::count;
@@ -97,11 +98,11 @@ pub fn topology(w: &System<'_>) -> Option<Topology> {
             let name = format!("{id}/{zone}");
             Zone { copies: copies.get(&name).cloned().unwrap_or_default(), name }
         });
-        out.regions.push(Region { id: id.to_string(), zones: zones.collect() });
+        out.regions.push(Region { id: id.to_string(), zones: zones.collect_vec() });
     }
     let mut drawn = BTreeSet::new();
     for row in w.stated().topology().iter().flat_map(|t| t.rtt.iter().flatten()) {
-        let ends: Vec<&str> = row.between.iter().flatten().filter_map(|z| z.split('/').next()).collect();
+        let ends: Vec<&str> = row.between.iter().flatten().filter_map(|z| z.split('/').next()).collect_vec();
         let place = |i: usize| ends.get(i).and_then(|e| out.regions.iter().position(|r| r.id == *e));
         if let (Some(a), Some(b), Some(p50)) = (place(0), place(1), row.p50)
             && a != b
@@ -151,12 +152,12 @@ pub fn calls(w: &System<'_>, most: usize) -> Option<Calls> {
     }
     let all = w.stated().call().len();
     let chosen: Vec<usize> = if all > most {
-        let mut worst: Vec<usize> = w.graph.worst_paths(5).into_iter().flat_map(|(calls, _)| calls).collect();
+        let mut worst: Vec<usize> = w.graph.worst_paths(5).into_iter().flat_map(|(calls, _)| calls).collect_vec();
         worst.sort_unstable();
         worst.dedup();
         worst
     } else {
-        (0..all).collect()
+        (0..all).collect_vec()
     };
     let mut out = Calls { left_out: all - chosen.len(), ..Calls::default() };
     for n in chosen {
@@ -192,7 +193,7 @@ impl Calls {
     pub fn depths(&self) -> BTreeMap<usize, usize> {
         let mut depth: BTreeMap<usize, usize> = BTreeMap::new();
         let called: BTreeSet<usize> = self.edges.iter().map(|e| e.to).collect();
-        let mut starts: Vec<usize> = self.entries.iter().map(|e| e.to).collect();
+        let mut starts: Vec<usize> = self.entries.iter().map(|e| e.to).collect_vec();
         starts.extend(self.nodes.keys().filter(|n| !called.contains(n)));
         for start in starts {
             depth.entry(start).or_insert(0);

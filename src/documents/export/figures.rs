@@ -6,6 +6,7 @@ use indexmap::IndexMap;
 use super::block::{Block, Table};
 use super::cell::{assumptions, entity};
 use super::escape::{code, markdown};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::{Figure, worst_first};
 use crate::model::system::FieldRef;
 use crate::model::system::fact::Input;
@@ -13,7 +14,7 @@ use crate::order::Order;
 
 /// The numbers of an entity that have one of these codes and at least one stated input.
 pub fn for_entity<'a>(figures: &'a [Figure], at: &FieldRef, ids: &[&str]) -> Vec<&'a Figure> {
-    figures.iter().filter(|f| f.at == *at && ids.contains(&f.id) && f.any_stated()).collect()
+    figures.iter().filter(|f| f.at == *at && ids.contains(&f.id) && f.any_stated()).collect_vec()
 }
 
 /// Adds a table with the caption "Calculated".
@@ -44,7 +45,7 @@ pub fn table(block: &mut Block, caption: &str, figures: &[&Figure]) {
         of.entry(f.id).or_default().push(f);
     }
     let most = if figures.len() > MOST_IN_BODY { (MOST_IN_BODY / of.len()).max(1) } else { usize::MAX };
-    let listed: Vec<&Figure> = of.values().flat_map(|all| worst(all, most)).collect();
+    let listed: Vec<&Figure> = of.values().flat_map(|all| worst(all, most)).collect_vec();
     let named = common_entity(figures).is_some_and(|at| caption.contains(&entity(at)));
     let head = ["About", "Number", "Value", "Target", "Notes"];
     let mut table = Table::new(if named { &head[1..] } else { &head }).caption(caption);
@@ -58,7 +59,7 @@ pub fn table(block: &mut Block, caption: &str, figures: &[&Figure]) {
     }
     block.table(&table);
     if listed.len() < figures.len() {
-        let ids: Vec<String> = of.keys().map(|id| format!("--only {id}")).collect();
+        let ids: Vec<String> = of.keys().map(|id| format!("--only {id}")).collect_vec();
         let more = figures.len() - listed.len();
         block.text(format!(
             "{more} less critical rows omitted; list them with {}.",
@@ -114,13 +115,13 @@ pub fn appendix(figures: &[Figure]) -> Block {
 
 /// The `most` worst rows, in their original order.
 fn worst<'a>(all: &[&'a Figure], most: usize) -> Vec<&'a Figure> {
-    let mut places: Vec<usize> = (0..all.len()).collect();
+    let mut places: Vec<usize> = (0..all.len()).collect_vec();
     if all.len() > most {
         places.order_by(|a, b| worst_first(all[*a], all[*b]));
         places.truncate(most);
         places.sort_unstable();
     }
-    places.into_iter().map(|i| all[i]).collect()
+    places.into_iter().map(|i| all[i]).collect_vec()
 }
 
 fn inputs_cell(f: &Figure) -> String {
@@ -128,7 +129,7 @@ fn inputs_cell(f: &Figure) -> String {
         let mark = if i.origin.assumed() { "~" } else { "" };
         format!("{} = {mark}{}", code(&i.at.to_string()), markdown(&i.shown.to_string()))
     };
-    let mut list: Vec<String> = f.trace.inputs.iter().take(MOST).map(input).collect();
+    let mut list: Vec<String> = f.trace.inputs.iter().take(MOST).map(input).collect_vec();
     if f.trace.inputs.len() > MOST {
         list.push(format!("and {} more", f.trace.inputs.len() - MOST));
     }

@@ -1,5 +1,6 @@
 //! The links of the document to the files that `generate` has written.
 
+use crate::collect::CollectVec;
 use crate::model::brief::escape::{markdown, url};
 
 /// The most files that one paragraph links to.
@@ -22,7 +23,7 @@ impl Link {
         let files = self.paths.iter().take(MOST).map(|path| format!("[{}]({})", name(path), url(path)));
         let more = self.paths.len().saturating_sub(MOST);
         let more = if more == 0 { String::new() } else { format!(" and {more} more") };
-        format!("Generated {}: {}{more}.", self.title, files.collect::<Vec<_>>().join(", "))
+        format!("Generated {}: {}{more}.", self.title, files.collect_vec().join(", "))
     }
 }
 
@@ -47,5 +48,5 @@ pub(crate) fn links_in(document: &str) -> (Vec<&str>, bool) {
         |target: &&str| target.contains([':', '#']) || target.starts_with("../") || target.ends_with(super::RECORD);
     let generated = targets(document).filter(|target| !is_own(target) && !is_picture(target));
     // A text of format 1 holds everything, and is compared with the document alone.
-    (generated.collect(), super::format_of(document) != Some(1) && has_pictures(document))
+    (generated.collect_vec(), super::format_of(document) != Some(1) && has_pictures(document))
 }

@@ -39,6 +39,8 @@ use crate::model::brief::{Date, escape};
 use crate::model::system::System;
 use blocks::{Contents, MarkerProblem, Update};
 
+use crate::collect::CollectVec;
+
 #[doc(hidden)]
 pub use crate::evaluation::assessment::claims::searched;
 pub use cell::question_for;
@@ -202,7 +204,7 @@ fn from_templates(
         (Contents::sections(page, links), Value::from_safe_string(blocks::INVITATION.to_owned()));
     let template = rendered("page.md", overrides, context! { topics, sections, invitation })?;
     Contents::new(page, links, &template).filled(&template, with_markers && !has_variables).map_err(|problems| {
-        let what = problems.into_iter().map(|problem| problem.text).collect::<Vec<_>>().join("; ");
+        let what = problems.into_iter().map(|problem| problem.text).collect_vec().join("; ");
         TemplateError { name: "of the document".to_owned(), line: None, what }
     })
 }
@@ -312,7 +314,7 @@ fn files_for(
     let (system, folder) = (design.system(), folder(name));
     let pictures = if pictures { svg::pictures(system) } else { Vec::new() };
     let beside: Vec<Beside> =
-        pictures.iter().map(|p| Beside { path: escape::url(&p.name), alt: p.alt.clone() }).collect();
+        pictures.iter().map(|p| Beside { path: escape::url(&p.name), alt: p.alt.clone() }).collect_vec();
     let (brief, record_path) = (system.written(), record_of(name));
     let page = page::Page::new(design, source, &record_path);
     let (parts, of_record) = (OnceLock::new(), || {

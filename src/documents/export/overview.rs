@@ -7,6 +7,7 @@ use indexmap::{IndexMap, IndexSet};
 
 use super::call_graph::LONGEST_HORIZONTAL;
 use super::escape::mermaid as label;
+use crate::collect::CollectVec;
 use crate::documents::decision::prose::{stated_rate, stated_share, stated_time};
 use crate::model::brief::{Or, StoreProduct};
 use crate::model::system::callees::EdgeKind;
@@ -173,7 +174,7 @@ fn call_text(call: &CallView<'_>) -> String {
         (Some(timeout), Some(n)) => Some(format!("{timeout}, {n} attempts")),
         (timeout, n) => timeout.or(n.map(|n| format!("{n} attempts"))),
     };
-    share.into_iter().chain(attempts).collect::<Vec<_>>().join(", ")
+    share.into_iter().chain(attempts).collect_vec().join(", ")
 }
 
 fn service_text(s: &ServiceView<'_>) -> Option<String> {
@@ -210,7 +211,7 @@ fn dataset_text(d: &DatasetView<'_>) -> Option<String> {
         .value
         .filter(|_| r.n().origin == Origin::Stated)
         .map(|n| if n == 1 { "single copy".to_owned() } else { count(n, "replica") }));
-    let text = product.into_iter().chain(size).collect::<Vec<_>>().join(", ");
+    let text = product.into_iter().chain(size).collect_vec().join(", ");
     Some(text).filter(|text| !text.is_empty())
 }
 
@@ -255,7 +256,7 @@ pub(super) fn overview(system: &System<'_>, least: usize) -> String {
 fn drawn_calls(system: &System<'_>) -> Vec<usize> {
     let all = system.stated().call().len();
     if all <= MOST_CALLS {
-        return (0..all).collect();
+        return (0..all).collect_vec();
     }
     let mut chosen = Vec::new();
     for (mut path, _) in system.graph.worst_paths(5) {
@@ -266,6 +267,6 @@ fn drawn_calls(system: &System<'_>) -> Vec<usize> {
     }
     // Without retries no path stands out, so the calls nearest to the clients fill the diagram.
     let nearest = system.graph.links.iter().map(|link| link.call).filter(|call| !chosen.contains(call));
-    let nearest: Vec<usize> = nearest.take((MOST_CALLS / 2).saturating_sub(chosen.len())).collect();
+    let nearest: Vec<usize> = nearest.take((MOST_CALLS / 2).saturating_sub(chosen.len())).collect_vec();
     [chosen, nearest].concat()
 }

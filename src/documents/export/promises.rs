@@ -1,6 +1,7 @@
 //! The table of promises, for the document and the record.
 
 use super::block::Table;
+use crate::collect::CollectVec;
 use crate::documents::decision::prose::typeset;
 use crate::evaluation::promises::{Promise, Promises, State};
 
@@ -12,7 +13,7 @@ pub(super) fn table<'a>(promises: impl Iterator<Item = &'a Promise>, reason: fn(
         let evidence = match &promise.waits_for[..] {
             [] => typeset(&reason(promise)),
             fields => {
-                let paths: Vec<String> = fields.iter().map(ToString::to_string).collect();
+                let paths: Vec<String> = fields.iter().map(ToString::to_string).collect_vec();
                 format!("not stated: {}", typeset(&crate::model::brief::field_names::fields_in_words(&paths)))
             }
         };

@@ -8,6 +8,7 @@ use indexmap::IndexMap;
 use super::cell::value_text;
 use super::escape::{code, markdown};
 use super::source::{Printed, Source};
+use crate::collect::CollectVec;
 use crate::model::brief::record::{Fields, Inside, Slot};
 
 /// Tables that the appendices print, and the format number, which is in the front matter.
@@ -96,13 +97,13 @@ impl Rest {
         let total = places.iter().map(|p| self.count.get(&p.at).copied().unwrap_or_default()).sum();
         // The author's text can end in a full stop of its own.
         let in_one_sentence = |fields: &[String]| {
-            fields.iter().map(|text| text.strip_suffix('.').unwrap_or(text)).collect::<Vec<_>>().join("; ")
+            fields.iter().map(|text| text.strip_suffix('.').unwrap_or(text)).collect_vec().join("; ")
         };
         let texts = [
             field_list(places, &self.also, total, "Also", in_one_sentence),
             field_list(places, &self.missing, total, "Also required, **not stated**", |fields| fields.join(", ")),
         ];
-        texts.into_iter().filter(|t| !t.is_empty()).collect::<Vec<_>>().join("\n")
+        texts.into_iter().filter(|t| !t.is_empty()).collect_vec().join("\n")
     }
 }
 
@@ -134,7 +135,7 @@ fn field_list(
         }
         Some(_) => {
             let lines: Vec<String> =
-                alike.iter().map(|(text, names)| format!("- {}: {text}", names.join(", "))).collect();
+                alike.iter().map(|(text, names)| format!("- {}: {text}", names.join(", "))).collect_vec();
             format!("{head}:\n\n{}\n", lines.join("\n"))
         }
     }

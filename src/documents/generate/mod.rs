@@ -14,6 +14,7 @@ mod syntax;
 use std::collections::BTreeSet;
 use std::fmt::Display;
 
+use crate::collect::CollectVec;
 use crate::documents::export::Link;
 use crate::model::system::System;
 
@@ -62,9 +63,9 @@ impl Kind {
 pub(crate) fn links(files: &[(String, String)]) -> Vec<Link> {
     let link = |kind: &Kind| {
         let paths: BTreeSet<&String> = files.iter().filter(|(of, _)| of == kind.name).map(|(_, path)| path).collect();
-        Link { topic: kind.topic, title: kind.title, paths: paths.into_iter().cloned().collect() }
+        Link { topic: kind.topic, title: kind.title, paths: paths.into_iter().cloned().collect_vec() }
     };
-    KINDS.into_iter().map(link).filter(|link| !link.paths.is_empty()).collect()
+    KINDS.into_iter().map(link).filter(|link| !link.paths.is_empty()).collect_vec()
 }
 
 /// A brief and the place of its files.

@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use crate::collect::CollectVec;
 use crate::documents::decision::prose::{self, OtherRows};
 
 /// The columns of a comment.
@@ -17,7 +18,7 @@ fn is_hidden(c: char) -> bool {
 /// Prose as one line of visible characters.
 pub(super) fn line(text: &str) -> String {
     let words = text.split(|c: char| c.is_whitespace() || is_hidden(c)).filter(|word| !word.is_empty());
-    words.collect::<Vec<_>>().join(" ")
+    words.collect_vec().join(" ")
 }
 
 /// Paragraphs as comment lines behind `marker`. A paragraph that starts with a space is a command and keeps one line.

@@ -3,6 +3,7 @@
 
 use toml::Table;
 
+use crate::collect::CollectVec;
 use crate::evaluation::rules::{Fix, MAX_WAIVER_DAYS, MIN_JUSTIFICATION};
 use crate::model::brief::{Brief, Date, Edit, ReviewNoteVerdict, Value};
 use crate::text::clip::head;
@@ -152,7 +153,7 @@ pub fn verdict(brief: &Brief, who: Reviewer<'_>, verdict: ReviewNoteVerdict, not
         row.insert("note".into(), short(note)?.into());
     }
     if let Some(i) = unfinished_review(brief, who.by) {
-        return Ok(row.into_iter().map(|(key, value)| Edit::set(format!("review[{i}].{key}"), value)).collect());
+        return Ok(row.into_iter().map(|(key, value)| Edit::set(format!("review[{i}].{key}"), value)).collect_vec());
     }
     let mut whole = new_review(brief, who.by);
     whole.extend(row);

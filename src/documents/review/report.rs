@@ -2,6 +2,7 @@
 
 use std::fmt::Write;
 
+use crate::collect::CollectVec;
 use crate::documents::export::{escape_code as code, escape_markdown as text};
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::promises::Promises;
@@ -58,7 +59,7 @@ pub fn missing_files(files: &[(String, String)]) -> String {
         return String::new();
     }
     let line = |(change, file): &(String, String)| format!("- {} of {}", code(file), code(&format!("change.{change}")));
-    let lines: Vec<String> = files.iter().map(line).collect();
+    let lines: Vec<String> = files.iter().map(line).collect_vec();
     format!("\n## Files listed in changes that do not exist\n\n{}\n", lines.join("\n"))
 }
 
@@ -90,7 +91,7 @@ fn list(heading: &str, items: &[String], out: &mut String) {
 /// The table of decisions, with their reviewers.
 fn decisions(review: &Review<'_>, out: &mut String) {
     let decided = |e: &&Entry<'_>| e.decision.is_some() && e.state != State::Back;
-    let rows: Vec<&Entry<'_>> = review.entries.iter().filter(decided).collect();
+    let rows: Vec<&Entry<'_>> = review.entries.iter().filter(decided).collect_vec();
     out.push_str("\n## Decisions\n\n");
     if rows.is_empty() && review.fixed.is_empty() {
         out.push_str("No decisions yet.\n");
@@ -114,7 +115,7 @@ fn signed(d: &Decision) -> String {
 /// The waivers and deferrals, the earliest expiry first.
 fn expiry_dates(review: &Review<'_>, out: &mut String) {
     let mut rows: Vec<(Date, &Entry<'_>)> =
-        review.entries.iter().filter_map(|e| Some((e.decision.as_ref()?.until?, e))).collect();
+        review.entries.iter().filter_map(|e| Some((e.decision.as_ref()?.until?, e))).collect_vec();
     if rows.is_empty() {
         return;
     }
@@ -132,7 +133,7 @@ fn expiry_dates(review: &Review<'_>, out: &mut String) {
 /// The findings that are not waived, grouped by grade.
 fn open_findings(review: &Review<'_>, out: &mut String) {
     out.push_str("\n## Open findings\n\n");
-    let open: Vec<&Entry<'_>> = review.entries.iter().filter(|e| e.state != State::Waived).collect();
+    let open: Vec<&Entry<'_>> = review.entries.iter().filter(|e| e.state != State::Waived).collect_vec();
     if open.is_empty() {
         out.push_str("No open findings.\n\n");
     }

@@ -1,6 +1,7 @@
 //! The status of a review: findings with their decisions, the checklist, external comments and readiness. It is
 //! calculated from the brief and its findings alone.
 
+use crate::collect::CollectVec;
 use crate::evaluation::rules::{
     Counts, Finding, FindingSummaries, FindingSummary, Report, Severity, UNSTATED, Waivable,
 };
@@ -142,11 +143,11 @@ pub fn review<'a>(brief: &'a Brief, report: &'a Report, today: Option<Date>) -> 
         });
         Entry { finding, state: State::Waived, decision }
     });
-    let entries: Vec<Entry<'a>> = open.chain(waived).collect();
+    let entries: Vec<Entry<'a>> = open.chain(waived).collect_vec();
     let missing = report.open.iter().filter(|f| f.rule.id == UNSTATED).count();
     Review {
         fixed: fixed(brief, &entries),
-        items: ITEMS.iter().map(|item| ticked(brief, item)).collect(),
+        items: ITEMS.iter().map(|item| ticked(brief, item)).collect_vec(),
         points: points(brief),
         verdicts: verdicts(brief),
         entries,
@@ -224,8 +225,10 @@ impl Review<'_> {
                 .filter(move |e| (e.state == State::Waived) == waived)
                 .map(|e| FindingSummary::of(e.finding))
         };
-        let findings =
-            FindingSummaries { open: summaries(false).collect(), waived: summaries(true).map(|f| (f, 0)).collect() };
+        let findings = FindingSummaries {
+            open: summaries(false).collect_vec(),
+            waived: summaries(true).map(|f| (f, 0)).collect_vec(),
+        };
         let promises = Promises::searched(&system, &crate::evaluation::numbers::derive_known(&system), &findings);
         let verdict = promises.tally().verdict(&Counts::of(&findings.open), "");
         (promises, verdict)

@@ -53,7 +53,7 @@ pub(crate) fn assumptions(w: &System<'_>) -> Vec<String> {
         let (r, placement) = (d.replication(), d.replication().placement());
         r.is_described() && !d.is_opaque() && placement.value.is_some() && !placement.stated()
     };
-    let unplaced: Vec<&str> = w.datasets().filter(is_unplaced).map(|d| d.id.text()).collect();
+    let unplaced: Vec<&str> = w.datasets().filter(is_unplaced).map(|d| d.id.text()).collect_vec();
     if !unplaced.is_empty() && zones(w).len() > 1 {
         all.push(format!("the replicas of {} take the zones of the first region in turn", listed(unplaced, NAMED)));
     }

@@ -2,6 +2,7 @@
 
 use super::Assessment;
 use super::rows::{Found, found, named, rounded};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::{self, Figure};
 use crate::evaluation::questions::facts::entity_of;
 use crate::evaluation::questions::free_text::services;
@@ -62,7 +63,7 @@ impl Delta {
 
 /// The path of an entity without its kind: `orders`, `orders.place`.
 pub fn about(place: &str) -> String {
-    place.split('.').skip(1).filter(|s| *s != "operation" && *s != "zone").collect::<Vec<_>>().join(".")
+    place.split('.').skip(1).filter(|s| *s != "operation" && *s != "zone").collect_vec().join(".")
 }
 
 /// The effect of a change on numbers, findings and fields.
@@ -88,23 +89,23 @@ impl Difference {
     /// worse, a price before others. Among them, the worst problem before the change comes first, and each entity once
     /// before any comes again.
     pub fn ranked(&self) -> Vec<&Delta> {
-        let mut moved: Vec<_> = self.numbers.iter().filter(|n| !n.before.is_empty() && !n.after.is_empty()).collect();
+        let mut moved = self.numbers.iter().filter(|n| !n.before.is_empty() && !n.after.is_empty()).collect_vec();
         let class = |n: &Delta| {
             let is_worse = n.improved == Some(false);
             (!n.missed, !is_worse, !(is_worse && n.is_price()), n.target.is_empty())
         };
         moved.order_by(|a, b| class(a).cmp(&class(b)).then(b.beyond.total_cmp(&a.beyond)));
         let mut met = foldhash::HashSet::default();
-        let mut moved: Vec<_> = moved.into_iter().map(|n| (!met.insert(&n.place), n)).collect();
+        let mut moved = moved.into_iter().map(|n| (!met.insert(&n.place), n)).collect_vec();
         moved.order_by_key(|(again, _)| *again);
-        moved.into_iter().map(|(_, n)| n).collect()
+        moved.into_iter().map(|(_, n)| n).collect_vec()
     }
 
     /// The further change needed where a number still misses its target.
     pub fn still_needed(&self) -> Option<String> {
         let ranked = self.ranked();
         let needs = ranked.iter().find_map(|n| n.needs)?;
-        let of: Vec<String> = ranked.iter().filter(|n| n.needs == Some(needs)).map(|n| about(&n.place)).collect();
+        let of: Vec<String> = ranked.iter().filter(|n| n.needs == Some(needs)).map(|n| about(&n.place)).collect_vec();
         Some(format!("Still needed: {needs} for {}.", crate::text::listed(&of, 4)))
     }
 
@@ -113,7 +114,7 @@ impl Difference {
     pub fn caused(&self) -> Vec<&Found> {
         let count = |rows: &[Found], rule: &str| rows.iter().filter(|f| f.rule == rule).count();
         let rules = self.appear.chunk_by(|a, b| a.rule == b.rule).map(|of| &of[0]);
-        rules.filter(|f| count(&self.appear, &f.rule) > count(&self.go, &f.rule)).collect()
+        rules.filter(|f| count(&self.appear, &f.rule) > count(&self.go, &f.rule)).collect_vec()
     }
 
     /// The written fields, those of one entity together: `slo.main-latency` and `objective = 99%, threshold = 300ms`.
@@ -180,7 +181,7 @@ pub(super) fn deltas(before: &[Figure], after: &[Figure], wanted: fn(&numbers::C
                 }
             })
         })
-        .collect()
+        .collect_vec()
 }
 
 /// The findings that appear and those that go. A model check that is still pending proves neither.
@@ -201,7 +202,7 @@ pub(crate) fn effect(before: &Assessment, after: &Assessment) -> Difference {
     let count = |list: &[&FindingSummary]| list.iter().filter(|k| k.rule.id == UNSTATED).count();
     let (asked, settled) = (count(&appear), count(&go));
     let rows = |list: Vec<&FindingSummary>| {
-        list.into_iter().filter(|k| k.rule.id != UNSTATED).map(|k| named(k, false)).collect()
+        list.into_iter().filter(|k| k.rule.id != UNSTATED).map(|k| named(k, false)).collect_vec()
     };
     Difference { numbers, appear: rows(appear), go: rows(go), settled, asked, ..Difference::default() }
 }
@@ -232,7 +233,7 @@ fn written(before: &Brief, after: &Brief) -> Vec<(String, String)> {
         rows if rows.starts_with("[{") => format!("{} rows", rows.matches('{').count()),
         value => value,
     };
-    fields.map(|d| (d.path, shown(d.after))).collect()
+    fields.map(|d| (d.path, shown(d.after))).collect_vec()
 }
 
 /// Like [`difference`], with the text of the findings.
@@ -241,7 +242,7 @@ pub fn difference_in_full(before: &Assessment, after: &Assessment) -> Difference
     let (appear, go) = moved(before, after);
     let rows = |facts: &Assessment, mut keys: Vec<&FindingSummary>| {
         keys.retain(|k| k.rule.id != UNSTATED);
-        facts.in_full(&keys).iter().map(|f| found(f, false)).collect()
+        facts.in_full(&keys).iter().map(|f| found(f, false)).collect_vec()
     };
     (difference.appear, difference.go) = (rows(after, appear), rows(before, go));
     difference

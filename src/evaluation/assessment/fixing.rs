@@ -1,6 +1,7 @@
 //! Batches of fixes on an assessment; `rules::trial` plans and judges them.
 
 use super::Assessment;
+use crate::collect::CollectVec;
 use crate::evaluation::rules::batch::{Analysis, apply_all, distinct_edits};
 use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary};
 use crate::model::brief::{Brief, Date, Edit};
@@ -36,13 +37,13 @@ pub struct Fixed {
 /// Edits that remove the source notes of the values that `edits` replace.
 pub fn notes_replaced(brief: &Brief, edits: &[Edit]) -> Vec<Edit> {
     let noted = edits.iter().map(Edit::path).filter(|path| brief.notes.contains_key(*path));
-    noted.map(|path| Edit::unset(format!("notes.\"{path}\""))).collect()
+    noted.map(|path| Edit::unset(format!("notes.\"{path}\""))).collect_vec()
 }
 
 impl Fixed {
     /// The edits of all fixes, in order.
     pub fn edits(&self) -> Vec<Edit> {
-        self.made.iter().flat_map(|made| distinct_edits(made.fixes.iter().flat_map(|(.., edits)| edits))).collect()
+        self.made.iter().flat_map(|made| distinct_edits(made.fixes.iter().flat_map(|(.., edits)| edits))).collect_vec()
     }
 }
 
@@ -55,14 +56,14 @@ pub fn fixed(before: Assessment, which: Which<'_>, today: Option<Date>) -> Fixed
 
 /// The rules whose first open finding still has a fix with edits.
 pub fn left(known: &Assessment) -> Vec<&'static str> {
-    let keys: Vec<&FindingSummary> = known.keys.open.iter().collect();
+    let keys: Vec<&FindingSummary> = known.keys.open.iter().collect_vec();
     let first = keys.chunk_by(|a, b| a.rule == b.rule).map(|keys| keys[0]);
     let mut rules: Vec<&'static str> = known
-        .in_full(&first.collect::<Vec<_>>())
+        .in_full(&first.collect_vec())
         .iter()
         .filter(|f| f.fixes.iter().any(|x| !x.edits.is_empty()))
         .map(|f| f.rule.id)
-        .collect();
+        .collect_vec();
     rules.dedup();
     rules
 }

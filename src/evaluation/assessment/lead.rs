@@ -3,6 +3,7 @@
 use super::Assessment;
 use super::difference::{Delta, Difference, deltas};
 use super::rows::{Fix, Found, found, named};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::Figure;
 use crate::evaluation::rules::{FindingSummary, Listed};
 use crate::model::system::{Certainty, System};
@@ -22,7 +23,7 @@ impl Assessment {
             .map(|(fix, after)| {
                 let difference =
                     Difference { numbers: deltas(&self.figures, &after, matters), ..Difference::default() };
-                let effect = difference.ranked().into_iter().take(2).cloned().collect();
+                let effect = difference.ranked().into_iter().take(2).cloned().collect_vec();
                 (Fix { text: fix.text.clone(), edits: fix.edits.clone(), touches: fix.touches }, effect)
             })
             .unzip();

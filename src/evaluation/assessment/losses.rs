@@ -2,6 +2,7 @@
 
 use super::Assessment;
 use super::failures::users;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::outcome::{self as of_data, Event, Lost, Writes};
 use crate::evaluation::numbers::served::{Cause, Limit, Served, Stop, World, healthy, served};
 use crate::evaluation::numbers::{Amount, FieldRef, Figure};
@@ -56,7 +57,7 @@ impl Loss {
 }
 
 pub(crate) fn parts_of(lost: &[Loss]) -> Vec<Part> {
-    lost.iter().filter_map(|loss| if let Loss::Part(part) = loss { Some(part.clone()) } else { None }).collect()
+    lost.iter().filter_map(|loss| if let Loss::Part(part) = loss { Some(part.clone()) } else { None }).collect_vec()
 }
 
 /// The world without all these parts.
@@ -103,12 +104,12 @@ pub fn summary(facts: &Assessment) -> Vec<(Vec<String>, Consequence)> {
         };
         (row.failures.clone(), Consequence { text: format!("{}{data}", effect.users), harmful: effect.is_harmful })
     };
-    facts.failures().iter().map(short).collect()
+    facts.failures().iter().map(short).collect_vec()
 }
 
 /// The effect of losing all these parts at the same time.
 pub fn outcome(w: &System<'_>, figures: &[Figure], lost: &[Part]) -> Outcome {
-    outcome_of(w, figures, &lost.iter().cloned().map(Loss::Part).collect::<Vec<_>>())
+    outcome_of(w, figures, &lost.iter().cloned().map(Loss::Part).collect_vec())
 }
 
 /// Like [`outcome`], also for caches and datasets.
@@ -173,7 +174,7 @@ fn load_after(w: &System<'_>, result: &Served) -> (Vec<(Id, f64, f64)>, f64) {
         Some((*s.id, healthy(w).utilisation[part]?, result.utilisation[part]?))
             .filter(|(_, now, after)| *after > 1.001 * now)
     };
-    let mut load: Vec<_> = w.services().enumerate().filter_map(grown).collect();
+    let mut load = w.services().enumerate().filter_map(grown).collect_vec();
     load.order_by(|a, b| b.2.total_cmp(&a.2));
     let left = result.state.conditions.iter().map(|own| own.left).filter(|left| *left > 0.0).fold(1.0, f64::min);
     (load, left.recip())
@@ -196,7 +197,7 @@ fn describe_load(load: &[(Id, f64, f64)], growth: f64) -> Option<Consequence> {
 /// Notes the quorums and the failover of a dataset.
 fn describe_replicas(d: &DatasetView<'_>, figures: &[Figure], lost: &[Part], note: &mut impl FnMut(bool, String)) {
     let (id, r) = (d.id, d.replication());
-    let places: Vec<Part> = lost.iter().filter(|part| part.is_place()).cloned().collect();
+    let places: Vec<Part> = lost.iter().filter(|part| part.is_place()).cloned().collect_vec();
     let event = if d.is_opaque() && places.is_empty() { Event::Machines(1) } else { Event::Places(lost.to_vec()) };
     let outcome = of_data::Outcome::of(d, &event);
     if d.is_opaque() {
@@ -273,7 +274,7 @@ pub fn evidence(w: &System<'_>, part: &Part) -> String {
     let tests = w.stated().experiment().iter().filter(|(_, e)| {
         e.failure.iter().flat_map(crate::evaluation::rules::required::tests_of).any(|f| f.as_str() == failure.id.text())
     });
-    let tests: Vec<&str> = tests.map(|(id, _)| id.text()).collect();
+    let tests: Vec<&str> = tests.map(|(id, _)| id.text()).collect_vec();
     let rate = failure.stated().rate().map_or_else(String::new, |rate| format!(", expected {rate}"));
     let tested =
         if tests.is_empty() { "No experiment tests it".into() } else { format!("Tested by {}", tests.join(", ")) };

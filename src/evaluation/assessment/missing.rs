@@ -1,6 +1,7 @@
 //! The answers that a brief still lacks, and the proposals that questions offer.
 
 use super::Assessment;
+use crate::collect::CollectVec;
 use crate::evaluation::questions::{self, Known};
 use crate::evaluation::rules::{Severity, UNSTATED};
 use crate::model::brief::{Brief, Edit};
@@ -34,7 +35,7 @@ impl Assessment {
             .chain(gaps.filter_map(place))
             .collect::<indexmap::IndexSet<_>>()
             .into_iter()
-            .collect()
+            .collect_vec()
     }
 
     /// The fields without an answer: the required ones that are not waived, and the optional ones.
@@ -42,7 +43,7 @@ impl Assessment {
         let awaited = self.keys.open.iter().flat_map(|key| key.waits_for.iter().copied()).collect();
         let (mut required, optional) = crate::evaluation::rules::required::unanswered(&self.system(), &awaited);
         let waived = self.keys.waived.iter().filter(|(key, _)| key.rule.id == UNSTATED);
-        let waived: Vec<_> = waived.filter_map(|(key, _)| key.at.first()).collect();
+        let waived = waived.filter_map(|(key, _)| key.at.first()).collect_vec();
         required.retain(|path| !waived.iter().any(|at| at.reads(path)));
         (required, optional)
     }
@@ -61,24 +62,24 @@ impl questions::Missing for Assessment {
         let required = |key: &&crate::evaluation::rules::FindingSummary| {
             key.rule.reports_missing() && key.severity == Severity::Error
         };
-        self.keys.open.iter().filter(required).map(|key| key.rule.id).filter(|id| *id != UNSTATED).collect()
+        self.keys.open.iter().filter(required).map(|key| key.rule.id).filter(|id| *id != UNSTATED).collect_vec()
     }
 
     fn awaited(&self) -> Vec<String> {
-        self.keys.open.iter().flat_map(|key| key.waits_for.iter()).take(AWAITED).map(ToString::to_string).collect()
+        self.keys.open.iter().flat_map(|key| key.waits_for.iter()).take(AWAITED).map(ToString::to_string).collect_vec()
     }
 
     fn for_promises(&self) -> Vec<Vec<String>> {
         let open =
             self.promises().all().iter().filter(|promise| promise.state == crate::evaluation::promises::State::Open);
-        open.take(AWAITED).map(|promise| promise.waits_for.iter().map(ToString::to_string).collect()).collect()
+        open.take(AWAITED).map(|promise| promise.waits_for.iter().map(ToString::to_string).collect_vec()).collect_vec()
     }
 
     fn fixes(&self, rule: &str) -> Vec<Edit> {
-        let keys: Vec<_> = self.keys.open.iter().filter(|key| key.rule.id == rule).collect();
+        let keys = self.keys.open.iter().filter(|key| key.rule.id == rule).collect_vec();
         let first =
             |finding: crate::evaluation::rules::Finding| finding.fixes.into_iter().find(|fix| !fix.edits.is_empty());
-        self.in_full(&keys).into_iter().filter_map(first).flat_map(|fix| fix.edits).collect()
+        self.in_full(&keys).into_iter().filter_map(first).flat_map(|fix| fix.edits).collect_vec()
     }
 
     fn rollout(&self, brief: &Brief) -> (Vec<Edit>, String) {
@@ -99,7 +100,7 @@ impl questions::Missing for Assessment {
                     .chain(found.summary.sentences())
                     .take(2)
                     .chain(found.notes)
-                    .collect();
+                    .collect_vec();
                 (found.edits, words.join(" "))
             }
             Err(why) => (Vec::new(), why.message),
@@ -121,7 +122,7 @@ impl questions::Missing for Assessment {
         let words = |one: &crate::evaluation::plan::Candidate| format!("{}: {}.", one.description, one.in_numbers());
         match &*self.plan(brief, dataset) {
             Ok(plan) => (
-                plan.designs.iter().map(words).collect(),
+                plan.designs.iter().map(words).collect_vec(),
                 plan.notes.first().filter(|_| plan.designs.iter().all(|own| own.adds_site)).cloned(),
             ),
             Err(why) => (Vec::new(), Some(format!("{}.", crate::text::capital(&why.message)))),

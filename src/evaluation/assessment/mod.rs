@@ -25,6 +25,7 @@ pub(crate) use difference::effect;
 pub use difference::{difference, difference_in_full};
 pub use rows::{found, named, number};
 
+use crate::collect::CollectVec;
 use crate::evaluation::flows::{self, Flows};
 use crate::evaluation::model_check::claims::{Bounded, Checked, bounded};
 use crate::evaluation::numbers::sizing::{Sizing, sizing};
@@ -290,7 +291,7 @@ impl Assessment {
 
     /// The risks that the document lists, calculated on first use.
     pub(crate) fn open_risks(&self) -> &[risks::Risk] {
-        self.risks.get_or_init(|| self.risks(&self.in_full(&self.proven().collect::<Vec<_>>())))
+        self.risks.get_or_init(|| self.risks(&self.in_full(&self.proven().collect_vec())))
     }
 
     fn proven(&self) -> impl Iterator<Item = &FindingSummary> {

@@ -145,7 +145,7 @@ fn repeated_write(w: &System<'_>, risks: &[Risk]) -> Option<String> {
         })
     };
     let rows: Vec<&CallRow> =
-        calls(w).iter().filter(|row| writes && is_doubtful(row) && retries(row) && !is_covered(row)).collect();
+        calls(w).iter().filter(|row| writes && is_doubtful(row) && retries(row) && !is_covered(row)).collect_vec();
     if let Some(row) = rows.iter().find(|row| row.is_safe == "no") {
         return Some(format!(
             "Does {} retry after a timeout? It is not safe to repeat, so each retry could take effect again",
@@ -224,7 +224,7 @@ fn moving_traffic(w: &System<'_>) -> Option<String> {
 fn beside_outbox(w: &System<'_>) -> Option<String> {
     let relayed = w.transactions().filter(|x| x.stated().outbox().as_ref().is_some_and(|own| own.via.is_some()));
     let parts: Vec<Id> =
-        relayed.flat_map(|x| x.stated().participants().clone().unwrap_or_default()).map(|part| part.id).collect();
+        relayed.flat_map(|x| x.stated().participants().clone().unwrap_or_default()).map(|part| part.id).collect_vec();
     w.calls().find_map(|call| {
         let (broker, caller) = (call.broker().filter(|q| parts.contains(q.id))?, call.caller()?);
         let is_entry = w.workloads().any(|x| x.stated().entry_service().as_ref().is_some_and(|s| s.id == *caller.id));

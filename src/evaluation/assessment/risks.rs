@@ -1,6 +1,7 @@
 //! Risks: the errors and warnings of a design, each with the fix to recommend. Findings that one fix removes are one risk.
 
 use super::failures::{Harm, Kind, Row};
+use crate::collect::CollectVec;
 use crate::evaluation::rules::wording::{deepest_call, name_of};
 use crate::evaluation::rules::{
     Concern, Finding, FindingSummaries, Fix, Listed, PromiseKind, Recommender, Topic, Touches, Trial, VIOLATED, by_rule,
@@ -158,7 +159,7 @@ fn ends_all_retries(risks: &[Risk], place: usize, fix: &Fix) -> bool {
     let mut paths = risks.iter().map(Risk::lead).filter(|finding| finding.rule.topic == Topic::MultipliedRetries);
     paths.any(|path| {
         let is_kept = |at: &&FieldRef| !earlier().any(|edit| is_off(at, edit));
-        let kept: Vec<&FieldRef> = path.at.iter().filter(is_kept).collect();
+        let kept: Vec<&FieldRef> = path.at.iter().filter(is_kept).collect_vec();
         kept.len() < path.at.len()
             && !kept.is_empty()
             && kept.iter().all(|at| fix.edits.iter().any(|edit| is_off(at, edit)))
@@ -176,14 +177,14 @@ pub(crate) fn risks<'f>(
     for group in by_rule(findings.into_iter().filter(|finding| finding.grade().is_proven())) {
         let size = if group.len() > APART { group.len() } else { 1 };
         let risk = |alike: &[&Finding]| Risk {
-            findings: alike.iter().copied().cloned().collect(),
+            findings: alike.iter().copied().cloned().collect_vec(),
             fix: None,
             by_entity: foldhash::HashMap::default(),
         };
         risks.extend(group.chunks(size).map(risk));
     }
     // The worst risk is always tried.
-    let tried: Vec<&Finding> = risks.iter().take(1 + most_trials(brief)).map(Risk::lead).collect();
+    let tried: Vec<&Finding> = risks.iter().take(1 + most_trials(brief)).map(Risk::lead).collect_vec();
     let (trial, mut place) = (Recommender::new(Trial::new(brief, all, today), &tried), 0);
     while place < risks.len() {
         let mut lead = risks[place].lead().clone();
@@ -228,11 +229,11 @@ fn absorb(risks: &mut Vec<Risk>, place: usize, trial: &Recommender<'_>) -> bool 
     // An earlier risk that has a repair keeps it.
     let lacks_repair = |risk: &Risk| !risk.fix.as_ref().is_some_and(is_repair);
     let candidates: Vec<usize> =
-        (0..risks.len()).filter(|other| *other > place || *other < place && lacks_repair(&risks[*other])).collect();
+        (0..risks.len()).filter(|other| *other > place || *other < place && lacks_repair(&risks[*other])).collect_vec();
     if candidates.is_empty() {
         return false;
     }
-    let findings: Vec<&Finding> = candidates.iter().flat_map(|other| &risks[*other].findings).collect();
+    let findings: Vec<&Finding> = candidates.iter().flat_map(|other| &risks[*other].findings).collect_vec();
     let mut answers = trial.removes(risks[place].lead(), &fix.edits, &findings).into_iter();
     let mut removed = Vec::new();
     for other in candidates {

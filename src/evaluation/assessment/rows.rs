@@ -2,6 +2,7 @@
 
 use std::fmt::Write;
 
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::{self, Figure};
 use crate::evaluation::rules::{self, Finding, FindingSummary, Group, Listed, Touches};
 use crate::model::brief::Edit;
@@ -126,7 +127,7 @@ pub fn found(finding: &Finding, waived: bool) -> Found {
         title: finding.rule.title.to_owned(),
         text,
         rests,
-        paths: finding.paths.iter().map(ToString::to_string).collect(),
+        paths: finding.paths.iter().map(ToString::to_string).collect_vec(),
         fix: doable.map(|f| Fix { text: f.text.clone(), edits: f.edits.clone(), touches: f.touches }),
         waived,
         unwaivable: finding.waivable == rules::Waivable::Never,

@@ -1,5 +1,6 @@
 //! Matches each claim with the failure modes, tests, metrics, alerts and owners that cover it.
 
+use crate::collect::CollectVec;
 use crate::evaluation::promises::Promises;
 use crate::model::brief::{Brief, FailureMode, Or, Stance};
 
@@ -27,7 +28,7 @@ impl Row {
         let kind = self.claim.kind;
         let mut out = Vec::new();
         if self.failures.is_empty() {
-            let modes: Vec<&str> = self.claim.threats.iter().map(|m| m.word()).collect();
+            let modes: Vec<&str> = self.claim.threats.iter().map(|m| m.word()).collect_vec();
             out.push(("failure", format!("no failure mode listed{}", suggested_entries(&modes))));
         }
         if self.proofs.is_empty() {
@@ -76,7 +77,7 @@ pub(crate) fn row(brief: &Brief, claim: Claim) -> Row {
     let metrics = metrics(brief, &claim, &failures);
     let alerts = alerts(brief, &claim, &metrics);
     let owners = owners(brief, &claim);
-    let named = |kind: &str, ids: Vec<String>| ids.into_iter().map(|id| format!("{kind}.{id}")).collect::<Vec<_>>();
+    let named = |kind: &str, ids: Vec<String>| ids.into_iter().map(|id| format!("{kind}.{id}")).collect_vec();
     let mut metrics = named("metric", metrics);
     // An objective with a good event measures itself.
     if let ("slo", id) = entity(&claim)
@@ -117,7 +118,7 @@ fn failures(brief: &Brief, claim: &Claim) -> Vec<String> {
     };
     let assumed = |s: Option<Stance>| s != Some(Stance::OutOfScope);
     let found = brief.failure.iter().filter(|(_, f)| threat(f.mode) && assumed(f.stance) && strikes(f));
-    found.map(|(id, _)| id.to_string()).collect()
+    found.map(|(id, _)| id.to_string()).collect_vec()
 }
 
 /// Whether a claim is about this entity, or about one that uses it or is used by it.
@@ -153,7 +154,7 @@ fn proofs(brief: &Brief, claim: &Claim, failures: &[String]) -> Vec<String> {
     for (id, e) in &brief.experiment {
         let tests: Vec<&str> = match &e.failure {
             Some(Or::A(one)) => vec![one.id.as_ref()],
-            Some(Or::B(many)) => many.iter().map(|f| f.id.as_ref()).collect(),
+            Some(Or::B(many)) => many.iter().map(|f| f.id.as_ref()).collect_vec(),
             None => Vec::new(),
         };
         let aimed = match e.target.as_ref().map(|t| t.id.as_ref()) {
@@ -198,7 +199,7 @@ fn metrics(brief: &Brief, claim: &Claim, failures: &[String]) -> Vec<String> {
         (detects && (matches!(of, "failure" | "slo" | "workload") || on.is_none_or(|on| on == here)))
             || (watches && on.is_none_or(|on| on == here))
     };
-    brief.metric.iter().filter(|(_, m)| shows(m)).map(|(id, _)| id.to_string()).collect()
+    brief.metric.iter().filter(|(_, m)| shows(m)).map(|(id, _)| id.to_string()).collect_vec()
 }
 
 fn alerts(brief: &Brief, claim: &Claim, metrics: &[String]) -> Vec<String> {
@@ -210,7 +211,7 @@ fn alerts(brief: &Brief, claim: &Claim, metrics: &[String]) -> Vec<String> {
         a.metric.as_ref().is_some_and(|m| metrics.iter().any(|x| *x == *m.id))
             || own.is_some_and(|id| a.slo.as_deref() == Some(id))
     };
-    brief.alert.iter().filter(|(_, a)| tells(a)).map(|(id, _)| id.to_string()).collect()
+    brief.alert.iter().filter(|(_, a)| tells(a)).map(|(id, _)| id.to_string()).collect_vec()
 }
 
 /// The owners of the services involved in a claim, or else the owner of the brief.
@@ -219,7 +220,7 @@ fn owners(brief: &Brief, claim: &Claim) -> Vec<String> {
     let service = |id: &str| brief.service.get(id).and_then(|s| s.owner.clone());
     let holding = |dataset: &str| {
         let holds = |s: &&crate::model::brief::Service| s.datasets.iter().flatten().any(|d| d.id.as_ref() == dataset);
-        brief.service.values().filter(holds).filter_map(|s| s.owner.clone()).collect::<Vec<_>>()
+        brief.service.values().filter(holds).filter_map(|s| s.owner.clone()).collect_vec()
     };
     let mut out: Vec<String> = match of {
         "dataset" => holding(name),
@@ -229,16 +230,16 @@ fn owners(brief: &Brief, claim: &Claim) -> Vec<String> {
             let ends = brief.call.get(name).map(|c| (c.to.as_ref().filter(|to| !outside(&to.id)), c.from.as_ref()));
             ends.and_then(|(to, from)| to.map_or_else(|| service(&from?.id), |to| service(&to.id)))
                 .into_iter()
-                .collect()
+                .collect_vec()
         }
         "lock" => {
             let lock = brief.lock.get(name);
             let protects = lock.and_then(|l| l.protects.as_ref()).into_iter().flatten();
-            protects.flat_map(|p| service(&p.id).map_or_else(|| holding(&p.id), |o| vec![o])).collect()
+            protects.flat_map(|p| service(&p.id).map_or_else(|| holding(&p.id), |o| vec![o])).collect_vec()
         }
         "slo" | "workload" => {
             let workload = workload_of(brief, claim).and_then(|id| brief.workload.get(id));
-            workload.and_then(|w| w.entry_service.as_ref()).and_then(|s| service(&s.id)).into_iter().collect()
+            workload.and_then(|w| w.entry_service.as_ref()).and_then(|s| service(&s.id)).into_iter().collect_vec()
         }
         _ => Vec::new(),
     };

@@ -14,6 +14,7 @@ use super::symptoms;
 use super::table::precautions::{CHANGES, Precaution};
 use super::table::prompts::{KIND, Prompt, TRIAGE};
 use super::{Hypothesis, Opened, Tree};
+use crate::collect::CollectVec;
 use crate::model::brief::catalogue::{IncidentKind, Turn};
 use crate::order::Order;
 use crate::sources::traces::signs::{Fault, Sign};
@@ -145,14 +146,14 @@ impl Situation {
             summary: self.headline(lead, self.summary(lead, sign, is_exhausted)),
             cause: lead.map(|(_, leader)| leader).or(self.change()).map(|leader| leader.hypothesis.id),
             evidence: self.evidence(lead),
-            unlikely: standings.filter(|s| is_exhausted && s.contradicted).map(|s| s.hypothesis.name).collect(),
+            unlikely: standings.filter(|s| is_exhausted && s.contradicted).map(|s| s.hypothesis.name).collect_vec(),
             unchecked: suspects
                 .iter()
                 .filter(|_| is_exhausted)
                 .take(OTHER_SIGNS)
                 .map(|one| one.hypothesis.name)
-                .collect(),
-            other_signs: others.take(OTHER_SIGNS).map(|one| self.question(one.sign, LIKELY)).collect(),
+                .collect_vec(),
+            other_signs: others.take(OTHER_SIGNS).map(|one| self.question(one.sign, LIKELY)).collect_vec(),
             next,
             first,
             first_aid,
@@ -179,7 +180,7 @@ impl Situation {
             self.kind.filter(|kind| !is_told(kind) && !is_compared(kind)).map(|kind| format!("{}.", self.title(kind)));
         let status = self.compared.as_ref().map(|own| own.summary.clone());
         let summary = Some(summary).filter(|own| status.is_none() || own != NO_CAUSE);
-        [title, status, summary].into_iter().flatten().collect::<Vec<_>>().join(" ")
+        [title, status, summary].into_iter().flatten().collect_vec().join(" ")
     }
 
     fn asked(&self) -> usize {
@@ -189,7 +190,7 @@ impl Situation {
     /// The tree that an answer has settled on, until its causes are refuted.
     fn class(&self) -> Option<&Opened> {
         let ids: Vec<&str> =
-            self.answers.choices().filter(|(_, own)| own.decides).map(|(_, own)| own.opens[0]).collect();
+            self.answers.choices().filter(|(_, own)| own.decides).map(|(_, own)| own.opens[0]).collect_vec();
         let all = self
             .diagnosis
             .trees
@@ -246,7 +247,7 @@ impl Situation {
             }
         });
         let found: Vec<String> =
-            sign.map(|sign| format!("Found in the traces: {}.", sign.title)).into_iter().chain(cause).collect();
+            sign.map(|sign| format!("Found in the traces: {}.", sign.title)).into_iter().chain(cause).collect_vec();
         let is_changed = self.change().is_some_and(|change| change.number.is_none());
         match &self.traced {
             _ if !found.is_empty() => {
@@ -422,7 +423,8 @@ impl Situation {
     }
 
     pub fn prompt(&self, prompt: &'static Prompt, why: &'static str) -> Inquiry {
-        let choices = prompt.offered().map(|choice| Offered { answer: choice.word, meaning: choice.label }).collect();
+        let choices =
+            prompt.offered().map(|choice| Offered { answer: choice.word, meaning: choice.label }).collect_vec();
         let commands = commands::find(prompt.id, &self.products);
         Inquiry { id: prompt.id.to_owned(), text: prompt.text.to_owned(), look: prompt.look, why, choices, commands }
     }

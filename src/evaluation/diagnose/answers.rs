@@ -9,6 +9,7 @@ use super::record::{Entry, Hypothesis, Question, Tree};
 use super::stores::PRODUCT;
 use super::table::prompts::{Choice, PROMPTS, Prompt, UNKNOWN};
 use super::table::{ENTRIES, TREES};
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 use crate::model::brief::reader::did_you_mean;
 
@@ -210,7 +211,7 @@ impl Answers {
 
     /// Adds what the choices of the prompts say about the questions of the trees.
     pub(crate) fn follow_choices(&mut self) {
-        let implied: Vec<_> = self.choices().flat_map(|(_, choice)| choice.implies).collect();
+        let implied = self.choices().flat_map(|(_, choice)| choice.implies).collect_vec();
         for (id, answer) in implied {
             self.imply(id, answer.word());
         }
@@ -220,7 +221,7 @@ impl Answers {
             let (id, _) = prompt.choices[0].implies.first()?;
             prompt.choices.iter().all(|choice| choice.implies.iter().any(|(own, _)| own == id)).then_some(*id)
         });
-        same.collect::<Vec<_>>().into_iter().for_each(|id| self.imply(id, Answer::Unknown.word()));
+        same.collect_vec().into_iter().for_each(|id| self.imply(id, Answer::Unknown.word()));
     }
 
     pub(crate) fn choice(&self, prompt: &str) -> Option<&'static str> {

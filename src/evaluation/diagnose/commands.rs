@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use serde::Serialize;
 
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -39,7 +40,7 @@ pub(super) fn all() -> impl Iterator<Item = (&'static str, Command)> {
 /// The products that have commands.
 pub(crate) fn products() -> Vec<&'static str> {
     let all: indexmap::IndexSet<_> = all().map(|(_, one)| one.product).filter(|product| *product != ANY).collect();
-    all.into_iter().collect()
+    all.into_iter().collect_vec()
 }
 
 /// A product by any of its names.
@@ -61,5 +62,5 @@ pub(super) fn find(id: &str, products: &[&str]) -> Vec<Command> {
     let fits = |(ids, one): &(&str, Command)| {
         ids.split(' ').any(|own| own == id) && (one.product == ANY || products.contains(&one.product))
     };
-    all().filter(fits).map(|(_, one)| one).collect()
+    all().filter(fits).map(|(_, one)| one).collect_vec()
 }

@@ -6,6 +6,7 @@ use super::commands;
 use super::shedding::Load;
 use super::symptoms::keywords;
 use super::table::prompts::KIND;
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 use crate::model::brief::catalogue::IncidentKind;
 
@@ -300,7 +301,7 @@ const NEGATIONS: [&str; 9] = ["no", "not", "nothing", "none", "without", "never"
 fn clauses(text: &str) -> Vec<String> {
     let marks = [", ", "; ", ". ", ": ", "\n", " but ", " where ", " while ", " although ", "(", ")"];
     let text = text.to_lowercase().replace(" instead of ", "\nusually ").replace(" up from ", "\nusually ");
-    marks.iter().fold(text, |text, mark| text.replace(mark, "\n")).lines().map(str::to_owned).collect()
+    marks.iter().fold(text, |text, mark| text.replace(mark, "\n")).lines().map(str::to_owned).collect_vec()
 }
 
 /// The clauses that are no question and no false alarm.
@@ -311,7 +312,7 @@ fn statements(text: &str) -> Vec<String> {
 }
 
 fn words(text: &str) -> Vec<&str> {
-    text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect()
+    text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect_vec()
 }
 
 /// Whether a clause has a phrase, and does not deny it.
@@ -337,7 +338,7 @@ fn says(clause: &[&str], phrase: &str) -> bool {
 
 /// Where a clause has the words of a phrase without a gap.
 fn position(clause: &[&str], phrase: &str) -> Option<usize> {
-    let parts: Vec<&str> = phrase.split(' ').collect();
+    let parts: Vec<&str> = phrase.split(' ').collect_vec();
     let is = |(word, part): (&&str, &&str)| match *part {
         "LEADER" => ["leader", "master", "primary"].contains(word),
         "LEADERS" => ["leaders", "masters", "primaries"].contains(word),
@@ -412,7 +413,7 @@ pub(super) fn load(text: &str) -> Load {
     let mut load = Load::default();
     for clause in clauses(text).iter().flat_map(|clause| clause.split(" and ")) {
         let clause = units.iter().fold(clause.to_owned(), |text, unit| text.replace(unit, "/s"));
-        let pieces: Vec<&str> = clause.split("/s").collect();
+        let pieces: Vec<&str> = clause.split("/s").collect_vec();
         for (i, piece) in pieces.iter().enumerate().take(pieces.len() - 1) {
             let (before, number) = piece.trim_end().rsplit_once(' ').unwrap_or(("", piece));
             let (digits, unit) = number.strip_suffix('k').map_or((number, 1.0), |digits| (digits, 1000.0));
@@ -444,7 +445,7 @@ pub(super) fn load(text: &str) -> Load {
 
 /// The starts of the telling words of a text, so that "retransmits" meets "retransmissions".
 pub(super) fn stems(text: &str) -> IndexSet<String> {
-    let own: Vec<String> = keywords(text).collect();
+    let own: Vec<String> = keywords(text).collect_vec();
     let more = SYNONYMS
         .iter()
         .filter(|(start, _)| own.iter().any(|word| word.starts_with(start)))
@@ -453,15 +454,15 @@ pub(super) fn stems(text: &str) -> IndexSet<String> {
 }
 
 pub(super) fn products(text: &str) -> Vec<&'static str> {
-    words(text).into_iter().filter_map(commands::product).collect()
+    words(text).into_iter().filter_map(commands::product).collect_vec()
 }
 
 pub(super) fn stores(text: &str) -> Vec<StoreProduct> {
     let named = |clause: &String| {
         let words = Some(words(clause)).filter(|words| !has_any(words, &HEALTHY) || has_any(words, &NEGATIONS));
-        words.into_iter().flatten().filter_map(StoreProduct::named).collect::<Vec<_>>()
+        words.into_iter().flatten().filter_map(StoreProduct::named).collect_vec()
     };
-    clauses(text).iter().flat_map(named).filter(|store| *store != StoreProduct::Other).collect()
+    clauses(text).iter().flat_map(named).filter(|store| *store != StoreProduct::Other).collect_vec()
 }
 
 #[cfg(test)]

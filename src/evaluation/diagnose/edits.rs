@@ -2,6 +2,7 @@
 //! are not changed.
 
 use super::record::Hypothesis;
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit, Value, field_at};
 
 /// The most entities that one change names.
@@ -61,9 +62,9 @@ fn text(hypothesis: &Hypothesis) -> String {
 /// The field to change in every entity of its kind, or the pattern where there is none.
 fn targets(pattern: &str, brief: &Brief) -> Vec<Value> {
     let Some((kind, field)) = pattern.split_once(".*.") else { return vec![pattern.into()] };
-    let ids: Vec<_> = brief.ids(kind).collect();
+    let ids = brief.ids(kind).collect_vec();
     if ids.is_empty() || ids.len() > MOST_TARGETS {
         return vec![pattern.into()];
     }
-    ids.iter().map(|id| format!("{kind}.{id}.{field}").into()).collect()
+    ids.iter().map(|id| format!("{kind}.{id}.{field}").into()).collect_vec()
 }

@@ -3,6 +3,7 @@
 use super::answers::{Answer, Asked};
 use super::rank::weight;
 use super::record::{Hypothesis, Question, Tree};
+use crate::collect::CollectVec;
 
 /// The page of `5.q1`, `5.3.q2`, `5.3.h1` or `5.3.h1-before-h3`.
 pub fn explain(id: &str) -> Option<String> {
@@ -44,7 +45,7 @@ fn question(tree: &Tree, q: &Question) -> String {
             };
             format!("| {} {} | {} | {} |", h.short(), h.name, cell(Answer::Yes), cell(Answer::No))
         })
-        .collect();
+        .collect_vec();
     format!(
         "# {} {}\n\nA question of tree {} {}.\n\n## Where to look\n\n{}\n\n## Effect of the answers\n\n| Hypothesis | \
           yes | no |\n|---|---|---|\n{}\n\nThe weights are estimates, not measurements.",

@@ -7,6 +7,7 @@ use super::commands::Command;
 use super::situation::Situation;
 use super::stores::{self, PRODUCT};
 use super::table::prompts::UNKNOWN;
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 use crate::model::brief::catalogue::{AidStep, IncidentKind, Turn};
 use crate::text::{capital, join};
@@ -28,14 +29,15 @@ impl FirstAid {
     pub(super) fn action(&self) -> Option<Action> {
         let first = self.steps.first()?;
         let traps = self.steps.iter().filter(|step| step.step == Turn::Never);
-        let danger: Vec<&str> = traps.flat_map(|trap| [Some(&*trap.says), trap.because.as_deref()]).flatten().collect();
+        let danger: Vec<&str> =
+            traps.flat_map(|trap| [Some(&*trap.says), trap.because.as_deref()]).flatten().collect_vec();
         let look_for = first.because.as_deref().unwrap_or_default().trim_end_matches('.');
         let command = |command: &String| Command {
             product: self.product,
             command: command.clone().into(),
             look_for: look_for.to_owned().into(),
         };
-        Some(Action::new(first.says.clone(), danger.join(" "), first.commands.iter().map(command).collect()))
+        Some(Action::new(first.says.clone(), danger.join(" "), first.commands.iter().map(command).collect_vec()))
     }
 
     pub fn is_general(&self) -> bool {
@@ -102,7 +104,7 @@ impl Situation {
 
     /// The question for the product; `None` if no product has its own steps.
     pub fn product_question(&self, kind: IncidentKind) -> Option<Inquiry> {
-        let known: Vec<StoreProduct> = stores::with_first_aid(kind).collect();
+        let known: Vec<StoreProduct> = stores::with_first_aid(kind).collect_vec();
         let named = self.stores.iter().copied().filter(|own| *own != StoreProduct::Other);
         let others = known.iter().copied().filter(|own| self.stores.iter().all(|named| named.title() != own.title()));
         let stores = named.chain(others).chain([StoreProduct::Other]);
@@ -112,7 +114,7 @@ impl Situation {
             text: "Which product is it?".to_owned(),
             look: "",
             why: "each product has its own commands, and its own trap",
-            choices: choices.chain([Offered { answer: UNKNOWN.word, meaning: UNKNOWN.label }]).collect(),
+            choices: choices.chain([Offered { answer: UNKNOWN.word, meaning: UNKNOWN.label }]).collect_vec(),
             commands: Vec::new(),
         })
     }

@@ -4,6 +4,7 @@
 use super::Diagnosis;
 use super::answers::{Answer, Answers, Asked};
 use super::record::Hypothesis;
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit, Incident, Symptom, Trigger, Value};
 
 pub fn incident(brief: &Brief) -> Option<&Incident> {
@@ -44,14 +45,14 @@ pub(crate) fn with_evidence(brief: &Brief, new: Vec<String>) -> Edit {
         Asked::find(id).map_or_else(|| id.to_owned(), |(asked, _)| asked.id())
     };
     let old = incident(brief).and_then(|i| i.evidence.as_ref()).into_iter().flatten();
-    let kept: Vec<String> = old.filter(|old| new.iter().all(|text| key(text) != key(old))).cloned().collect();
+    let kept: Vec<String> = old.filter(|old| new.iter().all(|text| key(text) != key(old))).cloned().collect_vec();
     Edit::set("brief.incident.evidence", Value::from([kept, new].concat()))
 }
 
 /// Toggles a symptom. The first symptom also sets the trigger of the brief, unless another reason is stated.
 pub fn symptom(brief: &Brief, symptom: Symptom) -> Vec<Edit> {
     let old = incident(brief).and_then(|i| i.symptoms.clone()).unwrap_or_default();
-    let mut new: Vec<Symptom> = old.iter().copied().filter(|s| *s != symptom).collect();
+    let mut new: Vec<Symptom> = old.iter().copied().filter(|s| *s != symptom).collect_vec();
     if new.len() == old.len() {
         new.push(symptom);
     }
@@ -59,7 +60,7 @@ pub fn symptom(brief: &Brief, symptom: Symptom) -> Vec<Edit> {
     if new.is_empty() {
         return vec![Edit::unset(path)];
     }
-    let words = new.iter().map(|s| s.word().into()).collect();
+    let words = new.iter().map(|s| s.word().into()).collect_vec();
     let mut edits = vec![Edit::set(path, Value::Array(words))];
     let trigger = brief.brief.as_ref().and_then(|b| b.trigger);
     if old.is_empty() && trigger.is_none_or(|t| t == Trigger::IncidentDivergence) {

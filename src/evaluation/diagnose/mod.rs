@@ -25,6 +25,7 @@ pub mod symptoms;
 pub mod table;
 pub(crate) mod traced;
 
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 pub use answers::{Answer, Answers, Asked};
@@ -105,8 +106,8 @@ pub fn diagnose(seen: &[(String, Vec<&'static Tree>)], answers: &Answers) -> Dia
             let next = next(&ranking, answers);
             Opened { by, ranking, next }
         })
-        .collect();
+        .collect_vec();
     trees.order_by_key(|t| !t.ranking.supported());
-    let entries = ENTRIES.iter().filter(|e| answers.get(&Asked::Entry(e)).is_none()).collect();
+    let entries = ENTRIES.iter().filter(|e| answers.get(&Asked::Entry(e)).is_none()).collect_vec();
     Diagnosis { trees, entries }
 }

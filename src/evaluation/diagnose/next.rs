@@ -4,6 +4,7 @@
 use super::answers::{Answers, Asked};
 use super::rank::{Ranking, Standing};
 use super::record::Question;
+use crate::collect::CollectVec;
 
 /// The estimated probability of *yes* for a question that is unrelated to the true hypothesis.
 const BASE_RATE: f64 = 0.25;
@@ -58,7 +59,7 @@ pub fn next(ranking: &Ranking, answers: &Answers) -> Option<Next> {
     {
         return Some(Next { asked, why: Why::Separates });
     }
-    let open: Vec<&Standing> = ranking.standings.iter().filter(|s| !s.ruled_out()).collect();
+    let open: Vec<&Standing> = ranking.standings.iter().filter(|s| !s.ruled_out()).collect_vec();
     if !ranking.supported() {
         return most_informative(ranking, answers, &open)
             .map(|asked| Next { asked, why: Why::Separates })
@@ -94,11 +95,11 @@ fn overtaking(ranking: &Ranking, answers: &Answers, leader: &Standing) -> Option
             && s.index != leader.index
             && ranking.tree.questions.iter().any(|q| open(q) && s.score + gain(q, s) > leader.score)
     };
-    let rivals: Vec<&Standing> = ranking.standings.iter().filter(could).collect();
+    let rivals: Vec<&Standing> = ranking.standings.iter().filter(could).collect_vec();
     if rivals.is_empty() || leader.number.is_some() {
         return None;
     }
-    let among: Vec<&Standing> = std::iter::once(leader).chain(rivals).collect();
+    let among: Vec<&Standing> = std::iter::once(leader).chain(rivals).collect_vec();
     most_informative(ranking, answers, &among).map(|asked| Next { asked, why: Why::Overtakes })
 }
 
@@ -130,7 +131,7 @@ fn most_informative(ranking: &Ranking, answers: &Answers, among: &[&Standing]) -
 /// The mutual information of a question's answer and the cause, in bits. Scores are read as binary logarithms of odds.
 pub fn separation(question: &Question, among: &[&Standing]) -> f64 {
     let top = among.iter().map(|s| s.score).max().unwrap_or(0);
-    let shares: Vec<f64> = among.iter().map(|s| f64::from(s.score - top).exp2()).collect();
+    let shares: Vec<f64> = among.iter().map(|s| f64::from(s.score - top).exp2()).collect_vec();
     let total: f64 = shares.iter().sum();
     if total <= 0.0 {
         return 0.0;

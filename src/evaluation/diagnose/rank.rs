@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 
 use super::answers::{Answer, Answers, Asked};
 use super::record::{Hypothesis, Tree};
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::text::noun;
 
@@ -134,7 +135,7 @@ impl Ranking {
 /// Ranks the hypotheses of a tree. On equal scores the supported one is first, then the one with the lower prior.
 pub fn rank(tree: &'static Tree, answers: &Answers) -> Ranking {
     let mut standings: Vec<Standing> =
-        tree.hypotheses.iter().enumerate().map(|(i, h)| standing(tree, i, h, answers)).collect();
+        tree.hypotheses.iter().enumerate().map(|(i, h)| standing(tree, i, h, answers)).collect_vec();
     standings.order_by_key(|s| {
         let found = match s.number {
             Some(true) => 0,

@@ -2,6 +2,7 @@
 //! only if first attempts stay below its capacity divided by these attempts.
 
 use super::incident::incident;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::Amount;
 use crate::model::brief::{Brief, Edit, Rate};
 use crate::model::system::System;
@@ -52,7 +53,7 @@ impl Load {
     pub fn edits(&self) -> Vec<Edit> {
         let rates = INPUTS.into_iter().zip([self.rate, self.usual, self.completes]);
         let rates = rates.filter_map(|(path, rate)| Some(Edit::set(path, format!("{}/s", show_number(rate?)))));
-        rates.chain(self.attempts.map(|n| Edit::set("brief.incident.attempts", n))).collect()
+        rates.chain(self.attempts.map(|n| Edit::set("brief.incident.attempts", n))).collect_vec()
     }
 
     /// Unless users are known to send more, all that exceeds the usual rate counts as retries.
@@ -73,7 +74,7 @@ impl Load {
         let exceeds = self.rate.zip(self.completes).map(|(rate, completes)| rate / many > completes);
         let retries = (!has_more_users || self.attempts.is_some()).then_some(("5.3.q2", many > 1.5));
         let demand = exceeds.into_iter().flat_map(|exceeds| [("5.3.q6", exceeds), ("5.3.h5", exceeds)]);
-        retries.into_iter().chain(demand).collect()
+        retries.into_iter().chain(demand).collect_vec()
     }
 
     /// "The service gets 4200/s, 7 times the usual 600/s, and completes 1000/s."

@@ -7,6 +7,7 @@ use super::stores::{self, PRODUCT};
 use super::table::prompts::{KIND, Prompt};
 use super::traced::Traced;
 use super::{Diagnosis, Tree, commands, description, diagnose, incident, symptoms};
+use crate::collect::CollectVec;
 use crate::model::brief::catalogue::IncidentKind;
 use crate::model::brief::{Brief, StoreProduct, Symptom};
 use crate::sources::secrets::Masked;
@@ -32,7 +33,7 @@ impl Observations {
     pub fn of(brief: &Brief) -> Self {
         let stated = incident::incident(brief);
         let ids = stated.iter().flat_map(|i| i.symptoms.iter().flatten()).map(|symptom| symptom.word().to_owned());
-        let symptoms = ids.chain(stated.and_then(|i| i.description.clone())).collect();
+        let symptoms = ids.chain(stated.and_then(|i| i.description.clone())).collect_vec();
         Self { symptoms, answers: incident::answers(brief), load: Load::of(brief), ..Self::default() }
     }
 }
@@ -80,7 +81,7 @@ fn stated_kind(answers: &Answers, symptoms: &[String]) -> Option<IncidentKind> {
 impl Situation {
     pub fn new(observed: Observations, brief: Option<&Brief>) -> Self {
         let Observations { symptoms: said, mut answers, load, traced, compared, products: given } = observed;
-        let described: Vec<&str> = said.iter().map(String::as_str).filter(|text| !symptoms::is_id(text)).collect();
+        let described: Vec<&str> = said.iter().map(String::as_str).filter(|text| !symptoms::is_id(text)).collect_vec();
         let description = described.join(". ");
         let load = load.or(description::load(&description));
         let is_open = !description.is_empty()
@@ -108,36 +109,37 @@ impl Situation {
         // A description may hold a pasted command with its password.
         let shown = |text: &str| Masked::text(text).to_string();
         let opening = said.iter().filter(|text| kind.is_none() || symptoms::is_id(text));
-        let mut seen: Vec<(String, Vec<&Tree>)> = opening.map(|text| (shown(text), symptoms::find(text))).collect();
+        let mut seen: Vec<(String, Vec<&Tree>)> = opening.map(|text| (shown(text), symptoms::find(text))).collect_vec();
         seen.extend(
             described
                 .first()
                 .filter(|_| kind.is_none())
-                .map(|text| (shown(text), symptoms::tree(COMMON).into_iter().collect())),
+                .map(|text| (shown(text), symptoms::tree(COMMON).into_iter().collect_vec())),
         );
         let measured = Shedding::measured(load, has_more_users);
         seen.extend(
             measured
                 .as_ref()
-                .map(|_| ("the numbers".to_owned(), symptoms::tree(super::shedding::TREE).into_iter().collect())),
+                .map(|_| ("the numbers".to_owned(), symptoms::tree(super::shedding::TREE).into_iter().collect_vec())),
         );
 
         let datasets = brief.iter().flat_map(|brief| brief.dataset.values());
         let answered = answers.choice(PRODUCT).and_then(StoreProduct::named).map(|store| vec![store]);
         let named = stores::Named {
-            answered: answered.unwrap_or_else(|| given.iter().filter_map(|name| StoreProduct::named(name)).collect()),
+            answered: answered
+                .unwrap_or_else(|| given.iter().filter_map(|name| StoreProduct::named(name)).collect_vec()),
             compared: compared.as_ref().map(|own| own.product),
             described: description::stores(&description),
-            designed: datasets.flat_map(|own| [own.product, own.engine]).flatten().collect(),
+            designed: datasets.flat_map(|own| [own.product, own.engine]).flatten().collect_vec(),
         };
         let of_stores = named.all().map(StoreProduct::word).filter_map(commands::product);
         let of_flags = given.iter().filter_map(|name| commands::product(name));
-        let products = of_stores.chain(of_flags).chain(description::products(&description)).collect();
+        let products = of_stores.chain(of_flags).chain(description::products(&description)).collect_vec();
         let stores = named.candidates(kind);
         let shedding = measured.or_else(|| Shedding::designed(brief.filter(|_| load.completes.is_none())?));
         let diagnosis = diagnose(&seen, &answers);
         let refuted = diagnosis.trees.iter().filter(|opened| opened.ranking.none_fits());
-        let refuted: Vec<IncidentKind> = refuted.filter_map(|opened| kind_of(opened.ranking.tree.id)).collect();
+        let refuted: Vec<IncidentKind> = refuted.filter_map(|opened| kind_of(opened.ranking.tree.id)).collect_vec();
         Self {
             diagnosis,
             answers,

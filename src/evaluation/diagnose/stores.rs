@@ -1,5 +1,6 @@
 //! The store that an incident is about, from its names in flags, in a description and in the brief.
 
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 use crate::model::brief::catalogue::IncidentKind;
 
@@ -56,7 +57,7 @@ fn distinct(all: impl IntoIterator<Item = StoreProduct>, kind: Option<IncidentKi
         (None, None) if is_about_load => hosts(other, own),
         _ => hosts(own, other),
     };
-    stores.iter().copied().filter(|own| !stores.iter().any(|other| gives_way(*own, *other))).collect()
+    stores.iter().copied().filter(|own| !stores.iter().any(|other| gives_way(*own, *other))).collect_vec()
 }
 
 /// The stores whose own record has first aid for a kind.

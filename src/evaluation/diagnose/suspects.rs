@@ -8,6 +8,7 @@ use super::description::stems;
 use super::rank::{STRONG, rank};
 use super::situation::Situation;
 use super::{Hypothesis, TREES, Tree, symptoms};
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 /// A hypothesis with an open question for one of its strong signs.
@@ -24,8 +25,7 @@ fn signs(tree: &'static Tree, index: usize) -> impl Iterator<Item = Asked> {
 }
 
 fn vocabulary(tree: &'static Tree, index: usize) -> IndexSet<String> {
-    let (hypothesis, questions) =
-        (&tree.hypotheses[index], signs(tree, index).map(|sign| sign.text()).collect::<Vec<_>>());
+    let (hypothesis, questions) = (&tree.hypotheses[index], signs(tree, index).map(|sign| sign.text()).collect_vec());
     stems(&format!("{} {} {}", hypothesis.name, hypothesis.meaning, questions.join(" ")))
 }
 
@@ -46,8 +46,7 @@ impl Situation {
     /// The likeliest first. A word of the description counts more, the fewer causes have it.
     pub(super) fn suspects(&self) -> Vec<Suspect> {
         let said = stems(&self.description);
-        let each =
-            |tree: &'static Tree| (0..tree.hypotheses.len()).map(|index| vocabulary(tree, index)).collect::<Vec<_>>();
+        let each = |tree: &'static Tree| (0..tree.hypotheses.len()).map(|index| vocabulary(tree, index)).collect_vec();
         let words = TREES.map(|tree| if said.is_empty() { Vec::new() } else { each(tree) });
         let weight = |word: &String| match words.iter().flatten().filter(|own| own.contains(word)).count() {
             0..=2 => 2,
@@ -67,6 +66,6 @@ impl Situation {
             }
         }
         all.order_by_key(|(score, _)| -score);
-        all.into_iter().map(|(_, suspect)| suspect).collect()
+        all.into_iter().map(|(_, suspect)| suspect).collect_vec()
     }
 }

@@ -7,6 +7,7 @@ use indexmap::IndexSet;
 use super::commands::product;
 use super::record::Tree;
 use super::table::TREES;
+use crate::collect::CollectVec;
 use crate::model::brief::Symptom;
 use crate::order::Order;
 
@@ -29,17 +30,17 @@ pub fn find(text: &str) -> Vec<&'static Tree> {
         return vec![tree];
     }
     if let Ok(symptom) = text.to_ascii_lowercase().replace('-', "_").parse::<Symptom>() {
-        return trees_of(symptom).collect();
+        return trees_of(symptom).collect_vec();
     }
     // A misspelt id must not be matched as free text.
     if is_like_an_id(text) {
         return Vec::new();
     }
-    let words: Vec<String> = keywords(&rewrite_phrases(text)).collect();
-    let mut hits: Vec<(usize, &'static Tree)> = TREES.iter().map(|t| (score(t, &words), *t)).collect();
+    let words: Vec<String> = keywords(&rewrite_phrases(text)).collect_vec();
+    let mut hits: Vec<(usize, &'static Tree)> = TREES.iter().map(|t| (score(t, &words), *t)).collect_vec();
     hits.order_by_key(|(n, _)| std::cmp::Reverse(*n));
     let best = hits[0].0;
-    hits.into_iter().filter(|(n, _)| *n >= 2 && n * 3 >= best * 2).map(|(_, t)| t).collect()
+    hits.into_iter().filter(|(n, _)| *n >= 2 && n * 3 >= best * 2).map(|(_, t)| t).collect_vec()
 }
 
 /// Whether a text is a single word of lower-case parts, as ids are.
@@ -77,7 +78,7 @@ fn score(tree: &Tree, words: &[String]) -> usize {
 fn rewrite_phrases(text: &str) -> String {
     const LEADERS: [&str; 6] = ["leader", "leaders", "primary", "primaries", "master", "masters"];
     let lower = text.to_lowercase().replace("fail over", "failover").replace("failed over", "failover");
-    let words: Vec<&str> = lower.split_whitespace().collect();
+    let words: Vec<&str> = lower.split_whitespace().collect_vec();
     let mut out: Vec<&str> = Vec::new();
     for word in words {
         let plain = word.trim_matches(|c: char| !c.is_alphanumeric());

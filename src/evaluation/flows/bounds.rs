@@ -4,6 +4,7 @@ use dsbench_flows::limits::{EQUAL_MESSAGES, Limit, REPLICA_LAG};
 use dsbench_flows::{Assumption, Bounds, Design, Gap, OneWay, Outcome, Program, Verdict};
 use indexmap::IndexSet;
 
+use crate::collect::CollectVec;
 use crate::text::{count, join, some_of};
 
 const FOUND_ROWS: &str = "JDBC, Django and SQLAlchemy count all that match";
@@ -11,7 +12,7 @@ const FOUND_ROWS: &str = "JDBC, Django and SQLAlchemy count all that match";
 /// "2 requests and 1 fault other than a crash".
 pub(super) fn bounds(design: &Design, invariant: usize, flows: &[usize], faults: u8) -> String {
     let flows = || flows.iter().map(|&flow| &design.flows[flow]);
-    let requests: Vec<usize> = flows().filter(|flow| flow.on.is_none()).map(|flow| flow.runs).collect();
+    let requests: Vec<usize> = flows().filter(|flow| flow.on.is_none()).map(|flow| flow.runs).collect_vec();
     let runs = match requests[..] {
         [] => format!("{} at a time", count(flows().map(|flow| flow.runs).sum::<usize>(), "run")),
         [each, _, ..] if requests.iter().all(|runs| *runs == each) => {
@@ -78,7 +79,7 @@ pub(super) fn notes(program: &Program, outcome: &Outcome) -> Vec<String> {
             "the search was cut off, so there can be more ways to fail".to_owned(),
         ),
     ];
-    notes.into_iter().filter_map(|(applies, note)| applies.then_some(note)).collect()
+    notes.into_iter().filter_map(|(applies, note)| applies.then_some(note)).collect_vec()
 }
 
 pub(super) fn gap(program: &Program, gap: &Gap) -> String {

@@ -17,6 +17,7 @@ use std::sync::Arc;
 use dsbench_flows::{self as engine, Design, Outcome, Position, Program, Verdict};
 use indexmap::IndexSet;
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Waiver};
 use crate::model::system::flows::Caveat;
 use crate::model::system::{FieldRef, Provenance, System};
@@ -149,13 +150,13 @@ impl Judged {
         remarks.extend(
             program.remarks.iter().filter(|(flow, _)| outcome.flows.contains(flow)).map(|(_, text)| text.clone()),
         );
-        self.notes = remarks.into_iter().chain(bounds::notes(program, outcome)).collect();
+        self.notes = remarks.into_iter().chain(bounds::notes(program, outcome)).collect_vec();
         let left_out = format!("the search does not model {}", some_of(fields.iter().chain(&products), 3));
         let proposed = system.written().flow.iter().find(|(id, flow)| flow.proposed == Some(true) && is_searched(id));
         self.flows.clone_from(&outcome.flows);
         self.result = match (&outcome.verdict, outcome.gaps.first()) {
             (Verdict::Violated(all), _) => {
-                Conclusion::Violated(all.iter().map(|one| Way::new(program, number, one)).collect())
+                Conclusion::Violated(all.iter().map(|one| Way::new(program, number, one)).collect_vec())
             }
             (Verdict::Inconclusive(limit), _) => Conclusion::Inconclusive(bounds::cut_off(limit, &outcome.finished)),
             (Verdict::Mistake(_), _) => return,
@@ -185,7 +186,7 @@ impl Flows {
         let outcomes = self.results.iter().flat_map(|results| &results.outcomes);
         let all = outcomes
             .flat_map(|(number, own)| own.deadlocks.iter().map(|found| Way::of_deadlock(program, *number, found)));
-        all.filter(|way| flows.insert(way.spot.field)).collect()
+        all.filter(|way| flows.insert(way.spot.field)).collect_vec()
     }
 
     /// Random schedules of the flows that can affect an invariant.
@@ -197,7 +198,7 @@ impl Flows {
             .iter()
             .position(|own| invariant.at.id.as_deref() == Some(&own.name))
             .unwrap_or_default();
-        engine::sample_schedules(program, number, count).iter().map(|own| Way::new(program, number, own)).collect()
+        engine::sample_schedules(program, number, count).iter().map(|own| Way::new(program, number, own)).collect_vec()
     }
 
     pub fn table_heads(&self) -> impl Iterator<Item = String> {
@@ -228,7 +229,7 @@ impl Flows {
                 inputs: Provenance::new(),
                 parts: IndexSet::new(),
             });
-        let mut invariants: Vec<Judged> = undecided.collect();
+        let mut invariants: Vec<Judged> = undecided.collect_vec();
         if let Some(searches::Results { program: Ok(program), outcomes, faults, .. }) = results.as_deref() {
             for (number, outcome) in outcomes {
                 invariants[*number].conclude(system, program, *number, outcome, *faults);

@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use dsbench_flows::{Design, Error, Options, Outcome, Program, Reductions, Verdict, compile, search_all};
 
 use super::Flows;
+use crate::collect::CollectVec;
 use crate::model::system::resolved::Simulates;
 use crate::model::system::{FieldRef, System};
 
@@ -51,7 +52,7 @@ impl Results {
         proceed: &mut dyn FnMut(usize) -> bool,
     ) -> Self {
         let program = compile(design);
-        let wanted: Vec<usize> = wanted.collect();
+        let wanted: Vec<usize> = wanted.collect_vec();
         let outcomes =
             program.as_ref().map(|program| search_all(program, &wanted, options, proceed)).unwrap_or_default();
         Self { program, outcomes, faults: options.faults, repairs: super::repairs::Known::default() }

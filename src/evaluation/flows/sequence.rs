@@ -4,6 +4,7 @@ use dsbench_flows::syntax::{Form, Item, Kind, Piece, Request};
 use indexmap::IndexSet;
 
 use super::{Spot, Story};
+use crate::collect::CollectVec;
 use crate::model::brief::{FlowSteps, Id};
 use crate::model::system::FieldRef;
 
@@ -75,9 +76,9 @@ impl Builder {
         // A later condition names the result of a write or a call, while a read can name its columns itself.
         let is_read = matches!(request.form, Form::Command) && request.verb() == "select";
         let selected: Vec<String> =
-            request.text.identifiers().iter().map(Piece::name).take_while(|word| word != "from").collect();
+            request.text.identifiers().iter().map(Piece::name).take_while(|word| word != "from").collect_vec();
         let is_evident = item.binds.iter().all(|own| is_read && selected.contains(&own.name()));
-        let names: Vec<&str> = item.binds.iter().map(|own| own.text.as_str()).collect();
+        let names: Vec<&str> = item.binds.iter().map(|own| own.text.as_str()).collect_vec();
         let result = if is_evident { String::new() } else { names.join(", ") + " = " };
         self.add(
             item,
@@ -130,7 +131,7 @@ impl Sequence {
         built.block(&flow.body());
         let own = flow.service.as_ref().map_or(id, |service| service.id).to_string();
         let parts = built.parts.into_iter().map(|part| if part == own { part + " (store)" } else { part });
-        Self { lanes: std::iter::once(own.clone()).chain(parts).collect(), runs: 1, rows: built.rows }
+        Self { lanes: std::iter::once(own.clone()).chain(parts).collect_vec(), runs: 1, rows: built.rows }
     }
 
     /// With one row for each event, but the values with which a run starts go behind its first step.
@@ -158,7 +159,7 @@ impl Sequence {
                     .map_or_else(|| text.to_owned(), |values| format!("{text} ({values})"));
                 Row { shape, text, depth: 0, event: number, run: event.actor, spot: event.spot }
             });
-        let rows = rows.collect();
-        Self { lanes: story.short_names.iter().cloned().chain(parts).collect(), runs, rows }
+        let rows = rows.collect_vec();
+        Self { lanes: story.short_names.iter().cloned().chain(parts).collect_vec(), runs, rows }
     }
 }

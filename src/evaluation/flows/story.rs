@@ -8,6 +8,7 @@ use dsbench_flows::{Actor, Cause, Counterexample, Design, Fault, Place, Program,
 use indexmap::IndexSet;
 
 use super::Spot;
+use crate::collect::CollectVec;
 use crate::model::brief::{Id, Span, to_id};
 use crate::model::system::FieldRef;
 use crate::order::Order;
@@ -67,14 +68,14 @@ impl Story {
             tables: Arc::new([]),
             commands: Vec::new(),
         };
-        let events = all.into_iter().map(event).collect();
+        let events = all.into_iter().map(event).collect_vec();
         let actors = Vec::from_iter(names);
         Self { short_names: actors.clone(), actors, runs: IndexSet::new(), events, end: end.to_owned() }
     }
 
     /// Each event with its actor, and the end.
     pub fn sentences(&self) -> Vec<String> {
-        self.events.iter().map(|event| self.sentence(event)).chain([self.end.clone()]).collect()
+        self.events.iter().map(|event| self.sentence(event)).chain([self.end.clone()]).collect_vec()
     }
 
     /// The same with one sentence for all that an actor does before another one acts.
@@ -82,7 +83,7 @@ impl Story {
         let turns = self.events.chunk_by(|a, b| a.actor == b.actor && a.fault.is_none());
         let sentence =
             |turn: &[Event]| turn[1..].iter().fold(self.sentence(&turn[0]), |all, next| all + "; " + &next.text);
-        turns.map(sentence).chain([self.end.clone()]).collect()
+        turns.map(sentence).chain([self.end.clone()]).collect_vec()
     }
 
     pub fn short_name(&self, run: Actor) -> Option<String> {
@@ -121,10 +122,10 @@ impl Way {
             commands: event.commands.clone(),
         });
         let story = Story {
-            actors: actors.iter().map(|actor| actor_name(design, *actor, &actors)).collect(),
-            events: events.collect(),
+            actors: actors.iter().map(|actor| actor_name(design, *actor, &actors)).collect_vec(),
+            events: events.collect_vec(),
             end: end(design, invariant, found),
-            short_names: actors.iter().map(|actor| short_name(design, *actor, &actors)).collect(),
+            short_names: actors.iter().map(|actor| short_name(design, *actor, &actors)).collect_vec(),
             runs: actors,
         };
         let last = found.events.iter().filter_map(|event| event.step).rfind(|&step| !program.steps[step].is_implied);
@@ -234,7 +235,7 @@ fn end(design: &Design, invariant: usize, found: &Counterexample) -> String {
         .filter(|table| !is_comparison || was_filled(table))
         .map(|table| rows_in_words(&changed_rows_first(table, found), invariant.claim != Claim::Once))
         .chain(null)
-        .collect();
+        .collect_vec();
     if facts.is_empty() {
         facts.push("the condition is false".to_owned());
     }
@@ -265,7 +266,7 @@ fn rows_in_words(table: &TableRows, with_numbers: bool) -> String {
             .zip(row)
             .skip(from)
             .filter(|(name, value)| !matches!((name.as_str(), value.as_str()), ("result", "null") | (_, "?")));
-        pairs.map(|(name, value)| format!("{name} = {value}")).collect::<Vec<_>>().join(", ")
+        pairs.map(|(name, value)| format!("{name} = {value}")).collect_vec().join(", ")
     };
     let (name, from) = (&table.name, usize::from(table.is_numbered && table.rows.len() > 1));
     match &table.rows[..] {

@@ -2,6 +2,7 @@
 
 use super::graph::{Graph, Kind, Link, LinkKind};
 use super::look::{Card, Label, Look, Row, Tone};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::{Amount, Figure};
 use crate::model::brief::{Or, Scheme};
 use crate::model::system::facts::{CacheView, CallView, DatasetView, QueueView, ServiceView};
@@ -64,7 +65,7 @@ pub(crate) fn replicas(d: &DatasetView<'_>) -> Option<Replicas> {
     Some(Replicas {
         count,
         leader: (!single && scheme.value.is_some_and(Scheme::has_leader)).then(|| home.unwrap_or(0)),
-        zones: zones.iter().map(ToString::to_string).collect(),
+        zones: zones.iter().map(ToString::to_string).collect_vec(),
         confirm,
         assumed: !single && n.origin.assumed(),
     })
@@ -133,8 +134,8 @@ impl Look {
         let card = |part| Card { rows: rows(part).unwrap_or_default(), ..Card::default() };
         let label = |link: &Link| link.call().and_then(|id| w.call(id)).map(|c| call(&c)).unwrap_or_default();
         Self {
-            cards: graph.parts.iter().enumerate().map(card).collect(),
-            labels: graph.links.iter().map(label).collect(),
+            cards: graph.parts.iter().enumerate().map(card).collect_vec(),
+            labels: graph.links.iter().map(label).collect_vec(),
         }
     }
 }
@@ -175,12 +176,13 @@ fn store_load<'a>(w: &'a System<'a>, graph: &Graph, part: usize) -> Option<Strin
 }
 
 fn dataset(d: &DatasetView<'_>, load: Option<String>) -> Vec<Row> {
-    let mut rows: Vec<Row> = load.into_iter().map(|load| Row::text(load, Tone::Plain)).collect();
+    let mut rows: Vec<Row> = load.into_iter().map(|load| Row::text(load, Tone::Plain)).collect_vec();
     if let Some(all) = replicas(d).filter(|all| !all.assumed) {
-        let mut zones: Vec<&String> = all.zones.iter().collect();
+        let mut zones: Vec<&String> = all.zones.iter().collect_vec();
         zones.sort_unstable();
         zones.dedup();
-        let mut regions: Vec<&str> = zones.iter().map(|zone| crate::model::system::facts::region_of(zone)).collect();
+        let mut regions: Vec<&str> =
+            zones.iter().map(|zone| crate::model::system::facts::region_of(zone)).collect_vec();
         regions.dedup();
         let places = match (all.count, zones.len()) {
             (1, _) => "1 replica".to_owned(),
@@ -227,7 +229,7 @@ fn queue(q: &QueueView<'_>, is_rate_stated: bool) -> Vec<Row> {
         .value
         .filter(|_| is_rate_stated || q.rate_in().stated())
         .map(crate::model::brief::units::Quantity::get);
-    let mut rows: Vec<Row> = arriving.iter().map(|load| Row::text(compact_rate(*load), Tone::Plain)).collect();
+    let mut rows: Vec<Row> = arriving.iter().map(|load| Row::text(compact_rate(*load), Tone::Plain)).collect_vec();
     let most = q.rate_out().value.map(crate::model::brief::units::Quantity::get).filter(|most| *most > 0.0);
     rows.extend(arriving.zip(most).map(|(load, most)| Row::usage(load / most, false)));
     rows.extend(q.stated().consumers().map(|n| Row::text(count(n, "consumer"), Tone::Muted)));

@@ -1,6 +1,7 @@
 //! Assigns the parts to columns, so that lines run from left to right.
 
 use super::graph::Graph;
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 /// A depth-first search from the entries. It does not follow folded links.
@@ -25,9 +26,9 @@ impl Walk {
             reached[link.to] = true;
         }
         let (seen, open) = (vec![false; count], vec![false; count]);
-        let free = (0..graph.links.len()).map(|link| folded.contains(&link)).collect();
+        let free = (0..graph.links.len()).map(|link| folded.contains(&link)).collect_vec();
         let mut walk = Self { leaving, found: Vec::new(), finished: Vec::new(), seen, open, free };
-        let mut roots: Vec<usize> = (0..count).collect();
+        let mut roots: Vec<usize> = (0..count).collect_vec();
         roots.order_by_key(|part| (!graph.parts[*part].entry, reached[*part]));
         for root in roots {
             walk.visit(graph, root);
@@ -72,7 +73,7 @@ impl Walk {
     pub(super) fn wrap(&self, column: &mut [usize], linked: &[bool], most: usize) {
         let is_leaf = |part: &usize| self.leaving[*part].is_empty();
         for at in 0..column.len() {
-            let here: Vec<usize> = self.found.iter().copied().filter(|v| linked[*v] && column[*v] == at).collect();
+            let here: Vec<usize> = self.found.iter().copied().filter(|v| linked[*v] && column[*v] == at).collect_vec();
             let excess = here.len().saturating_sub(most);
             here.into_iter().rev().filter(is_leaf).take(excess).for_each(|part| column[part] += 1);
         }
@@ -98,8 +99,9 @@ pub(super) fn folds(graph: &Graph) -> Vec<usize> {
             let from = |link: &usize| column[graph.links[*link].from];
             let own = (0..graph.links.len()).filter(|i| graph.links[*i].to == part && from(i) < column[part]);
             let first = own.clone().map(|link| from(&link)).min();
-            let later: Vec<usize> = own.clone().filter(|link| Some(from(link)) > first).collect();
-            for (links, toll) in [(later, 0), (own.collect(), 2)].into_iter().filter(|(links, _)| !links.is_empty()) {
+            let later: Vec<usize> = own.clone().filter(|link| Some(from(link)) > first).collect_vec();
+            for (links, toll) in [(later, 0), (own.collect_vec(), 2)].into_iter().filter(|(links, _)| !links.is_empty())
+            {
                 let all = [folded.as_slice(), &links].concat();
                 let cost = 2 * count(&Walk::new(graph, &all).columns(graph)) + links.len() + toll;
                 if cost < best.as_ref().map_or(2 * count(&column), |(cost, _)| *cost) {

@@ -7,6 +7,7 @@ use super::layers::{Choices, Layers};
 use super::layout::{Detail, Layout, Point, Sketch, Subject};
 use super::names::{self, STEM, WHOLE};
 use super::place;
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 /// The styles to try, the best first: the detail, and the shortest limit for names that it is worth.
@@ -46,7 +47,7 @@ impl Layout {
     #[must_use]
     pub fn refit(&self, old: &Graph, graph: &Graph, room: Point) -> Self {
         let row = |part: &super::Part| Some(self.port(old.parts.iter().position(|own| own.path == part.path)?));
-        Self::keeping(graph, room, &graph.parts.iter().map(row).collect::<Vec<_>>())
+        Self::keeping(graph, room, &graph.parts.iter().map(row).collect_vec())
     }
 
     fn keeping(graph: &Graph, room: Point, before: &[Option<usize>]) -> Self {
@@ -113,9 +114,9 @@ impl<'a> Search<'a> {
     /// The width of the widest chain of parts, below which no layout gets.
     fn least_width(&self, detail: Detail, names: &[String]) -> usize {
         let column = &self.columns;
-        let mut links: Vec<_> = self.subject.drawn.links.iter().filter(|l| column[l.from] < column[l.to]).collect();
+        let mut links = self.subject.drawn.links.iter().filter(|l| column[l.from] < column[l.to]).collect_vec();
         links.order_by_key(|link| column[link.from]);
-        let own: Vec<usize> = names.iter().map(|name| detail.width(name)).collect();
+        let own: Vec<usize> = names.iter().map(|name| detail.width(name)).collect_vec();
         let mut right = own.clone();
         for link in links {
             right[link.to] = right[link.to].max(right[link.from] + 2 + own[link.to]);

@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use foldhash::{HashMap, HashSet};
 
 use super::{MOST_PARTS, NEIGHBOURS};
+use crate::collect::CollectVec;
 use crate::model::brief::catalogue::Kind as ProductKind;
 use crate::model::brief::{CallClientAvailDependency, DataClass, QueueKind, ServiceRole, ServiceState, StoreProduct};
 use crate::model::system::System;
@@ -261,7 +262,7 @@ impl Graph {
         for c in w.caches() {
             let Some((cache, on)) = self.part_at(&c.at.to_string()).zip(c.stated().on().as_ref()) else { continue };
             let (backing, path) = (c.backing(), &self.parts[cache].path);
-            let mut through: Vec<CallView<'a>> = backing.iter().flat_map(|b| b.calls.clone()).collect();
+            let mut through: Vec<CallView<'a>> = backing.iter().flat_map(|b| b.calls.clone()).collect_vec();
             through.extend(w.call(on).filter(|_| w.service(on).is_none()));
             through.retain(|call| call.buffer().is_none() && *calls.entry(call.id.text()).or_insert(cache) == cache);
             let host = w.service(on).or_else(|| w.call(on)?.caller()).and_then(|s| w.graph.index.get(s.id).copied());
@@ -337,18 +338,18 @@ impl Graph {
     /// All parts, or in a large system those nearest to `centre`.
     pub(crate) fn shown_around(&self, centre: usize) -> Shown {
         if self.parts.len() <= MOST_PARTS {
-            return Shown { parts: (0..self.parts.len()).collect(), links: (0..self.links.len()).collect() };
+            return Shown { parts: (0..self.parts.len()).collect_vec(), links: (0..self.links.len()).collect_vec() };
         }
         let (mut parts, mut next) = (vec![centre], VecDeque::from([(centre, 0)]));
         let mut links = Vec::new();
         while let Some((at, distance)) = next.pop_front().filter(|(_, distance)| *distance < 2) {
             let own = |(_, link): &(usize, &Link)| link.from == at || link.to == at;
-            let mut own: Vec<(usize, &Link)> = self.links.iter().enumerate().filter(own).collect();
+            let mut own: Vec<(usize, &Link)> = self.links.iter().enumerate().filter(own).collect_vec();
             // Callers come first, so that the way back stays open at a part with hundreds of callees.
             own.order_by_key(|(_, link)| link.from == at);
             let callers = own.iter().filter(|(_, link)| link.from != at).count();
             own.drain(callers.min(NEIGHBOURS / 2)..callers);
-            let found: Vec<_> = own.iter().map(|(i, l)| (*i, if l.from == at { l.to } else { l.from })).collect();
+            let found = own.iter().map(|(i, l)| (*i, if l.from == at { l.to } else { l.from })).collect_vec();
             let new = found.iter().filter(|(_, other)| !parts.contains(other)).count();
             // Further out, a part is shown with all its neighbours or with none.
             if distance > 0 && parts.len() + new > NEIGHBOURS {
@@ -373,8 +374,8 @@ impl Graph {
         let inner = |part: usize| shown.parts.binary_search(&part).unwrap_or_default();
         let link = |link: &Link| Link { from: inner(link.from), to: inner(link.to), ..link.clone() };
         Self {
-            parts: shown.parts.iter().map(|i| self.parts[*i].clone()).collect(),
-            links: shown.links.iter().map(|i| link(&self.links[*i])).collect(),
+            parts: shown.parts.iter().map(|i| self.parts[*i].clone()).collect_vec(),
+            links: shown.links.iter().map(|i| link(&self.links[*i])).collect_vec(),
             has_values: self.has_values,
             places: HashMap::default(),
         }

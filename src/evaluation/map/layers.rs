@@ -4,6 +4,7 @@ use foldhash::HashMap;
 
 use super::columns::Walk;
 use super::graph::Graph;
+use crate::collect::CollectVec;
 
 /// Parts and lanes in columns. A lane is a row that is kept free for a line that passes a column.
 #[derive(Debug, Clone)]
@@ -50,11 +51,11 @@ impl Layers {
         let count = (0..parts).filter(|v| linked[*v]).map(|v| column_of[v] + 1).max().unwrap_or(0);
         let mut layers = Self {
             columns: vec![Vec::new(); count],
-            back: graph.links.iter().map(|link| column_of[link.from] >= column_of[link.to]).collect(),
+            back: graph.links.iter().map(|link| column_of[link.from] >= column_of[link.to]).collect_vec(),
             column_of,
             parts,
             crossings: 0,
-            unlinked: (0..parts).filter(|part| !linked[*part]).collect(),
+            unlinked: (0..parts).filter(|part| !linked[*part]).collect_vec(),
             chains: vec![Vec::new(); graph.links.len()],
             sides: [vec![Vec::new(); parts], vec![Vec::new(); parts]],
         };
@@ -64,7 +65,7 @@ impl Layers {
         for part in walk.found.into_iter().filter(|part| linked[*part]) {
             // A folded line comes from above, and one that closes a cycle from below.
             let folded = returns.iter().filter(|(to, _)| *to == part && !seen[part]).map(|(_, lane)| *lane);
-            folded.collect::<Vec<_>>().into_iter().chain([part]).for_each(|slot| layers.list(slot, &mut seen));
+            folded.collect_vec().into_iter().chain([part]).for_each(|slot| layers.list(slot, &mut seen));
         }
         (0..seen.len()).skip(parts).for_each(|lane| layers.list(lane, &mut seen));
         layers.untangle(before.is_empty());
@@ -122,7 +123,7 @@ impl Layers {
             }
             let (left, right) = (self.column_of[link.to], self.column_of[link.from]);
             let lane = |column| *known.entry((link.to, column)).or_insert_with(|| self.lane(column));
-            let lanes: Vec<usize> = (left..=right).rev().map(lane).collect();
+            let lanes: Vec<usize> = (left..=right).rev().map(lane).collect_vec();
             lanes.windows(2).for_each(|pair| self.join(pair[1], pair[0]));
             let (first, last) = (lanes[0], lanes[right - left]);
             if right + 1 < self.columns.len() {

@@ -8,6 +8,7 @@ use super::layers::Layers;
 use super::place::{self, Measures};
 use super::route::{Channel, Pin};
 use super::shared;
+use crate::collect::CollectVec;
 
 /// How much a box shows, the least first.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -106,7 +107,7 @@ impl Layout {
         self.lines.iter().flatten().for_each(|cell| *lines.entry(*cell).or_default() += 1);
         self.joints.iter().for_each(|(cell, _)| *lines.entry(*cell).or_default() += 1);
         let longest = |line| <[Point]>::split(line, |cell| lines[cell] > 1).max_by_key(|cells| cells.len());
-        self.lines.iter().map(|line| longest(line.as_slice()).unwrap_or_default()).collect()
+        self.lines.iter().map(|line| longest(line.as_slice()).unwrap_or_default()).collect_vec()
     }
 
     /// The item in a cell. Of several links, the one with the nearest end is meant.
@@ -143,7 +144,7 @@ impl<'a> Subject<'a> {
         for own in &mut signs {
             own.sort_unstable();
         }
-        let drawn = whole.only(&Shown { parts: (0..whole.parts.len()).collect(), links: links.clone() });
+        let drawn = whole.only(&Shown { parts: (0..whole.parts.len()).collect_vec(), links: links.clone() });
         Self { whole, drawn, links, shared, signs }
     }
 }
@@ -174,7 +175,7 @@ impl<'a> Sketch<'a> {
         let mut sketch = Self { subject, layers, detail, ports, tops: Vec::new(), channels: Vec::new(), labelled };
         sketch.channels = sketch.routes();
         sketch.remove_detours(m, rows);
-        sketch.tops = sketch.ports[..sketch.layers.parts].iter().map(|port| port - m.port).collect();
+        sketch.tops = sketch.ports[..sketch.layers.parts].iter().map(|port| port - m.port).collect_vec();
         sketch
     }
 
@@ -183,7 +184,7 @@ impl<'a> Sketch<'a> {
         for (channel, from, to) in (0..self.layers.chains.len()).flat_map(|link| self.hops(link)) {
             pairs[channel].push((from, to));
         }
-        pairs.iter().map(|pairs| Channel::new(pairs)).collect()
+        pairs.iter().map(|pairs| Channel::new(pairs)).collect_vec()
     }
 
     /// Moves slots by a row where that saves a detour. With many detours, the few that could be saved do not matter.
@@ -231,7 +232,7 @@ impl<'a> Sketch<'a> {
 
     /// The grid, and the width of each part without its signs.
     fn grid(&self, names: &[String], spacing: Spacing) -> (Grid, Vec<usize>) {
-        let mut widths: Vec<usize> = names.iter().map(|name| self.detail.width(name).max(spacing.least)).collect();
+        let mut widths: Vec<usize> = names.iter().map(|name| self.detail.width(name).max(spacing.least)).collect_vec();
         for column in self.layers.columns.iter().filter(|_| spacing.even && self.detail != Detail::Name) {
             let parts = || column.iter().copied().filter(|slot| *slot < self.layers.parts);
             let widest = parts().map(|part| widths[part]).max().unwrap_or(0);
@@ -239,7 +240,8 @@ impl<'a> Sketch<'a> {
         }
         // A frame carries the signs of connectors; otherwise they follow the name.
         let signs = |own: &Vec<usize>| if self.detail.is_framed() { 0 } else { own.len() };
-        let taken: Vec<usize> = widths.iter().zip(&self.subject.signs).map(|(width, own)| width + signs(own)).collect();
+        let taken: Vec<usize> =
+            widths.iter().zip(&self.subject.signs).map(|(width, own)| width + signs(own)).collect_vec();
         let (layers, channels, height) = (&self.layers, &self.channels, self.detail.size().0);
         let content = Content { layers, channels, tops: &self.tops, height, widths: &taken, labelled: &self.labelled };
         (Grid::new(&content, spacing), widths)
@@ -257,9 +259,9 @@ impl<'a> Sketch<'a> {
             let (width, height) = if detail.is_framed() { (widths[part], detail.size().0) } else { (0, 1) };
             Area { x, y, width: width.max(names[part].width() + 2), height }
         };
-        let boxes: Vec<Area> = (0..whole.parts.len()).map(area).collect();
+        let boxes: Vec<Area> = (0..whole.parts.len()).map(area).collect_vec();
         let caption = |(area, width): (&Area, &usize)| Area { y: area.y + 1, width: *width, ..*area };
-        let captions = boxes.iter().zip(&widths).filter(|_| detail == Detail::Caption).map(caption).collect();
+        let captions = boxes.iter().zip(&widths).filter(|_| detail == Detail::Caption).map(caption).collect_vec();
         let line = |(i, link): (usize, &super::Link)| {
             let (from, end) = (boxes[link.from], (boxes[link.to].x - 1, self.ports[link.to]));
             let Ok(drawn) = links.binary_search(&i) else {
@@ -276,7 +278,7 @@ impl<'a> Sketch<'a> {
             extend(&mut cells, end);
             cells
         };
-        let lines = whole.links.iter().enumerate().map(line).collect();
+        let lines = whole.links.iter().enumerate().map(line).collect_vec();
         let mut joints = Vec::new();
         for (i, channel) in self.channels.iter().enumerate() {
             joints.extend(channel.joints().into_iter().map(|(track, row, ways)| ((grid.track(i, track), row), ways)));

@@ -1,6 +1,7 @@
 //! The values, marks and tones that are drawn on a layout.
 
 use super::graph::{Graph, Item, Shown};
+use crate::collect::CollectVec;
 
 /// The meaning of a piece of the picture, which selects its colour. Where lines share a cell, the last one wins.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -129,8 +130,8 @@ impl Look {
 
     pub(crate) fn only(&self, shown: &Shown) -> Self {
         Self {
-            cards: shown.parts.iter().map(|i| self.cards[*i].clone()).collect(),
-            labels: shown.links.iter().map(|i| self.labels[*i].clone()).collect(),
+            cards: shown.parts.iter().map(|i| self.cards[*i].clone()).collect_vec(),
+            labels: shown.links.iter().map(|i| self.labels[*i].clone()).collect_vec(),
         }
     }
 }

@@ -4,6 +4,7 @@ use super::graph::{Graph, Kind};
 use super::layout::Layout;
 use super::look::Mark;
 use super::names::OMITTED;
+use crate::collect::CollectVec;
 
 /// The characters of one character set.
 pub(super) struct Pen {
@@ -97,5 +98,5 @@ pub(crate) fn legend(graph: &Graph, layout: &Layout, unicode: bool) -> Vec<Strin
     };
     let signs = layout.shared.iter().map(|(part, sign)| format!("{sign} uses {}", graph.parts[*part].name()));
     let is_drawn = |kind: &Kind| *kind != Kind::Service && graph.parts.iter().any(|part| part.kind == *kind);
-    signs.chain(Kind::ALL.into_iter().filter(is_drawn).map(shape)).collect()
+    signs.chain(Kind::ALL.into_iter().filter(is_drawn).map(shape)).collect_vec()
 }

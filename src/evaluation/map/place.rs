@@ -1,6 +1,7 @@
 //! Assigns rows to the slots of each column, so that many lines are straight.
 
 use super::layers::Layers;
+use crate::collect::CollectVec;
 
 /// The vertical measures of a box.
 #[derive(Debug, Clone, Copy)]
@@ -33,7 +34,7 @@ pub(super) fn least_height(layers: &Layers, m: Measures) -> usize {
 pub(super) fn ports(layers: &Layers, m: Measures, room: usize) -> Vec<usize> {
     let least = least_height(layers, m);
     let height = room.clamp(least, least * 2);
-    let packed: Vec<_> = layers.columns.iter().map(|column| packed(layers, column, m)).collect();
+    let packed = layers.columns.iter().map(|column| packed(layers, column, m)).collect_vec();
     let mut rows = vec![0; layers.column_of.len()];
     for (column, (ports, used)) in layers.columns.iter().zip(&packed) {
         column.iter().zip(ports).for_each(|(slot, port)| rows[*slot] = port + (height - used) / 2);
@@ -43,22 +44,22 @@ pub(super) fn ports(layers: &Layers, m: Measures, room: usize) -> Vec<usize> {
         for at in (0..count).map(|i| if sweep % 2 == 0 { i } else { count - 1 - i }) {
             let (column, (ports, used)) = (&layers.columns[at], &packed[at]);
             let wishes = column.iter().zip(ports).map(|(slot, port)| {
-                let mut others: Vec<usize> = sides.iter().flat_map(|s| &layers.sides[*s][*slot]).copied().collect();
+                let mut others: Vec<usize> = sides.iter().flat_map(|s| &layers.sides[*s][*slot]).copied().collect_vec();
                 if others.is_empty() {
-                    others = layers.sides.iter().flat_map(|side| &side[*slot]).copied().collect();
+                    others = layers.sides.iter().flat_map(|side| &side[*slot]).copied().collect_vec();
                 }
                 // A bend in a long line is worse than one next to a box.
                 let weight = |other: usize| if other.min(*slot) >= layers.parts { 3 } else { 1 };
                 let wish = |other: usize| std::iter::repeat_n(rows[other] as isize - *port as isize, weight(other));
-                others.into_iter().flat_map(wish).collect()
+                others.into_iter().flat_map(wish).collect_vec()
             });
-            let shifts = ascending(wishes.collect());
+            let shifts = ascending(wishes.collect_vec());
             for ((slot, port), shift) in column.iter().zip(ports).zip(shifts) {
                 rows[*slot] = port + shift.clamp(0, (height - used) as isize) as usize;
             }
         }
     }
-    let mut rows: Vec<isize> = rows.into_iter().map(|row| row as isize).collect();
+    let mut rows: Vec<isize> = rows.into_iter().map(|row| row as isize).collect_vec();
     let frame = Frame::new(layers, &packed, m);
     frame.straighten(&mut rows, height);
     frame.aligned(&rows)
@@ -72,9 +73,8 @@ pub(super) fn nudged(
     rows: &[usize],
     (slot, by): (usize, isize),
 ) -> Option<Vec<usize>> {
-    let frame =
-        Frame::new(layers, &layers.columns.iter().map(|column| packed(layers, column, m)).collect::<Vec<_>>(), m);
-    let mut rows: Vec<isize> = rows.iter().map(|row| *row as isize).collect();
+    let frame = Frame::new(layers, &layers.columns.iter().map(|column| packed(layers, column, m)).collect_vec(), m);
+    let mut rows: Vec<isize> = rows.iter().map(|row| *row as isize).collect_vec();
     frame.push(slot, rows[slot] + by, &mut rows, |_, _| false);
     let (top, bottom) = frame.extent(&rows);
     (bottom - top <= room as isize).then(|| frame.aligned(&rows))
@@ -101,8 +101,8 @@ impl<'a> Frame<'a> {
                 (next[slots[0]][1], next[slots[1]][0]) = (Some((slots[1], least)), Some((slots[0], least)));
             }
         }
-        let joins = |left: &usize| layers.sides[1][*left].iter().map(|right| (*left, *right)).collect::<Vec<_>>();
-        Self { layers, m, next, joins: layers.columns.iter().flatten().flat_map(joins).collect() }
+        let joins = |left: &usize| layers.sides[1][*left].iter().map(|right| (*left, *right)).collect_vec();
+        Self { layers, m, next, joins: layers.columns.iter().flatten().flat_map(joins).collect_vec() }
     }
 
     /// The first row in use, and the one after the last.
@@ -117,7 +117,7 @@ impl<'a> Frame<'a> {
 
     fn aligned(&self, rows: &[isize]) -> Vec<usize> {
         let top = self.extent(rows).0;
-        rows.iter().map(|row| (row - top).max(0) as usize).collect()
+        rows.iter().map(|row| (row - top).max(0) as usize).collect_vec()
     }
 
     fn cost(&self, rows: &[isize]) -> isize {
@@ -182,5 +182,5 @@ fn ascending(wishes: Vec<Vec<isize>>) -> Vec<isize> {
         }
         pools.push((slots, pool));
     }
-    pools.iter().flat_map(|(slots, pool)| std::iter::repeat_n(median(pool).unwrap_or(0), *slots)).collect()
+    pools.iter().flat_map(|(slots, pool)| std::iter::repeat_n(median(pool).unwrap_or(0), *slots)).collect_vec()
 }

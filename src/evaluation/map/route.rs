@@ -6,6 +6,8 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::collect::CollectVec;
+
 /// The directions in which a line leaves a cell.
 pub(super) const UP: u8 = 1;
 pub(super) const DOWN: u8 = 2;
@@ -82,7 +84,7 @@ impl Channel {
 
     fn assign_tracks(&mut self) {
         let is_bent = |trunk: &Trunk| trunk.span().0 < trunk.span().1;
-        let mut waiting: Vec<usize> = (0..self.trunks.len()).filter(|i| is_bent(&self.trunks[*i])).collect();
+        let mut waiting: Vec<usize> = (0..self.trunks.len()).filter(|i| is_bent(&self.trunks[*i])).collect_vec();
         while !waiting.is_empty() {
             let is_ready = |b: &usize| !waiting.iter().any(|a| self.precedes(*a, *b));
             let cost = |a: &usize| -> isize {
@@ -127,7 +129,7 @@ impl Channel {
             let others = self.trunks.iter().filter(|other| !other.right.is_disjoint(&left.left));
             left.left.iter().chain(others.flat_map(|other| other.left.intersection(&right.right)))
         });
-        rows.copied().collect()
+        rows.copied().collect_vec()
     }
 
     /// How hard the lines are to follow: each end of a trunk counts, and crossings and detours count more.

@@ -3,6 +3,7 @@
 
 use super::columns::Walk;
 use super::graph::Graph;
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 /// The sign of each shared part.
@@ -17,12 +18,12 @@ pub(super) fn find(graph: &Graph) -> Vec<(usize, char)> {
     let callers = |part: usize| graph.links.iter().filter(move |link| link.to == part).map(|link| link.from);
     let is_leaf = |part: &usize| !graph.parts[*part].entry && graph.links.iter().all(|link| link.from != *part);
     let mut found: Vec<usize> =
-        (0..graph.parts.len()).filter(|part| callers(*part).count() >= CALLERS).filter(is_leaf).collect();
+        (0..graph.parts.len()).filter(|part| callers(*part).count() >= CALLERS).filter(is_leaf).collect_vec();
     if !found.is_empty() {
         let depth = Walk::new(graph, &[]).columns(graph);
         let columns = |part: usize| callers(part).map(|from| depth[from]).collect::<foldhash::HashSet<_>>().len();
         found.retain(|part| columns(*part) >= COLUMNS);
         found.order_by_key(|part| std::cmp::Reverse(callers(*part).count()));
     }
-    found.into_iter().zip(SIGNS).collect()
+    found.into_iter().zip(SIGNS).collect_vec()
 }

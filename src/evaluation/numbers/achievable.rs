@@ -9,6 +9,7 @@ use super::needs::dependencies;
 use super::provenance::Provenance;
 use super::resolved::System;
 use super::sizing::{Subject, sizing};
+use crate::collect::CollectVec;
 use crate::formulas::failover::YEAR_MS;
 use crate::model::brief::{Or, Sli, Span};
 use crate::model::system::Known;
@@ -80,14 +81,14 @@ impl Given {
 /// Every objective of a brief against its numbers.
 pub fn achievable(w: &System<'_>, figures: &[Figure]) -> Vec<Achievable> {
     // A large brief has thousands of numbers, and each objective needs only a few.
-    let bearing: Vec<&Figure> = figures.iter().filter(|f| BEARING.contains(&f.id)).collect();
+    let bearing: Vec<&Figure> = figures.iter().filter(|f| BEARING.contains(&f.id)).collect_vec();
     w.slos()
         .map(|s| {
             let mut trace = w.trace();
             let (verdict, gives, cause) = judge(w, &s, &bearing, &mut trace);
             Achievable { slo: s.at, gives, verdict, cause, trace }
         })
-        .collect()
+        .collect_vec()
 }
 
 /// The numbers that are relevant to an objective.

@@ -10,6 +10,7 @@ use super::facts::{DatasetView, ReplicationView, majority, region_of};
 use super::figure::show_availability;
 use super::provenance::Provenance;
 use super::resolved::System;
+use crate::collect::CollectVec;
 use crate::formulas::availability::{Availability, Zone, k_of_n, zoned};
 use crate::formulas::quorum::avail::QuorumAvailability;
 use crate::formulas::quorum::avail_sample::{Sampled, SampledAvailability};
@@ -63,7 +64,7 @@ pub struct Copies {
 
 /// The replicas of every dataset, in file order.
 pub fn all_copies<'a>(w: &'a System<'_>) -> &'a [Option<Copies>] {
-    w.memo.copies.get_or_init(|| w.datasets().map(|d| compute(&d)).collect::<Vec<_>>())
+    w.memo.copies.get_or_init(|| w.datasets().map(|d| compute(&d)).collect_vec())
 }
 
 /// The replicas of a dataset. None when its store is managed elsewhere, or a needed input is missing.
@@ -109,7 +110,7 @@ fn compute(d: &DatasetView<'_>) -> Option<Copies> {
         let leader = leader_zone(&r, &list, &mut t);
         let replaced = after_promotions(d, (writes, count), node, &mut t);
         let leader = leader.as_ref().map(|zone| (zone, replaced.map_or(node, |up| up.max(node))));
-        let up: Vec<(f64, &Id)> = list.iter().map(|z| (zone_up(system, z, &mut t), z)).collect();
+        let up: Vec<(f64, &Id)> = list.iter().map(|z| (zone_up(system, z, &mut t), z)).collect_vec();
         let read = answer(reads, &up, node, leader);
         let write = answer(writes, &up, node, leader);
         Ok((read, write, list))
@@ -153,7 +154,7 @@ pub fn by_count(d: &DatasetView<'_>) -> Option<Vec<Availability>> {
     let found = copies(d).filter(|c| c.reads.is_some())?;
     let mut t = d.system().trace();
     let node = t.num(d.system().topology().node_availability())?;
-    let up: Vec<(f64, &Id)> = found.zones.iter().map(|z| (zone_up(d.system(), z, &mut t), z)).collect();
+    let up: Vec<(f64, &Id)> = found.zones.iter().map(|z| (zone_up(d.system(), z, &mut t), z)).collect_vec();
     (1..=found.n).map(|k| answer(Needs::Any(k), &up, node, None).ok()).collect()
 }
 
@@ -176,7 +177,7 @@ fn witnessed(r: &ReplicationView<'_>, scheme: Scheme, t: &mut Provenance) -> Opt
         return None;
     }
     let (n, w, elect) = (t.take(r.n())?, t.take(r.w())?, t.take(r.election_quorum())?);
-    let names = |count: u64| (1..=count).map(|i| format!("r{i}")).collect::<Vec<_>>().join(", ");
+    let names = |count: u64| (1..=count).map(|i| format!("r{i}")).collect_vec().join(", ");
     Some(format!("choose({w}, [{}]) * choose({elect}, [{}])", names(data), names(n)))
 }
 
@@ -222,7 +223,7 @@ fn answer(needs: Needs, up: &[(f64, &Id)], node: f64, leader: Option<(&Id, f64)>
             None => zones.push((id, Zone { up: *p, nodes: vec![node] })),
         }
     }
-    let plain = |zones: Vec<(&Id, Zone)>| zones.into_iter().map(|(_, z)| z).collect::<Vec<_>>();
+    let plain = |zones: Vec<(&Id, Zone)>| zones.into_iter().map(|(_, z)| z).collect_vec();
     match (needs, leader) {
         (Needs::Leader(others), Some((home, own))) => {
             let Some((_, zone)) = zones.iter_mut().find(|(z, _)| *z == home) else {

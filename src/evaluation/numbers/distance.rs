@@ -6,6 +6,7 @@ use super::fact::{FieldRef, Origin, Shown};
 use super::facts::{CallView, ServiceView, region_of};
 use super::provenance::Provenance;
 use super::resolved::System;
+use crate::collect::CollectVec;
 use crate::formulas::latency::{great_circle_km, rtt_floor_ms};
 use crate::geography::{Point, round_trip_ms};
 use crate::model::system::loss::{Part, is_zone_up};
@@ -127,7 +128,7 @@ pub(crate) fn trips_of(c: &CallView<'_>, lost: &[Part]) -> Vec<RoundTrip> {
         let is_one_group = !d.is_cluster() && d.partitioning().stated().shards().is_none();
         let leads_all = (is_one_group || r.stated().leader_home().is_some()) && super::served::spread_reads(&d) == 0.0;
         if r.scheme().value.is_some_and(|scheme| scheme.is_single_leader() || scheme.is_consensus() && leads_all) {
-            there = home.into_iter().collect();
+            there = home.into_iter().collect_vec();
         }
     }
     let mut nearest = |a: &str| {
@@ -136,7 +137,7 @@ pub(crate) fn trips_of(c: &CallView<'_>, lost: &[Part]) -> Vec<RoundTrip> {
         }
         there.iter().map(|b| between(w, a, b, &mut t)).min_by(|a, b| a.p50.total_cmp(&b.p50))
     };
-    let all = here.iter().filter_map(|zone| nearest(zone)).collect();
+    let all = here.iter().filter_map(|zone| nearest(zone)).collect_vec();
     if t.is_proven() { all } else { Vec::new() }
 }
 

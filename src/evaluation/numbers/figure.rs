@@ -7,6 +7,7 @@ use std::fmt;
 use super::fact::FieldRef;
 use super::provenance::Provenance;
 use super::registry::number;
+use crate::collect::CollectVec;
 use crate::formulas::availability::Availability;
 use crate::model::brief::units::significant;
 pub use crate::model::brief::units::{show_ms, show_short};
@@ -164,7 +165,7 @@ impl Figure {
 
     /// Adds a remark that lists things by name, at most five.
     pub fn list<T>(&mut self, what: &str, mut all: impl Iterator<Item = T>, words: impl Fn(T) -> String) {
-        let first: Vec<String> = all.by_ref().take(5).map(words).collect();
+        let first: Vec<String> = all.by_ref().take(5).map(words).collect_vec();
         if !first.is_empty() {
             let more = if all.next().is_some() { ", ..." } else { "" };
             self.tell(|| format!("{what}: {}{more}", first.join(", ")));
@@ -278,7 +279,7 @@ pub fn changes<'a>(before: &'a [Figure], after: &'a [Figure]) -> Vec<Change<'a>>
     let tail = before.iter().rev().zip(after.iter().rev()).take_while(same).count();
     let (before, old_tail) = before.split_at(before.len() - tail);
     let (after, new_tail) = after.split_at(after.len() - tail);
-    let mut out: Vec<Change<'a>> = moved(old_head, new_head).collect();
+    let mut out: Vec<Change<'a>> = moved(old_head, new_head).collect_vec();
     let by = |figures: &'a [Figure]| -> By<'a> { figures.iter().map(|f| ((f.id, f.part, &f.at), f)).collect() };
     let (old, new) = (by(before), by(after));
     for f in after {

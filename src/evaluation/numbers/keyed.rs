@@ -4,6 +4,7 @@ use super::fact::{Origin, Shown};
 use super::facts::{CallView, OperationView};
 use super::provenance::Provenance;
 use super::resolved::System;
+use crate::collect::CollectVec;
 use crate::model::brief::Fraction;
 
 /// The keys per second of a call, and the reasons why that may be an overestimate.
@@ -66,7 +67,7 @@ pub(super) fn calls_of_one<'a>(w: &'a System<'_>) -> Option<&'a [Vec<f64>]> {
             (Some(entry), Some(flow)) => flow.for_one(entry),
             _ => Vec::new(),
         };
-        Some(w.graph.reach.iter().enumerate().map(of).collect())
+        Some(w.graph.reach.iter().enumerate().map(of).collect_vec())
     });
     found.as_deref()
 }

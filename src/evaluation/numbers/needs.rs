@@ -2,6 +2,7 @@
 //! that need it.
 
 use super::facts::{CallView, ServiceView, WorkloadView};
+use crate::collect::CollectVec;
 
 use super::provenance::Provenance;
 use super::resolved::System;
@@ -58,15 +59,15 @@ pub(super) fn at_least_one(mean: f64, trials: f64) -> f64 {
 
 /// Everything that a workload waits for, each once. None when its entry is not stated.
 pub(crate) fn dependencies<'a>(w: &'a System<'a>, workload: &WorkloadView<'a>) -> Option<Dependencies<'a>> {
-    let ways = w.memo.dependencies.get_or_init(|| w.workloads().map(|x| way(w, &x)).collect::<Vec<_>>());
+    let ways = w.memo.dependencies.get_or_init(|| w.workloads().map(|x| way(w, &x)).collect_vec());
     let way = ways[w.stated().workload().get_index_of(workload.id)?].as_ref()?;
     let need = |(service, call, share): &(usize, Option<usize>, f64)| {
         Some(Need { service: w.service_at(*service)?, call: call.and_then(|number| w.call_at(number)), share: *share })
     };
     Some(Dependencies {
-        services: way.services.iter().filter_map(need).collect(),
+        services: way.services.iter().filter_map(need).collect_vec(),
         datasets: &way.datasets,
-        soft: way.soft.iter().map(|place| w.graph.services[*place].as_ref()).collect(),
+        soft: way.soft.iter().map(|place| w.graph.services[*place].as_ref()).collect_vec(),
         shares: &way.shares,
     })
 }
@@ -93,7 +94,7 @@ fn way(w: &System<'_>, workload: &WorkloadView<'_>) -> Option<DependencyIndex> {
         edges.push(Edge { from, to, calls, calling: at_least_one(calls, lookups) });
         true
     });
-    let services = visits.iter().map(|visit| (visit.service, visit.call, 1.0)).collect();
+    let services = visits.iter().map(|visit| (visit.service, visit.call, 1.0)).collect_vec();
     let mut found = DependencyIndex { services, ..DependencyIndex::default() };
     // A share is below 1 only if some requests skip a call.
     if edges.iter().any(|e| e.calling < 1.0) {
@@ -106,7 +107,7 @@ fn way(w: &System<'_>, workload: &WorkloadView<'_>) -> Option<DependencyIndex> {
     for call in counted.into_iter().filter_map(|number| w.call_at(number)) {
         call.take_share(&mut found.shares);
     }
-    found.soft = (0..count).filter(|place| left_out[*place] && !seen[*place]).collect();
+    found.soft = (0..count).filter(|place| left_out[*place] && !seen[*place]).collect_vec();
     let mut needed = vec![None; w.stated().dataset().len()];
     for (service, _, share) in &found.services {
         let Some(service) = w.service_at(*service) else { continue };
@@ -164,7 +165,7 @@ fn add_brokers_and_probes(w: &System<'_>, workload: &WorkloadView<'_>, found: &m
 /// request. Several calls to one service may be made by different requests, so they add up. A cycle of calls has no
 /// such bound, so every request counts there.
 fn shares(count: usize, entry: usize, edges: &[Edge]) -> Vec<f64> {
-    let mut leaving: Vec<Vec<&Edge>> = (0..count).map(|_| Vec::new()).collect();
+    let mut leaving: Vec<Vec<&Edge>> = (0..count).map(|_| Vec::new()).collect_vec();
     let mut waiting = vec![0_usize; count];
     for edge in edges {
         leaving[edge.from].push(edge);
@@ -184,7 +185,7 @@ fn shares(count: usize, entry: usize, edges: &[Edge]) -> Vec<f64> {
             }
         }
     }
-    share.iter().zip(done).map(|(share, done)| if done { *share } else { 1.0 }).collect()
+    share.iter().zip(done).map(|(share, done)| if done { *share } else { 1.0 }).collect_vec()
 }
 
 #[cfg(test)]

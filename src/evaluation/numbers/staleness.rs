@@ -14,6 +14,7 @@ use super::provenance::Provenance;
 use super::quorums::{FRESH, FRESH_BOUND, FRESH_IN_ORDER, READ_P99, T999, WRITE_P99, counted};
 use super::registry::{Figures, Part};
 use super::resolved::System;
+use crate::collect::CollectVec;
 use crate::formulas::Result;
 use crate::formulas::staleness::{Delay, Freshness, Pace, Profile, Replica, Run, Settings, Tables, TimeToFresh, Wars};
 use crate::model::brief::{AckLevel, Or, QuorumScope, StalenessProfile};
@@ -44,7 +45,7 @@ pub struct Question {
 
 /// Everything that could be sampled in a brief: one for each dataset whose reads may miss a write.
 pub fn questions(w: &System<'_>) -> Vec<Question> {
-    w.datasets().filter_map(|d| question(w, &d)).collect()
+    w.datasets().filter_map(|d| question(w, &d)).collect_vec()
 }
 
 /// The question of one dataset. None where quorums always intersect, are not counted, or an input is missing.

@@ -1,6 +1,7 @@
 //! The edits that write a design, with the other candidates as the options that were considered.
 
 use super::{Error, Plan};
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit, Id, Value};
 use crate::text::clip::marked;
 use crate::text::{capital, count};
@@ -60,7 +61,7 @@ impl Plan {
             chosen.brief.workload.keys().any(|own| chosen.brief.has(&format!("workload.{own}.client_regions.{id}")))
         };
         let new = chosen.brief.region.keys().filter(|id| !brief.region.contains_key(id) && !has_clients(id));
-        let new: Vec<&str> = new.map(Id::text).collect();
+        let new: Vec<&str> = new.map(Id::text).collect_vec();
         let mut edits = brief.as_change(&self.dataset, &new, &chosen.edits).unwrap_or_else(|| chosen.edits.clone());
         let mut rows = Vec::new();
         for (name, verdict, because, set) in options {

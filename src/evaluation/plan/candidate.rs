@@ -9,6 +9,7 @@ use super::products::Offer;
 use super::search::{Group, home_of, placements};
 use super::shapes::Spread;
 use super::{Rejected, Shards, edits, homes, shards};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::latency::access::{Recovery, Times};
 use crate::evaluation::numbers::outcome::{Event, Lost, Outcome};
 use crate::evaluation::numbers::prelude::{DatasetView, region_of};
@@ -166,7 +167,7 @@ impl<'a> Judge<'a> {
                 caveats.insert(promise.evidence.clone());
             }
         }
-        Ok(Passed { figures: judged.into_figures(), caveats: caveats.into_iter().collect() })
+        Ok(Passed { figures: judged.into_figures(), caveats: caveats.into_iter().collect_vec() })
     }
 
     /// The best placements of a shape, judged.
@@ -194,7 +195,7 @@ impl<'a> Judge<'a> {
                     }
                     self.candidate(offer, groups, self.built(offer, groups).map_err(unplaced)?)
                 })
-                .collect(),
+                .collect_vec(),
             Err(reason) => vec![Err(unplaced(reason))],
         }
     }
@@ -212,14 +213,14 @@ impl<'a> Judge<'a> {
             groups.iter().flat_map(|group| edits::counts(offer, group).enumerate()).filter(|(_, (_, n))| *n > 0);
         let storing =
             storing.filter(|(i, (site, _))| *i <= leading || is_near_clients(site)).map(|(_, (site, _))| site);
-        let serving: Vec<usize> = storing.chain(readers()).collect::<IndexSet<_>>().into_iter().collect();
+        let serving: Vec<usize> = storing.chain(readers()).collect::<IndexSet<_>>().into_iter().collect_vec();
         let sites: Vec<usize> =
-            groups.concat().into_iter().chain(readers()).collect::<IndexSet<_>>().into_iter().collect();
+            groups.concat().into_iter().chain(readers()).collect::<IndexSet<_>>().into_iter().collect_vec();
         let mut all = [edits::regions(problem, self.brief, &sites), edits::services(problem, &w, &serving)].concat();
         let mut datasets = vec![problem.dataset];
         if offer.shape.spread == Spread::Homes {
             let split;
-            (split, datasets) = homes::split(problem, &d, &groups.iter().map(|group| group[0]).collect::<Vec<_>>());
+            (split, datasets) = homes::split(problem, &d, &groups.iter().map(|group| group[0]).collect_vec());
             all.extend(split);
         }
         let prepared = with_edits(self.brief, &all).map_err(refusal)?;
@@ -227,7 +228,7 @@ impl<'a> Judge<'a> {
         let each = datasets.iter().filter_map(|id| w.dataset(id)).zip(groups);
         let placed: Vec<Edit> = each
             .flat_map(|(d, group)| [edits::replication(problem, &d, offer, group), shards::edits(&d)].concat())
-            .collect();
+            .collect_vec();
         let brief = with_edits(&prepared, &placed).map_err(refusal)?;
         Ok((brief, [all, placed].concat(), datasets))
     }
@@ -241,11 +242,11 @@ impl<'a> Judge<'a> {
         let (problem, shape) = (self.problem, offer.shape);
         let Passed { figures, mut caveats } = self.verdict(shape.name, &brief, &datasets, Simulates::Never)?;
         let w = System::new(&brief);
-        let views: Vec<DatasetView<'_>> = datasets.iter().filter_map(|id| w.dataset(id)).collect();
+        let views: Vec<DatasetView<'_>> = datasets.iter().filter_map(|id| w.dataset(id)).collect_vec();
         let names: Vec<Vec<&str>> =
-            groups.iter().map(|group| group.iter().map(|i| &*problem.sites[*i].name).collect()).collect();
+            groups.iter().map(|group| group.iter().map(|i| &*problem.sites[*i].name).collect_vec()).collect_vec();
         let zones: Vec<Id> =
-            views.iter().flat_map(|d| w.zones_of(&d.replication().placement().value.unwrap_or_default())).collect();
+            views.iter().flat_map(|d| w.zones_of(&d.replication().placement().value.unwrap_or_default())).collect_vec();
         let storing: IndexSet<&str> = zones.iter().map(|zone| region_of(zone)).collect();
         let regions: IndexSet<&str> = names.concat().into_iter().chain(storing.iter().copied()).collect();
         let readers = &regions.as_slice()[names.concat().iter().collect::<IndexSet<_>>().len()..];
@@ -284,12 +285,12 @@ impl<'a> Judge<'a> {
             shape: shape.id,
             name: shape.name.to_owned(),
             description: shape.describe(&names) + &readers,
-            setup: setup.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("; "),
+            setup: setup.into_iter().filter(|part| !part.is_empty()).collect_vec().join("; "),
             condition: offer.condition,
             replicas: zones.len(),
             storing_regions: storing.len(),
-            regions: regions.iter().map(ToString::to_string).collect(),
-            times: times.collect(),
+            regions: regions.iter().map(ToString::to_string).collect_vec(),
+            times: times.collect_vec(),
             recovery: Recovery::after(first, &lost),
             loses_writes: Outcome::of(first, &Event::Places(lost.to_vec())).lost >= Lost::Recent,
             price: prices.reduce(|(sum, unit), (more, _)| (sum + more, unit)),

@@ -4,6 +4,7 @@ use super::problem::Problem;
 use super::products::Offer;
 use super::search::{Group, home_of};
 use super::shapes::Spread;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::prelude::{DatasetView, OperationView, region_of};
 use crate::model::brief::{Brief, Consistency, Edit, Level, Scheme, ServiceRole, Value};
 use crate::model::system::System;
@@ -79,11 +80,11 @@ pub(super) fn read_sites(problem: &Problem, d: &DatasetView<'_>, offer: &Offer, 
 /// The replication of one dataset in one group of sites.
 pub(super) fn replication(problem: &Problem, d: &DatasetView<'_>, offer: &Offer, group: &Group) -> Vec<Edit> {
     let (brief, zone) = (d.system().written(), |site, turn| zone(problem, site, turn));
-    let mut fields: Vec<(&str, Value)> = offer.fields().collect();
+    let mut fields: Vec<(&str, Value)> = offer.fields().collect_vec();
     let setting = |name: &str| offer.fields().find(|(path, _)| *path == name).map(|(_, value)| value);
     let scheme = setting("scheme").and_then(|word| word.as_str()?.parse().ok()).unwrap_or(Scheme::ConsensusRaft);
     let mut zones: Vec<String> =
-        counts(offer, group).flat_map(|(site, n)| (0..n).map(move |i| zone(site, i))).collect();
+        counts(offer, group).flat_map(|(site, n)| (0..n).map(move |i| zone(site, i))).collect_vec();
     let count = if scheme.is_consensus() { "voters" } else { "n" };
     fields.push((count, whole(zones.len() - usize::from(setting("witnesses").is_some()))));
     let readers = read_sites(problem, d, offer, group);
@@ -92,7 +93,7 @@ pub(super) fn replication(problem: &Problem, d: &DatasetView<'_>, offer: &Offer,
     fields.extend(scheme.has_leader().then(|| ("leader_home", Value::from(zone(group[0], 0)))));
     fields.push(("placement", Value::from(zones)));
     if setting("failover.arbiter").is_some_and(|arbiter| arbiter.as_str() != Some("provider")) {
-        let members: Vec<String> = (0..3).map(|i| zone(group[i % group.len()], i / group.len())).collect();
+        let members: Vec<String> = (0..3).map(|i| zone(group[i % group.len()], i / group.len())).collect_vec();
         fields.push(("failover.arbiter_placement", Value::from(members)));
     }
     // The manual of etcd asks for ten round trips; other products have their own timers.
@@ -102,7 +103,7 @@ pub(super) fn replication(problem: &Problem, d: &DatasetView<'_>, offer: &Offer,
     }
     let path = |field: &str| format!("{}.replication.{field}", d.at);
     let is_replaced = |field: &&&str| fields.iter().all(|(own, _)| own != *field) && brief.has(&path(field));
-    let mut edits: Vec<Edit> = SHAPE.iter().filter(is_replaced).map(|field| Edit::unset(path(field))).collect();
+    let mut edits: Vec<Edit> = SHAPE.iter().filter(is_replaced).map(|field| Edit::unset(path(field))).collect_vec();
     let is_free = |(field, _): &(&str, Value)| SHAPE.contains(field) || !brief.has(&path(field));
     edits.extend(fields.into_iter().filter(is_free).map(|(field, value)| Edit::set(path(field), value)));
     let mut implied: Vec<(String, &str)> = Vec::new();
@@ -122,7 +123,7 @@ pub(super) fn regions(problem: &Problem, brief: &Brief, sites: &[usize]) -> Vec<
     let zones = sites().flat_map(|site| site.zones.iter().map(|zone| format!("region.{}.zone.{zone}", site.name)));
     let others = problem.clients.iter().filter(|clients| sites().all(|site| site.name != clients.region));
     let all = zones.chain(others.map(|clients| format!("region.{}", clients.region)));
-    all.filter(|path| !brief.has(path)).map(Edit::create).collect()
+    all.filter(|path| !brief.has(path)).map(Edit::create).collect_vec()
 }
 
 /// Places the services of a dataset's workloads at some sites. Stated zones stay, and get more only if they must.
@@ -138,7 +139,7 @@ pub(super) fn services(problem: &Problem, w: &System<'_>, sites: &[usize]) -> Ve
         }
         let more = sites.iter().map(|site| &problem.sites[*site].name).filter(|name| !regions.contains(*name));
         let all = stated.iter().map(ToString::to_string).chain(more.map(|name| format!("{name}/*")));
-        edits.push(Edit::set(s.at.field("placement").to_string(), all.collect::<Vec<_>>()));
+        edits.push(Edit::set(s.at.field("placement").to_string(), all.collect_vec()));
     }
     edits
 }

@@ -2,6 +2,7 @@
 
 use super::problem::{Problem, objectives};
 use super::search::home_of;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::prelude::{Base, DatasetView};
 use crate::model::brief::{Edit, Id, Value};
 use crate::text::number::{rounded, show_number};
@@ -40,7 +41,7 @@ pub(super) fn split(problem: &Problem, d: &DatasetView<'_>, homes: &[usize]) -> 
             let shares = all.into_iter().map(|(region, own)| (region, Value::from(rounded(own / share, 9))));
             set("client_regions", Value::Table(shares.collect()));
             let used = reach.datasets.iter().map(|id| if id == d.id { dataset.text() } else { id.text() });
-            set("datasets", used.collect::<Vec<_>>().into());
+            set("datasets", used.collect_vec().into());
             for (field, rate) in [("rate_peak", x.stated().rate_peak()), ("rate_avg", x.stated().rate_avg())] {
                 if let Some(rate) = rate {
                     set(field, format!("{}/s", show_number(rate.get() * share)).into());

@@ -2,6 +2,7 @@
 
 use super::products::Family;
 use super::{Candidate, Error, Request};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::distance::between;
 use crate::evaluation::numbers::latency::access::clients;
 use crate::evaluation::numbers::prelude::DatasetView;
@@ -78,10 +79,11 @@ fn sites(d: &DatasetView<'_>, provider: Option<&str>, is_open: bool, needed: usi
         may_store: may_store(name),
         is_added,
     };
-    let letters = |zones: usize| ["a", "b", "c"].into_iter().take(zones).map(String::from).collect::<Vec<_>>();
+    let letters = |zones: usize| ["a", "b", "c"].into_iter().take(zones).map(String::from).collect_vec();
     let declared = w.stated().region().iter().filter(|(_, region)| !region.zone.is_empty());
-    let mut all: Vec<Site> =
-        declared.map(|(id, region)| site(id, region.zone.keys().map(ToString::to_string).collect(), false)).collect();
+    let mut all: Vec<Site> = declared
+        .map(|(id, region)| site(id, region.zone.keys().map(ToString::to_string).collect_vec(), false))
+        .collect_vec();
     let is_named = |id: &Id| w.city_of(id).is_some();
     if all.is_empty() {
         // Regions without a known place say nothing about those of a provider.
@@ -104,7 +106,7 @@ fn sites(d: &DatasetView<'_>, provider: Option<&str>, is_open: bool, needed: usi
     let more = REGIONS.iter().filter(|r| r.provider == provider.unwrap_or(PROVIDERS[0]) && !is_taken(r.name));
     // A region without zones is searched only where clients are.
     let more = more.filter(|r| r.zones > 1 || clients(d).iter().any(|(name, _)| name == r.name));
-    let more: Vec<Site> = more.map(|r| site(r.name, letters(r.zones), is_added)).collect();
+    let more: Vec<Site> = more.map(|r| site(r.name, letters(r.zones), is_added)).collect_vec();
     all.extend(more);
     all
 }
@@ -137,7 +139,7 @@ fn requirements(d: &DatasetView<'_>, clients: &[(String, f64)]) -> Vec<String> {
 /// The objectives of the workloads of a dataset.
 pub(super) fn objectives<'w>(d: &DatasetView<'w>) -> Vec<crate::evaluation::numbers::prelude::SloView<'w>> {
     let is_ours = |id: &Id| d.workloads().any(|x| x.id == id);
-    d.system().slos().filter(|slo| slo.stated().workload().as_ref().is_some_and(|x| is_ours(&x.id))).collect()
+    d.system().slos().filter(|slo| slo.stated().workload().as_ref().is_some_and(|x| is_ours(&x.id))).collect_vec()
 }
 
 impl Problem {
@@ -171,23 +173,33 @@ impl Problem {
         let sites = sites(&d, provider, request.provider.is_some(), if regions_lost > 0 { 3 } else { 1 });
         let zone = |site: &Site| format!("{}/{}", site.name, site.zones[0]);
         let from = |here: &str| -> Vec<f64> {
-            sites.iter().map(|site| between(w, here, &zone(site), &mut Provenance::new()).p50).collect()
+            sites.iter().map(|site| between(w, here, &zone(site), &mut Provenance::new()).p50).collect_vec()
         };
         let title = family.record.title.clone();
         let latency = objectives(&d).into_iter().filter(|slo| *slo.stated().sli() == Some(Sli::Latency));
         Ok(Self {
             dataset: *d.id,
             family,
-            ms: sites.iter().map(|site| from(&zone(site))).collect(),
-            requirements: d.stated().product().map(|_| title).into_iter().chain(requirements(&d, &clients)).collect(),
+            ms: sites.iter().map(|site| from(&zone(site))).collect_vec(),
+            requirements: d
+                .stated()
+                .product()
+                .map(|_| title)
+                .into_iter()
+                .chain(requirements(&d, &clients))
+                .collect_vec(),
             clients: clients
                 .into_iter()
                 .map(|(region, share)| Clients { ms: from(&format!("{region}/")), region, share })
-                .collect(),
+                .collect_vec(),
             sites,
             regions_lost,
             may_be_slow: latency.filter_map(|slo| Some(1.0 - slo.objective().value?.get())).reduce(f64::min),
-            other_datasets: w.datasets().filter(|other| other.at != d.at && !other.is_cache()).map(|d| *d.id).collect(),
+            other_datasets: w
+                .datasets()
+                .filter(|other| other.at != d.at && !other.is_cache())
+                .map(|d| *d.id)
+                .collect_vec(),
         })
     }
 

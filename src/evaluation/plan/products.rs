@@ -1,6 +1,7 @@
 //! The shapes that a product offers, from its record in the catalogue.
 
 use super::shapes::{Shape, Spread, named};
+use crate::collect::CollectVec;
 use crate::model::brief::catalogue::{Design, Product};
 use crate::model::brief::{Brief, StoreProduct, Value};
 
@@ -31,14 +32,14 @@ impl Family {
             design.shapes.iter().filter_map(move |name| Some(Offer::new(named(name)?, design)))
         };
         let provider = record.provider.as_deref().filter(|provider| *provider != "any");
-        Some(Self { record, provider, offers: record.designs.iter().flat_map(offers).collect() })
+        Some(Self { record, provider, offers: record.designs.iter().flat_map(offers).collect_vec() })
     }
 
     /// The usual name of each product that can be planned.
     pub fn names() -> Vec<&'static str> {
         let is_usual =
             |product: &&StoreProduct| product.record().names[0].0 == **product && Self::of(**product).is_some();
-        StoreProduct::ALL.iter().filter(is_usual).map(|product| product.word()).collect()
+        StoreProduct::ALL.iter().filter(is_usual).map(|product| product.word()).collect_vec()
     }
 
     /// The settings of the product for the values that were judged.

@@ -2,6 +2,7 @@
 
 use super::problem::{Problem, objectives};
 use super::{Candidate, Request, tried};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::show_ms;
 use crate::model::brief::with_edits;
 use crate::model::brief::{Brief, Edit, FailureMode, Sli};
@@ -26,7 +27,7 @@ pub(super) fn explained(brief: &Brief, problem: &Problem, request: Request<'_>) 
     let of = |sli: Sli| slos.iter().filter(move |slo| slo.sli().value == Some(sli));
     let mut all = Vec::new();
     let limit = of(Sli::Latency).filter_map(|slo| Some(slo.threshold().value?.get())).reduce(f64::min);
-    let unhurried = fastest(of(Sli::Latency).map(|slo| Edit::set(format!("{}.threshold", slo.at), "1h")).collect());
+    let unhurried = fastest(of(Sli::Latency).map(|slo| Edit::set(format!("{}.threshold", slo.at), "1h")).collect_vec());
     if let Some(((design, slowest), limit)) = unhurried.as_ref().and_then(|c| Some((c, c.slowest()?))).zip(limit) {
         let (ms, tilde) = (design.request_ms.max(slowest.write_ms), if slowest.estimated { "~" } else { "" });
         why = format!(
@@ -44,20 +45,20 @@ pub(super) fn explained(brief: &Brief, problem: &Problem, request: Request<'_>) 
     let lost = w.failures().filter(|f| f.is_tolerated() && *f.stated().mode() == Some(FailureMode::RegionLoss));
     let claims = d.operations().filter(|o| o.claimed().value.is_some());
     let others: [(&str, Vec<Edit>); 6] = [
-        ("allow the data in other regions", set("residency", "none").into_iter().collect()),
-        ("allow a longer recovery (RTO)", set("rto", "unbounded").into_iter().collect()),
+        ("allow the data in other regions", set("residency", "none").into_iter().collect_vec()),
+        ("allow a longer recovery (RTO)", set("rto", "unbounded").into_iter().collect_vec()),
         (
             "lower the availability objective",
-            of(Sli::Availability).map(|slo| Edit::unset(slo.at.to_string())).collect(),
+            of(Sli::Availability).map(|slo| Edit::unset(slo.at.to_string())).collect_vec(),
         ),
-        ("accept the loss of the latest writes (an RPO above 0)", set("rpo", "unbounded").into_iter().collect()),
+        ("accept the loss of the latest writes (an RPO above 0)", set("rpo", "unbounded").into_iter().collect_vec()),
         (
             "accept eventual consistency",
-            claims.map(|o| Edit::set(format!("{}.consistency", o.at), "eventual")).collect(),
+            claims.map(|o| Edit::set(format!("{}.consistency", o.at), "eventual")).collect_vec(),
         ),
         (
             "accept an outage while a region is lost",
-            lost.map(|f| Edit::set(format!("{}.stance", f.at), "out_of_scope")).collect(),
+            lost.map(|f| Edit::set(format!("{}.stance", f.at), "out_of_scope")).collect_vec(),
         ),
     ];
     let helps = parallel::map(others.len(), super::PAIR, |i| {

@@ -2,6 +2,7 @@
 
 use super::Error;
 use super::problem::dataset;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::prelude::{DatasetView, OperationView};
 use crate::geography::{self, REGIONS};
 use crate::model::brief::units::Quantity;
@@ -78,7 +79,7 @@ pub(crate) static REQUIREMENTS: &[Requirement] = &[
                 .filter(|name| x.d.system().stated().region().get(name.as_str()).is_none_or(|r| r.zone.is_empty()));
             Ok(new
                 .flat_map(|name| ["a", "b", "c"].map(|zone| Edit::create(format!("region.{name}.zone.{zone}"))))
-                .collect())
+                .collect_vec())
         },
     ),
     requirement("product", "NAME", "A store, such as postgres, aurora, cockroachdb, cassandra or kafka", |x| {
@@ -130,7 +131,7 @@ impl Input<'_> {
     }
 
     fn workload(&self) -> Result<&'static str, String> {
-        match self.d.workloads().map(|x| x.id.text()).collect::<Vec<_>>()[..] {
+        match self.d.workloads().map(|x| x.id.text()).collect_vec()[..] {
             [one] => Ok(one),
             [] => Err(format!("no workload uses {}; add one to the brief", self.d.id)),
             _ => Err(format!("several workloads use {}; state it for each in the brief", self.d.id)),
@@ -212,10 +213,10 @@ fn residency(x: &Input<'_>) -> Result<Vec<Edit>, String> {
     for item in x.list() {
         let inside =
             REGIONS.iter().filter(|r| r.provider == provider.unwrap_or(geography::PROVIDERS[0]) && r.place.is_in(item));
-        let inside: Vec<String> = inside.map(|region| region.name.to_owned()).collect();
+        let inside: Vec<String> = inside.map(|region| region.name.to_owned()).collect_vec();
         allowed.extend(if inside.is_empty() { vec![x.region(item)?] } else { inside });
     }
-    let rule = [("allow".to_owned(), Value::from(allowed.into_iter().collect::<Vec<_>>()))];
+    let rule = [("allow".to_owned(), Value::from(allowed.into_iter().collect_vec()))];
     Ok(vec![Edit::set(format!("{}.residency", x.d.at), Value::Table(rule.into_iter().collect()))])
 }
 

@@ -5,6 +5,7 @@ use std::cmp::Ordering;
 use super::problem::{Clients, Problem};
 use super::products::Offer;
 use super::shapes::Spread;
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::text::count;
 
@@ -88,7 +89,7 @@ impl Search<'_> {
         let rest = if replicas[group.len()] == 0 { all } else { rest };
         for (i, site) in rest.iter().enumerate() {
             // All later positions are at least as far away as this one.
-            let bound: Group = group.iter().copied().chain(std::iter::repeat(*site)).take(replicas.len()).collect();
+            let bound: Group = group.iter().copied().chain(std::iter::repeat(*site)).take(replicas.len()).collect_vec();
             if best
                 .as_ref()
                 .is_some_and(|(least, _)| compare(&self.cost(&bound)[..DECIDING], &least[..DECIDING]).is_gt())
@@ -118,9 +119,9 @@ impl Search<'_> {
                 sets.flat_map(|set| [vec![set[1], set[0], set[2]], set]).filter(|set| leaders.contains(&set[0]));
             return groups.min_by(|a, b| compare(&self.cost(a), &self.cost(b)));
         }
-        let mut leaders: Vec<usize> = leaders.iter().copied().filter(|site| self.fits(&[], *site)).collect();
+        let mut leaders: Vec<usize> = leaders.iter().copied().filter(|site| self.fits(&[], *site)).collect_vec();
         // A good leader first gives a tight bound.
-        let mean: Vec<f64> = (0..sites.len()).map(|site| self.reach(site).1).collect();
+        let mean: Vec<f64> = (0..sites.len()).map(|site| self.reach(site).1).collect_vec();
         leaders.order_by(|a, b| mean[*a].total_cmp(&mean[*b]));
         for leader in leaders {
             let others = by_distance(&self.problem.ms[leader]);
@@ -131,7 +132,7 @@ impl Search<'_> {
 }
 
 fn by_distance(ms: &[f64]) -> Vec<usize> {
-    let mut all: Vec<usize> = (0..ms.len()).collect();
+    let mut all: Vec<usize> = (0..ms.len()).collect_vec();
     all.order_by(|a, b| ms[*a].total_cmp(&ms[*b]));
     all
 }
@@ -169,7 +170,7 @@ pub(super) fn placements(problem: &Problem, offer: &Offer) -> Result<Vec<Vec<Gro
         Spread::AroundLeader => {
             let aims =
                 if problem.may_be_slow.is_some() { [Aim::Slowest, Aim::Mean] } else { [Aim::Mean, Aim::Slowest] };
-            let leaders: Vec<usize> = (0..problem.sites.len()).collect();
+            let leaders: Vec<usize> = (0..problem.sites.len()).collect_vec();
             let best = |aim| Some(vec![search(&problem.clients, aim).best(&leaders)?]);
             let mut all = aims.into_iter().map(best).collect::<Option<Vec<_>>>().ok_or_else(too_few)?;
             all.dedup();
@@ -194,7 +195,7 @@ pub(super) fn placements(problem: &Problem, offer: &Offer) -> Result<Vec<Vec<Gro
             let least = usize::try_from(problem.regions_lost).unwrap_or(usize::MAX).saturating_add(1);
             let near = by_distance(&problem.ms[*homes.first().ok_or_else(too_few)?]);
             let more: Vec<usize> =
-                near.into_iter().filter(|i| problem.sites[*i].may_store && !homes.contains(i)).collect();
+                near.into_iter().filter(|i| problem.sites[*i].may_store && !homes.contains(i)).collect_vec();
             homes.extend(more.iter().take(least.saturating_sub(homes.len())));
             if homes.len() < 2 { Err(too_few()) } else { Ok(vec![vec![homes]]) }
         }

@@ -3,6 +3,7 @@
 use super::Error;
 use super::shards::{USED, YEARS};
 use super::sheet::Sheet;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::prelude::{Amount, Base, DatasetView};
 use crate::model::brief::{Brief, CandidateKey, Edit, InvariantKind, KeyShape, PartitionScheme, Value};
 use crate::model::system::{Known, System};
@@ -79,11 +80,11 @@ impl Usage {
             stated.clone().unwrap_or_default()
         };
         for o in d.operations() {
-            let alike: Vec<_> = d
+            let alike = d
                 .operations()
                 .filter(|other| other.writes() == o.writes())
                 .map(|other| other.stated().share().map(|share| share.base()))
-                .collect();
+                .collect_vec();
             let (all, kind) = (rates[0] + rates[1], usize::from(o.writes()));
             let rest = || {
                 (rates[kind] - all * alike.iter().flatten().sum::<f64>()).max(0.0)
@@ -182,13 +183,18 @@ impl Usage {
             to_every_shard,
             load_factor,
             in_tail: 0.01 * (1.0 - to_every_shard) + to_every_shard * (1.0 - 0.99_f64.powf(n)),
-            crosses: self.units.iter().filter(|(_, shared)| !has_key(shared)).map(|(name, _)| name.clone()).collect(),
+            crosses: self
+                .units
+                .iter()
+                .filter(|(_, shared)| !has_key(shared))
+                .map(|(name, _)| name.clone())
+                .collect_vec(),
             moved_bytes: (self.total[2] > 0.0).then_some(self.total[2] * moved),
             remark,
             fields: fields
                 .into_iter()
                 .chain([("key_shape", one.shape.unwrap_or(KeyShape::Natural).word().into())])
-                .collect(),
+                .collect_vec(),
             key,
         }
     }
@@ -236,7 +242,7 @@ impl Usage {
                 .fields
                 .iter()
                 .map(|(field, value)| Edit::set(format!("{}.partitioning.{field}", d.at), value.clone()));
-            sheet.choices.extend((row.utilisation <= Some(1.0)).then(|| edits.collect()));
+            sheet.choices.extend((row.utilisation <= Some(1.0)).then(|| edits.collect_vec()));
         }
         let unlimited =
             (0..3).filter(|&i| self.total[i] > 0.0 && self.limits[i].is_none()).map(|i| ["rps_r", "rps_w", "bytes"][i]);
@@ -282,7 +288,7 @@ pub(crate) fn shard_keys(brief: &Brief, name: Option<&str>) -> Result<Sheet, Err
             format!("state {}", some_of(missing, 8)),
         ));
     }
-    let mut rows: Vec<Row> = candidates.iter().map(|one| usage.row(one)).collect();
+    let mut rows: Vec<Row> = candidates.iter().map(|one| usage.row(one)).collect_vec();
     let rank = |row: &Row| (row.utilisation > Some(1.0), row.utilisation_later > Some(1.0), row.crosses.len());
     rows.order_by(|a, b| {
         rank(a).cmp(&rank(b)).then(a.unaided_per_s.total_cmp(&b.unaided_per_s)).then(b.key.len().cmp(&a.key.len()))

@@ -1,6 +1,7 @@
 //! The number of shards and their scheme, from the rate, the size, the growth, the skew and the shape of the key.
 
 use super::edits::whole;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::partitioning::hottest_share;
 use crate::evaluation::numbers::prelude::{Amount, Base, DatasetView, Figure};
 use crate::model::brief::catalogue::Ability;
@@ -94,7 +95,7 @@ pub(super) fn edits(d: &DatasetView<'_>) -> Vec<Edit> {
         fields.push(("hot_key", Value::from("cache")));
     }
     let paths = fields.into_iter().map(|(field, value)| (format!("{}.partitioning.{field}", d.at), value));
-    paths.filter(|(path, _)| !d.system().written().has(path)).map(|(path, value)| Edit::set(path, value)).collect()
+    paths.filter(|(path, _)| !d.system().written().has(path)).map(|(path, value)| Edit::set(path, value)).collect_vec()
 }
 
 /// The sentence on a stated rate or size that no limit of a shard is there to judge.
@@ -105,7 +106,7 @@ pub(super) fn unjudged(d: &DatasetView<'_>) -> Option<String> {
         .filter(|_| !p.shard_cap_rps_w().stated() && !p.shard_cap_rps_r().stated())
         .map(crate::text::number::per_s_grouped);
     let size = d.stated().size().filter(|_| !p.shard_cap_bytes().stated()).map(|size| size.to_string());
-    let both = Some(rate.into_iter().chain(size).collect::<Vec<_>>())
+    let both = Some(rate.into_iter().chain(size).collect_vec())
         .filter(|all| !all.is_empty() && p.stated().shards().is_none())?;
     Some(format!(
         "Not checked: whether one shard takes {}. That needs the limit of one shard, {}.partitioning.shard_cap.",

@@ -1,5 +1,6 @@
 //! A proposal as every output shows it: a table, a figure and some sentences.
 
+use crate::collect::CollectVec;
 use crate::model::brief::Edit;
 use crate::model::brief::escape::markdown;
 
@@ -28,14 +29,13 @@ impl Sheet {
             let bar = " ".repeat(start.min(WIDTH - 1)) + &"#".repeat(end.saturating_sub(start).max(1));
             format!("{label:left$} |{bar:WIDTH$}| {value}")
         };
-        self.bars.iter().map(line).collect()
+        self.bars.iter().map(line).collect_vec()
     }
 
     pub fn markdown(&self) -> String {
-        let row = |cells: &Vec<String>| {
-            format!("| {} |", cells.iter().map(|cell| markdown(cell)).collect::<Vec<_>>().join(" | "))
-        };
-        let mut rows: Vec<String> = self.table.iter().map(row).collect();
+        let row =
+            |cells: &Vec<String>| format!("| {} |", cells.iter().map(|cell| markdown(cell)).collect_vec().join(" | "));
+        let mut rows: Vec<String> = self.table.iter().map(row).collect_vec();
         if let Some(head) = self.table.first() {
             rows.insert(1, "| --- ".repeat(head.len()) + "|");
         }
@@ -44,6 +44,6 @@ impl Sheet {
             .into_iter()
             .chain(figure)
             .chain(self.notes.iter().map(|text| markdown(text)));
-        parts.filter(|text| !text.is_empty()).collect::<Vec<_>>().join("\n\n")
+        parts.filter(|text| !text.is_empty()).collect_vec().join("\n\n")
     }
 }

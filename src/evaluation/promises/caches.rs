@@ -12,7 +12,7 @@ pub(super) fn before<'a>(d: &DatasetView<'a>, read: Option<&OperationView<'_>>) 
             || cache.backing().and_then(|store| store.dataset).map_or_else(|| is_above(cache, d), |own| own.at == d.at);
         all.iter().any(is_own) || all.is_empty() && read.is_none_or(|o| !o.writes()) && reaches()
     };
-    d.system().caches().filter(|cache| !is_current(cache) && serves(cache)).collect()
+    d.system().caches().filter(|cache| !is_current(cache) && serves(cache)).collect_vec()
 }
 
 /// Whether the misses of a cache lead through other services to a dataset.

@@ -87,7 +87,7 @@ pub(super) fn reason(w: &System<'_>, subject: &Subject, fields: &[FieldRef]) -> 
     let is_raised =
         |row: &&Row| is_rate(row) && row.at.kind == "dataset" && row.need_in(Some(subject.at)) > row.need_in(None);
     let raised = sizing(w).rows.iter().filter(is_raised).filter(|_| !conditions.is_empty());
-    let raised: Vec<String> = raised.filter_map(|row| of_rate(row, subject)).collect();
+    let raised: Vec<String> = raised.filter_map(|row| of_rate(row, subject)).collect_vec();
     conditions.extend(raised);
     if conditions.is_empty() {
         return (format!("state {}", some_of(fields, NAMED)), Vec::new());
@@ -101,7 +101,7 @@ pub(super) fn reason(w: &System<'_>, subject: &Subject, fields: &[FieldRef]) -> 
         subject.kind != PromiseKind::Recovery && !(matches!(subject.at.kind, "workload" | "failure") && has_threads());
     let only = if is_complete && is_sufficient { "" } else { "only " };
     let text = format!("holds {only}if {}; state {}", join(shown, "and"), some_of(named, NAMED));
-    (text, conditions.into_iter().collect())
+    (text, conditions.into_iter().collect_vec())
 }
 
 fn is_rate(row: &Row) -> bool {

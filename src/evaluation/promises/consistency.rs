@@ -11,7 +11,7 @@ use crate::evaluation::rules::{FindingSummary, PromiseKind, forks};
 use crate::model::brief::catalogue::Ability;
 
 pub(super) fn transactions_of<'a>(o: &OperationView<'a>) -> Vec<TransactionView<'a>> {
-    o.system().transactions().filter(|x| x.carried().iter().any(|own| own.at == o.at)).collect()
+    o.system().transactions().filter(|x| x.carried().iter().any(|own| own.at == o.at)).collect_vec()
 }
 
 /// Whether a finding is about a cache that may answer reads of a dataset.

@@ -15,7 +15,7 @@ use crate::text::{count, join};
 
 pub(super) fn no_loss(judge: &mut Judge<'_>) {
     let w = judge.system;
-    let ways: Vec<_> = w.queues().map(|q| (destinations(&q, &mut Provenance::new()), q)).collect();
+    let ways = w.queues().map(|q| (destinations(&q, &mut Provenance::new()), q)).collect_vec();
     for d in w.datasets() {
         let (text, rpo) = match *d.stated().rpo() {
             Some(Or::A(rpo)) if rpo.get() > 0.0 => (format!("loses at most {rpo} of writes"), Some(rpo.get())),

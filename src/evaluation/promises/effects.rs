@@ -47,7 +47,7 @@ pub(super) fn once(judge: &mut Judge<'_>) {
         let is_own =
             |effect: &&RepeatedEffect| at.kind == "queue" && Some(effect.cause) == at.id.map(Repeat::Redelivery);
         let calls: Vec<CallView<'_>> =
-            effects.iter().filter(is_own).filter_map(|effect| w.call(&effect.call)).collect();
+            effects.iter().filter(is_own).filter_map(|effect| w.call(&effect.call)).collect_vec();
         let evidence =
             calls.iter().filter(|c| c.is_awaited()).map(|c| at_provider(judge, c)).fold(evidence, Evidence::and);
         let subject = Subject { kind: PromiseKind::Once, slug: "once", at, text: format!("{what} takes effect once") };
@@ -169,7 +169,7 @@ fn saga(x: &TransactionView<'_>) -> Evidence {
     let is_unsure = x.stated().steps().iter().flatten().any(|step| step.idempotent != Some(true));
     let services = x.stated().participants().iter().flatten().filter_map(|part| w.service(part));
     for provider in services.filter(|s| is_unsure && s.is_external()) {
-        let modes: Vec<_> = w.calls_to(provider.id).map(|call| call.idempotency_mode()).collect();
+        let modes = w.calls_to(provider.id).map(|call| call.idempotency_mode()).collect_vec();
         match modes.iter().find(|mode| mode.value == Some(IdempotencyMode::None)) {
             Some(mode) if mode.stated() => {
                 return Evidence::Gap(format!(
@@ -202,11 +202,11 @@ fn by_its_stores(x: &TransactionView<'_>) -> Evidence {
         operations.iter().filter(|o| o.writes()).map(|o| *o.dataset.id).chain(named).collect();
     let is_outbox = *x.stated().protocol() == Some(P::Outbox);
     let is_broker = |d: &DatasetView<'_>| d.stated().product().is_some_and(StoreProduct::carries_messages);
-    let stores: Vec<_> = ids
+    let stores = ids
         .iter()
         .filter_map(|id| w.dataset(id))
         .filter(|d| d.stated().product().is_some() && !(is_outbox && is_broker(d)))
-        .collect();
+        .collect_vec();
     let is_apart = |d: &DatasetView<'_>| {
         let zones = |d: &DatasetView<'_>| d.replication().stated().placement().clone();
         let is_regional = d

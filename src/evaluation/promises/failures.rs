@@ -12,9 +12,9 @@ pub(crate) const TOLERATES: &str = "the system tolerates ";
 
 pub(super) fn failures(judge: &mut Judge<'_>) {
     let w = judge.system;
-    let tolerated: Vec<FailureView<'_>> = w.failures().filter(FailureView::is_tolerated).collect();
+    let tolerated: Vec<FailureView<'_>> = w.failures().filter(FailureView::is_tolerated).collect_vec();
     let overloaded: Vec<&Row> =
-        sizing(w).problems(&[Resource::Requests]).filter(|row| row.at.kind == "service").collect();
+        sizing(w).problems(&[Resource::Requests]).filter(|row| row.at.kind == "service").collect_vec();
     let harmed = |failure: &FailureView<'_>, at: &FieldRef| {
         let is_short = |row: &&Row| row.at == *at && row.need_in(Some(failure.at)) > row.has;
         tolerance(failure).is_some_and(|s| s.harms.iter().any(|harm| harm.at == *at)) || overloaded.iter().any(is_short)
@@ -40,7 +40,7 @@ pub(super) fn failures(judge: &mut Judge<'_>) {
             .iter()
             .flatten()
             .map(|name| name.split_once('.').map_or(&**name, |(_, id)| id))
-            .collect();
+            .collect_vec();
         let text = match (mode, some_of(names, 2)) {
             (_, names) if names.is_empty() => format!("{TOLERATES}{}", failure.event()),
             (FailureMode::DepDown, names) => format!("{TOLERATES}an outage of {names}"),
@@ -83,7 +83,7 @@ fn counted(failure: &FailureView<'_>) -> Evidence {
         return Evidence::NoMethod("no method covers this failure; an experiment can".to_owned());
     };
     if let Some(worst) = found.harms.iter().min_by_key(|harm| !harm.trace.is_proven()) {
-        let entities = found.harms.iter().map(|harm| harm.at).collect();
+        let entities = found.harms.iter().map(|harm| harm.at).collect_vec();
         return Evidence::Refuted { text: worst.text.clone(), inputs: worst.trace.clone(), rule: &STOPPED, entities };
     }
     match &found.uncovered {
@@ -94,7 +94,7 @@ fn counted(failure: &FailureView<'_>) -> Evidence {
 }
 
 fn affected<'a>(failure: &FailureView<'a>) -> Vec<DatasetView<'a>> {
-    failure.system().datasets().filter(|d| failure.strikes(&d.at) && !d.is_cache()).collect()
+    failure.system().datasets().filter(|d| failure.strikes(&d.at) && !d.is_cache()).collect_vec()
 }
 
 /// The inputs that say whether acknowledged writes are on disk.
@@ -151,8 +151,7 @@ fn without_clocks(failure: &FailureView<'_>) -> Evidence {
 
 /// Every call and queue states how it treats a duplicate.
 fn repeatable(w: &System<'_>) -> Evidence {
-    let modes: Vec<_> =
-        w.calls().map(|c| c.idempotency_mode()).chain(w.queues().map(|q| q.idempotency_mode())).collect();
+    let modes = w.calls().map(|c| c.idempotency_mode()).chain(w.queues().map(|q| q.idempotency_mode())).collect_vec();
     match modes.iter().find(|mode| mode.value == Some(IdempotencyMode::None)) {
         _ if modes.is_empty() => Evidence::NoMethod("the brief has no call and no queue".to_owned()),
         Some(mode) if mode.stated() => Evidence::NoMethod(format!("{} applies a duplicate again", mode.at.field(""))),

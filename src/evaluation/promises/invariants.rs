@@ -17,8 +17,8 @@ pub(super) fn invariants(judge: &mut Judge<'_>) {
             let named = |o: &OperationView<'_>| {
                 invariant.operations.as_ref().map_or(o.writes(), |names| names.iter().any(|name| name.id == *o.id))
             };
-            let writes: Vec<OperationView<'_>> = d.operations().filter(named).collect();
-            let transactions: Vec<_> = writes.iter().flat_map(transactions_of).collect();
+            let writes: Vec<OperationView<'_>> = d.operations().filter(named).collect_vec();
+            let transactions = writes.iter().flat_map(transactions_of).collect_vec();
             let searched = judge.searched(&d.at, |c| {
                 c.claim.property == Property::NonNegative && invariant.kind == Some(InvariantKind::NonNegative)
             });
@@ -64,7 +64,7 @@ fn guarded(
         return Evidence::Shown("each site spends only its share (escrow)".to_owned(), t).over(led, forgetful);
     }
     let schemes = writes.iter().map(OperationView::scheme).chain(writes.is_empty().then(|| d.replication().scheme()));
-    for scheme in schemes.filter_map(|scheme| t.require(scheme)).collect::<Vec<_>>() {
+    for scheme in schemes.filter_map(|scheme| t.require(scheme)).collect_vec() {
         let splits = if scheme == Scheme::LeaderlessQuorum {
             Some("no leader decides between writes")
         } else {

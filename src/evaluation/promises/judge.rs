@@ -3,6 +3,7 @@
 use foldhash::HashMap;
 
 use super::{Promise, State};
+use crate::collect::CollectVec;
 use crate::evaluation::model_check::claims::{Checked, NoModel};
 use crate::evaluation::model_check::models::Verdict;
 use crate::evaluation::numbers::Figure;
@@ -94,7 +95,7 @@ impl<'a> Judge<'a> {
         checked: &'a [Checked],
     ) -> Self {
         let all = findings.open.iter().map(|f| (f, false)).chain(findings.waived.iter().map(|(f, _)| (f, true)));
-        let problems: Vec<_> = all.filter(|(f, _)| f.grade().is_problem()).collect();
+        let problems = all.filter(|(f, _)| f.grade().is_problem()).collect_vec();
         let mut by_kind: HashMap<PromiseKind, Vec<usize>> = HashMap::default();
         for (i, (finding, _)) in
             problems.iter().enumerate().filter(|(_, (f, _))| disproves(*f) || f.grade() == Grade::Open)
@@ -142,7 +143,7 @@ impl<'a> Judge<'a> {
     pub fn add(&mut self, subject: Subject, evidence: Evidence, concerns: &dyn Fn(&FindingSummary) -> bool) {
         let evidence = super::flows::outranking(self, &subject).into_iter().fold(evidence, Evidence::and);
         let of_kind = self.by_kind.get(&subject.kind).into_iter().flatten().map(|i| self.problems[*i]);
-        let mut findings: Vec<_> = of_kind.filter(|(finding, _)| concerns(finding)).collect();
+        let mut findings = of_kind.filter(|(finding, _)| concerns(finding)).collect_vec();
         let is_proven = |findings: &[(&FindingSummary, bool)]| findings.iter().any(|(f, _)| f.grade().is_proven());
         if let Evidence::Refuted { inputs, rule, entities, .. } = &evidence
             && (findings.is_empty() || inputs.is_proven() && !is_proven(&findings))
@@ -190,7 +191,7 @@ impl<'a> Judge<'a> {
         };
         let Subject { kind, slug, at, text } = subject;
         let is_waived = !findings.is_empty() && findings.iter().all(|(_, waived)| *waived);
-        let findings = findings.into_iter().map(|(finding, _)| finding.clone()).collect();
+        let findings = findings.into_iter().map(|(finding, _)| finding.clone()).collect_vec();
         self.promises.push(Promise {
             id: format!("{slug}/{at}"),
             slug,
@@ -219,7 +220,7 @@ impl<'a> Judge<'a> {
                 && finding.at.iter().any(|at| entities.iter().any(|own| same(at, own)))
         };
         let those = |wanted: &dyn Fn(&FindingSummary) -> bool| -> Vec<_> {
-            self.problems.iter().filter(|(f, _)| wanted(f)).copied().collect()
+            self.problems.iter().filter(|(f, _)| wanted(f)).copied().collect_vec()
         };
         let own = those(&|f| f.rule == rule && about(f, true));
         if !own.is_empty() {

@@ -32,6 +32,8 @@ use crate::model::system::{FieldRef, System};
 use crate::order::Order;
 use judge::Judge;
 
+use crate::collect::CollectVec;
+
 /// The state of a promise, the worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -128,8 +130,8 @@ impl Promises {
 
     /// Like [`Self::new`], for findings in full.
     pub fn of_report(system: &System<'_>, figures: &[Figure], report: &Report) -> Self {
-        let waived = report.waived.iter().map(|(finding, row)| (FindingSummary::of(finding), *row)).collect();
-        let findings = FindingSummaries { open: report.open.iter().map(FindingSummary::of).collect(), waived };
+        let waived = report.waived.iter().map(|(finding, row)| (FindingSummary::of(finding), *row)).collect_vec();
+        let findings = FindingSummaries { open: report.open.iter().map(FindingSummary::of).collect_vec(), waived };
         Self::searched(system, figures, &findings)
     }
 

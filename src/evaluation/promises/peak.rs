@@ -17,7 +17,7 @@ pub(super) fn peak(judge: &mut Judge<'_>) {
         let fed = |q: &QueueView<'_>| {
             q.consumer().is_some_and(|s| reaches(s.id)) || q.topic().is_some_and(|d| reach.datasets.contains(d.id))
         };
-        let queues: Vec<QueueView<'_>> = w.queues().filter(fed).collect();
+        let queues: Vec<QueueView<'_>> = w.queues().filter(fed).collect_vec();
         covered.extend(queues.iter().map(|q| q.at));
         let evidence = match reach.entry {
             Some(_) => queues.iter().map(drained).fold(within_capacity(&x), Evidence::and).and(within_limits(&x)),

@@ -23,7 +23,7 @@ fn of_fault(w: &System<'_>, tried: &Tried, is_subject: bool) -> Evidence {
         Outcome::Fails(collapse) if !collapse.is_passing => {
             let calls = collapse.parts.iter().filter_map(|at| at.id).flat_map(|id| w.calls_to(id.text())).map(|c| c.at);
             let text = format!("if {}, it does not recover", tried.fault.title());
-            let entities = collapse.parts.iter().copied().chain(calls).collect();
+            let entities = collapse.parts.iter().copied().chain(calls).collect_vec();
             Evidence::Refuted { text, inputs: Provenance::new(), rule: &NO_RECOVERY, entities }
         }
         Outcome::Fails(_) | Outcome::Near(_) => Evidence::NoMethod(

@@ -28,7 +28,7 @@ pub(super) fn recovery(judge: &mut Judge<'_>) {
             .rows
             .iter()
             .filter(|row| row.resource == Resource::Recovery && row.field == d.at.field("rto"))
-            .collect();
+            .collect_vec();
         let restore = rows
             .iter()
             .copied()

@@ -1,6 +1,7 @@
 //! The number of promises in each state, and the sentence that all outputs print for them.
 
 use super::{Promise, State};
+use crate::collect::CollectVec;
 use crate::evaluation::rules::Counts;
 use crate::text::{agree, count};
 
@@ -49,7 +50,7 @@ impl Tally {
             (None, all) => format!("All {all} promises are kept."),
             (Some((_, state)), 1) => format!("The only promise {state}."),
             (Some((n, state)), all) => {
-                let others = parts.map(|(n, state)| format!(", {n} {state}")).collect::<Vec<_>>().concat();
+                let others = parts.map(|(n, state)| format!(", {n} {state}")).collect_vec().concat();
                 format!("{n} of {} {state}{others}.", count(all, "promise"))
             }
         }
@@ -58,7 +59,7 @@ impl Tally {
     /// The verdict on a design: its findings, then its promises. `unlisted` follows the findings.
     pub fn verdict(self, findings: &Counts, unlisted: &str) -> String {
         let all = [(findings.errors, "error"), (findings.warnings, "warning"), (findings.open_points, "open point")];
-        let some: Vec<String> = all.into_iter().filter(|(n, _)| *n > 0).map(|(n, word)| count(n, word)).collect();
+        let some: Vec<String> = all.into_iter().filter(|(n, _)| *n > 0).map(|(n, word)| count(n, word)).collect_vec();
         let problems = match some.join(", ") {
             _ if self.is_green(findings) => "no problems found".to_owned(),
             text if text.is_empty() => "no findings".to_owned(),

@@ -1,5 +1,6 @@
 //! Answers as text: the same words mean the same in a line prompt, an entry and the AskUserQuestion JSON.
 
+use crate::collect::CollectVec;
 use crate::model::brief::units::listed;
 
 use super::{
@@ -56,7 +57,7 @@ pub(super) fn typed(step: &Step, label: &str, tail: &str) -> Option<Vec<String>>
     match entries {
         0 => None,
         1 => Some(vec![tail.trim().to_owned()]),
-        _ => Some(listed(tail).into_iter().map(ToOwned::to_owned).collect()),
+        _ => Some(listed(tail).into_iter().map(ToOwned::to_owned).collect_vec()),
     }
 }
 
@@ -91,7 +92,7 @@ pub(super) fn by_part<'t>(text: &'t str, names: &[&str]) -> Option<Vec<(usize, &
         }
         offset = end + 1;
     }
-    Some(answers.into_iter().map(|(position, range)| (position, text[range].trim())).collect())
+    Some(answers.into_iter().map(|(position, range)| (position, text[range].trim())).collect_vec())
 }
 
 /// The label a text names, with or without the mark of the recommendation, whatever its case, spaces and full stop.
@@ -118,7 +119,7 @@ fn nearly(step: &Step, text: &str) -> Option<&'static str> {
     let words = |text: &str| -> Vec<String> {
         let split = text.split(|c: char| c.is_whitespace() || matches!(c, ',' | ';' | '-' | '_' | '/'));
         let plain = split.map(|w| w.trim_matches(|c: char| !c.is_alphanumeric()).to_lowercase());
-        plain.filter(|w| !w.is_empty()).collect()
+        plain.filter(|w| !w.is_empty()).collect_vec()
     };
     let number = |w: &String| w.starts_with(|c: char| c.is_ascii_digit());
     let given = words(text);
@@ -131,16 +132,16 @@ fn nearly(step: &Step, text: &str) -> Option<&'static str> {
             && number(only)
         {
             let numeral = only.parse().ok().and_then(|n: usize| NUMERALS.get(n.wrapping_sub(1)));
-            let numbers: Vec<_> = label.iter().filter(|w| number(w)).collect();
+            let numbers = label.iter().filter(|w| number(w)).collect_vec();
             return numbers == [only] || numeral.is_some_and(|n| label == [*n]);
         }
         given.iter().all(|w| label.contains(w))
     };
-    let only = |options: Vec<&'static Choice>| match options.into_iter().filter(fits).collect::<Vec<_>>()[..] {
+    let only = |options: Vec<&'static Choice>| match options.into_iter().filter(fits).collect_vec()[..] {
         [only] => Some(only.label),
         _ => None,
     };
-    only(step.options().collect()).or_else(|| only(step.accepted()))
+    only(step.options().collect_vec()).or_else(|| only(step.accepted()))
 }
 
 /// The text that a client sends for an unanswered question.

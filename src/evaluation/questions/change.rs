@@ -5,10 +5,11 @@ use super::flow::{Walk, on_path, steps_of};
 use super::paths::PathOf;
 use super::record::Scope;
 use super::step::Step;
+use crate::collect::CollectVec;
 use crate::model::brief::states::{Alteration, Timeline};
 
 pub(super) fn steps(known: &Known, walk: &Walk, path: &PathOf) -> Vec<Step> {
-    let changed: Vec<String> = Timeline::new(known.brief).within(..).into_iter().map(Alteration::entity).collect();
+    let changed: Vec<String> = Timeline::new(known.brief).within(..).into_iter().map(Alteration::entity).collect_vec();
     let applies = |step: &Step| {
         let is_of_part = matches!(step.question.scope, Scope::Dataset | Scope::Call | Scope::Queue);
         let has_subject = match step.question.id {
@@ -40,7 +41,7 @@ pub(super) fn measurements(known: &Known) -> Vec<Step> {
     // One at a time keeps their order, which is that of the phases.
     let mut keys = std::collections::HashSet::new();
     let fields = awaited(known).into_iter().flat_map(|path| super::fields::worded(known, vec![path]));
-    fields.filter(|step| keys.insert(step.key())).collect()
+    fields.filter(|step| keys.insert(step.key())).collect_vec()
 }
 
 fn awaited(known: &Known) -> Vec<String> {
@@ -53,5 +54,5 @@ fn awaited(known: &Known) -> Vec<String> {
     all.filter(|path| is_of_change(path) && !known.brief.has(path))
         .collect::<indexmap::IndexSet<_>>()
         .into_iter()
-        .collect()
+        .collect_vec()
 }

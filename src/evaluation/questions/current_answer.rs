@@ -10,6 +10,7 @@ use super::{
     step::{State, Step, covers},
     writes::{self, Planned, What},
 };
+use crate::collect::CollectVec;
 
 /// The current answer to a question.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -100,7 +101,7 @@ fn stated(known: &Known, walk: &Walk, step: &Step) -> Stands {
         step.option(label).is_some_and(|o| step.plan(known, o).iter().all(|p| writes::held(known, p)))
     };
     if let Some(record) = remembered.filter(|r| !r.labels.is_empty()) {
-        let labels: Vec<_> = record.labels.iter().filter_map(|l| step.option(l)).map(|o| o.label).collect();
+        let labels = record.labels.iter().filter_map(|l| step.option(l)).map(|o| o.label).collect_vec();
         if labels.len() == record.labels.len() && labels.iter().all(fits) {
             return Stands::Labels(labels);
         }
@@ -123,7 +124,7 @@ fn stated(known: &Known, walk: &Walk, step: &Step) -> Stands {
 /// Whether free text changed something that the chosen options do not write.
 fn says_more(known: &Known, step: &Step, chosen: &[&'static str], record: &Record) -> bool {
     let options = chosen.iter().filter_map(|l| step.option(l));
-    let written: Vec<String> = options.flat_map(|o| step.plan(known, o)).map(|p| p.path).collect();
+    let written: Vec<String> = options.flat_map(|o| step.plan(known, o)).map(|p| p.path).collect_vec();
     let new = |d: &&Done| !d.path.starts_with("notes") && !written.iter().any(|w| covers(&d.path, w));
     record.done.iter().any(|d| new(&d))
 }
@@ -131,9 +132,9 @@ fn says_more(known: &Known, step: &Step, chosen: &[&'static str], record: &Recor
 /// Whether a field is stated that only free text can write.
 fn states_more(known: &Known, step: &Step, chosen: &[&'static str]) -> bool {
     let all = step.question.options.iter().flat_map(|o| step.plan(known, o));
-    let decided: Vec<String> = all.filter(|p| p.what.entry().is_none()).map(|p| p.path).collect();
+    let decided: Vec<String> = all.filter(|p| p.what.entry().is_none()).map(|p| p.path).collect_vec();
     let options = chosen.iter().filter_map(|l| step.option(l));
-    let written: Vec<String> = options.flat_map(|o| step.plan(known, o)).map(|p| p.path).collect();
+    let written: Vec<String> = options.flat_map(|o| step.plan(known, o)).map(|p| p.path).collect_vec();
     let own = step.question.other.writes.iter().flat_map(|path| writes::targets(known, &step.names, None, path, None));
     !step.is_follow_up()
         && own.into_iter().any(|path| {

@@ -3,6 +3,7 @@
 
 use std::str::FromStr;
 
+use crate::collect::CollectVec;
 use crate::model::brief::entry::shown;
 use crate::model::brief::typed::two_ways;
 use crate::model::brief::units::whole;
@@ -111,12 +112,12 @@ pub fn bandwidth(text: &str) -> Result<Value, Error> {
 }
 
 pub fn texts<S: Into<String>>(items: impl IntoIterator<Item = S>) -> Value {
-    Value::Array(items.into_iter().map(|t| Value::String(t.into())).collect())
+    Value::Array(items.into_iter().map(|t| Value::String(t.into())).collect_vec())
 }
 
 /// Words separated by spaces or commas.
 pub fn list(text: &str) -> Vec<&str> {
-    text.split([',', ' ', ';']).map(str::trim).filter(|t| !t.is_empty()).collect()
+    text.split([',', ' ', ';']).map(str::trim).filter(|t| !t.is_empty()).collect_vec()
 }
 
 /// Names of entities.
@@ -134,7 +135,7 @@ fn pairs(text: &str, measured: Option<bool>, distance: bool) -> Result<Value, Er
     let kind = if distance { EntryKind::Distances } else { EntryKind::RoundTrips };
     let mut rows = Vec::new();
     for part in text.split([',', ';']).map(str::trim).filter(|p| !p.is_empty()) {
-        let words: Vec<&str> = part.split_whitespace().collect();
+        let words: Vec<&str> = part.split_whitespace().collect_vec();
         let wrong = || Error::unexpected(part, expected(kind));
         let mut row = toml::Table::new();
         let (a, b, rest) = match words.as_slice() {
@@ -190,7 +191,7 @@ pub fn typed(kind: EntryKind, value: &Value) -> Option<String> {
             joined(&rows.iter().map(|row| pair(kind, row)).collect::<Option<Vec<_>>>()?, ", ")
         }
         // Entities of a table: their names.
-        EntryKind::Ids if value.is_table() => joined(&value.as_table()?.keys().cloned().collect::<Vec<_>>(), " "),
+        EntryKind::Ids if value.is_table() => joined(&value.as_table()?.keys().cloned().collect_vec(), " "),
         EntryKind::Ids | EntryKind::Fields => Some(shown(value).replace(',', "")),
         _ => Some(shown(value)),
     }

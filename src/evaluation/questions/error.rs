@@ -1,5 +1,6 @@
 //! Why an answer is not accepted. A question is named by its header.
 
+use crate::collect::CollectVec;
 use crate::model::brief;
 
 #[derive(Debug, Clone, PartialEq, thiserror::Error)]
@@ -48,7 +49,7 @@ impl From<brief::Error> for Vec<Error> {
 
 /// One error for each problem of an edit.
 pub(super) fn each(problems: Vec<brief::Problem>) -> Vec<Error> {
-    problems.into_iter().map(|problem| brief::Error::from(vec![problem]).into()).collect()
+    problems.into_iter().map(|problem| brief::Error::from(vec![problem]).into()).collect_vec()
 }
 
 fn or_text(example: &str) -> String {

@@ -1,6 +1,7 @@
 //! The example that `dsbench new` writes, so that a brief can be written by hand.
 
 use super::{Error, Given, Known, Step, Walk, names::Names, skeleton};
+use crate::collect::CollectVec;
 
 const EXAMPLE: &str = include_str!("../../../templates/example.brief.toml");
 /// The mark of a line that names the topic of the tables below it.
@@ -14,7 +15,7 @@ fn sections() -> (&'static str, impl Iterator<Item = (&'static str, &'static str
 
 /// The main word of each topic.
 pub(crate) fn topics() -> Vec<&'static str> {
-    sections().1.filter_map(|(words, _)| words.split(' ').next()).collect()
+    sections().1.filter_map(|(words, _)| words.split(' ').next()).collect_vec()
 }
 
 /// A working brief about some topics; the error is the word that is no topic.

@@ -1,5 +1,6 @@
 //! Read-only queries on a brief for conditions and placeholders: ids, existence, and values in base units.
 
+use crate::collect::CollectVec;
 use crate::model::brief::record::{Record, Ty};
 use crate::model::brief::{Brief, Value, field_at, units::reading};
 
@@ -144,7 +145,7 @@ fn datum(value: &Value) -> Datum {
         Value::Boolean(b) => Datum::Bool(*b),
         Value::Integer(i) => Datum::Num(*i as f64),
         Value::Float(f) => Datum::Num(*f),
-        Value::Array(items) => Datum::List(items.iter().map(datum).collect()),
+        Value::Array(items) => Datum::List(items.iter().map(datum).collect_vec()),
         Value::Table(_) => Datum::Table,
         Value::String(text) => Datum::Word(text.clone()),
         Value::Datetime(at) => Datum::Word(at.to_string()),
@@ -169,7 +170,7 @@ fn table_of(path: &str) -> Option<Ty> {
 /// The path of the entity that holds `path`: `dataset.orders.rpo` -> `dataset.orders`. Operations and zones count as
 /// entities. `None` for singletons, bare tables and rows.
 pub fn entity_of(path: &str) -> Option<&str> {
-    let dots: Vec<usize> = path.match_indices('.').map(|(i, _)| i).collect();
+    let dots: Vec<usize> = path.match_indices('.').map(|(i, _)| i).collect_vec();
     let first = &path[..*dots.first()?];
     if !matches!(table_of(first), Some(Ty::Map(_))) {
         return None;
@@ -188,7 +189,7 @@ pub fn ids(brief: &Brief, table: &str) -> Vec<String> {
 
 /// The first of them, at most so many.
 pub fn first_ids(brief: &Brief, table: &str, most: usize) -> Vec<String> {
-    brief.ids(table).take(most).map(ToString::to_string).collect()
+    brief.ids(table).take(most).map(ToString::to_string).collect_vec()
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 
+use crate::collect::CollectVec;
 use crate::model::brief::Trigger;
 
 use super::{
@@ -88,7 +89,7 @@ impl Route {
     pub fn new(known: &Known, walk: &Walk, path: &str) -> Result<Self, Error> {
         let trigger = known.brief.brief.as_ref().and_then(|b| b.trigger).map(Trigger::word);
         let Some(path) = paths::find(path, trigger) else {
-            let paths = paths::PATHS.iter().map(|p| p.name).collect();
+            let paths = paths::PATHS.iter().map(|p| p.name).collect_vec();
             return Err(Error::UnknownPath { path: path.to_owned(), paths });
         };
         let mut steps = Vec::new();
@@ -117,7 +118,7 @@ impl Route {
     #[must_use]
     pub fn again(&self, known: &Known, walk: &Walk) -> Self {
         let steps = fields::steps(known, true).into_iter().filter(|s| walk.get(&s.key()).is_none());
-        Self { again: true, ..Self::from_steps(self.path, steps.collect()) }
+        Self { again: true, ..Self::from_steps(self.path, steps.collect_vec()) }
     }
 
     /// Questions for these fields, each about all entities that lack its field, except those answered in this walk.
@@ -129,10 +130,10 @@ impl Route {
                 self.0.clone()
             }
         }
-        let missing = Fields(fields.iter().filter(|path| known.brief.get(path).is_none()).cloned().collect());
+        let missing = Fields(fields.iter().filter(|path| known.brief.get(path).is_none()).cloned().collect_vec());
         let known = Known { missing: Some(&missing), ..*known };
         let before = fields::about(&known, true).into_iter().filter(|s| walk.get(&s.key()).is_none());
-        let steps = fields::about(&known, false).into_iter().chain(before).collect();
+        let steps = fields::about(&known, false).into_iter().chain(before).collect_vec();
         Self::from_steps(&paths::FIELDS, steps)
     }
 
@@ -225,16 +226,18 @@ impl Route {
 
 /// The questions of a path, in its order.
 pub fn on_path(path: &PathOf) -> Vec<&'static Question> {
-    path.questions.iter().filter_map(|id| QUESTIONS.into_iter().find(|q| q.id == *id)).collect()
+    path.questions.iter().filter_map(|id| QUESTIONS.into_iter().find(|q| q.id == *id)).collect_vec()
 }
 
 /// The steps of one question on a path: one for each entity, each followed by its follow-ups. On the quick path, alike
 /// entities share a step.
 pub fn steps_of(known: &Known, walk: &Walk, question: &'static Question, path: &str) -> Vec<Step> {
     let (mut out, quick) = (Vec::new(), path == "quick");
-    let steps = subjects(known, question, quick).into_iter().map(|names| Step::main(known, question, names)).collect();
+    let steps =
+        subjects(known, question, quick).into_iter().map(|names| Step::main(known, question, names)).collect_vec();
     for mut step in if quick { joined(known, steps) } else { steps } {
-        let follow_ups: Vec<Step> = step.members().iter().flat_map(|one| follow_ups(known, walk, one, path)).collect();
+        let follow_ups: Vec<Step> =
+            step.members().iter().flat_map(|one| follow_ups(known, walk, one, path)).collect_vec();
         // An answer that only opens a follow-up leaves no trace where the file has no place for it.
         if step.state == State::Open && !follow_ups.is_empty() {
             step.state = State::Answered;
@@ -250,8 +253,10 @@ fn follow_ups(known: &Known, walk: &Walk, step: &Step, path: &str) -> Vec<Step> 
     if !matches!(step.state, State::Open | State::Answered) {
         return Vec::new();
     }
-    let remembered: Option<Vec<&str>> =
-        walk.get(&step.key()).filter(|r| !r.labels.is_empty()).map(|r| r.labels.iter().map(String::as_str).collect());
+    let remembered: Option<Vec<&str>> = walk
+        .get(&step.key())
+        .filter(|r| !r.labels.is_empty())
+        .map(|r| r.labels.iter().map(String::as_str).collect_vec());
     let mut out = Vec::new();
     for set in step.question.sets.iter().filter(|s| s.follows() && !s.not_on.contains(&path)) {
         let opened = if set.after == ["*"] {
@@ -294,10 +299,11 @@ fn repeated(known: &Known, step: &Step, set: &'static OptionSet) -> Vec<Names> {
     let options = |name: &'static str| step.question.options.iter().filter(move |o| o.sets.contains(&name));
     let field = options(set.name).flat_map(|o| o.writes).next().map(|w| w.path.replace("{operation}", "*"));
     let main = step.options().flat_map(|o| o.writes).filter(|w| Some(w.path) == field.as_deref());
-    let written: Vec<String> = main.flat_map(|w| writes::targets(known, &step.names, None, w.path, w.pick)).collect();
+    let written: Vec<String> =
+        main.flat_map(|w| writes::targets(known, &step.names, None, w.path, w.pick)).collect_vec();
     let takes_part = |id: &&String| {
         let prefix = format!("dataset.{dataset}.operation.{id}.");
         written.is_empty() || written.iter().any(|p| p.starts_with(&prefix))
     };
-    ids.iter().filter(takes_part).map(|id| step.names.about(Scope::Operation, id)).collect()
+    ids.iter().filter(takes_part).map(|id| step.names.about(Scope::Operation, id)).collect_vec()
 }

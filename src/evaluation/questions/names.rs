@@ -1,5 +1,6 @@
 //! Resolves the placeholders of questions to the entities asked about, or to the names that they would get.
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Call, TxnProtocol};
 use crate::model::system::hazards::is_awaited;
 
@@ -114,7 +115,7 @@ impl Names {
             "entity" => one(&self.entity),
             "fields" => self.fields.clone(),
             "entities" => {
-                self.fields.iter().filter_map(|path| super::facts::entity_of(path)).map(str::to_owned).collect()
+                self.fields.iter().filter_map(|path| super::facts::entity_of(path)).map(str::to_owned).collect_vec()
             }
             "transaction" => one(&transaction(brief)),
             "cache" => one(&self.cache(brief)),
@@ -122,9 +123,9 @@ impl Names {
             "latency_slo" => one(&self.slo(brief, "latency")),
             "entry_service" => one(&entry_service(brief)),
             "chain_calls" => chain(brief, is_awaited),
-            "first_call" => chain(brief, is_awaited).into_iter().take(1).collect(),
-            "later_calls" => chain(brief, is_awaited).into_iter().skip(1).collect(),
-            "first_region" => facts::ids(brief, "region").into_iter().take(1).collect(),
+            "first_call" => chain(brief, is_awaited).into_iter().take(1).collect_vec(),
+            "later_calls" => chain(brief, is_awaited).into_iter().skip(1).collect_vec(),
+            "first_region" => facts::ids(brief, "region").into_iter().take(1).collect_vec(),
             // A path resolves to its value.
             path if path.contains('.') => match brief.get(path) {
                 Some(crate::model::brief::Value::String(text)) => vec![text],
@@ -198,7 +199,7 @@ fn fields_shown(fields: &[String]) -> String {
 /// The name of the entity that a field belongs to: `front`, `orders.place`.
 pub fn named(field: &str) -> String {
     let entity = facts::entity_of(field).unwrap_or_default();
-    entity.split('.').skip(1).step_by(2).collect::<Vec<_>>().join(".")
+    entity.split('.').skip(1).step_by(2).collect_vec().join(".")
 }
 
 /// The first transaction that is neither a compare-and-set in place of a lock nor the write and message of one service,

@@ -3,6 +3,7 @@
 use super::facts::Known;
 use super::record::{Choice, Question};
 use super::step::Step;
+use crate::collect::CollectVec;
 
 /// An option that can be chosen now.
 pub(crate) struct Offer {
@@ -39,8 +40,8 @@ impl Step {
             };
             Some(Offer { choice, description })
         };
-        let listed: Vec<Offer> = self.options().filter_map(offer).collect();
-        if listed.len() > 1 { listed } else { self.accepted().into_iter().filter_map(offer).collect() }
+        let listed: Vec<Offer> = self.options().filter_map(offer).collect_vec();
+        if listed.len() > 1 { listed } else { self.accepted().into_iter().filter_map(offer).collect_vec() }
     }
 
     /// Whether a label is that of a design that does not exist.
@@ -56,6 +57,6 @@ impl Step {
 
     /// The question on screen, behind its remark.
     pub(crate) fn with_remark(&self, known: &Known) -> String {
-        self.remark(known).into_iter().chain([self.spoken(known.brief)]).collect::<Vec<_>>().join(" ")
+        self.remark(known).into_iter().chain([self.spoken(known.brief)]).collect_vec().join(" ")
     }
 }

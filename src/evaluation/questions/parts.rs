@@ -1,5 +1,6 @@
 //! The placeholders that stand for a place in the call graph, such as the callee of a call or the store of a cache.
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Id, OptionVerdict, QueueKind, StoreProduct};
 use crate::model::system::hazards;
 use crate::text::{join, listed};
@@ -63,7 +64,7 @@ pub(super) fn lookup(names: &Names, brief: &Brief, name: &str) -> Option<Vec<Str
 /// The first zone of each region, or all zones of the only region that has some.
 pub(super) fn spread_zones(brief: &Brief) -> Vec<String> {
     let first = brief.region.iter().filter_map(|(id, region)| Some(format!("{id}/{}", region.zone.keys().next()?)));
-    Some(first.collect::<Vec<_>>()).filter(|zones| zones.len() > 1).unwrap_or_else(|| vec!["*/*".to_owned()])
+    Some(first.collect_vec()).filter(|zones| zones.len() > 1).unwrap_or_else(|| vec!["*/*".to_owned()])
 }
 
 /// The services that are named after a lock, or that likely hold one.
@@ -82,12 +83,12 @@ pub(super) fn lock_holders(brief: &Brief) -> impl Iterator<Item = &Id> {
 /// The queues that a broker keeps.
 pub(super) fn brokers(brief: &Brief) -> Vec<Id> {
     let kept = |kind| matches!(kind, Some(QueueKind::BrokerLog | QueueKind::BrokerQueue));
-    brief.queue.iter().filter(|(_, queue)| kept(queue.kind)).map(|(id, _)| *id).collect()
+    brief.queue.iter().filter(|(_, queue)| kept(queue.kind)).map(|(id, _)| *id).collect_vec()
 }
 
 /// Those whose replicas are not the business of a provider anyway.
 fn own_brokers(brief: &Brief) -> Vec<Id> {
-    brokers(brief).into_iter().filter(|id| !id.parse().is_ok_and(StoreProduct::is_only_managed)).collect()
+    brokers(brief).into_iter().filter(|id| !id.parse().is_ok_and(StoreProduct::is_only_managed)).collect_vec()
 }
 
 /// Whether a dataset is a coordination service.
@@ -97,7 +98,7 @@ pub(super) fn is_coordinator(brief: &Brief, dataset: &str) -> bool {
 }
 
 fn texts(items: impl IntoIterator<Item = impl ToString>) -> Vec<String> {
-    items.into_iter().map(|item| item.to_string()).collect()
+    items.into_iter().map(|item| item.to_string()).collect_vec()
 }
 
 /// The likely region at a position, or else a name that says nothing about its place.
@@ -118,7 +119,7 @@ pub(super) fn is_designed(brief: &Brief, dataset: &str) -> bool {
 }
 
 fn callees(brief: &Brief, calls: &[Id]) -> Vec<Id> {
-    calls.iter().filter_map(|id| Some(brief.call.get(id)?.to.as_ref()?.id)).collect()
+    calls.iter().filter_map(|id| Some(brief.call.get(id)?.to.as_ref()?.id)).collect_vec()
 }
 
 /// Whether a queue or a retried call carries writes to a system of record.

@@ -9,6 +9,7 @@ use super::{
     table::{ABOUT_A_LOCK, ABOUT_A_TRANSACTION},
     writes::holds,
 };
+use crate::collect::CollectVec;
 use crate::model::system::hazards::is_record;
 use crate::order::Order;
 
@@ -145,11 +146,11 @@ pub(super) fn steps(known: &Known, walk: &Walk) -> Vec<Step> {
         all.swap(regions, failures);
     }
     let is_open = |i: &usize| all[*i].1[0].state == State::Open;
-    let mut open: Vec<usize> = (0..all.len()).filter(is_open).collect();
+    let mut open: Vec<usize> = (0..all.len()).filter(is_open).collect_vec();
     let room = LENGTH.saturating_sub(all.len() - open.len());
     open.order_by_key(|i| std::cmp::Reverse(all[*i].0));
     let left_out = open.split_off(room.min(open.len()));
-    all.into_iter().enumerate().filter(|(i, _)| !left_out.contains(i)).flat_map(|(_, (_, steps))| steps).collect()
+    all.into_iter().enumerate().filter(|(i, _)| !left_out.contains(i)).flat_map(|(_, (_, steps))| steps).collect_vec()
 }
 
 /// The stake of a question about a further entity. A store that only holds copies decides little.

@@ -9,6 +9,7 @@ use super::{
     step::{State, Step, covers},
     writes::holds,
 };
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Id};
 use crate::model::system::hazards::{is_awaited, is_record};
 use crate::order::Order;
@@ -79,8 +80,8 @@ pub(super) fn steps(known: &Known, walk: &Walk) -> Vec<Step> {
         all.extend(steps_of(known, walk, question, "quick").into_iter().filter(applies));
     }
     let open = all.iter().filter(|step| step.state == State::Open).flat_map(Step::members);
-    let written = |step: Step| step.options().flat_map(|option| step.plan(known, option)).collect::<Vec<_>>();
-    let written: Vec<String> = open.flat_map(written).map(|planned| planned.path).collect();
+    let written = |step: Step| step.options().flat_map(|option| step.plan(known, option)).collect_vec();
+    let written: Vec<String> = open.flat_map(written).map(|planned| planned.path).collect_vec();
 
     let mut wanted = known.missing.map(Missing::missing).unwrap_or_default();
     for fields in known.missing.map(Missing::for_promises).unwrap_or_default() {
@@ -150,7 +151,7 @@ fn of_parts(brief: &Brief) -> Vec<String> {
             .filter(|(_, rule)| rule.kind != Some(crate::model::brief::InvariantKind::None));
         rules.map(move |(i, _)| format!("dataset.{id}.invariants[{i}].guard"))
     });
-    brokers.flat_map(|(id, _)| of_queue(id)).chain(shards).chain(charges).chain(mixes).chain(guards).collect()
+    brokers.flat_map(|(id, _)| of_queue(id)).chain(shards).chain(charges).chain(mixes).chain(guards).collect_vec()
 }
 
 /// Some calls, and the awaited calls through which a request reaches them.

@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, NoteSource, Value};
 
 use super::{
@@ -107,8 +108,11 @@ impl Step {
     /// One step for each of the entities that share this one.
     pub(crate) fn members(&self) -> Vec<Self> {
         let first = Names { also: Vec::new(), ..self.names.clone() };
-        let others = self.names.also.iter().map(|id| first.about(self.question.scope, id)).collect::<Vec<_>>();
-        std::iter::once(first).chain(others).map(|names| Self { names, state: self.state.clone(), ..*self }).collect()
+        let others = self.names.also.iter().map(|id| first.about(self.question.scope, id)).collect_vec();
+        std::iter::once(first)
+            .chain(others)
+            .map(|names| Self { names, state: self.state.clone(), ..*self })
+            .collect_vec()
     }
 
     /// The fields of its answer that were only suggested: a recommendation was accepted, and not confirmed since.
@@ -119,11 +123,11 @@ impl Step {
         let chosen = self.chosen(known);
         let written = |one: &Self| {
             let options = one.options().filter(|option| chosen.contains(&option.label));
-            options.flat_map(|option| [one.plan(known, option), one.beside(known, option)].concat()).collect::<Vec<_>>()
+            options.flat_map(|option| [one.plan(known, option), one.beside(known, option)].concat()).collect_vec()
         };
         let preset =
             |path: &String| known.brief.notes.get(path).is_some_and(|note| note.source == Some(NoteSource::Preset));
-        self.members().iter().flat_map(written).map(|planned| planned.path).filter(preset).collect()
+        self.members().iter().flat_map(written).map(|planned| planned.path).filter(preset).collect_vec()
     }
 
     /// The question as shown on screen. Unlike `text`, it omits the id of a single workload, which the user may never
@@ -145,10 +149,10 @@ impl Step {
     fn calls_by_ends(&self, brief: &Brief) -> Option<String> {
         let ids: Vec<String> = match self.names.fields.first() {
             Some(field) if field.starts_with("call.") => {
-                self.names.fields.iter().map(|f| super::names::named(f)).collect()
+                self.names.fields.iter().map(|f| super::names::named(f)).collect_vec()
             }
             Some(_) => return None,
-            None => std::iter::once(&self.names.call).chain(&self.names.also).cloned().collect(),
+            None => std::iter::once(&self.names.call).chain(&self.names.also).cloned().collect_vec(),
         };
         let ends =
             |call: &crate::model::brief::Call| Some(format!("{} to {}", call.from.as_deref()?, call.to.as_deref()?));
@@ -180,7 +184,7 @@ impl Step {
 
     /// The options on offer, then those that are accepted when their label is typed.
     pub(crate) fn accepted(&self) -> Vec<&'static Choice> {
-        let mut all: Vec<_> = self.options().collect();
+        let mut all = self.options().collect_vec();
         for option in self.question.options.iter().filter(|o| !self.is_follow_up() && o.sets.contains(&UNLISTED)) {
             if !all.iter().any(|listed| listed.label == option.label) {
                 all.push(option);
@@ -212,7 +216,7 @@ impl Step {
 
     /// Values that come with an option, where none are stated.
     pub fn beside(&self, known: &Known, choice: &'static Choice) -> Vec<Planned> {
-        choice.with.iter().flat_map(|group| writes::plan(known, &self.names, self.question, group)).collect()
+        choice.with.iter().flat_map(|group| writes::plan(known, &self.names, self.question, group)).collect_vec()
     }
 
     /// Values the numbers use while it is unsure, with the path of the open question first.
@@ -223,12 +227,12 @@ impl Step {
         }
         // A follow-up is unsure about its own fields only.
         let own = self.own_paths(known);
-        all.into_iter().filter(|p| own.contains(&p.path)).collect()
+        all.into_iter().filter(|p| own.contains(&p.path)).collect_vec()
     }
 
     /// Paths that the options of this step write.
     fn own_paths(&self, known: &Known) -> Vec<String> {
-        self.options().flat_map(|o| self.plan(known, o)).map(|p| p.path).collect()
+        self.options().flat_map(|o| self.plan(known, o)).map(|p| p.path).collect_vec()
     }
 
     /// The path an open question or a skipped row for this step names.
@@ -262,7 +266,7 @@ impl Step {
             let paths = o.skip.as_ref().map(|s| self.skipped_by(brief, s)).unwrap_or_default();
             paths.into_iter().map(|path| (path, o.label))
         };
-        self.options().flat_map(rows).collect()
+        self.options().flat_map(rows).collect_vec()
     }
 
     /// The paths of the rows that an option leaves.
@@ -275,14 +279,14 @@ impl Step {
         let lookup = |name: &str| self.names.lookup(known.brief, name);
         let context = Context { facts: known, names: &lookup, base: None };
         let patterns = parsed(self.settled()).map(Expr::patterns).unwrap_or_default();
-        patterns.into_iter().flat_map(|p| context.paths(p)).collect()
+        patterns.into_iter().flat_map(|p| context.paths(p)).collect_vec()
     }
 
     /// An option with the values that it asks for, as it is typed: `Measured: 3000/s, 1000/s, 10 GB`.
     pub fn typed_as(&self, known: &Known, choice: &'static Choice) -> String {
         let entries = super::current_answer::entries(known, self, None, choice);
         let values = entries.iter().filter_map(|p| p.what.entry());
-        let values = values.map(|(_, text)| if text.is_empty() { "..." } else { text }).collect::<Vec<_>>();
+        let values = values.map(|(_, text)| if text.is_empty() { "..." } else { text }).collect_vec();
         format!("{}: {}", choice.label, values.join(", "))
     }
 
@@ -324,7 +328,7 @@ impl Step {
     fn state_of_fields(&self, known: &Known) -> State {
         let brief = known.brief;
         let left: Vec<&String> =
-            self.names.fields.iter().filter(|f| known.value(f).is_none() && !brief.has(f)).collect();
+            self.names.fields.iter().filter(|f| known.value(f).is_none() && !brief.has(f)).collect_vec();
         let open = |f: &&String| brief.open_question.iter().any(|q| q.path.as_deref().is_some_and(|p| covers(p, f)));
         let skipped = |f: &&String| brief.skipped.iter().any(|s| s.path.as_deref().is_some_and(|p| covers(p, f)));
         if left.is_empty() {
@@ -375,7 +379,7 @@ impl Step {
         if let Some(label) = self.mark(known) {
             return vec![label];
         }
-        let rows: Vec<&str> = known.brief.skipped.iter().filter_map(|s| s.path.as_deref()).collect();
+        let rows: Vec<&str> = known.brief.skipped.iter().filter_map(|s| s.path.as_deref()).collect_vec();
         let skipped = self.skip_paths(known.brief).into_iter().find(|(path, _)| rows.contains(&path.as_str()));
         if let Some((_, label)) = skipped {
             return vec![label];
@@ -392,10 +396,10 @@ impl Step {
             }
         }
         if self.multi() {
-            return fitting.into_iter().map(|(_, label)| label).collect();
+            return fitting.into_iter().map(|(_, label)| label).collect_vec();
         }
         let best = fitting.iter().map(|(n, _)| *n).max();
-        fitting.into_iter().filter(|(n, _)| Some(*n) == best).map(|(_, label)| label).take(1).collect()
+        fitting.into_iter().filter(|(n, _)| Some(*n) == best).map(|(_, label)| label).take(1).collect_vec()
     }
 
     /// The answer for a list of all answers: the labels, else the values of its fields; the default while it is unsure;
@@ -431,7 +435,7 @@ impl Step {
                 let field =
                     other.writes.first().map_or("", |path| path.split_once("}.").map_or(path, |(_, field)| field));
                 // A name of one entity says nothing about the value.
-                let field = field.rsplit('.').take(2).collect::<Vec<_>>();
+                let field = field.rsplit('.').take(2).collect_vec();
                 let name = match field.as_slice() {
                     ["time", table] => format!("{table} time"),
                     [name, ..] => name.replace('_', " "),
@@ -475,7 +479,7 @@ impl Step {
 
     /// The suggested values of the entries that an option opens, in order.
     pub fn entries(&self, known: &Known, choice: &'static Choice) -> Vec<Planned> {
-        self.plan(known, choice).into_iter().filter(|p| p.what.entry().is_some()).collect()
+        self.plan(known, choice).into_iter().filter(|p| p.what.entry().is_some()).collect_vec()
     }
 
     /// The default in use, as text for the open question.

@@ -1,5 +1,6 @@
 //! The entities that a question is asked about, and which of them share one answer on the quick path.
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Id};
 use crate::model::system::hazards;
 
@@ -19,13 +20,13 @@ const MOST: usize = 24;
 pub(super) fn marked(brief: &Brief, scope: Scope) -> Option<Vec<String>> {
     let ids: Vec<Id> = match scope {
         Scope::Provider => hazards::provider_calls(brief),
-        Scope::Effect => hazards::repeated_effects(brief).iter().map(|effect| effect.call).collect(),
-        Scope::Publisher => hazards::publishers(brief).iter().map(|publisher| publisher.service).collect(),
-        Scope::SharedDataset => hazards::shared_datasets(brief).iter().map(|(dataset, _)| *dataset).collect(),
-        Scope::Cache => brief.cache.iter().filter(|(_, cache)| cache.store.is_some()).map(|(id, _)| *id).collect(),
+        Scope::Effect => hazards::repeated_effects(brief).iter().map(|effect| effect.call).collect_vec(),
+        Scope::Publisher => hazards::publishers(brief).iter().map(|publisher| publisher.service).collect_vec(),
+        Scope::SharedDataset => hazards::shared_datasets(brief).iter().map(|(dataset, _)| *dataset).collect_vec(),
+        Scope::Cache => brief.cache.iter().filter(|(_, cache)| cache.store.is_some()).map(|(id, _)| *id).collect_vec(),
         _ => return None,
     };
-    Some(ids.iter().map(ToString::to_string).collect())
+    Some(ids.iter().map(ToString::to_string).collect_vec())
 }
 
 /// The entities a question is repeated for; the one it would create where there is none.
@@ -49,7 +50,7 @@ pub(super) fn subjects(known: &Known, question: &Question, quick: bool) -> Vec<N
             // The kinds of request get their rates from one question about their shares.
             ids.truncate(if question.id == "Q05" || question.scope == Scope::Operation { 1 } else { MOST });
         }
-        ids.iter().map(|id| first.about(scope, id)).collect::<Vec<_>>()
+        ids.iter().map(|id| first.about(scope, id)).collect_vec()
     };
     match scope {
         Scope::Brief => vec![first],
@@ -96,5 +97,5 @@ pub(super) fn joined(known: &Known, steps: Vec<Step>) -> Vec<Step> {
             None => groups.push((like, step)),
         }
     }
-    groups.into_iter().map(|(_, step)| step).collect()
+    groups.into_iter().map(|(_, step)| step).collect_vec()
 }

@@ -1,6 +1,7 @@
 //! Plans the writes of an option for a brief: expands placeholders and stars, evaluates conditions and copies values.
 //! `answer` turns the plans into edits.
 
+use crate::collect::CollectVec;
 use crate::model::brief::Value;
 
 use super::{
@@ -77,7 +78,7 @@ fn fitted(kind: EntryKind, path: &str, suggested: &Literal, known: &Known, names
     match kind {
         EntryKind::RoundTrips | EntryKind::Distances => {
             let regions = known.ids("region");
-            let figures = suggested.split_whitespace().skip(2).collect::<Vec<_>>().join(" ");
+            let figures = suggested.split_whitespace().skip(2).collect_vec().join(" ");
             let mut pairs = Vec::new();
             for (i, a) in regions.iter().enumerate() {
                 pairs.extend(regions[i + 1..].iter().map(|b| format!("{a} {b} {figures}")));
@@ -151,11 +152,11 @@ pub fn value(literal: &Literal, known: &Known, names: &Names) -> Option<Value> {
                 Literal::Text(text)
                     if text.starts_with('{') && text.ends_with('}') && text.matches('{').count() == 1 =>
                 {
-                    names.lookup(known.brief, &text[1..text.len() - 1]).into_iter().map(Value::String).collect()
+                    names.lookup(known.brief, &text[1..text.len() - 1]).into_iter().map(Value::String).collect_vec()
                 }
-                item => value(item, known, names).into_iter().collect::<Vec<_>>(),
+                item => value(item, known, names).into_iter().collect_vec(),
             };
-            Value::Array(items.iter().flat_map(each).collect())
+            Value::Array(items.iter().flat_map(each).collect_vec())
         }
         Literal::Table(fields) => {
             let field = |(k, v): &(&'static str, Literal)| Some(((*k).to_string(), value(v, known, names)?));
@@ -168,8 +169,8 @@ pub fn value(literal: &Literal, known: &Known, names: &Names) -> Option<Value> {
 pub fn shown(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
-        Value::Array(items) => items.iter().map(shown).collect::<Vec<_>>().join(", "),
-        Value::Table(fields) => fields.iter().map(|(k, v)| format!("{k} {}", shown(v))).collect::<Vec<_>>().join(", "),
+        Value::Array(items) => items.iter().map(shown).collect_vec().join(", "),
+        Value::Table(fields) => fields.iter().map(|(k, v)| format!("{k} {}", shown(v))).collect_vec().join(", "),
         other => other.to_string(),
     }
 }

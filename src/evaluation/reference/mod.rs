@@ -4,6 +4,7 @@
 pub(crate) mod glossary;
 pub mod terms;
 
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::number;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -118,7 +119,7 @@ pub fn page(name: &str) -> Option<&'static Page> {
 pub fn patterns_for(question: &str) -> Vec<&'static Page> {
     let asks = |line: &str| line.split(|c: char| !c.is_ascii_alphanumeric()).any(|word| word == question);
     let says = |p: &&Page| p.kind() == "patterns" && p.text.lines().any(|l| l.starts_with("- Asked by:") && asks(l));
-    PAGES.iter().filter(says).collect()
+    PAGES.iter().filter(says).collect_vec()
 }
 
 macro_rules! pages {

@@ -4,6 +4,7 @@
 use std::fmt;
 
 use super::page;
+use crate::collect::CollectVec;
 
 /// One row of a table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -41,7 +42,7 @@ impl Term {
 
 impl fmt::Display for Term {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let names: Vec<&str> = self.names().collect();
+        let names: Vec<&str> = self.names().collect_vec();
         write!(f, "# {} ({})\n\n{}\n\n", names.join(", "), self.product, self.meaning)?;
         if let Some(page) = page(self.target) {
             return write!(f, "More: `dsbench explain {}` ({})", self.target, page.title());
@@ -100,7 +101,7 @@ pub fn find(name: &str) -> Vec<Term> {
     let compound = |end: &&str| end.chars().skip(1).any(|c| c.is_uppercase() || matches!(c, '_' | '-'));
     let ends = name.match_indices(['.', '/']).map(|(at, _)| &name[at + 1..]).filter(compound);
     for end in std::iter::once(name).chain(ends) {
-        let found: Vec<Term> = all().filter(|term| term.is_called(end)).collect();
+        let found: Vec<Term> = all().filter(|term| term.is_called(end)).collect_vec();
         if !found.is_empty() {
             return found;
         }

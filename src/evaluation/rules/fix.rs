@@ -1,6 +1,7 @@
 //! Suggested fixes and their order. A fix changes the design, a stated fact or a promise. Fixes are listed in that
 //! order, smallest first, so that keeping a promise comes before weakening it.
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit, Value};
 use crate::model::system::{System, Unavailable, consistency_levels, totals};
 use crate::order::Order;
@@ -119,9 +120,9 @@ impl Fix {
             let old = brief.as_filed().get(path);
             let is_new =
                 |(field, value): &(&String, &Value)| old.as_ref().and_then(|old| old.get(field)) != Some(value);
-            Some(new.iter().filter(is_new).map(|(field, value)| Edit::set(field.clone(), value.clone())).collect())
+            Some(new.iter().filter(is_new).map(|(field, value)| Edit::set(field.clone(), value.clone())).collect_vec())
         };
-        self.edits.iter().flat_map(|edit| of_phase(edit).unwrap_or_else(|| vec![edit.clone()])).collect()
+        self.edits.iter().flat_map(|edit| of_phase(edit).unwrap_or_else(|| vec![edit.clone()])).collect_vec()
     }
 
     /// The most serious thing that it changes in a brief. A promise that is not stated yet is a decision for its owner.

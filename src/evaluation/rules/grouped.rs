@@ -7,6 +7,7 @@ use super::keys::FindingSummary;
 use super::out::Finding;
 use super::rule::{Rule, Severity};
 use super::verdict::{Grade, rank};
+use crate::collect::CollectVec;
 use crate::model::system::{Certainty, FieldRef};
 use crate::order::Order;
 
@@ -156,7 +157,7 @@ pub fn answers<'f>(findings: &[&'f Finding], most: usize) -> Answers<'f> {
     let needs: Vec<Vec<(&'static str, &'static str)>> = findings
         .iter()
         .map(|f| {
-            let mut of: Vec<_> = f.waits_for().iter().map(answered).collect();
+            let mut of = f.waits_for().iter().map(answered).collect_vec();
             of.sort_unstable();
             of.dedup();
             for field in &of {
@@ -164,10 +165,10 @@ pub fn answers<'f>(findings: &[&'f Finding], most: usize) -> Answers<'f> {
             }
             of
         })
-        .collect();
-    let mut fields: Vec<_> = count.into_iter().collect();
+        .collect_vec();
+    let mut fields = count.into_iter().collect_vec();
     fields.order_by_key(|(_, n)| Reverse(*n));
-    let fields: Vec<_> = fields.into_iter().take(MOST_FIELDS).map(|(field, _)| field).collect();
+    let fields = fields.into_iter().take(MOST_FIELDS).map(|(field, _)| field).collect_vec();
     // Each finding as the set of fields that it needs; equal sets are counted once.
     let mut sets: BTreeMap<u32, usize> = BTreeMap::new();
     for needs in needs.iter().filter(|needs| !needs.is_empty()) {
@@ -192,7 +193,8 @@ pub fn answers<'f>(findings: &[&'f Finding], most: usize) -> Answers<'f> {
     }
     let chosen = fields.iter().enumerate().filter(|(i, _)| best.1 & (1 << i) != 0).map(|(_, field)| *field);
     let mut out = Answers { settled: best.0, ..Answers::default() };
-    out.first = chosen.map(|(kind, field)| Answer { kind, field, places: Vec::new(), findings: Vec::new() }).collect();
+    out.first =
+        chosen.map(|(kind, field)| Answer { kind, field, places: Vec::new(), findings: Vec::new() }).collect_vec();
     for (finding, needs) in findings.iter().zip(&needs) {
         match out.first.iter_mut().find(|a| needs.contains(&(a.kind, a.field))) {
             Some(answer) => answer.findings.push(finding),
@@ -223,7 +225,7 @@ fn combinations(places: usize, left: usize, from: usize, chosen: u32, visit: &mu
 impl Answer<'_> {
     /// "3 calls"; empty for a singleton table.
     pub fn entities(&self) -> String {
-        let mut names: Vec<_> = self.places.iter().filter_map(|at| at.id).collect();
+        let mut names = self.places.iter().filter_map(|at| at.id).collect_vec();
         names.sort_unstable();
         names.dedup();
         match names.len() {

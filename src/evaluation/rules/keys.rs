@@ -13,6 +13,7 @@ use super::out::{Detail, Finding, NotJudged, Out, Wanted};
 use super::rule::{Rule, Severity, Waivable};
 use super::run::Report;
 use super::verdict::{Grade, rank};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::Figure;
 use crate::model::brief::Date;
 use crate::model::system::resolved::Simulates;
@@ -63,17 +64,17 @@ impl FindingSummary {
     ) -> Self {
         let at = match at {
             [one] => Places::One(**one),
-            many => Places::Many(many.iter().map(|a| **a).collect()),
+            many => Places::Many(many.iter().map(|a| **a).collect_vec()),
         };
         let (guessed, on_defaults, certainty) = (inputs.only_assumed(), !inputs.is_proven(), inputs.certainty());
         let open = Grade::new(rule.concern, severity, on_defaults) == Grade::Open;
-        let waits_for = if open { inputs.deciding().iter().map(|input| input.at).collect() } else { Vec::new() };
+        let waits_for = if open { inputs.deciding().iter().map(|input| input.at).collect_vec() } else { Vec::new() };
         Self { rule, severity, waivable, at, guessed, on_defaults, certainty, waits_for }
     }
 
     /// The key of a finding that is known in full.
     pub fn of(f: &Finding) -> Self {
-        let at: Vec<&FieldRef> = f.at.iter().collect();
+        let at: Vec<&FieldRef> = f.at.iter().collect_vec();
         Self::new((f.severity, f.waivable), f.rule, &at, &f.trace)
     }
 
@@ -84,7 +85,7 @@ impl FindingSummary {
         Finding {
             severity: self.severity,
             waivable: self.waivable,
-            ..self.rule.finding(&self.at.iter().collect::<Vec<_>>(), String::new(), trace)
+            ..self.rule.finding(&self.at.iter().collect_vec(), String::new(), trace)
         }
     }
 
@@ -232,7 +233,7 @@ pub fn in_full(
 ) -> Vec<Finding> {
     let rules: foldhash::HashSet<&'static str> = wanted.iter().map(|k| k.rule.id).collect();
     let rules = RULES.iter().filter(|r| rules.contains(r.id));
-    worded(system, figures, today, known, wanted, rules).0.into_iter().flatten().collect()
+    worded(system, figures, today, known, wanted, rules).0.into_iter().flatten().collect_vec()
 }
 
 /// Every finding of a brief, with text and inputs only for the first `most` of each group, since reports print no more.
@@ -251,18 +252,18 @@ pub fn check_first(
         *met += 1;
         *met <= most
     };
-    let open: Vec<bool> = keys.open.iter().map(among_first).collect();
+    let open: Vec<bool> = keys.open.iter().map(among_first).collect_vec();
     let first = keys.open.iter().zip(&open).filter_map(|(key, first)| first.then_some(key));
-    let wanted: Vec<&FindingSummary> = first.chain(keys.waived.iter().map(|(key, _)| key)).collect();
+    let wanted: Vec<&FindingSummary> = first.chain(keys.waived.iter().map(|(key, _)| key)).collect_vec();
     let (found, not_judged) = worded(system, figures, today, keys, &wanted, RULES.iter());
     let mut found = found.into_iter();
     let open = keys.open.iter().zip(open).map(|(key, first)| match first.then(|| found.next().flatten()).flatten() {
         Some(finding) => finding,
         None => key.wordless(),
     });
-    let open = open.collect();
+    let open = open.collect_vec();
     let waived = keys.waived.iter().map(|(key, i)| (found.next().flatten().unwrap_or_else(|| key.wordless()), *i));
-    Report { open, waived: waived.collect(), not_judged }
+    Report { open, waived: waived.collect_vec(), not_judged }
 }
 
 /// Runs the given rules to build the text of the requested findings; also returns the checks that they could not make.
@@ -284,9 +285,9 @@ fn worded<'r>(
             let before = RULES.iter().take_while(|r| r.id != rule.id);
             let place: HashMap<&str, usize> = before.enumerate().map(|(m, r)| (r.id, m)).collect();
             let before = known.open.iter().filter_map(|k| Some((*place.get(k.rule.id)?, k)));
-            let mut before: Vec<(usize, &FindingSummary)> = before.collect();
+            let mut before: Vec<(usize, &FindingSummary)> = before.collect_vec();
             before.order_by_key(|(m, _)| *m);
-            out.keys = before.into_iter().map(|(_, k)| k.clone()).collect();
+            out.keys = before.into_iter().map(|(_, k)| k.clone()).collect_vec();
         }
         (rule.check)(rule, system, &mut out);
     }
@@ -298,7 +299,7 @@ fn worded<'r>(
     }
     let mut take = |k: &&FindingSummary| found.get_mut(&(k.rule.id, k.at.to_vec()))?.pop_front();
     super::run::answerable(system, &mut out.not_judged);
-    (wanted.iter().map(&mut take).collect(), out.not_judged)
+    (wanted.iter().map(&mut take).collect_vec(), out.not_judged)
 }
 
 /// The findings that appear and those that go between two states of a brief. A finding also appears when it becomes
@@ -313,7 +314,7 @@ pub fn moved<'a>(
         .open
         .iter()
         .filter(|k| now.get(&k.id()).is_none_or(|now| k.grade().is_proven() && *now == Grade::Advice));
-    (after.open.iter().filter(is_new).collect(), go.collect())
+    (after.open.iter().filter(is_new).collect_vec(), go.collect_vec())
 }
 
 /// The runs for many variants of a brief: none if arithmetic alone gives its present findings on overload.
@@ -321,7 +322,7 @@ pub(crate) fn for_variants(system: &System<'_>, figures: &[Figure], today: Optio
     let plain = System::new(system.written()).simulating(Simulates::Never);
     let on_overload = |system: &System<'_>| {
         let all = keys(system, figures, today).open.into_iter().filter(|k| k.rule.topic.is_simulated());
-        all.map(|k| (k.rule.id, k.severity, k.at)).collect::<Vec<_>>()
+        all.map(|k| (k.rule.id, k.severity, k.at)).collect_vec()
     };
     if on_overload(&plain) == on_overload(system) { Simulates::Never } else { Simulates::WithoutReasons }
 }

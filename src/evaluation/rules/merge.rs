@@ -12,6 +12,7 @@ use super::out::{Detail, Finding, Out};
 use super::rule::{Rule, Waivable};
 use super::run::waives;
 use super::verdict::rank;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::Figure;
 use crate::model::brief::{Brief, Date};
 use crate::model::system::{FieldRef, System};
@@ -61,13 +62,13 @@ pub(super) fn merged_into(findings: &[&dyn Located]) -> Vec<Option<usize>> {
         let mut candidates = f.rule().suppressed_by.iter().filter_map(|by| present.get(&(*by, f.at().first())));
         candidates.find(|i| findings[**i].grade() <= f.grade()).copied()
     };
-    findings.iter().map(target).collect()
+    findings.iter().map(target).collect_vec()
 }
 
 /// The open findings, and the waived ones with the row of their waiver.
 pub(super) fn settle<T: Located>(found: Vec<T>, brief: &Brief, today: Option<Date>) -> (Vec<T>, Vec<(T, usize)>) {
-    let merged = merged_into(&found.iter().map(|f| f as &dyn Located).collect::<Vec<_>>());
-    let mut rows: Vec<Option<usize>> = found.iter().map(|f| waiver_row(f, brief, today)).collect();
+    let merged = merged_into(&found.iter().map(|f| f as &dyn Located).collect_vec());
+    let mut rows: Vec<Option<usize>> = found.iter().map(|f| waiver_row(f, brief, today)).collect_vec();
     // A waiver accepts the cause, so it also covers the finding that now reports it, unless that one is worse.
     for (i, into) in merged.iter().enumerate() {
         if let (Some(row), Some(into)) = (rows[i], *into)

@@ -13,6 +13,7 @@ use super::keys::FindingSummary;
 use super::merge::Located;
 use super::rule::{Rule, Severity, Waivable};
 use super::verdict::Grade;
+use crate::collect::CollectVec;
 use crate::evaluation::flows::{Excerpt, Story};
 use crate::evaluation::numbers::Figure;
 use crate::model::brief::{Date, Edit, Span, Value};
@@ -47,7 +48,7 @@ impl Finding {
 
     /// The fields whose defaults it is based on.
     pub fn rests_on(&self) -> Vec<String> {
-        self.trace.assumed().map(|i| i.at.to_string()).collect()
+        self.trace.assumed().map(|i| i.at.to_string()).collect_vec()
     }
 
     /// Whether it is based on defaults alone. Stating the values may resolve it, so it is shown separately.
@@ -58,7 +59,7 @@ impl Finding {
     /// The fields that an open point waits for; none for other findings.
     pub fn waits_for(&self) -> Vec<FieldRef> {
         let open = self.grade() == Grade::Open;
-        if open { self.trace.deciding().iter().map(|input| input.at).collect() } else { Vec::new() }
+        if open { self.trace.deciding().iter().map(|input| input.at).collect_vec() } else { Vec::new() }
     }
 
     /// The threshold of an open point, where its rule gives one: "its capacity is below 2,700/s".
@@ -73,7 +74,7 @@ impl Finding {
             let values = deciding.iter().filter(|input| input.origin.assumed());
             let values =
                 values.map(|input| (input.at.field, input.shown.to_string())).filter(|(_, value)| !value.is_empty());
-            let values: Vec<String> = values.map(|(field, value)| format!("{field} is {value}")).collect();
+            let values: Vec<String> = values.map(|(field, value)| format!("{field} is {value}")).collect_vec();
             (!values.is_empty()).then(|| values.join(" and "))
         };
         (self.grade() == Grade::Open).then(|| self.threshold().map(str::to_owned).or_else(by_defaults)).flatten()
@@ -179,7 +180,7 @@ pub struct NotJudged {
 impl NotJudged {
     /// "not judged: SLO-04 needs dataset.orders.replication.placement".
     pub fn text(&self) -> String {
-        let needs: Vec<String> = self.needs.iter().map(ToString::to_string).collect();
+        let needs: Vec<String> = self.needs.iter().map(ToString::to_string).collect_vec();
         format!("not checked: {} needs {}", self.rule.id, needs.join(", "))
     }
 }
@@ -307,7 +308,7 @@ impl<'a> Out<'a> {
                 false
             }
             Detail::Only(wanted) => {
-                let at: Vec<FieldRef> = at.iter().map(|at| **at).collect();
+                let at: Vec<FieldRef> = at.iter().map(|at| **at).collect_vec();
                 wanted.get(rule.id).is_some_and(|of| of.contains(at.as_slice()))
             }
         };
@@ -433,7 +434,7 @@ impl Rule {
             rule: self,
             severity: self.severity,
             waivable: self.waivable,
-            at: at.iter().map(|a| **a).collect(),
+            at: at.iter().map(|a| **a).collect_vec(),
             text: text.into(),
             paths: Vec::new(),
             fixes: Vec::new(),

@@ -7,6 +7,7 @@ use std::sync::LazyLock;
 use foldhash::HashSet;
 
 use super::essential::is_essential;
+use crate::collect::CollectVec;
 #[allow(clippy::wildcard_imports)]
 use crate::model::brief::model::*;
 use crate::model::brief::record::{Field, Need, Record, Slot, Ty};
@@ -228,7 +229,7 @@ fn plan(fields: &'static [Field], above: &str, depth: u8) -> Vec<Node> {
     };
     // Types take time to build, and most fields are optional values.
     let matters = |(_, f): &(usize, &Field)| f.need == Need::H || f.repeated || TABLES.contains(&f.name);
-    fields.iter().enumerate().filter(matters).filter_map(node).collect()
+    fields.iter().enumerate().filter(matters).filter_map(node).collect_vec()
 }
 
 struct Walk<'a, 'w, 'f> {
@@ -472,6 +473,6 @@ pub fn tests_of(
 ) -> Vec<String> {
     match field {
         Or::A(one) => vec![one.to_string()],
-        Or::B(many) => many.iter().map(ToString::to_string).collect(),
+        Or::B(many) => many.iter().map(ToString::to_string).collect_vec(),
     }
 }

@@ -7,6 +7,7 @@ use super::merge::settle;
 use super::out::{Finding, NotJudged, Out};
 use super::required::external;
 use super::rule::{Rule, Severity, Waivable};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::Figure;
 use crate::model::brief::{Brief, Date, Waiver};
 use crate::model::system::{FieldRef, System};
@@ -130,7 +131,7 @@ pub fn check_brief(brief: &Brief, today: Option<Date>) -> Report {
 pub fn difference<'a>(before: &'a Report, after: &'a Report) -> (Vec<&'a Finding>, Vec<&'a Finding>) {
     let old: HashSet<String> = before.open.iter().map(Finding::key).collect();
     let new: HashSet<String> = after.open.iter().map(Finding::key).collect();
-    let appear = after.open.iter().filter(|f| !old.contains(&f.key())).collect();
-    let go = before.open.iter().filter(|f| !new.contains(&f.key())).collect();
+    let appear = after.open.iter().filter(|f| !old.contains(&f.key())).collect_vec();
+    let go = before.open.iter().filter(|f| !new.contains(&f.key())).collect_vec();
     (appear, go)
 }

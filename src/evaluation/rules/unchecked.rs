@@ -3,6 +3,7 @@
 use indexmap::{IndexMap, IndexSet};
 
 use super::out::NotJudged;
+use crate::collect::CollectVec;
 use crate::model::system::System;
 use crate::text::join;
 
@@ -51,7 +52,7 @@ fn topic(rule: &str) -> &'static str {
 pub(crate) fn unchecked(w: &System<'_>, not_judged: &[NotJudged]) -> Vec<Unchecked> {
     let lacking = BASES.iter().filter(|basis| !(basis.stated)(w));
     let mut all: Vec<Unchecked> =
-        lacking.map(|b| Unchecked { topic: b.topic, needs: vec![b.needs], partly: false }).collect();
+        lacking.map(|b| Unchecked { topic: b.topic, needs: vec![b.needs], partly: false }).collect_vec();
     let mut fields: IndexMap<&str, IndexSet<&str>> = IndexMap::new();
     for n in not_judged.iter().filter(|n| !n.rule.reports_missing()) {
         fields.entry(topic(n.rule.id)).or_default().extend(n.needs.iter().map(|at| at.field));
@@ -82,10 +83,8 @@ impl Unchecked {
         }
         if !partly.is_empty() {
             let one = |u: &&Self| format!("{} ({})", u.topic, join(u.needs.iter().copied().take(FIELDS), "or"));
-            sentences.push(format!(
-                "Some checks need more values: {}.",
-                partly.iter().map(one).collect::<Vec<_>>().join(", ")
-            ));
+            sentences
+                .push(format!("Some checks need more values: {}.", partly.iter().map(one).collect_vec().join(", ")));
         }
         sentences.join(" ")
     }

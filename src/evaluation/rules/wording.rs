@@ -3,6 +3,7 @@
 use indexmap::IndexSet;
 
 use super::{Finding, Rule};
+use crate::collect::CollectVec;
 use crate::model::brief::ResourceLimitKind;
 use crate::model::system::facts::CallView;
 use crate::model::system::{FieldRef, System};
@@ -79,5 +80,5 @@ pub(crate) fn question_for(findings: &[&Finding], w: &System<'_>) -> Option<Stri
         return Some(filled(pattern, &[&first.at], w)?.replace("{condition}", &first.holds_if()?));
     }
     let asked = if pattern.contains("{parts}") { findings } else { &findings[..1] };
-    filled(pattern, &asked.iter().map(|finding| &finding.at[..]).collect::<Vec<_>>(), w)
+    filled(pattern, &asked.iter().map(|finding| &finding.at[..]).collect_vec(), w)
 }

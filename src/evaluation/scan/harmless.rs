@@ -4,6 +4,7 @@
 use std::ops::Range;
 
 use super::quote::is_plain;
+use crate::collect::CollectVec;
 use crate::sources::secrets::names_a_secret;
 
 /// Last words of keys whose value names a thing or a choice, and is no credential.
@@ -129,7 +130,7 @@ fn bare(text: &str) -> &str {
 
 /// `resource "aws_sqs_queue" "jobs" {`, `scaling_config {`.
 fn opens_block(line: &str) -> bool {
-    let words: Vec<&str> = line.strip_suffix('{').unwrap_or_default().split_whitespace().map(bare).collect();
+    let words: Vec<&str> = line.strip_suffix('{').unwrap_or_default().split_whitespace().map(bare).collect_vec();
     words.iter().all(|word| is_word(word))
         && words.first().is_some_and(|first| words.len() == 1 || BLOCKS.contains(first))
 }

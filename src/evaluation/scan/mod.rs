@@ -23,6 +23,8 @@ use crate::sources::secrets::Masked;
 use crate::text::{agree, count, some_of};
 use reach::Reach;
 
+use crate::collect::CollectVec;
+
 /// The scan of one system.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Scan {
@@ -149,8 +151,8 @@ impl<'f> Files<'f> {
     fn inputs(&self, finding: &rules::Finding) -> Vec<&'f Imported> {
         let fields = finding.paths.iter().copied().chain(finding.trace.inputs.iter().map(|input| input.at));
         let mut seen = HashSet::new();
-        let mut all: Vec<_> =
-            fields.filter_map(|at| self.value(&at.to_string())).filter(|v| seen.insert(&v.path)).collect();
+        let mut all =
+            fields.filter_map(|at| self.value(&at.to_string())).filter(|v| seen.insert(&v.path)).collect_vec();
         all.order_by_key(|value| matches!(value.source, Source::Default { .. }));
         all
     }
@@ -160,7 +162,7 @@ impl<'f> Files<'f> {
         let assessment = assessment::of(brief, None);
         let mut findings = assessment.worded_for_files();
         let errors = assessment.keys.open.iter().filter(|k| k.rule.in_files.is_none() && k.grade() == Grade::Error);
-        findings.extend(assessment.in_full(&errors.collect::<Vec<_>>()));
+        findings.extend(assessment.in_full(&errors.collect_vec()));
         let one_host: HashSet<&str> = self.found.scope.on_one_host.iter().map(|(id, _)| id.as_str()).collect();
         let graded = |finding: rules::Finding| {
             let check = finding.rule.in_files();
@@ -182,7 +184,7 @@ impl<'f> Files<'f> {
             };
             Some((check, grade, finding))
         };
-        findings.into_iter().filter_map(graded).collect()
+        findings.into_iter().filter_map(graded).collect_vec()
     }
 
     fn finding(&self, check: &InFiles, grade: Grade, finding: &rules::Finding, reach: &Reach) -> Finding {
@@ -192,7 +194,8 @@ impl<'f> Files<'f> {
         let is_name = |word: &str| self.found.scope.pods.contains(word);
         let words = |text: &str| if pods { text::in_cluster(text, &is_name) } else { text.to_owned() };
         let inputs = self.inputs(finding);
-        let mut evidence: Vec<Evidence> = inputs.iter().flat_map(|value| quote::evidence(value, self.texts)).collect();
+        let mut evidence: Vec<Evidence> =
+            inputs.iter().flat_map(|value| quote::evidence(value, self.texts)).collect_vec();
         let mut seen = HashSet::new();
         evidence.retain(|one| seen.insert((one.place.clone(), one.quote.clone())));
         let changes = patch::changes(check, finding, self);
@@ -216,7 +219,7 @@ impl<'f> Files<'f> {
             Some((one.path.clone(), sign * one.value.as_integer().map(|n| n as f64).or_else(time)?))
         });
         Finding {
-            extent: extent.collect(),
+            extent: extent.collect_vec(),
             rule: finding.rule,
             key: finding.key(),
             grade,
@@ -254,7 +257,7 @@ impl Scan {
         let mut judged = files.judge(&brief, &reach);
         judged.order_by_key(|(check, grade, _)| (*grade, check.rank));
         let mut findings: Vec<Finding> =
-            judged.iter().map(|(check, grade, finding)| files.finding(check, *grade, finding, &reach)).collect();
+            judged.iter().map(|(check, grade, finding)| files.finding(check, *grade, finding, &reach)).collect_vec();
         findings.retain(|finding| !finding.evidence.is_empty());
         let mut others = found.scope.others.clone();
         others.order_by_key(|other| other.matches('/').count());
@@ -273,7 +276,7 @@ impl Scan {
             others,
             brief,
             findings,
-            not_read: not_read.chain(local).map(|text| Unread::new(&text, found, texts)).collect(),
+            not_read: not_read.chain(local).map(|text| Unread::new(&text, found, texts)).collect_vec(),
             notes: notes(found, &reach),
         }
     }
@@ -299,7 +302,7 @@ fn place_of(found: &Found) -> String {
 
 fn headline(found: &Found, reach: &Reach) -> String {
     let parts = &found.scope.parts;
-    let mut formats: Vec<&str> = parts.iter().map(|(_, format)| *format).collect();
+    let mut formats: Vec<&str> = parts.iter().map(|(_, format)| *format).collect_vec();
     formats.sort_unstable();
     formats.dedup();
     let place = place_of(found);
@@ -314,7 +317,7 @@ fn headline(found: &Found, reach: &Reach) -> String {
         (of_kind("call.").len(), "call"),
     ];
     let sizes: Vec<String> =
-        sizes.iter().filter(|(n, noun)| *n > 0 || *noun == "service").map(|(n, noun)| count(n, noun)).collect();
+        sizes.iter().filter(|(n, noun)| *n > 0 || *noun == "service").map(|(n, noun)| count(n, noun)).collect_vec();
     let formats = if formats.is_empty() { String::new() } else { format!(" ({})", formats.join(", ")) };
     format!("{place}{formats}: {}", sizes.join(", "))
 }
@@ -323,7 +326,7 @@ fn notes(found: &Found, reach: &Reach) -> Vec<String> {
     let mut out = Vec::new();
     let single = found.values.iter().filter(|value| value.value == Value::Integer(1));
     let single = single.filter_map(|value| value.path.strip_prefix("service.")?.strip_suffix(".replicas"));
-    let apart: Vec<&str> = single.filter(|id| !reach.is_on_path(id) && !reach.is_store(id)).collect();
+    let apart: Vec<&str> = single.filter(|id| !reach.is_on_path(id) && !reach.is_store(id)).collect_vec();
     if !apart.is_empty() && found.scope.on_one_host.is_empty() {
         let verb = agree(apart.len(), "runs", "run");
         out.push(format!("{} {verb} once, but on no request path that the files show", some_of(&apart, 3)));
@@ -333,7 +336,7 @@ fn notes(found: &Found, reach: &Reach) -> Vec<String> {
     }
     if !found.scope.on_one_host.is_empty() {
         let stores: Vec<&String> =
-            found.scope.on_one_host.iter().map(|(id, _)| id).filter(|id| reach.is_store(id)).collect();
+            found.scope.on_one_host.iter().map(|(id, _)| id).filter(|id| reach.is_store(id)).collect_vec();
         let data = if stores.is_empty() {
             String::new()
         } else {

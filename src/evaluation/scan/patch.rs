@@ -9,6 +9,7 @@ use super::harmless::is_harmless;
 use super::quote::{Token, token};
 use super::reach::Reach;
 use super::survey::Survey;
+use crate::collect::CollectVec;
 use crate::evaluation::rules::in_files::InFiles;
 use crate::evaluation::rules::{self, Touches};
 use crate::model::brief::{Brief, Edit, Span, Value, apply};
@@ -106,7 +107,7 @@ fn replacement(token: &Token, old: &Value, new: &Value) -> Option<String> {
 /// The changes that resolve a finding; None unless the files state every value that its fix changes.
 pub(super) fn changes(check: &InFiles, finding: &rules::Finding, files: &Files<'_>) -> Option<Vec<Change>> {
     let tokens = |value: &Imported| {
-        stated_in(value).iter().filter_map(|place| token(&value.value, place, files.texts)).collect::<Vec<_>>()
+        stated_in(value).iter().filter_map(|place| token(&value.value, place, files.texts)).collect_vec()
     };
     let swapped = files.inputs(finding).into_iter().flat_map(tokens).find_map(|token| {
         let fits = |(key, old, _): &&(&str, &str, &str)| {
@@ -141,7 +142,7 @@ pub(super) fn changes(check: &InFiles, finding: &rules::Finding, files: &Files<'
     let by_fix = || {
         let fix = finding.fixes.first().filter(|fix| fix.touches != Touches::Promise)?;
         let all: Option<Vec<Option<Change>>> = fix.edits.iter().map(by_edit).collect();
-        Some(all?.into_iter().flatten().collect::<Vec<_>>()).filter(|all| !all.is_empty())
+        Some(all?.into_iter().flatten().collect_vec()).filter(|all| !all.is_empty())
     };
     swapped.or_else(by_fix)
 }
@@ -179,7 +180,7 @@ impl Lines<'_> {
     /// Why one of these lines cannot be printed. `changed` is the setting that the patch changes in the first.
     fn obstacle(self, file: &str, rows: Range<usize>, changed: Option<&Token>) -> Option<Withheld> {
         let all = self.texts.get(file).into_iter().flat_map(|text| text.split_inclusive('\n'));
-        let lines: Vec<&str> = all.skip(rows.start).take(rows.len()).collect();
+        let lines: Vec<&str> = all.skip(rows.start).take(rows.len()).collect_vec();
         let known = |i: usize| changed.filter(|_| i == 0).map(|token| token.bytes.clone());
         if !lines.iter().enumerate().all(|(i, line)| is_harmless(line, known(i), file)) {
             return Some(Withheld::Secret);
@@ -261,7 +262,7 @@ impl Patch {
 }
 
 fn diff(file: &str, lines: Lines<'_>, changes: &BTreeMap<(u32, usize), Change>) -> String {
-    let old: Vec<&str> = lines.texts.get(file).into_iter().flat_map(|text| text.split_inclusive('\n')).collect();
+    let old: Vec<&str> = lines.texts.get(file).into_iter().flat_map(|text| text.split_inclusive('\n')).collect_vec();
     let mut new: BTreeMap<usize, String> = BTreeMap::new();
     for ((line, _), change) in changes.iter().rev() {
         let at = *line as usize - 1;
@@ -292,7 +293,7 @@ fn diff(file: &str, lines: Lines<'_>, changes: &BTreeMap<(u32, usize), Change>) 
             let rows = match new.get(&at).map(|new| (new, new.strip_prefix(line).filter(|_| line.ends_with('\n')))) {
                 None => vec![(' ', *line)],
                 Some((_, Some(below))) => {
-                    [(' ', *line)].into_iter().chain(below.split_inclusive('\n').map(|one| ('+', one))).collect()
+                    [(' ', *line)].into_iter().chain(below.split_inclusive('\n').map(|one| ('+', one))).collect_vec()
                 }
                 Some((new, None)) => vec![('-', *line), ('+', new.as_str())],
             };

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use super::Evidence;
+use crate::collect::CollectVec;
 use crate::model::brief::{Span, Value};
 use crate::sources::import::render::Texts;
 use crate::sources::import::{Imported, Place, Source};
@@ -76,7 +77,7 @@ fn tokens(line: &str, place: &Place) -> Vec<Token> {
         let value = content[start..end].to_owned();
         (!hidden).then(|| Token { place: place.clone(), key: key.to_owned(), sign, value, bytes: start..end })
     };
-    starts.filter_map(token).collect()
+    starts.filter_map(token).collect_vec()
 }
 
 /// The name of the variable or block that a generic key belongs to.
@@ -103,7 +104,7 @@ fn name_above(lines: &[&str], at: usize) -> Option<String> {
 /// The setting in a line that states a value.
 pub(super) fn token(value: &Value, place: &Place, texts: &Texts) -> Option<Token> {
     let at = (place.line as usize).checked_sub(1)?;
-    let lines: Vec<&str> = texts.get(&place.file)?.lines().take(at + 2).collect();
+    let lines: Vec<&str> = texts.get(&place.file)?.lines().take(at + 2).collect_vec();
     let mut all = tokens(lines.get(at).filter(|line| line.len() <= 4096)?, place);
     let shown = value.as_str().map_or_else(|| value.to_string(), ToOwned::to_owned);
     let seconds = value.as_str().and_then(|text| Span::parse(text).ok()).map(|span| span.get() / 1000.0);
@@ -197,7 +198,7 @@ pub(super) fn evidence(value: &Imported, texts: &Texts) -> Vec<Evidence> {
         let Token { key, sign, value, .. } = token(&value.value, place, texts)?;
         Some(Evidence { place: place.clone(), quote: format!("{probe}{key}{sign}{value}") })
     };
-    let mut all: Vec<Evidence> = places.iter().filter_map(quoted).collect();
+    let mut all: Vec<Evidence> = places.iter().filter_map(quoted).collect_vec();
     if all.is_empty() {
         all.extend(places.first().map(|place| Evidence { place: place.clone(), quote: format!("{field}: {shown}") }));
     }

@@ -2,6 +2,7 @@
 
 use std::collections::{HashMap, HashSet, VecDeque};
 
+use crate::collect::CollectVec;
 use crate::evaluation::rules::in_files::Parts;
 use crate::sources::import::Found;
 
@@ -66,7 +67,7 @@ impl Reach {
     /// The services from an entry to this one; empty if there is no way.
     pub(super) fn path_to(&self, id: &str) -> Vec<String> {
         let first = self.is_on_path(id).then(|| id.to_owned());
-        let mut path: Vec<String> = std::iter::successors(first, |id| self.before.get(id)?.clone()).collect();
+        let mut path: Vec<String> = std::iter::successors(first, |id| self.before.get(id)?.clone()).collect_vec();
         path.reverse();
         path
     }

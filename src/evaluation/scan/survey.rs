@@ -1,6 +1,7 @@
 //! The scans of all systems in production as one result, and its difference from an earlier one.
 
 use super::{Finding, Scan, Unread};
+use crate::collect::CollectVec;
 use crate::evaluation::rules::Grade;
 use crate::order::Order;
 use crate::sources::import::Found;
@@ -24,7 +25,7 @@ pub(crate) struct Survey {
 impl Survey {
     pub(crate) fn new(main: &Found, peers: &[Found], texts: &Texts) -> Self {
         let mut all: Vec<(usize, Scan)> =
-            std::iter::once(main).chain(peers).map(|found| Scan::new(found, texts)).enumerate().collect();
+            std::iter::once(main).chain(peers).map(|found| Scan::new(found, texts)).enumerate().collect_vec();
         let mut others = std::mem::take(&mut all[0].1.others);
         others.retain(|other| main.scope.peers.iter().take(peers.len()).all(|(path, _)| path != other));
         for ((_, scan), (path, _)) in all[1..].iter_mut().zip(&main.scope.peers) {
@@ -44,7 +45,7 @@ impl Survey {
             std::mem::take(&mut scan.findings).into_iter().map(move |finding| Finding { system, ..finding })
         };
         Self {
-            findings: systems.iter_mut().enumerate().flat_map(own).collect(),
+            findings: systems.iter_mut().enumerate().flat_map(own).collect_vec(),
             systems,
             not_read,
             others,
@@ -90,7 +91,7 @@ impl Survey {
                 .filter(is_same)
                 .any(|was| was.grade <= new.grade && !has_grown(was))
         };
-        let new: Vec<Finding> = self.findings.iter().filter(|finding| !is_old(finding)).cloned().collect();
+        let new: Vec<Finding> = self.findings.iter().filter(|finding| !is_old(finding)).cloned().collect_vec();
         self.not_read.retain(|one| old.not_read.iter().all(|was| was.key() != one.key()));
         std::mem::replace(&mut self.findings, new).len() - self.findings.len()
     }
@@ -101,6 +102,6 @@ impl Survey {
     }
 
     pub(crate) fn unread(&self) -> Vec<String> {
-        self.not_read.iter().map(|one| one.text.to_string()).collect()
+        self.not_read.iter().map(|one| one.text.to_string()).collect_vec()
     }
 }

@@ -2,6 +2,7 @@
 
 use super::Finding;
 use super::survey::Survey;
+use crate::collect::CollectVec;
 use crate::evaluation::rules::Grade;
 use crate::text::{count, some_of};
 
@@ -43,7 +44,7 @@ pub(super) fn in_cluster(text: &str, is_name: &dyn Fn(&str) -> bool) -> String {
         };
         format!("{other}{}", &word[bare.len()..])
     };
-    text.split(' ').map(word).collect::<Vec<_>>().join(" ").replace("an pod", "a pod")
+    text.split(' ').map(word).collect_vec().join(" ").replace("an pod", "a pod")
 }
 
 fn line(kind: Kind, text: impl Into<String>) -> Line {
@@ -65,11 +66,11 @@ fn title(group: &[Finding]) -> Line {
 fn block(group: &[Finding], most: usize) -> Vec<Line> {
     let first = &group[0];
     let rows: Vec<(String, String)> = match group {
-        [one] => one.evidence.iter().map(|e| (e.place.to_string(), e.quote.clone())).collect(),
+        [one] => one.evidence.iter().map(|e| (e.place.to_string(), e.quote.clone())).collect_vec(),
         _ => group
             .iter()
             .map(|f| (f.evidence[0].place.to_string(), format!("{}: {}", f.name(), f.evidence[0].quote)))
-            .collect(),
+            .collect_vec(),
     };
     let shown = if rows.len() > most { most - 1 } else { most };
     let width = rows.iter().take(shown).map(|(place, _)| place.chars().count()).max().unwrap_or(0);
@@ -97,14 +98,14 @@ fn block(group: &[Finding], most: usize) -> Vec<Line> {
 }
 
 fn totals<'f>(findings: impl Iterator<Item = &'f Finding>) -> Option<String> {
-    let grades: Vec<Grade> = findings.map(|finding| finding.grade).collect();
+    let grades: Vec<Grade> = findings.map(|finding| finding.grade).collect_vec();
     let total = |(grade, noun): (Grade, &str)| match grades.iter().filter(|own| **own == grade).count() {
         0 => None,
         n if grade == Grade::Advice => Some(format!("{n} advice")),
         n => Some(count(n, noun)),
     };
     let all = [(Grade::Error, "error"), (Grade::Warning, "warning"), (Grade::Advice, "")].map(total);
-    Some(all.into_iter().flatten().collect::<Vec<_>>().join(", ")).filter(|text| !text.is_empty())
+    Some(all.into_iter().flatten().collect_vec().join(", ")).filter(|text| !text.is_empty())
 }
 
 /// The report: what was not read, the findings of the worst system, and a line for each other one. With `all`, every
@@ -116,7 +117,7 @@ pub(crate) fn lines(survey: &Survey, all: bool) -> Vec<Line> {
         .iter()
         .take(unread)
         .map(|one| line(Kind::Title(Grade::Warning), format!("Not read: {}", one.text)))
-        .collect();
+        .collect_vec();
     if survey.not_read.len() > unread {
         out.push(line(Kind::Plain, format!("Not read: {} more; --all lists them.", survey.not_read.len() - unread)));
     }
@@ -124,7 +125,7 @@ pub(crate) fn lines(survey: &Survey, all: bool) -> Vec<Line> {
     // A baseline or an earlier commit may have taken all findings of the first system.
     let worst = survey.findings.iter().min_by_key(|finding| finding.grade).map_or(0, |finding| finding.system);
     let of = |system: usize| survey.findings.iter().filter(move |finding| finding.system == system);
-    let (scan, findings): (_, Vec<Finding>) = (&survey.systems[worst], of(worst).cloned().collect());
+    let (scan, findings): (_, Vec<Finding>) = (&survey.systems[worst], of(worst).cloned().collect_vec());
     out.push(line(Kind::System, &scan.system));
     let most = if all { usize::MAX } else { 1 };
     if !scan.commands.is_empty() {

@@ -1,8 +1,10 @@
 //! Time series as one line of text.
 
+use crate::collect::CollectVec;
+
 /// The mean of every `step` values.
 pub(crate) fn means(seconds: &[f64], step: usize) -> Vec<f64> {
-    seconds.chunks(step).map(|chunk| chunk.iter().sum::<f64>() / chunk.len() as f64).collect()
+    seconds.chunks(step).map(|chunk| chunk.iter().sum::<f64>() / chunk.len() as f64).collect_vec()
 }
 
 pub(crate) fn peak(values: &[f64]) -> f64 {

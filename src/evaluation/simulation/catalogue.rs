@@ -5,6 +5,7 @@ use dsbench_core::simulation::engine::model::NEVER;
 use super::build::Design;
 use super::effects::disturbances;
 use super::fault::{Fault, Kind, Target, failover_ms};
+use crate::collect::CollectVec;
 use crate::model::brief::{FailureMode, Or, ServiceRole, Stance};
 use crate::model::system::facts::{CallView, FailureView, ServiceView};
 use crate::model::system::{FieldRef, System};
@@ -17,7 +18,7 @@ const LONGEST_FAILURE: f64 = 60_000.0;
 pub fn faults_for(w: &System<'_>, part: &str) -> Vec<Fault> {
     use Kind as K;
     let Some((table, id)) = part.split_once('.') else { return Vec::new() };
-    let on = |kinds: &[Kind], id: &str| kinds.iter().map(|kind| Fault::new(w, *kind, Some(id))).collect::<Vec<_>>();
+    let on = |kinds: &[Kind], id: &str| kinds.iter().map(|kind| Fault::new(w, *kind, Some(id))).collect_vec();
     let mut faults = match table {
         "service" => {
             let Some(s) = w.service(id) else { return Vec::new() };
@@ -34,7 +35,7 @@ pub fn faults_for(w: &System<'_>, part: &str) -> Vec<Fault> {
             let callee = w.call(id).and_then(|c| c.callee());
             let of_callee = callee.map(|s| on(&[K::Capacity, K::Slow, K::Errors, K::Refuses, K::Silent], s.id));
             let herd = w.call(id).and_then(|c| *c.stated().clients()).map(|_| Fault::reconnect(w, id));
-            of_callee.into_iter().flatten().chain(herd).collect()
+            of_callee.into_iter().flatten().chain(herd).collect_vec()
         }
         "queue" => {
             let name = if w.service(id).is_some() { part } else { id };
@@ -66,8 +67,10 @@ pub(super) struct Listed {
 /// An outage of each part, and the failures, bursts and herds of the brief. Some may strike nothing that receives requests.
 pub(super) fn listed(w: &System<'_>, design: &Design) -> Vec<Listed> {
     let services = Target::Service.names(w);
-    let servers: Vec<&String> =
-        services.iter().filter(|id| w.node(id).is_some_and(|s| s.role().value != Some(ServiceRole::Client))).collect();
+    let servers: Vec<&String> = services
+        .iter()
+        .filter(|id| w.node(id).is_some_and(|s| s.role().value != Some(ServiceRole::Client)))
+        .collect_vec();
     let is_retried = design.model.calls.iter().any(|call| call.attempts > 1);
     // An outage that ends before the timeouts do causes no retry.
     let outage = |id: &&String| {
@@ -78,7 +81,7 @@ pub(super) fn listed(w: &System<'_>, design: &Design) -> Vec<Listed> {
             timeouts.map(|call| 2.0 * call.timeout as f64 / 1e6).filter(|_| is_retried).fold(fault.length_ms, f64::max);
         Fault { length_ms: longest.min(2.0 * LONGEST_FAILURE), ..fault }
     };
-    let mut own: Vec<Fault> = servers.iter().map(outage).collect();
+    let mut own: Vec<Fault> = servers.iter().map(outage).collect_vec();
     let unnamed = design.stations.iter().filter(|part| part.service.is_none()).filter_map(|part| part.queue);
     own.extend(unnamed.map(|queue| Fault::new(w, Kind::Capacity, Some(&queue))));
     own.extend(w.caches().map(|c| Fault::new(w, Kind::Cold, Some(c.id))));
@@ -101,7 +104,7 @@ pub(super) fn listed(w: &System<'_>, design: &Design) -> Vec<Listed> {
         let share = (LONGEST_FAILURE / herd.length_ms).min(1.0);
         Fault { amount: (herd.amount * share).ceil(), length_ms: herd.length_ms * share, ..herd }
     }));
-    let mut all: Vec<Listed> = own.into_iter().map(|fault| Listed { fault, failures: Vec::new() }).collect();
+    let mut all: Vec<Listed> = own.into_iter().map(|fault| Listed { fault, failures: Vec::new() }).collect_vec();
     for failure in w.failures().filter(|f| f.stance().value != Some(Stance::OutOfScope)) {
         for fault in of_failure(w, &failure, &servers) {
             match all.iter_mut().find(|known| known.fault == fault) {
@@ -122,11 +125,11 @@ pub fn default_faults(w: &System<'_>) -> (Vec<Fault>, Vec<String>) {
     all.extend(listed_only.map(|d| Listed { fault: Fault::new(w, Kind::Capacity, Some(d.id)), failures: Vec::new() }));
     all.retain(|one| disturbances(w, &design, &one.fault).is_ok());
     let failures = w.failures().filter(|f| f.stance().value != Some(Stance::OutOfScope)).map(|f| f.at);
-    let left_out: Vec<_> = failures.filter(|at| !all.iter().any(|one| one.failures.contains(at))).collect();
+    let left_out = failures.filter(|at| !all.iter().any(|one| one.failures.contains(at))).collect_vec();
     let verb = agree(left_out.len(), "is", "are");
     let note =
         (!left_out.is_empty()).then(|| format!("{} {verb} not simulated: no fault fits.", some_of(&left_out, 4)));
-    (all.into_iter().map(|one| one.fault).collect(), note.into_iter().collect())
+    (all.into_iter().map(|one| one.fault).collect_vec(), note.into_iter().collect_vec())
 }
 
 /// The faults that stand for a failure of the brief. `servers` are the services, the busiest first.
@@ -135,7 +138,7 @@ fn of_failure(w: &System<'_>, f: &FailureView<'_>, servers: &[&String]) -> Vec<F
     let scope = f.scope().value;
     let named = |table: &str| -> Vec<String> {
         let ids = scope.iter().flatten().filter_map(|name| name.strip_prefix(table)?.strip_prefix('.'));
-        ids.map(str::to_owned).collect()
+        ids.map(str::to_owned).collect_vec()
     };
     let new = |kind: Kind, on: Option<&str>| {
         let fault = Fault::new(w, kind, on);
@@ -149,7 +152,7 @@ fn of_failure(w: &System<'_>, f: &FailureView<'_>, servers: &[&String]) -> Vec<F
             let fits = |id: &&&String| {
                 kind != Kind::Instance || w.service(id).is_some_and(|s| s.replicas().stated() && !s.is_external())
             };
-            return servers.iter().find(fits).map(|id| new(kind, Some(id))).into_iter().collect();
+            return servers.iter().find(fits).map(|id| new(kind, Some(id))).into_iter().collect_vec();
         }
         let datasets = named("dataset");
         let holds = |id: &&&String| {
@@ -160,11 +163,11 @@ fn of_failure(w: &System<'_>, f: &FailureView<'_>, servers: &[&String]) -> Vec<F
             kind != Kind::Instance && w.node(id).is_some_and(holds)
         };
         let holders = servers.iter().filter(holds).map(ToString::to_string);
-        named("service").into_iter().chain(holders).map(|id| new(kind, Some(&id))).collect()
+        named("service").into_iter().chain(holders).map(|id| new(kind, Some(&id))).collect_vec()
     };
     let magnitude = f.factor();
     let with = |faults: Vec<Fault>, amount: Option<f64>| -> Vec<Fault> {
-        faults.into_iter().map(|fault| Fault { amount: amount.unwrap_or(fault.amount), ..fault }).collect()
+        faults.into_iter().map(|fault| Fault { amount: amount.unwrap_or(fault.amount), ..fault }).collect_vec()
     };
     let factor = magnitude.filter(|x| *x > 1.0).map(|x| x.min(1000.0));
     // A time as the magnitude of a slowdown is the delay of each request.
@@ -180,31 +183,34 @@ fn of_failure(w: &System<'_>, f: &FailureView<'_>, servers: &[&String]) -> Vec<F
             .flatten()
             .filter(|s| s.contains('/'))
             .map(|s| crate::model::brief::refs::Ref::new(s))
-            .collect::<Vec<_>>(),
+            .collect_vec(),
     );
     match f.mode().value {
         Some(M::ProcessCrash | M::OsCrash | M::PowerLoss | M::NodeLoss) => {
             let led = w.datasets().filter(|d| f.is_expected_of(&d.at) && failover_ms(w, d.id).is_some());
-            led.map(|d| new(Kind::Leader, Some(d.id))).chain(services(Kind::Instance)).collect()
+            led.map(|d| new(Kind::Leader, Some(d.id))).chain(services(Kind::Instance)).collect_vec()
         }
         Some(M::ZoneLoss) => {
-            let all =
-                if zones.is_empty() { Target::Zone.names(w) } else { zones.iter().map(ToString::to_string).collect() };
-            all.iter().map(|zone| new(Kind::Zone, Some(zone))).collect()
+            let all = if zones.is_empty() {
+                Target::Zone.names(w)
+            } else {
+                zones.iter().map(ToString::to_string).collect_vec()
+            };
+            all.iter().map(|zone| new(Kind::Zone, Some(zone))).collect_vec()
         }
         Some(M::RegionLoss) => {
             let is_struck = |region: &&String| {
                 zones.is_empty()
                     || zones.iter().any(|zone| crate::model::system::facts::region_of(zone) == region.as_str())
             };
-            Target::Region.names(w).iter().filter(is_struck).map(|region| new(Kind::Region, Some(region))).collect()
+            Target::Region.names(w).iter().filter(is_struck).map(|region| new(Kind::Region, Some(region))).collect_vec()
         }
         Some(M::DepDown | M::DnsFail) => {
             let name = |id: String| if w.service(&id).is_some() { format!("queue.{id}") } else { id };
             let queues = named("queue").into_iter().map(|id| new(Kind::Refuses, Some(&name(id))));
-            services(Kind::Refuses).into_iter().chain(queues).collect()
+            services(Kind::Refuses).into_iter().chain(queues).collect_vec()
         }
-        Some(M::DepSlow | M::LinkSlow) => with(services(Kind::Slow), factor).into_iter().map(delayed).collect(),
+        Some(M::DepSlow | M::LinkSlow) => with(services(Kind::Slow), factor).into_iter().map(delayed).collect_vec(),
         Some(M::ProcessPause | M::DiskStall) => services(Kind::Capacity),
         Some(M::PartitionFull) => services(Kind::Silent),
         Some(M::MsgLoss) => with(services(Kind::Silent), magnitude.filter(|x| *x <= 1.0).or(Some(0.05))),

@@ -7,6 +7,7 @@ use dsbench_core::simulation::engine::{Counts, LAST_SECONDS, Log, Tally};
 
 use super::build::{Design, rate_limit};
 use super::measured::{WORKING, has_backlog, recovers, recovery_ms, spare};
+use crate::collect::CollectVec;
 use crate::model::brief::Id;
 use crate::model::brief::units::show_ms;
 use crate::order::Order;
@@ -140,7 +141,7 @@ impl Window<'_> {
             format!("{name} can do {capacity} {unit}/s{with}. Its load exceeds that even without retries: {load}/s.")
         };
         let others = design.reached().filter(|i| *i != station && design.utilisation(*i) > 1.0);
-        Cause { culprit: Culprit::Overloaded(std::iter::once(station).chain(others).collect()), text }
+        Cause { culprit: Culprit::Overloaded(std::iter::once(station).chain(others).collect_vec()), text }
     }
 
     /// The station with the fewest replicas in service, if its own crashes or probes take them out.
@@ -204,7 +205,7 @@ impl Window<'_> {
                 (self.at(i, |c| c.attempts) / design.scale).min(rate_limit(&model.gates, model.replicas)),
             )
         };
-        let mut stuck: Vec<usize> = design.reached().collect();
+        let mut stuck: Vec<usize> = design.reached().collect_vec();
         stuck.retain(|i| !design.stations[*i].levels_peaks);
         stuck.retain(|i| pressure(*i) > 1.05 || has_backlog(design, *i, &self.log.stations[*i].seconds));
         // The overload that most requests meet comes first.
@@ -236,8 +237,8 @@ impl Window<'_> {
         } else {
             format!("{name} receives {attempts} attempts/s and can do {capacity}/s. {}", self.feedback(station))
         };
-        let others: Vec<_> =
-            stuck[1..].iter().filter(|i| pressure(**i) >= 0.99).map(|i| design.stations[*i].name()).collect();
+        let others =
+            stuck[1..].iter().filter(|i| pressure(**i) >= 0.99).map(|i| design.stations[*i].name()).collect_vec();
         if !others.is_empty() {
             text += &format!(" Also overloaded: {}.", crate::text::some_of(others, 3));
         }

@@ -5,6 +5,7 @@ use dsbench_core::simulation::engine::model::{Budget, Dependency, NEVER, SECOND,
 use super::build::Design;
 use super::cause::Culprit;
 use super::fault::Fault;
+use crate::collect::CollectVec;
 use crate::model::brief::units::show_ms;
 use crate::model::brief::{Edit, Id, Value};
 use crate::model::system::System;
@@ -50,10 +51,10 @@ impl Candidates<'_> {
 
     /// The calls that retry on any path to the stations, the nearest first.
     fn retrying(&self) -> Vec<usize> {
-        let (model, mut calls, mut next) = (&self.design.model, self.direct().collect::<Vec<_>>(), 0);
+        let (model, mut calls, mut next) = (&self.design.model, self.direct().collect_vec(), 0);
         while let Some(&call) = calls.get(next) {
             for caller in self.design.reached().filter(|i| model.stations[*i].calls.contains(&call)) {
-                let above: Vec<_> = self.design.calls_to(caller).filter(|above| !calls.contains(above)).collect();
+                let above = self.design.calls_to(caller).filter(|above| !calls.contains(above)).collect_vec();
                 calls.extend(above);
             }
             next += 1;
@@ -87,7 +88,7 @@ impl Candidates<'_> {
             let most = in_time.into_iter().chain(s.stated().crashes_at().map(|n| n as f64)).reduce(f64::min)?;
             self.queue(i, "bound", whole(most * share))
         };
-        self.stations.iter().filter_map(bound).collect()
+        self.stations.iter().filter_map(bound).collect_vec()
     }
 
     fn threads(&self, service: &str, factor: f64) -> Option<Edit> {
@@ -155,15 +156,14 @@ impl Candidates<'_> {
             needs.into_iter().filter(|(_, needs)| needs.is_some_and(|needs| needs.iter().flatten().count() > 0));
         let edits = stated
             .map(|(probe, _)| Edit::set(format!("service.{}.{probe}.depends_on", s.id), Value::Array(Vec::new())));
-        Some(Ladder { weight: 0, steps: vec![edits.collect()] })
+        Some(Ladder { weight: 0, steps: vec![edits.collect_vec()] })
     }
 
     fn ladders(&self) -> Vec<Ladder> {
         let (model, retrying) = (&self.design.model, self.retrying());
         let ladder = |weight, steps: Vec<Vec<Edit>>| Ladder { weight, steps };
-        let attempts =
-            |calls: &[usize], n: u32| calls.iter().map(|call| self.set(*call, "attempts", n)).collect::<Vec<_>>();
-        let budgets = |calls: &[usize]| calls.iter().map(|call| self.budget(*call)).collect::<Vec<_>>();
+        let attempts = |calls: &[usize], n: u32| calls.iter().map(|call| self.set(*call, "attempts", n)).collect_vec();
+        let budgets = |calls: &[usize]| calls.iter().map(|call| self.budget(*call)).collect_vec();
         let mut all = vec![ladder(0, vec![self.bounds(0.5), self.bounds(0.2)])];
         // Fewer attempts at one call; failing that, retries only at the nearest call, or nowhere.
         let mut steps = Vec::new();
@@ -176,7 +176,7 @@ impl Candidates<'_> {
         let cancels = self
             .direct()
             .filter(|call| !model.calls[*call].cancels && !self.design.stations[model.calls[*call].to].is_external);
-        let cancels: Vec<_> = cancels.map(|call| self.set(call, "cancel_propagation", true)).collect();
+        let cancels = cancels.map(|call| self.set(call, "cancel_propagation", true)).collect_vec();
         // The order of a queue does not shorten it.
         let crashes = |i: usize| model.stations[i].instances.as_ref().is_some_and(|all| all.crashes_at != UNLIMITED);
         let lifo = self
@@ -184,10 +184,10 @@ impl Candidates<'_> {
             .iter()
             .filter(|i| !crashes(**i))
             .filter_map(|i| self.queue(*i, "discipline", "adaptive_lifo".into()))
-            .collect();
+            .collect_vec();
         let caches = self.direct().filter_map(|call| model.calls[call].cache).filter(|i| !model.caches[*i].coalesces);
         let guard = |i: usize| Edit::set(format!("cache.{}.stampede_guard", self.design.caches[i]), "single_flight");
-        all.extend([cancels, lifo, caches.map(guard).collect()].map(|edits| ladder(1, vec![edits])));
+        all.extend([cancels, lifo, caches.map(guard).collect_vec()].map(|edits| ladder(1, vec![edits])));
         all.push(ladder(2, [1.25, 1.5, 2.0, 3.0, 4.0, 6.0, 10.0].map(|factor| self.capacities(factor)).to_vec()));
         all
     }
@@ -197,7 +197,7 @@ impl Candidates<'_> {
 fn times(call: Id, field: &str, ms: &[f64]) -> Vec<Ladder> {
     vec![Ladder {
         weight: 0,
-        steps: ms.iter().map(|ms| vec![Edit::set(format!("call.{call}.{field}"), show_ms(*ms))]).collect(),
+        steps: ms.iter().map(|ms| vec![Edit::set(format!("call.{call}.{field}"), show_ms(*ms))]).collect_vec(),
     }]
 }
 
@@ -222,8 +222,9 @@ pub(super) fn ladders(w: &System<'_>, design: &Design, fault: &Fault, culprit: &
             });
             let (factors, has_room) =
                 ([2.0, 4.0, 8.0, 16.0, 64.0, 256.0], |factor: &f64| size * factor > 1.2 * in_flight);
-            let callee: Vec<usize> = call(id).map(|call| call.to).into_iter().collect();
-            let mut all = vec![Ladder { weight: 0, steps: factors.into_iter().filter(has_room).map(larger).collect() }];
+            let callee: Vec<usize> = call(id).map(|call| call.to).into_iter().collect_vec();
+            let mut all =
+                vec![Ladder { weight: 0, steps: factors.into_iter().filter(has_room).map(larger).collect_vec() }];
             all.extend(Candidates { stations: &callee, ..candidates }.ladders());
             all
         }
@@ -233,7 +234,7 @@ pub(super) fn ladders(w: &System<'_>, design: &Design, fault: &Fault, culprit: &
             let steps = [1.25, 1.5, 2.0, 3.0, 4.0].map(|factor| candidates.capacities(needed * factor));
             vec![Ladder { weight: 2, steps: steps.to_vec() }]
         }
-        _ => candidates.probes().into_iter().chain(candidates.ladders()).collect(),
+        _ => candidates.probes().into_iter().chain(candidates.ladders()).collect_vec(),
     };
     if let Some(id) = fault.reconnecting() {
         let spare = |i: usize| Some(design.capacity(i)? * (1.0 - design.utilisation(i))).filter(|per_s| *per_s > 0.0);
@@ -250,11 +251,10 @@ pub(super) fn ladders(w: &System<'_>, design: &Design, fault: &Fault, culprit: &
 
 /// Larger changes for where no single one works: relieving one service can move the overload to the next.
 pub(super) fn combined(w: &System<'_>, design: &Design, culprit: &Culprit) -> [Vec<Edit>; 2] {
-    let (candidates, all) =
-        (Candidates { w, design, stations: culprit.stations() }, design.reached().collect::<Vec<_>>());
+    let (candidates, all) = (Candidates { w, design, stations: culprit.stations() }, design.reached().collect_vec());
     let budgets = candidates.retrying().into_iter().map(|call| candidates.budget(call));
     [
         Candidates { stations: &all, ..candidates }.bounds(0.5),
-        candidates.bounds(0.5).into_iter().chain(budgets).collect(),
+        candidates.bounds(0.5).into_iter().chain(budgets).collect_vec(),
     ]
 }

@@ -8,6 +8,7 @@ use super::experiment::{Experiment, Size, struck};
 use super::fault::Fault;
 use super::measured::recovery_ms;
 use super::options::{Control, Error, Options};
+use crate::collect::CollectVec;
 use crate::model::system::{FieldRef, System};
 use crate::text::number::{about, amount, roughly, whole_percent};
 use crate::text::some_of;
@@ -62,7 +63,7 @@ impl Question<'_> {
         let is_open = |kind: &K| design.unstated.iter().any(|one| one.kind == *kind);
         // Only another service time can help a design that fails.
         let kinds: Vec<K> =
-            ALL_KINDS.into_iter().filter(|k| is_open(k) && (recovers || *k == K::ServiceTime)).collect();
+            ALL_KINDS.into_iter().filter(|k| is_open(k) && (recovers || *k == K::ServiceTime)).collect_vec();
         if kinds.is_empty() {
             return Ok(Dependence::None(0.0));
         }
@@ -78,7 +79,7 @@ impl Question<'_> {
                 let mut condition = self.condition(kind, base, end)?;
                 if base != Assumed::MILD {
                     let more = design.unstated.iter().filter(|one| one.kind == K::RetryOn && kind != K::RetryOn);
-                    let more: Vec<_> = more.map(|one| one.at).collect();
+                    let more = more.map(|one| one.at).collect_vec();
                     condition.text += if more.is_empty() { "" } else { ", or if no timeout is retried" };
                     condition.fields.extend(more);
                 }
@@ -99,7 +100,7 @@ impl Question<'_> {
         let (safe, is_reversed) = (if end.recovers { far } else { near }, end.recovers);
         let failing = if is_reversed { self.sample(base)? } else { end };
         let Sample { experiment: Experiment { design, plan }, log, .. } = &failing;
-        let mut open: Vec<&Unstated> = design.unstated.iter().filter(|one| one.kind == kind).collect();
+        let mut open: Vec<&Unstated> = design.unstated.iter().filter(|one| one.kind == kind).collect_vec();
         let suspects = [cause(design, plan, log).culprit.stations(), &struck(design, &plan.disturbances)].concat();
         let first = suspects.iter().find_map(|i| open.iter().position(|one| one.station == *i)).unwrap_or(0);
         open.swap(0, first);
@@ -132,7 +133,7 @@ impl Question<'_> {
                 (format!("the probes of {name} do not wait behind its requests"), "a probe timeout of 1s".to_owned())
             }
         };
-        let fields = open.iter().take(if kind == K::RetryOn { usize::MAX } else { 1 }).map(|one| one.at).collect();
+        let fields = open.iter().take(if kind == K::RetryOn { usize::MAX } else { 1 }).map(|one| one.at).collect_vec();
         Ok(Condition { fields, text, room: if is_reversed { 1.0 - safe } else { safe }, assumption, failing })
     }
 }

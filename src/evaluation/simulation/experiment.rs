@@ -13,6 +13,7 @@ use super::effects::disturbances;
 use super::fault::{Fault, Kind};
 use super::measured::recovers;
 use super::options::{Control, Error, LONGEST_RUN, Options};
+use crate::collect::CollectVec;
 use crate::model::brief::units::show_ms;
 use crate::model::system::System;
 use crate::parallel;
@@ -54,10 +55,12 @@ pub(super) fn struck(design: &Design, disturbances: &[Disturbance]) -> Vec<usize
     let of = |d: &Disturbance| match d.effect {
         Effect::Station(station, _) => vec![station],
         Effect::Herd { call, .. } => vec![calls[call].to],
-        Effect::Cold(cache, _) => calls.iter().filter(|call| call.cache == Some(cache)).map(|call| call.to).collect(),
+        Effect::Cold(cache, _) => {
+            calls.iter().filter(|call| call.cache == Some(cache)).map(|call| call.to).collect_vec()
+        }
         Effect::Load(..) => Vec::new(),
     };
-    disturbances.iter().flat_map(of).collect()
+    disturbances.iter().flat_map(of).collect_vec()
 }
 
 /// The seconds after which all timeouts and budgets act on a backlog; None if something slower can still end it.

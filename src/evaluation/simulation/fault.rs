@@ -3,6 +3,7 @@
 use std::fmt;
 
 use super::options::{Error, parse_span};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::failover::takeover;
 use crate::model::brief::units::show_ms;
 use crate::model::brief::{Fraction, ServiceRole};
@@ -131,7 +132,7 @@ impl Target {
     pub fn names(self, w: &System<'_>) -> Vec<String> {
         match self {
             Self::Service => {
-                let mut all: Vec<_> = w.nodes().filter(|s| s.at.kind != "queue").collect();
+                let mut all = w.nodes().filter(|s| s.at.kind != "queue").collect_vec();
                 let busy =
                     |s: &crate::model::system::facts::ServiceView<'_>| match (s.load().admitted, s.capacity().value) {
                         _ if s.role().value == Some(ServiceRole::Client) => -2.0,
@@ -141,22 +142,26 @@ impl Target {
                 all.order_by(|a, b| busy(b).total_cmp(&busy(a)));
                 let queues = w.queues().filter(|q| w.service(q.id).is_none()).map(|q| q.id.to_string());
                 let datasets = w.datasets().filter(|d| w.node(d.id).is_none() && w.queue(d.id).is_none());
-                all.iter().map(|s| s.id.to_string()).chain(queues).chain(datasets.map(|d| d.id.to_string())).collect()
+                all.iter()
+                    .map(|s| s.id.to_string())
+                    .chain(queues)
+                    .chain(datasets.map(|d| d.id.to_string()))
+                    .collect_vec()
             }
             Self::Call => {
-                let mut all: Vec<_> = w.calls().collect();
+                let mut all = w.calls().collect_vec();
                 all.order_by_key(|c| std::cmp::Reverse(c.clients().value));
-                all.iter().map(|c| c.id.to_string()).collect()
+                all.iter().map(|c| c.id.to_string()).collect_vec()
             }
-            Self::Workload => w.workloads().map(|x| x.id.to_string()).collect(),
-            Self::Cache => w.caches().map(|c| c.id.to_string()).collect(),
+            Self::Workload => w.workloads().map(|x| x.id.to_string()).collect_vec(),
+            Self::Cache => w.caches().map(|c| c.id.to_string()).collect_vec(),
             Self::Zone => parts(w)
                 .into_iter()
                 .filter_map(|part| if let Part::Zone(zone) = part { Some(zone) } else { None })
-                .collect(),
-            Self::Region => w.stated().region().keys().map(ToString::to_string).collect(),
+                .collect_vec(),
+            Self::Region => w.stated().region().keys().map(ToString::to_string).collect_vec(),
             Self::Dataset => {
-                let mut all: Vec<_> = w.datasets().map(|d| d.id.to_string()).collect();
+                let mut all = w.datasets().map(|d| d.id.to_string()).collect_vec();
                 all.order_by_cached_key(|id| failover_ms(w, id).is_none());
                 all
             }
@@ -175,7 +180,7 @@ pub fn kinds_help() -> Vec<String> {
         let strength = r.strength.as_ref().map(|s| format!(",{}={}", s.key, s.default)).unwrap_or_default();
         format!("{:<29}{}", format!("{}:{}{strength}", r.word, r.target.noun().to_uppercase()), r.about)
     };
-    KINDS.iter().map(line).collect()
+    KINDS.iter().map(line).collect_vec()
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -289,7 +294,7 @@ impl Fault {
                         record.strength.as_ref().map(|s| s.key),
                         has_share.then_some("share"),
                     ];
-                    let keys: Vec<_> = keys.into_iter().flatten().map(str::to_owned).collect();
+                    let keys = keys.into_iter().flatten().map(str::to_owned).collect_vec();
                     return Err(Error::unknown(&format!("key of the fault {word} named"), key, &keys));
                 }
             }

@@ -7,6 +7,7 @@ use super::fault::Fault;
 use super::options::{Control, Error, Options};
 use super::scenario::{Scenario, median, recovery_words};
 use super::wording::in_words;
+use crate::collect::CollectVec;
 use crate::model::brief::{self, Edit, entry};
 use crate::model::system::System;
 use crate::order::Order;
@@ -28,7 +29,7 @@ pub struct Fix {
 impl Fix {
     /// Each edit as `path = value`.
     pub fn lines(&self) -> Vec<String> {
-        self.edits.iter().map(line).collect()
+        self.edits.iter().map(line).collect_vec()
     }
 
     /// The change for people: "at most 600 waiting requests at payments".
@@ -76,7 +77,7 @@ fn first_that_works(
 ) -> Result<Option<Fix>, Error> {
     for edits in steps {
         if let Some(recovery_ms) = recovery_with(w, edits, fault, options, control)? {
-            let text = edits.iter().map(line).collect::<Vec<_>>().join(" and ");
+            let text = edits.iter().map(line).collect_vec().join(" and ");
             let (edits, outcome) = (edits.clone(), recovery_words(recovery_ms));
             return Ok(Some(Fix { edits, text, outcome, recovery_ms, still_fails: Vec::new() }));
         }
@@ -126,5 +127,5 @@ pub fn fixes(w: &System<'_>, scenario: &Scenario, options: &Options, control: &C
         found.extend(first_that_works(w, &steps, &scenario.fault, options, control)?.map(|fix| (1, fix)));
     }
     found.order_by_key(|(weight, fix)| (*weight, fix.edits.len(), fix.recovery_ms as u64));
-    Ok(found.into_iter().map(|(_, fix)| fix).take(MOST_FIXES).collect())
+    Ok(found.into_iter().map(|(_, fix)| fix).take(MOST_FIXES).collect_vec())
 }

@@ -4,6 +4,7 @@ use dsbench_core::simulation::engine::model::{Disturbance, Effect, Harm, NEVER, 
 
 use super::build::{Design, is_awaited, places, places_of};
 use super::experiment::struck;
+use crate::collect::CollectVec;
 
 /// A backlog has to be gone within this time, in seconds, which leaves room in a run.
 const DRAINED_WITHIN: f64 = 150.0;
@@ -35,7 +36,7 @@ pub(super) fn strained(design: &Design) -> Vec<bool> {
         let is_limited = flow.admitted[i] < 0.95 * flow.normal[i];
         is_late || overflows || is_limited || fills(flow.normal[i], time(i), places_of(station))
     };
-    let mut all: Vec<bool> = (0..model.stations.len()).map(|i| flow.normal[i] > 0.0 && of_station(i)).collect();
+    let mut all: Vec<bool> = (0..model.stations.len()).map(|i| flow.normal[i] > 0.0 && of_station(i)).collect_vec();
     for (call, sent) in model.calls.iter().zip(&flow.sent).filter(|(call, sent)| is_awaited(call) && **sent > 0.0) {
         let ns = time(call.to) + call.network.iter().map(|route| route.median).max().unwrap_or(0) as f64;
         let pool = call.guards.pool.map_or(f64::INFINITY, |pool| f64::from(pool.size) * f64::from(call.clients));
@@ -48,7 +49,7 @@ pub(super) fn strained(design: &Design) -> Vec<bool> {
 /// For each station, whether it calls one that disturbances strike, is one, or is called by one of these.
 pub(super) fn involved(design: &Design, disturbances: &[Disturbance]) -> Vec<bool> {
     let (model, struck) = (&design.model, struck(design, disturbances));
-    let mut all: Vec<bool> = (0..model.stations.len()).map(|i| struck.is_empty() || struck.contains(&i)).collect();
+    let mut all: Vec<bool> = (0..model.stations.len()).map(|i| struck.is_empty() || struck.contains(&i)).collect_vec();
     let edges =
         || (0..).zip(&model.stations).flat_map(|(from, s)| s.calls.iter().map(move |i| (from, model.calls[*i].to)));
     for upwards in [true, false] {

@@ -11,6 +11,7 @@ use super::fault::{Fault, Kind, Target};
 use super::measured::{Measured, WORKING, recovery_ms};
 use super::options::{Control, Error, Options};
 use super::timeline::Timeline;
+use crate::collect::CollectVec;
 use crate::model::system::System;
 use crate::order::Order;
 use crate::text::number::{amount, roughly, whole_percent};
@@ -157,7 +158,7 @@ pub(super) fn recovery_words(ms: f64) -> String {
 
 /// The run with the median recovery time.
 pub(super) fn median<'a>(experiment: &Experiment, logs: &'a [Log]) -> (&'a Log, f64) {
-    let mut all: Vec<_> = logs.iter().map(|log| (log, recovery_ms(&experiment.plan, log))).collect();
+    let mut all = logs.iter().map(|log| (log, recovery_ms(&experiment.plan, log))).collect_vec();
     all.order_by(|a, b| a.1.total_cmp(&b.1));
     all[all.len() / 2]
 }
@@ -227,11 +228,13 @@ pub fn simulate(w: &System<'_>, fault: &Fault, options: &Options, control: &Cont
         outcome,
         cause: found.text,
         watch: design.stations[station].path(),
-        runs: seeded.map(|(log, i)| Measured::new(design, plan, log, station, options.seed.wrapping_add(i))).collect(),
+        runs: seeded
+            .map(|(log, i)| Measured::new(design, plan, log, station, options.seed.wrapping_add(i)))
+            .collect_vec(),
         recovery_ms: (verdict == Verdict::Recovers).then_some(recovery),
         timeline: Timeline::new(design, fault, logs.iter().find(|log| !experiment.recovers(log)).unwrap_or(middle)),
         scale: design.scale,
-        missing: design.unstated.iter().filter(|one| is_size(one.kind)).map(|one| one.at.to_string()).collect(),
+        missing: design.unstated.iter().filter(|one| is_size(one.kind)).map(|one| one.at.to_string()).collect_vec(),
         defaults: defaults(w, design),
         not_modelled: not_modelled(w, design),
         notes: Vec::new(),
@@ -358,7 +361,7 @@ fn notes(s: &Scenario, design: &Design) -> Vec<String> {
             s.scale
         ));
     }
-    let buffers: Vec<_> = design.stations.iter().filter(|part| part.levels_peaks).map(StationPart::name).collect();
+    let buffers = design.stations.iter().filter(|part| part.levels_peaks).map(StationPart::name).collect_vec();
     if !buffers.is_empty() {
         notes.push(format!(
             "The backlog of {} grows during the peak and drains after it; it does not count.",

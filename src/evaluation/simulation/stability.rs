@@ -7,6 +7,7 @@ use super::experiment::Experiment;
 use super::fault::Fault;
 use super::measured::recovers;
 use super::options::{Control, Error, Options};
+use crate::collect::CollectVec;
 use crate::model::system::System;
 use crate::order::Order;
 use crate::parallel;
@@ -47,7 +48,7 @@ impl StabilityMap {
         let busiest = design.reached().map(|i| design.utilisation(i)).fold(0.0, f64::max);
         let most = (design.load() / busiest).clamp(load, 4.0 * load);
         let mut loads: Vec<f64> =
-            (1..=COLUMNS).map(|i| significant(most * f64::from(i) / f64::from(COLUMNS))).collect();
+            (1..=COLUMNS).map(|i| significant(most * f64::from(i) / f64::from(COLUMNS))).collect_vec();
         let mut lengths_ms = if fault.has_length() { LENGTHS_MS.to_vec() } else { vec![fault.length_ms] };
         let present = (mark(&mut lengths_ms, fault.length_ms), mark(&mut loads, load));
         let cells = vec![vec![None; loads.len()]; lengths_ms.len()];

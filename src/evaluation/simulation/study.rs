@@ -10,6 +10,7 @@ use super::load_limit::{LoadLimit, highest_load, lowest_limit};
 use super::options::{Control, Error, Options};
 use super::scenario::{Scenario, simulate};
 use super::stability::StabilityMap;
+use crate::collect::CollectVec;
 use crate::model::system::System;
 use crate::order::Order;
 use crate::parallel;
@@ -117,10 +118,10 @@ pub(crate) fn study_in_stages(
 ) -> Result<Study, Error> {
     let (options, stages) = (&request.options, 4 + usize::from(request.map));
     let (scenarios, skipped) = stage(control, (0, stages), |control| scenarios(w, request, control))?;
-    let notes = scenarios[0].notes.iter().cloned().chain(skipped).collect();
+    let notes = scenarios[0].notes.iter().cloned().chain(skipped).collect_vec();
     let mut study = Study { scenarios, load_limit: None, limiting_fault: None, fixes: Vec::new(), map: None, notes };
     on(Stage::Verdict, &study);
-    let (all, worst) = (study.scenarios.iter().collect::<Vec<_>>(), &study.scenarios[0]);
+    let (all, worst) = (study.scenarios.iter().collect_vec(), &study.scenarios[0]);
     if worst.has_limit() {
         let limit = stage(control, (1, stages), |control| highest_load(w, worst, options, control))?;
         study.load_limit = Some(limit);
@@ -132,7 +133,7 @@ pub(crate) fn study_in_stages(
     }
     on(Stage::Limit, &study);
     study.fixes = stage(control, (2, stages), |control| fixes(w, worst, options, control))?;
-    let failing: Vec<&Fault> = all[1..].iter().filter(|s| s.verdict.fails()).map(|s| &s.fault).collect();
+    let failing: Vec<&Fault> = all[1..].iter().filter(|s| s.verdict.fails()).map(|s| &s.fault).collect_vec();
     stage(control, (3, stages), |control| try_against(w, &mut study.fixes, &failing, options, control))?;
     study.map = request.map.then(|| StabilityMap::new(w, &worst.fault, options)).transpose()?;
     if let Some(map) = &mut study.map {

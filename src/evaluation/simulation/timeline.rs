@@ -6,6 +6,7 @@ use dsbench_core::simulation::engine::{Counts, Log};
 
 use super::build::Design;
 use super::fault::Fault;
+use crate::collect::CollectVec;
 
 /// One value for each second. A request counts at the time of its arrival.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -39,14 +40,15 @@ pub struct PartSeries {
 impl Timeline {
     pub(super) fn new(design: &Design, fault: &Fault, log: &Log) -> Self {
         let series = |part: String, capacity, seconds: &[Counts], failures: fn(&Counts) -> u32| {
-            let of = |count: fn(&Counts) -> u32| seconds.iter().map(|c| f64::from(count(c)) * design.scale).collect();
+            let of =
+                |count: fn(&Counts) -> u32| seconds.iter().map(|c| f64::from(count(c)) * design.scale).collect_vec();
             let (load, attempts, queue) = (of(|c| c.first), of(|c| c.attempts), of(|c| c.waiting));
             PartSeries { part, capacity, load, attempts, failures: of(failures), queue, serving: Vec::new() }
         };
         let stations = design.reached().map(|i| {
             let (model, seconds) = (&design.model.stations[i], &log.stations[i].seconds);
             let shares = seconds.iter().filter(|_| model.instances.is_some());
-            let serving = shares.map(|c| f64::from(c.serving) / f64::from(model.replicas)).collect();
+            let serving = shares.map(|c| f64::from(c.serving) / f64::from(model.replicas)).collect_vec();
             PartSeries { serving, ..series(design.stations[i].path(), design.capacity(i), seconds, |c| c.failed) }
         });
         let calls = (0..design.calls.len()).filter(|i| design.flow.lookups[*i] > 0.0).map(|i| {
@@ -54,9 +56,9 @@ impl Timeline {
         });
         Self {
             fault_ms: (fault.from_ms, fault.end_ms()),
-            requests: log.seconds.iter().map(|tally| tally.requests as f64 * design.scale).collect(),
-            good: log.seconds.iter().map(|tally| tally.good as f64 * design.scale).collect(),
-            parts: stations.chain(calls).collect(),
+            requests: log.seconds.iter().map(|tally| tally.requests as f64 * design.scale).collect_vec(),
+            good: log.seconds.iter().map(|tally| tally.good as f64 * design.scale).collect_vec(),
+            parts: stations.chain(calls).collect_vec(),
         }
     }
 

@@ -1,6 +1,7 @@
 //! Parses `PATH=RANGE` into the values to try for one field. The field table defines the type of the values.
 
 use super::Error;
+use crate::collect::CollectVec;
 use crate::model::brief::path::{Named, Path, Step, named};
 use crate::model::brief::record::Record;
 use crate::model::brief::{self, Brief, Field, Ty, Value, entry, split_number};
@@ -72,7 +73,7 @@ fn field(brief: &Brief, path: &str) -> Result<&'static Field, Error> {
         let above = Path(parsed.0[..n].to_vec()).to_string();
         if let (Ok(Named::Entity { kind, .. }), false) = (named(&above), brief.has(&above)) {
             let kin = Path(parsed.0[..n - 1].to_vec()).to_string();
-            let ids: Vec<&str> = brief.ids(&kin).map(AsRef::as_ref).collect();
+            let ids: Vec<&str> = brief.ids(&kin).map(AsRef::as_ref).collect_vec();
             let Some(Step::Key(id)) = parsed.0.get(n - 1) else { continue };
             let near = crate::model::brief::reader::nearest(id, ids.iter().copied());
             let hint = match near {
@@ -107,7 +108,7 @@ fn values(ty: &Ty, range: &str) -> Result<Vec<Value>, Error> {
         stepped(ty, from.trim(), to.trim(), step.map(str::trim))?
     } else {
         let mark = if range.contains('|') { '|' } else { ',' };
-        range.split(mark).map(str::trim).filter(|p| !p.is_empty()).map(str::to_owned).collect()
+        range.split(mark).map(str::trim).filter(|p| !p.is_empty()).map(str::to_owned).collect_vec()
     };
     if typed.is_empty() {
         return Err(Error::malformed(range, format!("expected {}", ty.words())));
@@ -137,9 +138,9 @@ fn stepped(ty: &Ty, from: &str, to: &str, step: Option<&str>) -> Result<Vec<Stri
         // Availabilities use geometric steps of the unavailability, so each nine gets the same number.
         None if unit == "%" && a > 50.0 && b < 100.0 => {
             let factor = ((100.0 - b) / (100.0 - a)).powf(1.0 / f64::from(STEPS));
-            (0..=STEPS).map(|i| 100.0 - (100.0 - a) * factor.powi(i as i32)).collect()
+            (0..=STEPS).map(|i| 100.0 - (100.0 - a) * factor.powi(i as i32)).collect_vec()
         }
-        None => (0..=STEPS).map(|i| a + (b - a) * f64::from(i) / f64::from(STEPS)).collect(),
+        None => (0..=STEPS).map(|i| a + (b - a) * f64::from(i) / f64::from(STEPS)).collect_vec(),
         Some(step) => {
             if let Some(factor) = step.strip_prefix('x') {
                 geometric(a, b, number(factor)?.0).map_err(wrong)?
@@ -152,7 +153,7 @@ fn stepped(ty: &Ty, from: &str, to: &str, step: Option<&str>) -> Result<Vec<Stri
             }
         }
     };
-    Ok(numbers.into_iter().map(|x| format!("{}{unit}", show_number(tidy(x)))).collect())
+    Ok(numbers.into_iter().map(|x| format!("{}{unit}", show_number(tidy(x)))).collect_vec())
 }
 
 /// Checks the unit early, because a missing one would be rejected at every point.
@@ -190,7 +191,7 @@ fn linear(a: f64, b: f64, step: f64) -> Result<Vec<f64>, &'static str> {
     if n >= MOST as f64 {
         return Err("the range has too many values; use larger steps");
     }
-    Ok((0..=n as usize).map(|i| a + step * i as f64).collect())
+    Ok((0..=n as usize).map(|i| a + step * i as f64).collect_vec())
 }
 
 fn geometric(a: f64, b: f64, factor: f64) -> Result<Vec<f64>, &'static str> {

@@ -2,6 +2,7 @@
 //! goal is parsed once against the present numbers and evaluated at every point.
 
 use super::{Error, State};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::{Amount, Figure, former, number};
 use crate::evaluation::rules::{RULES, Severity};
 use crate::model::brief::{self, Fraction, Rate, Size, Span, split_number};
@@ -63,7 +64,7 @@ const OPS: [(&str, Op); 6] =
 
 /// Parses goals joined by `and`. `figures` are the numbers of the unchanged brief.
 pub fn read(figures: &[Figure], text: &str) -> Result<Vec<Goal>, Error> {
-    let parts: Vec<&str> = text.split(" and ").map(str::trim).filter(|p| !p.is_empty()).collect();
+    let parts: Vec<&str> = text.split(" and ").map(str::trim).filter(|p| !p.is_empty()).collect_vec();
     if parts.is_empty() {
         return Err(Error::malformed(text, "the goal is empty; examples: `no errors`, `D20 <= 4x`"));
     }
@@ -95,7 +96,7 @@ fn one(figures: &[Figure], text: &str) -> Result<Goal, Error> {
         return goal(on, op, Target::Number(n));
     }
     let on = named(figures, name)?;
-    let named: Vec<&Figure> = figures.iter().filter(|f| on.is(f)).collect();
+    let named: Vec<&Figure> = figures.iter().filter(|f| on.is(f)).collect_vec();
     let Some(first) = named.first() else {
         return Err(wrong("the brief does not have this number yet; see `dsbench derive`"));
     };
@@ -136,31 +137,31 @@ fn named(figures: &[Figure], name: &str) -> Result<Subject, Error> {
         if let Some(at) = &at
             && !figures.iter().any(|f| f.id == record.id && f.at.to_string() == *at)
         {
-            let all: Vec<String> = figures.iter().filter(|f| f.id == record.id).map(|f| f.at.to_string()).collect();
+            let all: Vec<String> = figures.iter().filter(|f| f.id == record.id).map(|f| f.at.to_string()).collect_vec();
             return Err(unknown(format!(": {} does not apply to `{at}`", record.id), near(at, &all)));
         }
         return Ok(Subject::Figures { id: record.id, part, at, unit: None });
     }
-    let fits: Vec<(Fit, &Figure)> = figures.iter().filter_map(|f| Some((fit(f, name)?, f))).collect();
+    let fits: Vec<(Fit, &Figure)> = figures.iter().filter_map(|f| Some((fit(f, name)?, f))).collect_vec();
     let best = fits.iter().map(|(fit, _)| *fit).max();
     let mut kinds: Vec<(&'static str, &'static str)> =
-        fits.iter().filter(|(fit, _)| Some(*fit) == best).map(|(_, f)| (f.id, f.part)).collect();
+        fits.iter().filter(|(fit, _)| Some(*fit) == best).map(|(_, f)| (f.id, f.part)).collect_vec();
     kinds.sort_unstable();
     kinds.dedup();
     match kinds.as_slice() {
         [(id, part)] => {
-            let all: Vec<&Figure> = figures.iter().filter(|f| f.id == *id && f.part == *part).collect();
+            let all: Vec<&Figure> = figures.iter().filter(|f| f.id == *id && f.part == *part).collect_vec();
             let named =
                 all.iter().filter(|f| name.split_whitespace().any(|w| f.at.to_string().ends_with(&format!(".{w}"))));
             let at = named.map(|f| f.at.to_string()).next();
             Ok(Subject::Figures { id, part: Some(part), at, unit: None })
         }
         [] => {
-            let all: Vec<String> = figures.iter().map(|f| f.label.to_owned()).collect();
+            let all: Vec<String> = figures.iter().map(|f| f.label.to_owned()).collect_vec();
             Err(unknown(" is not a number of this brief".to_owned(), near(name, &all)))
         }
         many => {
-            let numbers = many.iter().take(6).map(|(id, part)| key(id, part)).collect();
+            let numbers = many.iter().take(6).map(|(id, part)| key(id, part)).collect_vec();
             Err(Error::Ambiguous { name: name.to_owned(), numbers })
         }
     }
@@ -171,7 +172,7 @@ fn key(id: &str, part: &str) -> String {
 }
 
 fn parts(figures: &[Figure], id: &str) -> String {
-    let mut all: Vec<&str> = figures.iter().filter(|f| f.id == id && !f.part.is_empty()).map(|f| f.part).collect();
+    let mut all: Vec<&str> = figures.iter().filter(|f| f.id == id && !f.part.is_empty()).map(|f| f.part).collect_vec();
     all.sort_unstable();
     all.dedup();
     if all.is_empty() { "it has none".to_owned() } else { format!("there are {}", all.join(", ")) }
@@ -195,14 +196,14 @@ enum Fit {
 fn fit(f: &Figure, name: &str) -> Option<Fit> {
     let place = f.at.to_string();
     let name = name.to_lowercase();
-    let rest: Vec<&str> = name.split_whitespace().filter(|word| !place.ends_with(&format!(".{word}"))).collect();
+    let rest: Vec<&str> = name.split_whitespace().filter(|word| !place.ends_with(&format!(".{word}"))).collect_vec();
     let stem = |w: &str| w.chars().take(6).collect::<String>();
     let compare = |label: &str| {
         let label = label.to_lowercase();
         if label.split_whitespace().eq(rest.iter().copied()) {
             return Some(Fit::Label);
         }
-        let words: Vec<&str> = label.split(|c: char| !c.is_alphanumeric()).collect();
+        let words: Vec<&str> = label.split(|c: char| !c.is_alphanumeric()).collect_vec();
         let mut parts = rest.iter().flat_map(|w| w.split(|c: char| !c.is_alphanumeric())).filter(|p| !p.is_empty());
         parts.all(|p| words.iter().any(|l| l.starts_with(&stem(p)))).then_some(Fit::Words)
     };
@@ -258,7 +259,7 @@ impl Goal {
                         let (met, short) = self.compare(&f.amount);
                         (f, met, short)
                     })
-                    .collect();
+                    .collect_vec();
                 // The number furthest from the goal is the one reported.
                 all.order_by(|a, b| b.2.total_cmp(&a.2));
                 let shown = all.first().map(|(f, ..)| f.shown()).unwrap_or_default();

@@ -8,6 +8,7 @@ use super::cost::starts;
 use super::nudge::around;
 use super::sweep::Sweep;
 use super::{Axis, Goal, Outcome, Plan};
+use crate::collect::CollectVec;
 use crate::model::brief::record::record_value;
 use crate::model::brief::{Brief, Date, Ty, Value, entry, field_at};
 use crate::order::Order;
@@ -41,13 +42,13 @@ pub fn plan(brief: &Brief, goals: Vec<Goal>) -> Plan {
         let ty = (field_at(&path)?.ty)();
         let stated = brief.get(&path)?;
         let tried = match entry::words(&ty) {
-            Some(words) => words.iter().filter_map(|w| entry::parse(&ty, w).ok()).collect(),
+            Some(words) => words.iter().filter_map(|w| entry::parse(&ty, w).ok()).collect_vec(),
             None if numeric(&ty) => around(&stated),
             None => return None,
         };
         Some(Axis::new(brief, &path, tried)).filter(|a| a.values.len() > 1)
     });
-    Plan { axes: axes.collect(), goals, search: true }
+    Plan { axes: axes.collect_vec(), goals, search: true }
 }
 
 /// How many points a search tries at most.
@@ -106,7 +107,7 @@ pub(super) fn run(
                 return None;
             }
             let both = a.iter().zip(&b).map(|(x, y)| x.clone().or_else(|| y.clone()));
-            sweep.visit(both.collect());
+            sweep.visit(both.collect_vec());
         }
     }
     Some(sweep.finish())
@@ -124,7 +125,7 @@ fn pairs(outcome: &Outcome) -> Vec<(Values, Values)> {
         .iter()
         .filter_map(|p| short(p).map(|(s, e, w)| (s, e, w, &p.values)))
         .filter(|(s, ..)| *s < now.0)
-        .collect();
+        .collect_vec();
     helpful.order_by(|a, b| a.0.total_cmp(&b.0).then((a.1, a.2).cmp(&(b.1, b.2))));
     helpful.truncate(HELPFUL);
     let mut out = Vec::new();

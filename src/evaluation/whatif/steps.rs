@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use super::fields;
 use super::nudge::nudge;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::sensitivity::again;
 use crate::evaluation::numbers::{Amount, Better, Figure};
 use crate::model::brief::{Brief, Edit, Value, apply, field_at};
@@ -41,9 +42,9 @@ pub fn steps(brief: &Brief, figure: &Figure) -> Vec<Step> {
     let others = Some(fields::stated(brief)).filter(|all| all.len() <= MOST_TRIED).unwrap_or_default();
     let mut seen = HashSet::new();
     let all = inputs.chain(others.into_iter().map(|(path, value)| (path, value, true)));
-    let all: Vec<_> = all.filter(|(path, ..)| seen.insert(path.clone())).collect();
+    let all = all.filter(|(path, ..)| seen.insert(path.clone())).collect_vec();
     // On one thread, opening the Lab takes longer than a frame.
-    let batches: Vec<_> = all.chunks(all.len().div_ceil(BATCHES).max(1)).collect();
+    let batches = all.chunks(all.len().div_ceil(BATCHES).max(1)).collect_vec();
     let mut out = parallel::flat_map(batches.len(), PAIR, |batch| {
         let (mut trial, mut out) = (brief.clone(), Vec::<Step>::new());
         for (path, value, stated) in batches[batch] {

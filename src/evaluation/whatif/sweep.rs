@@ -5,6 +5,7 @@ use std::ops::ControlFlow;
 
 use super::steps::size;
 use super::{Axis, Cost, Met, Plan, State, search};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::Figure;
 use crate::evaluation::rules::{Judged, Method, Severity, for_variants, try_change};
 use crate::model::brief::{self, Brief, Date, Edit, Value};
@@ -58,7 +59,7 @@ pub struct Outcome {
 impl Outcome {
     /// The points of the front, cheapest first.
     pub fn front(&self) -> Vec<&Point> {
-        let mut front: Vec<&Point> = self.points.iter().filter(|p| p.front).collect();
+        let mut front: Vec<&Point> = self.points.iter().filter(|p| p.front).collect_vec();
         front.order_by(|a, b| {
             let key = |p: &Point| (p.cost.fields, p.cost.weight);
             key(a).cmp(&key(b)).then(a.cost.distance.total_cmp(&b.cost.distance))
@@ -152,7 +153,7 @@ fn combination(axes: &[Axis], mut i: usize) -> Vec<Option<Value>> {
 }
 
 fn edits(axes: &[Axis], values: &[Option<Value>]) -> Vec<Edit> {
-    axes.iter().zip(values).filter_map(|(a, v)| v.clone().map(|v| Edit::set(a.path.clone(), v))).collect()
+    axes.iter().zip(values).filter_map(|(a, v)| v.clone().map(|v| Edit::set(a.path.clone(), v))).collect_vec()
 }
 
 fn try_out(
@@ -174,9 +175,9 @@ fn result(plan: &Plan, now: &State, state: &State, columns: &[(String, String)])
     Came {
         errors: state.count(Severity::Error),
         warnings: state.count(Severity::Warn),
-        goals: plan.goals.iter().map(|g| g.judge(state)).collect(),
+        goals: plan.goals.iter().map(|g| g.judge(state)).collect_vec(),
         worse: worse.iter().filter(|c| c.improved() == Some(false)).count(),
-        shown: columns.iter().map(|(key, _)| shown(key)).collect(),
+        shown: columns.iter().map(|(key, _)| shown(key)).collect_vec(),
     }
 }
 
@@ -203,7 +204,7 @@ fn columns(brief: &Brief, plan: &Plan, now: &State, today: Option<Date>) -> Vec<
         }
     }
     moving.order_by(|a, b| b.0.cmp(&a.0).then(b.1.total_cmp(&a.1)));
-    moving.into_iter().take(MOST_SHOWN).map(|(_, _, f)| (f.key(), f.label.to_owned())).collect()
+    moving.into_iter().take(MOST_SHOWN).map(|(_, _, f)| (f.key(), f.label.to_owned())).collect_vec()
 }
 
 /// Marks the Pareto front among the points that meet the goals, by cost, errors and warnings. The first of equal points
@@ -216,7 +217,7 @@ fn mark_front(points: &mut [Point]) {
             let result = p.result.as_ref().ok().filter(|r| r.reached())?;
             Some((i, p.cost, result.errors, result.warnings))
         })
-        .collect();
+        .collect_vec();
     for (i, cost, errors, warnings) in &good {
         let undercut = good.iter().any(|(j, other, e, w)| {
             let no_worse = other.at_most(cost) && e <= errors && w <= warnings;

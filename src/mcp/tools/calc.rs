@@ -13,7 +13,7 @@ pub(super) static CALC: Tool = Tool {
                   hot keys and more. Without `inputs` it describes the calculator; without `calculator` it lists all.",
     access: Access::Reads,
     parameters: &[
-        optional("calculator", Kind::Word(|| CALCULATORS.iter().map(|c| c.name).collect()), "The calculator."),
+        optional("calculator", Kind::Word(|| CALCULATORS.iter().map(|c| c.name).collect_vec()), "The calculator."),
         optional("inputs", Kind::Object, "Inputs by name, with units. For quorum: {\"n\": 3, \"r\": 1, \"w\": 1}."),
     ],
     run,
@@ -32,13 +32,14 @@ fn run(call: &Call) -> Outcome {
     // The messages of calculators name an input as a flag.
     let with_help = |mut failure: Failure| {
         failure.lines.iter_mut().chain(&mut failure.hints).for_each(|line| *line = line.replace("--", ""));
-        let names: Vec<&str> = calculator.flags.iter().map(|flag| flag.name).collect();
+        let names: Vec<&str> = calculator.flags.iter().map(|flag| flag.name).collect_vec();
         failure.hint(format_args!("the inputs are {}; for example {}", names.join(", "), example(calculator)))
     };
     let inputs = read(calculator, given).map_err(with_help)?;
     let results = calculator.results(&inputs).map_err(with_help)?;
-    let rows: Vec<String> = results.rows().map(|(label, value)| format!("{label}: {}", clip(&value, 400))).collect();
-    let unused: Vec<&str> = inputs.unused().collect();
+    let rows: Vec<String> =
+        results.rows().map(|(label, value)| format!("{label}: {}", clip(&value, 400))).collect_vec();
+    let unused: Vec<&str> = inputs.unused().collect_vec();
     done(
         json!({ "results": rows, "unused_inputs": unused, "assumptions": report::calc::assumptions(calculator.numbers), "pages": calculator.numbers }),
     )
@@ -46,7 +47,7 @@ fn run(call: &Call) -> Outcome {
 
 fn read(calculator: &Calculator, given: &Object) -> Result<Inputs, Failure> {
     let typed: Vec<(String, String)> =
-        given.iter().map(|(name, value)| (name.trim_start_matches('-').replace('_', "-"), text(value))).collect();
+        given.iter().map(|(name, value)| (name.trim_start_matches('-').replace('_', "-"), text(value))).collect_vec();
     let names = || calculator.flags.iter().map(|flag| flag.name);
     let unknown = typed.iter().filter(|(name, _)| names().all(|known| known != name)).map(|(name, _)| {
         format!(
@@ -57,14 +58,14 @@ fn read(calculator: &Calculator, given: &Object) -> Result<Inputs, Failure> {
     let missing =
         calculator.flags.iter().filter(|f| f.need == Need::Required && typed.iter().all(|(name, _)| name != f.name));
     let wrong: Vec<String> =
-        unknown.chain(missing.map(|flag| format!("{} is missing: {}", flag.name, flag.doc))).collect();
+        unknown.chain(missing.map(|flag| format!("{} is missing: {}", flag.name, flag.doc))).collect_vec();
     if wrong.is_empty() { Inputs::read(calculator.flags, &typed) } else { Err(Failure::at(wrong)) }
 }
 
 fn text(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
-        Value::Array(items) => items.iter().map(text).collect::<Vec<_>>().join(","),
+        Value::Array(items) => items.iter().map(text).collect_vec().join(","),
         other => other.to_string(),
     }
 }

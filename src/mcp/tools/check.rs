@@ -39,7 +39,7 @@ fn run(call: &Call) -> Outcome {
     let facts = assessment::of(&tried.as_ref().unwrap_or(&loaded).brief, Some(call.today));
     let scope = call.arguments.text("scope").unwrap_or("design");
     if scope == "failures" {
-        let (rows, following) = call.page(&facts.failures().iter().collect::<Vec<_>>(), |row| json!(row.sentence()))?;
+        let (rows, following) = call.page(&facts.failures().iter().collect_vec(), |row| json!(row.sentence()))?;
         return done(json!({ "verdict": verdict(&facts), "failures": rows, "next": following }));
     }
     let report = facts.report();
@@ -98,7 +98,7 @@ fn finding(f: &Finding, facts: &Assessment, lines: &Lines<'_>) -> Value {
         "breaks": first(facts.promises().broken_by(f.rule.id, &f.at).map(|promise| promise.text.clone()), LISTED),
         "condition": f.holds_if(),
         "waits_for": first(f.waits_for().iter().map(ToString::to_string), 4 * LISTED),
-        "fixes": fixes.collect::<Vec<_>>(),
+        "fixes": fixes.collect_vec(),
     }))
 }
 

@@ -41,9 +41,9 @@ fn run(call: &Call) -> Outcome {
     figures.retain(|figure| only.is_empty() || only.iter().any(|name| is_named(figure, name)));
     figures.order_by(by_distance);
     // The rows that `only` names share the pages with the numbers, and follow them.
-    let named: Vec<&Row> = table.rows.iter().filter(|row| only.iter().any(|name| is_row(row, name))).collect();
+    let named: Vec<&Row> = table.rows.iter().filter(|row| only.iter().any(|name| is_row(row, name))).collect_vec();
     let offset = call.arguments.count("offset").unwrap_or(0);
-    let places: Vec<usize> = (0..figures.len() + named.len()).collect();
+    let places: Vec<usize> = (0..figures.len() + named.len()).collect_vec();
     let (mut numbers, mut following) = call.page(&places, |place| match figures.get(*place) {
         Some(figure) if only.is_empty() => line(figure).into(),
         Some(figure) => in_full(figure),

@@ -59,7 +59,7 @@ fn run(call: &Call) -> Outcome {
         status: files("status")?,
         border: Some(call.root.path()),
     };
-    let ids = TREES.iter().map(|tree| tree.slug).collect::<Vec<_>>().join(", ");
+    let ids = TREES.iter().map(|tree| tree.slug).collect_vec().join(", ");
     let loaded = call.arguments.text("brief").map(|_| call.load()).transpose()?;
     let situation = given.situation(loaded.as_ref().map(|loaded| &loaded.brief), &format!("use one of {ids}"))?;
     let (diagnosis, advice) = (&situation.diagnosis, situation.advice());
@@ -171,10 +171,10 @@ fn cause(standing: &Standing, affected: Option<(&Loaded, &AffectedSystem)>, conf
         "score": standing.score,
         "meaning": hypothesis.meaning,
         "mitigation": hypothesis.first,
-        "for": standing.speaks_for().map(evidence).collect::<Vec<_>>(),
-        "against": standing.speaks_against().map(evidence).collect::<Vec<_>>(),
+        "for": standing.speaks_for().map(evidence).collect_vec(),
+        "against": standing.speaks_against().map(evidence).collect_vec(),
         "confirmed_by": hypothesis.confirmed_by,
-        "numbers": numbers.collect::<Vec<_>>(),
+        "numbers": numbers.collect_vec(),
         "findings": affected.map(|(_, system)| first(system.findings(hypothesis).into_iter().map(Into::into), LISTED)),
         "permanent_fix": hypothesis.lasting,
         "edits": affected.filter(|_| confirmed).map(|(loaded, _)| edits(hypothesis, &loaded.brief)),

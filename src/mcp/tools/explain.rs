@@ -40,7 +40,7 @@ fn run(call: &Call) -> Outcome {
     let (text, more) = call.page(&parts, |part| (*part).into())?;
     let text: String = text.iter().filter_map(Value::as_str).collect();
     let fields = explanation.fields.iter().take(LISTED).map(|field| compact(report::to_value(field)));
-    done(json!({ "kind": explanation.kind, "text": text, "fields": fields.collect::<Vec<_>>(), "next": more }))
+    done(json!({ "kind": explanation.kind, "text": text, "fields": fields.collect_vec(), "next": more }))
 }
 
 /// "timeout: Time limit of one attempt. [a duration; default 1s]".
@@ -59,7 +59,7 @@ fn stated(call: &Call, name: &str) -> Outcome {
     let (lines, more) = call.page(&values, |field| {
         let note = loaded.brief.notes.get(&field.path);
         let source = note.and_then(|note| note.source).map(crate::model::brief::NoteSource::word);
-        let note: Vec<&str> = source.into_iter().chain(note.and_then(|note| note.text.as_deref())).collect();
+        let note: Vec<&str> = source.into_iter().chain(note.and_then(|note| note.text.as_deref())).collect_vec();
         let note = if note.is_empty() { String::new() } else { format!(" # {}", note.join(": ")) };
         let value = field.after.as_deref().filter(|value| *value != "present").unwrap_or("{}");
         format!("{} = {value}{note}", field.path).into()
@@ -78,7 +78,7 @@ fn folder(call: &Call, name: &str) -> Outcome {
             .iter()
             .map(crate::evaluation::reference::Page::name)
             .chain(Brief::fields().iter().map(|field| field.name));
-        let names: Vec<&str> = names.chain(terms::all().flat_map(terms::Term::names)).collect();
+        let names: Vec<&str> = names.chain(terms::all().flat_map(terms::Term::names)).collect_vec();
         let failure = Failure::new(format_args!("there is nothing called \"{name}\" to explain"));
         return Err(failure.near(name, names, "the names patterns, rules, numbers and experiments list their pages"));
     }

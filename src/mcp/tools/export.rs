@@ -38,12 +38,12 @@ pub(super) static HANDOFF: Tool = Tool {
         BRIEF,
         optional(
             "about",
-            Kind::Word(|| About::ALL.iter().map(|(_, word)| *word).collect()),
+            Kind::Word(|| About::ALL.iter().map(|(_, word)| *word).collect_vec()),
             "The subject: algorithm (protocol, quorums, leases), design (default) or changes.",
         ),
         optional(
             "cli",
-            Kind::Word(|| CLIENTS.iter().map(|client| client.name).collect()),
+            Kind::Word(|| CLIENTS.iter().map(|client| client.name).collect_vec()),
             "The client that clink starts.",
         ),
         optional("out", Kind::Text, "Output folder. Default: handoff/NAME."),

@@ -87,7 +87,7 @@ fn ask(call: &Call) -> Outcome {
         if !unanswered {
             let saved = save(call, &answers, false)?;
             let refused = saved.applied.refused.iter().map(|why| format!("Not saved: {why}"));
-            remarks = refused.chain(saved.applied.says.iter().cloned()).collect();
+            remarks = refused.chain(saved.applied.says.iter().cloned()).collect_vec();
             remarks
                 .extend(new_findings(&saved.before, &saved.after).first().map(|text| format!("New finding: {text}")));
             let taken = |text: &String| {
@@ -132,7 +132,7 @@ fn answer(call: &Call) -> Outcome {
     if applied.answered.is_empty() {
         let unanswered = applied.unanswered.iter().map(|text| format!("not answered: {text}"));
         let lines = invalid.chain(unanswered).chain([format!("no question was answered; {name} is unchanged")]);
-        return Err(Failure::at(lines.collect()).hint("\"unsure\" is a valid answer to every question"));
+        return Err(Failure::at(lines.collect_vec()).hint("\"unsure\" is a valid answer to every question"));
     }
     let edits = applied.edits.iter().filter(|edit| !edit.path().starts_with("notes."));
     let head = json!({
@@ -198,7 +198,7 @@ impl Open {
         for question in &mut questions {
             drop_previews(question, PAGE_BYTES / QUESTIONS_AT_ONCE);
         }
-        Self { questions, examples: rows.iter().map(Row::other).collect(), left }
+        Self { questions, examples: rows.iter().map(Row::other).collect_vec(), left }
     }
 
     fn is_empty(&self) -> bool {
@@ -206,7 +206,7 @@ impl Open {
     }
 
     fn for_form(&self) -> Vec<Question> {
-        self.questions.iter().zip(&self.examples).map(|(asked, example)| Question::new(asked, example)).collect()
+        self.questions.iter().zip(&self.examples).map(|(asked, example)| Question::new(asked, example)).collect_vec()
     }
 
     fn as_data(&self, call: &Call, brief: &str) -> Value {

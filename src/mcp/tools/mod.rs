@@ -27,11 +27,13 @@ use super::root::Root;
 use crate::app::store::error::shown;
 use crate::app::tasks::briefs::{self, Loaded};
 use crate::app::tasks::failure::Failure;
+use crate::collect::CollectVec;
 use crate::model::brief::{Date, Edit};
 use crate::text::some_of;
 
 /// Imports that all tools share.
 mod prelude {
+    pub(crate) use crate::collect::CollectVec;
     pub(super) use serde_json::{Value, json};
 
     pub(super) use super::{Access, BRIEF, Call, OFFSET, Outcome, Tool, WHAT_IF, done};
@@ -195,6 +197,6 @@ impl Call {
         let more = |(offset, left): (usize, usize)| {
             next(self.tool.name, self.arguments.with("offset", offset), format!("{left} more of {}", all.len()))
         };
-        Ok((page.items, page.rest.map(more).into_iter().collect()))
+        Ok((page.items, page.rest.map(more).into_iter().collect_vec()))
     }
 }

@@ -33,7 +33,7 @@ pub(super) static NEW: Tool = Tool {
         scan::ENVIRONMENT,
         optional(
             "preset",
-            Kind::Word(|| PRESETS.iter().map(|preset| preset.name).collect()),
+            Kind::Word(|| PRESETS.iter().map(|preset| preset.name).collect_vec()),
             "Start from the design of a published system.",
         ),
     ],

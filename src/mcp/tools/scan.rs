@@ -53,7 +53,7 @@ fn run(call: &Call) -> Outcome {
     let notes = |texts: &[String]| first(texts.iter().map(|text| clip(text, NOTE_LENGTH)), NOTES);
     done(json!({
         "system": scan.systems[0].system,
-        "further_systems": notes(&scan.systems[1..].iter().map(|one| one.system.clone()).collect::<Vec<_>>()),
+        "further_systems": notes(&scan.systems[1..].iter().map(|one| one.system.clone()).collect_vec()),
         "errors": scan.count(Grade::Error),
         "warnings": scan.count(Grade::Warning),
         "findings": findings,

@@ -45,10 +45,10 @@ fn run(call: &Call) -> Outcome {
         compact(json!({ "fault": worst.fault.to_string(), "text": worst.headline, "cause": worst.cause, "highest_load": highest_load }))
     });
     let fixes = study.fixes.iter().map(|fix| {
-        let still_fails: Vec<String> = fix.still_fails.iter().map(ToString::to_string).collect();
+        let still_fails: Vec<String> = fix.still_fails.iter().map(ToString::to_string).collect_vec();
         compact(json!({ "outcome": fix.outcome, "edits": fix.edits, "still_fails": still_fails }))
     });
-    let fixes: Vec<Value> = fixes.collect();
+    let fixes: Vec<Value> = fixes.collect_vec();
     let step = match recovers {
         None => Some("state the field that `worst.cause` names; try estimates with what_if instead"),
         Some(_) => (!fixes.is_empty()).then_some("apply the `edits` of one fix"),

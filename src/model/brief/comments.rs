@@ -12,6 +12,7 @@ use toml_parser::Source;
 use toml_parser::lexer::TokenKind;
 
 use super::{Brief, Value};
+use crate::collect::CollectVec;
 
 /// Introduces a line that is no longer stated.
 const FORMER: &str = "# was: ";
@@ -127,7 +128,7 @@ fn statements(text: &str) -> Vec<Statement> {
 
 /// A dotted key without its quotes and spaces.
 fn path_of(key: &str) -> String {
-    Key::parse(key.trim()).unwrap_or_default().iter().map(Key::get).collect::<Vec<_>>().join(".")
+    Key::parse(key.trim()).unwrap_or_default().iter().map(Key::get).collect_vec().join(".")
 }
 
 /// Leaves in `before` only the comments that `after` lacks.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::record::record_value;
 use super::{Brief, Fraction, Rate, Size, Span, Value};
+use crate::collect::CollectVec;
 
 /// A field that differs; `None` = not stated.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -20,14 +21,14 @@ pub fn differences(a: &Brief, b: &Brief) -> Vec<Difference> {
     let (mut old, mut new) = (BTreeMap::new(), BTreeMap::new());
     flatten("", &record_value(a.as_filed()), &mut old);
     flatten("", &record_value(b.as_filed()), &mut new);
-    let mut paths: Vec<&String> = old.keys().chain(new.keys()).collect();
+    let mut paths: Vec<&String> = old.keys().chain(new.keys()).collect_vec();
     paths.sort();
     paths.dedup();
     paths
         .into_iter()
         .filter(|path| old.get(*path) != new.get(*path) && !same(path, old.get(*path), new.get(*path)))
         .map(|path| Difference { path: path.clone(), before: old.get(path).cloned(), after: new.get(path).cloned() })
-        .collect()
+        .collect_vec()
 }
 
 /// Whether two texts are one value in other units: `720h` is `30d`.

@@ -14,6 +14,7 @@ use super::reader::{Problem, Reader};
 use super::record::{Field, Need, Slot, Ty};
 use super::rewrite::is_table;
 use super::{Brief, Value, links};
+use crate::collect::CollectVec;
 
 /// One change of a brief.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -75,7 +76,7 @@ impl Edit {
         let Self::Set { path, value: Value::String(new) } = self else { return None };
         let old = brief.get(path).filter(|_| self.is_of_code())?;
         let all = crate::text::diff::difference(old.as_str()?, new);
-        Some(all.lines().filter(|line| line.starts_with(['-', '+'])).map(str::to_owned).collect())
+        Some(all.lines().filter(|line| line.starts_with(['-', '+'])).map(str::to_owned).collect_vec())
     }
 
     /// Like its line, but without a long value.
@@ -252,7 +253,7 @@ pub(super) fn holder<'a>(
     let mut depth = keys.len();
     // Descend through slots as far as possible; the remaining steps are inside a value.
     while depth > 0 {
-        let text = Path(keys[..depth].iter().map(|k| Step::Key((*k).to_owned())).collect()).to_string();
+        let text = Path(keys[..depth].iter().map(|k| Step::Key((*k).to_owned())).collect_vec()).to_string();
         let field = match named(&text) {
             Ok(Named::Field(field)) => field,
             Ok(Named::Entity { .. }) => &ANY,
@@ -262,7 +263,8 @@ pub(super) fn holder<'a>(
             }
         };
         if reach(brief, &keys[..depth], create) {
-            let inner = keys[depth..].iter().map(|k| Step::Key((*k).to_owned())).chain(rest.iter().cloned()).collect();
+            let inner =
+                keys[depth..].iter().map(|k| Step::Key((*k).to_owned())).chain(rest.iter().cloned()).collect_vec();
             let mut slot: &mut dyn Slot = brief;
             for key in &keys[..depth] {
                 slot = slot.child_mut(key, create)?;
@@ -292,13 +294,13 @@ fn write(slot: &mut dyn Slot, field: &Field, path: &str, value: &Value) -> Resul
     let Some((_, node)) = table.get_ref().iter().next() else { return Err(fail(path, "nothing", "a value")) };
     let mut reader = Reader::default();
     reader.within(path, |r| slot.read_into(node, field, r));
-    if reader.problems.is_empty() { Ok(()) } else { Err(reader.problems.into_iter().map(|p| p.problem).collect()) }
+    if reader.problems.is_empty() { Ok(()) } else { Err(reader.problems.into_iter().map(|p| p.problem).collect_vec()) }
 }
 
 /// The first table on the way that setting a path would create; unsetting it undoes the creation.
 fn first_new(brief: &Brief, path: &Path) -> Option<String> {
     let (keys, _) = path.split_at_index();
-    (1..=keys.len()).map(|n| Path(keys[..n].iter().map(|k| Step::Key((*k).to_owned())).collect()).to_string()).find(
+    (1..=keys.len()).map(|n| Path(keys[..n].iter().map(|k| Step::Key((*k).to_owned())).collect_vec()).to_string()).find(
         |p| {
             // A map exists only through its entities, so name the first entity instead.
             !brief.has(p) && !matches!(named(p), Ok(Named::Field(f)) if matches!((f.ty)(), Ty::Map(_)))

@@ -4,16 +4,17 @@ use super::map::is_id;
 use super::record::{Field, Ty};
 use super::units::{reading, whole};
 use super::{Error, Value};
+use crate::collect::CollectVec;
 
 /// A value as it is shown and typed: text without quotes, lists with commas, tables as TOML writes them.
 pub fn shown(value: &Value) -> String {
     match value {
         Value::String(s) => s.clone(),
         Value::Array(list) if list.iter().all(|v| !matches!(v, Value::Table(_) | Value::Array(_))) => {
-            let items: Vec<String> = list.iter().map(shown).collect();
+            let items: Vec<String> = list.iter().map(shown).collect_vec();
             items.join(if items.iter().any(|item| is_sentence(item)) { "; " } else { ", " })
         }
-        Value::Array(list) => format!("[{}]", list.iter().map(inline).collect::<Vec<_>>().join(", ")),
+        Value::Array(list) => format!("[{}]", list.iter().map(inline).collect_vec().join(", ")),
         other => inline(other),
     }
 }
@@ -21,10 +22,10 @@ pub fn shown(value: &Value) -> String {
 fn inline(value: &Value) -> String {
     match value {
         Value::Table(table) => {
-            let parts: Vec<String> = table.iter().map(|(k, v)| format!("{k} = {}", inline(v))).collect();
+            let parts: Vec<String> = table.iter().map(|(k, v)| format!("{k} = {}", inline(v))).collect_vec();
             format!("{{ {} }}", parts.join(", "))
         }
-        Value::Array(list) => format!("[{}]", list.iter().map(inline).collect::<Vec<_>>().join(", ")),
+        Value::Array(list) => format!("[{}]", list.iter().map(inline).collect_vec().join(", ")),
         // Print 0, not 0.0, like all other numbers.
         Value::Float(x) => crate::text::number::show_number(*x),
         other => other.to_string(),
@@ -34,7 +35,7 @@ fn inline(value: &Value) -> String {
 /// The allowed words, if the type is an enumeration.
 pub fn words(ty: &Ty) -> Option<Vec<String>> {
     match ty {
-        Ty::Words(words) => Some(words.iter().map(|w| (*w).to_owned()).collect()),
+        Ty::Words(words) => Some(words.iter().map(|w| (*w).to_owned()).collect_vec()),
         Ty::Bool => Some(vec!["true".into(), "false".into()]),
         _ => None,
     }

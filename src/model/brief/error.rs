@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use super::Problem;
+use crate::collect::CollectVec;
 
 /// The reason, with the text that it is about.
 #[derive(Debug, Clone, PartialEq, thiserror::Error)]
@@ -11,7 +12,7 @@ pub enum Error {
     #[error("{0}")]
     Syntax(String),
     /// The brief would not be valid with an edit.
-    #[error("{}", .0.iter().map(ToString::to_string).collect::<Vec<_>>().join("; "))]
+    #[error("{}", .0.iter().map(ToString::to_string).collect_vec().join("; "))]
     Invalid(Vec<Problem>),
     #[error("`{path}` is not a valid path: {why}")]
     Path { path: String, why: &'static str },

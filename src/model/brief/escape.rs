@@ -1,8 +1,10 @@
 //! Escapes text from a brief, so that it cannot break out of a table, link, HTML element or diagram.
 
+use crate::collect::CollectVec;
+
 /// Text inside a paragraph, a list item or a table cell.
 pub fn markdown(text: &str) -> String {
-    let chars: Vec<char> = text.chars().collect();
+    let chars: Vec<char> = text.chars().collect_vec();
     let mut out = String::with_capacity(text.len() + 8);
     for (i, &c) in chars.iter().enumerate() {
         let word = |j: Option<usize>| j.and_then(|j| chars.get(j)).is_some_and(|c| c.is_alphanumeric());

@@ -4,6 +4,7 @@ use indexmap::{IndexMap, IndexSet};
 
 use super::record::in_prose;
 use super::{Edit, Value};
+use crate::collect::CollectVec;
 use crate::text::{join, listed};
 
 /// The name of a field whose own words do not read as prose.
@@ -68,7 +69,7 @@ fn usual_name(field: &str) -> Option<&'static str> {
 
 /// The entity of a path, if it has a name, and its field in words.
 fn split(path: &str) -> (Option<&str>, String) {
-    let (id, field) = match path.splitn(3, '.').collect::<Vec<_>>()[..] {
+    let (id, field) = match path.splitn(3, '.').collect_vec()[..] {
         ["topology" | "brief" | "clock", ..] => (None, path.split_once('.').map_or(path, |(_, field)| field)),
         [_, id, field] => (Some(id), field),
         _ => (None, path),
@@ -86,7 +87,7 @@ pub(crate) fn field_in_words(path: &str) -> String {
 /// "the RPO and the RTO of orders". Beyond two fields, the others are counted.
 pub(crate) fn fields_in_words(paths: impl IntoIterator<Item = impl ToString>) -> String {
     const NAMED: usize = 2;
-    let paths: Vec<String> = paths.into_iter().map(|path| path.to_string()).collect();
+    let paths: Vec<String> = paths.into_iter().map(|path| path.to_string()).collect_vec();
     let mut all: IndexMap<String, IndexSet<&str>> = IndexMap::new();
     for path in &paths {
         let (id, name) = split(path);
@@ -140,7 +141,7 @@ const IMPLIED: &[(&str, &[&str])] = &[
 /// "set the write quorum to 2 and fence the old leader".
 pub(crate) fn edits_in_words(edits: &[Edit]) -> String {
     let causes = IMPLIED.iter().filter(|(cause, _)| edits.iter().any(|edit| edit.path().ends_with(cause)));
-    let implied: Vec<&str> = causes.flat_map(|(_, fields)| fields.iter().copied()).collect();
+    let implied: Vec<&str> = causes.flat_map(|(_, fields)| fields.iter().copied()).collect_vec();
     let words = |edit: &Edit| {
         let field = field_in_words(edit.path());
         let Edit::Set { path, value } = edit else { return format!("remove the {field}") };

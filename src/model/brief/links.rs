@@ -7,6 +7,7 @@ use super::reader::{Reference, did_you_mean};
 use super::record::{Inside, Record, Slot, Ty};
 use super::scalars::Changes;
 use super::{Brief, Error, Value};
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 /// For a dangling reference, returns what was expected and the nearest valid name.
@@ -21,7 +22,7 @@ pub fn dangling(brief: &Brief, reference: &Reference) -> Option<(String, Option<
         // Clients and residency rules can name a known place in which nothing runs.
         ["region"] if brief.region.get(target).is_none() => {
             let names = brief.region.keys().map(ToString::to_string).chain(crate::geography::names().map(String::from));
-            (!is_place(target)).then(|| ("the id of a region".to_owned(), hint(target, &names.collect::<Vec<_>>())))
+            (!is_place(target)).then(|| ("the id of a region".to_owned(), hint(target, &names.collect_vec())))
         }
         ["operation"] => {
             let known = |(d, o): (&str, &str)| brief.dataset.get(d).is_some_and(|set| set.operation.get(o).is_some());
@@ -29,7 +30,7 @@ pub fn dangling(brief: &Brief, reference: &Reference) -> Option<(String, Option<
                 return None;
             }
             let all = brief.dataset.iter().flat_map(|(d, set)| set.operation.keys().map(move |o| format!("{d}.{o}")));
-            let all: Vec<String> = all.collect();
+            let all: Vec<String> = all.collect_vec();
             Some(("an operation, written as DATASET.OPERATION".to_owned(), hint(target, &all)))
         }
         ["an operation of this dataset"] => {
@@ -37,7 +38,7 @@ pub fn dangling(brief: &Brief, reference: &Reference) -> Option<(String, Option<
             let all: Vec<String> = brief
                 .dataset
                 .get(dataset)
-                .map(|d| d.operation.keys().map(ToString::to_string).collect())
+                .map(|d| d.operation.keys().map(ToString::to_string).collect_vec())
                 .unwrap_or_default();
             (!all.iter().any(|o| o == target))
                 .then(|| (format!("an operation of dataset.{dataset}"), hint(target, &all)))
@@ -46,7 +47,8 @@ pub fn dangling(brief: &Brief, reference: &Reference) -> Option<(String, Option<
             let transaction =
                 reference.path.strip_prefix("transaction.").and_then(|p| p.split('.').next()).unwrap_or_default();
             let steps = brief.transaction.get(transaction).and_then(|t| t.steps.as_ref());
-            let all: Vec<String> = steps.map(|s| s.iter().filter_map(|s| s.id.clone()).collect()).unwrap_or_default();
+            let all: Vec<String> =
+                steps.map(|s| s.iter().filter_map(|s| s.id.clone()).collect_vec()).unwrap_or_default();
             (!all.iter().any(|s| s == target))
                 .then(|| (format!("the id of a step of transaction.{transaction}"), hint(target, &all)))
         }
@@ -121,7 +123,7 @@ fn hint(target: &str, all: &[String]) -> Option<String> {
 
 /// The ids of every entity of a kind.
 pub fn ids(brief: &Brief, kind: &str) -> Vec<String> {
-    brief.ids(kind).map(ToString::to_string).collect()
+    brief.ids(kind).map(ToString::to_string).collect_vec()
 }
 
 fn entity(brief: &Brief, kinds: &[&str], id: &str) -> Option<(String, Option<String>)> {
@@ -131,7 +133,7 @@ fn entity(brief: &Brief, kinds: &[&str], id: &str) -> Option<(String, Option<Str
     }) {
         return None;
     }
-    let all: Vec<String> = kinds.iter().flat_map(|kind| ids(brief, kind)).collect();
+    let all: Vec<String> = kinds.iter().flat_map(|kind| ids(brief, kind)).collect_vec();
     Some((format!("the id of a {}", kinds.join(" or ")), hint(id, &all)))
 }
 
@@ -155,7 +157,7 @@ fn zone(brief: &Brief, target: &str) -> Option<(String, Option<String>)> {
         let how = if all.is_empty() { "; add them as region.NAME.zones = [\"a\", \"b\"]" } else { "" };
         hint(target, &all).map(|hint| hint + how)
     };
-    (!known).then(|| ("a zone, written REGION/ZONE".to_owned(), help(all.collect())))
+    (!known).then(|| ("a zone, written REGION/ZONE".to_owned(), help(all.collect_vec())))
 }
 
 /// The edits that keep every reference when an entity is renamed; an error when the path names no entity.
@@ -211,7 +213,8 @@ pub(crate) fn without(brief: &Brief, path: &str) -> Vec<Edit> {
                 }
                 let left = match value {
                     Value::Array(list) => {
-                        let keep: Vec<Value> = list.into_iter().filter(|v| !v.as_str().is_some_and(inside)).collect();
+                        let keep: Vec<Value> =
+                            list.into_iter().filter(|v| !v.as_str().is_some_and(inside)).collect_vec();
                         (!keep.is_empty()).then_some(Value::Array(keep))
                     }
                     Value::Table(mut keep) => {
@@ -332,7 +335,7 @@ impl Change<'_> {
                 Value::String(text) => Value::String(self.text(path, of, text).unwrap_or_else(|| text.clone())),
                 other => other.clone(),
             })
-            .collect();
+            .collect_vec();
         (new != list).then_some(new)
     }
 
@@ -367,7 +370,7 @@ impl Change<'_> {
             Ty::Form { name: "a finding", .. } => {
                 let (rule, at) = text.split_once('/')?;
                 let parts: Vec<String> =
-                    at.split('+').map(|p| self.path_like(p).unwrap_or_else(|| p.to_owned())).collect();
+                    at.split('+').map(|p| self.path_like(p).unwrap_or_else(|| p.to_owned())).collect_vec();
                 let new = format!("{rule}/{}", parts.join("+"));
                 (new != text).then_some(new)
             }

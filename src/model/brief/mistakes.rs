@@ -8,6 +8,7 @@ use super::path::tables_with;
 use super::read::SCHEMA_FIRST;
 use super::reader::{Node, Problem, RawProblem, Reader, did_you_mean};
 use super::record::Field;
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 /// A text with the syntax problems found in it.
@@ -31,7 +32,7 @@ pub(super) fn syntax_problems(text: &str, errors: &[Error]) -> Vec<RawProblem> {
     let mended = String::from_utf8_lossy(&page.mended).into_owned();
     let left = if page.found.is_empty() { None } else { Some(DeTable::parse_recoverable(&mended).1) };
     let place = |error: &Error| error.span().map_or(0, |span| span.start.min(text.len()));
-    let mut left: Vec<&Error> = left.as_deref().unwrap_or(errors).iter().collect();
+    let mut left: Vec<&Error> = left.as_deref().unwrap_or(errors).iter().collect_vec();
     left.order_by_key(|error| place(error));
     for error in left {
         let at = place(error);
@@ -86,7 +87,7 @@ impl Page<'_> {
     /// Carriage returns alone, as on old Macs.
     fn line_ends(&mut self) {
         let alone = |i: &usize| self.text.as_bytes()[*i] == b'\r' && self.text.as_bytes().get(i + 1) != Some(&b'\n');
-        let all: Vec<usize> = (0..self.text.len()).filter(alone).collect();
+        let all: Vec<usize> = (0..self.text.len()).filter(alone).collect_vec();
         if let Some(first) = all.first() {
             let help = "save the file with Unix line ends (LF)".to_owned();
             self.found.push(problem(*first, "a carriage return without a line feed", "a line feed", Some(help)));
@@ -100,7 +101,7 @@ impl Page<'_> {
     fn fences(&mut self) {
         let fence = |line: &str| line.starts_with("```") || line.starts_with("~~~");
         let all: Vec<Range<usize>> =
-            self.lines().filter(|(_, line)| fence(line)).map(|(at, line)| at..at + line.len()).collect();
+            self.lines().filter(|(_, line)| fence(line)).map(|(at, line)| at..at + line.len()).collect_vec();
         let Some(first) = all.first().cloned() else { return };
         let help = "delete the lines that begin with ``` and the text around them".to_owned();
         self.found.push(problem(first.start, "a code fence", "the brief alone", Some(help)));
@@ -116,7 +117,7 @@ impl Page<'_> {
         let marked =
             |line: &str| marks.iter().position(|m| line.strip_prefix(m).is_some_and(|r| !r.starts_with(&m[..1])));
         let all: Vec<(usize, usize, usize)> =
-            self.lines().filter_map(|(at, line)| Some((at, at + line.len(), marked(line)?))).collect();
+            self.lines().filter_map(|(at, line)| Some((at, at + line.len(), marked(line)?))).collect_vec();
         let Some(first) = all.iter().find(|(.., mark)| *mark == 0 || *mark == 3) else { return };
         let help =
             "keep the lines that are right, and delete the others and the markers `<<<<<<<`, `=======` and `>>>>>>>`";
@@ -273,7 +274,7 @@ fn explained(text: &str, line: &Range<usize>, at: usize, message: &str) -> RawPr
             ("`:` after a key", "`=`", write(&instead))
         }
         "key with no value" if equals < whole.len() => {
-            let key = whole[..equals].split_whitespace().collect::<Vec<_>>().join("_");
+            let key = whole[..equals].split_whitespace().collect_vec().join("_");
             ("a space in a key", "`_`", write(&shown(&key)))
         }
         "key with no value"
@@ -286,7 +287,7 @@ fn explained(text: &str, line: &Range<usize>, at: usize, message: &str) -> RawPr
             ("a line of text", "`key = value`, `[table]` or `# comment`", Some(help))
         }
         "unclosed table" if whole.ends_with(']') => {
-            let name = whole.trim().trim_matches(['[', ']']).split_whitespace().collect::<Vec<_>>().join("-");
+            let name = whole.trim().trim_matches(['[', ']']).split_whitespace().collect_vec().join("-");
             ("a space in the name of a table", "`-`", write(&format!("[{}]", shown(&name))))
         }
         "unclosed table" => ("an unclosed table name", "`]`", None),
@@ -323,8 +324,8 @@ pub(super) fn unknown_key(name: &str, span: Range<usize>, value: &DeValue<'_>, f
     let (top, is_table) = (reader.path().is_empty(), value.is_table());
     let number = value.as_integer().and_then(|number| number.as_str().parse().ok());
     let advice = super::short_forms::advice(reader.path(), name, number);
-    let homes: Vec<String> = tables_with(name).into_iter().filter(|home| !home.is_empty()).collect();
-    let heading = |homes: &[String]| homes.iter().map(|h| format!("`[{h}]`")).collect::<Vec<_>>().join(" or ");
+    let homes: Vec<String> = tables_with(name).into_iter().filter(|home| !home.is_empty()).collect_vec();
+    let heading = |homes: &[String]| homes.iter().map(|h| format!("`[{h}]`")).collect_vec().join(" or ");
     let brief = homes.iter().position(|h| h == "brief");
     reader.within(name, |r| match &homes[..] {
         _ if name == "schema" => r.wrong(span, "a key inside a table", SCHEMA_FIRST, None),
@@ -344,7 +345,7 @@ pub(super) fn unknown_key(name: &str, span: Range<usize>, value: &DeValue<'_>, f
                 // An exact match in another table is more likely than a misspelling.
                 _ if (1..=MOST).contains(&homes.len()) => format!("it belongs in {}, or in a comment", heading(&homes)),
                 Some(near) => near,
-                None => format!("keep it as a comment; valid keys: {}", names.collect::<Vec<_>>().join(", ")),
+                None => format!("keep it as a comment; valid keys: {}", names.collect_vec().join(", ")),
             };
             r.wrong(span, "an unknown key", "a key of this table", advice.or(Some(help)));
         }

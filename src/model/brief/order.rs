@@ -7,6 +7,7 @@ use toml_edit::{DocumentMut, Item, Table};
 
 use super::Brief;
 use super::record::Record;
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 /// System-wide tables, each with the kind that it precedes. All others follow the order of the format.
@@ -32,7 +33,7 @@ pub(super) fn settle(doc: &mut DocumentMut) {
     }
     // In a new file only the kinds have to be put in order.
     let fresh = all.iter().all(|(_, at)| at.is_none());
-    let mut order: Vec<usize> = (0..all.len()).filter(|i| fresh || all[*i].1.is_some()).collect();
+    let mut order: Vec<usize> = (0..all.len()).filter(|i| fresh || all[*i].1.is_some()).collect_vec();
     order.order_by_key(|i| if fresh { (None, rank(&all[*i].0)) } else { (all[*i].1, Default::default()) });
     for new in (0..all.len()).filter(|i| !fresh && all[*i].1.is_none()) {
         let path = &all[new].0;

@@ -7,6 +7,7 @@ use super::reader::nearest;
 use super::record::{Field, Record, Ty};
 use super::record::{Inside, Slot};
 use super::{Brief, Error, Id, Value};
+use crate::collect::CollectVec;
 
 /// One step of a path.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -69,7 +70,7 @@ impl Path {
             Segment::Key(key) => Step::Key(key.to_owned()),
             Segment::Index(i) => Step::Index(i),
         };
-        Ok(Self(segments(text)?.into_iter().map(step).collect()))
+        Ok(Self(segments(text)?.into_iter().map(step).collect_vec()))
     }
 
     /// The keys before the first index, and what follows them.

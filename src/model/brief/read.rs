@@ -10,6 +10,7 @@ use super::path::{Path, Step};
 use super::reader::{Node, Problem, RawProblem, Reader};
 use super::record::read_record;
 use super::{Brief, constraints, links, mistakes, short_forms};
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::text::{join, noun, some_of};
 
@@ -82,7 +83,7 @@ fn parsed(text: &str) -> Result<(Brief, &str, Node<'_>), Vec<Problem>> {
             one.problem.path = expanded.written(&one.problem.path);
             RawProblem { span: nearest_span(&node, &one.problem.path).unwrap_or(0..0), ..one }
         };
-        checked(&Lines::of(&expanded.text).root).map_err(|all| all.into_iter().map(as_written).collect())
+        checked(&Lines::of(&expanded.text).root).map_err(|all| all.into_iter().map(as_written).collect_vec())
     });
     read.map(|brief| (brief.at(super::states::Stage::Target), body, node)).map_err(|problems| located(body, problems))
 }
@@ -273,7 +274,7 @@ impl<'t> Lines<'t> {
     }
 
     fn new(text: &'t str, root: Node<'t>) -> Self {
-        let starts = std::iter::once(0).chain(text.match_indices('\n').map(|(i, _)| i + 1)).collect();
+        let starts = std::iter::once(0).chain(text.match_indices('\n').map(|(i, _)| i + 1)).collect_vec();
         Self { text, root, starts }
     }
 

@@ -9,6 +9,7 @@ use super::format::needed;
 use super::path::{Named, Path, Step, named};
 use super::record::Ty;
 use super::{Error, Value, comments, links};
+use crate::collect::CollectVec;
 
 /// The text with some edits applied. An error is a text that cannot be parsed, or an edit that fits nowhere in it.
 /// In a brief of a change, they go into its target.
@@ -234,7 +235,7 @@ fn put(table: &mut dyn TableLike, key: &str, mut item: Item) {
 }
 
 fn keys_of(steps: &[Step]) -> Vec<String> {
-    steps.iter().filter_map(|s| if let Step::Key(k) = s { Some(k.clone()) } else { None }).collect()
+    steps.iter().filter_map(|s| if let Step::Key(k) = s { Some(k.clone()) } else { None }).collect_vec()
 }
 
 pub(super) fn set(doc: &mut DocumentMut, path: &str, value: &Value) -> Result<(), Error> {
@@ -254,7 +255,7 @@ pub(super) fn set(doc: &mut DocumentMut, path: &str, value: &Value) -> Result<()
                 .and_then(Item::as_table_like_mut)
                 .ok_or_else(|| Error::unexpected(path, "a table in the file"))?;
             let gone: Vec<String> =
-                table.iter().map(|(k, _)| k.to_owned()).filter(|k| !entries.contains_key(k)).collect();
+                table.iter().map(|(k, _)| k.to_owned()).filter(|k| !entries.contains_key(k)).collect_vec();
             for key in gone {
                 table.remove(&key);
             }

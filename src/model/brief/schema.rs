@@ -4,6 +4,7 @@ use serde_json::{Map, Value, json};
 
 use super::Brief;
 use super::record::{Field, Record, Ty};
+use crate::collect::CollectVec;
 
 /// The schema as pregenerated text. A test checks that it equals [`json_schema`].
 pub const SCHEMA: &str = include_str!("../../../reference/brief.schema.json");
@@ -91,7 +92,8 @@ fn type_schema(ty: &Ty, field: &'static Field) -> Value {
         Ty::Date => json!({ "type": "string", "format": "date" }),
         Ty::DateTime => json!({ "type": "string", "format": "date-time" }),
         Ty::Quantity { example, units, bare, .. } => {
-            let units: Vec<String> = units.iter().filter(|u| !u.is_empty()).map(|u| u.replace('/', "\\/")).collect();
+            let units: Vec<String> =
+                units.iter().filter(|u| !u.is_empty()).map(|u| u.replace('/', "\\/")).collect_vec();
             let text = json!({ "type": "string", "pattern": format!("^[-+0-9._eE]+ ?(k|M|G)?({})?$", units.join("|")), "examples": [example] });
             if *bare { json!({ "anyOf": [numeric("number", field), text] }) } else { text }
         }

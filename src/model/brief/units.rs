@@ -4,6 +4,8 @@
 use std::fmt;
 use std::marker::PhantomData;
 
+use crate::collect::CollectVec;
+
 // Paths of earlier releases.
 #[doc(hidden)]
 pub use crate::text::number::{show_number, show_short, significant};
@@ -356,7 +358,7 @@ pub fn listed(text: &str) -> Vec<&str> {
         }
     }
     out.push(&text[from..]);
-    out.into_iter().map(str::trim).collect()
+    out.into_iter().map(str::trim).collect_vec()
 }
 
 /// "a duration such as "300ms" (ms, s, min, h, d, us)".
@@ -365,7 +367,7 @@ pub fn expected<D: Dimension>() -> String {
 }
 
 fn suffixes<D: Dimension>() -> String {
-    D::UNITS.iter().map(|u| if u.suffix.is_empty() { "bare" } else { u.suffix }).collect::<Vec<_>>().join(", ")
+    D::UNITS.iter().map(|u| if u.suffix.is_empty() { "bare" } else { u.suffix }).collect_vec().join(", ")
 }
 
 /// Splits a leading decimal number (with `_` between digits) from the rest; rejects anything not finite.

@@ -6,6 +6,7 @@ use super::path::{Named, named};
 use super::read::long_form_problems;
 use super::record::{Field, Ty, record_value};
 use super::{Brief, Edit, Problem, Value, constraints};
+use crate::collect::CollectVec;
 
 /// The problems and warnings that reading the saved brief would report. `brief` has the edits applied already.
 pub fn misfits(brief: &Brief, edits: &[Edit]) -> Vec<Problem> {
@@ -40,7 +41,7 @@ pub(crate) fn ambiguous(edits: &[Edit]) -> Vec<Problem> {
         _ => None,
     };
     let doubts = edits.iter().filter_map(read).flat_map(|reader| reader.doubts);
-    doubts.map(|doubt| Problem { help: None, ..doubt.problem }).collect()
+    doubts.map(|doubt| Problem { help: None, ..doubt.problem }).collect_vec()
 }
 
 /// Whether an edit can remove the target of a reference: an entity, or the steps of a transaction.
@@ -73,7 +74,7 @@ fn holds_names(field: &Field) -> bool {
 
 fn whole(brief: &Brief) -> Vec<Problem> {
     let Ok(text) = toml::to_string(&record_value(brief)) else { return Vec::new() };
-    long_form_problems(&text).into_iter().map(|p| Problem { line: 0, column: 0, ..p }).collect()
+    long_form_problems(&text).into_iter().map(|p| Problem { line: 0, column: 0, ..p }).collect_vec()
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@ use super::facts::{CallView, QueueView, ServiceView, WorkloadView};
 use super::gates::Gate;
 use super::provenance::Provenance;
 use super::resolved::System;
+use crate::collect::CollectVec;
 use crate::model::brief::Rate;
 
 /// Whether a value is above a limit by more than the error of binary fractions.
@@ -169,7 +170,8 @@ fn admit<'a>(w: &'a System<'a>) -> Admitted {
         }
     }
     let rest = w.nodes().zip(settled).zip(arriving).zip(&consumed);
-    let services = rest.map(|(((s, done), load), queues)| done.unwrap_or_else(|| settle(&s, load, queues))).collect();
+    let services =
+        rest.map(|(((s, done), load), queues)| done.unwrap_or_else(|| settle(&s, load, queues))).collect_vec();
     Admitted { services, calls }
 }
 

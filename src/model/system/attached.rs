@@ -4,6 +4,7 @@ use foldhash::HashMap;
 
 use super::facts::{CacheView, CallView, LimitView, LimiterView, QueueView, ServiceView, ShedView};
 use super::resolved::System;
+use crate::collect::CollectVec;
 use crate::model::brief::{Id, ShedKind};
 
 type Index = HashMap<Id, Vec<Id>>;
@@ -81,8 +82,8 @@ impl<'a> QueueView<'a> {
     /// The calls that send to it: those that name it, else the one that it belongs to.
     pub(crate) fn senders(&self) -> Vec<CallView<'a>> {
         let w = self.system();
-        let named: Vec<_> = w.attached(|all| &all.senders, self.id).filter_map(|id| w.call(id)).collect();
-        if named.is_empty() { self.raw.on.iter().filter_map(|on| w.call(on)).collect() } else { named }
+        let named = w.attached(|all| &all.senders, self.id).filter_map(|id| w.call(id)).collect_vec();
+        if named.is_empty() { self.raw.on.iter().filter_map(|on| w.call(on)).collect_vec() } else { named }
     }
 }
 

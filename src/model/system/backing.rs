@@ -4,6 +4,7 @@ use super::admitted::Load;
 use super::fact::FieldRef;
 use super::facts::{CacheView, CallView, DatasetView, OperationView, ServiceView};
 use super::provenance::Provenance;
+use crate::collect::CollectVec;
 use crate::model::brief::refs::{Ref, ToResource};
 use crate::model::brief::{Id, LimiterKind, Or, Rate, StampedeGuard};
 
@@ -65,7 +66,7 @@ fn service_capacities(s: &ServiceView<'_>) -> Vec<Capacity> {
             let copies = l.copies(&mut t).filter(|copies| copies.most.is_finite())?;
             Some(found(per_s * copies.most, l.at.field("limit"), t))
         });
-    own.into_iter().chain(limits).collect()
+    own.into_iter().chain(limits).collect_vec()
 }
 
 impl DatasetView<'_> {
@@ -137,14 +138,14 @@ impl<'a> CacheView<'a> {
         let w = self.system();
         let on = self.raw.on.as_ref()?;
         let (call, host) = (w.call(on), w.service(on));
-        let made: Vec<_> = call
+        let made = call
             .clone()
             .into_iter()
             .chain(
                 w.calls_from(on)
                     .filter(|made| made.is_awaited() && made.callee().is_none_or(|to| to.at.kind != "cache")),
             )
-            .collect();
+            .collect_vec();
         let named = self.named_store();
         let own = || only(host.as_ref()?.raw.datasets.iter().flatten());
         let dataset = named.map_or_else(|| w.dataset(own()?), |store| w.dataset(store));
@@ -160,7 +161,7 @@ impl<'a> CacheView<'a> {
         };
         let dataset = dataset.or_else(|| w.dataset(only(service.as_ref()?.raw.datasets.iter().flatten())?));
         let reaches = |c: &CallView<'_>| c.callee().zip(service.as_ref()).is_some_and(|(a, b)| a.id == b.id);
-        let calls = made.into_iter().filter(|c| call.is_some() || reaches(c)).collect();
+        let calls = made.into_iter().filter(|c| call.is_some() || reaches(c)).collect_vec();
         let of_shard = || Some(dataset.as_ref()?.at.field("partitioning.shard_cap.rps_r"));
         let capacity_at = service.as_ref().map(|s| s.at.field("capacity")).or_else(of_shard)?;
         Some(Backing { service, dataset, calls, capacity_at })
@@ -206,12 +207,12 @@ impl<'a> CacheView<'a> {
     pub(crate) fn operations(&self) -> (Vec<OperationView<'a>>, bool) {
         let w = self.system();
         if let Some(named) = &self.raw.operations {
-            return (named.iter().filter_map(|o| w.operation(o)).collect(), true);
+            return (named.iter().filter_map(|o| w.operation(o)).collect_vec(), true);
         }
         let Some(backing) = self.backing() else { return (Vec::new(), false) };
         let store = self.named_store().and_then(|store| w.dataset(store));
         let named = !backing.calls.is_empty() && backing.calls.iter().all(|c| c.raw.operations.is_some());
-        let mut all: Vec<_> = backing.calls.iter().flat_map(CallView::carried).collect();
+        let mut all = backing.calls.iter().flat_map(CallView::carried).collect_vec();
         all.retain(|o| store.as_ref().is_none_or(|d| d.id == o.dataset.id));
         if all.is_empty() && !named {
             all.extend(backing.dataset.iter().flat_map(DatasetView::operations));

@@ -8,6 +8,7 @@ use super::facts::{CacheView, CallView};
 use super::flow::Calls;
 use super::graph::made_for;
 use super::provenance::Provenance;
+use crate::collect::CollectVec;
 use crate::model::brief::units::Quantity;
 use crate::model::brief::{Brief, Cache, Call, Fraction, Id, OperationKind, Workload};
 
@@ -63,7 +64,7 @@ impl<'a> CallShares<'a> {
             let hits = hits(brief, &caches, *id, call);
             let mut made = CallTraffic { call, operations: None, writes: false, reads: false, hits };
             if let Some(named) = call.operations.as_ref().filter(|named| !named.is_empty()) {
-                let kinds: Vec<_> = named.iter().map(|o| operation(brief, &o.id).and_then(|(_, o)| o.kind)).collect();
+                let kinds = named.iter().map(|o| operation(brief, &o.id).and_then(|(_, o)| o.kind)).collect_vec();
                 made.writes = kinds.iter().all(|kind| kind.is_some_and(writes));
                 made.reads = kinds.iter().all(|kind| kind.is_some_and(|kind| !writes(kind)));
                 let places = named.iter().map(|o| *known.entry(&o.id).or_insert_with(|| shares.track(&o.id)));
@@ -95,7 +96,7 @@ impl<'a> CallShares<'a> {
 
     /// Calls for one request of the caller where nothing else divides them.
     pub fn undivided(&self) -> Calls {
-        let made: Vec<f64> = self.made.iter().map(|m| m.call.per_request.unwrap_or(1.0)).collect();
+        let made: Vec<f64> = self.made.iter().map(|m| m.call.per_request.unwrap_or(1.0)).collect_vec();
         Calls { cold: made.clone(), made }
     }
 
@@ -156,7 +157,7 @@ impl<'a> CallShares<'a> {
             let (id, _) = self.brief.dataset.get_index(dataset).unzip();
             workload.datasets.as_ref().is_none_or(|list| list.iter().any(|d| Some(&d.id) == id))
         };
-        let of = self.tracked.iter().map(|o| if uses(o.dataset) { o.share } else { 1.0 }).collect();
+        let of = self.tracked.iter().map(|o| if uses(o.dataset) { o.share } else { 1.0 }).collect_vec();
         Arriving { all: 1.0, writes, reads, of }
     }
 
@@ -198,7 +199,7 @@ type Caches<'a> = Vec<(&'a Id, Option<&'a Id>, Id, &'a Cache)>;
 
 fn caches(brief: &Brief) -> Caches<'_> {
     let all = brief.cache.iter().filter(|(_, c)| c.hit_ratio.is_some());
-    all.filter_map(|(id, c)| Some((&c.on.as_ref()?.id, c.store.as_ref().map(|s| &s.id), *id, c))).collect()
+    all.filter_map(|(id, c)| Some((&c.on.as_ref()?.id, c.store.as_ref().map(|s| &s.id), *id, c))).collect_vec()
 }
 
 /// The share of the reads of a call, or else of its dataset, that a cache answers. Where the shares of the operations are
@@ -238,7 +239,7 @@ fn hits(brief: &Brief, caches: &Caches<'_>, id: Id, call: &Call) -> Vec<(Id, f64
     };
     let before =
         |(on, store, ..): &&(&Id, Option<&Id>, Id, &Cache)| **on == id || **on == from.id && store.is_some_and(&holds);
-    caches.iter().filter(before).map(|(.., id, cache)| (*id, answered(brief, cache, Some(call)))).collect()
+    caches.iter().filter(before).map(|(.., id, cache)| (*id, answered(brief, cache, Some(call)))).collect_vec()
 }
 
 /// Whether the requests of a workload ask a cache. All do, unless each call to it is for other workloads.
@@ -262,7 +263,7 @@ impl CallView<'_> {
             }
         }
         let named = self.raw.operations.as_deref().unwrap_or_default();
-        let carried: Vec<_> = named.iter().filter_map(|o| self.system().operation(o)).collect();
+        let carried = named.iter().filter_map(|o| self.system().operation(o)).collect_vec();
         let shared = !carried.is_empty() && carried.iter().all(|o| o.raw.share.is_some());
         for o in carried.iter().filter(|_| shared) {
             let share = o.raw.share.map_or(Shown::None, |s| Shown::Share(s.get()));

@@ -3,6 +3,7 @@
 use indexmap::IndexSet;
 
 use super::facts::WorkloadView;
+use crate::collect::CollectVec;
 use crate::geography::{self, REGIONS, round_trip_ms};
 use crate::model::brief::reader::did_you_mean;
 use crate::model::brief::units::Quantity;
@@ -14,8 +15,8 @@ impl WorkloadView<'_> {
     /// The regions of its clients with their shares; without stated ones, its main region.
     pub(crate) fn clients(&self) -> Vec<(String, f64)> {
         match self.stated().client_regions() {
-            Some(shares) => shares.0.iter().map(|(region, share)| (region.clone(), share.get())).collect(),
-            None => self.main_region().value.map(|region| (region.to_string(), 1.0)).into_iter().collect(),
+            Some(shares) => shares.0.iter().map(|(region, share)| (region.clone(), share.get())).collect_vec(),
+            None => self.main_region().value.map(|region| (region.to_string(), 1.0)).into_iter().collect_vec(),
         }
     }
 }
@@ -65,7 +66,7 @@ pub(crate) fn read_shares(brief: &Brief, text: &str) -> Result<Value, String> {
 /// of the same provider by their distance from the first.
 pub(crate) fn likely_regions(brief: &Brief) -> Vec<String> {
     let stated = brief.workload.values().filter_map(|x| x.client_regions.as_ref());
-    let mut clients: Vec<_> = stated.flat_map(|shares| &shares.0).collect();
+    let mut clients = stated.flat_map(|shares| &shares.0).collect_vec();
     clients.order_by(|a, b| b.1.get().total_cmp(&a.1.get()));
     let declared = brief.region.keys().map(ToString::to_string);
     let mut all: IndexSet<String> = declared.chain(clients.into_iter().map(|(region, _)| region.clone())).collect();
@@ -73,10 +74,10 @@ pub(crate) fn likely_regions(brief: &Brief) -> Vec<String> {
         let provider = all.iter().find_map(|name| geography::region(name)).map(|region| region.provider);
         let provider = provider.unwrap_or(geography::PROVIDERS[0]);
         let is_new = |place: &str| all.iter().all(|name| geography::place(name).is_none_or(|own| own.id != place));
-        let mut near: Vec<_> =
-            REGIONS.iter().filter(|r| r.provider == provider && r.zones >= 3 && is_new(r.place.id)).collect();
+        let mut near =
+            REGIONS.iter().filter(|r| r.provider == provider && r.zones >= 3 && is_new(r.place.id)).collect_vec();
         near.order_by_cached_key(|region| round_trip_ms(first.at, region.place.at) as u64);
         all.extend(near.iter().take(2).map(|region| region.name.to_owned()));
     }
-    all.into_iter().collect()
+    all.into_iter().collect_vec()
 }

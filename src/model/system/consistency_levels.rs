@@ -2,6 +2,7 @@
 
 use super::facts::{majority, region_of};
 use super::product_defaults::Running;
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit, QuorumPair, QuorumScope, QuorumText, Replication};
 
 /// The levels of Cassandra, the most usual first.
@@ -58,14 +59,14 @@ impl Level {
     /// As an expression over replicas that are named after their regions.
     fn expression(self, regions: &[(&str, u64)]) -> String {
         let names = |(region, count): &(&str, u64)| {
-            (1..=*count).map(|number| format!("{}_{number}", region.replace('-', "_"))).collect::<Vec<_>>().join(", ")
+            (1..=*count).map(|number| format!("{}_{number}", region.replace('-', "_"))).collect_vec().join(", ")
         };
         let local = regions.iter().map(|own| format!("choose({}, [{}])", self.size().min(majority(own.1)), names(own)));
         match self {
-            Self::Local(_) => local.collect::<Vec<_>>().join(" + "),
-            Self::Each(_) => local.collect::<Vec<_>>().join(" * "),
+            Self::Local(_) => local.collect_vec().join(" + "),
+            Self::Each(_) => local.collect_vec().join(" * "),
             Self::Any(size) => {
-                format!("choose({size}, [{}])", regions.iter().map(names).collect::<Vec<_>>().join(", "))
+                format!("choose({size}, [{}])", regions.iter().map(names).collect_vec().join(", "))
             }
         }
     }
@@ -73,18 +74,18 @@ impl Level {
 
 /// The replicas of each region; evenly spread unless the placement lists each.
 fn regions<'a>(brief: &'a Brief, r: &'a Replication) -> Option<Vec<(&'a str, u64)>> {
-    let mut listed: Vec<&str> = r.placement.iter().flatten().map(|zone| region_of(&zone.id)).collect();
+    let mut listed: Vec<&str> = r.placement.iter().flatten().map(|zone| region_of(&zone.id)).collect_vec();
     if listed.is_empty() || listed.contains(&"*") {
-        listed = brief.region.keys().map(crate::model::brief::Id::text).collect();
+        listed = brief.region.keys().map(crate::model::brief::Id::text).collect_vec();
     }
     listed.extend(listed.is_empty().then_some("replica"));
     let mut counts = indexmap::IndexMap::<&str, u64>::new();
     listed.into_iter().cycle().take(r.n? as usize).for_each(|region| *counts.entry(region).or_default() += 1);
-    Some(counts.into_iter().collect())
+    Some(counts.into_iter().collect_vec())
 }
 
 fn counts(brief: &Brief, r: &Replication) -> Option<Vec<u64>> {
-    Some(regions(brief, r)?.into_iter().map(|(_, count)| count).collect())
+    Some(regions(brief, r)?.into_iter().map(|(_, count)| count).collect_vec())
 }
 
 /// The levels of reads and of writes: by their names, or else by the sizes of the quorums.

@@ -3,6 +3,7 @@
 use super::fact::{FieldRef, Known};
 use super::facts::{CallView, DatasetView, QueueView, ServiceView};
 use super::provenance::Provenance;
+use crate::collect::CollectVec;
 use crate::model::brief::catalogue::Kind as ProductKind;
 use crate::model::brief::{
     DataClass, Or, QueueKind, QueueOrdering, Rate, ResourceLimitKind, Semantics, SkewKind, StoreProduct,
@@ -164,7 +165,7 @@ impl<'a> QueueView<'a> {
             (Bottleneck::Partitions, self.partitions_read(&worker)),
             (Bottleneck::Consumers, Some(self.consumers())),
         ];
-        counts.into_iter().filter_map(|(by, count)| Some((by, count.filter(Known::stated)?))).collect()
+        counts.into_iter().filter_map(|(by, count)| Some((by, count.filter(Known::stated)?))).collect_vec()
     }
 
     /// The fewest of consumers, partitions and ordered streams, over the service time.

@@ -2,6 +2,7 @@
 
 use super::graph::CallGraph;
 use super::retry::Retry;
+use crate::collect::CollectVec;
 use crate::formulas::retry::{Edge, Graph, GraphError, Loads, Rank};
 
 /// Calls for one request of the caller, by the place of the call in the file; 0 where it is not made.
@@ -69,16 +70,16 @@ impl Flow {
             failure: l.failure,
             ..Edge::new(l.from, l.to, l.retry.requests)
         };
-        let graph = Graph::new(services, made().map(edge).collect())?;
+        let graph = Graph::new(services, made().map(edge).collect_vec())?;
         let mut demand = vec![0.0; services];
         for (entry, rate) in entering {
             demand[*entry] += rate;
         }
-        let mut entries: Vec<usize> = entering.iter().map(|(entry, _)| *entry).collect();
+        let mut entries: Vec<usize> = entering.iter().map(|(entry, _)| *entry).collect_vec();
         entries.sort_unstable();
         entries.dedup();
         let loads = graph.loads(&demand)?;
-        Ok(Self { workloads, edges: made().map(|l| l.call).collect(), calls, loads, graph, entries, demand })
+        Ok(Self { workloads, edges: made().map(|l| l.call).collect_vec(), calls, loads, graph, entries, demand })
     }
 
     /// Requests per second at a service when a share of the attempts to call it fails; with `budgets`, as far as retry budgets
@@ -101,7 +102,7 @@ impl Flow {
         if count > Self::RANKED {
             paths.extend(self.graph.distinct_paths(&self.entries, count));
         }
-        paths.into_iter().map(|p| (p.edges.iter().map(|e| self.edges[*e]).collect(), p.attempts))
+        paths.into_iter().map(|p| (p.edges.iter().map(|e| self.edges[*e]).collect_vec(), p.attempts))
     }
 
     /// The most amplified path to each service.

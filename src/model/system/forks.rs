@@ -3,6 +3,7 @@
 use foldhash::HashSet;
 
 use super::facts::{CallView, ServiceView};
+use crate::collect::CollectVec;
 
 impl<'a> ServiceView<'a> {
     /// Whether its load counts requests that may take another branch of a fork above it.
@@ -22,7 +23,7 @@ impl<'a> ServiceView<'a> {
         counts: fn(&CallView<'_>) -> bool,
     ) -> impl Iterator<Item = CallView<'a>> + use<'a> {
         let (w, mut seen) = (self.system(), HashSet::default());
-        let mut open: Vec<_> = w.calls_to(self.id).filter(counts).collect();
+        let mut open = w.calls_to(self.id).filter(counts).collect_vec();
         std::iter::from_fn(move || {
             let call = open.pop()?;
             if let Some(caller) = call.caller().filter(|caller| seen.insert(*caller.id)) {
@@ -35,7 +36,7 @@ impl<'a> ServiceView<'a> {
     /// Whether it has several branches and each of them gets its whole load.
     fn forks_undivided(&self) -> bool {
         let Some(all) = self.load_peak() else { return false };
-        let branches: Vec<_> = self.system().calls_from(self.id).filter(is_branch).collect();
+        let branches = self.system().calls_from(self.id).filter(is_branch).collect_vec();
         branches.len() > 1 && branches.iter().all(|call| call.load().is_some_and(|load| load >= all * (1.0 - 1e-9)))
     }
 }

@@ -8,6 +8,7 @@ use super::flow::{Calls, Flow, Link};
 use super::product_defaults::Running;
 use super::retry::Retry;
 use super::unanswered::Unanswered;
+use crate::collect::CollectVec;
 use crate::formulas::retry::{Edge, Graph, GraphError, Loads};
 use crate::model::brief::record::Defaults;
 use crate::model::brief::units::Quantity;
@@ -72,7 +73,7 @@ pub fn peak_of(workload: &Workload) -> f64 {
 
 /// Sorts the links topologically. If that is impossible, leaves them as they are and returns the services of a cycle.
 fn sort_links(services: usize, links: &mut [Link]) -> Vec<usize> {
-    let edges = links.iter().map(|l| Edge::new(l.from, l.to, 1)).collect();
+    let edges = links.iter().map(|l| Edge::new(l.from, l.to, 1)).collect_vec();
     match Graph::new(services, edges) {
         Ok(graph) => {
             let ranks = graph.topological_ranks();
@@ -88,13 +89,13 @@ impl CallGraph {
     /// Reads the graph of a brief. Calls whose ends are not stated are left out.
     pub fn new(brief: &Brief, running: Option<&Running>, unanswered: &Unanswered) -> Self {
         let brief = running.map_or(brief, |r| &r.brief);
-        let services: Vec<Id> = brief.service.keys().copied().collect();
+        let services: Vec<Id> = brief.service.keys().copied().collect_vec();
         let index: HashMap<Id, usize> = services.iter().copied().enumerate().map(|(i, id)| (id, i)).collect();
         let place = |call: &Call| {
             let (from, to) = call.from.as_ref().zip(call.to.as_ref())?;
             Some((*index.get(&from.id)?, *index.get(&to.id)?))
         };
-        let ends: Vec<Option<(usize, usize)>> = brief.call.values().map(place).collect();
+        let ends: Vec<Option<(usize, usize)>> = brief.call.values().map(place).collect_vec();
         let (mut outgoing, mut incoming) = (vec![Vec::new(); services.len()], vec![Vec::new(); services.len()]);
         let mut links = Vec::new();
         for (number, ((id, call), ends)) in brief.call.iter().zip(&ends).enumerate() {
@@ -140,7 +141,7 @@ impl CallGraph {
             outgoing,
             incoming,
         };
-        graph.reach = brief.workload.iter().map(|(id, workload)| graph.reach_of(brief, *id, workload)).collect();
+        graph.reach = brief.workload.iter().map(|(id, workload)| graph.reach_of(brief, *id, workload)).collect_vec();
         if graph.cycle.is_empty() {
             graph.flows = graph.build_flows(brief);
             graph.loads = Some(graph.total_loads());
@@ -161,7 +162,7 @@ impl CallGraph {
             let clients = call.clients.or_else(|| brief.service.get_index(link.from)?.1.replicas).unwrap_or(1);
             Some(each * clients as f64 / self.load_of(link.call).filter(|load| *load > 0.0)?)
         };
-        let shares: Vec<Option<f64>> = self.links.iter().map(share).collect();
+        let shares: Vec<Option<f64>> = self.links.iter().map(share).collect_vec();
         for (link, share) in self.links.iter_mut().zip(&shares) {
             link.retry.budget = link.retry.budget.map(|budget| budget + share.unwrap_or(0.0));
         }
@@ -171,7 +172,7 @@ impl CallGraph {
     /// The flows of all workloads, and one for the services that no workload reaches.
     fn build_flows(&self, brief: &Brief) -> Vec<Flow> {
         let shares = CallShares::new(brief);
-        let ordered: Vec<_> = self.callers_first().map(|l| (l.call, (l.from, l.to))).collect();
+        let ordered = self.callers_first().map(|l| (l.call, (l.from, l.to))).collect_vec();
         let mut groups: Vec<(Calls, Vec<usize>)> = Vec::new();
         for (place, ((id, workload), reach)) in brief.workload.iter().zip(&self.reach).enumerate() {
             let Some(entry) = reach.entry else { continue };
@@ -187,18 +188,18 @@ impl CallGraph {
             }
         }
         let entering = |workloads: &[usize]| -> Vec<(usize, f64)> {
-            workloads.iter().filter_map(|w| Some((self.reach[*w].entry?, self.reach[*w].rate))).collect()
+            workloads.iter().filter_map(|w| Some((self.reach[*w].entry?, self.reach[*w].rate))).collect_vec()
         };
         let flow = |(calls, workloads): (Calls, Vec<usize>)| {
             let entering = entering(&workloads);
             Flow::new(workloads, calls, self.services.len(), &self.links, &entering).ok()
         };
-        let mut flows: Vec<Flow> = groups.into_iter().filter_map(flow).collect();
+        let mut flows: Vec<Flow> = groups.into_iter().filter_map(flow).collect_vec();
         let reached = |v: usize| self.reach.iter().any(|r| r.services[v]);
         let others: Vec<(usize, f64)> = (0..self.services.len())
             .filter(|v| self.incoming[*v].is_empty() && !self.outgoing[*v].is_empty() && !reached(*v))
             .map(|v| (v, 1.0))
-            .collect();
+            .collect_vec();
         if !others.is_empty() {
             flows.extend(Flow::new(Vec::new(), shares.undivided(), self.services.len(), &self.links, &others).ok());
         }
@@ -297,6 +298,6 @@ impl CallGraph {
             Some(stated) => stated.iter().map(|d| d.id).collect(),
             None => reached.flat_map(|(s, _)| s.datasets.iter().flatten()).map(|d| d.id).collect(),
         };
-        Reach { entry, rate: peak_of(workload), services, datasets: datasets.into_iter().collect() }
+        Reach { entry, rate: peak_of(workload), services, datasets: datasets.into_iter().collect_vec() }
     }
 }

@@ -5,6 +5,7 @@ use std::collections::hash_map::Entry;
 use foldhash::{HashMap, HashSet};
 
 use super::facts::{CallView, DatasetView, ServiceView};
+use crate::collect::CollectVec;
 use crate::model::brief::catalogue::Kind as ProductKind;
 use crate::model::brief::{
     Brief, Call, DataClass, Dataset, Delivery, Id, InvariantGuard, OperationKind, QueueKind, RetryOn, Semantics,
@@ -177,7 +178,7 @@ pub(crate) fn publishers(brief: &Brief) -> Vec<Publisher> {
         let found = Publisher { service: *id, store, queues };
         (!service.is_external() && !readers.contains(id) && !is_described(brief, &found)).then_some(found)
     };
-    brief.service.iter().filter_map(publisher).collect()
+    brief.service.iter().filter_map(publisher).collect_vec()
 }
 
 fn is_described(brief: &Brief, publisher: &Publisher) -> bool {
@@ -233,7 +234,7 @@ pub(crate) fn repeated_effects(brief: &Brief) -> Vec<RepeatedEffect> {
         let cause = redelivery(call).or(by_queue).or_else(|| retry(id, call)).or(above)?;
         Some(RepeatedEffect { call: *id, cause })
     };
-    brief.call.iter().filter(|(_, call)| effect(call)).filter_map(found).collect()
+    brief.call.iter().filter(|(_, call)| effect(call)).filter_map(found).collect_vec()
 }
 
 /// The datasets that several services may write, with these services. A guarded invariant or a transaction on the
@@ -257,7 +258,7 @@ pub(crate) fn shared_datasets(brief: &Brief) -> Vec<(Id, Vec<Id>)> {
         let ordered = guarded || in_transaction.contains(&**id);
         (writers.len() > 1 && is_record(dataset) && !ordered).then_some((*id, writers))
     };
-    brief.dataset.iter().filter_map(shared).collect()
+    brief.dataset.iter().filter_map(shared).collect_vec()
 }
 
 /// For each external service that requests wait for, the first call to it.
@@ -273,7 +274,7 @@ pub(crate) fn provider_calls(brief: &Brief) -> Vec<Id> {
             is_awaited(call) && reached.contains_key(&from) && is_external(brief, &to) && providers.insert(to)
         })
     };
-    brief.call.iter().filter(|(_, call)| first(call)).map(|(id, _)| *id).collect()
+    brief.call.iter().filter(|(_, call)| first(call)).map(|(id, _)| *id).collect_vec()
 }
 
 /// The services that wait for two or more services of the system, each with these calls, in the order of the file.
@@ -281,10 +282,11 @@ pub(crate) fn forks(brief: &Brief) -> Vec<(Id, Vec<Id>)> {
     let links = Links::new(brief);
     let branch = |call: &Call| is_awaited(call) && ends(call).is_some_and(|(_, to)| !is_external(brief, &to));
     let fork = |service: &Id| {
-        let calls: Vec<Id> = links.calls_from(*service).filter(|(_, call)| branch(call)).map(|(id, _)| id).collect();
+        let calls: Vec<Id> =
+            links.calls_from(*service).filter(|(_, call)| branch(call)).map(|(id, _)| id).collect_vec();
         (calls.len() > 1).then_some((*service, calls))
     };
-    brief.service.keys().filter_map(fork).collect()
+    brief.service.keys().filter_map(fork).collect_vec()
 }
 
 /// The store of money or stock that the caller of a provider also writes, unless a transaction that `counts` covers

@@ -3,6 +3,7 @@
 use super::facts::{CallView, ServiceView};
 use super::provenance::Provenance;
 use super::resolved::System;
+use crate::collect::CollectVec;
 use crate::model::brief::Or;
 
 /// A mean time in flight with its inputs.
@@ -34,7 +35,7 @@ fn sum(a: Option<Held>, b: Option<Held>) -> Option<Held> {
 
 fn times_in_flight(w: &System<'_>) -> Vec<Times> {
     let own = |s: &ServiceView<'_>| longer(s.busy_time(), s.median_latency());
-    let mut all: Vec<_> = w.nodes().map(|s| Times { held: own(&s), blocked_ms: 0.0 }).collect();
+    let mut all = w.nodes().map(|s| Times { held: own(&s), blocked_ms: 0.0 }).collect_vec();
     if !w.graph.cycle.is_empty() {
         return all;
     }

@@ -6,6 +6,7 @@ use super::admitted::{Load, exceeds};
 use super::fact::Origin;
 use super::facts::{CacheView, CallView, ServiceView};
 use super::provenance::Provenance;
+use crate::collect::CollectVec;
 use crate::model::brief::{Fraction, Rate};
 
 /// The load of a service against its capacity, in requests per second and for first attempts only.
@@ -92,7 +93,7 @@ impl<'a> ServiceView<'a> {
 
     pub(crate) fn load(&self) -> &'a ServiceLoad {
         let w = self.system();
-        &w.memo.loads.get_or_init(|| w.nodes().map(|s| ServiceLoad::new(&s)).collect())[w.graph.index[self.id]]
+        &w.memo.loads.get_or_init(|| w.nodes().map(|s| ServiceLoad::new(&s)).collect_vec())[w.graph.index[self.id]]
     }
 
     /// `load().admitted`, for the defaults that `load` itself needs.

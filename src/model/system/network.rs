@@ -6,6 +6,7 @@ use super::callees::EdgeKind;
 use super::fact::FieldRef;
 use super::facts::{CallView, QueueView, ServiceView};
 use super::resolved::System;
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 #[derive(Debug, Clone, Copy)]
@@ -130,9 +131,9 @@ impl Network {
         let users = |q: QueueView<'_>| {
             let (topic, producers) = (q.topic()?.at, q.senders().into_iter().filter(|call| call.broker().is_some()));
             let all = producers.filter_map(|call| call.caller()).chain(q.consumer());
-            Some(all.map(|s| (s.at, topic)).collect::<Vec<_>>())
+            Some(all.map(|s| (s.at, topic)).collect_vec())
         };
-        let topics: Vec<_> = w.queues().filter_map(users).flatten().collect();
+        let topics = w.queues().filter_map(users).flatten().collect_vec();
         for (from, s) in w.services().enumerate() {
             let listed = s.stated().datasets().iter().flatten().filter(|d| !s.calls_dataset(d.id));
             for at in listed.map(|d| FieldRef::entity("dataset", &d.id)) {
@@ -168,7 +169,7 @@ impl Network {
         self.edges.order_by_key(|edge| edge.from);
         let mut callers = vec![0_usize; self.parts.len()];
         self.edges.iter().for_each(|edge| callers[edge.to] += 1);
-        let mut order: Vec<usize> = (0..callers.len()).filter(|part| callers[*part] == 0).collect();
+        let mut order: Vec<usize> = (0..callers.len()).filter(|part| callers[*part] == 0).collect_vec();
         let mut next = 0;
         while let Some(&part) = order.get(next) {
             for edge in &self.edges[self.leaving(part)] {

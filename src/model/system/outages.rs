@@ -3,6 +3,7 @@
 use super::fact::{FieldRef, Known, Origin};
 use super::facts::{FailureView, QueueView, ServiceView, answers_without};
 use super::provenance::Provenance;
+use crate::collect::CollectVec;
 use crate::model::brief::{Delivery, FailureMode, Id, Or, QueueKind, Span, Stance};
 
 /// A time in which no message is processed.
@@ -88,7 +89,7 @@ fn needed_by<'a>(s: &ServiceView<'a>) -> Vec<ServiceView<'a>> {
     let w = s.system();
     let Some(&start) = w.graph.index.get(s.id) else { return vec![s.clone()] };
     let hard = |call: usize, _| w.call_at(call).is_some_and(|c| c.is_awaited() && !answers_without(c.raw));
-    w.graph.reachable(start, hard).into_iter().filter_map(|visit| w.service_at(visit.service)).collect()
+    w.graph.reachable(start, hard).into_iter().filter_map(|visit| w.service_at(visit.service)).collect_vec()
 }
 
 impl QueueView<'_> {
@@ -156,7 +157,7 @@ impl QueueView<'_> {
             Some(Or::A(time)) => Some(own(d.at.field("retention"), time)),
             _ => None,
         });
-        [age, bound, kept].into_iter().flatten().collect()
+        [age, bound, kept].into_iter().flatten().collect_vec()
     }
 
     /// The stated time after which a message is deleted.

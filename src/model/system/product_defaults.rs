@@ -4,6 +4,7 @@ use foldhash::HashMap;
 
 use super::fact::FieldRef;
 use super::facts::CallView;
+use crate::collect::CollectVec;
 use crate::formulas::backoff::{Backoff, Growth, Jitter};
 use crate::formulas::retry::product::{Budget, PRODUCTS, Product, product};
 use crate::model::brief::catalogue::Deployment;
@@ -106,7 +107,7 @@ impl Running {
         for (id, call) in &brief.call {
             let usual = usual_client(brief, call);
             let via: Vec<&Product> =
-                call.via.iter().flatten().chain(&usual).filter_map(|p| product(p.word())).collect();
+                call.via.iter().flatten().chain(&usual).filter_map(|p| product(p.word())).collect_vec();
             let Some((first, others)) = via.split_first() else { continue };
             let servers = call.to.as_ref().and_then(|to| brief.service.get(&to.id)?.replicas);
             if let Some(call) = running.brief.call.get_mut(id) {
@@ -206,7 +207,7 @@ impl CallView<'_> {
     pub fn repeating_behind(&self) -> Vec<(&'static Product, u32)> {
         let servers = self.callee().and_then(|s| s.raw.replicas);
         let others = self.raw.via.iter().flatten().skip(1).filter_map(|p| product(p.word()));
-        others.map(|p| (p, attempts(p, servers))).filter(|(_, attempts)| *attempts > 1).collect()
+        others.map(|p| (p, attempts(p, servers))).filter(|(_, attempts)| *attempts > 1).collect_vec()
     }
 }
 
@@ -252,7 +253,7 @@ impl Fill<'_> {
         let usual = if on { defaults.once_enabled.or(defaults.attempts) } else { defaults.attempts };
         let usual = usual.unwrap_or_else(|| attempts(p, servers));
         self.set(&mut call.attempts, Some(usual.into()), "attempts", p);
-        let words = defaults.retry_on.iter().filter_map(|word| word.parse().ok()).collect::<Vec<_>>();
+        let words = defaults.retry_on.iter().filter_map(|word| word.parse().ok()).collect_vec();
         self.set(&mut call.retry_on, Some(words).filter(|words| !words.is_empty()), "retry_on", p);
         let span = |ms: Option<f64>| ms.filter(|ms| ms.is_finite()).map(Span::base);
         self.set(&mut call.timeout, span(defaults.timeout_ms).map(Or::A), "timeout", p);

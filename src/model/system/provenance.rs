@@ -9,6 +9,7 @@ use foldhash::HashSet;
 
 use super::fact::{FieldRef, Input, Known, Origin, Show, Shown};
 use super::unstated::Certainty;
+use crate::collect::CollectVec;
 use crate::model::brief::units::{Dimension, Quantity};
 
 /// Inputs in the order of their use.
@@ -304,7 +305,7 @@ impl Provenance {
     pub(crate) fn deciding(&self) -> Vec<&Input> {
         let mut found = indexmap::IndexMap::new();
         self.inputs.deciding(&mut Walked::default(), &mut found);
-        found.into_values().collect()
+        found.into_values().collect_vec()
     }
 
     /// Returns a value and records it as an input, or records that it is missing.

@@ -3,6 +3,7 @@
 use super::fact::{FieldRef, Known, Origin, Shown};
 use super::facts::{DatasetView, OperationView, ReplicationView, ServiceView, majority, region_of, resolve};
 use super::provenance::Provenance;
+use crate::collect::CollectVec;
 use crate::formulas::capacity::instances_left;
 use crate::formulas::quorum::{self, System as QuorumSystem};
 use crate::model::brief::catalogue::Ability;
@@ -158,7 +159,7 @@ impl DatasetView<'_> {
                 {
                     let stated = if known.stated() { t.take(known.clone()) } else { None };
                     let each = regions.iter().map(|of| (stated.unwrap_or(majority(of.len() as u64)), of.clone()));
-                    all.push(Quorum { purpose, need: Need::Each(each.collect()), at: known.at });
+                    all.push(Quorum { purpose, need: Need::Each(each.collect_vec()), at: known.at });
                 }
                 return Some(Quorums { count, all });
             }
@@ -222,14 +223,14 @@ impl ReplicationView<'_> {
         if let Some(why) = self.placement_short_of(count) {
             return Some(Err(why));
         }
-        Some(Ok(zones.iter().cycle().take(count).copied().collect()))
+        Some(Ok(zones.iter().cycle().take(count).copied().collect_vec()))
     }
 
     /// The replicas of each region; None if there are several regions and the placement is not stated.
     fn by_region(&self, count: u64, t: &mut Provenance) -> Option<Vec<Vec<usize>>> {
         let all = usize::try_from(count).ok()?;
         if self.raw.placement.is_none() {
-            return (self.system().brief.region.len() < 2).then(|| vec![(0..all).collect()]);
+            return (self.system().brief.region.len() < 2).then(|| vec![(0..all).collect_vec()]);
         }
         let zones = self.zones(t)?.ok()?;
         let mut regions: Vec<(&str, Vec<usize>)> = Vec::new();
@@ -239,7 +240,7 @@ impl ReplicationView<'_> {
                 None => regions.push((region_of(zone), vec![i])),
             }
         }
-        Some(regions.into_iter().map(|(_, of)| of).collect())
+        Some(regions.into_iter().map(|(_, of)| of).collect_vec())
     }
 
     /// Whether the leader checks its lease against a clock after a read arrives.

@@ -2,6 +2,7 @@
 
 use super::fact::Origin;
 use super::facts::{DatasetView, region_of};
+use crate::collect::CollectVec;
 use crate::model::brief::catalogue::Ability;
 use crate::model::brief::{AckLevel, Edit, InSyncSet, Or, PromoteRule, Scheme, StoreProduct, Value};
 
@@ -41,7 +42,7 @@ impl DatasetView<'_> {
         }
         let region = region_of(stated.first()?);
         let zones = self.system().stated().region().get(region)?.zone.keys().map(|zone| format!("{region}/{zone}"));
-        let mut all: Vec<String> = stated.iter().map(ToString::to_string).collect();
+        let mut all: Vec<String> = stated.iter().map(ToString::to_string).collect_vec();
         while all.len() < members {
             let emptiest = zones.clone().min_by_key(|zone| all.iter().filter(|used| *used == zone).count())?;
             // A placement lists the witnesses last.
@@ -97,7 +98,7 @@ impl DatasetView<'_> {
                 .then(|| self.edit("replication.failover.promote_rule", safest.word())),
             is_unclean.then(|| self.edit("replication.unclean_election", false)),
         ];
-        edits.into_iter().flatten().collect()
+        edits.into_iter().flatten().collect_vec()
     }
 
     /// The replica to add if writes that wait for some followers would otherwise stop with the first lost machine.

@@ -7,6 +7,7 @@ use super::facts::{CallView, FailureView, LimitView, ServiceView, answers_withou
 use super::gates::Copies;
 use super::held::Held;
 use super::provenance::Provenance;
+use crate::collect::CollectVec;
 use crate::model::brief::{BreakerKind, FailureMode, LimitScope, Or, ResourceLimitKind as Kind, ServiceState, Stance};
 use crate::order::Order;
 
@@ -114,7 +115,7 @@ impl<'a> LimitView<'a> {
 
     /// The calls that count against it.
     pub(crate) fn calls(&self) -> Vec<CallView<'a>> {
-        let incoming = || self.raw.service.iter().flat_map(|s| self.system().calls_to(s)).collect();
+        let incoming = || self.raw.service.iter().flat_map(|s| self.system().calls_to(s)).collect_vec();
         self.used_by().map_or_else(incoming, |call| vec![call])
     }
 
@@ -122,7 +123,7 @@ impl<'a> LimitView<'a> {
     pub(crate) fn pools(&self, t: &mut Provenance) -> Vec<Pool> {
         let Some(s) = self.holder().filter(|_| self.raw.kind == Some(Kind::Connections)) else { return Vec::new() };
         let pooled = |c: &CallView<'a>| c.pool_size().is_some();
-        let mut calls: Vec<_> = self.system().calls_to(s.id).filter(pooled).collect();
+        let mut calls = self.system().calls_to(s.id).filter(pooled).collect_vec();
         if calls.is_empty() {
             // A caller may state the limit of its database as its own.
             let to_store = |c: &CallView<'_>| {
@@ -131,7 +132,7 @@ impl<'a> LimitView<'a> {
             };
             calls.extend(only(self.system().calls_from(s.id).filter(pooled).filter(to_store)));
         }
-        calls.iter().filter_map(|c| c.connections(t)).collect()
+        calls.iter().filter_map(|c| c.connections(t)).collect_vec()
     }
 
     /// The instances of its service, or those of the callers of a store or provider if they are more.
@@ -150,8 +151,8 @@ impl<'a> LimitView<'a> {
         let own = count(holder.as_slice());
         let shared = matches!(self.raw.kind, Some(Kind::Connections | Kind::Quota | Kind::Pool));
         let called = holder.filter(|s| shared && is_leaf(s));
-        let mut callers: Vec<_> =
-            called.iter().flat_map(|s| self.system().calls_to(s.id)).filter_map(|c| c.caller()).collect();
+        let mut callers =
+            called.iter().flat_map(|s| self.system().calls_to(s.id)).filter_map(|c| c.caller()).collect_vec();
         callers.order_by_key(|s| s.id.text());
         callers.dedup_by_key(|s| *s.id);
         let callers = count(&callers);
@@ -171,9 +172,9 @@ impl<'a> LimitView<'a> {
             let breaker = c.breaker_kind().value.is_some_and(|kind| kind != BreakerKind::None);
             c.is_awaited() && !bulkhead && !breaker && self.system().limiters_on(c.id).next().is_none()
         };
-        let calls: Vec<_> = self.system().calls_from(s.id).filter(unguarded).collect();
+        let calls = self.system().calls_from(s.id).filter(unguarded).collect_vec();
         let slow = self.system().failures().filter(|f| f.raw.mode == Some(FailureMode::DepSlow));
-        slow.flat_map(|f| calls.iter().filter_map(|c| stall(&f, c)).collect::<Vec<_>>()).collect()
+        slow.flat_map(|f| calls.iter().filter_map(|c| stall(&f, c)).collect_vec()).collect_vec()
     }
 }
 

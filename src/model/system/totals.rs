@@ -1,6 +1,7 @@
 //! Turns the values that a brief states for a site, an instance or a batch into the totals that calculations read.
 
 use super::product_defaults::Running;
+use crate::collect::CollectVec;
 use crate::formulas::shard_limit::Limits;
 use crate::model::brief::{Brief, Call, Edit, Rate, Service, StoreProduct};
 
@@ -65,7 +66,7 @@ impl Running {
         for s in self.brief.service.values_mut() {
             if let Some(sites) = &s.sites {
                 s.replicas = instances(s);
-                s.placement = Some(sites.iter().filter_map(|site| site.place.clone()).collect());
+                s.placement = Some(sites.iter().filter_map(|site| site.place.clone()).collect_vec());
             }
             let of_instances = s.instance_capacity.zip(s.replicas).map(|(each, n)| Rate::base(each.get() * n as f64));
             s.capacity = s.capacity.into_iter().chain(of_instances).min_by(|a, b| a.get().total_cmp(&b.get()));

@@ -5,6 +5,7 @@ use super::facts::CallView;
 use super::graph::made_for;
 use super::provenance::Provenance;
 use super::resolved::System;
+use crate::collect::CollectVec;
 use crate::formulas::Result;
 use crate::formulas::backoff::{Backoff, CallTime, Growth, Jitter, call_time};
 use crate::formulas::deadline::child_ms;
@@ -53,7 +54,7 @@ impl Waits {
     fn new(w: &System<'_>, limits: &[(f64, usize, Waiter)]) -> Self {
         let by_workload = if w.brief.call.values().any(|c| c.workloads.is_some()) && w.brief.workload.len() > 1 {
             let each = w.brief.workload.keys().enumerate();
-            each.map(|(i, id)| shortest_waits(w, limits, |call| made_for(call, id), Some(i))).collect()
+            each.map(|(i, id)| shortest_waits(w, limits, |call| made_for(call, id), Some(i))).collect_vec()
         } else {
             vec![shortest_waits(w, limits, |_| true, None)]
         };
@@ -74,8 +75,7 @@ impl Waits {
 fn waiting<'a>(w: &'a System<'_>) -> &'a Waiting {
     w.memo.waiting.get_or_init(|| {
         let all = limits(w);
-        let stated: Vec<_> =
-            all.iter().copied().filter(|(.., who)| who.origin(w).is_some_and(Origin::stated)).collect();
+        let stated = all.iter().copied().filter(|(.., who)| who.origin(w).is_some_and(Origin::stated)).collect_vec();
         Waiting { all: Waits::new(w, &all), stated: (stated.len() < all.len()).then(|| Waits::new(w, &stated)) }
     })
 }
@@ -287,6 +287,6 @@ pub(crate) fn waits<'a>(w: &'a System<'_>) -> &'a [Option<(Wait, Provenance)>] {
             let mut t = w.trace();
             wait_of(&c, &mut t).map(|wait| (wait, t))
         };
-        w.calls().map(one).collect()
+        w.calls().map(one).collect_vec()
     })
 }

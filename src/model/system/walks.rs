@@ -6,6 +6,7 @@ use foldhash::HashSet;
 
 use super::flow::Link;
 use super::graph::CallGraph;
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 /// A service that a search has reached.
@@ -76,7 +77,7 @@ impl CallGraph {
     pub fn worst_paths(&self, count: usize) -> Vec<(Vec<usize>, f64)> {
         let mut listed = HashSet::default();
         let paths = self.flows.iter().flat_map(|flow| flow.worst_paths(count));
-        let mut paths: Vec<_> = paths.filter(|(calls, _)| listed.insert(calls.clone())).collect();
+        let mut paths = paths.filter(|(calls, _)| listed.insert(calls.clone())).collect_vec();
         paths.order_by(|a, b| b.1.total_cmp(&a.1));
         paths.truncate(count);
         paths
@@ -102,6 +103,6 @@ impl CallGraph {
     }
 
     fn chain_text(&self, services: impl Iterator<Item = usize>) -> String {
-        services.map(|service| self.services[service].text()).collect::<Vec<_>>().join(" > ")
+        services.map(|service| self.services[service].text()).collect_vec().join(" > ")
     }
 }

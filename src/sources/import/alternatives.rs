@@ -10,6 +10,7 @@ use super::environment::{PRODUCTION, Standing, aside, is_beside_production, part
 use super::formats::compose::{OF_SWARM, is_default_file as usual};
 use super::resources::{Remark, RemarkKind, Workload};
 use super::{Part, Scope, copies, products, render, roles};
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::text::count;
 
@@ -139,7 +140,7 @@ pub(super) fn choose(
     let largest = all.iter().filter(|d| d.project.is_some() && !is_stand_in(d)).map(|d| d.programs).max().unwrap_or(0);
     let deployed = all.iter().filter(|d| d.project.is_none() && aside(&d.path) == 0);
     let cluster_first = 2 * deployed.map(|d| d.programs).sum::<usize>() >= largest;
-    let mut order: Vec<&Description> = all.iter().collect();
+    let mut order: Vec<&Description> = all.iter().collect_vec();
     let named = |d: &Description| d.files.iter().any(|file| given.contains(&**file));
     let is = |d: &Description, standing| Standing::of(&d.path, wanted) == standing;
     order.order_by_cached_key(|d| {
@@ -216,7 +217,7 @@ pub(super) fn choose(
                 && is_installed
                 && standing != Some(Standing::Aside)
             {
-                scope.peers.push((one.shown().to_owned(), one.files.iter().cloned().collect()));
+                scope.peers.push((one.shown().to_owned(), one.files.iter().cloned().collect_vec()));
                 of_peers.extend(one.starts.iter().map(|(space, name)| (space, name)));
             }
             let is_rival = |k: &&&Description| {
@@ -238,8 +239,12 @@ pub(super) fn choose(
         }
         kept.push(one);
     }
-    scope.parts =
-        kept.iter().map(|d| (d.shown().to_owned(), d.format)).collect::<indexmap::IndexSet<_>>().into_iter().collect();
+    scope.parts = kept
+        .iter()
+        .map(|d| (d.shown().to_owned(), d.format))
+        .collect::<indexmap::IndexSet<_>>()
+        .into_iter()
+        .collect_vec();
     let local = kept.first().filter(|d| d.project.is_some() && d.is_for_development && !named(d));
     scope.for_development = local.map(|d| d.path.clone());
     scope.others.extend(others.iter().map(|d| d.shown().to_owned()));
@@ -344,7 +349,7 @@ fn descriptions(parts: &[Part], given: &HashSet<&str>) -> Vec<Description> {
                 project: compose.then(|| folder.to_owned()),
             });
         };
-        let mut files: Vec<_> = files.into_iter().collect();
+        let mut files = files.into_iter().collect_vec();
         let apart = if compose {
             // The shortest name comes first: `compose.yaml` before `compose.override.yaml`.
             files.order_by_key(|(file, _)| (!usual(file), file.len(), *file));
@@ -364,7 +369,7 @@ fn descriptions(parts: &[Part], given: &HashSet<&str>) -> Vec<Description> {
         } else {
             // Files for another environment may lie in the same folder, and name their workloads differently.
             let least = files.iter().map(|(file, _)| aside(file)).min().unwrap_or(0);
-            let elsewhere: Vec<_> = files.extract_if(.., |(file, _)| aside(file) > least).collect();
+            let elsewhere = files.extract_if(.., |(file, _)| aside(file) > least).collect_vec();
             let mut seen = HashSet::new();
             let again = files.iter().any(|(_, all)| {
                 let starts = starts(all.iter().copied());
@@ -396,13 +401,13 @@ fn starts<'w>(all: impl Iterator<Item = &'w Workload> + Clone) -> Starts {
         let space = if w.layered { String::new() } else { w.name.space.clone() };
         (space, w.name.name.to_ascii_lowercase())
     };
-    all.filter(|w| only_stores || !store(w)).map(name).collect()
+    all.filter(|w| only_stores || !store(w)).map(name).collect_vec()
 }
 
 /// Whether a compose file defines most services that it shares with the first one anew, instead of adding to them.
 fn replaces(first: &[&Workload], later: &[&Workload]) -> bool {
     let first: HashMap<&str, &Workload> = first.iter().map(|w| (w.name.name.as_str(), *w)).collect();
-    let shared: Vec<_> = later.iter().filter_map(|w| Some((*first.get(w.name.name.as_str())?, *w))).collect();
+    let shared = later.iter().filter_map(|w| Some((*first.get(w.name.name.as_str())?, *w))).collect_vec();
     let anew = |(f, w): &&(&Workload, &Workload)| {
         let again = f.keys.iter().filter(|key| w.keys.contains(key)).count();
         f.place.file != w.place.file && 2 * again > f.keys.len()

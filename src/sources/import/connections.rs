@@ -11,6 +11,7 @@ use super::resources::{About, Fact, Name, Rank, Resources, Text, Workload};
 use super::source::{Place, Source};
 use super::units::{count, letters, whole};
 use super::variables::{Seen, Sets, numbers_after};
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, StoreProduct, Value};
 use crate::order::Order;
 use crate::sources::secrets::without_users;
@@ -93,7 +94,7 @@ pub(super) fn in_files(files: &[File<'_>], found: &mut Resources) {
     let is_mounted = |file: &&File<'_>| {
         found.workloads.iter().flat_map(|w| &w.mounts).any(|mount| file.name.starts_with(&mount.source))
     };
-    for file in files.iter().filter(is_other).filter(is_mounted).collect::<Vec<_>>() {
+    for file in files.iter().filter(is_other).filter(is_mounted).collect_vec() {
         for (line, text) in (1..).zip(file.text.lines()).filter(|(_, text)| !text.trim_start().starts_with(['#', ';']))
         {
             let ends = text
@@ -150,8 +151,9 @@ fn limit<'r>(service: &Service, found: &'r Resources, sets: &Sets<'r>) -> Option
         file.place.file.strip_prefix(&**path).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     };
     let mounted = found.server_files.iter().filter(|file| server.files.iter().any(|path| within(file, path)));
-    let mut seen: Vec<Seen<'_>> =
-        mounted.map(|text| Seen { name: "", text, trust: Confidence::High, secret: false, set: Some("") }).collect();
+    let mut seen: Vec<Seen<'_>> = mounted
+        .map(|text| Seen { name: "", text, trust: Confidence::High, secret: false, set: Some("") })
+        .collect_vec();
     seen.extend(sets.seen_by(server));
     // An argument overrides a settings file.
     seen.order_by_key(|one| one.set.is_none());
@@ -190,7 +192,8 @@ fn limit<'r>(service: &Service, found: &'r Resources, sets: &Sets<'r>) -> Option
 /// How sure it is that a variable holds the size of a pool for a relational database.
 fn names_a_pool(name: &str) -> Option<Confidence> {
     let lower = name.to_ascii_lowercase();
-    let words: Vec<&str> = lower.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let words: Vec<&str> =
+        lower.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect_vec();
     let joined = words.concat();
     if !ENDINGS.iter().any(|end| joined.ends_with(end)) || words.iter().any(|word| OTHER.contains(word)) {
         return None;
@@ -273,7 +276,7 @@ fn pools<'r>(system: &System, found: &'r Resources, sets: &Sets<'r>, out: &mut V
         for call in calls {
             let mut own = targets.iter().filter(|target| target.service == call.to).peekable();
             let named = own.peek().is_some();
-            let direct: Vec<&Target<'_>> = own.filter(|target| target.direct).collect();
+            let direct: Vec<&Target<'_>> = own.filter(|target| target.direct).collect_vec();
             let sidecar = workload.images.len() > 1 && pooler(first);
             if named && direct.is_empty() || sidecar || system.services[call.to].workloads.iter().any(pooler) {
                 continue;

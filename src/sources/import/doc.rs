@@ -12,6 +12,7 @@ use super::expand::filled;
 use super::source::Place;
 pub use super::split::documents;
 use super::units;
+use crate::collect::CollectVec;
 
 /// How deep lists and maps may be nested.
 pub const DEPTH: usize = 64;
@@ -84,7 +85,7 @@ impl<'t> Doc<'t> {
         let mut doc = match without_templates(text) {
             None => Self::tree(file, first, text)?,
             Some((blanked, lines)) => {
-                let templates = lines.into_iter().map(|line| first + line).collect();
+                let templates = lines.into_iter().map(|line| first + line).collect_vec();
                 match Doc::tree(file, first, &blanked) {
                     Ok(doc) => Doc { templates, ..doc.into_owned() },
                     // The marks of a template are plain text within a string, where blank lines can break the syntax.
@@ -103,7 +104,7 @@ impl<'t> Doc<'t> {
         let (Some(kind), Some(version), Some(items)) = (kind, root.text_at("apiVersion"), root.get("items")) else {
             return;
         };
-        let items: Vec<u32> = items.items().filter(|item| item.get("kind").is_none()).map(|item| item.at).collect();
+        let items: Vec<u32> = items.items().filter(|item| item.get("kind").is_none()).map(|item| item.at).collect_vec();
         let texts = ["kind", kind, "apiVersion", version].map(ToOwned::to_owned);
         let [a, b, c, d] = texts.map(|text| self.add(self.nodes[0].0, Kind::Text(text.into(), false)));
         for item in items {
@@ -150,7 +151,7 @@ impl<'t> Doc<'t> {
             Kind::List(items) => Kind::List(items),
             Kind::Map(pairs) => Kind::Map(pairs),
         };
-        let nodes = self.nodes.into_iter().map(|(line, kind)| (line, owned(kind))).collect();
+        let nodes = self.nodes.into_iter().map(|(line, kind)| (line, owned(kind))).collect_vec();
         Doc { file: self.file, nodes, doubts: self.doubts, templates: self.templates, tags: self.tags }
     }
 
@@ -200,7 +201,9 @@ impl<'t> Doc<'t> {
                     let Some(Open { node, anchor, inside, values }) = open.pop() else { continue };
                     match &mut doc.nodes[node as usize].1 {
                         Kind::List(items) => *items = inside,
-                        Kind::Map(pairs) => *pairs = inside.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect(),
+                        Kind::Map(pairs) => {
+                            *pairs = inside.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect_vec()
+                        }
                         Kind::Text(..) => {}
                     }
                     (node, anchor, values)

@@ -6,6 +6,7 @@ use super::Part;
 use super::doc::Node;
 use super::report::listed;
 use super::resources::{Remark, RemarkKind};
+use crate::collect::CollectVec;
 use crate::sources::secrets::Masked;
 
 /// The environment that a document is for.
@@ -99,7 +100,7 @@ fn is_production(word: &str) -> bool {
 
 /// Whether a path lies in a folder beside the one that makes another path production, as `ops/qa7` beside `ops/prod`.
 pub(super) fn is_beside_production(path: &str, production: &str) -> bool {
-    let (own, other): (Vec<_>, Vec<_>) = (path.split('/').collect(), production.split('/').collect());
+    let (own, other): (Vec<_>, Vec<_>) = (path.split('/').collect_vec(), production.split('/').collect_vec());
     let at = other.iter().position(|name| PRODUCTION.contains(name)).filter(|at| *at > 0 && *at < own.len());
     at.is_some_and(|at| {
         own[..at] == other[..at]
@@ -129,7 +130,7 @@ const GENERIC: &str = "app apps data env cluster setup stack deploy deployment m
 fn is_aside(name: &str) -> bool {
     let among = |list: &str, word: &str| list.split_whitespace().any(|one| one == word);
     name.to_ascii_lowercase().split('.').any(|part| {
-        let words: Vec<&str> = part.split(['-', '_']).map(|word| word.trim_end_matches(char::is_numeric)).collect();
+        let words: Vec<&str> = part.split(['-', '_']).map(|word| word.trim_end_matches(char::is_numeric)).collect_vec();
         let before_production = words.windows(2).any(|pair| matches!(pair, ["pre" | "non", "prod" | "production"]));
         before_production
             || words
@@ -206,7 +207,7 @@ pub(super) fn choose(parts: &mut Vec<Part>, wanted: Option<&str>, scope: &mut su
         };
         if !known.iter().any(|e| e.name == wanted) && !parts.iter().any(is_for_it) {
             let names: BTreeSet<&str> = known.iter().map(|e| e.name.as_str()).collect();
-            let names: Vec<&str> = names.into_iter().collect();
+            let names: Vec<&str> = names.into_iter().collect_vec();
             let those = if names.is_empty() { "none".to_owned() } else { listed(&names) };
             let text = format!("no file is for this environment; the files name {those}");
             scope.unknown_environment = Some(Masked::message(&format!("--env {wanted}: {text}")));
@@ -217,7 +218,7 @@ pub(super) fn choose(parts: &mut Vec<Part>, wanted: Option<&str>, scope: &mut su
     }
     // Other descriptions of a system are compared as a whole; profiles only change a few values.
     let running = |e: &&&Environment| e.profile && !ELSEWHERE.contains(&e.name.as_str());
-    let profiles: Vec<&str> = known.iter().filter(running).map(|e| e.name.as_str()).collect();
+    let profiles: Vec<&str> = known.iter().filter(running).map(|e| e.name.as_str()).collect_vec();
     let only = match profiles.as_slice() {
         [only] => Some((*only).to_owned()),
         _ => None,

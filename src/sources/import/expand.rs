@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use super::resources::{About, Party, Remark, RemarkKind, Resources, Text, Variables};
 use super::source::Source;
 use super::units::count;
+use crate::collect::CollectVec;
 
 /// Placeholders that are filled in one text at most, so that variables made of variables stay small.
 const MOST: usize = 1_000;
@@ -70,7 +71,7 @@ fn replicas(found: &mut Resources) {
                 .remarks
                 .push(unclear(format!("{place} gives the default of a variable. If .env sets it, import that too")));
         }
-        let places = [place].into_iter().chain(set.map(|v| v.place.clone())).collect();
+        let places = [place].into_iter().chain(set.map(|v| v.place.clone())).collect_vec();
         workload.replicas = replicas.map(|n| (n, Source::Files(places)));
     }
 }
@@ -91,7 +92,7 @@ pub fn filled<'m>(text: &str, get: &impl Fn(&str) -> Option<&'m str>) -> String 
     inner(text, get, DEPTH, &mut left)
 }
 
-fn inner<'m>(text: &str, get: &impl Fn(&str) -> Option<&'m str>, depth: usize, left: &mut usize) -> String {
+fn inner<'m>(text: &str, get: &dyn Fn(&str) -> Option<&'m str>, depth: usize, left: &mut usize) -> String {
     let (mut out, mut rest) = (String::with_capacity(text.len()), text);
     while let Some((before, after)) = rest.split_once('$') {
         out.push_str(before);

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use super::join::{Call, System};
 use super::resources::{Remark, RemarkKind, Resources};
+use crate::collect::CollectVec;
 use crate::model::brief::to_id;
 use crate::text::some_of;
 
@@ -38,7 +39,7 @@ pub(super) fn break_cycles(found: &Resources, system: &mut System, hints: &HashS
         let back = (0..all.len()).filter(|to| by_any[*to] && !is_inward(*to));
         closing.extend(back.map(|to| (from, to)).filter(|ends| hints.contains(ends)));
     }
-    let removed: Vec<Call> = system.calls.extract_if(.., |call| closing.contains(&(call.from, call.to))).collect();
+    let removed: Vec<Call> = system.calls.extract_if(.., |call| closing.contains(&(call.from, call.to))).collect_vec();
     let first = removed.first()?;
     let (from, to) = (&system.services[first.from].id, &system.services[first.to].id);
     let question = format!("Does {from} call {to}?");

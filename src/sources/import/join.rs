@@ -10,6 +10,7 @@ use super::resources::{About, Behind, Host, InUse, Name, Party, Port, Remark, Re
 use super::roles::leave_out;
 use super::source::Place;
 use super::stores;
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, StoreProduct, to_id};
 use crate::order::Order;
 
@@ -126,11 +127,11 @@ impl System {
     pub fn paths(&self, about: &About) -> Vec<String> {
         let entity = |kind: &str, party: &Party| self.party(party).map(|i| format!("{kind}.{}", self.services[i].id));
         match about {
-            About::Service(party) => entity("service", party).into_iter().collect(),
-            About::Dataset(party) => entity("dataset", party).into_iter().collect(),
+            About::Service(party) => entity("service", party).into_iter().collect_vec(),
+            About::Dataset(party) => entity("dataset", party).into_iter().collect_vec(),
             About::CallsOf(party) => {
                 let from = self.party(party);
-                self.calls.iter().filter(|c| Some(c.from) == from).map(|c| format!("call.{}", c.id)).collect()
+                self.calls.iter().filter(|c| Some(c.from) == from).map(|c| format!("call.{}", c.id)).collect_vec()
             }
             // A resource without a name cannot have an id.
             About::Entity(path) if path.ends_with('.') => Vec::new(),
@@ -142,7 +143,7 @@ impl System {
                     from => from.flatten(),
                 };
                 let fits = |c: &&Call| c.to == to && from.is_none_or(|from| c.from == from);
-                self.calls.iter().filter(fits).map(|c| format!("call.{}", c.id)).collect()
+                self.calls.iter().filter(fits).map(|c| format!("call.{}", c.id)).collect_vec()
             }
         }
     }
@@ -177,7 +178,7 @@ pub fn join(found: &mut Resources) -> System {
         system.services.push(Service {
             id: String::new(),
             place: first.place.clone(),
-            ports: group.iter().flat_map(|w| found.workloads[*w].ports.clone()).collect(),
+            ports: group.iter().flat_map(|w| found.workloads[*w].ports.clone()).collect_vec(),
             store: (group.iter().find_map(|w| found.workloads[*w].store))
                 .or_else(|| images().find_map(|image| products::store(image)))
                 .or_else(|| products::named(&first.name.name)),
@@ -186,7 +187,7 @@ pub fn join(found: &mut Resources) -> System {
         });
     }
     // The service of each host, and the hosts of each service.
-    let led: Vec<Option<usize>> = behind.iter().map(|all| all.first().and_then(|w| of[*w])).collect();
+    let led: Vec<Option<usize>> = behind.iter().map(|all| all.first().and_then(|w| of[*w])).collect_vec();
     let mut hosts = vec![Vec::new(); system.services.len()];
     for (h, service) in led.iter().enumerate() {
         if let Some(service) = service {
@@ -214,10 +215,10 @@ pub fn join(found: &mut Resources) -> System {
     }
     let files = found.workloads.iter().zip(&of).filter_map(|(w, i)| Some((&w.files, (*i)?)));
     let shared = found.workloads.iter().zip(&of).filter_map(|(w, i)| Some((w.shares.clone()?, (*i)?)));
-    system.shared = shared.collect();
-    system.files = files.flat_map(|(files, i)| files.iter().map(move |file| (file.clone(), i))).collect();
+    system.shared = shared.collect_vec();
+    system.files = files.flat_map(|(files, i)| files.iter().map(move |file| (file.clone(), i))).collect_vec();
     let owned = found.owners.iter().filter_map(|(file, name)| Some((file.to_string(), system.find(name)?)));
-    system.files.extend(owned.collect::<Vec<_>>());
+    system.files.extend(owned.collect_vec());
     let open = calls(found, &mut system);
     leave_out(found, &mut system, &hosts);
     found.remarks.extend(open.cycles);
@@ -232,12 +233,12 @@ fn empty(variables: Vec<(String, String, Place)>, system: &System, remarks: &mut
     let known = |(_, service, _): &(_, String, _)| ids.contains(service);
     let mut once = HashSet::new();
     let open = variables.into_iter().filter(|v| known(v) && once.insert(v.0.clone()));
-    let open: Vec<(String, String, Place)> = open.collect();
+    let open: Vec<(String, String, Place)> = open.collect_vec();
     let Some((name, service, place)) = open.first() else { return };
     let (what, text) = if open.len() == 1 {
         (format!("{name} of {service}"), format!("{place} has no value for it. Which address does it have?"))
     } else {
-        let names = listed(&open.iter().map(|(name, ..)| name.as_str()).collect::<Vec<_>>());
+        let names = listed(&open.iter().map(|(name, ..)| name.as_str()).collect_vec());
         let text = format!("no file has a value for {names}, first in {place}. Which addresses do they have?");
         (format!("{} variables", open.len()), text)
     };
@@ -254,8 +255,8 @@ fn empty(variables: Vec<(String, String, Place)>, system: &System, remarks: &mut
 fn absent(unknown: BTreeMap<String, String>, system: &mut System, remarks: &mut Vec<Remark>) {
     let ids: HashSet<&String> = system.services.iter().map(|s| &s.id).collect();
     let known = |caller: &String| ids.contains(caller);
-    let open: Vec<(String, String)> = unknown.into_iter().filter(|(_, caller)| known(caller)).collect();
-    system.absent = open.iter().map(|(host, _)| host.clone()).collect();
+    let open: Vec<(String, String)> = unknown.into_iter().filter(|(_, caller)| known(caller)).collect_vec();
+    system.absent = open.iter().map(|(host, _)| host.clone()).collect_vec();
     let Some((first, caller)) = open.first() else { return };
     let path = format!("service.{}", to_id(first.split('.').next().unwrap_or(first)));
     let (what, text, question) = if open.len() == 1 {
@@ -263,7 +264,7 @@ fn absent(unknown: BTreeMap<String, String>, system: &mut System, remarks: &mut 
         let question = format!("{caller} has the address of {first}, but no file starts it. Does it run?");
         (first.clone(), format!("{caller} {text}"), question)
     } else {
-        let hosts = listed(&open.iter().map(|(host, _)| host.as_str()).collect::<Vec<_>>());
+        let hosts = listed(&open.iter().map(|(host, _)| host.as_str()).collect_vec());
         let text = format!("services have the addresses of {hosts}, but no file starts them. Do they run?");
         (format!("{} hosts", open.len()), text.clone(), text)
     };
@@ -293,30 +294,30 @@ fn backing(found: &Resources) -> Vec<Vec<usize>> {
         let fits = |w: &Workload| {
             w.name.near(&host.name) && w.layered == host.layered && wanted.iter().all(|l| w.labels.contains(l))
         };
-        let all: Vec<usize> = of.into_iter().flatten().copied().filter(|i| fits(&found.workloads[*i])).collect();
+        let all: Vec<usize> = of.into_iter().flatten().copied().filter(|i| fits(&found.workloads[*i])).collect_vec();
         // Pods without the named port get no requests.
         let targets = found.named_ports.get(&host.name).map_or(&[][..], Vec::as_slice);
         let serves = |i: &usize| found.workloads[*i].ports.iter().any(|port| targets.contains(&port.name));
-        if all.iter().any(serves) { all.into_iter().filter(serves).collect() } else { all }
+        if all.iter().any(serves) { all.into_iter().filter(serves).collect_vec() } else { all }
     };
-    let direct: Vec<Vec<usize>> = found.hosts.iter().map(behind).collect();
+    let direct: Vec<Vec<usize>> = found.hosts.iter().map(behind).collect_vec();
     let aliased = |host: &Host| {
         let Behind::Alias(target) = &host.behind else { return None };
         let first = target.split('.').next().unwrap_or(target);
         found.hosts.iter().position(|h| h.name.name == first && h.name.name != host.name.name)
     };
-    found.hosts.iter().enumerate().map(|(i, host)| direct[aliased(host).unwrap_or(i)].clone()).collect()
+    found.hosts.iter().enumerate().map(|(i, host)| direct[aliased(host).unwrap_or(i)].clone()).collect_vec()
 }
 
 /// The workloads of each pool of a proxy, if they run the same program.
 fn pools(found: &Resources) -> Vec<Vec<usize>> {
     let members = |names: &Vec<String>| {
         let named = |name: &String| found.workloads.iter().position(|w| w.layered && w.name.name == *name);
-        let all: Vec<usize> = names.iter().filter_map(named).collect();
+        let all: Vec<usize> = names.iter().filter_map(named).collect_vec();
         let is_alike = all.windows(2).all(|pair| found.workloads[pair[0]].images == found.workloads[pair[1]].images);
         is_alike.then_some(all)
     };
-    found.pools.iter().filter_map(members).collect()
+    found.pools.iter().filter_map(members).collect_vec()
 }
 
 /// Workloads that share a host or a pool form one service, and so does a primary with its read replicas.
@@ -328,7 +329,7 @@ fn group(behind: &[Vec<usize>], workloads: &[Workload]) -> Vec<Vec<usize>> {
         }
         i
     }
-    let mut group: Vec<usize> = (0..workloads.len()).collect();
+    let mut group: Vec<usize> = (0..workloads.len()).collect_vec();
     let followers = stores::followers(workloads);
     for pair in behind.iter().flat_map(|all| all.windows(2)).chain(followers.iter().map(|pair| &pair[..])) {
         let (a, b) = (top(&mut group, pair[0]), top(&mut group, pair[1]));
@@ -338,7 +339,7 @@ fn group(behind: &[Vec<usize>], workloads: &[Workload]) -> Vec<Vec<usize>> {
     for i in (0..workloads.len()).filter(|i| !workloads[*i].job) {
         groups.entry(top(&mut group, i)).or_default().push(i);
     }
-    let mut groups: Vec<Vec<usize>> = groups.into_values().collect();
+    let mut groups: Vec<Vec<usize>> = groups.into_values().collect_vec();
     for group in &mut groups {
         group.order_by_key(|w| stores::follows(&workloads[*w]));
     }
@@ -398,7 +399,7 @@ impl System {
                 next += usize::from(kept(i));
                 kept(i).then(|| next - 1)
             })
-            .collect();
+            .collect_vec();
         let mut i = 0;
         self.services.retain(|_| {
             i += 1;

@@ -9,6 +9,7 @@ use super::source::Place;
 use super::stock::not_read;
 use super::text::{folder_of, has_ending};
 use super::{File, render, roles};
+use crate::collect::CollectVec;
 use crate::text::some_of;
 
 /// Kinds that run to an end, or only describe other resources.
@@ -68,7 +69,7 @@ fn workload(text: &str) -> Option<&str> {
 /// Whether a manifest within another file looks like a workload. It is judged by its words, as it can be YAML, JSON or HCL.
 pub(super) fn is_embedded_workload(text: &str) -> bool {
     let words: Vec<&str> =
-        text.split(|c: char| c.is_whitespace() || "\"':=,{}".contains(c)).filter(|w| !w.is_empty()).collect();
+        text.split(|c: char| c.is_whitespace() || "\"':=,{}".contains(c)).filter(|w| !w.is_empty()).collect_vec();
     let value = |key: &str| words.windows(2).find(|pair| pair[0] == key).map_or("", |pair| pair[1]);
     words.iter().any(|word| *word == "containers" || COUNTS.contains(word))
         && !is_beside(value("apiVersion"), value("kind"), value("namespace"))
@@ -136,6 +137,6 @@ impl Ledger {
             );
             Some(not_read(file.name.to_string(), text))
         };
-        left.filter_map(remark).chain(unknown(&self.workloads)).collect()
+        left.filter_map(remark).chain(unknown(&self.workloads)).collect_vec()
     }
 }

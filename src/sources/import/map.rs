@@ -20,6 +20,7 @@ use super::doc::Node;
 use super::ids::draft;
 use super::resources::{About, Fact, Link, Name, Party, Rank, Resources};
 use super::units::number;
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, Value, to_id};
 use crate::sources::secrets::names_a_secret;
 
@@ -72,7 +73,7 @@ impl Map {
         let dir = folder.rsplit('/').next().unwrap_or_default();
         let stem = name.split('.').next().unwrap_or(name);
         for row in self.row.iter().filter(|row| matches(&row.files, file)) {
-            let keys: Vec<&str> = row.key.split('.').collect();
+            let keys: Vec<&str> = row.key.split('.').collect_vec();
             walk(root, &keys, &mut Vec::new(), &mut |node, stars| {
                 let fill = |text: &str| {
                     let mut text = text.replace("{dir}", dir).replace("{file}", stem);

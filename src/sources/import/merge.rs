@@ -9,6 +9,7 @@ use sha2::{Digest, Sha256};
 use super::formats::round_trips;
 use super::source::{Imported, Source};
 use super::{Found, Place, unread};
+use crate::collect::CollectVec;
 use crate::model::brief::edit::{Edit, apply};
 use crate::model::brief::{Brief, Confidence, Error, Note, NoteSource, Span, Value, read, rewrite};
 use crate::order::Order;
@@ -80,7 +81,7 @@ fn placed<'f>(brief: &Brief, found: &'f Found) -> Cow<'f, [Imported]> {
         return Cow::Borrowed(&found.values);
     }
     let zones = brief.region.iter().filter(|(_, r)| !r.zone.is_empty()).map(|(id, _)| format!("{id}/*").into());
-    let zones: Vec<Value> = zones.collect();
+    let zones: Vec<Value> = zones.collect_vec();
     let mut values = found.values.clone();
     values.retain(|v| !everywhere(v) || !zones.is_empty());
     for value in values.iter_mut().filter(|v| everywhere(v)) {
@@ -263,7 +264,7 @@ pub(super) fn by_import(note: &Note) -> bool {
 
 /// The first digits of the SHA-256 of some values, as sorted lines.
 fn hash(values: &[(&str, Value)]) -> String {
-    let mut lines: Vec<String> = values.iter().map(|(field, value)| format!("{field} = {value}\n")).collect();
+    let mut lines: Vec<String> = values.iter().map(|(field, value)| format!("{field} = {value}\n")).collect_vec();
     lines.sort_unstable();
     let digest = Sha256::digest(lines.concat());
     let first = digest.iter().take(4).fold(0_u32, |number, byte| number << 8 | u32::from(*byte));
@@ -286,9 +287,9 @@ fn notes_for(entity: &str, whole: bool, ours: &[&Imported], theirs: &[&str]) -> 
     for (i, (source, confidence, values)) in groups.iter().enumerate() {
         let covered: Vec<Vec<(&str, Value)>> = if Some(i) == main {
             let from = ours.iter().filter(|v| split(&v.path).1 == "from");
-            vec![values.iter().chain(from).map(|v| (split(&v.path).1, v.value.clone())).collect()]
+            vec![values.iter().chain(from).map(|v| (split(&v.path).1, v.value.clone())).collect_vec()]
         } else {
-            values.iter().map(|v| vec![(split(&v.path).1, v.value.clone())]).collect()
+            values.iter().map(|v| vec![(split(&v.path).1, v.value.clone())]).collect_vec()
         };
         for values in covered {
             let path = if Some(i) == main { entity.to_owned() } else { format!("{entity}.{}", values[0].0) };
@@ -503,7 +504,7 @@ impl Merge {
 /// The text of a new brief, which is known to be readable; `name` is its title where the files name none.
 pub fn new_brief(found: &Found, name: &str) -> Result<String, Error> {
     let title = found.title.as_deref().unwrap_or(name);
-    let words: Vec<&str> = title.split(['-', '_', ' ']).filter(|w| !w.is_empty()).collect();
+    let words: Vec<&str> = title.split(['-', '_', ' ']).filter(|w| !w.is_empty()).collect_vec();
     let words = words.join(" ");
     let mut chars = words.chars().filter(|c| !c.is_control());
     let title: String =

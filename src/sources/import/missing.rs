@@ -5,6 +5,7 @@ use std::collections::{HashMap, HashSet};
 use super::merge::EVERY_ZONE;
 use super::resources::{Remark, RemarkKind};
 use super::source::Imported;
+use crate::collect::CollectVec;
 use crate::model::brief::{Value, to_id};
 use crate::text::{count, some_of};
 
@@ -115,7 +116,7 @@ pub fn missing(values: &[Imported], out: &mut Vec<Remark>) {
             let id = rest.split('.').next()?;
             seen.insert((kind, id)).then_some((kind, id))
         })
-        .collect();
+        .collect_vec();
     // Calls to stores: a dataset has the id of its service.
     let datasets: HashSet<&str> = entities.iter().filter(|(kind, _)| *kind == "dataset").map(|(_, id)| *id).collect();
     let to_store = |v: &&Imported| {
@@ -135,7 +136,7 @@ pub fn missing(values: &[Imported], out: &mut Vec<Remark>) {
             !stated && asked(id) && (wanted.of_stores || !to_stores.contains(id))
         };
         let open: Vec<&str> =
-            entities.iter().filter(|(kind, id)| *kind == wanted.kind && without(id)).map(|(_, id)| *id).collect();
+            entities.iter().filter(|(kind, id)| *kind == wanted.kind && without(id)).map(|(_, id)| *id).collect_vec();
         let Some(first) = open.first() else { continue };
         let (field, entity) = wanted.nouns;
         let of = if open.len() == 1 { (*first).to_owned() } else { count(open.len(), entity) };
@@ -159,7 +160,7 @@ fn callers(values: &[Imported], entities: &[(&str, &str)], out: &mut Vec<Remark>
     let stored: HashSet<&str> = entities.iter().filter(|(kind, _)| *kind == "dataset").map(|(_, id)| *id).collect();
     let services =
         || entities.iter().filter(|(kind, id)| *kind == "service" && !stored.contains(id)).map(|(_, id)| *id);
-    let open: Vec<&str> = services().filter(|id| !called.contains(*id) && !entry.contains(*id)).collect();
+    let open: Vec<&str> = services().filter(|id| !called.contains(*id) && !entry.contains(*id)).collect_vec();
     // Where many addresses are known, the others may be programs that nothing calls.
     let calls = entities.iter().filter(|(kind, _)| *kind == "call").count();
     if open.len() < 3 || calls * 2 > services().count() {

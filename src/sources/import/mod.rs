@@ -70,6 +70,7 @@ pub use source::{Imported, Place, Source};
 use doc::{Doubt, Unreadable};
 use stock::not_read;
 
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::parallel::{self, PAIR};
 use crate::sources::secrets::Masked;
@@ -193,7 +194,7 @@ pub(crate) fn import_rendered(
     let documents: Vec<(&File<'_>, u32, &str)> = files
         .iter()
         .flat_map(|file| text::documents(&file.name, file.text).into_iter().map(move |(line, text)| (file, line, text)))
-        .collect();
+        .collect_vec();
     let read_one = |i: usize| {
         let (file, line, text) = &documents[i];
         read(file, *line, text, i, &options.map)
@@ -253,7 +254,7 @@ pub(crate) fn import_rendered(
     let names: BTreeSet<Arc<str>> = parts.iter().map(|p| p.place.file.clone()).collect();
     let more = names.iter().filter_map(|name| in_projects.get(name)).flatten();
     out.files =
-        names.iter().chain(more).chain(observed.files()).cloned().collect::<BTreeSet<_>>().into_iter().collect();
+        names.iter().chain(more).chain(observed.files()).cloned().collect::<BTreeSet<_>>().into_iter().collect_vec();
     doubts(&parts, &mut out);
     let mut found = together(parts, &mut out);
     found.layer();
@@ -311,7 +312,7 @@ fn doubts(parts: &[Part], out: &mut Found) {
             }
             _ => "expected a number or a time, so this value is not used. Correct it, or state it in the brief",
         };
-        let what = Source::Files(places.into_iter().collect()).to_string();
+        let what = Source::Files(places.into_iter().collect_vec()).to_string();
         out.scope.open.extend((doubt != Doubt::Default).then(|| not_read(what.clone(), text.to_owned())));
         out.remarks.push(Remark { kind: RemarkKind::Unclear, what, text: text.to_owned(), question: None });
     }
@@ -331,7 +332,7 @@ fn read(file: &File<'_>, line: u32, text: &str, order: usize, map: &Map) -> (Vec
     let private = map.has(&file.name);
     let doc = match text::parse(&file.name, line, text, private) {
         Ok(Some(doc)) => doc,
-        other => return (Vec::new(), other.err().into_iter().collect()),
+        other => return (Vec::new(), other.err().into_iter().collect_vec()),
     };
     let at = |line: u32, reason: &str| Unreadable { line, column: 1, reason: reason.to_owned() };
     let (mut parts, mut bad) = (Vec::new(), Vec::new());
@@ -409,7 +410,7 @@ fn together(parts: Vec<Part>, out: &mut Found) -> Resources {
             let matters = runs || facts.len() + links.len() + scaled.len() + kept.len() + maps.len() > 0;
             if first && matters {
                 let files = all.iter().map(|(_, place)| place.file.clone()).collect::<BTreeSet<_>>();
-                unclear.entry(files.into_iter().collect()).or_default().push(part.defines.trim_end().to_owned());
+                unclear.entry(files.into_iter().collect_vec()).or_default().push(part.defines.trim_end().to_owned());
             }
             if !runs {
                 found.products.extend(part.found.products);
@@ -424,10 +425,10 @@ fn together(parts: Vec<Part>, out: &mut Found) -> Resources {
     if unclear.len() > 3 {
         let (files, things): (Vec<_>, Vec<_>) = std::mem::take(&mut unclear).into_iter().unzip();
         let files: BTreeSet<Arc<str>> = files.into_iter().flatten().collect();
-        unclear.insert(files.into_iter().collect(), things.into_iter().flatten().collect());
+        unclear.insert(files.into_iter().collect_vec(), things.into_iter().flatten().collect_vec());
     }
     for (files, things) in unclear {
-        let places = files.iter().map(|file| Place { file: file.clone(), line: 0 }).collect();
+        let places = files.iter().map(|file| Place { file: file.clone(), line: 0 }).collect_vec();
         let (it, one) = if things.len() > 1 { ("them", "the files that are") } else { ("it", "the one that is") };
         let (what, files) = (crate::text::some_of(&things, 1), crate::text::count(files.len(), "file"));
         let text = format!("{files} define {it} differently: {}. Give only {one} deployed", Source::Files(places));

@@ -6,6 +6,7 @@ use std::collections::{HashMap, HashSet};
 use super::Part;
 use super::doc::Node;
 use super::resources::{Name, Party};
+use crate::collect::CollectVec;
 
 /// The resource that `ownerReferences` names.
 pub(super) struct Owner {
@@ -54,7 +55,7 @@ pub(super) fn fold(parts: &mut Vec<Part>) {
         named(&owner.name).any(|other| other.defines.split(' ').next() == Some(&owner.kind))
             || owner.above.as_deref().is_some_and(|above| named(above).next().is_some())
     };
-    let mut keep: Vec<bool> = parts.iter().map(|part| !described(part)).collect();
+    let mut keep: Vec<bool> = parts.iter().map(|part| !described(part)).collect_vec();
     let (mut firsts, mut counted) = (HashMap::<Name, usize>::new(), HashSet::new());
     for i in 0..parts.len() {
         let Some(name) = keep[i].then(|| adopt(&mut parts[i])).flatten() else { continue };

@@ -1,5 +1,6 @@
 //! Products by the name of a container image.
 
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 
 /// Words of an image name and the store that they mean.
@@ -195,7 +196,7 @@ pub fn owner_of(store: &str) -> Option<String> {
         matches!(word, "db" | "database" | "cache" | "store" | "data" | "sql" | "pg")
             || STORES.iter().any(|(store, _)| *store == word)
     };
-    let rest: Vec<&str> = store.split('-').filter(|word| !kind(word)).collect();
+    let rest: Vec<&str> = store.split('-').filter(|word| !kind(word)).collect_vec();
     (!rest.is_empty() && rest.len() < store.split('-').count()).then(|| rest.join("-"))
 }
 
@@ -205,7 +206,7 @@ pub fn telemetry(image: &str) -> bool {
     OBSERVERS.contains(&publisher)
         || image_words(image).next().is_some_and(|first| TELEMETRY.contains(&first))
         || image_words(image).any(|word| OBSERVER.contains(&word))
-        || METRICS.contains(&image_words(image).collect::<Vec<_>>().join("-").as_str())
+        || METRICS.contains(&image_words(image).collect_vec().join("-").as_str())
 }
 
 /// Whether an image only helps the other containers of its pod.
@@ -226,7 +227,7 @@ pub fn test_client(id: &str) -> bool {
 
 /// The same by its image.
 pub fn test_image(image: &str) -> bool {
-    test_client(&image_words(image).collect::<Vec<_>>().join("-"))
+    test_client(&image_words(image).collect_vec().join("-"))
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ use super::merge::{Merge, Row, State};
 use super::resources::RemarkKind;
 use super::source::Source;
 use super::{Found, Imported};
+use crate::collect::CollectVec;
 use crate::model::brief::Confidence;
 use crate::order::Order;
 
@@ -64,7 +65,7 @@ fn read(values: &[Imported]) -> String {
     let mut parts = Vec::new();
     for (kind, noun) in ENTITIES {
         let mut ids: Vec<&str> =
-            values.iter().filter_map(|v| v.path.strip_prefix(kind)?.strip_prefix('.')?.split('.').next()).collect();
+            values.iter().filter_map(|v| v.path.strip_prefix(kind)?.strip_prefix('.')?.split('.').next()).collect_vec();
         ids.sort_unstable();
         ids.dedup();
         if !ids.is_empty() {
@@ -79,7 +80,7 @@ fn read(values: &[Imported]) -> String {
     let words = |(product, n): (&&str, &usize)| {
         if product.is_empty() { format!("{n} from files") } else { format!("{} of {product}", count(*n, "default")) }
     };
-    let origins: Vec<String> = origins.iter().map(words).collect();
+    let origins: Vec<String> = origins.iter().map(words).collect_vec();
     parts.push(format!("{} ({})", count(values.len(), "value"), origins.join(", ")));
     parts.join(", ")
 }
@@ -103,10 +104,10 @@ pub fn lines(found: &Found, merge: &Merge) -> Vec<Line> {
         }
     }
     if !merge.kept.is_empty() {
-        let what = listed(&merge.kept.iter().map(String::as_str).collect::<Vec<_>>());
+        let what = listed(&merge.kept.iter().map(String::as_str).collect_vec());
         out.push(Line { word: "kept", what, text: "unchanged until all files are read".to_owned() });
     }
-    let mut remarks: Vec<_> = found.remarks.iter().collect();
+    let mut remarks = found.remarks.iter().collect_vec();
     remarks.order_by_key(|r| r.kind);
     out.extend(remarks.into_iter().map(|r| Line { word: r.kind.word(), what: r.what.clone(), text: r.text.clone() }));
     out
@@ -123,7 +124,7 @@ pub fn differences(merge: &Merge) -> Vec<Line> {
             before.map_or("skipped in the brief".to_owned(), |b| format!("brief {b}"))
         )
     };
-    differ.map(|row| Line { word: "differs", what: row.path.clone(), text: text(row) }).collect()
+    differ.map(|row| Line { word: "differs", what: row.path.clone(), text: text(row) }).collect_vec()
 }
 
 /// A value of the brief that the traces contradict.
@@ -168,15 +169,15 @@ pub fn json(brief: &str, found: &Found, merge: &Merge) -> Value {
         "schema": "dsbench/import/1",
         "brief": brief,
         "files": found.files.iter().map(|f| &**f).collect::<Vec<&str>>(),
-        "values": merge.rows.iter().map(|one| row(found, one)).collect::<Vec<_>>(),
-        "questions": questions.map(|(path, text)| json!({ "path": path, "text": text })).collect::<Vec<_>>(),
-        "remarks": others.map(|r| json!({ "kind": r.kind.word(), "about": r.what, "text": r.text })).collect::<Vec<_>>(),
+        "values": merge.rows.iter().map(|one| row(found, one)).collect_vec(),
+        "questions": questions.map(|(path, text)| json!({ "path": path, "text": text })).collect_vec(),
+        "remarks": others.map(|r| json!({ "kind": r.kind.word(), "about": r.what, "text": r.text })).collect_vec(),
         "kept": merge.kept,
         "not_read": not_read.map(|r| {
             let mut place = r.what.splitn(3, ':');
             let (file, line) = (place.next(), place.next().and_then(|l| l.parse::<u32>().ok()));
             json!({ "file": file, "line": line, "reason": r.text })
-        }).collect::<Vec<_>>(),
+        }).collect_vec(),
     })
 }
 

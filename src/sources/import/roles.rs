@@ -8,6 +8,7 @@ use super::products;
 use super::report::listed;
 use super::resources::{Remark, RemarkKind, Resources, Workload};
 use super::source::Place;
+use crate::collect::CollectVec;
 use crate::model::brief::Confidence;
 use crate::order::Order;
 
@@ -49,13 +50,13 @@ fn entries(
     let front = |i: usize| system.services[i].id.split('-').any(|word| FRONT.contains(&word));
     let serves = |i: usize| system.services[i].store.is_none() && !out.contains_key(&i);
     let named = found.entries.iter().filter_map(|e| Some((e.rank, system.party(&e.to)?, e.place.clone())));
-    let mut all: Vec<_> = named.filter(|(_, i, _)| serves(*i)).collect();
+    let mut all = named.filter(|(_, i, _)| serves(*i)).collect_vec();
     let mut confidence = Confidence::High;
     if all.is_empty() {
         // No file names an entry, so requests enter at the services that can be called and have no reachable caller.
         let first = |i: &usize| serves(*i) && !hosts[*i].is_empty() && callers[*i].iter().all(|c| hosts[*c].is_empty());
-        let first: Vec<usize> = (0..system.services.len()).filter(first).collect();
-        let calling: Vec<usize> = first.iter().copied().filter(|i| !callees[*i].is_empty()).collect();
+        let first: Vec<usize> = (0..system.services.len()).filter(first).collect_vec();
+        let calling: Vec<usize> = first.iter().copied().filter(|i| !callees[*i].is_empty()).collect_vec();
         let only = calling.len() == 1;
         confidence = if only { Confidence::High } else { Confidence::Low };
         // Compose gives a host name to every service, and a Service of a cluster may only expose metrics.
@@ -67,7 +68,7 @@ fn entries(
             };
             !service.composed && hosts[*i].iter().any(of_requests)
         };
-        let guessed = if only { calling } else { first.into_iter().filter(answers).collect() };
+        let guessed = if only { calling } else { first.into_iter().filter(answers).collect_vec() };
         all.extend(guessed.into_iter().map(|i| (PUBLIC, i, system.services[i].place.clone())));
     }
     all.order_by_cached_key(|(rank, i, place)| {

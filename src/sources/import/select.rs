@@ -8,6 +8,7 @@ use super::render::overlays::is_kustomization as is_plan;
 use super::resources::{Remark, RemarkKind};
 use super::text::below;
 use super::{File, Imported, Source};
+use crate::collect::CollectVec;
 use crate::sources::import::text::has_ending;
 use crate::text::count;
 
@@ -39,13 +40,13 @@ impl Patches {
     pub(super) fn leave_open(&self, values: &mut Vec<Imported>) {
         let is_patched =
             |(_, words): &&(&str, &[&str])| self.0.iter().any(|text| words.iter().any(|w| text.contains(w)));
-        let fields: Vec<&str> = CHANGED_BY.iter().filter(is_patched).map(|(field, _)| *field).collect();
+        let fields: Vec<&str> = CHANGED_BY.iter().filter(is_patched).map(|(field, _)| *field).collect_vec();
         let open = |value: &mut Imported| {
             let (entity, field) = super::merge::split(&value.path);
             let listed = |field: &str| fields.iter().any(|start| field.starts_with(start));
             listed(field) || entity.starts_with("limit.") && listed("limit")
         };
-        let removed: Vec<Imported> = values.extract_if(.., open).collect();
+        let removed: Vec<Imported> = values.extract_if(.., open).collect_vec();
         // Other values may name the service.
         for value in removed.into_iter().filter(|value| value.path.ends_with(".replicas")) {
             let path = super::merge::split(&value.path).0.to_owned();
@@ -107,24 +108,24 @@ pub(super) fn select<'t>(
             question: None,
         });
     };
-    let all: Vec<&str> = templates.keys().map(|chart| chart.trim_end_matches('/')).collect();
+    let all: Vec<&str> = templates.keys().map(|chart| chart.trim_end_matches('/')).collect_vec();
     unread(&all, "/templates", &count(templates.values().sum::<usize>(), "template"), "helm template");
     let counts = |p: &&Plan| {
         p.patched && (!p.part || parts) && (wanted.is_none() || p.folder.split('/').any(|f| Some(f) == wanted))
     };
-    let patched: Vec<&str> = plans.iter().filter(counts).map(|p| p.folder.as_str()).collect();
+    let patched: Vec<&str> = plans.iter().filter(counts).map(|p| p.folder.as_str()).collect_vec();
     let failed = |p: &&Plan| p.incomplete && failures.contains_key(&p.folder) && !patched.contains(&p.folder.as_str());
-    let incomplete: Vec<&str> = plans.iter().filter(failed).map(|p| p.folder.as_str()).collect();
+    let incomplete: Vec<&str> = plans.iter().filter(failed).map(|p| p.folder.as_str()).collect_vec();
     unread(&patched, "", "patches change these files", "kubectl kustomize");
     unread(&incomplete, "", "only the local files were read", "kubectl kustomize");
     let applied: Vec<&Plan> = plans
         .iter()
         .filter(|p| !patched.is_empty() && (counts(p) || p.part || !p.folder.contains("overlays")))
-        .collect();
+        .collect_vec();
     let is_patch =
         |file: &&File<'_>| patch_files.contains(&*file.name) && applied.iter().any(|p| p.patches.contains(&*file.name));
     let texts = files.iter().filter(is_patch).map(|file| file.text.to_owned());
-    (out, Patches(texts.chain(applied.iter().map(|p| p.inline.clone())).collect()))
+    (out, Patches(texts.chain(applied.iter().map(|p| p.inline.clone())).collect_vec()))
 }
 
 /// The folders above a file, nearest first; the last one is empty.
@@ -177,9 +178,8 @@ fn plans(files: &[File<'_>]) -> Vec<Plan> {
         let doc = Doc::parse(&file.name, 1, file.text).ok()?;
         // Kustomize reads its keys in any letter case.
         let root = doc.root().any_case();
-        let list = |key: &str| root.get(key).into_iter().flat_map(Node::items).collect::<Vec<_>>();
-        let paths =
-            |key: &str| list(key).into_iter().filter_map(Node::text).map(|p| below(folder, p)).collect::<Vec<_>>();
+        let list = |key: &str| root.get(key).into_iter().flat_map(Node::items).collect_vec();
+        let paths = |key: &str| list(key).into_iter().filter_map(Node::text).map(|p| below(folder, p)).collect_vec();
         let mut patches: HashSet<String> = paths("patchesStrategicMerge").into_iter().collect();
         for patch in ["patches", "patchesJson6902", "replacements"].iter().flat_map(|key| list(key)) {
             patches.extend(patch.text_at("path").map(|path| below(folder, path)));
@@ -212,5 +212,5 @@ fn plans(files: &[File<'_>]) -> Vec<Plan> {
             part: root.text_at("kind") == Some("Component"),
         })
     };
-    files.iter().filter(|file| is_plan(&file.name)).filter_map(read).collect()
+    files.iter().filter(|file| is_plan(&file.name)).filter_map(read).collect_vec()
 }

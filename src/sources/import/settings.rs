@@ -8,6 +8,7 @@ use super::resources::{self, Resources, Text, Workload};
 use super::source::Place;
 use super::text::folder_of;
 use super::units::{letters, same_letters};
+use crate::collect::CollectVec;
 
 /// One value and the keys that lead to it; an element of a list has its number as a key.
 #[derive(Debug, Clone)]
@@ -67,14 +68,14 @@ pub(super) fn flattened(root: Node<'_>) -> Vec<resources::Setting> {
 
 /// The keys of `routes[0].uri` or `Routes:0:Uri`.
 fn keys(path: &str) -> Vec<String> {
-    path.split(['.', '[', ']', ':']).filter(|key| !key.is_empty()).map(ToOwned::to_owned).collect()
+    path.split(['.', '[', ']', ':']).filter(|key| !key.is_empty()).map(ToOwned::to_owned).collect_vec()
 }
 
 impl Settings {
     /// The variables of a container, whose names separate keys with `separator`.
     pub(super) fn from_variables(variables: &[Text], separator: &str) -> Self {
         let setting = |text: &Text| Setting::new(keys(&text.name.replace(separator, ".")), &text.text, &text.place);
-        Self(variables.iter().map(setting).collect())
+        Self(variables.iter().map(setting).collect_vec())
     }
 
     /// Adds a layer of lower precedence. With `whole_lists`, a list hides all elements of the same list below it.
@@ -154,7 +155,7 @@ impl Settings {
                 .iter()
                 .filter(inside)
                 .map(|one| Setting::new(one.path[wanted.len()..].to_vec(), &one.text, &one.place))
-                .collect(),
+                .collect_vec(),
         )
     }
 
@@ -190,7 +191,7 @@ pub(super) fn variables_of(found: &Resources, file: &str, name: Option<&str>) ->
     else {
         return Vec::new();
     };
-    let mut out: Vec<Text> = workload.texts.iter().rev().filter(|text| !text.name.is_empty()).cloned().collect();
+    let mut out: Vec<Text> = workload.texts.iter().rev().filter(|text| !text.name.is_empty()).cloned().collect_vec();
     for used in workload.uses.iter().rev() {
         let maps = found.maps.iter().filter(|map| map.name.name == used.map && map.name.near(&workload.name));
         for text in maps.flat_map(|map| &map.texts) {

@@ -7,6 +7,7 @@ use super::resources::{About, Fact, Own, Rank, Resources, Workload};
 use super::source::{Place, Source};
 use super::units::whole;
 use super::{Scope, stores};
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, StoreProduct, Value};
 use crate::sources::secrets::Masked;
 
@@ -27,7 +28,7 @@ pub fn values(system: &System, found: &Resources, out: &mut Vec<Fact>) {
     let monitored = stores::has_monitor(&found.workloads);
     for service in &system.services {
         let at = || format!("service.{}", service.id);
-        let all: Vec<&Workload> = service.workloads.iter().map(|w| &found.workloads[*w]).collect();
+        let all: Vec<&Workload> = service.workloads.iter().map(|w| &found.workloads[*w]).collect_vec();
         // Clients write to the primary, so its read replicas are no further instances of the service.
         let leading = Some(all.iter().take_while(|w| !stores::follows(w)).count()).filter(|n| *n > 0);
         let serving = &all[..leading.unwrap_or(all.len())];
@@ -62,7 +63,7 @@ pub fn values(system: &System, found: &Resources, out: &mut Vec<Fact>) {
             let copies = sum(&all, |w| w.replicas.as_ref());
             if let (Some((1, primary)), Some((2.., _)), false) = (&replicas, &copies, monitored) {
                 let dataset = || format!("dataset.{}", service.id);
-                let source = Source::Files(primary.place().into_iter().cloned().collect());
+                let source = Source::Files(primary.place().into_iter().cloned().collect_vec());
                 add(dataset(), "replication.scheme", "single_leader_async".into(), source.clone(), Confidence::Med);
                 add(dataset(), "replication.failover.mode", "none".into(), source, Confidence::Med);
             }
@@ -96,7 +97,7 @@ pub fn values(system: &System, found: &Resources, out: &mut Vec<Fact>) {
 /// Notes how each service runs, for the words of a report.
 pub(super) fn platforms(system: &System, found: &Resources, scope: &mut Scope) {
     scope.unproven.clone_from(&system.unproven);
-    scope.absent = system.absent.iter().map(|host| Masked::text(host)).collect();
+    scope.absent = system.absent.iter().map(|host| Masked::text(host)).collect_vec();
     for service in &system.services {
         let first = &found.workloads[service.workloads[0]];
         if first.layered {
@@ -117,7 +118,7 @@ fn agreed<'w>(workloads: &[&'w Workload]) -> Vec<&'w Own> {
         |own: &Own| ["update.", "disruption.", "exclusive_"].iter().any(|start| own.field.starts_with(start));
     let same = |own: &Own, w: &Workload| w.own.iter().any(|other| other.field == own.field && other.value == own.value);
     let holds = |own: &&Own| workloads[1..].iter().all(|w| !counts_pods(own) && same(own, w));
-    workloads[0].own.iter().filter(holds).collect()
+    workloads[0].own.iter().filter(holds).collect_vec()
 }
 
 /// Stores whose pods hold different shares of the data, so that their number is not that of the replicas.
@@ -193,8 +194,10 @@ fn sum(workloads: &[&Workload], of: impl Fn(&Workload) -> Option<&(u64, Source)>
         sum = sum.saturating_add(*n);
         sources.push(source.clone());
     }
-    let stated: Vec<Place> =
-        sources.iter().flat_map(|s| if let Source::Files(places) = s { places.clone() } else { Vec::new() }).collect();
+    let stated: Vec<Place> = sources
+        .iter()
+        .flat_map(|s| if let Source::Files(places) = s { places.clone() } else { Vec::new() })
+        .collect_vec();
     if sum == 0 {
         return None;
     }

@@ -9,6 +9,7 @@ use super::render::{Input, Rendered, Texts, source_of};
 use super::resources::{Remark, RemarkKind};
 use super::text::{below, folder_of};
 use super::{File, roles};
+use crate::collect::CollectVec;
 use crate::text::{count, some_of};
 
 /// The end of the name of a file that marks a deployment, its tool, and the way to have it read.
@@ -56,7 +57,7 @@ pub(super) fn other_tools(files: &[File<'_>]) -> Vec<Remark> {
     let remark = |((tool, advice), files): ((&str, &str), Vec<&str>)| {
         not_read(some_of(&files, 1), format!("a deployment with {tool}, which dsbench does not read. {advice}"))
     };
-    all.into_iter().filter(|((tool, _), _)| !is_built(tool)).map(remark).collect()
+    all.into_iter().filter(|((tool, _), _)| !is_built(tool)).map(remark).collect_vec()
 }
 
 /// The remarks about releases whose charts are not among the files. Add-ons of the cluster are no part of the system.
@@ -66,9 +67,9 @@ pub(crate) fn remote_charts(all: &[Release]) -> Vec<Remark> {
     };
     let (unreadable, all): (Vec<_>, Vec<_>) = all.iter().partition(|one| one.name.is_empty());
     let why = "its releases come from templates, which are not run. Run: helmfile template | dsbench scan -";
-    let mut out: Vec<Remark> = unreadable.into_iter().map(|one| not_read(shown(one), why.to_owned())).collect();
+    let mut out: Vec<Remark> = unreadable.into_iter().map(|one| not_read(shown(one), why.to_owned())).collect_vec();
     let is_product = |one: &&Release| one.chart.as_ref().is_err_and(|chart| !roles::is_add_on(chart, &one.namespace));
-    let all: Vec<&Release> = all.into_iter().filter(is_product).collect();
+    let all: Vec<&Release> = all.into_iter().filter(is_product).collect_vec();
     out.extend(all.first().map(|first| {
         let names = some_of(all.iter().map(|one| one.name.replace(UNKNOWN_VALUE, "*")), 3);
         let text = format!(
@@ -87,7 +88,7 @@ pub(crate) fn wrappers<'a>(all: impl Iterator<Item = &'a Input>, wanted: Option<
         let inner = chart.dependencies.iter().find(|one| !roles::is_add_on(&one.name, ""))?;
         (Standing::of(&chart.folder, wanted) != Standing::Aside).then_some((&chart.folder, &inner.name))
     };
-    let all: Vec<_> = all.filter_map(wrapper).collect();
+    let all = all.filter_map(wrapper).collect_vec();
     let (folder, inner) = all.first()?;
     let folder = if folder.is_empty() { "." } else { folder };
     let text = format!(
@@ -113,7 +114,7 @@ pub(crate) fn turned_off<'a>(
             && texts.iter().any(|(name, text)| is_deployed(name) && starts_pods(text));
         (is_off && Standing::of(&file, wanted) != Standing::Aside && !roles::is_add_on(&chart.name, "")).then_some(file)
     };
-    let all: Vec<String> = all.filter_map(chart_file).collect();
+    let all: Vec<String> = all.filter_map(chart_file).collect_vec();
     let text = "the default values of the chart start no workload. Give yours with --values";
     (!all.is_empty()).then(|| not_read(some_of(&all, 2), text.to_owned()))
 }

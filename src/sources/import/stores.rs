@@ -7,6 +7,7 @@ use super::address::public;
 use super::products;
 use super::resources::{Behind, Host, Name, Resources, Workload};
 use super::variables::Sets;
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 use crate::sources::secrets::{names_a_secret, without_users};
 
@@ -41,7 +42,7 @@ pub(super) fn followers(workloads: &[Workload]) -> Vec<[usize; 2]> {
             |w: &Workload| w.name.name.bytes().zip(replica.name.name.bytes()).take_while(|(a, b)| a == b).count();
         Some([primaries.iter().filter(fits).max_by_key(|(_, w)| shared(w))?.0, i])
     };
-    replicas.into_iter().filter_map(pair).collect()
+    replicas.into_iter().filter_map(pair).collect_vec()
 }
 
 /// Whether a program among the workloads can promote a replica.

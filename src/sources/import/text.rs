@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::doc::{Doc, Unreadable};
 use super::formats::{FORMATS, round_trips, traffic};
 use super::properties;
+use crate::collect::CollectVec;
 
 /// A format whose files are not YAML.
 #[derive(Clone, Copy, PartialEq)]
@@ -124,7 +125,7 @@ pub(crate) fn folder_of(file: &str) -> &str {
 
 /// Resolves a path that a file in `folder` names, following `..`.
 pub fn below(folder: &str, path: &str) -> String {
-    let mut parts: Vec<&str> = folder.split('/').filter(|p| !p.is_empty()).collect();
+    let mut parts: Vec<&str> = folder.split('/').filter(|p| !p.is_empty()).collect_vec();
     for part in path.split('/') {
         match part {
             "" | "." => {}

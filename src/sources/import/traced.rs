@@ -11,6 +11,7 @@ use super::merge::{Merge, Row, State};
 use super::resources::{About, Entry, Fact, Link, Rank, Remark, RemarkKind, Resources};
 use super::source::{Imported, Place, Source};
 use super::units::{span, whole};
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Confidence, Note, NoteSource, Span, Value, to_id};
 use crate::sources::traces::chance;
 use crate::sources::traces::edges::{Edge, FEWEST, Served};
@@ -123,7 +124,7 @@ impl Writer<'_> {
     /// `kinds` are the ids of the workloads, if the kinds of request are told apart.
     fn call(&mut self, edge: &Edge, kinds: &[String]) {
         let own: Vec<&str> =
-            edge.kinds.iter().filter_map(|kind| kinds.get(usize::from(*kind))).map(String::as_str).collect();
+            edge.kinds.iter().filter_map(|kind| kinds.get(usize::from(*kind))).map(String::as_str).collect_vec();
         let (of_kinds, overall) = (rounded(edge.per_request.0), rounded(edge.per_request.1));
         let each = if own.is_empty() { overall } else { of_kinds };
         self.add("per_request", times(each), edge.calls).into_iter().for_each(|evidence| {
@@ -204,7 +205,7 @@ impl Observed {
         if measured.files.is_empty() {
             return measured;
         }
-        let files = super::report::listed(&measured.files.iter().map(|file| &**file).collect::<Vec<_>>());
+        let files = super::report::listed(&measured.files.iter().map(|file| &**file).collect_vec());
         measured.lines.push((files.clone(), format!("{}. Traces give no rates", self.flow.extent())));
         let kind =
             if self.flow.is_cut_off() || self.flow.spans == 0 { RemarkKind::NotRead } else { RemarkKind::LeftOut };

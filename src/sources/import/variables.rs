@@ -4,6 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use super::resources::{Resources, Text, Use, Variables, Workload};
 use super::source::Place;
+use crate::collect::CollectVec;
 use crate::model::brief::Confidence;
 
 /// A text under the name that the program sees.
@@ -40,7 +41,7 @@ impl<'r> Sets<'r> {
 
     fn used(&self, workload: &Workload, used: &Use) -> Vec<&'r Variables> {
         let all = self.0.get(used.map.as_str()).into_iter().flatten().copied();
-        all.filter(|map| map.name.near(&workload.name)).collect()
+        all.filter(|map| map.name.near(&workload.name)).collect_vec()
     }
 
     /// Whether the files hold the set or the key that a workload uses.
@@ -53,7 +54,7 @@ impl<'r> Sets<'r> {
     /// The texts of a workload. A variable of its own hides that of a set, and a later set hides an earlier one.
     pub(super) fn seen_by(&self, workload: &'r Workload) -> Vec<Seen<'r>> {
         let own = |text: &'r Text| Seen { name: &text.name, text, trust: text.trust, secret: false, set: None };
-        let mut out: Vec<Seen<'r>> = workload.texts.iter().map(own).collect();
+        let mut out: Vec<Seen<'r>> = workload.texts.iter().map(own).collect_vec();
         let mut taken: HashSet<&str> = workload.texts.iter().map(|text| text.name.as_str()).collect();
         taken.extend(workload.uses.iter().filter_map(|used| Some(used.key.as_ref()?.1.as_str())));
         let mut of_sets = Vec::new();

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 pub(super) const MASK: &str = "***";
@@ -133,7 +134,7 @@ fn before_hosts(text: &str) -> Vec<Range<usize>> {
         let stop = first + word[first..].find(")/").unwrap_or(word.len() - first);
         (!host_first).then(|| at + colon + 1..at + word[..stop].rfind('@').unwrap_or(first))
     };
-    words_with_offsets(text, |c| c.is_whitespace() || c == '"').filter_map(password).collect()
+    words_with_offsets(text, |c| c.is_whitespace() || c == '"').filter_map(password).collect_vec()
 }
 
 /// The runs of random letters and digits in a text with a path, such as the token of a webhook.

@@ -8,6 +8,8 @@ use std::ops::Deref;
 
 pub use credentials::UNKNOWN;
 use credentials::{MASK, masked, random_parts};
+
+use crate::collect::CollectVec;
 pub(crate) use credentials::{names_a_secret, without_users};
 
 /// A text without credentials. Every constructor masks, and the original is not kept.
@@ -25,14 +27,14 @@ impl Masked {
     /// A message of the program that quotes names from outside. Each word is judged alone, because the words after a
     /// name such as `auth-token:` are no credential.
     pub(crate) fn message(text: &str) -> Self {
-        Self(text.split(' ').map(masked).collect::<Vec<_>>().join(" "))
+        Self(text.split(' ').map(masked).collect_vec().join(" "))
     }
 
     /// Sentences that a person has typed. A credential within one word ends with that word, so that the rest stays.
     pub(crate) fn prose(text: &str) -> Self {
-        let words: Vec<&str> = text.split(' ').collect();
+        let words: Vec<&str> = text.split(' ').collect_vec();
         let pieces = words.split_inclusive(|word| masked(word) != *word).map(|piece| masked(&piece.join(" ")));
-        Self(pieces.collect::<Vec<_>>().join(" "))
+        Self(pieces.collect_vec().join(" "))
     }
 
     /// The path or the address of a file. Only scheme and host of an address stay, because a token can be anywhere else.

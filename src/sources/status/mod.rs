@@ -20,6 +20,8 @@ use crate::model::brief::StoreProduct;
 use crate::text::join;
 use rows::Output;
 
+use crate::collect::CollectVec;
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Role {
@@ -161,7 +163,7 @@ fn groups<'a, K: PartialEq>(all: impl Iterator<Item = (K, &'a str)>, label: impl
         }
     }
     let each = groups.iter().map(|(key, names)| format!("{}{}", join(names, "and"), label(key)));
-    (groups.len() > 1).then(|| each.collect::<Vec<_>>().join(", against "))
+    (groups.len() > 1).then(|| each.collect_vec().join(", against "))
 }
 
 /// Reads texts, each with the name of its member.
@@ -196,6 +198,6 @@ pub(crate) fn read(files: &[(String, String)]) -> Result<Members, Error> {
             None => members.all.push(member),
         }
     }
-    members.left_out = left_out.into_iter().map(|why| format!("Left out: {why}.")).collect();
+    members.left_out = left_out.into_iter().map(|why| format!("Left out: {why}.")).collect_vec();
     Ok(members)
 }

@@ -3,6 +3,7 @@
 use super::gtid::{Gtids, is_uuid};
 use super::rows::{Output, Row, flag};
 use super::{Files, History, Member, Members, Role};
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 
 /// A variable, whether it was selected or shown.
@@ -13,7 +14,7 @@ fn variable<'a>(output: &'a Output, name: &'a str) -> Option<&'a str> {
 
 /// The rows of `SHOW REPLICA STATUS`, or of its former name.
 fn channels(output: &Output) -> Vec<&Row> {
-    output.rows.iter().filter(|row| row.get("source_host").or(row.get("master_host")).is_some()).collect()
+    output.rows.iter().filter(|row| row.get("source_host").or(row.get("master_host")).is_some()).collect_vec()
 }
 
 pub(super) fn fits(output: &Output) -> bool {
@@ -72,7 +73,7 @@ pub(super) fn read(files: &Files<'_>) -> Members {
     for (name, output) in files {
         let (mut member, channels, executed) = (Member::new(name), channels(output), executed(output));
         (member.server, member.role) = (own_id(output), role(output, files));
-        let states: Vec<&str> = output.rows.iter().filter_map(|row| row.get("member_state")).collect();
+        let states: Vec<&str> = output.rows.iter().filter_map(|row| row.get("member_state")).collect_vec();
         let unreachable = states.iter().filter(|state| **state == "UNREACHABLE").count();
         let is_in_group = states.contains(&"ONLINE");
         member.sees_no_majority = unreachable > 0 && 2 * unreachable >= states.len();

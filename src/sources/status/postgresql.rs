@@ -6,6 +6,7 @@
 use super::history::Segment;
 use super::rows::{Output, Row, flag};
 use super::{Files, History, Member, Members, Role};
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 
 /// A timeline, and the byte at which it ended.
@@ -43,7 +44,7 @@ fn history_file(output: &Output, timeline: u32) -> Option<Vec<Switch>> {
         let mut words = line.split_whitespace();
         Some((words.next()?.parse().ok()?, lsn(words.next()?)?))
     };
-    let all: Vec<Switch> = row.values().flat_map(str::lines).filter_map(switch).collect();
+    let all: Vec<Switch> = row.values().flat_map(str::lines).filter_map(switch).collect_vec();
     // A format that wraps or drops lines could leave an earlier switch as the last one.
     let lines = row.values().flat_map(str::lines).filter(|line| *line != name).count();
     Some(all).filter(|all| !all.is_empty() && all.len() == lines && !output.is_cut_off)
@@ -55,7 +56,7 @@ fn patroni_history(output: &Output, timeline: u32) -> Option<Vec<Switch>> {
         let end = row.get("lsn")?;
         Some((row.get("tl")?.parse().ok()?, end.parse().ok().or_else(|| lsn(end))?))
     };
-    let mut all: Vec<Switch> = output.rows.iter().filter_map(switch).filter(|(own, _)| *own < timeline).collect();
+    let mut all: Vec<Switch> = output.rows.iter().filter_map(switch).filter(|(own, _)| *own < timeline).collect_vec();
     all.sort_unstable();
     all.dedup();
     (all.last()?.0 + 1 == timeline).then_some(all)
@@ -67,7 +68,7 @@ fn log(timeline: u32, end: u64, own: &Output, files: &Files<'_>) -> History {
     };
     let earlier = anywhere(history_file).or_else(|| anywhere(patroni_history)).unwrap_or_default();
     let segment = |(timeline, end): Switch| -> Segment { (timeline.to_string(), end) };
-    History::Timelines(earlier.into_iter().chain([(timeline, end)]).map(segment).collect())
+    History::Timelines(earlier.into_iter().chain([(timeline, end)]).map(segment).collect_vec())
 }
 
 fn system_id(output: &Output) -> Option<String> {

@@ -3,6 +3,7 @@
 use super::history::Segment;
 use super::rows::{Output, Row};
 use super::{Files, History, Member, Members, Role};
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 
 fn replication(output: &Output) -> Option<&Row> {
@@ -20,7 +21,7 @@ fn log(row: &Row) -> Option<Vec<Segment>> {
     // The second offset is the first byte under the new id, or -1.
     let first: i64 = row.get("second_repl_offset")?.parse().ok()?;
     let former = row.get("master_replid2").zip(first.checked_sub(1).and_then(|last| u64::try_from(last).ok()));
-    Some(former.into_iter().chain([(own, end)]).map(|(id, end)| (id.to_owned(), end)).collect())
+    Some(former.into_iter().chain([(own, end)]).map(|(id, end)| (id.to_owned(), end)).collect_vec())
 }
 
 /// Adds the earlier ids that other members know: an id is random, and so has one past.
@@ -37,7 +38,7 @@ fn completed(mut log: Vec<Segment>, all: &[Vec<Segment>]) -> Vec<Segment> {
 }
 
 pub(super) fn read(files: &Files<'_>) -> Members {
-    let logs: Vec<Vec<Segment>> = files.iter().filter_map(|(_, output)| log(replication(output)?)).collect();
+    let logs: Vec<Vec<Segment>> = files.iter().filter_map(|(_, output)| log(replication(output)?)).collect_vec();
     let (mut all, mut notes, mut product) = (Vec::new(), Vec::new(), StoreProduct::Redis);
     for (name, output) in files {
         let mut member = Member::new(name);

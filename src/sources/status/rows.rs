@@ -3,6 +3,8 @@
 
 use serde_json::Value;
 
+use crate::collect::CollectVec;
+
 /// The most lines that are searched for the end of a result.
 const LONGEST: usize = 1000;
 
@@ -93,7 +95,7 @@ impl Output {
     pub fn read(text: &str) -> Self {
         let text = plain(text);
         let mut output = Self::default();
-        let mut lines: Vec<&str> = text.lines().collect();
+        let mut lines: Vec<&str> = text.lines().collect_vec();
         // A number that lacks its last digits would be a wrong position.
         output.is_cut_off = !text.ends_with('\n') && lines.pop_if(|last| !is_an_end(last)).is_some();
         let mut rest = &lines[..];
@@ -127,7 +129,7 @@ impl Output {
 
     /// The batch mode of MySQL, and `psql -A` or `--csv`. Where a count of rows ends them, a value may have several lines.
     fn separated(&mut self, lines: &[&str], separator: char) -> usize {
-        let columns: Vec<&str> = lines[0].trim().split(separator).collect();
+        let columns: Vec<&str> = lines[0].trim().split(separator).collect_vec();
         let is_row = |line: &str| line.split(separator).count() == columns.len();
         let counted =
             lines.iter().take(LONGEST).position(|line| line.trim_start().starts_with('(')).filter(|_| separator == '|');
@@ -177,7 +179,7 @@ impl Output {
 
     /// The default of `psql`, where a `+` says that a value goes on in the next line.
     fn aligned(&mut self, lines: &[&str]) -> usize {
-        let columns: Vec<&str> = lines[0].split('|').collect();
+        let columns: Vec<&str> = lines[0].split('|').collect_vec();
         let is_row = |line: &&&str| {
             line.split('|').count() == columns.len() && !line.trim().is_empty() && !line.trim_start().starts_with('(')
         };
@@ -197,7 +199,7 @@ impl Output {
 
     /// A table with borders. MySQL breaks a row where a value has a new line.
     fn boxed(&mut self, lines: &[&str]) -> usize {
-        let columns: Vec<&str> = lines[0].trim().trim_matches('|').split('|').collect();
+        let columns: Vec<&str> = lines[0].trim().trim_matches('|').split('|').collect_vec();
         let (mut text, mut used) = (String::new(), 2);
         for line in &lines[2..] {
             let line = line.trim();

@@ -5,6 +5,7 @@ use indexmap::IndexMap;
 use super::Name;
 use super::flow::{Attempt, Flow, Origin, Visit};
 use super::samples::{Samples, shown};
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::text::join;
 use crate::text::number::whole_percent;
@@ -16,7 +17,7 @@ impl Flow {
     /// Walks back from the end of a visit, each time to the call that ended last.
     fn charge(&self, visit: &Visit, times: &mut IndexMap<Name, f64>) {
         let is_awaited = |attempt: &&Attempt| !attempt.is_async && attempt.span.end().is_finite();
-        let mut all: Vec<&Attempt> = self.attempts_of(visit).iter().filter(is_awaited).collect();
+        let mut all: Vec<&Attempt> = self.attempts_of(visit).iter().filter(is_awaited).collect_vec();
         all.order_by(|a, b| b.span.end().total_cmp(&a.span.end()));
         let (mut until, mut left) = (f64::INFINITY, f64::from(visit.ms));
         for attempt in all {
@@ -41,7 +42,7 @@ impl Flow {
                 (IndexMap::new(), self.roots(number).map(|root| root.ms).collect::<Samples>().median());
             self.roots(number).filter(|root| root.ms.is_finite()).for_each(|root| self.charge(root, &mut times));
             let total: f64 = times.values().sum();
-            let mut times: Vec<(Name, f64)> = times.into_iter().filter(|(_, ms)| *ms >= 0.05 * total).collect();
+            let mut times: Vec<(Name, f64)> = times.into_iter().filter(|(_, ms)| *ms >= 0.05 * total).collect_vec();
             times.order_by(|a, b| b.1.total_cmp(&a.1));
             let shares =
                 times.iter().take(MOST).map(|(name, ms)| format!("{} {}", self.name(*name), whole_percent(ms / total)));
@@ -69,9 +70,9 @@ impl Flow {
             );
             (total > 0.0).then_some((median, text))
         };
-        let mut all: Vec<(f64, String)> = self.kinds.iter().zip(0..).filter_map(describe).collect();
+        let mut all: Vec<(f64, String)> = self.kinds.iter().zip(0..).filter_map(describe).collect_vec();
         all.order_by(|a, b| b.0.total_cmp(&a.0));
-        all.into_iter().take(MOST).map(|(_, text)| text).collect()
+        all.into_iter().take(MOST).map(|(_, text)| text).collect_vec()
     }
 
     fn roots(&self, kind: u8) -> impl Iterator<Item = &Visit> {

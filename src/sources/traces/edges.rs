@@ -7,6 +7,7 @@ pub(crate) use super::flow::FEWEST;
 use super::flow::{Attempt, Flow, Origin, Visit};
 use super::samples::Samples;
 use super::{Line, Name};
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 /// Failures that come sooner are refusals, ms.
@@ -115,7 +116,7 @@ impl Flow {
             is_entry: visits.iter().any(|visit| visit.origin == Origin::Outside),
             has_unseen_caller: visits.iter().any(|visit| visit.origin == Origin::Unknown),
         };
-        let mut all: Vec<Served> = all.into_iter().map(served).collect();
+        let mut all: Vec<Served> = all.into_iter().map(served).collect_vec();
         all.order_by_key(|one| (one.line, one.service));
         all
     }
@@ -149,7 +150,7 @@ impl Flow {
             let [requests, messages] = &requests[from];
             Edge { from: *from, to: *to, ..self.edge(counts, if requests.is_empty() { messages } else { requests }) }
         };
-        let mut all: Vec<Edge> = counts.iter().filter(|((from, to), _)| from != to).map(edge).collect();
+        let mut all: Vec<Edge> = counts.iter().filter(|((from, to), _)| from != to).map(edge).collect_vec();
         all.order_by(|a, b| a.from.cmp(&b.from).then(a.position.total_cmp(&b.position)).then(a.to.cmp(&b.to)));
         all
     }
@@ -158,7 +159,7 @@ impl Flow {
         let all = || counts.members.iter().map(|i| &self.attempts[*i as usize]);
         let most_attempts = all().map(|attempt| attempt.number).max().unwrap_or(1);
         let is_async = all().all(|attempt| attempt.is_async);
-        let mut kinds: Vec<u8> = counts.calls.keys().copied().flatten().collect();
+        let mut kinds: Vec<u8> = counts.calls.keys().copied().flatten().collect_vec();
         kinds.sort_unstable();
         let lacks =
             |(kind, [n, _]): (&Option<u8>, &[usize; 2])| kind.is_some_and(|own| *n >= FEWEST && !kinds.contains(&own));
@@ -187,7 +188,7 @@ impl Flow {
             most_attempts,
             exhausted: all().filter(|a| a.is_last && a.span.failed && a.number == most_attempts).count(),
             timeout: self
-                .timeout(&all().filter(|attempt| attempt.is_seen_by_caller && !attempt.is_async).collect::<Vec<_>>()),
+                .timeout(&all().filter(|attempt| attempt.is_seen_by_caller && !attempt.is_async).collect_vec()),
             pauses: [2, 3].map(|number| all().filter(|a| a.number == number).map(|a| a.pause_ms).collect()),
             per_request: (of_kinds, of_kinds * sum(requests, 0, &kinds) / sum(requests, 0, &[]).max(1.0)),
             kinds,

@@ -5,6 +5,7 @@ use std::ops::Range;
 use foldhash::HashMap;
 
 use super::{Kind, Line, Name, Span, Traces, UNNAMED};
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::text::number::whole_percent;
 use crate::text::{count, join};
@@ -160,7 +161,7 @@ impl Flow {
         let addresses = known.into_iter().map(|(address, name)| (address, source.service(name))).collect();
         source.shorten_unique_names();
         let spans = with_late_tags(std::mem::take(&mut source.spans));
-        let mut order: Vec<(u64, u64, u32)> = spans.iter().zip(0..).map(|(s, i)| (s.trace, s.id, i)).collect();
+        let mut order: Vec<(u64, u64, u32)> = spans.iter().zip(0..).map(|(s, i)| (s.trace, s.id, i)).collect_vec();
         order.sort_unstable();
         let mut flow = Self {
             source,
@@ -192,8 +193,9 @@ impl Flow {
     }
 
     fn add_trace(&mut self, all: &[&Span], open: &mut Open) {
-        let parents: Vec<Option<usize>> = all.iter().map(|span| parent_of(all, span)).collect();
-        let mut family: Vec<(usize, usize)> = parents.iter().zip(0..).filter_map(|(p, i)| Some(((*p)?, i))).collect();
+        let parents: Vec<Option<usize>> = all.iter().map(|span| parent_of(all, span)).collect_vec();
+        let mut family: Vec<(usize, usize)> =
+            parents.iter().zip(0..).filter_map(|(p, i)| Some(((*p)?, i))).collect_vec();
         family.sort_unstable();
         let children =
             |i: usize| &family[family.partition_point(|(p, _)| *p < i)..family.partition_point(|(p, _)| *p <= i)];
@@ -203,7 +205,7 @@ impl Flow {
             }) || all[i].kind == Kind::Consumer
         };
         let mut stack: Vec<(usize, u32, u8)> =
-            (0..all.len()).filter(|i| parents[*i].is_none()).map(|i| (i, 0, 0)).collect();
+            (0..all.len()).filter(|i| parents[*i].is_none()).map(|i| (i, 0, 0)).collect_vec();
         let mut reached = 0;
         while let Some((i, mut visit, mut depth)) = stack.pop() {
             let span = all[i];
@@ -321,7 +323,7 @@ impl Flow {
             let key = (visit.service, &*labels[visit.operation as usize], if is_varied { 0 } else { visit.operation });
             groups.entry(key).or_default().push(i);
         }
-        let mut groups: Vec<_> = groups.into_iter().collect();
+        let mut groups = groups.into_iter().collect_vec();
         groups.order_by_key(|((_, label, _), all)| (std::cmp::Reverse(all.len()), *label, all[0]));
         for (((service, label, _), all), kind) in groups.into_iter().take(KINDS).zip(0..) {
             if all.len() >= FEWEST || kind == 0 {

@@ -28,6 +28,7 @@ use indexmap::IndexSet;
 pub(crate) use flow::Flow;
 pub(crate) use formats::{HEAD, is_traces};
 
+use crate::collect::CollectVec;
 use crate::sources::secrets::Masked;
 use crate::text::count;
 
@@ -202,7 +203,7 @@ impl LeftOut {
             .map(|file| format!("the end of {file}, which is cut off"))
             .chain(self.unused.iter().cloned())
             .chain(counted)
-            .collect()
+            .collect_vec()
     }
 }
 

@@ -4,6 +4,7 @@ use foldhash::HashMap;
 
 use super::attributes::hash;
 use super::{Name, Traces, UNNAMED};
+use crate::collect::CollectVec;
 use crate::sources::secrets::{Masked, host_of, names_a_secret};
 use crate::text::clip::head;
 
@@ -33,7 +34,7 @@ impl Traces {
 
     /// A service with its environment and namespace: `shop.api`.
     pub(super) fn scoped(&mut self, service: Name, scope: &[&str]) -> Name {
-        let mut parts: Vec<&str> = scope.iter().copied().filter(|part| !part.is_empty()).collect();
+        let mut parts: Vec<&str> = scope.iter().copied().filter(|part| !part.is_empty()).collect_vec();
         if parts.is_empty() || service == UNNAMED || self.scoped.contains_key(&service) {
             return service;
         }
@@ -101,7 +102,7 @@ fn label(name: &str, is_route: bool) -> String {
     let parts = path.split('/').take_while(|part| !is_value(part) && !part.contains(' '));
     // The name of a method of gRPC follows that of its package and service.
     let kept = if path.split('/').next().is_some_and(|first| first.contains('.')) { 2 } else { 1 };
-    format!("{} /{}", first_words(method), parts.take(kept).collect::<Vec<_>>().join("/")).trim().to_owned()
+    format!("{} /{}", first_words(method), parts.take(kept).collect_vec().join("/")).trim().to_owned()
 }
 
 /// Up to three words, which end before the first value.

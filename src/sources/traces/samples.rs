@@ -1,5 +1,6 @@
 //! Measured times, sorted once for their quantiles.
 
+use crate::collect::CollectVec;
 use crate::text::number::{rounded, show_number};
 
 #[derive(Debug, Clone, Default)]
@@ -10,9 +11,9 @@ impl FromIterator<f32> for Samples {
     fn from_iter<I: IntoIterator<Item = f32>>(times: I) -> Self {
         // The bits of positive numbers have their order.
         let mut bits: Vec<u32> =
-            times.into_iter().filter(|ms| ms.is_finite()).map(|ms| ms.max(0.0).abs().to_bits()).collect();
+            times.into_iter().filter(|ms| ms.is_finite()).map(|ms| ms.max(0.0).abs().to_bits()).collect_vec();
         bits.sort_unstable();
-        Self(bits.into_iter().map(f32::from_bits).collect())
+        Self(bits.into_iter().map(f32::from_bits).collect_vec())
     }
 }
 

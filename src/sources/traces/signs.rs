@@ -7,6 +7,7 @@ use super::edges::{Edge, FEWEST};
 use super::flow::{Flow, Origin};
 use super::samples::{Samples, shown};
 use super::{Name, UNNAMED};
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::text::number::{rounded, show_number, whole_percent};
 use crate::text::{count, join};
@@ -236,7 +237,7 @@ impl Subject<'_> {
         Some(self.sign(
             Fault::Failing,
             format!("{name} fails"),
-            [text].into_iter().chain(hidden).collect(),
+            [text].into_iter().chain(hidden).collect_vec(),
             failed as f64,
         ))
     }
@@ -257,7 +258,7 @@ impl Subject<'_> {
             .map(|(name, all)| (*name, times(all, Request::charged).median()));
         let (instance, charged) = medians.max_by(|a, b| a.1.total_cmp(&b.1))?;
         let own = instances.shift_remove(&instance)?;
-        let others: Vec<Request> = instances.values().flatten().copied().collect();
+        let others: Vec<Request> = instances.values().flatten().copied().collect_vec();
         let (usual, load) = (
             times(&others, Request::charged).median(),
             self.load_of(instance).max(own.len() as f64 * instances.len() as f64 / others.len() as f64),
@@ -301,7 +302,7 @@ impl Subject<'_> {
     /// The time rises in each quarter of the requests, which a single step does not.
     fn queue(&self) -> Option<Sign> {
         let all: Vec<Request> =
-            self.now.iter().filter(|r| r.start.is_finite() && r.charged().is_finite()).copied().collect();
+            self.now.iter().filter(|r| r.start.is_finite() && r.charged().is_finite()).copied().collect_vec();
         let n = Some(all.len()).filter(|n| *n >= 8)?;
         let quarters = [0, 1, 2, 3].map(|i| &all[i * n / 4..(i + 1) * n / 4]);
         let medians = quarters.map(|some| times(some, Request::charged).median());
@@ -340,10 +341,10 @@ impl Subject<'_> {
     /// Time that the service or the way to it has added. Without a baseline, only a long way stands out.
     fn slower(&self) -> Option<Sign> {
         let (name, waited): (_, Vec<Request>) =
-            (self.name, self.now.iter().filter(|r| !r.is_message).copied().collect());
+            (self.name, self.now.iter().filter(|r| !r.is_message).copied().collect_vec());
         let (own, gap) = (times(&waited, |r| r.own_ms), times(&waited, |r| r.gap_ms));
         let rise = |now: &Samples, of: fn(&Request) -> f32| {
-            let old: Vec<Request> = self.before?.iter().filter(|r| !r.is_message).copied().collect();
+            let old: Vec<Request> = self.before?.iter().filter(|r| !r.is_message).copied().collect_vec();
             // Of fewer than ten times, the p90 is the slowest one.
             let (old, is) = (times(&old, of), now.quantile(if now.len() < 10 { 0.75 } else { 0.9 }));
             let was = Some(old.quantile(0.9)).filter(|was| is >= 2.0 * was && is - was >= self.least_ms)?;
@@ -378,7 +379,7 @@ impl Subject<'_> {
             Some(self.sign(
                 Fault::Delay,
                 format!("a delay on the way to {name}"),
-                evidence.into_iter().chain(counts).collect(),
+                evidence.into_iter().chain(counts).collect_vec(),
                 ms,
             ))
         } else {
@@ -392,7 +393,7 @@ impl Subject<'_> {
                 self.sign(
                     Fault::Slower,
                     format!("{name} has become slow"),
-                    [text].into_iter().chain(counts).collect(),
+                    [text].into_iter().chain(counts).collect_vec(),
                     ms,
                 )
             })
@@ -439,7 +440,7 @@ impl Subject<'_> {
                 .iter()
                 .map(|e| format!("{} by {}", factor(e.attempts as f64 / e.calls as f64), self.flow.name(e.from)));
             let product =
-                if layers.len() > 1 { format!(": {}", each.collect::<Vec<_>>().join(" x ")) } else { String::new() };
+                if layers.len() > 1 { format!(": {}", each.collect_vec().join(" x ")) } else { String::new() };
             let mut evidence =
                 vec![format!("{name} gets {} attempts for each call that users cause{product}.", factor(many))];
             evidence.extend(timeouts.unwrap_or_default());

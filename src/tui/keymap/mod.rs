@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use super::key::Key;
+use crate::collect::CollectVec;
 
 macro_rules! contexts {
     ($($name:ident = $word:literal, $title:literal;)*) => {
@@ -86,8 +87,8 @@ impl Row {
 
 impl Default for Keymap {
     fn default() -> Keymap {
-        let parse = |binding: &Binding| binding.keys.iter().filter_map(|k| k.parse().ok()).collect();
-        Keymap { rows: BINDINGS.iter().map(|binding| Row { binding, keys: parse(binding) }).collect() }
+        let parse = |binding: &Binding| binding.keys.iter().filter_map(|k| k.parse().ok()).collect_vec();
+        Keymap { rows: BINDINGS.iter().map(|binding| Row { binding, keys: parse(binding) }).collect_vec() }
     }
 }
 
@@ -214,7 +215,8 @@ impl Keymap {
         for context in Context::ALL {
             let _ = write!(out, "\n## {}\n\n| keys | action | name |\n|---|---|---|\n", context.title());
             for (row, keys) in self.rows_in(*context) {
-                let keys: Vec<String> = keys.iter().map(|k| format!("`{}`", label(*k).replace('|', "\\|"))).collect();
+                let keys: Vec<String> =
+                    keys.iter().map(|k| format!("`{}`", label(*k).replace('|', "\\|"))).collect_vec();
                 let _ = writeln!(
                     out,
                     "| {} | {} | `{}.{}` |",
@@ -239,7 +241,7 @@ pub fn label(key: Key) -> String {
         let mut chars = part.chars();
         chars.next().map(|c| c.to_uppercase().chain(chars).collect::<String>()).unwrap_or_default()
     };
-    let name = name.split('-').map(capital).collect::<Vec<_>>().join("-");
+    let name = name.split('-').map(capital).collect_vec().join("-");
     name.replace("Pageup", "PageUp").replace("Pagedown", "PageDown")
 }
 

@@ -5,6 +5,7 @@ use std::ops::Range;
 use ratatui::style::Style;
 use ratatui::text::Span;
 
+use crate::collect::CollectVec;
 use crate::tui::text;
 
 /// A run of one style: where it starts in the collected text, and the byte of the source it came from.
@@ -78,7 +79,7 @@ impl Inline {
 
     /// Lines of at most `cells`, each with its source offset, or `base` if that is unknown.
     pub(super) fn lines(&self, cells: usize, base: usize) -> Vec<(Vec<Span<'static>>, usize)> {
-        text::wrap_ranges(&self.text, cells).into_iter().map(|range| self.slice(&range, base)).collect()
+        text::wrap_ranges(&self.text, cells).into_iter().map(|range| self.slice(&range, base)).collect_vec()
     }
 
     fn slice(&self, range: &Range<usize>, base: usize) -> (Vec<Span<'static>>, usize) {

@@ -4,6 +4,8 @@
 use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 
+use crate::collect::CollectVec;
+
 /// Styled lines, each with its source offset.
 #[derive(Debug, Clone, Default)]
 pub struct Rendered {
@@ -37,12 +39,12 @@ impl Rendered {
     /// A line; an empty one beyond the end.
     pub fn line(&self, at: usize) -> Line<'static> {
         let spans = self.runs_of(at).map(|(text, style)| Span::styled(text.to_owned(), style));
-        Line::from(spans.collect::<Vec<_>>())
+        Line::from(spans.collect_vec())
     }
 
     /// Builds every line, so use it only for short pages.
     pub fn lines(&self) -> Vec<Line<'static>> {
-        (0..self.len()).map(|at| self.line(at)).collect()
+        (0..self.len()).map(|at| self.line(at)).collect_vec()
     }
 
     /// The line that shows this byte of the source: of those that start nearest before it, the first.

@@ -5,6 +5,7 @@ use ratatui::style::Modifier;
 use ratatui::text::Span;
 
 use super::inline::Inline;
+use crate::collect::CollectVec;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 
@@ -55,8 +56,8 @@ impl Table {
         let bar = format!(" {} ", theme.glyphs.quote);
         for (n, (row, at)) in self.rows.into_iter().enumerate() {
             let empty = Inline::default();
-            let wrapped: Vec<_> =
-                widths.iter().enumerate().map(|(i, w)| row.get(i).unwrap_or(&empty).lines(*w, at)).collect();
+            let wrapped =
+                widths.iter().enumerate().map(|(i, w)| row.get(i).unwrap_or(&empty).lines(*w, at)).collect_vec();
             let height = wrapped.iter().map(Vec::len).max().unwrap_or(0);
             for y in 0..height {
                 let mut spans = Vec::new();
@@ -85,7 +86,7 @@ impl Table {
             if n == 0 {
                 let rule = theme.glyphs.rule;
                 let cross = if rule == "-" { "-+-" } else { "\u{2500}\u{253c}\u{2500}" };
-                let parts: Vec<String> = widths.iter().map(|w| rule.repeat(*w)).collect();
+                let parts: Vec<String> = widths.iter().map(|w| rule.repeat(*w)).collect_vec();
                 out(vec![Span::styled(parts.join(cross), muted)], at);
             }
         }

@@ -5,6 +5,7 @@ use ratatui::layout::Rect;
 
 use super::{drawing, focused, note, page, pane};
 use crate::app::session::Paper;
+use crate::collect::CollectVec;
 use crate::model::system::System;
 use crate::tui::app::{App, Preview};
 
@@ -55,7 +56,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
 
 /// The line that names most of the path: the entity, then the field.
 fn place(preview: &Preview, path: &str) -> Option<usize> {
-    let steps: Vec<&str> = path.split('.').collect();
+    let steps: Vec<&str> = path.split('.').collect_vec();
     let id = steps.get(1)?;
     let start = preview.source.find(id)?;
     let field = steps.last().map(|f| f.replace('_', " "));

@@ -9,6 +9,7 @@ use crate::app::session::dialog::{Dialog, Purpose};
 use crate::app::session::findings::Row;
 use crate::app::session::status::Tone;
 use crate::app::session::{Action, Focus, Paper, Screen};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment;
 use crate::text::count;
 use crate::tui::app::{App, Spot};
@@ -28,7 +29,7 @@ pub(super) fn header(app: &App, frame: &mut Frame, area: Rect) {
     if s.open {
         let (n, counts) = (s.counts(), if s.screen == Screen::Guide { risks(app) } else { counts(app) });
         let shown = counts.into_iter().filter(|(shown, ..)| *shown);
-        let mut right: Vec<Span<'_>> = shown.map(|(_, text, role)| Span::styled(text, t.style(role))).collect();
+        let mut right: Vec<Span<'_>> = shown.map(|(_, text, role)| Span::styled(text, t.style(role))).collect_vec();
         if s.old {
             right.insert(0, Span::raw("updating "));
             for span in &mut right {
@@ -248,7 +249,7 @@ pub(super) fn message(app: &App, frame: &mut Frame, area: Rect) {
     let shown = text::visible(&status.text);
     let line = format!("{mark}{}{shown}", if mark.is_empty() { "" } else { " " });
     let cells = usize::from(area.width.saturating_sub(2)).max(1);
-    let mut rows: Vec<String> = text::wrap(&line, cells).into_iter().map(str::to_owned).collect();
+    let mut rows: Vec<String> = text::wrap(&line, cells).into_iter().map(str::to_owned).collect_vec();
     let most = MESSAGE_ROWS.min(usize::from(area.y) + 1);
     if rows.len() > most {
         rows.truncate(most);

@@ -7,6 +7,7 @@ use super::effect::{about, finding_lines, fitted};
 use super::{AWAITED, difference_lines, marked, no_match, note, popup, rows, wrapped};
 use crate::app::session::exploring::{Job, Progress};
 use crate::app::session::lists::matches;
+use crate::collect::CollectVec;
 use crate::evaluation::rules::Severity;
 use crate::tui::app::{App, Moves};
 use crate::tui::layout;
@@ -106,7 +107,7 @@ pub(super) fn draw(app: &App, frame: &mut Frame, cursor: usize, top: usize) {
             let of = about(&r.place);
             row(&if of.is_empty() { r.name.clone() } else { format!("{of}: {}", r.name) }, values, Role::Text)
         })
-        .collect();
+        .collect_vec();
     if lines.is_empty() && !compared.is_empty() {
         note(frame, table, &no_match(&app.session.over_filter, compared.len(), "number"), t);
     }
@@ -136,10 +137,11 @@ pub(super) fn draw_explored(app: &mut App, frame: &mut Frame, cursor: usize) {
         (false, _) => "No result reaches the goal; closest first",
     };
     let cells = usize::from(area.width.saturating_sub(2));
-    let goals: Vec<&str> = job.plan.goals.iter().map(|g| g.text.as_str()).collect();
+    let goals: Vec<&str> = job.plan.goals.iter().map(|g| g.text.as_str()).collect_vec();
     let goal = text::visible(&format!("goal: {}", goals.join(" and "))).into_owned();
     let goal = text::truncate(&goal, cells, t.glyphs.ellipsis).into_owned();
-    let found: Vec<Line<'static>> = job.rows().into_iter().map(|point| explored_line(job, point, cells, &t)).collect();
+    let found: Vec<Line<'static>> =
+        job.rows().into_iter().map(|point| explored_line(job, point, cells, &t)).collect_vec();
     let ticket = job.ticket;
     let inner = popup(frame, area.width, area.height.saturating_sub(2), title, &t);
     frame.buffer_mut().set_stringn(inner.x, inner.y, goal, cells, t.style(Role::Muted));
@@ -174,7 +176,8 @@ fn explored_line(job: &Job, point: &crate::evaluation::whatif::Point, cells: usi
         Err(why) => (t.glyphs.error, why.to_string()),
         Ok(came) => {
             let mark = if came.reached() { t.glyphs.good } else { t.glyphs.error };
-            let values: Vec<String> = came.goals.iter().map(|g| g.shown.clone()).filter(|s| !s.is_empty()).collect();
+            let values: Vec<String> =
+                came.goals.iter().map(|g| g.shown.clone()).filter(|s| !s.is_empty()).collect_vec();
             (mark, if values.is_empty() { String::new() } else { format!("{} {}", t.glyphs.arrow, values.join(", ")) })
         }
     };

@@ -6,6 +6,7 @@ use ratatui::layout::Rect;
 use super::list_detail::{self, ListView, Row};
 use super::{focused, no_match, pane, wrapped};
 use crate::app::session::diagnose::{About, Line as Shown};
+use crate::collect::CollectVec;
 use crate::tui::app::App;
 use crate::tui::layout::Regions;
 use crate::tui::theme::{Role, Theme};
@@ -17,7 +18,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
     let all = shown.len();
     shown.retain(|l| l.fits(&app.session.diagnose.filter));
     let at = app.session.diagnose.cursor.min(shown.len().saturating_sub(1));
-    let rows: Vec<Row> = shown.iter().map(|l| row(l, &t)).collect();
+    let rows: Vec<Row> = shown.iter().map(|l| row(l, &t)).collect_vec();
     let focus = focused(app);
     let none = &no_match(&app.session.diagnose.filter, all, "row");
     let view = ListView { name: "diagnose", title: "Diagnose", rows: &rows, at, focus, none };

@@ -8,6 +8,7 @@ use super::{chrome, compare, cover, help, history, list, marked, no_match, note,
 use crate::app::session::Screen;
 use crate::app::session::dialog::{Confirm, Dialog, Entry, Pager, Pick};
 use crate::app::session::view_model::State;
+use crate::collect::CollectVec;
 use crate::tui::app::App;
 use crate::tui::keymap::Context;
 use crate::tui::layout::{self, Regions};
@@ -104,7 +105,7 @@ fn draw_pick(app: &mut App, frame: &mut Frame, pick: &Pick) {
         .iter()
         .filter_map(|i| Some((*i, pick.items.get(*i)?)))
         .map(|(i, (l, d))| Item { label: l.clone(), description: d.clone(), tick: tick(i), ..Item::default() })
-        .collect();
+        .collect_vec();
     let cells = width.saturating_sub(2);
     let at = shown.iter().position(|i| *i == pick.cursor).unwrap_or(usize::MAX);
     // Without room for all descriptions, only the highlighted item shows one.

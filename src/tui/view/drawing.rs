@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use ratatui::text::{Line, Span};
 
 use super::wrapped;
+use crate::collect::CollectVec;
 use crate::documents::export::diagram::{self, Calls, Copy, Role as Part, Zone};
 use crate::model::system::System;
 use crate::tui::text;
@@ -64,7 +65,7 @@ fn zones(row: &[Zone], width: usize, out: &mut Vec<Line<'static>>, t: &Theme) {
     let edge = |left: &str, across: &str, right: &str| {
         border(format!("{left}{}{right}", across.repeat(width.saturating_sub(2))))
     };
-    out.push(Line::from(row.iter().map(|_| edge(b.top_left, b.horizontal_top, b.top_right)).collect::<Vec<_>>()));
+    out.push(Line::from(row.iter().map(|_| edge(b.top_left, b.horizontal_top, b.top_right)).collect_vec()));
     for n in 0..=height {
         let mut spans = Vec::new();
         for zone in row {
@@ -82,9 +83,7 @@ fn zones(row: &[Zone], width: usize, out: &mut Vec<Line<'static>>, t: &Theme) {
         }
         out.push(Line::from(spans));
     }
-    out.push(Line::from(
-        row.iter().map(|_| edge(b.bottom_left, b.horizontal_bottom, b.bottom_right)).collect::<Vec<_>>(),
-    ));
+    out.push(Line::from(row.iter().map(|_| edge(b.bottom_left, b.horizontal_bottom, b.bottom_right)).collect_vec()));
 }
 
 fn part(copy: &Copy) -> Role {
@@ -110,7 +109,7 @@ pub(super) fn calls(system: &System<'_>, cells: usize, t: &Theme) -> Vec<Line<'s
     }
     let called: BTreeSet<usize> = graph.edges.iter().map(|e| e.to).collect();
     let apart: Vec<usize> =
-        graph.nodes.keys().copied().filter(|n| !tree.seen.contains(n) && !called.contains(n)).collect();
+        graph.nodes.keys().copied().filter(|n| !tree.seen.contains(n) && !called.contains(n)).collect_vec();
     if !apart.is_empty() {
         tree.push(vec![("no workload enters here".to_owned(), Role::Heading)]);
         for node in apart {
@@ -177,7 +176,7 @@ impl Tree<'_> {
             parts.push((format!("  {}, {}", e.timeout, e.attempts), role));
         }
         let below: Vec<(usize, usize)> =
-            self.graph.edges.iter().enumerate().filter(|(_, e)| e.from == node).map(|(i, e)| (i, e.to)).collect();
+            self.graph.edges.iter().enumerate().filter(|(_, e)| e.from == node).map(|(i, e)| (i, e.to)).collect_vec();
         if again && !below.is_empty() {
             parts.push(("  (calls listed above)".to_owned(), Role::Muted));
         }

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use ratatui::text::{Line, Span};
 
 use super::finding_sign;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::difference::Difference;
 pub(super) use crate::evaluation::assessment::difference::about;
 use crate::evaluation::assessment::rows::{Found, Number};
@@ -31,7 +32,7 @@ pub(super) fn fitted(label: &str, cells: usize, mark: &str) -> String {
 
 /// The names of the first `most` rows, prefixed with the entity where a name is ambiguous.
 fn names<'a>(rows: impl Iterator<Item = (&'a str, &'a str)>, most: usize) -> Vec<String> {
-    let rows: Vec<(&str, &str)> = rows.collect();
+    let rows: Vec<(&str, &str)> = rows.collect_vec();
     // A change to a large brief moves thousands of numbers, so names are counted once.
     let mut met: HashMap<&str, usize> = HashMap::new();
     for (name, _) in &rows {
@@ -44,7 +45,7 @@ fn names<'a>(rows: impl Iterator<Item = (&'a str, &'a str)>, most: usize) -> Vec
             of if twice(name) && !of.is_empty() => format!("{of}: {name}"),
             _ => (*name).to_owned(),
         })
-        .collect()
+        .collect_vec()
 }
 
 /// Numbers with their values.
@@ -55,7 +56,7 @@ pub(super) fn number_lines(rows: &[Number], cells: u16, t: &Theme) -> Vec<Line<'
         (_, true) => Role::Assumed,
         _ => Role::Number,
     };
-    rows.iter().zip(names).flat_map(|(n, name)| pair(&name, &n.value, role(n), cells, t)).collect()
+    rows.iter().zip(names).flat_map(|(n, name)| pair(&name, &n.value, role(n), cells, t)).collect_vec()
 }
 
 /// A name and its value: in one line where both fit, else the value below.
@@ -65,7 +66,7 @@ pub(super) fn pair(name: &str, value: &str, role: Role, cells: u16, t: &Theme) -
     let mark = t.glyphs.ellipsis;
     let room = cells.saturating_sub(text::width(&value) + 2);
     let rows = text::wrap(&name, cells.saturating_sub(1).max(1));
-    let mut lines: Vec<Line> = rows.into_iter().map(|row| Line::from(format!(" {row}"))).collect();
+    let mut lines: Vec<Line> = rows.into_iter().map(|row| Line::from(format!(" {row}"))).collect_vec();
     if lines.last().is_none_or(|last| last.width() > room + 1) {
         lines.push(Line::default());
     }
@@ -78,7 +79,7 @@ pub(super) fn pair(name: &str, value: &str, role: Role, cells: u16, t: &Theme) -
 /// A difference as lines: numbers that move, then findings that come and go. Required answers are counted, not listed.
 pub(super) fn difference_lines(d: &Difference, cells: u16, t: &Theme) -> Vec<Line<'static>> {
     let mut out = Vec::new();
-    let mut moved: Vec<_> = d.numbers.iter().collect();
+    let mut moved = d.numbers.iter().collect_vec();
     moved.order_by_cached_key(|n| (!n.missed, !n.is_price(), n.improved != Some(false)));
     let labels = names(moved.iter().map(|n| (n.name.as_str(), n.place.as_str())), MOVED);
     let mut listed = 0;

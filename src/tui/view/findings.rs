@@ -11,6 +11,7 @@ use crate::app::session::Action;
 use crate::app::session::findings::{About, Part, Plan, Row};
 use crate::app::session::fixes;
 use crate::app::session::view_model::Touches;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment;
 use crate::evaluation::assessment::difference::Difference;
 use crate::evaluation::assessment::rows::{Fix, Found};
@@ -61,11 +62,11 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     let focus = focused(app);
     let lines_of = |app: &App, i: usize, whole: bool| -> Vec<Line<'static>> {
         let own = app.session.findings.rows.get(i).map(|row| lines(app, row, (cells, whole), &t)).unwrap_or_default();
-        own.into_iter().map(|line| marked(line, i == at, focus, &t)).collect()
+        own.into_iter().map(|line| marked(line, i == at, focus, &t)).collect_vec()
     };
     // Sentences are wrapped instead of cut if all rows fit that way.
     let height = usize::from(list.height);
-    let whole: Vec<_> = (0..total).filter(|_| total < height).map(|i| lines_of(app, i, true)).collect();
+    let whole = (0..total).filter(|_| total < height).map(|i| lines_of(app, i, true)).collect_vec();
     if (1..=height).contains(&whole.iter().map(Vec::len).sum()) {
         let ranges = whole.iter().scan(0, |end, own| Some(std::mem::replace(end, *end + own.len())..*end));
         super::list(app, frame, list, "findings", &whole.concat(), (0, 0));
@@ -90,7 +91,7 @@ fn promise_lines(app: &App, cells: u16, rows: u16, t: &Theme) -> Vec<Line<'stati
         .map_or_else(String::new, |key| format!("  {key} lists them"));
     let first = Line::from(vec![Span::styled(verdict, t.style(role)), Span::styled(hint, t.style(Role::Muted))]);
     let mut lines: Vec<Line<'static>> =
-        [first].into_iter().chain(promises::not_kept(facts, cells.saturating_sub(1), rows, t)).take(rows).collect();
+        [first].into_iter().chain(promises::not_kept(facts, cells.saturating_sub(1), rows, t)).take(rows).collect_vec();
     for line in &mut lines {
         line.spans.insert(0, Span::raw(" "));
     }
@@ -169,7 +170,7 @@ fn lines(app: &App, row: &Row, (cells, whole): (usize, bool), t: &Theme) -> Vec<
         let mut spans = lead;
         spans.extend([padded(parts.first().unwrap_or(&""), width), Span::styled(note, t.style(Role::Muted))]);
         let rest = parts.iter().skip(1).map(|part| Line::from(vec![Span::raw(" ".repeat(used)), padded(part, room)]));
-        [Line::from(spans)].into_iter().chain(rest).collect()
+        [Line::from(spans)].into_iter().chain(rest).collect_vec()
     };
     if row.about == About::Part {
         let lead = vec![Span::styled(format!(" {fold} "), t.style(Role::Heading))];
@@ -206,7 +207,7 @@ fn lines(app: &App, row: &Row, (cells, whole): (usize, bool), t: &Theme) -> Vec<
         Part::Open(Group::Defaults) => app.session.findings.answers.for_rule(key.rule.id),
         _ => "",
     };
-    let note = [answer, &count, key.rule.id].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ");
+    let note = [answer, &count, key.rule.id].into_iter().filter(|part| !part.is_empty()).collect_vec().join(" ");
     spread(lead, &words, note, Role::Text)
 }
 
@@ -232,7 +233,7 @@ fn explained(app: &mut App, row: &Row, area: Rect, t: &Theme) -> Vec<Line<'stati
         About::Part => part(app, row, cells, &press, t),
         About::Field => {
             let keys = app.session.keys_of(row);
-            let paths: Vec<String> = keys.iter().filter_map(|k| k.at.first()).map(ToString::to_string).collect();
+            let paths: Vec<String> = keys.iter().filter_map(|k| k.at.first()).map(ToString::to_string).collect_vec();
             let doc = paths.first().and_then(|p| field_at(p)).map_or("", |f| f.doc).trim();
             lines.extend(say(doc, Role::Text));
             lines.extend(say(&format!("Not stated: {}", paths.join(", ")), Role::Muted));
@@ -276,7 +277,7 @@ fn counterexample(app: &App, row: &Row, cells: u16, t: &Theme) -> Vec<Line<'stat
             .columns(cells.into())
             .into_iter()
             .map(|row| Line::styled(row.replace(char::is_control, " "), t.style(Role::Text)));
-        return std::iter::once(Line::default()).chain(rows).collect();
+        return std::iter::once(Line::default()).chain(rows).collect_vec();
     }
     let Some((claim, steps)) = app.session.keys_of(row).first().and_then(|key| app.session.violation_at(key)) else {
         return Vec::new();
@@ -385,7 +386,7 @@ const NUMBERS: usize = 6;
 /// The effect of a fix: new findings, then numbers, those that get worse or miss their target first.
 fn effect(d: &Difference, rule: &str, cells: u16, room: usize, t: &Theme) -> Vec<Line<'static>> {
     let mut lines = Vec::new();
-    let appear = d.caused().iter().map(|f| f.rule.as_str()).collect::<Vec<_>>().join(", ");
+    let appear = d.caused().iter().map(|f| f.rule.as_str()).collect_vec().join(", ");
     if !appear.is_empty() {
         lines.extend(wrapped(&format!(" causes {appear}"), cells, Role::Danger, t));
     }
@@ -416,7 +417,7 @@ fn effect(d: &Difference, rule: &str, cells: u16, room: usize, t: &Theme) -> Vec
             .map(|n| format!("{} {}", count(n, "more number"), agree(n, "changes", "change"))),
         (others > 0).then(|| format!("also settles {}", count(others, "finding"))),
     ];
-    let rest: Vec<String> = rest.into_iter().flatten().collect();
+    let rest: Vec<String> = rest.into_iter().flatten().collect_vec();
     if !rest.is_empty() {
         lines.extend(hanging(" ", &rest.join("; "), cells, Role::Muted, t));
     }

@@ -5,6 +5,7 @@ use ratatui::text::{Line, Span};
 use super::{no_match, wrapped};
 use crate::app::session::Screen;
 use crate::app::session::lists::matches;
+use crate::collect::CollectVec;
 use crate::tui::app::App;
 use crate::tui::keymap::label;
 use crate::tui::text;
@@ -17,10 +18,10 @@ fn sections(app: &App) -> Vec<Section> {
     let (contexts, glyphs) = (app.contexts_below(), &app.theme.glyphs);
     let section = |context| {
         let rows = app.keymap.reachable(contexts).filter(|(row, _)| row.context == context);
-        let rows = rows.map(|(row, keys)| (keys.iter().map(|k| label(*k)).collect::<Vec<_>>().join(", "), row.long));
-        (context.title(), rows.collect())
+        let rows = rows.map(|(row, keys)| (keys.iter().map(|k| label(*k)).collect_vec().join(", "), row.long));
+        (context.title(), rows.collect_vec())
     };
-    let mut all: Vec<Section> = contexts.iter().copied().map(section).collect();
+    let mut all: Vec<Section> = contexts.iter().copied().map(section).collect_vec();
     if app.session.screen == Screen::Overview {
         let signs = vec![
             (format!("{} ! ?", glyphs.error), "An error, a warning or an open point at this part or call"),

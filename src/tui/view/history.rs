@@ -6,6 +6,7 @@ use ratatui::text::{Line, Span};
 use super::{marked, no_match, note, popup, rows, wrapped};
 use crate::app::session::exporting::{Panel, There};
 use crate::app::session::lists::matches;
+use crate::collect::CollectVec;
 use crate::tui::app::{App, Spot};
 use crate::tui::layout;
 use crate::tui::text;
@@ -16,7 +17,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, cursor: usize) {
     let t = app.theme.clone();
     let area = frame.area();
     let doc = &app.session.doc;
-    let names: Vec<String> = doc.changes().iter().map(|c| text::visible(c).into_owned()).collect();
+    let names: Vec<String> = doc.changes().iter().map(|c| text::visible(c).into_owned()).collect_vec();
     let (at, saved) = (doc.at(), doc.saved_at());
     let height = (names.len() as u16 + 3).min(area.height.saturating_sub(2));
     let inner = popup(frame, area.width.saturating_sub(4).min(76), height, "Changes of this session", &t);
@@ -76,14 +77,14 @@ pub(super) fn draw_export(app: &mut App, frame: &mut Frame, panel: &Panel) {
             let line = Line::from(vec![Span::raw(format!(" {path} ")), Span::styled(words, t.style(role))]);
             marked(line, i == panel.cursor, true, t)
         })
-        .collect();
+        .collect_vec();
     scroll::draw(frame, list, &lines, offset, t);
     app.spots.push((list, Spot::Rows(offset)));
     let (_, rest) = layout::cut_top(rest, 1);
     let Some(target) = panel.targets.get(panel.cursor) else { return };
     let filter = &app.session.over_filter;
     let difference = target.difference.replace('→', t.glyphs.arrow);
-    let shown: Vec<&str> = difference.lines().filter(|line| matches(filter, &[line])).collect();
+    let shown: Vec<&str> = difference.lines().filter(|line| matches(filter, &[line])).collect_vec();
     let top = panel.top.min(shown.len().saturating_sub(1));
     let lines = match &target.there {
         There::Same => wrapped("No changes.", rest.width, Role::Muted, t),
@@ -112,5 +113,5 @@ fn diff_lines(difference: &[&str], cells: usize, height: usize, t: &Theme) -> Ve
             let shown = text::visible(line);
             Line::from(Span::styled(text::truncate(&shown, cells, t.glyphs.ellipsis).into_owned(), t.style(role)))
         })
-        .collect()
+        .collect_vec()
 }

@@ -10,6 +10,7 @@ use super::effect::about;
 use super::{AWAITED, marked, no_match, note, rows, stack, wrapped};
 use crate::app::session::entry;
 use crate::app::session::lab::Knob;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::difference::{Delta, Difference};
 use crate::evaluation::numbers::{Better, Figure};
 use crate::order::Order;
@@ -227,7 +228,7 @@ fn idle_lines(app: &App, cells: u16, t: &Theme) -> Vec<Line<'static>> {
         lines.push(Line::default());
     }
     if !lab.pins.is_empty() {
-        let names: Vec<&str> = lab.pins.iter().map(|v| v.name.as_str()).collect();
+        let names: Vec<&str> = lab.pins.iter().map(|v| v.name.as_str()).collect_vec();
         let text = format!("Pinned: {}. Press c to compare them.", names.join(", "));
         lines.extend(wrapped(&text, cells, Role::Good, t));
     }
@@ -243,7 +244,7 @@ fn value(shown: &str) -> &str {
 
 /// The other numbers that change: missed targets first, then those that get worse.
 fn change_lines(d: &Difference, number: &str, cells: u16, t: &Theme) -> Vec<Line<'static>> {
-    let mut others: Vec<&Delta> = d.numbers.iter().filter(|n| n.key != number).collect();
+    let mut others: Vec<&Delta> = d.numbers.iter().filter(|n| n.key != number).collect_vec();
     others.order_by_key(|n| (!n.missed, n.improved != Some(false), n.target.is_empty()));
     if others.is_empty() {
         return wrapped("No other number changes.", cells, Role::Muted, t);
@@ -283,7 +284,7 @@ fn change_lines(d: &Difference, number: &str, cells: u16, t: &Theme) -> Vec<Line
                 Span::styled(values, t.style(role)),
             ])
         })
-        .collect()
+        .collect_vec()
 }
 
 /// As many of the lines as fit, the last one a count of the others.

@@ -5,6 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use super::{clickable, list, marked, note, pane, wrapped};
+use crate::collect::CollectVec;
 use crate::tui::app::App;
 use crate::tui::layout::Regions;
 use crate::tui::text;
@@ -69,7 +70,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions, view: &L
         let room = cells.saturating_sub(text::width(&lead) + text::width(&state)).max(1);
         let label = text::visible(&row.label).into_owned();
         let parts: Vec<String> =
-            if row.whole { text::wrap(&label, room).into_iter().map(str::to_owned).collect() } else { vec![label] };
+            if row.whole { text::wrap(&label, room).into_iter().map(str::to_owned).collect_vec() } else { vec![label] };
         for (n, part) in parts.iter().enumerate() {
             let (lead, state) = if n == 0 { (lead.clone(), state.clone()) } else { ("   ".to_owned(), String::new()) };
             let padded = text::pad(part, room, t.glyphs.ellipsis);

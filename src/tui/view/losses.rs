@@ -7,6 +7,7 @@ use ratatui::text::{Line, Span};
 use super::map::{BAR, beside, panel, usage};
 use super::{hanging, list, no_match, wrapped};
 use crate::app::session::dialog::Pick;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::losses::{self, Consequence, Loss};
 use crate::evaluation::numbers::outcome::{Event, Outcome};
 use crate::tui::app::App;
@@ -23,7 +24,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect, pick: &Pick, pa
     let item = |i: &usize| Item { label: parts[*i].name(), tick: Some(ticked(*i)), ..Item::default() };
     let (left, side) = beside(area, area.width * 7 / 20);
     let inner = panel(frame, left, "Lose", true, &t);
-    let items: Vec<Item> = shown.iter().map(item).collect();
+    let items: Vec<Item> = shown.iter().map(item).collect_vec();
     let drawn = choice::lines(&items, at.unwrap_or(usize::MAX), usize::from(inner.width), true, true, &t);
     list(app, frame, inner, "pick", &drawn.lines, (drawn.first, drawn.last));
 
@@ -33,11 +34,12 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect, pick: &Pick, pa
         return scroll::draw(frame, inner, &wrapped(&text, inner.width, Role::Muted, &t), 0, &t);
     }
     let lost = app.session.lost().unwrap_or_default();
-    let names: Vec<String> = lost.iter().map(Loss::name).collect();
+    let names: Vec<String> = lost.iter().map(Loss::name).collect_vec();
     let inner = panel(frame, side, &format!("Without {}", names.join(", ")), false, &t);
     let system = app.session.facts.system();
     let outcome = losses::outcome_of(&system, &app.session.facts.figures, &lost);
-    let mut lines: Vec<Line> = outcome.consequences.iter().flat_map(|c| consequence("", c, inner.width, &t)).collect();
+    let mut lines: Vec<Line> =
+        outcome.consequences.iter().flat_map(|c| consequence("", c, inner.width, &t)).collect_vec();
     let event = Event::Places(losses::parts_of(&lost));
     for d in system.datasets().filter(|d| !d.is_opaque() || losses::parts_of(&lost).iter().any(losses::Part::is_place))
     {
@@ -79,5 +81,5 @@ pub(super) fn summary(rows: &[(Vec<String>, Consequence)], cells: u16, t: &Theme
         return hanging(" ", crate::app::session::losses::NOTHING, cells, Role::Muted, t);
     }
     let of = |failures: &[String]| format!("{}: ", failures.join(", or "));
-    rows.iter().flat_map(|(names, worst)| consequence(&of(names), worst, cells, t)).collect()
+    rows.iter().flat_map(|(names, worst)| consequence(&of(names), worst, cells, t)).collect_vec()
 }

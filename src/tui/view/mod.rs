@@ -47,6 +47,7 @@ use super::theme::{Role, Theme};
 use super::widget::scroll;
 use crate::app::session::view_model::Group;
 use crate::app::session::{Focus, Screen};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::rows::Found;
 use crate::text::count;
 
@@ -241,7 +242,7 @@ fn rows(
     let offset = scroll::follow(offset, height, total, at, at);
     app.offsets.insert(name, offset);
     app.spots.push((area, Spot::Rows(offset)));
-    let lines: Vec<Line> = (offset..total.min(offset + height)).map(|i| line(app, i)).collect();
+    let lines: Vec<Line> = (offset..total.min(offset + height)).map(|i| line(app, i)).collect_vec();
     scroll::draw(frame, area, &lines, 0, &app.theme);
     scroll::bar(frame, area, total, offset, &app.theme);
 }

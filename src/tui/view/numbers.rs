@@ -6,6 +6,7 @@ use ratatui::text::Line;
 
 use super::groups::{self, Groups};
 use super::{WIDE, focused, pane, stack};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment;
 use crate::evaluation::assessment::rows::Number;
 use crate::tui::app::App;
@@ -53,7 +54,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
     // Only the visible rows are built.
     let line =
         |i: usize| table::line(&COLUMNS, &widths, &row(&assessment::number(shown[i])), (i == at).then_some(mark), &t);
-    let lines: Vec<Line<'static>> = sight.map(line).collect();
+    let lines: Vec<Line<'static>> = sight.map(line).collect_vec();
     groups::draw(app, frame, body, "numbers", &groups, offset, &lines);
     if let Some(inner) = detail {
         let rendered = markdown::render(&provenance, usize::from(inner.width), &t);

@@ -6,6 +6,7 @@ use ratatui::style::Style;
 use ratatui::text::Line;
 
 use crate::app::session::lists::matches;
+use crate::collect::CollectVec;
 use crate::tui::app::App;
 use crate::tui::text;
 use crate::tui::theme::Role;
@@ -51,7 +52,7 @@ pub(super) fn draw(
     }
     let offset = offset.min(app.page_end);
     app.offsets.insert(name, offset);
-    let lines: Vec<Line> = (offset..total.min(offset + rows)).map(line).collect();
+    let lines: Vec<Line> = (offset..total.min(offset + rows)).map(line).collect_vec();
     let t = &app.theme;
     scroll::draw(frame, area, &lines, 0, t);
     scroll::bar(frame, area, total, offset, t);
@@ -74,9 +75,9 @@ pub(super) fn draw(
 /// The lines with the first word of a text; its other words may have wrapped to the next line.
 fn hits(sought: &str, total: usize, line: impl Fn(usize) -> Line<'static>) -> Vec<usize> {
     let Some(first) = sought.split_whitespace().next() else { return Vec::new() };
-    let texts: Vec<String> = (0..total).map(|at| line(at).to_string()).chain([String::new()]).collect();
+    let texts: Vec<String> = (0..total).map(|at| line(at).to_string()).chain([String::new()]).collect_vec();
     let hit = |at: &usize| matches(first, &[&texts[*at]]) && matches(sought, &[&texts[*at], &texts[at + 1]]);
-    (0..total).filter(hit).collect()
+    (0..total).filter(hit).collect_vec()
 }
 
 /// Gives each word of a text a style wherever it occurs in a row of the frame.

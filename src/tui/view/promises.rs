@@ -2,6 +2,7 @@
 
 use ratatui::text::{Line, Span};
 
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::promises::{Promise, State};
 use crate::tui::text;
@@ -36,7 +37,7 @@ pub(super) fn not_kept(facts: &Assessment, cells: u16, most: usize, t: &Theme) -
         vec![Line::from(vec![state, Span::raw(fitted(&promise.text))]), Line::from(indent + &fitted(&promise.reason()))]
     };
     let all = facts.promises().all().iter().filter(|promise| promise.state != State::Kept && !facts.is_pending());
-    all.flat_map(line).take(most).collect()
+    all.flat_map(line).take(most).collect_vec()
 }
 
 /// The promises that are kept, each above its evidence if there are rows for all of that.
@@ -51,5 +52,5 @@ pub(super) fn kept(facts: &Assessment, cells: u16, rows: usize, t: &Theme) -> Ve
         let evidence = || Line::styled(format!("      {}", fitted(&promise.evidence)), t.style(Role::Muted));
         [head].into_iter().chain(has_room.then(evidence))
     };
-    all().flat_map(lines).take(rows).collect()
+    all().flat_map(lines).take(rows).collect_vec()
 }

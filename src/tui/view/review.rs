@@ -7,6 +7,7 @@ use super::list_detail::{self, ListView, Row};
 use super::{AWAITED, difference_lines, finding_sign, focused, no_match, sign, wrapped};
 use crate::app::session::Action;
 use crate::app::session::review::{About, Line as Shown};
+use crate::collect::CollectVec;
 use crate::tui::app::{App, Moves};
 use crate::tui::layout::Regions;
 use crate::tui::theme::{Role, Theme};
@@ -25,7 +26,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, regions: &Regions) {
         n if !found => format!("No findings to review. {n} items need a person."),
         n => format!("Review: {n} undecided"),
     };
-    let rows: Vec<Row> = shown.iter().map(|l| row(l, &t)).collect();
+    let rows: Vec<Row> = shown.iter().map(|l| row(l, &t)).collect_vec();
     let focus = focused(app);
     let area = list_detail::draw(
         app,

@@ -9,6 +9,7 @@ use super::{difference_lines, pane, wrapped};
 use crate::app::session::dialog::Dialog;
 use crate::app::session::outline::Typed;
 use crate::app::session::{Screen, Side};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment;
 use crate::evaluation::assessment::rows::Number;
 use crate::model::brief::{Edit, field_at};
@@ -73,7 +74,7 @@ fn follows(app: &mut App, area: Rect) -> Vec<Line<'static>> {
         let place = f.at.to_string();
         place.starts_with(&path) || (!place.is_empty() && path.starts_with(&place))
     });
-    let rows: Vec<Number> = near.take(SHOWN).map(assessment::number).collect();
+    let rows: Vec<Number> = near.take(SHOWN).map(assessment::number).collect_vec();
     if rows.is_empty() {
         return wrapped("No numbers for this entry.", cells, Role::Muted, t);
     }

@@ -2,6 +2,7 @@
 
 use ratatui::text::{Line, Span};
 
+use crate::collect::CollectVec;
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
 
@@ -37,7 +38,7 @@ impl Cell {
 
 /// The heading, where any column has a title.
 pub fn heading(columns: &[Column], widths: &[usize], theme: &Theme) -> Line<'static> {
-    let cells: Vec<Cell> = columns.iter().map(|c| Cell { text: c.title.to_string(), role: Role::Muted }).collect();
+    let cells: Vec<Cell> = columns.iter().map(|c| Cell { text: c.title.to_string(), role: Role::Muted }).collect_vec();
     line(columns, widths, &cells, None, theme)
 }
 

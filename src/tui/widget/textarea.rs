@@ -5,6 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::style::Style;
 use tui_textarea::{Input, Key as TheirKey, TextArea, WrapMode};
 
+use crate::collect::CollectVec;
 use crate::tui::key::{Code, Key};
 use crate::tui::theme::{Role, Theme};
 
@@ -18,7 +19,7 @@ pub struct Area {
 impl Area {
     /// An editor that starts with `text`, the cursor at the end.
     pub fn new(text: &str) -> Area {
-        let mut inner = TextArea::new(text.split('\n').map(str::to_string).collect());
+        let mut inner = TextArea::new(text.split('\n').map(str::to_string).collect_vec());
         inner.set_wrap_mode(WrapMode::WordOrGlyph);
         inner.set_cursor_line_style(Style::new());
         inner.set_tab_length(2);

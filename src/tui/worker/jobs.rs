@@ -9,6 +9,7 @@ use std::time::{Duration, Instant};
 use super::{Mailbox, Source, Thread};
 use crate::app::session::Msg;
 use crate::app::session::export_plan::Sheet;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::claims;
 use crate::evaluation::model_check::models::CAP;
 use crate::evaluation::numbers::charts::Chart;
@@ -56,7 +57,7 @@ impl Jobs {
 
     /// Removes and returns the messages for the session, oldest first.
     pub(crate) fn receive(&self) -> Vec<Msg> {
-        self.mailbox.receive().into_iter().chain(self.simulations.receive()).chain(self.flows.receive()).collect()
+        self.mailbox.receive().into_iter().chain(self.simulations.receive()).chain(self.flows.receive()).collect_vec()
     }
 
     /// The released name of `receive`.

@@ -4,6 +4,7 @@ use std::sync::mpsc::Sender;
 use std::time::{Duration, Instant};
 
 use super::{Job, Mailbox, Source, Thread};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::staleness::{self, Question};
 use crate::tui::input::Event;
 
@@ -31,7 +32,7 @@ impl Sampler {
         if questions.iter().all(|q| self.submitted.contains(&q.key)) {
             return;
         }
-        self.submitted = questions.iter().map(|q| q.key).collect();
+        self.submitted = questions.iter().map(|q| q.key).collect_vec();
         let questions = questions.to_vec();
         self.mailbox.superseding_job().run_on(&self.thread, move |job| sample(&questions, job));
     }

@@ -1,6 +1,7 @@
 //! The retries that reach each callee, and the timeouts against the time that is left.
 
 use super::canvas::{Bar, Picture, Tone, bars, rate, time};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::tables::calls::{CallRow, calls};
 use crate::evaluation::questions::step::covers;
 use crate::model::brief::Or;
@@ -8,7 +9,7 @@ use crate::model::system::wait::hard_limit;
 use crate::model::system::{Provenance, System};
 
 fn awaited<'a>(w: &'a System<'_>) -> Vec<&'a CallRow> {
-    calls(w).iter().filter(|row| row.at.kind == "call" && row.remark != "webhook").collect()
+    calls(w).iter().filter(|row| row.at.kind == "call" && row.remark != "webhook").collect_vec()
 }
 
 fn is_at(row: &CallRow, path: &str) -> bool {
@@ -33,7 +34,7 @@ pub(super) fn amplification(w: &System<'_>, path: &str, cells: usize) -> Option<
             stretches,
             if has_rates { rate(budgeted) } else { String::new() },
         );
-        let factors: Vec<String> = row.factors.iter().map(|factor| format!(" x{factor}")).collect();
+        let factors: Vec<String> = row.factors.iter().map(|factor| format!(" x{factor}")).collect_vec();
         bar.value.push(if budgeted < 0.99 * worst {
             (" in budget".to_owned(), Tone::Good)
         } else {
@@ -48,7 +49,7 @@ pub(super) fn amplification(w: &System<'_>, path: &str, cells: usize) -> Option<
     };
     let is_telling = has_rates || rows.iter().any(|row| !row.factors.is_empty());
     is_telling.then(|| {
-        Picture::new(title, bars(rows.iter().map(bar).collect(), cells))
+        Picture::new(title, bars(rows.iter().map(bar).collect_vec(), cells))
             .around(rows.iter().position(|row| is_at(row, path)))
     })
 }
@@ -63,7 +64,7 @@ pub(super) fn waterfall(w: &System<'_>, path: &str, cells: usize) -> Option<Pict
             time(ms),
         ))
     };
-    let mut all: Vec<Bar> = w.workloads().filter_map(goal).take(2).collect();
+    let mut all: Vec<Bar> = w.workloads().filter_map(goal).take(2).collect_vec();
     let (mut focus, mut starts) = (None, foldhash::HashMap::<&str, f64>::default());
     for row in awaited(w).into_iter().filter(|row| row.remark != "message") {
         let Some(call) = w.call(row.at.name()).filter(|call| call.timeout().stated()) else { continue };

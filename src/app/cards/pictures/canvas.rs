@@ -1,5 +1,6 @@
 //! Lines with tones, and the tables and bars that several pictures share.
 
+use crate::collect::CollectVec;
 use crate::documents::decision::typeset::spaced;
 pub(super) use crate::evaluation::map::Tone;
 use crate::text::clip::{truncate, width};
@@ -29,7 +30,7 @@ pub(super) fn text(text: impl Into<String>, tone: Tone) -> Line {
 }
 
 pub(super) fn wrapped(words: &str, tone: Tone, cells: usize) -> Vec<Line> {
-    crate::text::clip::wrap(&spaced(words), cells.max(10), "").into_iter().map(|line| text(line, tone)).collect()
+    crate::text::clip::wrap(&spaced(words), cells.max(10), "").into_iter().map(|line| text(line, tone)).collect_vec()
 }
 
 pub(super) fn time(ms: f64) -> String {
@@ -61,12 +62,12 @@ fn cells_of(line: &Line) -> usize {
 pub(super) fn table(rows: Vec<Vec<Line>>) -> Vec<Line> {
     let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
     let widest = |column: usize| rows.iter().filter_map(|row| row.get(column)).map(cells_of).max().unwrap_or(0);
-    let widths: Vec<usize> = (0..columns).map(widest).collect();
+    let widths: Vec<usize> = (0..columns).map(widest).collect_vec();
     let padded = |(mut cell, width): (Line, &usize)| {
         cell.extend((*width > 0).then(|| (" ".repeat(width + 2 - cells_of(&cell)), Tone::Plain)));
         cell
     };
-    rows.into_iter().map(|row| row.into_iter().zip(&widths).flat_map(padded).collect()).collect()
+    rows.into_iter().map(|row| row.into_iter().zip(&widths).flat_map(padded).collect_vec()).collect_vec()
 }
 
 /// A stretch of a bar: where it ends, its character and its tone.
@@ -98,7 +99,7 @@ pub(super) fn stretched(stretches: &[Stretch], end: f64, cells: usize) -> Line {
         let to = ((to / end * cells as f64).round() as usize).min(last).max(used + usize::from(is_first));
         (letter.to_string().repeat(to - std::mem::replace(&mut used, to)), *tone)
     };
-    stretches.iter().map(run).collect()
+    stretches.iter().map(run).collect_vec()
 }
 
 /// Bars on one scale, each between its label and its value.
@@ -116,7 +117,7 @@ pub(super) fn bars(all: Vec<Bar>, cells: usize) -> Vec<Line> {
     let row = |bar: Bar| {
         vec![text(truncate(&bar.label, labels, "…"), Tone::Plain), stretched(&bar.stretches, end, room), bar.value]
     };
-    table(all.into_iter().map(row).collect())
+    table(all.into_iter().map(row).collect_vec())
 }
 
 /// Columns of heights between 0 and 1, from the top line down.
@@ -126,5 +127,5 @@ pub(super) fn columns(heights: &[(f64, Tone)], lines: usize) -> Vec<Line> {
         let eighths = ((height * 8.0 * lines as f64).ceil() as usize).saturating_sub(8 * line).min(8);
         (BLOCKS[eighths].to_string(), *tone)
     };
-    (0..lines).rev().map(|line| heights.iter().map(|column| cell(line, column)).collect()).collect()
+    (0..lines).rev().map(|line| heights.iter().map(|column| cell(line, column)).collect_vec()).collect_vec()
 }

@@ -1,6 +1,7 @@
 //! The error budget with what takes from it, and the load of an entry.
 
 use super::canvas::{Bar, Picture, Tone, bars, rate, time};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::outcome::{Event, Outcome};
 use crate::model::brief::units::Quantity;
 use crate::model::brief::{Id, Sli};
@@ -20,7 +21,7 @@ pub(super) fn budget(w: &System<'_>, workload: Id, cells: usize) -> Option<Pictu
     let failovers = w.datasets().filter(|d| is_needed(d.id)).filter_map(|d| {
         Some((format!("failover of {}", d.id), Outcome::of(&d, &Event::Machines(1)).longest_pause(&d)?))
     });
-    let mut outages: Vec<(String, f64)> = failovers.take(2).collect();
+    let mut outages: Vec<(String, f64)> = failovers.take(2).collect_vec();
     outages.extend(
         w.datasets()
             .find_map(|d| Some(("one outage of the RTO".to_owned(), d.stated().rto().as_ref()?.value()?.get()))),
@@ -37,7 +38,7 @@ pub(super) fn budget(w: &System<'_>, workload: Id, cells: usize) -> Option<Pictu
         Bar::new(label, stretches, format!("{}, {} of it", time(ms), percent(ms / budget)))
     };
     let whole = Bar::new(format!("budget of {}", time(window)), vec![(budget, '█', Tone::Good)], time(budget));
-    let all = std::iter::once(whole).chain(outages.into_iter().map(bar)).collect();
+    let all = std::iter::once(whole).chain(outages.into_iter().map(bar)).collect_vec();
     Some(Picture::new(format!("Error budget at {}", exact_percent(objective)), bars(all, cells)))
 }
 
@@ -64,6 +65,6 @@ pub(super) fn load(w: &System<'_>, workload: Id, cells: usize) -> Option<Picture
     };
     Some(Picture::new(
         if reads.is_some() { "Load: █ reads, ▒ writes" } else { "Load" },
-        bars(rates.into_iter().filter_map(bar).collect(), cells),
+        bars(rates.into_iter().filter_map(bar).collect_vec(), cells),
     ))
 }

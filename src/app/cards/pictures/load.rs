@@ -4,6 +4,7 @@ use super::canvas::{
     Bar, Line, Picture, Tone, bars, columns, dots, rate, stretched, table, text, time, verdict, wrapped,
 };
 use crate::app::cards::{PAGE, places};
+use crate::collect::CollectVec;
 use crate::documents::decision::typeset::spaced;
 use crate::evaluation::numbers::sizing::{Resource, Row, Subject, sizing};
 use crate::model::brief::Id;
@@ -48,14 +49,14 @@ pub(super) fn instances(w: &System<'_>, page: usize, focus: &str, cells: usize) 
     let b = w.written();
     let sites: Vec<String> = match places::regions(b)[..] {
         [only] => places::zones(b, only),
-        ref several => several.iter().map(|region| (*region).to_owned()).collect(),
+        ref several => several.iter().map(|region| (*region).to_owned()).collect_vec(),
     };
     let main = |id: &'static str| {
         let own = rows_of(w, id)
             .filter(|row| matches!(row.resource, Resource::Requests | Resource::RateLimit | Resource::Threads));
         own.min_by_key(|row| (!row.is_exceeded(), row.has.is_none(), row.resource == Resource::Threads))
     };
-    let names: Vec<&str> = b.service.keys().skip(page * PAGE).take(PAGE).map(Id::text).collect();
+    let names: Vec<&str> = b.service.keys().skip(page * PAGE).take(PAGE).map(Id::text).collect_vec();
     let is_narrow = cells < 70 && sites.len() > 1 || sites.len() > 4;
     let line = |id: &&'static str| {
         let mut counts = places::instances(b, Id::from(*id)).unwrap_or_default();
@@ -90,8 +91,8 @@ pub(super) fn instances(w: &System<'_>, page: usize, focus: &str, cells: usize) 
     let head = std::iter::once("")
         .chain(sites.iter().filter_map(|site| site.rsplit('/').next()))
         .map(|name| text(name, Tone::Muted))
-        .collect();
-    let mut lines = table((sites.len() > 1).then_some(head).into_iter().chain(names.iter().map(line)).collect());
+        .collect_vec();
+    let mut lines = table((sites.len() > 1).then_some(head).into_iter().chain(names.iter().map(line)).collect_vec());
     let place = names.iter().position(|id| *id == focus);
     lines.extend(
         place
@@ -107,7 +108,7 @@ pub(super) fn instances(w: &System<'_>, page: usize, focus: &str, cells: usize) 
 
 /// The arithmetic is that of the row which the field at `path` supplies, or else that of the first.
 pub(super) fn capacity(w: &System<'_>, part: &str, path: &str, cells: usize) -> Option<Picture> {
-    let rows: Vec<&Row> = rows_of(w, part).filter(|row| row.at.kind == "dataset").collect();
+    let rows: Vec<&Row> = rows_of(w, part).filter(|row| row.at.kind == "dataset").collect_vec();
     let wanted = match path.rsplit('.').next().unwrap_or_default() {
         "size" | "disk" | "growth" | "retention" | "p50" => Resource::Disk,
         "max_connections" => Resource::Connections,
@@ -125,7 +126,7 @@ pub(super) fn capacity(w: &System<'_>, part: &str, path: &str, cells: usize) -> 
         ]
         .concat()
     };
-    let (mut lines, last) = (table(rows.iter().map(line).collect()), focus + why.len().min(2));
+    let (mut lines, last) = (table(rows.iter().map(line).collect_vec()), focus + why.len().min(2));
     let rest = lines.split_off(focus + 1);
     lines.extend(why.into_iter().map(|line| [text("  ", Tone::Plain), line].concat()).chain(rest));
     Some(Picture::new(format!("Capacity of {part}: █ peak, ▒ worst case"), lines).around(Some(last)))
@@ -143,7 +144,7 @@ pub(super) fn partitions(d: &DatasetView<'_>, cells: usize) -> Option<Picture> {
         (0, _) => (1.0, tone),
         _ => (others / most, Tone::Accent),
     };
-    let mut lines = columns(&(0..room.min(count * each)).map(column).collect::<Vec<_>>(), HEIGHT);
+    let mut lines = columns(&(0..room.min(count * each)).map(column).collect_vec(), HEIGHT);
     if most > 1.01 * mean {
         lines[0].push((format!("  {} busiest", spaced(&row.cells()[1])), tone));
         lines[1].push((format!("  {} times the mean", show_short((10.0 * most / mean).round() / 10.0)), Tone::Muted));
@@ -167,7 +168,7 @@ pub(super) fn backlog(w: &System<'_>, queue: Id, cells: usize) -> Option<Picture
         Some(_) => ((room - cell) as f64 / (room - rise + 1) as f64, Tone::Good),
         None => (f64::from(row.is_endless), Tone::Error),
     };
-    let mut lines = columns(&(0..room).map(column).collect::<Vec<_>>(), HEIGHT);
+    let mut lines = columns(&(0..room).map(column).collect_vec(), HEIGHT);
     lines[0].push((format!("  {} messages", spaced(&row.cells()[1])), Tone::Plain));
     lines[HEIGHT - 1].push(match drain {
         Some(drain) => (format!("  drained in {}", time(drain)), Tone::Good),

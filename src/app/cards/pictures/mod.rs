@@ -11,6 +11,7 @@ mod transaction;
 pub(crate) use canvas::Picture;
 
 use super::{CardId, Row, Subject, parts};
+use crate::collect::CollectVec;
 use crate::documents::decision::typeset::plain_sentence;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::map::{self, Graph, Look};
@@ -44,10 +45,7 @@ pub(crate) fn of(facts: &Assessment, id: &CardId, row: Option<&Row>, room: (usiz
                 .map(|picture| (Some(View::Replicas), picture));
             loss.into_iter().chain([(Some(View::Partitions), load::partitions(&d, cells))])
         });
-        own.into_iter()
-            .flatten()
-            .chain([(Some(View::Capacity), load::capacity(w, id, path, cells))])
-            .collect::<Vec<_>>()
+        own.into_iter().flatten().chain([(Some(View::Capacity), load::capacity(w, id, path, cells))]).collect_vec()
     };
     let mut all = match &id.subject {
         Subject::System => vec![
@@ -86,7 +84,7 @@ pub(crate) fn of(facts: &Assessment, id: &CardId, row: Option<&Row>, room: (usiz
         Subject::Fields(_) => Vec::new(),
     };
     all.order_by_key(|(view, _)| *view != row.and_then(|row| row.view));
-    let mut all: Vec<Picture> = all.into_iter().filter_map(|(_, picture)| picture).collect();
+    let mut all: Vec<Picture> = all.into_iter().filter_map(|(_, picture)| picture).collect_vec();
     let left = room.1.saturating_sub(all.iter().map(|picture| picture.lines.len() + 1).sum());
     if id.subject != Subject::System && (all.is_empty() || left > 6) && facts.is_small() {
         let part = crate::evaluation::questions::facts::entity_of(path).unwrap_or_default();
@@ -100,7 +98,7 @@ fn the_map(w: &System<'_>, marked: &str, room: (usize, usize)) -> Option<Picture
     let mut look = Look::new(w, &graph, &[]);
     look.highlight(&graph, marked);
     let canvas = map::picture(&graph, &look, (room.0.max(1), room.1.max(1)), true);
-    Some(Picture::new("Map", (0..canvas.height()).map(|y| canvas.runs((0, y), room.0)).collect()))
+    Some(Picture::new("Map", (0..canvas.height()).map(|y| canvas.runs((0, y), room.0)).collect_vec()))
 }
 
 /// The headline of the worst proven finding about the parts of a card.

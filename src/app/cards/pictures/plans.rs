@@ -2,6 +2,7 @@
 
 use super::canvas::{Bar, Line, Picture, Tone, bars, table, text, time, wrapped};
 use crate::app::cards::Time;
+use crate::collect::CollectVec;
 use crate::documents::decision::typeset::{plain_sentence, spaced};
 use crate::evaluation::assessment::{Assessment, failures};
 use crate::evaluation::rules::Severity;
@@ -37,7 +38,7 @@ pub(super) fn lease(w: &System<'_>, id: Id, cells: usize) -> Option<Picture> {
 
 pub(super) fn differences(w: &System<'_>, time: Time) -> Option<Picture> {
     let rows = (time == Time::Afterwards).then(|| Timeline::new(w.written()).rows())?;
-    let mut lines: Vec<Line> = rows.iter().map(|row| text(spaced(&row.words), Tone::Accent)).collect();
+    let mut lines: Vec<Line> = rows.iter().map(|row| text(spaced(&row.words), Tone::Accent)).collect_vec();
     lines.push(text("The next cards show today's values. Change those that differ.", Tone::Muted));
     Some(Picture::new("What changes", lines))
 }
@@ -54,13 +55,13 @@ pub(super) fn phases(w: &System<'_>, path: &str, cells: usize) -> Option<Picture
         let own = calculated.iter().flat_map(|summary| &summary.phases).find(|own| *own.id == **id);
         let ms = own.and_then(|own| own.duration_ms).or(phase.bake.map(Quantity::get)).filter(|ms| ms.is_finite());
         let words: Vec<String> =
-            phase.share.map(|share| exact_percent(share.get())).into_iter().chain(ms.map(time)).collect();
+            phase.share.map(|share| exact_percent(share.get())).into_iter().chain(ms.map(time)).collect_vec();
         let before = start;
         start += ms.unwrap_or(unknown);
         let stretch = if ms.is_some() { (start, '█', Tone::Accent) } else { (start, '░', Tone::Muted) };
         Some(Bar::new(id.text(), vec![(before, ' ', Tone::Plain), stretch], words.join(" for ")))
     };
-    let lines = bars(phases.iter().filter_map(bar).collect(), cells);
+    let lines = bars(phases.iter().filter_map(bar).collect_vec(), cells);
     Some(
         Picture::new("Phases in time: ░ length not known", lines)
             .around(phases.iter().position(|id| path.split('.').nth(1) == Some(id))),

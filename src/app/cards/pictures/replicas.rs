@@ -2,6 +2,7 @@
 
 use super::canvas::{Line, Picture, Tone, table, text, time, verdict, wrapped};
 use crate::app::cards::places;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::tables::longest_round_trip;
 use crate::evaluation::map::timeline;
 use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes, cases};
@@ -25,7 +26,7 @@ pub(super) fn places(w: &System<'_>) -> Option<Picture> {
             .filter_map(|zone| zone.rsplit('/').next())
             .map(|zone| if zone == places::WHOLE { "■".to_owned() } else { format!("■ {zone}") });
         let (inside, role) =
-            (zones.collect::<Vec<_>>().join("  "), if place > 0 && places::has_standby(b) { " standby " } else { "" });
+            (zones.collect_vec().join("  "), if place > 0 && places::has_standby(b) { " standby " } else { "" });
         let name = if *region == places::UNNAMED { String::new() } else { format!(" {region} ") };
         let width = (inside.chars().count() + 2).max(name.len() + 1).max(role.len());
         if place > 0 {
@@ -67,7 +68,7 @@ fn ring(count: u64, asked: u64, is_read: bool) -> Line {
     let is_asked = |place: u64| if is_read { place + asked >= count } else { place < asked };
     (0..count)
         .map(|place| if is_asked(place) { ("● ".to_owned(), Tone::Accent) } else { ("○ ".to_owned(), Tone::Muted) })
-        .collect()
+        .collect_vec()
 }
 
 pub(super) fn quorums(d: &DatasetView<'_>, cells: usize) -> Option<Picture> {
@@ -105,7 +106,7 @@ pub(super) fn quorums(d: &DatasetView<'_>, cells: usize) -> Option<Picture> {
     let at =
         |verb: &str, region: usize| if is_spread { format!("{verb} in {}", regions[region]) } else { verb.to_owned() };
     let mut head: Vec<Line> =
-        std::iter::once("").chain(regions.iter().copied()).map(|name| text(name, Tone::Title)).collect();
+        std::iter::once("").chain(regions.iter().copied()).map(|name| text(name, Tone::Title)).collect_vec();
     if link {
         head.insert(
             2,
@@ -137,7 +138,7 @@ fn members(d: &DatasetView<'_>) -> Option<Line> {
     let (b, r) = (d.system().written(), d.replication());
     let total = Some(places::replicas(b, *d.id)?.iter().sum::<usize>()).filter(|total| *total as u64 <= MOST)?;
     let zones = places::shown_zones(b, &format!("dataset.{}.replication.placement", d.id)).unwrap_or_default();
-    let zones: Vec<&str> = zones.split(", ").map(|zone| zone.trim_end_matches("/dc")).collect();
+    let zones: Vec<&str> = zones.split(", ").map(|zone| zone.trim_end_matches("/dc")).collect_vec();
     let waited = match r.w().value.filter(|_| !d.is_opaque()) {
         _ if r.waits_for_all_in_sync() => r.in_sync_min().value?,
         Some(count) => count,

@@ -1,6 +1,7 @@
 //! The changes of a transaction after a crash at each point.
 
 use super::canvas::{Picture, Tone, table, text, verdict};
+use crate::collect::CollectVec;
 use crate::model::brief::{Id, TxnProtocol};
 use crate::model::system::System;
 
@@ -22,7 +23,7 @@ pub(super) fn crashes(w: &System<'_>, id: Id) -> Option<Picture> {
     let line = |done: usize| {
         let marks = (0..parts.len())
             .map(|place| if place < done { (format!("{mark} "), tone) } else { ("○ ".to_owned(), Tone::Muted) });
-        vec![text(format!("after {}", parts[done - 1].id), Tone::Plain), marks.collect(), text(result, tone)]
+        vec![text(format!("after {}", parts[done - 1].id), Tone::Plain), marks.collect_vec(), text(result, tone)]
     };
     let whole = vec![
         text("no crash", Tone::Plain),
@@ -31,6 +32,6 @@ pub(super) fn crashes(w: &System<'_>, id: Id) -> Option<Picture> {
     ];
     Some(Picture::new(
         "A crash: ● committed, ▒ prepared, ○ not begun",
-        table((1..parts.len()).map(line).chain([whole]).collect()),
+        table((1..parts.len()).map(line).chain([whole]).collect_vec()),
     ))
 }

@@ -20,7 +20,7 @@ pub(in crate::app::cards) fn lines(b: &Brief) -> Vec<Line> {
         from: call.from.as_ref().map_or(*id, |from| from.id),
         to: parts::target(b, call).unwrap_or((*id, Kind::Service)),
     };
-    let mut all: Vec<Line> = b.call.iter().map(line).collect();
+    let mut all: Vec<Line> = b.call.iter().map(line).collect_vec();
     let (holders, stated): (_, foldhash::HashSet<_>) =
         (parts::holders(b), all.iter().map(|line| (line.from, line.to.0)).collect());
     for (from, service) in &b.service {
@@ -187,7 +187,7 @@ fn access(w: &System<'_>, line: &Line, at: &str, to: &str) -> Option<Row> {
     let (b, store, path) = (w.written(), line.to.0, format!("{at}.operations"));
     let d = w.dataset(&store).filter(|_| line.to.1 == Kind::Dataset && !is_cached(b, line))?;
     let mut row = Row::new(&path, "Access", format!("Do these calls of {} read from {to}, or write to it?", line.from));
-    let mut operations: Vec<(&str, bool)> = d.operations().map(|own| (own.id.text(), own.writes())).collect();
+    let mut operations: Vec<(&str, bool)> = d.operations().map(|own| (own.id.text(), own.writes())).collect_vec();
     if operations.is_empty() {
         operations = vec![("read", false), ("write", true)];
         for (kind, _) in &operations {
@@ -196,7 +196,7 @@ fn access(w: &System<'_>, line: &Line, at: &str, to: &str) -> Option<Row> {
     }
     let choice = |label, effect, kinds: &[bool]| {
         let chosen = operations.iter().filter(|(_, writes)| kinds.contains(writes));
-        let names: Vec<String> = chosen.map(|(name, _)| format!("{store}.{name}")).collect();
+        let names: Vec<String> = chosen.map(|(name, _)| format!("{store}.{name}")).collect_vec();
         (!names.is_empty()).then(|| Choice::new(label, effect).sets(&path, names))
     };
     let choices = vec![

@@ -16,8 +16,8 @@ pub(super) fn lock(b: &Brief, id: Id) -> Vec<Row> {
     let field = |field: &str, header, question: String| Row::field(b, format!("lock.{id}.{field}"), header, question);
     let providers =
         b.service.iter().filter(|(_, own)| own.is_external()).map(|(id, _)| (id.text(), "Calls to this provider"));
-    let resources: Vec<_> =
-        b.dataset.keys().map(|id| (id.text(), "Writes to this store")).chain(providers).take(4).collect();
+    let resources =
+        b.dataset.keys().map(|id| (id.text(), "Writes to this store")).chain(providers).take(4).collect_vec();
     let is_fenced = lock.fencing.as_ref().is_some_and(|own| own.token == Some(FencingToken::Monotonic));
     let grantors = [
         ("Redis", "redis_single", "A failover can grant it twice"),
@@ -89,7 +89,7 @@ pub(super) fn transaction(b: &Brief, id: Id) -> Vec<Row> {
         ("serializable", "serializable", "Conflicts abort, and need a retry"),
     ];
     let holds_locks = own.protocol == Some(TxnProtocol::TwoPcXa);
-    let names = b.dataset.keys().chain(b.service.keys()).take(2).map(Id::text).collect::<Vec<_>>().join(", ");
+    let names = b.dataset.keys().chain(b.service.keys()).take(2).map(Id::text).collect_vec().join(", ");
     let mut rows = vec![
         field("participants", "Changes", format!("Which stores and services does {id} change?"))
             .expecting(format!("names, such as {names}")),
@@ -117,7 +117,7 @@ fn steps(b: &Brief, id: Id) -> Vec<Row> {
     let at = format!("transaction.{id}.steps");
     let now = b.get(&at).and_then(|all| all.as_array().cloned()).unwrap_or_default();
     let name = |step: &Value| step.get("id").and_then(Value::as_str).unwrap_or_default().to_owned();
-    let names: Vec<String> = now.iter().map(name).collect();
+    let names: Vec<String> = now.iter().map(name).collect_vec();
     let row =
         Row::new(&at, "Steps", format!("Which steps does {id} take, in their order?")).showing(Some(names.join(", ")));
     let mut rows = vec![row.decisive().takes("names, such as reserve, charge, ship", move |draft, text| {
@@ -127,7 +127,7 @@ fn steps(b: &Brief, id: Id) -> Vec<Row> {
                 .cloned()
                 .unwrap_or_else(|| toml::Table::from_iter([("id".to_owned(), new.into())]).into())
         };
-        draft.set(&format!("transaction.{id}.steps"), typed::names(text)?.into_iter().map(step).collect::<Vec<_>>())
+        draft.set(&format!("transaction.{id}.steps"), typed::names(text)?.into_iter().map(step).collect_vec())
     })];
     for (place, step) in names.iter().enumerate() {
         let cell = |field: &str, header, question: String| {

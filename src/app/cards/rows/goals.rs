@@ -155,7 +155,7 @@ pub(super) fn is_for_regions(b: &Brief) -> bool {
 fn clients(b: &Brief, id: Id, name: Id) -> Row {
     let shares = b.workload.get(&id).and_then(|own| own.client_regions.as_ref());
     let shown = shares.map(|all| {
-        all.0.iter().map(|(region, share)| format!("{region} {}", exact_percent(share.get()))).collect::<Vec<_>>()
+        all.0.iter().map(|(region, share)| format!("{region} {}", exact_percent(share.get()))).collect_vec()
     });
     let regions =
         Some(places::regions(b)).filter(|all| all.len() > 1).unwrap_or_else(|| vec!["us-east-1", "eu-west-1"]);
@@ -167,15 +167,11 @@ fn clients(b: &Brief, id: Id, name: Id) -> Row {
     .showing(shown.map(|all| all.join(", ")))
     .takes(format!("{} 60%, {} 40%", regions[0], regions[1]), move |draft, text| {
         // `60/40` is in the order of the regions.
-        let numbers: Vec<&str> = text.split(['/', ':']).map(|share| share.trim().trim_end_matches('%')).collect();
+        let numbers: Vec<&str> = text.split(['/', ':']).map(|share| share.trim().trim_end_matches('%')).collect_vec();
         let names = places::regions(&draft.brief);
         let is_bare = numbers.len() == names.len() && numbers.iter().all(|share| share.parse::<f64>().is_ok());
-        let named = names
-            .iter()
-            .zip(&numbers)
-            .map(|(region, share)| format!("{region} {share}%"))
-            .collect::<Vec<_>>()
-            .join(", ");
+        let named =
+            names.iter().zip(&numbers).map(|(region, share)| format!("{region} {share}%")).collect_vec().join(", ");
         let shares = crate::model::system::clients::read_shares(&draft.brief, if is_bare { &named } else { text })
             .map_err(|why| Error::malformed(text, why))?;
         draft.set(&format!("workload.{id}.client_regions"), shares)
@@ -259,8 +255,9 @@ fn survives(b: &Brief) -> Row {
             .map(|(id, own)| (*id, !matches!(own.stance, Some(Stance::FailStop | Stance::OutOfScope))))
     };
     let now: Vec<(&str, (Id, bool))> =
-        FAILURES.iter().filter_map(|(mode, name, _)| Some((*name, stated(b, *mode)?))).collect();
-    let survived: Vec<&str> = now.iter().filter(|(_, (_, is_survived))| *is_survived).map(|(name, _)| *name).collect();
+        FAILURES.iter().filter_map(|(mode, name, _)| Some((*name, stated(b, *mode)?))).collect_vec();
+    let survived: Vec<&str> =
+        now.iter().filter(|(_, (_, is_survived))| *is_survived).map(|(name, _)| *name).collect_vec();
     let mut options = vec![("machine", "Any one instance or node")];
     options.extend(places::has_zones(b).then_some(("machine, zone", "Or all of one zone")));
     options.extend((b.region.len() > 1).then(|| {
@@ -320,7 +317,7 @@ pub(super) fn durable(w: &System<'_>) -> Vec<Id> {
     let own = w.datasets().filter(|d| {
         !d.is_cache() && d.stated().system_of_record().unwrap_or(!d.stated().product().is_some_and(is_index))
     });
-    own.map(|d| *d.id).collect()
+    own.map(|d| *d.id).collect_vec()
 }
 
 /// The RPO or the RTO that the card of the goals shows.
@@ -332,7 +329,7 @@ pub(super) fn common(w: &System<'_>, field: &str) -> Option<String> {
 fn recovery(w: &System<'_>, field: &str, header: &str, question: &str) -> Option<Row> {
     let value = common(w, field);
     let follows = |path: &String| typed::stated(w.written(), path).is_none_or(|own| Some(own) == value);
-    let paths: Vec<String> = durable(w).iter().map(|id| format!("dataset.{id}.{field}")).filter(follows).collect();
+    let paths: Vec<String> = durable(w).iter().map(|id| format!("dataset.{id}.{field}")).filter(follows).collect_vec();
     let some = if paths.iter().all(|path| w.written().has(path)) { "" } else { " for some stores" };
     let row = Row::new(paths.first()?, header, question).showing(value.map(|value| value + some)).owning(paths.clone());
     Some(

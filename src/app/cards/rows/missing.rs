@@ -32,7 +32,7 @@ fn stated(b: &Brief, subject: &Subject) -> Vec<String> {
             fields
                 .chain(operations.map(|own| format!("operation.{own}.idempotent")))
                 .map(|field| format!("dataset.{id}.{field}"))
-                .collect()
+                .collect_vec()
         }
         _ => Vec::new(),
     };
@@ -70,7 +70,7 @@ fn of_field(b: &Brief, path: &str) -> Row {
 
 pub(super) fn of_step(b: &Brief, step: crate::evaluation::questions::Step, path: &str) -> Row {
     let listed = step.options().filter(|option| option.label != fields::UNKNOWN && option.skip.is_none());
-    let options: Vec<_> = listed.map(|option| (option.label, option.description.trim_end_matches('.'))).collect();
+    let options = listed.map(|option| (option.label, option.description.trim_end_matches('.'))).collect_vec();
     let label = step.chosen(&Known::new(b)).first().filter(|_| b.has(path)).map(|label| (*label).to_owned());
     let row = Row::new(path, step.header(), step.spoken(b))
         .showing(label.or_else(|| typed::stated(b, path)))

@@ -85,7 +85,7 @@ fn enqueues(w: &System<'_>, id: Id) -> Vec<Row> {
     own.map(|hazards::Publisher { service, store, queues }| {
         let at = format!("transaction.{service}");
         let is_unrelated = b.skipped.iter().position(|row| row.path.as_deref() == Some(&at));
-        let participants: Vec<&str> = std::iter::once(store).chain(queues).map(|id| id.text()).collect();
+        let participants: Vec<&str> = std::iter::once(store).chain(queues).map(|id| id.text()).collect_vec();
         let choice = |label, effect, protocol| {
             Choice::new(label, effect)
                 .sets(format!("{at}.participants"), participants.clone())
@@ -119,7 +119,7 @@ fn enqueues(w: &System<'_>, id: Id) -> Vec<Row> {
                 )])
             })
     })
-    .collect()
+    .collect_vec()
 }
 
 fn of_consumer(w: &System<'_>, id: Id, is_log: bool) -> Vec<Row> {

@@ -80,7 +80,7 @@ pub(super) fn rows(d: &DatasetView<'_>, queue: Option<Id>) -> Vec<Row> {
     let applying = || product.settings().iter().filter(|own| applies(own, d, copies, queue));
     let row =
         |own: &'static Setting| if own.level.is_some() { level(d, own) } else { setting(d, own, queue.unwrap_or(id)) };
-    let mut rows: Vec<Row> = applying().filter(|own| own.counts_instances()).map(row).collect();
+    let mut rows: Vec<Row> = applying().filter(|own| own.counts_instances()).map(row).collect_vec();
     if !product.can(Ability::NoInstances) {
         let mut own = members(d, !rows.is_empty(), queue.is_some());
         if copies > 0 && applying().any(Setting::places_all) {
@@ -91,7 +91,7 @@ pub(super) fn rows(d: &DatasetView<'_>, queue: Option<Id>) -> Vec<Row> {
     }
     rows.extend(applying().filter(|own| !own.counts_instances()).map(row));
     rows.extend(timing(d, copies > 1, queue.is_some()));
-    rows.into_iter().map(|row| row.drawn(View::Replicas)).collect()
+    rows.into_iter().map(|row| row.drawn(View::Replicas)).collect_vec()
 }
 
 fn applies(setting: &Setting, d: &DatasetView<'_>, copies: usize, queue: Option<Id>) -> bool {
@@ -117,15 +117,15 @@ fn question(d: &DatasetView<'_>, setting: &Setting) -> String {
 fn setting(d: &DatasetView<'_>, setting: &'static Setting, queue: Id) -> Row {
     let (w, id) = (d.system(), *d.id);
     let b = w.written();
-    let used: Vec<usize> = places::replicas(b, id).into_iter().flatten().filter(|count| *count > 0).collect();
+    let used: Vec<usize> = places::replicas(b, id).into_iter().flatten().filter(|count| *count > 0).collect_vec();
     let home = used.first().copied();
     let choice = |own: &SettingValue| Choice {
         label: own.label.clone(),
         effect: own.effect.clone(),
         aliases: own.aliases.clone(),
-        set: own.set.iter().map(|(field, value)| (path_of(id, queue, field), value_for(d, value))).collect(),
+        set: own.set.iter().map(|(field, value)| (path_of(id, queue, field), value_for(d, value))).collect_vec(),
     };
-    let choices: Vec<Choice> = setting.options.iter().map(choice).collect();
+    let choices: Vec<Choice> = setting.options.iter().map(choice).collect_vec();
     let path =
         path_of(id, queue, setting.fields().next().filter(|_| !setting.counts_instances()).unwrap_or("replication.n"));
     let is_stated = choices.iter().flat_map(|own| &own.set).any(|(path, _)| b.has(path))
@@ -178,8 +178,12 @@ fn value_for(d: &DatasetView<'_>, value: &Value) -> Value {
 fn level(d: &DatasetView<'_>, setting: &'static Setting) -> Row {
     let (b, id) = (d.system().written(), *d.id);
     let is_read = setting.level.as_deref() == Some("reads");
-    let counts: Vec<u64> =
-        places::replicas(b, id).into_iter().flatten().filter(|count| *count > 0).map(|count| count as u64).collect();
+    let counts: Vec<u64> = places::replicas(b, id)
+        .into_iter()
+        .flatten()
+        .filter(|count| *count > 0)
+        .map(|count| count as u64)
+        .collect_vec();
     let [reads, writes] = consistency_levels::in_use(d).unwrap_or([Level::Local(1); 2]);
     let (path, size) = (
         path_of(id, id, if is_read { "replication.quorum.reads" } else { "replication.quorum.writes" }),
@@ -213,8 +217,10 @@ fn level(d: &DatasetView<'_>, setting: &'static Setting) -> Row {
         .iter()
         .find(|(_, level)| *level == if is_read { reads } else { writes })
         .map(|(own, _)| own.label.clone());
-    let choices =
-        levels.iter().map(|(own, level)| Choice::new(&own.label, effect(*level)).sets(&path, &*own.label)).collect();
+    let choices = levels
+        .iter()
+        .map(|(own, level)| Choice::new(&own.label, effect(*level)).sets(&path, &*own.label))
+        .collect_vec();
     let mut row = Row::new(&path, &setting.header, question(d, setting)).choosing(b, choices);
     *if b.has(&size) && row.value.is_empty() { &mut row.value } else { &mut row.default } =
         now.or_else(|| typed::stated(b, &size)).unwrap_or_default();
@@ -238,12 +244,7 @@ fn members(d: &DatasetView<'_>, is_counted: bool, is_broker: bool) -> Vec<Row> {
     let shown = |counts: &Vec<usize>| match counts[..] {
         [only] => format!("{only}{}", if each.is_empty() { "" } else { " in all" }),
         _ if counts.iter().all(|count| *count == counts[0]) => format!("{}{each}", counts[0]),
-        _ => counts
-            .iter()
-            .zip(&regions)
-            .map(|(count, region)| format!("{count} in {region}"))
-            .collect::<Vec<_>>()
-            .join(", "),
+        _ => counts.iter().zip(&regions).map(|(count, region)| format!("{count} in {region}")).collect_vec().join(", "),
     };
     let options: &[_] = match scheme {
         _ if regions.len() > 1 => &[

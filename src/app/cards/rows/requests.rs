@@ -16,15 +16,19 @@ pub(super) fn rows(w: &System<'_>) -> Vec<Row> {
         entries.iter().take(PAGE).enumerate().map(|(place, entry)| kinds(b, *entry).ranked(rank).when(place == 0));
     let has_kinds = entries.len() < b.workload.len();
     // The misses of a cache go on to its store, so the cache is asked for first.
-    let mut calls: Vec<Id> = b.call.keys().copied().filter(|_| b.workload.len() > 1).collect();
+    let mut calls: Vec<Id> = b.call.keys().copied().filter(|_| b.workload.len() > 1).collect_vec();
     calls.order_by_cached_key(|call| lookup(b, *call).is_some());
     let branches = calls.into_iter().filter_map(|call| branch(w, call));
-    named.chain(branches.take(PAGE).map(|row| row.when(has_kinds))).collect()
+    named.chain(branches.take(PAGE).map(|row| row.when(has_kinds))).collect_vec()
 }
 
 fn kinds(b: &Brief, entry: Id) -> Row {
-    let now: Vec<Id> =
-        b.workload.iter().filter(|(_, own)| own.entry_service.as_deref() == Some(&entry)).map(|(id, _)| *id).collect();
+    let now: Vec<Id> = b
+        .workload
+        .iter()
+        .filter(|(_, own)| own.entry_service.as_deref() == Some(&entry))
+        .map(|(id, _)| *id)
+        .collect_vec();
     let question = format!("Which kinds of request to {entry} differ in their path or their goals?");
     let row = Row::new(format!("workload.{}.requests", now[0]), "Requests", question)
         .showing((now.len() > 1).then(|| listed(&now)));
@@ -37,7 +41,7 @@ fn kinds(b: &Brief, entry: Id) -> Row {
 }
 
 fn listed(ids: &[Id]) -> String {
-    ids.iter().map(Id::text).collect::<Vec<_>>().join(", ")
+    ids.iter().map(Id::text).collect_vec().join(", ")
 }
 
 /// A new name in the place of an old one keeps its goals.
@@ -49,7 +53,7 @@ fn set_kinds(draft: &mut Draft, entry: Id, now: &[Id], text: &str) -> Result<(),
         return Err(Error::Syntax("type only the names; their paths and loads are asked next".to_owned()));
     }
     let wanted: Vec<Id> =
-        if is_one { now[..1].to_vec() } else { typed::names(text)?.iter().map(|name| Id::from(&**name)).collect() };
+        if is_one { now[..1].to_vec() } else { typed::names(text)?.iter().map(|name| Id::from(&**name)).collect_vec() };
     let mut new = wanted.iter().filter(|id| !now.contains(id));
     if let Some(taken) = new.clone().find(|id| draft.brief.workload.contains_key(id)) {
         return Err(Error::malformed(taken.text(), "the requests of another entry have that name"));
@@ -71,24 +75,24 @@ fn branch(w: &System<'_>, id: Id) -> Option<Row> {
     let call = b.call.get(&id)?;
     let (from, (to, _)) = (call.from.as_ref()?.id, parts::target(b, call)?);
     let reaching = b.workload.keys().enumerate().filter(|(place, _)| w.graph.reaches(*place, &from));
-    let kinds: Vec<Id> = reaching.map(|(_, id)| *id).collect();
+    let kinds: Vec<Id> = reaching.map(|(_, id)| *id).collect_vec();
     (kinds.len() > 1 || call.workloads.is_some()).then_some(())?;
     let has_twin =
         b.call.values().filter(|own| own.from == call.from && parts::target(b, own) == parts::target(b, call)).count()
             > 1;
     let to = if has_twin { format!("{to} ({id})") } else { to.to_string() };
     let misses = lookup(b, id).map_or_else(String::new, |(cache, _)| format!(", also after a miss of {cache}"));
-    let stated: Option<Vec<Id>> = call.workloads.as_ref().map(|all| all.iter().map(|own| own.id).collect());
+    let stated: Option<Vec<Id>> = call.workloads.as_ref().map(|all| all.iter().map(|own| own.id).collect_vec());
     let options = std::iter::once(("all", "Every kind makes this call"))
         .chain(kinds.iter().map(|own| (own.text(), "Only this kind")));
     let row = Row::new(&path, "Made by", format!("For which kinds of request does {from} call {to}{misses}?"))
         .showing(stated.map(|own| if own == kinds && own.len() > 1 { "all".to_owned() } else { listed(&own) }))
-        .offers(&options.collect::<Vec<_>>())
+        .offers(&options.collect_vec())
         .ranked(if w.calls_from(&from).count() > 1 { Rank::Main } else { Rank::Shown })
         .in_line("paths", &format!("{from} → {to}"));
     Some(Row { default: "all".to_owned(), ..row }.takes("several, with commas", move |draft, text| {
         let is_all = ["all", "both"].contains(&&*typed::bare(text));
-        let names = if is_all { kinds.iter().map(Id::to_string).collect() } else { typed::names(text)? };
+        let names = if is_all { kinds.iter().map(Id::to_string).collect_vec() } else { typed::names(text)? };
         if let Some(unknown) = names.iter().find(|name| !draft.brief.workload.contains_key(name.as_str())) {
             return Err(Error::unexpected(unknown, format!("one of: {}", listed(&kinds))));
         }

@@ -13,7 +13,7 @@ use crate::text::clip::clip;
 
 pub(in crate::app::cards) fn decisions(facts: &Assessment) -> Vec<Row> {
     let w = facts.system();
-    facts.open_risks().iter().zip(1..).take(PAGE).map(|(risk, number)| decision(facts, &w, risk, number)).collect()
+    facts.open_risks().iter().zip(1..).take(PAGE).map(|(risk, number)| decision(facts, &w, risk, number)).collect_vec()
 }
 
 /// The row of the change list for an applied fix: the brief has it at once, but the system does not.
@@ -51,7 +51,7 @@ fn decision(facts: &Assessment, w: &System<'_>, risk: &Risk, number: usize) -> R
     let fix = fix.filter(|(_, edits)| !edits.is_empty());
     let change = as_change(w, risk);
     row.choices.extend(fix.iter().map(|(text, _)| Choice::new("fix", text.trim_end_matches('.'))));
-    let keys: Vec<String> = risk.findings.iter().map(crate::evaluation::rules::Finding::key).collect();
+    let keys: Vec<String> = risk.findings.iter().map(crate::evaluation::rules::Finding::key).collect_vec();
     let (can_waive, today) = (risk.findings.iter().all(|finding| finding.waivable != Waivable::Never), facts.today());
     let row =
         row.owning([]).takes(if can_waive { "why the owner accepts it" } else { "" }, move |draft, text| {

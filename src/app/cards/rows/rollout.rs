@@ -27,7 +27,7 @@ pub(super) fn rows(b: &Brief) -> Vec<Row> {
 }
 
 fn listed(ids: impl IntoIterator<Item = impl ToString>) -> String {
-    ids.into_iter().map(|id| id.to_string()).collect::<Vec<_>>().join(", ")
+    ids.into_iter().map(|id| id.to_string()).collect_vec().join(", ")
 }
 
 fn order(b: &Brief, now: Vec<Id>, is_planned: bool) -> Row {
@@ -68,7 +68,7 @@ fn order(b: &Brief, now: Vec<Id>, is_planned: bool) -> Row {
             };
             let names = text.split(if text.contains(';') { ';' } else { ',' });
             let names: Vec<&str> =
-                names.map(|name| if is_cutover(name) { "switch reads; switch writes" } else { name }).collect();
+                names.map(|name| if is_cutover(name) { "switch reads; switch writes" } else { name }).collect_vec();
             return draft.answer(&step, &names.join(";"));
         }
         let differences = Timeline::new(&draft.brief).rows().len();
@@ -165,13 +165,14 @@ fn of_move(b: &Brief, id: Id) -> [Row; 4] {
 }
 
 fn changes(b: &Brief) -> Row {
-    let now: Vec<Id> = b.change.keys().copied().collect();
+    let now: Vec<Id> = b.change.keys().copied().collect_vec();
     let row = Row::new("change", "Changes", "Which work goes on the change list, beside the fixes of the risks?")
         .showing(Some(listed(&now)));
     row.owning(now.iter().map(|id| format!("change.{id}"))).when(!b.is_of_change()).decisive().takes(
         "a few words for each, with commas",
         move |draft, text| {
-            let words: Vec<&str> = text.split([',', ';']).map(str::trim).filter(|words| !words.is_empty()).collect();
+            let words: Vec<&str> =
+                text.split([',', ';']).map(str::trim).filter(|words| !words.is_empty()).collect_vec();
             let ids = listed(words.iter().map(|words| crate::evaluation::questions::graph::short_id(words)));
             for (id, words) in set_names(draft, "change", &now, &ids)?
                 .iter()

@@ -10,7 +10,7 @@ pub(super) fn rows(w: &System<'_>, page: usize) -> Vec<Row> {
         b.service.iter().skip(page * PAGE).take(PAGE).partition(|(_, own)| own.is_external());
     let own = own.into_iter().flat_map(|(id, _)| service(w, *id).into_iter().map(|row| row.in_line("services", id)));
     own.chain(providers.into_iter().flat_map(|(id, _)| provider(b, *id).map(|row| row.in_line("providers", id))))
-        .collect()
+        .collect_vec()
 }
 
 fn service(w: &System<'_>, id: Id) -> Vec<Row> {

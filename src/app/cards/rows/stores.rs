@@ -121,7 +121,7 @@ fn shards(d: &DatasetView<'_>) -> Vec<Row> {
         id,
         is_split || has_ring && b.has(&format!("{at}.nodes")) || kind(d) == Kind::KeyValue,
     ));
-    rows.into_iter().map(|row| row.drawn(View::Partitions)).collect()
+    rows.into_iter().map(|row| row.drawn(View::Partitions)).collect_vec()
 }
 
 pub(super) fn nodes(b: &Brief, id: Id, header: &str, question: String) -> Row {
@@ -147,7 +147,7 @@ pub(super) fn main_workload(w: &System<'_>, part: Id) -> Option<Id> {
         .iter()
         .filter(|(id, _)| **id == part || parts::broker(b, **id) == part)
         .filter_map(|(_, own)| own.on.as_deref());
-    let consumers: Vec<&str> = consumers.collect();
+    let consumers: Vec<&str> = consumers.collect_vec();
     let reaches = |place: usize| {
         w.graph.reach[place].datasets.contains(&part) || consumers.iter().any(|own| w.graph.reaches(place, own))
     };

@@ -133,7 +133,7 @@ fn places(b: &Brief) -> Vec<Row> {
     let stated = |region: &&str| {
         places::zones(b, region).iter().filter(|zone| !zone.ends_with(&format!("/{}", places::WHOLE))).count()
     };
-    let mut zones: Vec<usize> = regions.iter().map(stated).collect();
+    let mut zones: Vec<usize> = regions.iter().map(stated).collect_vec();
     zones.truncate(if zones.iter().all(|count| *count == zones[0]) { 1 } else { regions.len() });
     let each = if regions.len() > 1 { " in each region" } else { "" };
     let mut rows = vec![
@@ -183,7 +183,7 @@ fn places(b: &Brief) -> Vec<Row> {
             ]),
         );
     }
-    rows.into_iter().map(|row| row.drawn(View::Places)).collect()
+    rows.into_iter().map(|row| row.drawn(View::Places)).collect_vec()
 }
 
 fn traffic(b: &Brief, first: &str) -> Row {
@@ -261,9 +261,12 @@ fn round_trip(b: &Brief, pair: [&'static str; 2], place: usize) -> Row {
 
 /// The names of the entities of a table, each of which gets a card.
 fn named(b: &Brief, table: &'static str, header: &str, question: &str) -> Row {
-    let now: Vec<Id> =
-        if table == "lock" { b.lock.keys().copied().collect() } else { super::coordination::transactions(b).collect() };
-    let row = Row::new(table, header, question).showing(Some(now.iter().map(Id::text).collect::<Vec<_>>().join(", ")));
+    let now: Vec<Id> = if table == "lock" {
+        b.lock.keys().copied().collect_vec()
+    } else {
+        super::coordination::transactions(b).collect_vec()
+    };
+    let row = Row::new(table, header, question).showing(Some(now.iter().map(Id::text).collect_vec().join(", ")));
     row.owning(now.iter().map(|id| format!("{table}.{id}")))
         .takes("a name for each, with commas", move |draft, text| set_names(draft, table, &now, text).map(drop))
         .decisive()
@@ -272,7 +275,7 @@ fn named(b: &Brief, table: &'static str, header: &str, question: &str) -> Row {
 /// Gives a table the entities of a typed list, and returns their names. A new name in place of an old one is a rename.
 pub(super) fn set_names(draft: &mut Draft, table: &str, now: &[Id], text: &str) -> Result<Vec<String>, Error> {
     let wanted = if ["none", "no"].contains(&&*typed::bare(text)) { Vec::new() } else { typed::names(text)? };
-    let mut new: Vec<&String> = wanted.iter().filter(|name| !now.iter().any(|id| **id == ***name)).collect();
+    let mut new: Vec<&String> = wanted.iter().filter(|name| !now.iter().any(|id| **id == ***name)).collect_vec();
     for gone in now.iter().rev().filter(|id| !wanted.iter().any(|name| ***id == **name)) {
         match new.pop() {
             Some(name) => draft.rename(&format!("{table}.{gone}"), name)?,

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::CheckedBrief;
+use crate::collect::CollectVec;
 use crate::evaluation::rules::FindingSummary;
 
 const SCHEMA: &str = "dsbench/baseline/1";
@@ -19,7 +20,7 @@ impl Baseline {
     pub fn new(briefs: &[CheckedBrief<'_>]) -> Self {
         let mut findings = BTreeMap::new();
         for brief in briefs {
-            let mut keys: Vec<String> = brief.facts.keys.open.iter().map(FindingSummary::text).collect();
+            let mut keys: Vec<String> = brief.facts.keys.open.iter().map(FindingSummary::text).collect_vec();
             keys.sort();
             findings.insert(brief.name.to_owned(), keys);
         }
@@ -28,7 +29,7 @@ impl Baseline {
 
     /// The baseline of findings that belong to no single file.
     pub fn of_keys(name: &str, keys: impl Iterator<Item = String>) -> Self {
-        let mut keys: Vec<String> = keys.collect();
+        let mut keys: Vec<String> = keys.collect_vec();
         keys.sort();
         Self { schema: SCHEMA.to_owned(), findings: BTreeMap::from([(name.to_owned(), keys)]) }
     }

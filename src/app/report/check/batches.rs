@@ -6,6 +6,7 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 use super::CheckedBrief;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::rules::{Finding, FindingSummary, Report};
 use crate::model::system::System;
@@ -37,14 +38,14 @@ pub(super) fn head(facts: &Assessment, system: &System<'_>) -> (Report, usize) {
 
 /// The complete form of some of the open findings of `report`.
 fn batch(facts: &Assessment, system: &System<'_>, report: &Report, Range { start, end }: Range<usize>) -> Vec<Finding> {
-    let keys: Vec<&FindingSummary> = facts.keys.open[start..].iter().take(end - start).collect();
+    let keys: Vec<&FindingSummary> = facts.keys.open[start..].iter().take(end - start).collect_vec();
     let mut built = facts.in_full_of(system, &keys).into_iter().peekable();
     let summaries = report.open[start..].iter().take(keys.len());
     summaries
         .map(|summary| {
             built.next_if(|f| f.rule.id == summary.rule.id && f.at == summary.at).unwrap_or_else(|| summary.clone())
         })
-        .collect()
+        .collect_vec()
 }
 
 impl CheckedBrief<'_> {

@@ -10,6 +10,7 @@ use super::{CheckRun, CheckedBrief, MissingTarget, ReadProblem};
 use crate::app::report::finding::{EditBudget, Finding};
 use crate::app::report::list::{LazyList, strings};
 use crate::app::report::promise::{Promise, tally};
+use crate::collect::CollectVec;
 use crate::evaluation::promises::Tally;
 use crate::evaluation::rules::{self, Counts, Severity};
 
@@ -36,7 +37,7 @@ impl<'a> CheckReport<'a> {
         let rows = run.briefs.iter().flat_map(|brief| {
             brief.facts.failures().iter().map(|row| InFile { file: brief.name, item: Failure::new(row) })
         });
-        Self { failures: Some(rows.collect()), ..self }
+        Self { failures: Some(rows.collect_vec()), ..self }
     }
 }
 
@@ -58,7 +59,7 @@ impl Serialize for OpenFinding<'_> {
             breaks: Vec<&'f str>,
         }
         let finding = Finding::new(&self.finding, self.brief.name, &self.brief.lines).within(&self.budget);
-        let breaks = self.brief.broken_by(&self.finding).map(|promise| promise.id.as_str()).collect();
+        let breaks = self.brief.broken_by(&self.finding).map(|promise| promise.id.as_str()).collect_vec();
         Keys { finding, in_baseline: self.in_baseline, breaks }.serialize(serializer)
     }
 }
@@ -152,14 +153,14 @@ pub(crate) fn report(run: CheckRun<'_>) -> CheckReport<'_> {
             })
         }),
         not_judged,
-        not_checked: not_checked.collect(),
-        missing_targets: missing_targets.collect(),
-        unreadable: unreadable.collect(),
+        not_checked: not_checked.collect_vec(),
+        missing_targets: missing_targets.collect_vec(),
+        unreadable: unreadable.collect_vec(),
         changes: run
             .briefs
             .iter()
             .filter_map(|brief| Some(InFile { file: brief.name, item: brief.change()? }))
-            .collect(),
+            .collect_vec(),
         failures: None,
         counts: Totals {
             error: count(Severity::Error),

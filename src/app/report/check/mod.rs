@@ -21,6 +21,8 @@ use crate::model::brief::{Brief, Date};
 use crate::model::system::System;
 use baseline::Baseline;
 
+use crate::collect::CollectVec;
+
 /// One brief with its findings.
 pub(crate) struct CheckedBrief<'t> {
     pub name: &'t str,
@@ -97,7 +99,7 @@ impl CheckedBrief<'_> {
 
     /// The same as a line that follows a message: "\nBreaks: orders loses no acknowledged write".
     pub fn breaks_line(&self, finding: &Finding) -> String {
-        let names: Vec<&str> = self.broken_by(finding).map(|promise| promise.text.as_str()).collect();
+        let names: Vec<&str> = self.broken_by(finding).map(|promise| promise.text.as_str()).collect_vec();
         let verb = if finding.grade().is_proven() { "Breaks" } else { "May break" };
         if names.is_empty() { String::new() } else { format!("\n{verb}: {}", crate::text::listed(names, 3)) }
     }

@@ -8,6 +8,7 @@ use super::CheckRun;
 use super::annotation::{Annotation, UNREADABLE, annotations};
 use crate::app::report::list::LazyList;
 use crate::app::report::promise::tally;
+use crate::collect::CollectVec;
 use crate::evaluation::promises::Tally;
 use crate::evaluation::rules::{RULES, Severity};
 
@@ -159,7 +160,7 @@ fn reported_rules(ids: &HashSet<&str>) -> Vec<ReportingDescriptor> {
         help: Some(Message { text: "Correct the line that the message names.".to_owned() }),
         default_configuration: None,
     });
-    rules.chain(unreadable).collect()
+    rules.chain(unreadable).collect_vec()
 }
 
 fn result(annotation: Annotation<'_>) -> SarifResult {

@@ -6,6 +6,7 @@ use serde::Serialize;
 
 pub(crate) use text::lines;
 
+use crate::collect::CollectVec;
 use crate::evaluation::simulation::bars::means;
 use crate::evaluation::simulation::{Measured, PartSeries, Scenario, StabilityMap, Study};
 use crate::model::brief::Edit;
@@ -84,7 +85,7 @@ fn step_of(seconds: &[f64], steps: usize) -> usize {
 
 fn chart(s: &Scenario) -> Chart<'_> {
     let (timeline, step) = (&s.timeline, step_of(&s.timeline.requests, 60));
-    let steps = |seconds: &[f64]| means(seconds, step).into_iter().map(|x| (x * 10.0).round() / 10.0).collect();
+    let steps = |seconds: &[f64]| means(seconds, step).into_iter().map(|x| (x * 10.0).round() / 10.0).collect_vec();
     let of_part = |series: fn(&PartSeries) -> &[f64]| steps(timeline.part(&s.watch).map(series).unwrap_or_default());
     Chart {
         step_ms: step as f64 * 1000.0,
@@ -107,13 +108,13 @@ pub(crate) fn report<'a>(file: &'a str, study: &'a Study) -> SimulateReport<'a> 
         text: &fix.text,
         edits: &fix.edits,
         recovery_ms: fix.recovery_ms,
-        still_fails: fix.still_fails.iter().map(ToString::to_string).collect(),
+        still_fails: fix.still_fails.iter().map(ToString::to_string).collect_vec(),
     });
     let worst = study.scenarios.first();
     let mut details = worst.map(|worst| Details {
         max_load_per_s: study.load_limit.and_then(|limit| limit.per_s()),
         limiting_fault: study.limiting_fault.as_ref().map(ToString::to_string),
-        fixes: fixes.collect(),
+        fixes: fixes.collect_vec(),
         map: study.map.as_ref().map(map),
         timeline: chart(worst),
     });
@@ -136,7 +137,7 @@ pub(crate) fn report<'a>(file: &'a str, study: &'a Study) -> SimulateReport<'a> 
         schema: "dsbench/simulate/1",
         file,
         recovers: (!is_open).then(|| !study.fails()),
-        scenarios: scenarios.collect(),
+        scenarios: scenarios.collect_vec(),
         missing: worst.map_or(&[], |s| &s.missing),
         defaults: worst.map_or(&[], |s| &s.defaults),
         not_modelled: worst.map_or(&[], |s| &s.not_modelled),

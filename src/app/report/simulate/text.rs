@@ -3,6 +3,7 @@
 use unicode_width::UnicodeWidthStr;
 
 use super::step_of;
+use crate::collect::CollectVec;
 use crate::evaluation::simulation::bars::{bars, bracket, means, peak};
 use crate::evaluation::simulation::{Fault, Fix, Scenario, StabilityMap, Stage, Study, Verdict};
 use crate::model::brief::units::show_ms;
@@ -91,7 +92,7 @@ fn rows_of(fix: &Fix) -> Vec<(String, &str)> {
     }
     let last = lines.len() - 1;
     let row = |(i, line)| (line, if i == last { fix.outcome.as_str() } else { "" });
-    let mut rows: Vec<_> = lines.into_iter().enumerate().map(row).collect();
+    let mut rows = lines.into_iter().enumerate().map(row).collect_vec();
     if !fix.still_fails.is_empty() {
         let text = format!("but not if {}", some_of(fix.still_fails.iter().map(Fault::title), 2));
         rows.extend(wrap(&text, WIDTH - 4, "").iter().map(|line| (format!("  {line}"), "")));
@@ -110,7 +111,7 @@ fn limit(study: &Study) -> Vec<String> {
 fn changes(study: &Study, worst: &Scenario) -> Vec<String> {
     if !study.fixes.is_empty() {
         let which = if study.fixes.len() == 1 { "this change" } else { "any one of these changes" };
-        let rows = columns(&study.fixes.iter().flat_map(rows_of).collect::<Vec<_>>());
+        let rows = columns(&study.fixes.iter().flat_map(rows_of).collect_vec());
         return [vec![format!("Every run recovers with {which}:")], rows].concat();
     }
     worst
@@ -118,7 +119,7 @@ fn changes(study: &Study, worst: &Scenario) -> Vec<String> {
         .fails()
         .then(|| "None of the changes that were tried makes it recover.".to_owned())
         .into_iter()
-        .collect()
+        .collect_vec()
 }
 
 fn other_faults(worst: &Scenario, others: &[Scenario]) -> Vec<String> {
@@ -132,10 +133,10 @@ fn other_faults(worst: &Scenario, others: &[Scenario]) -> Vec<String> {
     };
     let (long, short): (Vec<_>, Vec<_>) = others.iter().partition(|s| s.outcome.width() > WIDTH / 2);
     let long = long.iter().flat_map(|s| wrap(&format!("{}: {}", s.fault.title(), s.outcome), WIDTH - 2, "  "));
-    let short: Vec<_> = short.iter().map(|s| (s.fault.title(), s.outcome.as_str())).collect();
+    let short = short.iter().map(|s| (s.fault.title(), s.outcome.as_str())).collect_vec();
     let failing = others.iter().take_while(|s| s.verdict.fails()).count().min(short.len());
     let (first, last) = (columns(&short[..failing]), columns(&short[failing..]));
-    let long: Vec<String> = long.map(|line| format!("  {line}")).collect();
+    let long: Vec<String> = long.map(|line| format!("  {line}")).collect_vec();
     if long.is_empty() { [vec![head], columns(&short)].concat() } else { [vec![head], first, long, last].concat() }
 }
 
@@ -163,7 +164,7 @@ pub(crate) fn lines(study: &Study, stage: Stage) -> Vec<String> {
     let Some((worst, others)) = study.scenarios.split_first() else { return Vec::new() };
     let after_a_gap = |blocks: Vec<Vec<String>>| {
         let filled = blocks.into_iter().filter(|block| !block.is_empty());
-        filled.flat_map(|block| [String::new()].into_iter().chain(block)).collect::<Vec<_>>()
+        filled.flat_map(|block| [String::new()].into_iter().chain(block)).collect_vec()
     };
     match stage {
         Stage::Verdict => [headline(worst), after_a_gap(vec![chart(worst), wrap(&worst.cause, WIDTH, "")])].concat(),
@@ -173,7 +174,7 @@ pub(crate) fn lines(study: &Study, stage: Stage) -> Vec<String> {
             changes(study, worst),
             study.map.as_ref().map(map).unwrap_or_default(),
             other_faults(worst, others),
-            study.notes.iter().flat_map(|note| wrap(note, WIDTH, "  ")).collect(),
+            study.notes.iter().flat_map(|note| wrap(note, WIDTH, "  ")).collect_vec(),
         ]),
     }
 }

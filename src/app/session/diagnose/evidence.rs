@@ -7,6 +7,7 @@ use super::{About, Line, SHEDDING, symptom_line};
 use crate::app::session::dialog::{Dialog, Pager, Purpose};
 use crate::app::session::status::Status;
 use crate::app::session::{Effect, Error, Screen, Session};
+use crate::collect::CollectVec;
 use crate::evaluation::diagnose::Asked;
 use crate::evaluation::diagnose::advice::{Advice, Inquiry, Offered};
 use crate::evaluation::diagnose::first_aid::FirstAid;
@@ -47,7 +48,7 @@ fn choice_lines(situation: &Situation, question: &Inquiry, is_next: bool) -> Vec
         let row = Line::new(about, &question.text, choice.meaning, text.clone());
         Line { next: is_next && i == 0, marked: chosen == Some(choice.answer), ..row }
     };
-    question.choices.iter().enumerate().map(row).collect()
+    question.choices.iter().enumerate().map(row).collect_vec()
 }
 
 /// The question for the kind, whose answers are the symptoms of a brief.
@@ -57,16 +58,16 @@ fn kind_lines(question: &Inquiry, is_next: bool) -> Vec<Line> {
     let about = About::Question(format!("{KIND}={}", UNKNOWN.word));
     let unknown =
         Line::new(about, &question.text, UNKNOWN.label, "A few questions then choose where to look.".to_owned());
-    Symptom::ALL.iter().enumerate().map(symptom).chain([unknown]).collect()
+    Symptom::ALL.iter().enumerate().map(symptom).chain([unknown]).collect_vec()
 }
 
 /// The pane above the list has the first step and the traps.
 fn aid_line(aid: &FirstAid) -> Line {
     let step = |step: &AidStep| {
         let lines = std::iter::once(step.says.clone()).chain(step.commands.iter().cloned()).chain([step.provenance()]);
-        lines.collect::<Vec<_>>().join("\n")
+        lines.collect_vec().join("\n")
     };
-    let text = aid.steps.iter().map(step).collect::<Vec<_>>().join("\n\n");
+    let text = aid.steps.iter().map(step).collect_vec().join("\n\n");
     let group = format!("First aid: {}", aid.title);
     Line::new(About::Question(FIRST_AID.to_owned()), &group, "Show all steps", text)
 }
@@ -84,7 +85,7 @@ pub(super) fn result_lines(situation: &Situation, advice: &Advice, trees: &[Line
     let traced = situation.traced.iter();
     let unlikely = (!advice.unlikely.is_empty()).then(|| format!("Unlikely: {}.", advice.unlikely.join("; ")));
     let more = traced.clone().flat_map(|traced| traced.times.iter().chain(&traced.limits));
-    let evidence: Vec<String> = advice.evidence.iter().chain(more).cloned().chain(unlikely).collect();
+    let evidence: Vec<String> = advice.evidence.iter().chain(more).cloned().chain(unlikely).collect_vec();
     if !evidence.is_empty() {
         out.push(Line::new(About::Note, "Result", &advice.summary, evidence.join("\n\n")));
     }
@@ -209,14 +210,14 @@ impl Session {
         let mut paths = text.split(',').map(str::trim).filter(|path| !path.is_empty()).map(PathBuf::from);
         let now = paths.next().ok_or(Error::Empty("a file"))?;
         self.status = Status::plain(format!("Reading {}", now.display()));
-        Ok(vec![Effect::ReadTraces { now, baseline: paths.collect() }])
+        Ok(vec![Effect::ReadTraces { now, baseline: paths.collect_vec() }])
     }
 
     /// Keeps the findings of a worker, and writes their answers and sentences to the brief.
     pub(in crate::app::session) fn receive_traces(&mut self, traced: Traced) -> Vec<Effect> {
         let answers = traced.answers().into_iter().map(|(id, word)| format!("{id}={word}"));
         let evidence: Vec<String> =
-            answers.chain(traced.signs.iter().flat_map(|sign| sign.evidence.iter().cloned())).collect();
+            answers.chain(traced.signs.iter().flat_map(|sign| sign.evidence.iter().cloned())).collect_vec();
         self.traced = Some(traced);
         let effects = if evidence.is_empty() { Vec::new() } else { self.diagnose_record(evidence) };
         self.diagnose.cursor = 0;
@@ -241,7 +242,7 @@ impl Session {
         let Some(aid) = self.situation().advice().first_aid else { return };
         let marked =
             |step: &AidStep| step.markdown().replacen("** ", if aid.is_marked(step) { "** \\* " } else { "** " }, 1);
-        let steps: Vec<String> = aid.steps.iter().map(marked).collect();
+        let steps: Vec<String> = aid.steps.iter().map(marked).collect_vec();
         let text = format!("{}\n\n{}", steps.join("\n\n"), aid.remark);
         self.dialogs.push(Dialog::Pager(Pager { title: aid.title, text }));
     }

@@ -5,6 +5,7 @@ use crate::app::session::dialog::{Confirm, Consequence, Dialog, Pager};
 use crate::app::session::msg::Effect;
 use crate::app::session::status::Status;
 use crate::app::session::{Action, Screen, Session};
+use crate::collect::CollectVec;
 use crate::evaluation::diagnose::table::prompts::Prompt;
 use crate::evaluation::diagnose::{Answer, Asked, edits, incident};
 use crate::model::brief::Edit;
@@ -144,7 +145,7 @@ impl Session {
             .iter()
             .filter(|e| matches!(e, Edit::Set { value: crate::model::brief::Value::Table(_), .. }))
             .map(Edit::path)
-            .collect();
+            .collect_vec();
         let text = format!(
             "{}. Adds {}. Complete the owner, rollback and exact targets yourself.",
             hypothesis.name,
@@ -202,5 +203,5 @@ fn as_markdown(detail: &str) -> String {
         Some((first, rest)) => format!("{first}\n\n- {}", rest.replace('\n', "\n- ")),
         None => p.to_owned(),
     };
-    detail.split("\n\n").map(paragraph).collect::<Vec<_>>().join("\n\n")
+    detail.split("\n\n").map(paragraph).collect_vec().join("\n\n")
 }

@@ -5,6 +5,7 @@ mod evidence;
 mod input;
 
 use super::Session;
+use crate::collect::CollectVec;
 use crate::evaluation::diagnose::shedding;
 use crate::evaluation::diagnose::situation::Situation;
 use crate::evaluation::diagnose::table::precautions::Precaution;
@@ -161,7 +162,7 @@ impl Session {
                 if ranking.tied() { "Two causes are equally likely" } else { "Two causes are almost equally likely" };
             out.push(line(About::Note, label, "Answer the question that separates them.".to_owned()));
         }
-        let mut standings: Vec<&Standing> = ranking.standings.iter().collect();
+        let mut standings: Vec<&Standing> = ranking.standings.iter().collect_vec();
         standings.order_by_key(|s| s.contradicted);
         for s in standings {
             let h = s.hypothesis;
@@ -218,7 +219,7 @@ impl Session {
             .iter()
             .filter(|f| h.rules.contains(&f.rule.id))
             .map(crate::evaluation::rules::Finding::key)
-            .collect();
+            .collect_vec();
         if !open.is_empty() {
             out.push_str(&format!("\n\nOpen findings: {}", open.join(", ")));
         }
@@ -253,7 +254,7 @@ fn unknown_cause_question(ranking: &Ranking, answers: &Answers) -> String {
     let mut parts = vec![count(seen, "observation")];
     for word in [RULED_OUT, UNLIKELY] {
         let causes = ranking.standings.iter().filter(|s| verdict(s) == Some(word));
-        let names: Vec<&str> = causes.map(|s| s.hypothesis.name).collect();
+        let names: Vec<&str> = causes.map(|s| s.hypothesis.name).collect_vec();
         parts.extend((!names.is_empty()).then(|| format!("{word}: {}", names.join(", "))));
     }
     format!("Cause of the incident unknown ({})", parts.join("; "))
@@ -294,5 +295,5 @@ fn entry_lines(answers: &Answers, heading: &str) -> Vec<Line> {
         let state = answers.get(&Asked::Entry(e)).map_or("", Answer::word).to_owned();
         Line { state, ..Line::new(About::Question(e.id.to_owned()), heading, e.text, detail) }
     };
-    crate::evaluation::diagnose::ENTRIES.iter().map(line).collect()
+    crate::evaluation::diagnose::ENTRIES.iter().map(line).collect_vec()
 }

@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use super::{Dialog, Pager};
 use crate::app::session::Session;
+use crate::collect::CollectVec;
 use crate::documents::decision::prose::capital;
 use crate::evaluation::coverage::{Row, coverage};
 use crate::evaluation::promises::Promises;
@@ -43,10 +44,10 @@ fn page(rows: &[Row]) -> String {
     for row in rows {
         let gaps = row.gaps();
         let mark = |column: &str| if gaps.iter().any(|(g, _)| *g == column) { "no" } else { "yes" };
-        let marks: Vec<&str> = COLUMNS.iter().map(|c| mark(c)).collect();
+        let marks: Vec<&str> = COLUMNS.iter().map(|c| mark(c)).collect_vec();
         let _ = writeln!(out, "| {} | {} |", markdown(&row.claim.text), marks.join(" | "));
     }
-    let orphans: Vec<&Row> = rows.iter().filter(|r| !r.gaps().is_empty()).collect();
+    let orphans: Vec<&Row> = rows.iter().filter(|r| !r.gaps().is_empty()).collect_vec();
     if !orphans.is_empty() {
         out.push_str("\n## Missing evidence\n");
     }

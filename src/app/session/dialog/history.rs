@@ -4,6 +4,7 @@ use super::{Dialog, Pick, Purpose};
 use crate::app::session::Session;
 use crate::app::session::msg::Effect;
 use crate::app::session::status::Status;
+use crate::collect::CollectVec;
 use crate::text::count;
 
 impl Session {
@@ -48,7 +49,7 @@ impl Session {
         self.dialogs.push(Dialog::Pick(Pick {
             title: title.to_owned(),
             hint: "Nothing is changed until you choose. Press Esc to decide later.".to_owned(),
-            items: items.iter().map(|(a, b)| ((*a).to_owned(), (*b).to_owned())).collect(),
+            items: items.iter().map(|(a, b)| ((*a).to_owned(), (*b).to_owned())).collect_vec(),
             cursor: 0,
             ticks: None,
             barred: Vec::new(),

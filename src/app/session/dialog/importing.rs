@@ -8,6 +8,7 @@ use super::{Dialog, Pick, Purpose};
 use crate::app::session::msg::Effect;
 use crate::app::session::status::Status;
 use crate::app::session::{Error, Session};
+use crate::collect::CollectVec;
 use crate::model::brief::schema::with_directive;
 use crate::model::brief::{Brief, Value};
 use crate::order::Order;
@@ -85,7 +86,7 @@ impl Session {
         let mut all = lines(brief, &merged, &importing.found);
         // Rows that need a decision come first.
         all.order_by_key(|line| line.ticked && !matches!(line.row, Row::Value(..)));
-        let unread = importing.found.not_read().map(|remark| remark.what.as_str()).collect::<Vec<_>>();
+        let unread = importing.found.not_read().map(|remark| remark.what.as_str()).collect_vec();
         let unread =
             (!unread.is_empty()).then(|| format!("Not read: {}; dsbench import --dry-run says why.", listed(&unread)));
         if all.is_empty() {
@@ -110,12 +111,12 @@ impl Session {
             hint += &format!(" {unread}");
         }
         importing.preview = crate::model::brief::with_edits(brief, &merged.edits).ok();
-        importing.rows = all.iter().map(|line| line.row.clone()).collect();
+        importing.rows = all.iter().map(|line| line.row.clone()).collect_vec();
         self.dialogs.push(Dialog::Pick(Pick {
             title: "Import".into(),
             hint,
-            ticks: Some(all.iter().map(|line| line.ticked).collect()),
-            items: all.into_iter().map(|line| (line.label, line.text)).collect(),
+            ticks: Some(all.iter().map(|line| line.ticked).collect_vec()),
+            items: all.into_iter().map(|line| (line.label, line.text)).collect_vec(),
             cursor: 0,
             barred: Vec::new(),
             purpose: Purpose::Import,
@@ -227,10 +228,8 @@ fn place(source: &Source) -> String {
 fn shown(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
-        Value::Array(items) => {
-            listed(&items.iter().map(shown).collect::<Vec<_>>().iter().map(String::as_str).collect::<Vec<_>>())
-        }
-        Value::Table(table) => table.values().map(shown).collect::<Vec<_>>().join(" "),
+        Value::Array(items) => listed(&items.iter().map(shown).collect_vec().iter().map(String::as_str).collect_vec()),
+        Value::Table(table) => table.values().map(shown).collect_vec().join(" "),
         other => other.to_string(),
     }
 }

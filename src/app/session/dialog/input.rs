@@ -8,6 +8,7 @@ use crate::app::session::status::Status;
 use crate::app::session::update::PAGE;
 use crate::app::session::view_model::Reply;
 use crate::app::session::{Screen, Session, lists};
+use crate::collect::CollectVec;
 
 impl Session {
     pub(in crate::app::session) fn in_dialog(&mut self, dialog: Dialog, action: Action) -> Vec<Effect> {
@@ -296,7 +297,7 @@ impl Session {
             None => label,
             Some(ticks) => {
                 let ticked = pick.items.iter().zip(ticks).filter(|(_, on)| **on);
-                ticked.map(|((label, _), _)| label.as_str()).collect::<Vec<_>>().join(", ")
+                ticked.map(|((label, _), _)| label.as_str()).collect_vec().join(", ")
             }
         };
         match &pick.purpose {

@@ -4,6 +4,7 @@ use super::{Dialog, Pager};
 use crate::app::session::action::Action;
 use crate::app::session::msg::Effect;
 use crate::app::session::{Screen, Session};
+use crate::collect::CollectVec;
 use crate::evaluation::reference::terms::{self, Term};
 use crate::order::Order;
 
@@ -106,7 +107,7 @@ impl Session {
             }
         }
         scored.order_by_key(|(score, order, _)| if query.is_empty() { (0, *order) } else { (*score, *order) });
-        scored.into_iter().map(|(_, _, line)| line).take(SHOWN).collect()
+        scored.into_iter().map(|(_, _, line)| line).take(SHOWN).collect_vec()
     }
 
     pub(in crate::app::session) fn open_palette(&mut self) {
@@ -119,7 +120,7 @@ impl Session {
         let mut out: Vec<Line> = COMMANDS
             .iter()
             .map(|(text, action)| Line { kind: "command", text: (*text).to_owned(), target: Target::Do(*action) })
-            .collect();
+            .collect_vec();
         out.push(Line {
             kind: "command",
             text: "quit!: quit and discard the changes of this session".into(),
@@ -156,7 +157,7 @@ impl Session {
             });
         }
         out.extend(terms::all().map(|term| {
-            let names: Vec<&str> = term.names().collect();
+            let names: Vec<&str> = term.names().collect_vec();
             let text = format!("{} ({}): {}", names.join(", "), term.product, term.meaning);
             Line { kind: "term", text, target: Target::Term(term) }
         }));

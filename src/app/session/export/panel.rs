@@ -9,6 +9,7 @@ use crate::app::session::dialog::{Dialog, Pager};
 use crate::app::session::msg::Effect;
 use crate::app::session::status::Status;
 use crate::app::session::{Session, lists};
+use crate::collect::CollectVec;
 use crate::documents::generate::{KINDS, Kind, Output};
 use crate::text::{count, diff, join};
 
@@ -151,7 +152,7 @@ impl Session {
         }
         // A kind without files is omitted, so that the status does not announce it.
         let filled = panel.targets.windows(2).filter(|rows| rows[1].there.kind().is_none());
-        let filled: Vec<&str> = filled.filter_map(|rows| rows[0].there.kind()).collect();
+        let filled: Vec<&str> = filled.filter_map(|rows| rows[0].there.kind()).collect_vec();
         self.generated.retain(|kind| filled.contains(kind));
         self.dialogs.pop();
         vec![Effect::Export { force }]
@@ -223,11 +224,11 @@ pub(crate) fn folder(path: String, kind: &Kind, output: Option<&Output>) -> Targ
         None => (format!("Space adds: {}", kind.title), vec![format!("{}.", kind.about)]),
         Some(Output { files, missing, notes }) => {
             let counts = [(files.len(), "file"), (missing.len(), "missing input"), (notes.len(), "note")];
-            let counts: Vec<String> = counts.iter().filter(|(n, _)| *n > 0).map(|(n, noun)| count(n, noun)).collect();
+            let counts: Vec<String> =
+                counts.iter().filter(|(n, _)| *n > 0).map(|(n, noun)| count(n, noun)).collect_vec();
             let questions = missing.iter().map(|missing| missing.lines().join("\n"));
-            let files =
-                files.iter().map(|file| format!("{}: {}", file.name, file.about)).collect::<Vec<_>>().join("\n");
-            (counts.join(", "), questions.chain(notes.iter().cloned()).chain([files]).collect())
+            let files = files.iter().map(|file| format!("{}: {}", file.name, file.about)).collect_vec().join("\n");
+            (counts.join(", "), questions.chain(notes.iter().cloned()).chain([files]).collect_vec())
         }
     };
     Target { path, there: There::Folder { kind: kind.name, label }, difference: paragraphs.join("\n\n") }

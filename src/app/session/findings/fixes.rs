@@ -6,6 +6,7 @@ use crate::app::session::dialog::{Confirm, Consequence, Dialog, Pick, Purpose};
 use crate::app::session::msg::Effect;
 use crate::app::session::status::Status;
 use crate::app::session::{Screen, Session, entry};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::difference::Difference;
 use crate::evaluation::assessment::rows::Severity;
 use crate::evaluation::questions::facts::entity_of;
@@ -32,7 +33,7 @@ impl Session {
             return;
         }
         let effect = |f: &Fix| self.difference_of(&f.edits).map_or_else(|why| why.to_string(), |d| summary(&d, key));
-        let items = fixes.iter().map(|f| (f.says(), effect(f))).collect();
+        let items = fixes.iter().map(|f| (f.says(), effect(f))).collect_vec();
         self.dialogs.push(Dialog::Pick(Pick {
             title: format!("Fixes for {}", key.split('/').next().unwrap_or(key)),
             hint: "Smallest and most reversible first".into(),
@@ -57,7 +58,7 @@ impl Session {
     pub(in crate::app::session) fn take_fix(&mut self, what: &str, says: &str, edits: Vec<Edit>) -> Vec<Effect> {
         let difference = self.difference_of(&edits).unwrap_or_default();
         let errors = difference.caused().into_iter().filter(|f| f.severity == Severity::Error);
-        let created: Vec<String> = errors.map(|f| format!("{} ({})", f.rule, f.title)).collect();
+        let created: Vec<String> = errors.map(|f| format!("{} ({})", f.rule, f.title)).collect_vec();
         if !created.is_empty() {
             self.dialogs.push(Dialog::Confirm(Confirm {
                 title: "This fix causes a new error".into(),
@@ -111,7 +112,7 @@ pub fn in_words(brief: &Brief, edits: &[Edit]) -> String {
         }
     }
     let one = |k: &EditGroup<'_>| {
-        let before: Vec<&str> = k.before.iter().map(String::as_str).collect();
+        let before: Vec<&str> = k.before.iter().map(String::as_str).collect_vec();
         let what = match (k.value.as_str(), before.as_slice()) {
             ("", _) => k.field.clone(),
             (value, [] | [""]) => format!("{} = {value}", k.field),
@@ -124,17 +125,17 @@ pub fn in_words(brief: &Brief, edits: &[Edit]) -> String {
             many => format!("{what} at {} {}s", many.len(), k.of),
         }
     };
-    kinds.iter().map(one).collect::<Vec<_>>().join("; ")
+    kinds.iter().map(one).collect_vec().join("; ")
 }
 
 /// The effect of a fix, in one line.
 fn summary(d: &Difference, key: &str) -> String {
-    let mut parts: Vec<String> = d.ranked().iter().take(NAMED).map(|n| n.words()).collect();
+    let mut parts: Vec<String> = d.ranked().iter().take(NAMED).map(|n| n.words()).collect_vec();
     let others = d.go.iter().filter(|f| f.key != key).count();
     if others > 0 {
         parts.push(format!("Settles {}", count(others, "more finding")));
     }
-    let new: Vec<String> = d.caused().iter().map(|f| format!("{} {}", f.severity.word(), f.rule)).collect();
+    let new: Vec<String> = d.caused().iter().map(|f| format!("{} {}", f.severity.word(), f.rule)).collect_vec();
     if !new.is_empty() {
         parts.push(format!("Causes {}", new.join(", ")));
     }

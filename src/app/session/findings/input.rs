@@ -5,6 +5,7 @@ use crate::app::session::dialog::{Dialog, Pager};
 use crate::app::session::msg::Effect;
 use crate::app::session::status::Status;
 use crate::app::session::{Action, Session};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::rows::Found;
 use crate::evaluation::reference::with_sources;
 use crate::evaluation::rules::{self, Group, UNSTATED};
@@ -90,11 +91,11 @@ impl Session {
         let keys = self.keys_of(row);
         if row.part == Part::Open(Group::Missing) {
             let unstated = keys.iter().filter(|k| k.rule.id == UNSTATED);
-            return unstated.filter_map(|k| k.at.first()).map(ToString::to_string).collect();
+            return unstated.filter_map(|k| k.at.first()).map(ToString::to_string).collect_vec();
         }
         let full = self.facts.in_full(&keys);
-        let found = rules::answers(&full.iter().collect::<Vec<_>>(), ANSWERS);
-        found.first.iter().flat_map(|a| &a.places).map(ToString::to_string).collect()
+        let found = rules::answers(&full.iter().collect_vec(), ANSWERS);
+        found.first.iter().flat_map(|a| &a.places).map(ToString::to_string).collect_vec()
     }
 
     /// Applies the fix of the finding under the cursor.

@@ -20,6 +20,8 @@ use crate::model::brief::Edit;
 use crate::order::Order;
 use fixing::Which;
 
+use crate::collect::CollectVec;
+
 /// The part of the list that a row is in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Part {
@@ -164,7 +166,7 @@ impl Findings {
         (!filter.trim().is_empty()).then(|| {
             let report = facts.report();
             let fits = |f: &Finding| matches(filter, &[&f.key(), f.rule.title, &f.text, f.grade().word()]);
-            report.open.iter().chain(report.waived.iter().map(|(f, _)| f)).map(fits).collect()
+            report.open.iter().chain(report.waived.iter().map(|(f, _)| f)).map(fits).collect_vec()
         })
     }
 }
@@ -181,18 +183,18 @@ impl Session {
                     let here = |k: &FindingSummary| {
                         k.group() == group && (k.grade() == Grade::Advice) == advice && k.rule.id != rules::UNPLANNED
                     };
-                    facts.keys.open.iter().enumerate().filter(|(_, k)| here(k)).collect()
+                    facts.keys.open.iter().enumerate().filter(|(_, k)| here(k)).collect_vec()
                 }
-                Part::Waived => facts.keys.waived.iter().map(|(k, _)| k).enumerate().collect(),
+                Part::Waived => facts.keys.waived.iter().map(|(k, _)| k).enumerate().collect_vec(),
             };
             let before = if part == Part::Waived { facts.keys.open.len() } else { 0 };
             let fits = |i: usize| fits.as_ref().is_none_or(|all| all.get(before + i).copied().unwrap_or_default());
             let keys: Vec<IndexedFinding<'_>> =
-                keys.into_iter().filter(|(i, _)| fits(*i)).map(|(i, k)| IndexedFinding(i, k)).collect();
+                keys.into_iter().filter(|(i, _)| fits(*i)).map(|(i, k)| IndexedFinding(i, k)).collect_vec();
             if keys.is_empty() {
                 continue;
             }
-            let all = keys.iter().map(|k| k.0).collect();
+            let all = keys.iter().map(|k| k.0).collect_vec();
             let open = list.is_open(title(part, keys[0].1), part.starts_open() && !advice) || !list.filter.is_empty();
             rows.push(Row { part, about: About::Part, of: all, open: Some(open), depth: 0 });
             if open {
@@ -206,18 +208,19 @@ impl Session {
 
     /// The answers that would settle most open points; skipped for a large brief.
     fn best_answers(&self) -> Answers {
-        let keys: Vec<&FindingSummary> = self.facts.keys.open.iter().filter(|k| k.group() == Group::Defaults).collect();
+        let keys: Vec<&FindingSummary> =
+            self.facts.keys.open.iter().filter(|k| k.group() == Group::Defaults).collect_vec();
         if !self.facts.is_small() {
             return Answers::default();
         }
         let full = self.facts.in_full(&keys);
-        let found = rules::answers(&full.iter().collect::<Vec<_>>(), ANSWERS);
-        let first = found.first.iter().map(|a| (a.field, a.entities(), a.findings.len())).collect();
+        let found = rules::answers(&full.iter().collect_vec(), ANSWERS);
+        let first = found.first.iter().map(|a| (a.field, a.entities(), a.findings.len())).collect_vec();
         let fields = |of: &Vec<&Finding>| {
-            let names: Vec<&str> = rules::answers(of, ANSWERS).first.iter().map(|a| a.field).collect();
+            let names: Vec<&str> = rules::answers(of, ANSWERS).first.iter().map(|a| a.field).collect_vec();
             (of[0].rule.id, names.join(", "))
         };
-        Answers { first, settled: found.settled, rules: rules::by_rule(&full).iter().map(fields).collect() }
+        Answers { first, settled: found.settled, rules: rules::by_rule(&full).iter().map(fields).collect_vec() }
     }
 
     /// The findings of a row.
@@ -227,7 +230,7 @@ impl Session {
             Part::Open(_) => keys.open.get(*i),
             Part::Waived => keys.waived.get(*i).map(|(key, _)| key),
         };
-        row.of.iter().filter_map(key).collect()
+        row.of.iter().filter_map(key).collect_vec()
     }
 
     /// The heading of the part that a row is in.
@@ -332,7 +335,7 @@ impl Findings {
         let (unstated, found): (Vec<_>, Vec<_>) = keys.into_iter().partition(|k| k.1.rule.id == UNSTATED);
         let row = |about, of, open, depth| Row { part, about, of, open, depth };
         for of in rules::by_rule(found) {
-            let places: Vec<usize> = of.iter().map(|k| k.0).collect();
+            let places: Vec<usize> = of.iter().map(|k| k.0).collect_vec();
             if places.len() == 1 {
                 rows.push(row(About::Finding, places, None, 1));
                 continue;

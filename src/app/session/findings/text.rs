@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 
 use crate::app::session::Session;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment;
 use crate::evaluation::assessment::rows::{Fix, Found};
 use crate::evaluation::rules::{FindingSummary, UNSTATED};
@@ -29,7 +30,7 @@ impl Session {
     /// The most harmful findings without their text; required answers are left out.
     pub fn most_harmful(&self, most: usize) -> Vec<Found> {
         let keys = self.facts.keys.open.iter().filter(|k| k.rule.id != UNSTATED);
-        keys.take(most).map(|k| assessment::named(k, false)).collect()
+        keys.take(most).map(|k| assessment::named(k, false)).collect_vec()
     }
 
     /// The given findings with their text, fix and inputs. Each comes with whether it is waived.
@@ -40,14 +41,14 @@ impl Session {
             *cache = Texts { state, found: Vec::new() };
         }
         let missing: Vec<&FindingSummary> =
-            wanted.iter().map(|(k, _)| *k).filter(|k| cache.found.iter().all(|(known, _)| known != *k)).collect();
+            wanted.iter().map(|(k, _)| *k).filter(|k| cache.found.iter().all(|(known, _)| known != *k)).collect_vec();
         let full = self.facts.in_full(&missing);
         cache.found.extend(full.iter().map(|f| (FindingSummary::of(f), assessment::found(f, false))));
         let full = |(key, waived): &(&FindingSummary, bool)| {
             let found = cache.found.iter().find(|(k, _)| k == *key);
             found.map_or_else(|| assessment::named(key, *waived), |(_, f)| Found { waived: *waived, ..f.clone() })
         };
-        wanted.iter().map(full).collect()
+        wanted.iter().map(full).collect_vec()
     }
 
     /// The same finding with the first of its fixes that works.

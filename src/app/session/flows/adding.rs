@@ -5,6 +5,7 @@ use dsbench_flows::design::Claim;
 use crate::app::session::dialog::{Dialog, Pick, Purpose};
 use crate::app::session::status::Status;
 use crate::app::session::{Effect, Error, Session};
+use crate::collect::CollectVec;
 use crate::evaluation::questions::skeleton::UNTITLED;
 use crate::model::brief::flows::patterns::{BLANK, PATTERNS};
 use crate::model::brief::{Edit, to_id};
@@ -17,7 +18,7 @@ impl Session {
         self.dialogs.push(Dialog::Pick(Pick {
             title: "Add a flow".into(),
             hint: "Choose the mechanism that is nearest to yours, and adapt its steps.".into(),
-            items: PATTERNS.iter().map(|pattern| (pattern.title.to_owned(), pattern.about.to_owned())).collect(),
+            items: PATTERNS.iter().map(|pattern| (pattern.title.to_owned(), pattern.about.to_owned())).collect_vec(),
             purpose: Purpose::Pattern,
             ..Pick::default()
         }));
@@ -60,17 +61,14 @@ impl Session {
         let path = self.free_path("flow", name)?;
         let service = self.doc.brief().flow.values().find_map(|flow| flow.service.as_deref());
         let fields = service.map(|id| ("service", id)).into_iter().chain([("steps", "")]);
-        self.add_text(
-            &path,
-            &fields.map(|(field, text)| Edit::set(format!("{path}.{field}"), text)).collect::<Vec<_>>(),
-        )
+        self.add_text(&path, &fields.map(|(field, text)| Edit::set(format!("{path}.{field}"), text)).collect_vec())
     }
 
     pub(super) fn ask_claim(&mut self) {
         self.dialogs.push(Dialog::Pick(Pick {
             title: "Add an invariant".into(),
             hint: "Choose the kind of thing that must hold.".into(),
-            items: CLAIMS.iter().map(|claim| (claim.meaning().to_owned(), claim.example().to_owned())).collect(),
+            items: CLAIMS.iter().map(|claim| (claim.meaning().to_owned(), claim.example().to_owned())).collect_vec(),
             purpose: Purpose::Claim,
             ..Pick::default()
         }));
@@ -87,7 +85,7 @@ impl Session {
         let words: Vec<&str> = sentence
             .split(' ')
             .filter(|word| !["a", "an", "the", "is", "are"].contains(&&*word.to_lowercase()))
-            .collect();
+            .collect_vec();
         let numbered = || self.free_path("invariant", &format!("rule-{}", self.doc.brief().invariant.len() + 1));
         let path =
             self.free_path("invariant", whole_parts(&to_id(&words.join(" ")), 24, "-")).or_else(|_| numbered())?;

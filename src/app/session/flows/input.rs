@@ -3,6 +3,7 @@
 use crate::app::session::dialog::{Confirm, Consequence, Dialog, Entry, Purpose};
 use crate::app::session::status::Status;
 use crate::app::session::{Action, Effect, Session};
+use crate::collect::CollectVec;
 use crate::evaluation::rules::VIOLATED;
 use crate::model::brief::Edit;
 use crate::model::brief::flows::with_implied_parts;
@@ -110,7 +111,7 @@ impl Session {
 
     fn confirm_flows(&mut self) -> Vec<Effect> {
         let proposed = self.doc.brief().flow.iter().filter(|(_, flow)| flow.proposed.is_some());
-        let edits: Vec<Edit> = proposed.map(|(id, _)| Edit::unset(format!("flow.{id}.proposed"))).collect();
+        let edits: Vec<Edit> = proposed.map(|(id, _)| Edit::unset(format!("flow.{id}.proposed"))).collect_vec();
         self.change_flows("confirmation of the flows", &edits, "Confirmed: the steps now count as evidence.")
     }
 
@@ -156,7 +157,7 @@ impl Session {
         match applied {
             Ok(has_changed) => {
                 self.flows.typed = has_changed.then(|| self.doc.version());
-                vec![Effect::Journal(undone.into_iter().flat_map(|(_, back)| back).chain(edits).collect())]
+                vec![Effect::Journal(undone.into_iter().flat_map(|(_, back)| back).chain(edits).collect_vec())]
             }
             Err(problems) => {
                 self.flows.typed = undone.and_then(|_| self.doc.redo()).map(|_| self.doc.version());

@@ -10,6 +10,7 @@ use std::sync::Arc;
 
 use super::dialog::{Dialog, Entry, Purpose};
 use super::{Effect, Screen, Session};
+use crate::collect::CollectVec;
 use crate::evaluation::flows::sequence::Sequence;
 use crate::evaluation::flows::{Judged, Mistake, Way};
 use crate::evaluation::rules::Fix;
@@ -47,7 +48,7 @@ impl FlowScreen {
             .iter()
             .chain(&flows.comparison)
             .flat_map(|own| own.ways().iter().map(move |way| (own, way)));
-        let mut open: Vec<_> = all.filter(|(own, way)| own.waiver(way, brief).is_none()).collect();
+        let mut open = all.filter(|(own, way)| own.waiver(way, brief).is_none()).collect_vec();
         crate::order::Order::order_by_key(&mut open[..], |(_, way)| way.faults.len());
         open
     }
@@ -80,7 +81,7 @@ impl FlowScreen {
 /// Whether an entry of the journal takes back an earlier key in the editor and writes the text anew.
 pub(crate) fn continues_typing(edits: &[Edit]) -> bool {
     let texts = edits.iter().filter(|edit| edit.is_of_code() || edit.path().starts_with("invariant.")).map(Edit::path);
-    matches!(texts.collect::<Vec<_>>()[..], [back, forth] if back == forth)
+    matches!(texts.collect_vec()[..], [back, forth] if back == forth)
 }
 
 impl Session {
@@ -97,7 +98,7 @@ impl Session {
             FieldRef::entity("invariant", id)
                 .field(own.conditions().next().map(|(claim, _)| claim).unwrap_or_default().word())
         });
-        steps.chain(tables).chain(conditions).collect()
+        steps.chain(tables).chain(conditions).collect_vec()
     }
 
     /// The field on screen, with its text.

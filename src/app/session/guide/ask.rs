@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::app::session::error::Error;
 use crate::app::session::view_model::{Opt, Reply, State, Step, Stop, Wanted};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::questions::writes::What;
 use crate::evaluation::questions::{
@@ -38,7 +39,7 @@ impl Asking {
             _ => Vec::new(),
         };
         let steps = self.route.iter().flat_map(|r| &r.steps);
-        steps.filter(|s| !matches!(s.state, questions::State::Moot(_))).map(stop).collect()
+        steps.filter(|s| !matches!(s.state, questions::State::Moot(_))).map(stop).collect_vec()
     }
 
     /// A question of the path in full.
@@ -118,7 +119,7 @@ fn to_given(reply: &Reply) -> Given {
     match reply {
         Reply::Labels { labels, entries, .. } => Given::Chosen {
             labels: labels.clone(),
-            typed: entries.iter().map(|(_, text)| text.clone()).collect(),
+            typed: entries.iter().map(|(_, text)| text.clone()).collect_vec(),
             other: None,
         },
         Reply::Other(text) => Given::Other(text.clone()),
@@ -182,10 +183,10 @@ fn step_view(known: &Known, walk: &Walk, step: &questions::Step) -> Step {
                     }
                     _ => None,
                 })
-                .collect(),
+                .collect_vec(),
         })
-        .collect();
-    let words = |list: &[&str]| list.iter().map(|s| (*s).to_owned()).collect();
+        .collect_vec();
+    let words = |list: &[&str]| list.iter().map(|s| (*s).to_owned()).collect_vec();
     Step {
         key: step.key(),
         id: step.question.id.to_owned(),

@@ -5,6 +5,7 @@ use crate::app::cards::{Answer, Row};
 use crate::app::session::dialog::{Dialog, Entry, Pager, Pick, Purpose};
 use crate::app::session::status::Status;
 use crate::app::session::{Action, Effect, Error, Screen, Session};
+use crate::collect::CollectVec;
 use crate::model::brief::escape::markdown;
 use crate::model::brief::field_at;
 use crate::text::count;
@@ -78,8 +79,8 @@ impl Session {
     /// The places of the shown rows behind the cursor or before it, the nearest first.
     fn shown_rows(&self, forward: bool) -> Vec<usize> {
         let (shown, at) = (self.cards.shown(&self.cards.card), self.cards.at);
-        let all: Vec<usize> = if forward { (at + 1..shown.len()).collect() } else { (0..at).rev().collect() };
-        all.into_iter().filter(|place| shown[*place]).collect()
+        let all: Vec<usize> = if forward { (at + 1..shown.len()).collect_vec() } else { (0..at).rev().collect_vec() };
+        all.into_iter().filter(|place| shown[*place]).collect_vec()
     }
 
     fn turn_row(&mut self, forward: bool) {
@@ -291,7 +292,7 @@ impl Session {
         self.dialogs.push(Dialog::Pick(Pick {
             title: "Skip".into(),
             hint: "Why do you skip this question?".into(),
-            items: items.iter().map(|(label, effect)| ((*label).to_owned(), (*effect).to_owned())).collect(),
+            items: items.iter().map(|(label, effect)| ((*label).to_owned(), (*effect).to_owned())).collect_vec(),
             purpose: Purpose::SkipKind { path },
             ..Pick::default()
         }));
@@ -303,7 +304,7 @@ impl Session {
             .options()
             .iter()
             .map(|own| format!("- **{}**: {}.", markdown(&own.label), markdown(&own.effect)))
-            .collect();
+            .collect_vec();
         let field =
             field_at(&row.path).filter(|_| !row.is_decision()).map(|_| format!("In the brief: `{}`.", row.path));
         let parts =
@@ -315,6 +316,6 @@ impl Session {
                 .then(|| format!("Patterns in the manual (F9): {}.", crate::text::join(patterns, "and"))),
         );
         self.dialogs
-            .push(Dialog::Pager(Pager { title: row.header.to_owned(), text: parts.collect::<Vec<_>>().join("\n\n") }));
+            .push(Dialog::Pager(Pager { title: row.header.to_owned(), text: parts.collect_vec().join("\n\n") }));
     }
 }

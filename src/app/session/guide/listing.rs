@@ -8,6 +8,7 @@ use crate::app::cards::{CardId, Row, Subject};
 use crate::app::session::dialog::Dialog;
 use crate::app::session::view_model::{Opt, Reply, State, Step, Stop};
 use crate::app::session::{Screen, Session};
+use crate::collect::CollectVec;
 use crate::model::brief::Brief;
 
 /// The most rows in the list; the palette finds every field.
@@ -62,7 +63,7 @@ impl Guide {
     /// The steps in order, with how many of their questions are open.
     pub fn groups(&self) -> Vec<(&'static str, usize)> {
         let open = |stops: &[Stop]| stops.iter().filter(|stop| stop.state == State::Open && !stop.follow_up).count();
-        self.steps.chunk_by(|a, b| a.group == b.group).map(|stops| (stops[0].group, open(stops))).collect()
+        self.steps.chunk_by(|a, b| a.group == b.group).map(|stops| (stops[0].group, open(stops))).collect_vec()
     }
 
     pub(in crate::app::session) fn rows(&self) -> impl Iterator<Item = &Row> {
@@ -83,7 +84,7 @@ impl Session {
     pub(in crate::app::session) fn list_rows(&mut self) {
         if self.open && std::mem::replace(&mut self.guide.state, self.state) != self.state {
             let brief = self.doc.brief();
-            self.guide.rows = all_rows(self.facts_brief(), &self.facts).take(MOST).collect();
+            self.guide.rows = all_rows(self.facts_brief(), &self.facts).take(MOST).collect_vec();
             let stop = |(id, row): &(CardId, Row)| Stop {
                 key: row.key(),
                 id: "",
@@ -93,7 +94,7 @@ impl Session {
                 state: state(row, brief),
                 follow_up: !row.is_visited(),
             };
-            self.guide.steps = self.guide.rows.iter().map(stop).collect();
+            self.guide.steps = self.guide.rows.iter().map(stop).collect_vec();
         }
         let key = self.cards.row().map(Row::key);
         let behind_card = || self.guide.rows.iter().rposition(|(id, _)| *id == self.cards.card.id);
@@ -135,7 +136,7 @@ impl Session {
                 key: row.key(),
                 header: row.header.to_owned(),
                 text: row.question.clone(),
-                options: row.options().iter().enumerate().map(option).collect(),
+                options: row.options().iter().enumerate().map(option).collect_vec(),
                 hint: row.other(),
                 state: state(row, self.doc.brief()),
                 answer: row.value.clone(),
@@ -144,7 +145,7 @@ impl Session {
             }
         });
         self.guide.cursor = cards.highlight.unwrap_or(step.options.len());
-        self.guide.ticks = step.options.iter().map(|option| option.chosen).collect();
+        self.guide.ticks = step.options.iter().map(|option| option.chosen).collect_vec();
         self.guide.aside = cards.origin.as_ref().map(|_| self.guide.at);
         self.guide.preview =
             cards.trial.as_ref().map(|trial| Ok(crate::evaluation::assessment::difference(&self.facts, &trial.facts)));

@@ -12,6 +12,7 @@ pub use listing::{END, Guide};
 
 use super::{Screen, Session};
 use crate::app::cards::{self, Card, CardId, Rank, Row, Step, Subject};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::Assessment;
 
 /// The card on screen and the cursor on it.
@@ -72,7 +73,7 @@ impl Cards {
             .iter()
             .enumerate()
             .map(|own| is_own(&own) || column(own.1).is_some_and(|own| columns.contains(&own)))
-            .collect()
+            .collect_vec()
     }
 
     /// The headers under "More".
@@ -84,9 +85,9 @@ impl Cards {
             .zip(self.shown(&self.card))
             .filter(|(_, is_shown)| !is_shown)
             .map(|(row, _)| row)
-            .collect();
+            .collect_vec();
         crate::order::Order::order_by_key(&mut rows[..], |row| row.rank == Rank::Repeated);
-        rows.iter().map(|row| row.header).collect::<indexmap::IndexSet<_>>().into_iter().collect()
+        rows.iter().map(|row| row.header).collect::<indexmap::IndexSet<_>>().into_iter().collect_vec()
     }
 
     pub fn place(&self) -> Option<usize> {
@@ -307,7 +308,7 @@ impl Session {
                 let unseen = card.as_ref().filter(|_| row.is_proposal).and_then(|card| card.without_row(&answer.edits));
                 let remarks = answer.remarks.into_iter().filter(|_| row.is_proposal).chain(unseen);
                 self.cards.trial =
-                    Some(Trial { text: text.to_owned(), facts, card, remark: remarks.collect::<Vec<_>>().join(" ") });
+                    Some(Trial { text: text.to_owned(), facts, card, remark: remarks.collect_vec().join(" ") });
             }
             Err(_) if self.line().is_some() => {
                 let adds_unit =

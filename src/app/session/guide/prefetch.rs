@@ -5,6 +5,7 @@ use std::sync::Arc;
 use crate::app::cards::Row;
 use crate::app::session::view_model::{Difference, Reply};
 use crate::app::session::{Error, Screen, Session};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::{self, Assessment};
 
 /// The effect of an answer, or why it is invalid.
@@ -71,7 +72,7 @@ impl Session {
     pub fn outlook(&self, place: Place) -> Outlook {
         let row = self.cards.row().cloned().unwrap_or_default();
         let reply = |label: &String| Reply::Labels { labels: vec![label.clone()], entries: Vec::new(), preset: false };
-        let replies = row.options().iter().map(|option| reply(&option.label)).collect();
+        let replies = row.options().iter().map(|option| reply(&option.label)).collect_vec();
         Outlook { place, replies, large: self.works_beside(), row, facts: Arc::clone(&self.facts) }
     }
 

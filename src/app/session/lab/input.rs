@@ -5,6 +5,7 @@ use crate::app::session::dialog::{Dialog, Pick, Purpose};
 use crate::app::session::msg::Effect;
 use crate::app::session::status::Status;
 use crate::app::session::{Action, Session, entry, lists};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::{Figure, by_distance};
 use crate::evaluation::whatif::nudge::nudge;
 use crate::order::Order;
@@ -28,13 +29,13 @@ impl Session {
 
     /// Lists the numbers to choose from; those that miss their target come first.
     fn ask_number(&mut self) {
-        let mut all: Vec<&Figure> = self.facts.figures.iter().filter(|f| f.amount.number().is_some()).collect();
+        let mut all: Vec<&Figure> = self.facts.figures.iter().filter(|f| f.amount.number().is_some()).collect_vec();
         all.order_by(|a, b| by_distance(a, b));
         let of = |f: &Figure| f.at.id.map_or_else(String::new, |id| format!("{id}: "));
         let target = |f: &Figure| f.target.as_ref().map_or_else(String::new, |t| format!(", target {t}"));
         let item = |f: &&Figure| (format!("{}{}", of(f), f.label), format!("{}{}", f.shown(), target(f)));
-        let items: Vec<(String, String)> = all.iter().map(item).collect();
-        let numbers: Vec<Number> = all.iter().map(|f| number_of(f)).collect();
+        let items: Vec<(String, String)> = all.iter().map(item).collect_vec();
+        let numbers: Vec<Number> = all.iter().map(|f| number_of(f)).collect_vec();
         if items.is_empty() {
             self.status = Status::plain("No numbers yet. They appear with the first answers: press 2.");
             return;

@@ -19,6 +19,8 @@ use crate::order::Order;
 use sweep::Job;
 use variants::Variant;
 
+use crate::collect::CollectVec;
+
 pub use crate::evaluation::whatif::nudge::nudge;
 
 const NOT_STATED: &str = "not stated";
@@ -103,7 +105,7 @@ const QUICK: usize = 120;
 
 fn knobs(brief: &Brief) -> Vec<Knob> {
     let knob = |(path, value): &(String, Value)| Knob { stated: entry::shown(value), ..Knob::new(path) };
-    stated(brief).iter().map(knob).collect()
+    stated(brief).iter().map(knob).collect_vec()
 }
 
 impl Session {
@@ -134,7 +136,7 @@ impl Session {
                 || brief.get(&k.path).map_or_else(|| NOT_STATED.to_owned(), |v| entry::shown(&v)) == k.stated;
             k.nudged.is_some() && unchanged() && !all.iter().any(|a| a.path == k.path)
         });
-        let non_numeric: Vec<Knob> = non_numeric.cloned().collect();
+        let non_numeric: Vec<Knob> = non_numeric.cloned().collect_vec();
         all.extend(non_numeric);
         let filter = &self.lab.filter;
         let (knobs, hidden) = all.into_iter().partition(|k: &Knob| lists::matches(filter, &[&k.path]));
@@ -147,7 +149,7 @@ impl Session {
     /// The trial values as edits, including those of hidden fields.
     pub fn nudges(&self) -> Vec<Edit> {
         let all = self.lab.knobs.iter().chain(&self.lab.hidden);
-        all.filter_map(|k| k.nudged.clone().map(|v| Edit::set(k.path.clone(), v))).collect()
+        all.filter_map(|k| k.nudged.clone().map(|v| Edit::set(k.path.clone(), v))).collect_vec()
     }
 
     /// Brings the fields that change the number to the top, with the effect of one step.

@@ -5,6 +5,7 @@ use crate::app::session::dialog::{Dialog, Purpose};
 use crate::app::session::msg::Effect;
 use crate::app::session::status::Status;
 use crate::app::session::{Error, Session};
+use crate::collect::CollectVec;
 use crate::evaluation::whatif::nudge::around;
 use crate::evaluation::whatif::{self, Axis, LIMIT, Outcome, Plan, Point, cost};
 use crate::model::brief::Edit;
@@ -51,7 +52,7 @@ impl Job {
         let Progress::Done(outcome) = &self.state else { return Vec::new() };
         let mut rows = outcome.front();
         if rows.is_empty() {
-            rows = outcome.points.iter().filter(|p| p.result.is_ok()).collect();
+            rows = outcome.points.iter().filter(|p| p.result.is_ok()).collect_vec();
             // By distance from the goal, then by findings, then by cost.
             let far = |p: &Point| {
                 let short = p.result.as_ref().map_or(f64::INFINITY, |c| c.goals.iter().map(|g| g.short).sum::<f64>());
@@ -69,7 +70,8 @@ impl Job {
     /// The changes of a row and their cost, as text.
     pub fn words(&self, point: &Point) -> (String, String) {
         let changed = self.plan.axes.iter().zip(&point.values).filter(|(_, v)| v.is_some());
-        let parts: Vec<String> = changed.map(|(a, v)| format!("{} {}", short(&a.path), a.shown(v.as_ref()))).collect();
+        let parts: Vec<String> =
+            changed.map(|(a, v)| format!("{} {}", short(&a.path), a.shown(v.as_ref()))).collect_vec();
         if parts.is_empty() {
             return ("current design".to_owned(), String::new());
         }
@@ -93,11 +95,11 @@ impl Lab {
 impl Session {
     /// The fields of the next sweep: the marked ones, else the highlighted one.
     fn sweep_fields(&self) -> Vec<String> {
-        let marked: Vec<String> = self.lab.knobs.iter().filter(|k| k.marked).map(|k| k.path.clone()).collect();
+        let marked: Vec<String> = self.lab.knobs.iter().filter(|k| k.marked).map(|k| k.path.clone()).collect_vec();
         if !marked.is_empty() {
             return marked;
         }
-        self.lab_field().map(|k| k.path.clone()).into_iter().collect()
+        self.lab_field().map(|k| k.path.clone()).into_iter().collect_vec()
     }
 
     /// Asks for the goal of a sweep over the marked fields, or over every decision.
@@ -116,7 +118,7 @@ impl Session {
         let title = if all {
             "Change one or two decisions until".to_owned()
         } else {
-            format!("Vary {} until", paths.iter().map(|p| short(p)).collect::<Vec<_>>().join(", "))
+            format!("Vary {} until", paths.iter().map(|p| short(p)).collect_vec().join(", "))
         };
         let hint = "A goal such as `no errors`, `no RTY-02`, `D20 <= 4x` or `write availability >= 99.99 %`. Combine \
           goals with `and`.";
@@ -136,7 +138,7 @@ impl Session {
                 let stated = brief.get(&path)?;
                 Some(Axis::new(brief, &path, around(&stated)))
             });
-            Plan { axes: axes.collect(), goals, search: false }
+            Plan { axes: axes.collect_vec(), goals, search: false }
         };
         let n = plan.points();
         if n > LIMIT {

@@ -4,6 +4,7 @@ use crate::app::session::dialog::{Confirm, Consequence, Dialog};
 use crate::app::session::msg::Effect;
 use crate::app::session::status::Status;
 use crate::app::session::{Error, Session, entry, lists};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::difference::Difference;
 use crate::evaluation::rules::Severity;
 use crate::model::brief::with_edits;
@@ -82,7 +83,7 @@ impl Session {
             }
             _ => None,
         });
-        let changes = changes.collect();
+        let changes = changes.collect_vec();
         let outcome = with_edits(self.doc.brief(), &edits).map_err(Error::from).map(|next| {
             let facts = self.facts_of(&next);
             let difference = crate::evaluation::assessment::difference(&self.facts, &facts);
@@ -98,7 +99,7 @@ impl Session {
         }
         let pins = std::mem::take(&mut self.lab.pins);
         let judged = |v: Variant| if v.state == self.state { v } else { self.evaluate_variant(v.name, v.edits) };
-        self.lab.pins = pins.into_iter().map(judged).collect();
+        self.lab.pins = pins.into_iter().map(judged).collect_vec();
     }
 
     pub(super) fn open_compare(&mut self) {
@@ -129,7 +130,7 @@ impl Session {
                 rows[at].1.values[i] = (delta.after.clone(), delta.improved);
             }
         }
-        rows.into_iter().map(|(_, row)| row).collect()
+        rows.into_iter().map(|(_, row)| row).collect_vec()
     }
 
     /// The variant in the highlighted column; `None` for the first column, which is the current brief.
@@ -196,7 +197,7 @@ impl Session {
             }
             Some(chosen) => {
                 let changes: Vec<String> =
-                    chosen.changes.iter().map(|(path, from, to)| format!("{path} {from} -> {to}")).collect();
+                    chosen.changes.iter().map(|(path, from, to)| format!("{path} {from} -> {to}")).collect_vec();
                 format!(
                     "Adds the comparison to the brief with {} as the chosen option, and applies its changes: {}. To choose another column, press Esc, then Left or Right, then o.",
                     chosen.name,
@@ -241,20 +242,20 @@ impl Session {
             points.push(Value::Table(table));
         };
         let counts = |errors: usize, warnings: usize| format!("{errors} errors, {warnings} warnings");
-        let now: Vec<String> = rows.iter().map(|r| format!("{} {}", r.label(), or_none(&r.now))).collect();
+        let now: Vec<String> = rows.iter().map(|r| format!("{} {}", r.label(), or_none(&r.now))).collect_vec();
         let here = counts(self.facts.count(Severity::Error), self.facts.count(Severity::Warn));
         // Choosing a variant replaces the current design.
         let label = if chosen.is_some() { "Previous design" } else { "Current design" };
         point(format!("{label}: {}", joined(here, &now)), None, chosen.is_none());
         for (i, variant) in self.lab.pins.iter().enumerate() {
             let changes: Vec<String> =
-                variant.changes.iter().map(|(path, from, to)| format!("{path} {from} -> {to}")).collect();
+                variant.changes.iter().map(|(path, from, to)| format!("{path} {from} -> {to}")).collect_vec();
             let outcome = match &variant.outcome {
                 Err(why) => format!("not possible: {why}"),
                 Ok(judged) => {
                     let moved = rows.iter().filter(|r| r.values[i].0 != r.now);
                     let moved: Vec<String> =
-                        moved.map(|r| format!("{} {}", r.label(), or_none(&r.values[i].0))).collect();
+                        moved.map(|r| format!("{} {}", r.label(), or_none(&r.values[i].0))).collect_vec();
                     joined(counts(judged.errors, judged.warnings), &moved)
                 }
             };
@@ -282,7 +283,7 @@ impl Compared {
 }
 
 fn joined(first: String, others: &[String]) -> String {
-    std::iter::once(first).chain(others.iter().cloned()).collect::<Vec<_>>().join("; ")
+    std::iter::once(first).chain(others.iter().cloned()).collect_vec().join("; ")
 }
 
 fn or_none(value: &str) -> &str {

@@ -6,6 +6,7 @@ use crate::app::session::Session;
 use crate::app::session::dialog::{Dialog, Pager};
 use crate::app::session::msg::Effect;
 use crate::app::session::status::Status;
+use crate::collect::CollectVec;
 use crate::documents::export::escape_markdown;
 use crate::evaluation::flows::Flows;
 use crate::evaluation::model_check::claims::Checked;
@@ -137,7 +138,7 @@ fn page(found: &[Checked]) -> String {
         }
     }
     for (steps, of) in runs {
-        let claims: Vec<String> = of.iter().map(|c| escape_markdown(&c.claim.text)).collect();
+        let claims: Vec<String> = of.iter().map(|c| escape_markdown(&c.claim.text)).collect_vec();
         let bounds = of[0].claim.case.as_ref().map_or("", |case| case.bounds.as_str());
         let _ = write!(out, "\n## Violated: {}\n\nWithin {bounds}:\n\n", claims.join("; "));
         for (n, step) in steps.iter().enumerate() {
@@ -146,7 +147,7 @@ fn page(found: &[Checked]) -> String {
         if let Some(diagram) = of[0].scenes().and_then(|scenes| lifelines::diagram(&scenes, MOST_WIDE)) {
             let _ = write!(out, "\n```\n{diagram}```\n");
         }
-        let mut paths: Vec<String> = of.iter().flat_map(|c| &c.claim.paths).map(|p| format!("`{p}`")).collect();
+        let mut paths: Vec<String> = of.iter().flat_map(|c| &c.claim.paths).map(|p| format!("`{p}`")).collect_vec();
         let mut seen = std::collections::HashSet::new();
         paths.retain(|path| seen.insert(path.clone()));
         let _ = writeln!(out, "\nCaused by {}.", paths.join(", "));
@@ -155,7 +156,7 @@ fn page(found: &[Checked]) -> String {
         }
     }
     let mut list = |heading: &str, which: &dyn Fn(&Checked) -> Option<String>| {
-        let lines: Vec<String> = found.iter().filter_map(which).collect();
+        let lines: Vec<String> = found.iter().filter_map(which).collect_vec();
         if !lines.is_empty() {
             let _ = write!(out, "\n## {heading}\n\n{}\n", lines.join("\n"));
         }

@@ -4,6 +4,7 @@ use super::Mode;
 use crate::app::session::dialog::{Confirm, Consequence, Dialog, Pick, Purpose};
 use crate::app::session::status::Status;
 use crate::app::session::{Effect, Error, Session};
+use crate::collect::CollectVec;
 use crate::evaluation::map::{Graph, Item, Kind, LinkKind};
 use crate::model::brief::{self, Brief, Edit, Value};
 use crate::text::some_of;
@@ -139,14 +140,14 @@ pub(in crate::app::session) fn call_renames(brief: &Brief, path: &str, new: &str
         let is_free = brief::id(&to).is_ok() && !brief.has(&format!("call.{to}"));
         (id.text() == ends.join("-") && is_free).then(|| Edit::Rename { path: format!("call.{id}"), to })
     };
-    brief.call.iter().filter_map(rename).collect()
+    brief.call.iter().filter_map(rename).collect_vec()
 }
 
 /// Adds a dataset to those of a service, or removes it.
 fn uses(brief: &Brief, service: &str, dataset: &str, add: bool) -> Edit {
     let stated = brief.service.get(service).and_then(|s| s.datasets.as_ref()).into_iter().flatten();
     let others = stated.map(|d| d.id.text()).filter(|d| *d != dataset);
-    let all: Vec<Value> = others.chain(add.then_some(dataset)).map(Value::from).collect();
+    let all: Vec<Value> = others.chain(add.then_some(dataset)).map(Value::from).collect_vec();
     Edit::set(format!("service.{service}.datasets"), Value::Array(all))
 }
 
@@ -196,7 +197,7 @@ fn with_dependants(brief: &Brief, path: &str) -> Vec<String> {
     for (table, field) in owners {
         for id in brief::links::ids(brief, table).into_iter().filter(|id| is(format!("{table}.{id}.{field}"))) {
             let more = with_dependants(brief, &format!("{table}.{id}"));
-            all.extend(more.into_iter().filter(|path| !all.contains(path)).collect::<Vec<_>>());
+            all.extend(more.into_iter().filter(|path| !all.contains(path)).collect_vec());
         }
     }
     all.push(path.to_owned());
@@ -223,7 +224,7 @@ impl Session {
             title: "Add".into(),
             hint: if self.map_item().is_some() { "" } else { "Select a service first to add a cache or a queue." }
                 .into(),
-            items: all.iter().map(|addition| (addition.label(), String::new())).collect(),
+            items: all.iter().map(|addition| (addition.label(), String::new())).collect_vec(),
             purpose: Purpose::AddPart(all),
             ..Pick::default()
         }));

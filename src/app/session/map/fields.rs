@@ -6,6 +6,7 @@ use super::{Map, Mode, Trial};
 use crate::app::session::dialog::{Dialog, Purpose};
 use crate::app::session::status::Status;
 use crate::app::session::{Effect, Error, Session};
+use crate::collect::CollectVec;
 use crate::evaluation::whatif::nudge::nudge;
 use crate::model::brief::{self, Edit, NoteSource, Scheme, Value, entry};
 use crate::model::system::System;
@@ -63,7 +64,7 @@ fn of_service(s: &brief::Service) -> Vec<Named> {
         "replicas" | "placement" if s.sites.is_some() => None,
         _ => Some(*own),
     };
-    SERVICE.iter().filter_map(named).collect()
+    SERVICE.iter().filter_map(named).collect_vec()
 }
 
 /// The fields of a dataset depend on how it is replicated.
@@ -103,7 +104,7 @@ fn paths(w: &System<'_>, entity: &str) -> Vec<(String, String)> {
     let own = match table {
         "service" => {
             let enters = |x: &&brief::Workload| x.entry_service.as_ref().is_some_and(|s| s.id.text() == name);
-            let entering: Vec<_> = w.written().workload.iter().filter(|(_, x)| enters(x)).map(|(id, _)| id).collect();
+            let entering = w.written().workload.iter().filter(|(_, x)| enters(x)).map(|(id, _)| id).collect_vec();
             let label = |id| if entering.len() == 1 { "peak rate".to_owned() } else { format!("peak of {id}") };
             out.extend(entering.iter().take(MOST_WORKLOADS).map(|id| (label(id), format!("workload.{id}.rate_peak"))));
             if entering.is_empty() && w.calls_to(name).next().is_none() {
@@ -172,7 +173,7 @@ impl Session {
             all.truncate(3);
             all.extend(paths(&w, &data.at.to_string()).into_iter().take(5));
         }
-        all.into_iter().map(field).collect()
+        all.into_iter().map(field).collect_vec()
     }
 
     fn map_field(&self) -> Option<Field> {
@@ -183,7 +184,7 @@ impl Session {
     /// Replaces the trial value of a field, and calculates the results of all trial values.
     fn try_edits(&mut self, path: &str, own: Vec<Edit>) -> Result<(), Error> {
         let stated = self.doc.brief().get(path).filter(|_| missing_entry(self.doc.brief(), path).is_none());
-        let mut edits: Vec<Edit> = self.map.trial.iter().flat_map(|trial| trial.edits.clone()).collect();
+        let mut edits: Vec<Edit> = self.map.trial.iter().flat_map(|trial| trial.edits.clone()).collect_vec();
         edits.retain(|edit| edit.path() != path);
         let is_same = |edit: &Edit| matches!(edit, Edit::Set { value, .. } if Some(value) == stated.as_ref());
         edits.extend(own.into_iter().filter(|edit| edit.path() == path && !is_same(edit)));
@@ -252,7 +253,7 @@ impl Session {
 
     /// Writes a typed value together with the other trial values.
     pub(in crate::app::session) fn map_enter(&mut self, path: &str, text: &str) -> Result<Vec<Effect>, Error> {
-        let mut edits: Vec<Edit> = self.map.before_typing.iter().flat_map(|trial| trial.edits.clone()).collect();
+        let mut edits: Vec<Edit> = self.map.before_typing.iter().flat_map(|trial| trial.edits.clone()).collect_vec();
         edits.retain(|edit| edit.path() != path);
         edits.extend(self.field_edits(path, text)?);
         self.map_write(self.with_entry(edits, path))
@@ -261,7 +262,7 @@ impl Session {
     /// Writes the trial values to the brief.
     pub(in crate::app::session) fn map_keep(&mut self) -> Vec<Effect> {
         let mut edits = self.map.trial.take().map_or_else(Vec::new, |trial| trial.edits);
-        let settled: Vec<Edit> = edits.iter().take(1).flat_map(|edit| self.clear_open_rows(edit.path())).collect();
+        let settled: Vec<Edit> = edits.iter().take(1).flat_map(|edit| self.clear_open_rows(edit.path())).collect_vec();
         edits.extend(settled);
         self.map_write(edits).unwrap_or_else(|why| {
             self.status = Status::problem(why);
@@ -271,7 +272,7 @@ impl Session {
 
     fn map_write(&mut self, mut edits: Vec<Edit>) -> Result<Vec<Effect>, Error> {
         let brief = self.doc.brief();
-        let values: Vec<Edit> = edits.iter().filter(|edit| !edit.path().contains('[')).cloned().collect();
+        let values: Vec<Edit> = edits.iter().filter(|edit| !edit.path().contains('[')).cloned().collect_vec();
         let what = crate::app::session::fixes::in_words(brief, &values);
         // The source of the old value says nothing about the new one.
         edits.extend(crate::evaluation::assessment::fixing::notes_replaced(brief, &values));

@@ -4,6 +4,7 @@ use super::Mode;
 use crate::app::session::overview::Pane;
 use crate::app::session::status::Status;
 use crate::app::session::{Action, Effect, Screen, Session, lists};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment;
 use crate::evaluation::assessment::rows::Found;
 use crate::evaluation::map::Item;
@@ -165,7 +166,7 @@ impl Session {
     pub(crate) fn map_findings(&self) -> Vec<FindingSummary> {
         let facts = self.map_facts();
         let own = self.map_item().and_then(|item| facts.scene().findings.get(&item));
-        own.into_iter().flatten().map(|i| facts.keys.open[*i].clone()).collect()
+        own.into_iter().flatten().map(|i| facts.keys.open[*i].clone()).collect_vec()
     }
 
     /// The first finding of the selection, with its text.
@@ -183,7 +184,7 @@ impl Session {
         if action == Action::Why {
             self.show_finding(&found.key);
         } else if key.grade() == Grade::Open && !key.waits_for.is_empty() {
-            self.ask_about(key.waits_for.iter().map(ToString::to_string).collect());
+            self.ask_about(key.waits_for.iter().map(ToString::to_string).collect_vec());
         } else if let Some(fix) = self.with_fix(found.clone()).fix {
             return self.take_fix(&format!("fix of {}", found.key), &fix.text, fix.edits);
         } else {

@@ -3,6 +3,7 @@
 use super::{Mode, Selection, View};
 use crate::app::session::overview::Pane;
 use crate::app::session::{Session, lists};
+use crate::collect::CollectVec;
 use crate::evaluation::map::Item;
 use crate::order::Order;
 
@@ -13,7 +14,7 @@ impl View {
             let (own, other) = if leaving { (link.from, link.to) } else { (link.to, link.from) };
             (own == part).then_some((i, other))
         };
-        let mut links: Vec<(usize, usize)> = self.graph.links.iter().enumerate().filter_map(other).collect();
+        let mut links: Vec<(usize, usize)> = self.graph.links.iter().enumerate().filter_map(other).collect_vec();
         links.order_by_key(|(_, other)| (self.layout.port(*other), self.layout.boxes[*other].x));
         links
     }
@@ -41,13 +42,13 @@ impl View {
             Item::Link(i) => {
                 let link = &self.graph.links[i];
                 let links = self.links_at(if from_target { link.to } else { link.from }, !from_target);
-                links.into_iter().map(|(i, _)| Item::Link(i)).collect()
+                links.into_iter().map(|(i, _)| Item::Link(i)).collect_vec()
             }
             Item::Part(part) => {
                 let boxes = &self.layout.boxes;
-                let mut column: Vec<usize> = (0..boxes.len()).filter(|i| boxes[*i].x == boxes[part].x).collect();
+                let mut column: Vec<usize> = (0..boxes.len()).filter(|i| boxes[*i].x == boxes[part].x).collect_vec();
                 column.order_by_key(|i| boxes[*i].y);
-                column.into_iter().map(Item::Part).collect()
+                column.into_iter().map(Item::Part).collect_vec()
             }
         };
         let at = all.iter().position(|other| *other == item).unwrap_or(0);

@@ -1,6 +1,7 @@
 //! Overlays on the values of the map: the path of one kind of request, a loss, or the matches of a filter.
 
 use crate::app::session::{Session, lists};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::assessment::losses::{self, Loss, Part};
 use crate::evaluation::map::{self, Graph, Item, Kind, LinkKind, Look, Mark, Row, Tone};
@@ -43,7 +44,7 @@ fn light(w: &System<'_>, graph: &Graph, request: &str, look: &mut Look) {
         (None, to) => to.table() != "service" || reach.services[link.to],
     };
     let mut lit = vec![false; graph.parts.len()];
-    let mut next: Vec<usize> = reach.entry.into_iter().collect();
+    let mut next: Vec<usize> = reach.entry.into_iter().collect_vec();
     look.labels.iter_mut().for_each(|label| label.tone = Some(Tone::Muted));
     while let Some(part) = next.pop() {
         if !std::mem::replace(&mut lit[part], true) {
@@ -68,7 +69,7 @@ fn light(w: &System<'_>, graph: &Graph, request: &str, look: &mut Look) {
         let passes = w.service_at(i).and_then(|s| Some(s.load().admitted? / s.load_peak()?)).unwrap_or(1.0);
         let load =
             loads.get(i).filter(|_| lit[i]).map(|each| format!("{tilde}{}", compact_rate(each * reach.rate * passes)));
-        card.rows = load.into_iter().map(|load| Row::text(load, Tone::Plain)).collect();
+        card.rows = load.into_iter().map(|load| Row::text(load, Tone::Plain)).collect_vec();
         card.tone = Some(if lit[i] { Tone::Accent } else { Tone::Muted });
     }
 }
@@ -90,8 +91,8 @@ fn after_loss(facts: &Assessment, lost: &[Loss]) -> Look {
     for (down, condition) in down.iter_mut().zip(&result.state.conditions).take(w.stated().service().len()) {
         *down |= condition.stop.is_some();
     }
-    let cold: Vec<usize> = (0..down.len()).filter(|i| down[*i] && graph.parts[*i].table() == "cache").collect();
-    let up: Vec<usize> = (0..graph.parts.len()).filter(|i| !down[*i]).collect();
+    let cold: Vec<usize> = (0..down.len()).filter(|i| down[*i] && graph.parts[*i].table() == "cache").collect_vec();
+    let up: Vec<usize> = (0..graph.parts.len()).filter(|i| !down[*i]).collect_vec();
     for i in up {
         let Some(d) = graph.dataset_of(&w, i) else { continue };
         let (warm, load) = (map::data_load(&w, graph, i, &[]), map::data_load(&w, graph, i, &cold));

@@ -3,6 +3,7 @@
 use crate::app::session::dialog::{Dialog, Pick, Purpose};
 use crate::app::session::status::Status;
 use crate::app::session::{Action, Effect, Error, Screen, Session, lists};
+use crate::collect::CollectVec;
 use crate::evaluation::map::sites::{Member, Role, Scenario, columns, members};
 use crate::evaluation::model_check::scene::Scene;
 use crate::evaluation::numbers::prelude::DatasetView;
@@ -27,11 +28,9 @@ fn placed(d: &DatasetView<'_>, all: &[Member]) -> Vec<Edit> {
     let (r, path) = (d.replication(), |field: &str| format!("{}.replication.{field}", d.at));
     let zones =
         |is_arbiter: bool| all.iter().filter(move |m| (m.role == Role::Arbiter) == is_arbiter).map(|m| m.zone.text());
-    let mut edits = vec![Edit::set(path("placement"), zones(false).collect::<Vec<_>>())];
+    let mut edits = vec![Edit::set(path("placement"), zones(false).collect_vec())];
     edits.extend(all.iter().find(|m| m.role == Role::Leader).map(|m| Edit::set(path("leader_home"), m.zone.text())));
-    edits.extend(
-        zones(true).next().map(|_| Edit::set(path("failover.arbiter_placement"), zones(true).collect::<Vec<_>>())),
-    );
+    edits.extend(zones(true).next().map(|_| Edit::set(path("failover.arbiter_placement"), zones(true).collect_vec())));
     let count = all.iter().filter(|m| matches!(m.role, Role::Leader | Role::Replica)).count() as u64;
     if r.data_copies().value != Some(count) {
         let field = if r.scheme().value.is_some_and(Scheme::is_consensus) { "voters" } else { "n" };
@@ -108,7 +107,7 @@ impl Session {
 
     /// Adds edits to the trial values.
     fn sites_try(&mut self, edits: Vec<Edit>) {
-        let mut all: Vec<Edit> = self.map.trial.iter().flat_map(|trial| trial.edits.clone()).collect();
+        let mut all: Vec<Edit> = self.map.trial.iter().flat_map(|trial| trial.edits.clone()).collect_vec();
         all.retain(|old| edits.iter().all(|new| new.path() != old.path()));
         let is_stated = |edit: &Edit| matches!(edit, Edit::Set { path, value } if self.doc.brief().get(path).as_ref() == Some(value));
         all.extend(edits.into_iter().filter(|edit| !is_stated(edit)));
@@ -284,7 +283,7 @@ impl Session {
             Ok(plan) if !plan.designs.is_empty() => self.dialogs.push(Dialog::Pick(Pick {
                 title: format!("Designs for {dataset}"),
                 hint: plan.notes.first().cloned().unwrap_or_default(),
-                items: plan.designs.iter().map(row).collect(),
+                items: plan.designs.iter().map(row).collect_vec(),
                 purpose: Purpose::Design(dataset.to_owned()),
                 ..Pick::default()
             })),

@@ -10,6 +10,7 @@ use crate::app::session::msg::Effect;
 use crate::app::session::status::Status;
 use crate::app::session::update::PAGE;
 use crate::app::session::{Screen, Session};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::charts::{Chart, Listed, Picture, listed};
 use crate::model::system::{FieldRef, System};
 
@@ -88,7 +89,7 @@ impl Session {
         let filter = &self.charts.list.filter;
         let found = self.charts_listed();
         let all = found.shown.iter().filter_map(|(id, at)| Some((Chart::named(id)?, *at)));
-        all.filter(|(chart, at)| lists::matches(filter, &[&chart.title_of(at)])).collect()
+        all.filter(|(chart, at)| lists::matches(filter, &[&chart.title_of(at)])).collect_vec()
     }
 
     /// Draws a chart of the current brief; `None` if an input is missing.

@@ -6,6 +6,7 @@ mod influence;
 use super::dialog::{Dialog, Pager};
 use super::lists::matches;
 use super::{Action, Effect, Session};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::{Figure, NUMBERS, by_distance};
 use crate::order::Order;
 
@@ -19,7 +20,7 @@ impl Session {
                 matches(&list.filter, &[f.id, f.label, name, &f.at.to_string()])
             }
         };
-        let mut rows: Vec<&Figure> = self.facts.figures.iter().filter(fits).collect();
+        let mut rows: Vec<&Figure> = self.facts.figures.iter().filter(fits).collect_vec();
         if list.sorted {
             rows.order_by(|a, b| by_distance(a, b));
             return rows;
@@ -33,7 +34,7 @@ impl Session {
         }
         let place =
             |id: &str| crate::evaluation::numbers::number(id).and_then(|n| groups.iter().position(|g| *g == n.group));
-        let mut runs: Vec<&[&Figure]> = rows.chunk_by(|a, b| a.id == b.id).collect();
+        let mut runs: Vec<&[&Figure]> = rows.chunk_by(|a, b| a.id == b.id).collect_vec();
         runs.order_by_cached_key(|run| place(run[0].id));
         runs.concat()
     }
@@ -60,7 +61,7 @@ impl Session {
     /// defaults says nothing about this system.
     pub fn numbers_that_matter(&self, most: usize) -> Vec<&Figure> {
         let has_target = self.facts.figures.iter().filter(|f| f.target.is_some());
-        let mut rows: Vec<&Figure> = has_target.filter(|f| !f.trace.only_assumed()).collect();
+        let mut rows: Vec<&Figure> = has_target.filter(|f| !f.trace.only_assumed()).collect_vec();
         rows.order_by(|a, b| by_distance(a, b));
         rows.truncate(most);
         rows

@@ -6,6 +6,7 @@ use crate::app::session::msg::Effect;
 use crate::app::session::status::Status;
 use crate::app::session::view_model::{Row, RowKind};
 use crate::app::session::{Action, Error, Screen, Session, entry, lists};
+use crate::collect::CollectVec;
 use crate::evaluation::questions::facts::{entity_of, ids};
 use crate::model::brief::{self, Brief, Edit, Field, Ty, Value};
 use crate::text::some_of;
@@ -100,14 +101,14 @@ impl Session {
                 .flat_map(|kind| {
                     brief::links::ids(self.doc.brief(), kind).into_iter().map(|id| (id, (*kind).to_owned()))
                 })
-                .collect(),
-            other => entry::words(other)?.into_iter().map(|w| (w, String::new())).collect(),
+                .collect_vec(),
+            other => entry::words(other)?.into_iter().map(|w| (w, String::new())).collect_vec(),
         };
         if items.is_empty() {
             return None;
         }
         let now: Vec<String> = match value {
-            Some(Value::Array(list)) => list.iter().map(entry::shown).collect(),
+            Some(Value::Array(list)) => list.iter().map(entry::shown).collect_vec(),
             Some(one) => vec![entry::shown(one)],
             None => Vec::new(),
         };
@@ -115,7 +116,7 @@ impl Session {
         if many && now.iter().any(|n| !items.iter().any(|(label, _)| label == n)) {
             return None;
         }
-        let ticks = many.then(|| items.iter().map(|(label, _)| now.contains(label)).collect());
+        let ticks = many.then(|| items.iter().map(|(label, _)| now.contains(label)).collect_vec());
         Some(Pick {
             title: path.to_owned(),
             hint: field.doc.trim().to_owned(),
@@ -177,7 +178,7 @@ impl Session {
         let open = brief.open_question.iter().position(|q| q.path.as_deref() == Some(path));
         let skip = brief.skipped.iter().position(|s| s.path.as_deref() == Some(path));
         let rows = [open.map(|i| format!("open_question[{i}]")), skip.map(|i| format!("skipped[{i}]"))];
-        rows.into_iter().flatten().map(Edit::unset).collect()
+        rows.into_iter().flatten().map(Edit::unset).collect_vec()
     }
 
     fn outline_add(&mut self) -> Vec<Effect> {
@@ -295,7 +296,7 @@ impl Session {
             return Vec::new();
         }
         let mut edits = brief::links::without(self.doc.brief(), &row.path);
-        let named: Vec<String> = edits.iter().map(|e| e.path().to_owned()).collect();
+        let named: Vec<String> = edits.iter().map(|e| e.path().to_owned()).collect_vec();
         edits.push(Edit::unset(row.path.clone()));
         let what = format!("removal of {}", row.path);
         if row.kind == RowKind::Field {
@@ -341,7 +342,7 @@ impl Session {
         let (table, field) = (entity.rsplit_once('.').map_or("", |(t, _)| t), &row.path[entity.len()..]);
         let paths = ids(brief, table).into_iter().map(|id| format!("{table}.{id}{field}"));
         let edits: Vec<Edit> =
-            paths.filter(|p| brief.get(p).is_none()).map(|path| Edit::set(path, value.clone())).collect();
+            paths.filter(|p| brief.get(p).is_none()).map(|path| Edit::set(path, value.clone())).collect_vec();
         if edits.is_empty() {
             self.status = Status::plain(format!("Every {table} states {} already.", field.trim_start_matches('.')));
             return Vec::new();
@@ -385,7 +386,7 @@ impl Session {
         };
         // Only an import can set these two sources.
         let sources = || brief::NoteSource::WORDS.iter().filter(|w| !matches!(**w, "import" | "default"));
-        let items = sources().map(|w| ((*w).to_owned(), String::new())).collect();
+        let items = sources().map(|w| ((*w).to_owned(), String::new())).collect_vec();
         let now = self.doc.brief().get(&format!("notes.\"{path}\".source"));
         let now = now.as_ref().map(entry::shown).unwrap_or_default();
         self.dialogs.push(Dialog::Pick(Pick {

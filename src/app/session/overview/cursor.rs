@@ -3,6 +3,7 @@
 use super::{Overview, Service};
 use crate::app::session::status::Status;
 use crate::app::session::{Action, Effect, Session, lists};
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 /// More services than this are listed by their use at first, because their tree would not fit.
@@ -36,7 +37,7 @@ impl Cursor {
 
     /// The services that match the filter, in the chosen order.
     pub fn listed<'a>(&self, seen: &'a Overview) -> Vec<&'a Service> {
-        let mut all: Vec<_> = seen.services.iter().filter(|s| lists::matches(&self.filter, &[&s.name])).collect();
+        let mut all = seen.services.iter().filter(|s| lists::matches(&self.filter, &[&s.name])).collect_vec();
         if self.is_by_use(seen) {
             let used = |s: &Service| s.used.map_or(0.0, |(share, _)| share);
             all.order_by(|a, b| b.endangered().cmp(&a.endangered()).then(used(b).total_cmp(&used(a))));
@@ -149,7 +150,7 @@ impl Session {
         let open = facts.promises().all().iter().find(|promise| !promise.waits_for.is_empty());
         match (&facts.overview().first, open) {
             (Some(found), _) => self.show_finding(&found.key),
-            (None, Some(promise)) => self.ask_about(promise.waits_for.iter().map(ToString::to_string).collect()),
+            (None, Some(promise)) => self.ask_about(promise.waits_for.iter().map(ToString::to_string).collect_vec()),
             (None, None) => self.answer_next(),
         }
     }

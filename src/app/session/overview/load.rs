@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::capacity::MAX_AFTER_FAILURE;
 use crate::evaluation::numbers::{Amount, Figure};
 use crate::model::system::facts::{CallView, ServiceView};
@@ -92,12 +93,12 @@ pub(super) fn services(w: &System<'_>, figures: &[Figure]) -> Vec<Service> {
                 used,
                 zone_down: measured("D19", "lost", s.at).filter(|_| measured_here).or_else(|| down(&s)),
                 worst,
-                notes: queues.chain(data).collect(),
+                notes: queues.chain(data).collect_vec(),
                 name: s.id.to_string(),
                 ..Service::default()
             }
         })
-        .collect();
+        .collect_vec();
     as_tree(w, all)
 }
 
@@ -116,7 +117,7 @@ fn as_tree(w: &System<'_>, all: Vec<Service>) -> Vec<Service> {
     let index = |id| w.graph.index.get(&id).copied().filter(|i| *i < w.stated().service().len());
     let entries = w.workloads().filter_map(|x| index(x.stated().entry_service().as_ref()?.id));
     let roots = entries.chain((0..all.len()).filter(|i| w.graph.incoming[*i].is_empty())).chain(0..all.len());
-    let mut unlisted: Vec<Option<Service>> = all.into_iter().map(Some).collect();
+    let mut unlisted: Vec<Option<Service>> = all.into_iter().map(Some).collect_vec();
     let mut tree = Vec::new();
     for root in roots {
         let mut stack: Vec<(usize, usize, Option<CallView<'_>>)> = vec![(root, 0, None)];

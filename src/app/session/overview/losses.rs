@@ -3,6 +3,7 @@
 use crate::app::session::Session;
 use crate::app::session::dialog::{Dialog, Pick, Purpose};
 use crate::app::session::status::Status;
+use crate::collect::CollectVec;
 pub use crate::evaluation::assessment::losses::{Consequence, Loss, Outcome, Part, evidence, outcome, summary};
 use crate::model::system::loss::parts;
 
@@ -15,7 +16,7 @@ impl Session {
         let facts = std::sync::Arc::clone(&self.facts);
         let w = facts.system();
         let more = w.caches().map(|c| Loss::Cache(*c.id)).chain(w.datasets().map(|d| Loss::Dataset(*d.id)));
-        let parts: Vec<Loss> = parts(&w).into_iter().map(Loss::Part).chain(more).collect();
+        let parts: Vec<Loss> = parts(&w).into_iter().map(Loss::Part).chain(more).collect_vec();
         if parts.is_empty() {
             self.status = Status::plain(NOTHING);
             return;
@@ -24,7 +25,7 @@ impl Session {
         let selected = self.selected().and_then(|path| parts.iter().position(|p| p.path().as_deref() == Some(path)));
         self.dialogs.push(Dialog::Pick(Pick {
             cursor: selected.unwrap_or(0),
-            items: parts.iter().map(|part| (part.name(), String::new())).collect(),
+            items: parts.iter().map(|part| (part.name(), String::new())).collect_vec(),
             ticks: Some(vec![false; parts.len()]),
             purpose: Purpose::Lose(parts),
             ..Pick::default()
@@ -37,7 +38,7 @@ impl Session {
             return None;
         };
         let is_lost = |i: &usize| i == cursor || ticks.as_ref().is_some_and(|ticks| ticks[*i]);
-        Some((0..all.len()).filter(is_lost).map(|i| all[i].clone()).collect())
+        Some((0..all.len()).filter(is_lost).map(|i| all[i].clone()).collect_vec())
     }
 
     /// Opens the failure that describes a loss, or the list of failures.

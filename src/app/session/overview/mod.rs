@@ -9,6 +9,7 @@ pub use load::{Measured, Service};
 
 use foldhash::{HashMap, HashSet};
 
+use crate::collect::CollectVec;
 use crate::documents::decision::{Design, lost_at_once, most_important};
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::assessment::difference::Delta;
@@ -85,7 +86,7 @@ pub fn of(facts: &Assessment) -> Overview {
         None => facts.first_of_each_rule(&system, usize::MAX),
         Some(_) => {
             let assumed: Vec<&FindingSummary> =
-                facts.keys.open.iter().filter(|k| k.group() == Group::Defaults).collect();
+                facts.keys.open.iter().filter(|k| k.group() == Group::Defaults).collect_vec();
             Report { open: facts.in_full_of(&system, &assumed), ..Report::default() }
         }
     };
@@ -133,17 +134,17 @@ fn most_important_answer(design: &Design<'_>) -> Option<Next> {
     let first = most_important(design, usize::MAX).into_iter().find(|g| g.paths.iter().any(open))?;
     let reason = first.reason.map_or_else(String::new, |r| format!(" {r}"));
     let text = format!("{}.{reason}", first.name).replace('`', "");
-    Some(Next { text, fields: first.paths.into_iter().filter(open).collect() })
+    Some(Next { text, fields: first.paths.into_iter().filter(open).collect_vec() })
 }
 
 /// The answer that settles most open points, or else the missing one that most numbers depend on.
 fn next_answer(facts: &Assessment, report: &Report) -> Option<Next> {
-    let found: Vec<&Finding> = report.open.iter().filter(|f| f.group() == Group::Defaults).collect();
+    let found: Vec<&Finding> = report.open.iter().filter(|f| f.group() == Group::Defaults).collect_vec();
     if let Some(answer) = rules::answers(&found, 1).first.first() {
         let n = answer.findings.len();
         let settles = format!("{} {} on it", count(n, "finding"), agree(n, "depends", "depend"));
         let text = format!("Most useful: {}; {settles}.", field_phrase(answer.field, &answer.entities()));
-        return Some(Next { text, fields: answer.places.iter().map(ToString::to_string).collect() });
+        return Some(Next { text, fields: answer.places.iter().map(ToString::to_string).collect_vec() });
     }
     if facts.counts().missing() == 0 {
         return None;
@@ -213,7 +214,7 @@ fn objectives(w: &System<'_>, figures: &[Figure], promises: &Promises) -> Vec<Ob
         });
         Some(Objective { at: slo.at, verdict, text: format!("{what} {objective}{within}: {gives}"), budget })
     });
-    rows.collect()
+    rows.collect_vec()
 }
 
 #[cfg(test)]

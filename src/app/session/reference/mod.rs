@@ -5,6 +5,7 @@ pub mod pages;
 use super::dialog::{Dialog, Pager};
 use super::lists::matches;
 use super::{Action, Effect, Session};
+use crate::collect::CollectVec;
 
 impl Session {
     /// The pages that match the filter.
@@ -13,7 +14,7 @@ impl Session {
         self.pages
             .iter()
             .filter(|p| filter.is_empty() || matches(filter, &[p.page.path, &p.title(), p.shelf()]))
-            .collect()
+            .collect_vec()
     }
 
     pub(super) fn reference_on(&mut self, action: Action) -> Vec<Effect> {

@@ -1,5 +1,6 @@
 //! The pages on screen: the must-read documents first, then every page of the reference, shelf by shelf.
 
+use crate::collect::CollectVec;
 use crate::evaluation::reference::{self, PAGES};
 
 /// The required reading, in order, as positions in `PAGES`.
@@ -48,7 +49,7 @@ pub fn all(read: &[String]) -> Vec<Page> {
     let must = MUST_READ.iter().map(|i| &PAGES[*i]);
     let must = must.map(|page| Page { page, must: true, unread: !read.iter().any(|r| r == page.path) });
     let rest = PAGES.iter().enumerate().filter(|(i, _)| !MUST_READ.contains(i)).map(|(_, page)| page);
-    must.chain(rest.map(|page| Page { page, must: false, unread: false })).collect()
+    must.chain(rest.map(|page| Page { page, must: false, unread: false })).collect_vec()
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ use crate::app::session::findings::waive::split_date;
 use crate::app::session::msg::Effect;
 use crate::app::session::status::Status;
 use crate::app::session::{Action, Error, Screen, Session};
+use crate::collect::CollectVec;
 use crate::documents::review::{self, Choice, Readiness, Reviewer, State};
 use crate::evaluation::assessment;
 use crate::evaluation::reference::with_sources;
@@ -173,7 +174,7 @@ impl Session {
         if self.review.by.is_empty() {
             return self.ask_reviewer();
         }
-        let items = items.into_iter().map(|(l, d)| (l.to_owned(), d.to_owned())).collect();
+        let items = items.into_iter().map(|(l, d)| (l.to_owned(), d.to_owned())).collect_vec();
         self.dialogs.push(Dialog::Pick(Pick {
             title,
             hint,
@@ -368,7 +369,7 @@ impl Session {
 /// The first reasons of a list, and how many more there are; the report has all of them.
 fn first_reasons(reasons: &[String]) -> String {
     const SHOWN: usize = 2;
-    let first = reasons.iter().take(SHOWN).map(String::as_str).collect::<Vec<_>>().join("; ");
+    let first = reasons.iter().take(SHOWN).map(String::as_str).collect_vec().join("; ");
     match reasons.len().saturating_sub(SHOWN) {
         0 => first,
         more => format!("{first} and {more} more"),

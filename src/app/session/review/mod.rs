@@ -4,6 +4,7 @@
 mod input;
 
 use super::Session;
+use crate::collect::CollectVec;
 use crate::documents::review::{self, Point, State, Ticked};
 use crate::evaluation::assessment;
 use crate::evaluation::assessment::rows::{Found, Severity};
@@ -191,7 +192,7 @@ fn verdict_line(review: &review::Review<'_>) -> Line {
             detail.push_str(&format!("\n\n{heading}:\n- {}", list.join("\n- ")));
         }
     }
-    let given: Vec<String> = review.verdicts.iter().map(|(v, d)| format!("{} {}", d.by, v.word())).collect();
+    let given: Vec<String> = review.verdicts.iter().map(|(v, d)| format!("{} {}", d.by, v.word())).collect_vec();
     Line {
         about: About::Verdict,
         group: "Verdict",

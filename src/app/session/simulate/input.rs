@@ -6,6 +6,7 @@ use super::Simulation;
 use crate::app::session::dialog::{Dialog, Pager, Pick, Purpose};
 use crate::app::session::status::Status;
 use crate::app::session::{Action, Effect, Error, Session};
+use crate::collect::CollectVec;
 use crate::documents::export::escape_markdown;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::simulation::{self, Fault, Fix};
@@ -27,7 +28,7 @@ impl Simulation {
         let run = self.run.as_ref()?;
         let sentences = [&run.headline, &run.cause].into_iter().chain(&self.limit).filter(|text| !text.is_empty());
         let mut out: String = sentences.map(|text| escape_markdown(text) + "\n\n").collect();
-        let fixes = self.fixes.iter().flatten().map(|fix| format!("{}: {}", fix.text, fix.outcome)).collect();
+        let fixes = self.fixes.iter().flatten().map(|fix| format!("{}: {}", fix.text, fix.outcome)).collect_vec();
         for (heading, lines) in [("Changes that recover", &fixes), ("Notes on the model", &run.notes)] {
             if !lines.is_empty() {
                 let _ = writeln!(out, "## {heading}\n");
@@ -67,9 +68,9 @@ impl Session {
         let w = self.facts.system();
         let own = self.selected().map_or_else(Vec::new, |part| simulation::faults_for(&w, part));
         let faults = if own.is_empty() { simulation::default_faults(&w).0 } else { own };
-        let mut items: Vec<(String, String)> = faults.iter().map(|fault| (fault.title(), String::new())).collect();
+        let mut items: Vec<(String, String)> = faults.iter().map(|fault| (fault.title(), String::new())).collect_vec();
         items.push(("another fault, or another length".to_owned(), String::new()));
-        let purpose = Purpose::Fault(faults.iter().map(ToString::to_string).collect());
+        let purpose = Purpose::Fault(faults.iter().map(ToString::to_string).collect_vec());
         self.dialogs.push(Dialog::Pick(Pick { title: "Fault".into(), items, purpose, ..Pick::default() }));
     }
 

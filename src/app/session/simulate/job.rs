@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::collect::CollectVec;
 use crate::evaluation::simulation::{self, Control, Error, Fault, Fix, Options, Request, Scenario, StabilityMap};
 use crate::model::brief::{Brief, Edit};
 use crate::model::system::System;
@@ -54,7 +55,7 @@ impl Job {
             known.clone()
         } else {
             let request =
-                Request { faults: self.fault.iter().cloned().collect(), options: options.clone(), map: false };
+                Request { faults: self.fault.iter().cloned().collect_vec(), options: options.clone(), map: false };
             let scenario = simulation::worst_scenario(&w, &request, control)?;
             send(Step::Run(scenario.clone()));
             scenario

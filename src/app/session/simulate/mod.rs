@@ -7,6 +7,7 @@ mod overlay;
 pub use job::{Job, Step};
 
 use super::{Effect, Screen, Session};
+use crate::collect::CollectVec;
 use crate::evaluation::simulation::{self, Fault, Fix, Scenario, StabilityMap};
 use crate::model::brief::Edit;
 
@@ -100,7 +101,7 @@ impl Session {
         if self.screen != Screen::Simulate {
             return Vec::new();
         }
-        let mut effects: Vec<Effect> = self.due_job().into_iter().collect();
+        let mut effects: Vec<Effect> = self.due_job().into_iter().collect_vec();
         if self.simulation.playing && !std::mem::replace(&mut self.simulation.ticking, true) {
             effects.push(Effect::Tick);
         }

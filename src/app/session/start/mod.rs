@@ -5,6 +5,7 @@ mod input;
 use std::path::{Path, PathBuf};
 
 use super::Screen;
+use crate::collect::CollectVec;
 use crate::model::brief::schema::with_directive;
 pub use crate::model::templates::{EXAMPLE_FILE, EXAMPLE_HINT};
 use crate::text::count;
@@ -196,13 +197,13 @@ impl Start {
             _ if matches!(i.does, Begin::List(_)) => false,
             filter => super::lists::matches(filter, &[i.group, &i.label, &i.description]),
         };
-        self.items.iter().enumerate().filter(|(_, item)| fits(item)).map(|(i, _)| i).collect()
+        self.items.iter().enumerate().filter(|(_, item)| fits(item)).map(|(i, _)| i).collect_vec()
     }
 
     /// Lists the briefs of the current folder first.
     pub(crate) fn list(&mut self, mut briefs: Vec<PathBuf>) {
         briefs.sort();
-        let here: Vec<PathBuf> = briefs.iter().filter_map(|path| Some(path.file_name()?.into())).collect();
+        let here: Vec<PathBuf> = briefs.iter().filter_map(|path| Some(path.file_name()?.into())).collect_vec();
         let item = |path: PathBuf| Item {
             group: "Briefs in this folder",
             label: path.display().to_string(),

@@ -2,6 +2,7 @@
 
 use crate::app::report::calc::{self, OneOrMany};
 use crate::app::report::figure::Scalar;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::Amount;
 use crate::formulas::availability::Availability;
 
@@ -29,7 +30,7 @@ impl Cell {
     fn shown(&self) -> String {
         match self {
             Self::One(a) => a.to_string(),
-            Self::Many(all) => all.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "),
+            Self::Many(all) => all.iter().map(ToString::to_string).collect_vec().join(", "),
             Self::Texts(all) => all.join("; "),
         }
     }
@@ -37,8 +38,8 @@ impl Cell {
     pub(crate) fn for_report(&self) -> OneOrMany<'_> {
         match self {
             Self::One(a) => OneOrMany::One(calc::amount(a)),
-            Self::Many(all) => OneOrMany::Many(all.iter().map(calc::amount).collect()),
-            Self::Texts(all) => OneOrMany::Many(all.iter().map(|text| Scalar::Text(text)).collect()),
+            Self::Many(all) => OneOrMany::Many(all.iter().map(calc::amount).collect_vec()),
+            Self::Texts(all) => OneOrMany::Many(all.iter().map(|text| Scalar::Text(text)).collect_vec()),
         }
     }
 }
@@ -127,7 +128,7 @@ impl Results {
     /// Adds several values.
     pub fn many(&mut self, key: &'static str, values: impl IntoIterator<Item = impl Given>) {
         let unit = self.unit(key);
-        self.all.push((key, Cell::Many(values.into_iter().filter_map(|value| value.amount(unit)).collect())));
+        self.all.push((key, Cell::Many(values.into_iter().filter_map(|value| value.amount(unit)).collect_vec())));
     }
 
     /// Adds words.

@@ -35,7 +35,7 @@ pub static COMPARE: Calculator = Calculator {
 
 fn compare(x: &Inputs, out: &mut Results) -> Result<(), Failure> {
     let text = x.text("systems").unwrap_or_default();
-    let texts: Vec<&str> = text.split(';').map(str::trim).filter(|t| !t.is_empty()).collect();
+    let texts: Vec<&str> = text.split(';').map(str::trim).filter(|t| !t.is_empty()).collect_vec();
     // Capacities belong to nodes, so every system knows the nodes of all, in one order.
     let mut names: Vec<String> = Vec::new();
     for text in &texts {
@@ -50,7 +50,7 @@ fn compare(x: &Inputs, out: &mut Results) -> Result<(), Failure> {
             "--systems: found no expression, expected such as \"a*b + c*d; choose(2, [a, b, c, d])\"",
         ));
     }
-    let nodes: Vec<&str> = names.iter().map(String::as_str).collect();
+    let nodes: Vec<&str> = names.iter().map(String::as_str).collect_vec();
     let n = nodes.len();
     let mix = mix(x)?;
     let profile = Profile {
@@ -74,9 +74,9 @@ fn compare(x: &Inputs, out: &mut Results) -> Result<(), Failure> {
     let most = |of: &[f64]| -> Vec<String> {
         let best = of.iter().copied().fold(0.0, f64::max);
         let highest = |c: f64| c > 0.0 && c >= best * (1.0 - 1e-9);
-        texts.iter().zip(of).filter(|(_, c)| highest(**c)).map(|(t, _)| (*t).to_owned()).collect()
+        texts.iter().zip(of).filter(|(_, c)| highest(**c)).map(|(t, _)| (*t).to_owned()).collect_vec()
     };
-    out.texts("systems", texts.iter().map(ToString::to_string).collect());
+    out.texts("systems", texts.iter().map(ToString::to_string).collect_vec());
     out.many("resilience", resilience);
     out.many("capacity", plain.iter().copied());
     out.many("tolerant_capacity", tolerant.iter().copied());

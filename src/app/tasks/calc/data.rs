@@ -204,7 +204,7 @@ fn transaction_of(x: &Inputs, out: &mut Results) -> Result<(), Failure> {
     if !steps.is_empty() {
         let n = steps.len();
         let failures = if x.has("failures") { x.each("failures", n, "step")? } else { vec![0.0; n] };
-        let s = commit::saga(&steps.iter().copied().zip(failures).collect::<Vec<_>>())?;
+        let s = commit::saga(&steps.iter().copied().zip(failures).collect_vec())?;
         out.put("compensates", s.compensates);
         out.put("visible_ms", s.visible_ms);
     }

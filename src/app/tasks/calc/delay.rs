@@ -2,6 +2,7 @@
 //! 0.6*exp(5ms)`, and `samples(FILE)`. The distributions are in `formulas::staleness`.
 
 use crate::app::tasks::failure::Failure;
+use crate::collect::CollectVec;
 use crate::formulas::staleness::Delay;
 use crate::model::brief::Span;
 
@@ -19,7 +20,7 @@ fn wrong(flag: &str, found: &str, why: &str) -> Failure {
 }
 
 fn mixture(text: &str) -> Result<Delay, String> {
-    let parts: Vec<&str> = text.split('+').map(str::trim).collect();
+    let parts: Vec<&str> = text.split('+').map(str::trim).collect_vec();
     if let [one] = parts[..]
         && !one.contains('*')
     {
@@ -40,7 +41,7 @@ fn law(text: &str) -> Result<Delay, String> {
     let expected = || format!("expected {WORDS}");
     let (name, rest) = text.split_once('(').ok_or_else(expected)?;
     let inside = rest.strip_suffix(')').ok_or_else(expected)?;
-    let args: Vec<&str> = inside.split(',').map(str::trim).collect();
+    let args: Vec<&str> = inside.split(',').map(str::trim).collect_vec();
     let span = |i: usize| -> Result<f64, String> {
         let text = args.get(i).copied().unwrap_or_default();
         Span::parse(text)

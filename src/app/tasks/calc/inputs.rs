@@ -6,6 +6,7 @@ use super::flag::{Flag, Need, Value};
 use crate::app::report::calc::{OneOrMany, Values, number};
 use crate::app::report::figure::Scalar;
 use crate::app::tasks::failure::Failure;
+use crate::collect::CollectVec;
 use crate::formulas::availability::Availability;
 
 /// The parsed flags, with defaults filled in.
@@ -24,7 +25,7 @@ impl Inputs {
         for flag in flags {
             let given = typed.iter().find(|(name, _)| name == flag.name).map(|(_, text)| text.as_str());
             let ((Some(text), _) | (None, Need::Default(text))) = (given, flag.need) else { continue };
-            let parts: Vec<&str> = if flag.list { text.split(',').collect() } else { vec![text] };
+            let parts: Vec<&str> = if flag.list { text.split(',').collect_vec() } else { vec![text] };
             let mut values = Vec::new();
             for part in parts {
                 match flag.kind.read(part) {
@@ -90,7 +91,7 @@ impl Inputs {
             Value::Number(x) => Some(*x),
             Value::Text(_) => None,
         };
-        self.values(name).unwrap_or_default().iter().filter_map(number).collect()
+        self.values(name).unwrap_or_default().iter().filter_map(number).collect_vec()
     }
 
     /// One value for all of `n` things, or one for each.
@@ -126,7 +127,7 @@ impl Inputs {
     /// Several texts.
     pub fn texts(&self, name: &str) -> Vec<String> {
         let text = |v: &'_ Value| if let Value::Text(t) = v { Some(t.clone()) } else { None };
-        self.values(name).unwrap_or_default().iter().filter_map(text).collect()
+        self.values(name).unwrap_or_default().iter().filter_map(text).collect_vec()
     }
 
     /// The inputs in JSON, in base units.
@@ -142,7 +143,7 @@ impl Inputs {
                 Value::Text(text) => Scalar::Text(text),
             });
             let value = if flag.list {
-                OneOrMany::Many(scalars.collect())
+                OneOrMany::Many(scalars.collect_vec())
             } else {
                 OneOrMany::One(scalars.next().unwrap_or(Scalar::Undefined))
             };

@@ -32,6 +32,7 @@ mod prelude {
     pub use super::Kind::{Count, Drift, Number, PerYear, Rate, Share, Size, Span, Text, Words};
     pub use super::*;
     pub use crate::app::tasks::progress::Progress;
+    pub(crate) use crate::collect::CollectVec;
     pub use crate::evaluation::numbers::Amount;
 }
 

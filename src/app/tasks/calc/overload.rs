@@ -141,7 +141,7 @@ fn timeline_of(x: &Inputs, out: &mut Results) -> Result<(), Failure> {
             retries_failure: yes("retry-failures"),
             cancels: yes("cancel"),
         })
-        .collect();
+        .collect_vec();
     let t = timeline(&tiers, x.opt("fails-after"))?;
     out.put("calls", t.calls);
     out.put("orphans", t.orphans);
@@ -149,7 +149,7 @@ fn timeline_of(x: &Inputs, out: &mut Results) -> Result<(), Failure> {
     out.put("answered_ms", t.answered_ms);
     out.put("quiet_ms", t.quiet_ms);
     if !t.races.is_empty() {
-        out.texts("races", t.races.iter().map(|i| format!("layers {} and {}", i + 1, i + 2)).collect());
+        out.texts("races", t.races.iter().map(|i| format!("layers {} and {}", i + 1, i + 2)).collect_vec());
     }
     Ok(())
 }

@@ -170,7 +170,7 @@ fn votes(x: &Inputs) -> Result<Built, Failure> {
         return Err(Failure::new(format_args!("--weights: found {all} votes in all, expected from 1 to 64")));
     }
     let each = weights.iter().zip(1..).flat_map(|(w, i)| std::iter::repeat_n(format!("n{i}"), *w as usize));
-    let list = each.collect::<Vec<_>>().join(", ");
+    let list = each.collect_vec().join(", ");
     let side = |name: &'static str| -> Result<String, Failure> {
         let k = if x.has(name) { x.count(name)? } else { all / 2 + 1 };
         Ok(format!("choose({k}, [{list}])"))

@@ -62,7 +62,7 @@ fn slo(x: &Inputs, out: &mut Results) -> Result<(), Failure> {
     let words = |p: &alert_windows::AlertPair| {
         format!("{} and {}: {}", show_ms(p.long_ms), show_ms(p.short_ms), p.severity.word())
     };
-    out.texts("alert_windows", pairs.iter().map(words).collect());
+    out.texts("alert_windows", pairs.iter().map(words).collect_vec());
     let one = |p: &alert_windows::AlertPair| slo::one_failure_fires_up_to(objective, p.threshold, p.long_ms);
     out.many("alert_one_failure_per_s", pairs.iter().map(one).collect::<Result<Vec<_>, _>>()?);
     if let Some(ratio) = x.opt("error-ratio") {
@@ -131,7 +131,7 @@ fn availability_of(x: &Inputs, out: &mut Results) -> Result<(), Failure> {
             return Err(Failure::new(format!("--needed-by has {got} shares for the {parts} parts of --serial")));
         }
         let needed = serial.iter().copied().zip(shares.into_iter().chain(std::iter::repeat(1.0)));
-        let a = avail::needed_by(&needed.collect::<Vec<_>>())?;
+        let a = avail::needed_by(&needed.collect_vec())?;
         out.put("serial", a);
         parts.push(a);
     }

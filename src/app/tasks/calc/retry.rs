@@ -80,7 +80,7 @@ fn retry_of(x: &Inputs, out: &mut Results) -> Result<(), Failure> {
     if x.has("budget") {
         let budgets = x.each("budget", attempts.len(), "layer")?;
         // A budget never lets a layer try more often than its attempts allow.
-        let capped: Vec<f64> = budgets.iter().zip(&attempts).map(|(b, a)| b.min(f64::from(*a) - 1.0)).collect();
+        let capped: Vec<f64> = budgets.iter().zip(&attempts).map(|(b, a)| b.min(f64::from(*a) - 1.0)).collect_vec();
         most = retry::budget_amplification(&capped)?;
         out.put("budget_attempts", most);
     }

@@ -36,14 +36,14 @@ pub fn mix(x: &Inputs) -> Result<Mix, Failure> {
 }
 
 fn listed(system: &System, quorums: &[(Vec<usize>, f64)]) -> Vec<String> {
-    let mut used: Vec<&(Vec<usize>, f64)> = quorums.iter().filter(|q| q.1 > 1e-9).collect();
+    let mut used: Vec<&(Vec<usize>, f64)> = quorums.iter().filter(|q| q.1 > 1e-9).collect_vec();
     used.order_by(|a, b| b.1.total_cmp(&a.1));
     let more = used.len().saturating_sub(MOST_LISTED);
     let mut texts: Vec<String> = used
         .iter()
         .take(MOST_LISTED)
         .map(|(set, p)| format!("{} {{{}}}", Amount::Share(*p), system.label(set).join(", ")))
-        .collect();
+        .collect_vec();
     if more > 0 {
         texts.push(format!("and {more} more"));
     }
@@ -143,8 +143,8 @@ fn search_of(x: &Inputs, out: &mut Results) -> Result<(), Failure> {
     if n > MOST_NODES {
         return Err(Failure::new(format_args!("--nodes: found {n}, expected at most {MOST_NODES}")));
     }
-    let names: Vec<String> = (1..=n).map(|i| format!("n{i}")).collect();
-    let names: Vec<&str> = names.iter().map(String::as_str).collect();
+    let names: Vec<String> = (1..=n).map(|i| format!("n{i}")).collect_vec();
+    let names: Vec<&str> = names.iter().map(String::as_str).collect_vec();
     let (profile, mix, objective, limits) = asked(x, n)?;
     let (resilience, losses) = (x.count("resilience")? as usize, x.count("survive")? as usize);
     let found = search(&names, &Wanted { profile: &profile, mix: &mix, objective, limits, resilience, losses })?;

@@ -10,6 +10,7 @@ use dsbench_flows::script::{Command, Datum};
 use dsbench_flows::{Design, Fault, Program};
 
 use crate::app::report::replay::{Replay, ReplayResult};
+use crate::collect::CollectVec;
 use crate::evaluation::flows::Way;
 use crate::model::system::System;
 
@@ -56,7 +57,7 @@ fn real_stores(system: &System<'_>, design: &Design, way: &Way) -> Result<Vec<us
         () if events.iter().any(|event| event.takes_time) && values.any(|value| matches!(value, Datum::Time(_))) => {
             Err("it needs time to pass for the rows")
         }
-        () => Ok(stores.into_iter().collect()),
+        () => Ok(stores.into_iter().collect_vec()),
     }
 }
 

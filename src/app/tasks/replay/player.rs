@@ -12,6 +12,7 @@ use indexmap::IndexMap;
 use super::psql::{Psql, Reply, Rows};
 use super::{Error, Server};
 use crate::app::report::replay::{Replay, ReplayResult, ReplayedStep, ReplayedTable};
+use crate::collect::CollectVec;
 use crate::evaluation::flows::Story;
 use crate::text::count;
 
@@ -72,7 +73,7 @@ fn fits(predicted: &Datum, real: Option<&str>) -> bool {
 
 /// In any order.
 fn same_rows(predicted: &[Vec<Datum>], real: &Rows) -> bool {
-    let mut left: Vec<_> = real.iter().collect();
+    let mut left = real.iter().collect_vec();
     predicted.len() == real.len()
         && predicted.iter().all(|row| {
             let place =
@@ -83,7 +84,7 @@ fn same_rows(predicted: &[Vec<Datum>], real: &Rows) -> bool {
 
 fn judged(reply: &Reply, expected: &Expected) -> (String, bool) {
     let row = |row: &Vec<Option<String>>| {
-        format!("({})", row.iter().map(|cell| cell.as_deref().unwrap_or("null")).collect::<Vec<_>>().join(", "))
+        format!("({})", row.iter().map(|cell| cell.as_deref().unwrap_or("null")).collect_vec().join(", "))
     };
     match (&reply.error, expected) {
         (Some(why), Expected::Failure(states)) => (format!("ERROR: {why}"), states.contains(&&*reply.sql_state)),
@@ -92,7 +93,7 @@ fn judged(reply: &Reply, expected: &Expected) -> (String, bool) {
             let words = if reply.rows.is_empty() {
                 "no row".to_owned()
             } else {
-                reply.rows.iter().map(row).collect::<Vec<_>>().join(", ")
+                reply.rows.iter().map(row).collect_vec().join(", ")
             };
             (words, same_rows(rows, &reply.rows))
         }
@@ -256,8 +257,8 @@ impl Player<'_> {
         let rows = database.observer.query(&format!("select * from {} order by 1", table.path))?;
         Ok(Some(
             rows.iter()
-                .map(|row| table.places.iter().map(|&place| row.get(place).cloned().flatten()).collect())
-                .collect(),
+                .map(|row| table.places.iter().map(|&place| row.get(place).cloned().flatten()).collect_vec())
+                .collect_vec(),
         ))
     }
 }

@@ -8,6 +8,7 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
 
 use super::Error;
+use crate::collect::CollectVec;
 
 const END: &str = "\u{1d}";
 const NULL: &str = "\u{1e}";
@@ -39,7 +40,7 @@ impl Psql {
         std::thread::Builder::new().spawn(move || {
             let mut rows = Rows::new();
             BufReader::new(output).lines().map_while(Result::ok).try_for_each(|line| {
-                if let [END, failed, state, count, message] = line.splitn(5, ' ').collect::<Vec<_>>()[..] {
+                if let [END, failed, state, count, message] = line.splitn(5, ' ').collect_vec()[..] {
                     let error = (failed == "true").then(|| message.to_owned());
                     return sender.send(Reply {
                         rows: std::mem::take(&mut rows),
@@ -48,7 +49,7 @@ impl Psql {
                         error,
                     });
                 }
-                rows.push(line.split(SEPARATOR).map(|cell| (cell != NULL).then(|| cell.to_owned())).collect());
+                rows.push(line.split(SEPARATOR).map(|cell| (cell != NULL).then(|| cell.to_owned())).collect_vec());
                 Ok(())
             })
         })?;

@@ -10,7 +10,7 @@ use crate::evaluation::rules::Severity;
 pub fn write(run: CheckRun<'_>, denied: Severity, out: &mut Out) -> io::Result<()> {
     let files = run.unreadable.iter().map(|u| u.name.as_str()).chain(run.briefs.iter().map(|c| c.name));
     let promises = |file: &str| run.briefs.iter().find(|c| c.name == file).map(|c| c.promises.tally().sentence());
-    suites("check", files, &annotations(run).filter(|r| r.severity >= denied).collect::<Vec<_>>(), &promises, out)
+    suites("check", files, &annotations(run).filter(|r| r.severity >= denied).collect_vec(), &promises, out)
 }
 
 /// The report of a command on some files, each with its `remark`.
@@ -24,7 +24,7 @@ pub(crate) fn suites<'f>(
     writeln!(out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>")?;
     writeln!(out, "<testsuites name=\"dsbench {command}\" failures=\"{}\">", failed.len())?;
     for file in files {
-        let failures: Vec<&Annotation<'_>> = failed.iter().filter(|row| row.file == file).collect();
+        let failures: Vec<&Annotation<'_>> = failed.iter().filter(|row| row.file == file).collect_vec();
         let name = escaped(&clean(file));
         writeln!(
             out,

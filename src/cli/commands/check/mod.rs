@@ -116,9 +116,9 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     };
     let files = briefs_in(&args.files)?;
     // Reading comes first, so that no progress line disturbs typing on stdin.
-    let texts: Vec<Result<Source, Unread>> = files.iter().map(|path| Source::of(path)).collect();
+    let texts: Vec<Result<Source, Unread>> = files.iter().map(|path| Source::of(path)).collect_vec();
     // The results borrow from the texts, which must therefore outlive the loop.
-    let mut sources: Vec<Option<Source>> = files.iter().map(|_| None).collect();
+    let mut sources: Vec<Option<Source>> = files.iter().map(|_| None).collect_vec();
     let (mut briefs, mut unread) = (Vec::new(), Vec::new());
     let progress = Progress::start("checking");
     for (i, ((path, text), slot)) in files.iter().zip(texts).zip(&mut sources).enumerate() {
@@ -151,7 +151,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         baseline::write(baseline.insert(Baseline::new(&briefs)), path)?;
         context.wrote(path);
     }
-    let unreadable: Vec<_> = unread.iter().map(Unread::for_report).collect();
+    let unreadable = unread.iter().map(Unread::for_report).collect_vec();
     let run =
         CheckRun { briefs: &briefs, unreadable: &unreadable, baseline: baseline.as_ref(), design_only: args.design };
     let denied = args.deny.severity();

@@ -11,7 +11,7 @@ use crate::text::agree;
 /// `unlisted` counts the findings that are not listed, each with the reason.
 pub(super) fn design(page: &mut Page, n: &Counts, unlisted: &[(usize, &str)], brief: &CheckedBrief<'_>) {
     let unlisted =
-        unlisted.iter().filter(|(n, _)| *n > 0).map(|(n, word)| format!("; {n} {word}")).collect::<Vec<_>>().concat();
+        unlisted.iter().filter(|(n, _)| *n > 0).map(|(n, word)| format!("; {n} {word}")).collect_vec().concat();
     let verdict = brief.promises.tally().verdict(n, &unlisted);
     page.say(0, format!("Design: {verdict} {}", Unchecked::sentences(&brief.unchecked)).trim_end());
 }

@@ -1,6 +1,7 @@
 //! The tables of the document for a terminal: each row as a heading with labelled cells.
 
 use super::page::Page;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::assessment::failures::Row;
 use crate::evaluation::assessment::tables::{calls, capacity, quorums, stores};
@@ -16,7 +17,7 @@ pub(super) fn write(page: &mut Page, facts: &Assessment) {
         ];
         let compared = quorums::comparisons(&w).into_iter().find(|quorums| quorums.at == own.at);
         let overlap = compared.map(|mut quorums| ("overlap", quorums.rows.swap_remove(0).swap_remove(1)));
-        (own.at.name().to_owned(), cells.into_iter().chain(overlap).collect())
+        (own.at.name().to_owned(), cells.into_iter().chain(overlap).collect_vec())
     };
     table(page, "Stores:", stores::stores(&w).into_iter().map(store));
     let call = |own: calls::CallRow| {

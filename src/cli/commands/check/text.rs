@@ -37,7 +37,7 @@ pub(super) fn page(run: CheckRun<'_>, all: bool, denied: Severity, today: Date) 
     let files = run.briefs.len() + run.unreadable.len();
     let (mut page, mut every) = (Page::default(), Vec::new());
     for c in run.briefs {
-        let (file, findings) = (FileText { brief: c, today, all }, run.new_findings(c).collect::<Vec<_>>());
+        let (file, findings) = (FileText { brief: c, today, all }, run.new_findings(c).collect_vec());
         if files > 1 {
             page.say(0, &format!("{}:", c.name));
         }
@@ -113,7 +113,7 @@ struct FileText<'a> {
 
 impl FileText<'_> {
     fn short(&self, page: &mut Page, findings: &[&Finding], denied: Severity) {
-        let problems: Vec<&Finding> = findings.iter().copied().filter(|f| f.grade().is_problem()).collect();
+        let problems: Vec<&Finding> = findings.iter().copied().filter(|f| f.grade().is_problem()).collect_vec();
         let risks = self.brief.facts.risks(problems.iter().copied());
         for (i, risk) in risks.iter().enumerate() {
             self.risk(page, risk, i == 0 || problems.len() <= FEW);
@@ -130,7 +130,7 @@ impl FileText<'_> {
             let printed = if group.len() > NAMED { 1 } else { group.len() };
             self.in_short(page, &group[usize::from(in_full)..], printed - usize::from(in_full));
         }
-        let advice: Vec<&Finding> = findings.iter().copied().filter(|f| f.grade() == Grade::Advice).collect();
+        let advice: Vec<&Finding> = findings.iter().copied().filter(|f| f.grade() == Grade::Advice).collect_vec();
         if denied == Severity::Info {
             for group in by_rule(advice) {
                 let names = Some(entities(&group)).filter(|names| !names.is_empty()).map(|names| format!(" ({names})"));
@@ -200,7 +200,7 @@ impl FileText<'_> {
 
     /// The condition of an open point, and the answers that settle it.
     fn condition(&self, page: &mut Page, f: &Finding) {
-        let fields: Vec<String> = f.waits_for().iter().map(ToString::to_string).collect();
+        let fields: Vec<String> = f.waits_for().iter().map(ToString::to_string).collect_vec();
         if !fields.is_empty() {
             let shown = if self.all { fields.len() } else { fields.len().min(FEW) };
 
@@ -266,7 +266,7 @@ impl FileText<'_> {
     /// The key of a finding, and the fields that it is based on.
     fn origin(page: &mut Page, f: &Finding) {
         page.wrap(2, [format!("key: {}", f.key())]);
-        let paths: Vec<String> = f.paths.iter().map(ToString::to_string).collect();
+        let paths: Vec<String> = f.paths.iter().map(ToString::to_string).collect_vec();
         for (label, paths) in [("caused by", paths), ("defaults used", f.rests_on())] {
             if !paths.is_empty() {
                 page.say(2, &format!("{label}: {}", paths.join(", ")));
@@ -318,7 +318,7 @@ impl FileText<'_> {
         places.sort_keys();
         for group in places.values() {
             self.place(page, group[0]);
-            let paths: Vec<String> = group.iter().flat_map(|f| &f.at).map(ToString::to_string).collect();
+            let paths: Vec<String> = group.iter().flat_map(|f| &f.at).map(ToString::to_string).collect_vec();
             page.say(2, &paths.join(", "));
         }
         page.say(2, &format!("fix: run `dsbench ask {}`", self.argument()));

@@ -92,7 +92,7 @@ fn start(advice: &Advice, situation: &Situation, out: &mut Out) -> io::Result<()
     out.heading("Or name the problem with --symptom ID")?;
     let mut table = Table::new();
     for tree in TREES {
-        let symptoms: Vec<&str> = tree.symptoms.iter().map(|s| s.word()).collect();
+        let symptoms: Vec<&str> = tree.symptoms.iter().map(|s| s.word()).collect_vec();
         table.row([
             if symptoms.is_empty() { tree.slug.to_owned() } else { symptoms.join(", ") }.as_str(),
             tree.id,
@@ -234,8 +234,11 @@ fn details(s: &Standing, situation: &Situation, system: Option<&AffectedSystem>)
         };
         format!("{side} ({:+}): {} {} {answer}", e.weight, e.asked.id(), e.asked.text())
     };
-    let mut all: Vec<String> =
-        s.speaks_for().map(|e| evidence("for", e)).chain(s.speaks_against().map(|e| evidence("against", e))).collect();
+    let mut all: Vec<String> = s
+        .speaks_for()
+        .map(|e| evidence("for", e))
+        .chain(s.speaks_against().map(|e| evidence("against", e)))
+        .collect_vec();
     all.push(format!("confirmed by: {} Then add --answer {}=yes.", h.confirmed_by, h.id));
     if let Some(system) = system {
         for b in confirm(h, &system.figures).iter().take(MOST_FIGURES) {

@@ -89,7 +89,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let file = shown(&path);
     if args.run {
         let command = configured_command(client.name)?
-            .unwrap_or_else(|| client.command.iter().map(|w| (*w).to_owned()).collect());
+            .unwrap_or_else(|| client.command.iter().map(|w| (*w).to_owned()).collect_vec());
         return run_client(&command, &prepared, (client.name, role), (&file, args.timeout), context);
     }
     writeln!(context.out, "In a host that provides clink, enter:\n  {}", clean(&prepared.package.sentence))?;
@@ -102,7 +102,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
 fn configured_command(name: &str) -> Result<Option<Vec<String>>, Failure> {
     let (config, problems) = config::read(&Dirs::from_env()?);
     if !problems.is_empty() {
-        return Err(Failure::at(problems.iter().map(ToString::to_string).collect()));
+        return Err(Failure::at(problems.iter().map(ToString::to_string).collect_vec()));
     }
     Ok(config.handoff.get(name).cloned())
 }

@@ -58,7 +58,7 @@ struct Given(Vec<(String, String)>);
 impl clap::FromArgMatches for Given {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
         let given = |name: &str| Some((name.to_owned(), matches.get_one::<String>(name)?.clone()));
-        Ok(Self(REQUIREMENTS.iter().filter_map(|one| given(one.name)).collect()))
+        Ok(Self(REQUIREMENTS.iter().filter_map(|one| given(one.name)).collect_vec()))
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {

@@ -130,11 +130,11 @@ impl Draft<'_> {
         if let Some(found) = open.iter().find(|f| f.key() == text) {
             return Ok(found.clone());
         }
-        let of_rule: Vec<&Finding> = open.iter().filter(|f| f.rule.id.eq_ignore_ascii_case(text)).collect();
+        let of_rule: Vec<&Finding> = open.iter().filter(|f| f.rule.id.eq_ignore_ascii_case(text)).collect_vec();
         match of_rule.as_slice() {
             [one] => Ok((*one).clone()),
             [] => {
-                let keys: Vec<String> = open.iter().map(Finding::key).collect();
+                let keys: Vec<String> = open.iter().map(Finding::key).collect_vec();
                 let near = crate::model::brief::reader::did_you_mean(text, keys.iter().map(String::as_str));
                 Err(near.map_or_else(
                     || "no open finding has this key; `dsbench check` lists them".into(),
@@ -142,7 +142,7 @@ impl Draft<'_> {
                 ))
             }
             many => {
-                let keys: Vec<String> = many.iter().map(|f| f.key()).collect();
+                let keys: Vec<String> = many.iter().map(|f| f.key()).collect_vec();
                 Err(format!("{} open findings of this rule; name one: {}", keys.len(), keys.join(", ")).into())
             }
         }
@@ -155,7 +155,7 @@ impl Draft<'_> {
         let error = |f: &&crate::evaluation::assessment::rows::Found| {
             f.severity == crate::evaluation::assessment::rows::Severity::Error
         };
-        Ok(difference.appear.iter().filter(error).map(|f| f.key.clone()).collect())
+        Ok(difference.appear.iter().filter(error).map(|f| f.key.clone()).collect_vec())
     }
 
     fn record(&mut self, flag: &str, given: &str, done: Result<TextAndEdits, FlagError>) {

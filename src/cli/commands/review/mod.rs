@@ -134,7 +134,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         context.out.json(&report::review::report(file, &review, facts.promises()))?;
     } else if made.is_empty() || args.out.is_some() {
         let mut body = review::markdown_of(&facts, &review, behind.changed(&now.brief));
-        let files: Vec<(String, String)> = missing_targets.into_iter().map(|m| (m.change, m.target)).collect();
+        let files: Vec<(String, String)> = missing_targets.into_iter().map(|m| (m.change, m.target)).collect_vec();
         body.push_str(&review::missing_files(&files));
         write_markdown(args, &now, path, &body, context)?;
     } else {

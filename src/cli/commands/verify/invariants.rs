@@ -40,7 +40,7 @@ pub(super) fn write(
     for input in judged.inputs.deciding() {
         say(out, &format!("{} is not stated, and can change the result", input.at))?;
     }
-    super::replay::write_samples(&replays.iter().filter(|own| own.key == judged.id()).collect::<Vec<_>>(), out)?;
+    super::replay::write_samples(&replays.iter().filter(|own| own.key == judged.id()).collect_vec(), out)?;
     let lines = Lines::of(&loaded.text.body);
     for way in judged.ways() {
         let Some(finding) = findings.open.iter().find(|finding: &&Finding| finding.at == [judged.at, way.key]) else {

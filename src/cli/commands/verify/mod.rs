@@ -66,12 +66,12 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let loaded = load(&args.file)?.at_named(args.at.name())?;
     let mut claims = assessment::claims::all(&loaded.brief);
     let system = System::new(&loaded.brief);
-    let invariants: Vec<FieldRef> = system.invariant_texts().map(|(at, _)| at).collect();
+    let invariants: Vec<FieldRef> = system.invariant_texts().map(|(at, _)| at).collect_vec();
     let is_known =
         |name: &str| claims.iter().any(|c| c.is_named(name)) || invariants.iter().any(|at| is_named(at, name));
     if let Some(name) = args.claim.iter().find(|name| !is_known(name)) {
         let ids: Vec<String> =
-            invariants.iter().map(ToString::to_string).chain(claims.iter().map(|c| c.id.clone())).collect();
+            invariants.iter().map(ToString::to_string).chain(claims.iter().map(|c| c.id.clone())).collect_vec();
         return Err(no_such_claim(name, &ids));
     }
     claims.retain(|c| args.claim.is_empty() || args.claim.iter().any(|name| c.is_named(name)));

@@ -76,7 +76,7 @@ pub(super) fn write(replay: &Replay, out: &mut Out) -> io::Result<()> {
                 .iter()
                 .zip(row)
                 .map(|(name, cell)| format!("{name} = {}", cell.as_deref().unwrap_or("null")));
-            writeln!(out, "{:INDENT$}  {}", "", clean(&cells.collect::<Vec<_>>().join(", ")))?;
+            writeln!(out, "{:INDENT$}  {}", "", clean(&cells.collect_vec().join(", ")))?;
         }
     }
     match replay.result {

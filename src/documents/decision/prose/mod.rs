@@ -7,6 +7,7 @@ pub use number::{
     stated_share, stated_time, time, times,
 };
 
+use crate::collect::CollectVec;
 use crate::model::brief::escape::{code, markdown};
 use crate::text;
 pub use crate::text::number::thousands;
@@ -34,7 +35,7 @@ pub fn names<T: AsRef<str>>(names: &[T], most: usize) -> String {
     const FITS: usize = 64;
     let fit = names.iter().take(FITS).map(|name| name.as_ref().len() + 2).sum::<usize>() <= FITS;
     let shown = if names.len() > most + 1 && !fit { most } else { names.len() };
-    let mut items: Vec<String> = names[..shown].iter().map(|n| code(n.as_ref())).collect();
+    let mut items: Vec<String> = names[..shown].iter().map(|n| code(n.as_ref())).collect_vec();
     if shown < names.len() {
         items.push(format!("{} others", count((names.len() - shown) as u64)));
     }
@@ -110,7 +111,7 @@ pub(crate) fn typeset(text: &str) -> String {
             |time| format!("{}{}", stated_time(time).cell(), &word[bare.len()..]),
         )
     };
-    text.split(' ').map(word).collect::<Vec<_>>().join(" ")
+    text.split(' ').map(word).collect_vec().join(" ")
 }
 
 #[cfg(test)]

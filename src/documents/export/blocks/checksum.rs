@@ -7,6 +7,7 @@ use std::ops::Range;
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 
 use super::markers::parser;
+use crate::collect::CollectVec;
 use crate::documents::export::hash;
 
 const DIGITS: usize = 8;
@@ -56,12 +57,12 @@ struct Parsed<'a> {
 impl<'a> Parsed<'a> {
     fn new(markdown: &'a str) -> Self {
         let mut source = parser(markdown).into_offset_iter();
-        let events: Vec<_> = source.by_ref().collect();
+        let events = source.by_ref().collect_vec();
         let used = events.iter().filter_map(|(event, _)| match event {
             Event::Start(Tag::Link { id, .. } | Tag::Image { id, .. }) => source.reference_definitions().get(id),
             _ => None,
         });
-        let used_definitions = used.map(|definition| definition.span.clone()).collect();
+        let used_definitions = used.map(|definition| definition.span.clone()).collect_vec();
         Self { markdown, events, used_definitions }
     }
 }
@@ -100,7 +101,7 @@ fn rendered(parsed: &Parsed<'_>) -> String {
             _ => content += " ",
         }
     }
-    content.split_whitespace().collect::<Vec<_>>().join(" ")
+    content.split_whitespace().collect_vec().join(" ")
 }
 
 /// Where lists, quotes and paragraphs begin and end, and how code is indented. Empty for a single paragraph.
@@ -155,7 +156,7 @@ fn layout_of_code(language: &str, code: &str) -> String {
     } else if is_among(FORMATTED, language) || is_among(INDENTED, language) {
         String::new()
     } else {
-        code.lines().map(str::trim_end).filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
+        code.lines().map(str::trim_end).filter(|line| !line.is_empty()).collect_vec().join("\n")
     }
 }
 

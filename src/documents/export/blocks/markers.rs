@@ -6,6 +6,7 @@ use pulldown_cmark::{Event, Options, Parser, Tag};
 
 use super::checksum::is_checksum;
 use super::examples::{Doubt, Examples};
+use crate::collect::CollectVec;
 
 const WORD: &str = "dsbench";
 
@@ -50,7 +51,7 @@ pub(super) fn parser(text: &str) -> Parser<'_> {
 /// The code spans and code blocks of a text, in order.
 pub(super) fn code_ranges(text: &str) -> Vec<Range<usize>> {
     let is_code = |event: &Event<'_>| matches!(event, Event::Code(_) | Event::Start(Tag::CodeBlock(_)));
-    parser(text).into_offset_iter().filter(|(event, _)| is_code(event)).map(|(_, range)| range).collect()
+    parser(text).into_offset_iter().filter(|(event, _)| is_code(event)).map(|(_, range)| range).collect_vec()
 }
 
 pub(super) fn is_within(ranges: &[Range<usize>], offset: usize) -> bool {

@@ -25,6 +25,8 @@ use super::page::{Page, paragraphs};
 use crate::model::brief::reader::did_you_mean;
 use kinds::{BlockKind, Content, named};
 
+use crate::collect::CollectVec;
+
 /// The comment of a new document that invites the text of its author.
 pub(super) const INVITATION: &str =
     "<!-- Your own text goes between the marked blocks: context, reasons, answers. An export keeps it. -->";
@@ -48,14 +50,16 @@ impl<'a> Contents<'a> {
     pub(super) fn new(page: &Page<'a>, links: &[Link], text: &str) -> Self {
         let all = markers::pairs(text, &mut Vec::new());
         let placed = all.iter().filter_map(|(open, _)| named(open.argument.trim())).map(|kind| kind.name);
-        Self { page: page.with(placed.collect()), links: links.to_vec() }
+        Self { page: page.with(placed.collect_vec()), links: links.to_vec() }
     }
 
     /// The variables `topics` of a template.
     pub(crate) fn topics(page: &Page<'a>, links: &[Link]) -> BTreeMap<&'static str, String> {
         let kinds = || BLOCKS.iter().filter(|kind| !kind.variable.is_empty());
-        let contents =
-            Self { page: page.with(kinds().map(|kind| kind.name).chain(["status"]).collect()), links: links.to_vec() };
+        let contents = Self {
+            page: page.with(kinds().map(|kind| kind.name).chain(["status"]).collect_vec()),
+            links: links.to_vec(),
+        };
         let opening = ["title", "introduction", "status", "problem", "alternatives", "risks", "inputs", "record"];
         let opening = paragraphs(opening.into_iter().filter_map(named).map(|kind| contents.whole(kind)));
         let all = kinds().map(|kind| (kind.variable, contents.bare(kind))).chain([("opening", opening)]);
@@ -97,12 +101,12 @@ impl<'a> Contents<'a> {
         let places = |name: &&str| self.page.places(name);
         let missing = |kind: &'static BlockKind| match kind.content {
             Content::Section(members) if members.iter().any(places) => {
-                members.iter().filter_map(|name| named(name)).collect()
+                members.iter().filter_map(|name| named(name)).collect_vec()
             }
             _ => vec![kind],
         };
         let expected = BLOCKS.iter().filter(|kind| kind.is_expected && !places(&kind.name)).flat_map(missing);
-        expected.filter(|kind| !places(&kind.name) && !self.bare(kind).is_empty()).map(|kind| kind.name).collect()
+        expected.filter(|kind| !places(&kind.name) && !self.bare(kind).is_empty()).map(|kind| kind.name).collect_vec()
     }
 
     /// The content for the argument of a marker, or the fault of that argument with its repair.

@@ -1,6 +1,7 @@
 //! Blocks about one part of the system. Each is empty where the part has nothing to show.
 
 use super::values::shown;
+use crate::collect::CollectVec;
 use crate::documents::decision::prose::typeset;
 use crate::documents::export::block::Table;
 use crate::documents::export::escape::{code, markdown};
@@ -29,7 +30,7 @@ pub(super) fn outages(page: &Page<'_>, part: &str) -> String {
 pub(super) fn numbers(page: &Page<'_>, part: &str) -> String {
     // A number without a single stated input says nothing about this part.
     let is_stated = |figure: &&Figure| !figure.trace.only_assumed();
-    let figures: Vec<&Figure> = page.figures_of(part).iter().copied().filter(is_stated).collect();
+    let figures: Vec<&Figure> = page.figures_of(part).iter().copied().filter(is_stated).collect_vec();
     if figures.is_empty() {
         return format!("No number can be calculated for {} yet.", code(part));
     }

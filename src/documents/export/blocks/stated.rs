@@ -5,6 +5,7 @@ use std::ops::Range;
 use pulldown_cmark::{Event, Tag};
 
 use super::markers::{code_ranges, find, parser};
+use crate::collect::CollectVec;
 use crate::model::brief::escape::visible;
 
 /// The paragraphs of an author behind a label such as `**Problem.**`, which may be empty.
@@ -38,7 +39,7 @@ pub(in crate::documents::export) fn stated(label: &str, text: &str) -> String {
 fn active(text: &str) -> Vec<usize> {
     let signs =
         |range: Range<usize>, sign: char| text[range.clone()].match_indices(sign).map(move |(at, _)| range.start + at);
-    let mut offsets: Vec<usize> = find(text, 0).iter().map(|marker| marker.bytes.start).collect();
+    let mut offsets: Vec<usize> = find(text, 0).iter().map(|marker| marker.bytes.start).collect_vec();
     for (event, range) in parser(text).into_offset_iter() {
         match event {
             Event::Html(_) | Event::InlineHtml(_) => offsets.extend(signs(range, '<')),

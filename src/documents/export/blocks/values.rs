@@ -1,6 +1,7 @@
 //! A number or a stated value inside the sentence of an author.
 
 use super::{Form, stated};
+use crate::collect::CollectVec;
 use crate::documents::decision::prose::typeset;
 use crate::documents::export::escape::markdown;
 use crate::documents::export::page::Page;
@@ -15,7 +16,7 @@ pub(super) fn value(page: &Page<'_>, key: &str, form: Form) -> Result<String, St
         return number(page, id, rest);
     }
     let Some(value) = page.system().written().get(key) else {
-        let entity = key.splitn(3, '.').take(2).collect::<Vec<_>>().join(".");
+        let entity = key.splitn(3, '.').take(2).collect_vec().join(".");
         if field_at(&entity).is_none() {
             require(page, &entity)?;
         }
@@ -45,7 +46,7 @@ fn in_words(value: &Value) -> Option<String> {
 fn number(page: &Page<'_>, id: &str, rest: &str) -> Result<String, String> {
     let (entity, name) = rest.split_once('#').map_or((rest, None), |(entity, name)| (entity, Some(name)));
     let same: Vec<&Figure> =
-        page.figures_of(entity).iter().copied().filter(|figure| figure.id.eq_ignore_ascii_case(id)).collect();
+        page.figures_of(entity).iter().copied().filter(|figure| figure.id.eq_ignore_ascii_case(id)).collect_vec();
     let plain = same.iter().find(|figure| figure.part == name.unwrap_or_default());
     match plain.or(same.first().filter(|_| name.is_none())) {
         Some(Figure { amount: Amount::Undefined(why), .. }) => {

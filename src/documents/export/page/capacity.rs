@@ -2,6 +2,7 @@
 
 use super::design::worst;
 use super::{Page, line, paragraphs, table};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::tables::capacity::main_rows;
 use crate::evaluation::numbers::sizing::{ITEM_AS_REQUEST, MINIMUMS, Resource, Row, Verdict, sizing};
 
@@ -10,7 +11,7 @@ const ROWS: usize = 14;
 /// The rows that are `wanted`.
 pub(in crate::documents::export) fn rows(p: &Page<'_>, wanted: impl Fn(&Row) -> bool) -> String {
     let (shown, omitted) =
-        worst(p, main_rows(p.system()).into_iter().filter(|row| wanted(row)).collect(), ROWS, |row| row.at);
+        worst(p, main_rows(p.system()).into_iter().filter(|row| wanted(row)).collect_vec(), ROWS, |row| row.at);
     let rows = shown.iter().map(|row| {
         let [usual, need, has] = row.cells().map(|text| p.text(&text));
         let has = match row.mark().filter(|_| !has.is_empty() && row.verdict() != Verdict::Risk) {

@@ -3,6 +3,7 @@
 use indexmap::IndexSet;
 
 use super::{Page, course, table};
+use crate::collect::CollectVec;
 use crate::documents::decision::typeset::task;
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::risks::Risk;
@@ -33,7 +34,7 @@ fn proposal(p: &Page<'_>, risk: &Risk, fix: &Fix) -> String {
     if edits.is_empty() && !task.contains('`') {
         ids.extend(risk.findings.iter().filter_map(|finding| Some(finding.at.first()?.name())));
     }
-    let names: Vec<String> = ids.iter().map(|id| p.text(id)).filter(|name| name.starts_with('`')).collect();
+    let names: Vec<String> = ids.iter().map(|id| p.text(id)).filter(|name| name.starts_with('`')).collect_vec();
     let is_named = |name: &String| name.split(" → ").last().is_some_and(|part| task.contains(part));
     if names.is_empty() || names.len() > NAMED || names.iter().any(is_named) {
         format!("Proposed: {task}")
@@ -44,7 +45,7 @@ fn proposal(p: &Page<'_>, risk: &Risk, fix: &Fix) -> String {
 
 pub(in crate::documents::export) fn changes(p: &Page<'_>) -> String {
     let w = p.system();
-    let mut stated: Vec<(&Id, &Change)> = w.written().change.iter().collect();
+    let mut stated: Vec<(&Id, &Change)> = w.written().change.iter().collect_vec();
     stated.order_by_key(|(_, own)| {
         own.phase.as_ref().and_then(|phase| w.phase(phase)?.order().value).unwrap_or(u64::MAX)
     });
@@ -60,7 +61,7 @@ pub(in crate::documents::export) fn changes(p: &Page<'_>) -> String {
             |risk: &Risk| phase.as_ref().is_some_and(|phase| risk.concerns(&phase.at, |f| f.rule == &UNSAFE_ROLLBACK));
         [
             text.clone(),
-            own.target.iter().flatten().map(|name| code(name)).collect::<Vec<_>>().join(", "),
+            own.target.iter().flatten().map(|name| code(name)).collect_vec().join(", "),
             capital(&p.risks_named(|risk| resolves(own, risk)).unwrap_or_default()),
             own.phase.as_deref().map(code).unwrap_or_default(),
             words(&own.owner),

@@ -2,6 +2,7 @@
 
 use super::rollout::rollback;
 use super::{Page, paragraphs, table};
+use crate::collect::CollectVec;
 use crate::documents::decision::prose::{count, counted};
 use crate::documents::export::escape::{code, markdown};
 use crate::documents::export::overview::overview;
@@ -52,7 +53,7 @@ fn method(p: &Page<'_>, timeline: &Timeline<'_>, id: Id) -> Option<String> {
         (has(PhaseKind::PauseWrites), "Writes pause for the switch".to_owned()),
         (has(PhaseKind::ReplicateBack), format!("Later changes flow back to {from}, for a rollback")),
     ];
-    Some(parts.iter().filter(|(applies, _)| *applies).map(|(_, text)| p.sentence(text)).collect::<Vec<_>>().join(" "))
+    Some(parts.iter().filter(|(applies, _)| *applies).map(|(_, text)| p.sentence(text)).collect_vec().join(" "))
 }
 
 /// The difference between today and the target, its length and its point of no return.
@@ -66,10 +67,14 @@ pub fn change(p: &Page<'_>) -> String {
     };
     let more =
         (rows.len() > LISTED).then(|| format!("- The change list has {} more.", count((rows.len() - LISTED) as u64)));
-    let items: Vec<String> = rows.iter().take(LISTED).map(item).chain(more).collect();
+    let items: Vec<String> = rows.iter().take(LISTED).map(item).chain(more).collect_vec();
     // The problems that remain are among the risks.
-    let facts: Vec<String> =
-        summary.sentences().iter().filter(|text| !text.starts_with(REMAINING)).map(|text| p.sentence(text)).collect();
+    let facts: Vec<String> = summary
+        .sentences()
+        .iter()
+        .filter(|text| !text.starts_with(REMAINING))
+        .map(|text| p.sentence(text))
+        .collect_vec();
     paragraphs([
         format!("**What changes**, over {}:", counted(summary.phases.len() as u64, "phase")),
         items.join("\n"),
@@ -81,7 +86,7 @@ pub fn change(p: &Page<'_>) -> String {
 pub(in crate::documents::export) fn diagrams(p: &Page<'_>) -> String {
     // The list of differences has the numbers, so only other parts or calls need a second diagram.
     let shape = |diagram: &str| {
-        diagram.lines().map(|line| line.split(['<', '|']).next().unwrap_or(line).to_owned()).collect::<Vec<_>>()
+        diagram.lines().map(|line| line.split(['<', '|']).next().unwrap_or(line).to_owned()).collect_vec()
     };
     // Two parts need no diagram, unless a move replaces one.
     let least = if p.system().written().as_filed().r#move.is_empty() { 3 } else { 2 };
@@ -158,7 +163,7 @@ pub(super) fn differences(p: &Page<'_>, stated: &mut Vec<(&Id, &Change)>) -> Vec
         };
         (text, change)
     };
-    let mut all: Vec<(String, Change)> = rows.iter().map(change).collect();
+    let mut all: Vec<(String, Change)> = rows.iter().map(change).collect_vec();
     // The differences of one phase share its gate and its rollback.
     all.dedup_by(|(text, own), (first, earlier)| {
         let is_alike = own == earlier;

@@ -1,6 +1,7 @@
 //! Section 2: the tables of stores, quorums, calls, transactions and locks.
 
 use super::{Page, line, paragraphs, table};
+use crate::collect::CollectVec;
 use crate::documents::export::block::Table;
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::risks::{Risk, is_unsafe_repeat};
@@ -21,7 +22,7 @@ const QUORUMS: usize = 2;
 pub(super) fn worst<T>(p: &Page<'_>, rows: Vec<T>, most: usize, at: impl Fn(&T) -> FieldRef) -> (Vec<T>, usize) {
     // A single row takes no more room than its count.
     let omitted = if rows.len() > most + 1 { rows.len() - most } else { 0 };
-    let mut rows: Vec<(usize, T)> = rows.into_iter().enumerate().collect();
+    let mut rows: Vec<(usize, T)> = rows.into_iter().enumerate().collect_vec();
     if omitted > 0 {
         let risks = p.design.risks();
         rows.order_by_cached_key(|(_, row)| {
@@ -30,7 +31,7 @@ pub(super) fn worst<T>(p: &Page<'_>, rows: Vec<T>, most: usize, at: impl Fn(&T) 
         rows.truncate(most);
         rows.order_by_key(|(place, _)| *place);
     }
-    (rows.into_iter().map(|(_, row)| row).collect(), omitted)
+    (rows.into_iter().map(|(_, row)| row).collect_vec(), omitted)
 }
 
 /// The stores that are `wanted`, and their quorums beside the alternatives.
@@ -42,7 +43,7 @@ pub(in crate::documents::export) fn stores(p: &Page<'_>, wanted: impl Fn(&Store)
             || !p.system().stated().workload().is_empty()
             || p.places("replication")
     };
-    let all = stores::stores(p.system()).into_iter().filter(|store| is_known(store) && wanted(store)).collect();
+    let all = stores::stores(p.system()).into_iter().filter(|store| is_known(store) && wanted(store)).collect_vec();
     let (shown, omitted) = worst(p, all, STORES, |store| store.at);
     let rows = shown.iter().map(|store| {
         let cells =
@@ -57,9 +58,9 @@ pub(in crate::documents::export) fn stores(p: &Page<'_>, wanted: impl Fn(&Store)
 }
 
 fn quorums(p: &Page<'_>, own: &Comparison, is_named: bool) -> String {
-    let cells = |row: &Vec<String>| row.iter().map(|text| p.cell(text)).collect::<Vec<_>>();
+    let cells = |row: &Vec<String>| row.iter().map(|text| p.cell(text)).collect_vec();
     let mut table =
-        Table { caption: String::new(), head: cells(&own.head), rows: own.rows.iter().map(cells).collect() };
+        Table { caption: String::new(), head: cells(&own.head), rows: own.rows.iter().map(cells).collect_vec() };
     table.rows[0][0] = format!("**{} (chosen)**", table.rows[0][0]);
     let caption = if is_named { format!("The quorums of {}:", code(own.at.name())) } else { String::new() };
     paragraphs([caption, table.compact()])
@@ -68,7 +69,7 @@ fn quorums(p: &Page<'_>, own: &Comparison, is_named: bool) -> String {
 /// The calls that are `wanted`.
 pub(in crate::documents::export) fn calls(p: &Page<'_>, wanted: impl Fn(&CallRow) -> bool) -> String {
     let (shown, omitted) =
-        worst(p, calls::calls(p.system()).iter().filter(|row| wanted(row)).cloned().collect(), CALLS, |row| row.at);
+        worst(p, calls::calls(p.system()).iter().filter(|row| wanted(row)).cloned().collect_vec(), CALLS, |row| row.at);
     let rows = shown.iter().map(|row| {
         let remark = if row.remark.is_empty() { String::new() } else { format!(" ({})", row.remark) };
         let is_twin = |other: &CallRow| (other.from, other.to) == (row.from, row.to) && other.at != row.at;
@@ -108,12 +109,7 @@ pub(in crate::documents::export) fn transactions(p: &Page<'_>) -> String {
             )
         };
         let protocol = p.marked(p.cell(&own.protocol), |risk| risk.concerns(&own.at, |_| true));
-        [
-            code(own.at.name()),
-            p.cell(&own.participants),
-            protocol,
-            own.steps.iter().map(step).collect::<Vec<_>>().join(", "),
-        ]
+        [code(own.at.name()), p.cell(&own.participants), protocol, own.steps.iter().map(step).collect_vec().join(", ")]
     });
     let repeated = if p.places("idempotency") { calls(p, |row| !row.is_safe.is_empty()) } else { String::new() };
     paragraphs([repeated, table(["Transaction", "Across", "Protocol", "Steps"], rows)])
@@ -138,5 +134,5 @@ pub(in crate::documents::export) fn decisions(p: &Page<'_>) -> String {
             p.sentence(&waits.unwrap_or_default()),
         ])
     };
-    described.map(item).collect::<Vec<_>>().join("\n")
+    described.map(item).collect_vec().join("\n")
 }

@@ -1,5 +1,7 @@
 //! Compares two versions of a document sentence by sentence.
 
+use crate::collect::CollectVec;
+
 /// A topic with the sentences that are only in one version.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Changed {
@@ -19,10 +21,11 @@ pub fn changed(before: &str, after: &str) -> Vec<Changed> {
             continue;
         }
         let of = |all: &[(String, Vec<String>)]| -> Vec<String> {
-            all.iter().filter(|(n, _)| n == name).flat_map(|(_, said)| said.clone()).collect()
+            all.iter().filter(|(n, _)| n == name).flat_map(|(_, said)| said.clone()).collect_vec()
         };
         let (was, is) = (of(&old), of(&new));
-        let only = |these: &[String], those: &[String]| these.iter().filter(|s| !those.contains(s)).cloned().collect();
+        let only =
+            |these: &[String], those: &[String]| these.iter().filter(|s| !those.contains(s)).cloned().collect_vec();
         out.push(Changed { topic: name.clone(), before: only(&was, &is), after: only(&is, &was) });
     }
     out.retain(|c| !c.before.is_empty() || !c.after.is_empty());
@@ -33,7 +36,7 @@ pub fn changed(before: &str, after: &str) -> Vec<Changed> {
 fn topics(document: &str) -> Vec<(String, Vec<String>)> {
     let mut out = vec![("Opening page".to_owned(), Vec::new())];
     let (mut diagram, mut opening) = (false, true);
-    let lines: Vec<&str> = document.lines().collect();
+    let lines: Vec<&str> = document.lines().collect_vec();
     for (i, line) in lines.iter().enumerate() {
         let fence = line.starts_with("```");
         diagram ^= fence;
@@ -57,7 +60,7 @@ fn topics(document: &str) -> Vec<(String, Vec<String>)> {
             text = rest;
         }
         let said = if let Some(row) = text.strip_prefix('|') {
-            let cells: Vec<&str> = row.trim_end_matches('|').split(" | ").map(str::trim).collect();
+            let cells: Vec<&str> = row.trim_end_matches('|').split(" | ").map(str::trim).collect_vec();
             if cells[0].starts_with("--") { Vec::new() } else { vec![cells.join(", ").replace("**", "")] }
         } else {
             sentences(text)
@@ -89,7 +92,7 @@ fn sentences(text: &str) -> Vec<String> {
             out.push(String::new());
         }
     }
-    out.iter().map(|s| s.trim().trim_matches('*').trim().to_owned()).filter(|s| !s.is_empty()).collect()
+    out.iter().map(|s| s.trim().trim_matches('*').trim().to_owned()).filter(|s| !s.is_empty()).collect_vec()
 }
 
 #[cfg(test)]

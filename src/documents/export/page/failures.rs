@@ -1,6 +1,7 @@
 //! Section 3: the table of failures and the open questions.
 
 use super::{Page, line, paragraphs, table};
+use crate::collect::CollectVec;
 use crate::documents::decision::prose::sentence;
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::failures::Row;
@@ -14,7 +15,7 @@ const ROWS: usize = 10;
 /// The main failures that are `wanted`. A long table keeps those with a risk, then the harmful ones.
 pub(in crate::documents::export) fn failures(p: &Page<'_>, wanted: impl Fn(&Row) -> bool) -> String {
     let w = p.system();
-    let mut shown: Vec<(usize, &Row)> = p.design.failures().iter().filter(|row| wanted(row)).enumerate().collect();
+    let mut shown: Vec<(usize, &Row)> = p.design.failures().iter().filter(|row| wanted(row)).enumerate().collect_vec();
     let omitted = if shown.len() > ROWS + 1 { shown.len() - ROWS } else { 0 };
     let has_risk =
         |row: &Row| p.design.risks().iter().any(|risk| risk.harms_data_in(row) || risk.harms_users_in(row, w));
@@ -40,7 +41,7 @@ pub(in crate::documents::export) fn questions(p: &Page<'_>) -> String {
     let own = p.system().stated().open_question().iter().map(|question| of_author(p, question));
     let calculated = open_questions(p.system(), &p.design.report.open, p.design.risks());
     let all = own.chain(calculated.iter().map(|text| p.sentence(text))).filter(|text| !text.is_empty());
-    all.map(|text| format!("- {text}")).collect::<Vec<_>>().join("\n")
+    all.map(|text| format!("- {text}")).collect_vec().join("\n")
 }
 
 fn of_author(p: &Page<'_>, question: &OpenQuestion) -> String {

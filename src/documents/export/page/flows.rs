@@ -3,6 +3,7 @@
 use dsbench_flows::syntax::flatten;
 
 use super::Page;
+use crate::collect::CollectVec;
 use crate::documents::decision::prose::{Paragraph, codes, quoted};
 use crate::documents::export::escape::{code, markdown, mermaid};
 use crate::evaluation::flows::sequence::{Frame, Sequence, Shape};
@@ -88,7 +89,7 @@ fn diagram(sequence: &Sequence) -> String {
         };
         line + &"\n  end".repeat(row.depth.saturating_sub(open))
     });
-    format!("```mermaid\nsequenceDiagram\n  {}\n```", lanes.chain(rows).collect::<Vec<_>>().join("\n  "))
+    format!("```mermaid\nsequenceDiagram\n  {}\n```", lanes.chain(rows).collect_vec().join("\n  "))
 }
 
 /// The ways to violate an invariant that the author has accepted, each with its reason.
@@ -98,7 +99,7 @@ fn accepted(p: &Page<'_>, own: &Judged) -> Vec<String> {
         let what = format!("{} is violated {}.", quoted(&own.text), markdown(&way.cause));
         Some(format!("{what} {}", super::words::terms(waiver)))
     });
-    told.collect()
+    told.collect_vec()
 }
 
 /// A label with line breaks, so that a long step does not widen the diagram.
@@ -110,5 +111,5 @@ fn wrapped_at(text: &str, width: usize) -> String {
             None => lines.push(word.to_owned()),
         }
     }
-    lines.iter().map(|line| mermaid(line)).collect::<Vec<_>>().join("<br/>")
+    lines.iter().map(|line| mermaid(line)).collect_vec().join("<br/>")
 }

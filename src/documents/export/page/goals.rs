@@ -1,6 +1,7 @@
 //! Section 1: the table of goals, the goals in the author's words, and the CAP stance.
 
 use super::{Page, line, paragraphs, table};
+use crate::collect::CollectVec;
 use crate::documents::decision::prose::sentence;
 use crate::documents::export::escape::markdown;
 use crate::evaluation::assessment::risks::Risk;
@@ -22,7 +23,7 @@ fn all<'a>(p: &Page<'a>) -> Vec<Goal<'a>> {
 
 /// The table of the goals that are `wanted`. A long one keeps the broken goals.
 pub(in crate::documents::export) fn of(p: &Page<'_>, wanted: impl Fn(&Goal<'_>) -> bool) -> String {
-    let mut shown: Vec<(usize, Goal<'_>)> = all(p).into_iter().filter(wanted).enumerate().collect();
+    let mut shown: Vec<(usize, Goal<'_>)> = all(p).into_iter().filter(wanted).enumerate().collect_vec();
     let omitted = shown.len().saturating_sub(ROWS);
     shown.order_by_key(|(_, goal)| goal.state() != State::Broken);
     shown.truncate(ROWS);
@@ -45,7 +46,7 @@ fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
         [state.to_owned(), p.cell(&goal.reason), needs.clone()]
             .into_iter()
             .filter(|text| !text.is_empty())
-            .collect::<Vec<_>>()
+            .collect_vec()
             .join(". ")
     };
     match goal.state() {
@@ -89,14 +90,14 @@ fn objective_state(p: &Page<'_>, goal: &Goal<'_>, state: &str) -> String {
 /// The goals and the limits of scope that the author has written. As a block of its own, also the objectives.
 pub(in crate::documents::export) fn stated(p: &Page<'_>) -> String {
     let w = p.system();
-    let mut goals: Vec<_> = w.stated().goal().values().collect();
+    let mut goals = w.stated().goal().values().collect_vec();
     goals.order_by_key(|goal| goal.priority.map_or(0, |priority| priority as u8));
     let items = goals.iter().filter_map(|goal| {
-        let aim: Vec<String> = [&goal.measure, &goal.target].into_iter().flatten().map(|text| markdown(text)).collect();
+        let aim: Vec<String> =
+            [&goal.measure, &goal.target].into_iter().flatten().map(|text| markdown(text)).collect_vec();
         let priority =
             goal.priority.filter(|priority| *priority != GoalPriority::Must).map(|priority| priority.word().to_owned());
-        let details =
-            priority.into_iter().chain((!aim.is_empty()).then(|| aim.join(": "))).collect::<Vec<_>>().join("; ");
+        let details = priority.into_iter().chain((!aim.is_empty()).then(|| aim.join(": "))).collect_vec().join("; ");
         let text = goal.text.as_deref()?;
         Some(if details.is_empty() {
             sentence(text)
@@ -108,7 +109,7 @@ pub(in crate::documents::export) fn stated(p: &Page<'_>) -> String {
     let excluded = w.failures().filter(|failure| *failure.stated().stance() == Some(Stance::OutOfScope));
     let excluded: Vec<String> = excluded
         .filter_map(|failure| Some(failure.stated().mode().as_ref()?.event(&|noun| format!("a {noun}"))))
-        .collect();
+        .collect_vec();
     let excluded = (!excluded.is_empty()).then(|| format!("Tolerating {}.", join(excluded, "or")));
     let labelled = |label: &str, text: String| if text.is_empty() { text } else { format!("**{label}.** {text}") };
     let objectives = if p.places("goals") {

@@ -24,6 +24,7 @@ pub use differences::{Changed, changed};
 
 use super::block::Table;
 use super::escape::code;
+use crate::collect::CollectVec;
 use crate::documents::decision::{Design, typeset};
 use crate::evaluation::assessment::assumptions::assumptions;
 use crate::evaluation::assessment::risks::Risk;
@@ -90,7 +91,7 @@ impl<'a> Page<'a> {
     /// "risk 2" or "risks 1 and 3"; `None` if no risk is `wanted`.
     fn risks_named(&self, wanted: impl Fn(&Risk) -> bool) -> Option<String> {
         let numbers = self.design.risks().iter().zip(1..).filter(|(risk, _)| wanted(risk));
-        let numbers: Vec<u32> = numbers.map(|(_, number)| number).take(3).collect();
+        let numbers: Vec<u32> = numbers.map(|(_, number)| number).take(3).collect_vec();
         (!numbers.is_empty()).then(|| format!("{} {}", agree(numbers.len(), "risk", "risks"), join(&numbers, "and")))
     }
 
@@ -123,17 +124,17 @@ impl<'a> Page<'a> {
 }
 
 pub(crate) fn paragraphs(all: impl IntoIterator<Item = String>) -> String {
-    all.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join("\n\n")
+    all.into_iter().filter(|text| !text.is_empty()).collect_vec().join("\n\n")
 }
 
 /// Joins the sentences that are not empty.
 fn line(all: impl IntoIterator<Item = String>) -> String {
-    all.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" ")
+    all.into_iter().filter(|text| !text.is_empty()).collect_vec().join(" ")
 }
 
 /// A table without its empty columns; nothing without rows.
 fn table<const N: usize>(head: [&str; N], rows: impl IntoIterator<Item = [String; N]>) -> String {
-    Table { rows: rows.into_iter().map(Vec::from).collect(), ..Table::new(&head) }.compact()
+    Table { rows: rows.into_iter().map(Vec::from).collect_vec(), ..Table::new(&head) }.compact()
 }
 
 /// The last line: the owner, the source, and the assumptions that decide a result.

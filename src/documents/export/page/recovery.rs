@@ -1,6 +1,7 @@
 //! A simulated fault from which the design does not recover: its chart, as designed and with the fix.
 
 use super::{Page, paragraphs};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::rules::{Finding, Touches};
 use crate::evaluation::simulation::bars::{bars, bracket, means, peak};
@@ -48,7 +49,8 @@ fn chart(collapse: &Collapse, changed: Option<&Timeline>) -> String {
     let (mut lines, (from, until)) = (Vec::new(), collapse.timeline.fault_ms);
     for (name, t) in designs() {
         let requests = means(&t.requests);
-        let shares: Vec<f64> = means(&t.good).iter().zip(requests).map(|(good, all)| good / all.max(1e-9)).collect();
+        let shares: Vec<f64> =
+            means(&t.good).iter().zip(requests).map(|(good, all)| good / all.max(1e-9)).collect_vec();
         lines.push(format!("{name:<17}{:<32}successful requests", bars(&shares, 1.0)));
         lines.push(format!("{:<17}{:<32}calls to {}", "", bars(&attempts(t), most), at.id.map_or("", |id| id.text())));
     }

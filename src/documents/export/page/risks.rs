@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use super::{Page, line, paragraphs};
+use crate::collect::CollectVec;
 use crate::documents::decision::prose::{capital, count, counted};
 use crate::documents::decision::typeset::{consequence_before, fix_in_full};
 use crate::documents::export::escape::{code, markdown};
@@ -88,7 +89,8 @@ pub(in crate::documents::export) fn further(p: &Page<'_>) -> String {
 
 fn list(p: &Page<'_>, places: Range<usize>) -> String {
     let risks = p.design.risks();
-    let told: Vec<usize> = (0..risks.len()).filter(|place| !steps(p, &risks[*place]).is_empty()).take(TOLD).collect();
+    let told: Vec<usize> =
+        (0..risks.len()).filter(|place| !steps(p, &risks[*place]).is_empty()).take(TOLD).collect_vec();
     let item = |place: usize| {
         let (risk, number) = (&risks[place], format!("{}. ", place + 1));
         let fix = risk.fix.as_ref().map_or_else(String::new, |fix| format!("*Fix:* {}.", fix_in_full(p.system(), fix)));
@@ -101,7 +103,7 @@ fn list(p: &Page<'_>, places: Range<usize>) -> String {
         let indent = format!("\n{}", " ".repeat(number.len()));
         number + &body.trim_end().replace('\n', &indent).replace(&format!("{indent}\n"), "\n\n")
     };
-    places.map(item).collect::<Vec<_>>().join("\n").trim_end().to_owned()
+    places.map(item).collect_vec().join("\n").trim_end().to_owned()
 }
 
 /// The counterexample that a search has found.
@@ -116,7 +118,7 @@ fn steps(p: &Page<'_>, risk: &Risk) -> Vec<String> {
 /// A longer counterexample keeps its first and last steps.
 fn itemised(p: &Page<'_>, steps: &[String]) -> String {
     let item = |step: &String| format!("- {}", p.sentence(step));
-    let mut items: Vec<String> = steps.iter().map(item).collect();
+    let mut items: Vec<String> = steps.iter().map(item).collect_vec();
     if steps.len() > STEPS + 1 {
         let omitted = STEPS / 2..steps.len() - STEPS / 2;
         let note = format!("- ({} more steps, which `dsbench verify` shows.)", omitted.len());

@@ -1,6 +1,7 @@
 //! Section 4: phases, tests and alerts. The author's own come first, and the others are marked as suggested.
 
 use super::{Page, paragraphs, table};
+use crate::collect::CollectVec;
 use crate::documents::decision::of_phase;
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::tables::NOT_STATED;
@@ -19,7 +20,7 @@ pub(in crate::documents::export) fn phases(p: &Page<'_>) -> String {
     if let Some(text) = super::course::phases(p) {
         return text;
     }
-    let mut all: Vec<PhaseView<'_>> = p.system().phases().collect();
+    let mut all: Vec<PhaseView<'_>> = p.system().phases().collect_vec();
     all.order_by_key(|phase| phase.order().value);
     let slo = p.design.objective();
     let rows = all.iter().map(|phase| {
@@ -32,7 +33,7 @@ pub(in crate::documents::export) fn phases(p: &Page<'_>) -> String {
             cost.map(|cost| format!("{} of the error budget", percent(crate::text::number::rounded(cost.spent, 2))));
         [
             code(phase.id),
-            p.cell(&traffic.into_iter().flatten().collect::<Vec<_>>().join(" ")),
+            p.cell(&traffic.into_iter().flatten().collect_vec().join(" ")),
             stated.flag().as_deref().map(code).unwrap_or_default(),
             words(stated.entry_gate().as_deref()),
             words(stated.exit_gate().as_deref()),
@@ -50,7 +51,7 @@ pub(super) fn rollback(p: &Page<'_>, back: &Rollback) -> String {
         (back.data_safe == Some(true)).then(|| "without data loss".to_owned()),
         (back.point_of_no_return == Some(true)).then(|| "**point of no return**".to_owned()),
     ];
-    parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
+    parts.into_iter().flatten().collect_vec().join(", ")
 }
 
 fn suggestions(p: &Page<'_>) -> Vec<Test> {
@@ -101,7 +102,7 @@ pub(in crate::documents::export) fn alerts(p: &Page<'_>) -> String {
         let severity = stated.severity().map(AlertSeverity::in_prose).unwrap_or_default();
         [
             code(alert.id),
-            condition.into_iter().flatten().collect::<Vec<_>>().join(" "),
+            condition.into_iter().flatten().collect_vec().join(" "),
             p.cell(&severity),
             words(stated.runbook().as_deref()),
         ]
@@ -109,7 +110,7 @@ pub(in crate::documents::export) fn alerts(p: &Page<'_>) -> String {
     let burns = w.slos().filter_map(|slo| {
         let pairs = slo.stated().alert_pairs().iter().flatten();
         let pairs: Vec<String> =
-            pairs.filter_map(|pair| Some(format!("{} for {}", show_number(pair.burn?), pair.long?))).collect();
+            pairs.filter_map(|pair| Some(format!("{} for {}", show_number(pair.burn?), pair.long?))).collect_vec();
         let condition = (!pairs.is_empty()).then(|| p.cell(&format!("a burn rate of {}", join(pairs, "or"))))?;
         Some([format!("Budget of {}", code(slo.id)), condition, String::new(), String::new()])
     });

@@ -1,6 +1,7 @@
 //! The blocks with the words of the author. Nothing that is stated is left out or shortened.
 
 use super::{Page, line, paragraphs};
+use crate::collect::CollectVec;
 use crate::documents::decision::prose::sentence;
 use crate::documents::export::blocks::stated;
 use crate::documents::export::escape::{code, markdown};
@@ -34,7 +35,7 @@ pub fn people(p: &Page<'_>) -> String {
 
 pub fn alternatives(p: &Page<'_>) -> String {
     let own = head(p).and_then(|head| head.alternatives.as_deref());
-    let options = p.system().written().option.iter().map(option).collect();
+    let options = p.system().written().option.iter().map(option).collect_vec();
     paragraphs([
         with_items("Alternatives", own, options),
         if p.system().written().option.is_empty() {
@@ -57,9 +58,9 @@ fn option(option: &DesignOption) -> String {
 pub fn risks(p: &Page<'_>) -> String {
     let own = head(p).and_then(|head| head.risks.as_deref());
     let known =
-        with_items("Known risks", own, p.system().written().risk.iter().map(|(id, one)| risk(id, one)).collect());
+        with_items("Known risks", own, p.system().written().risk.iter().map(|(id, one)| risk(id, one)).collect_vec());
     let waivers = p.system().stated().waiver().iter().enumerate().filter_map(|(row, waiver)| accepted(p, row, waiver));
-    paragraphs([known, with_items("Accepted risks", None, waivers.collect())])
+    paragraphs([known, with_items("Accepted risks", None, waivers.collect_vec())])
 }
 
 /// A waiver with the finding that it accepts. An accepted way to fail stands beside its flow instead.
@@ -111,8 +112,10 @@ fn with_items(label: &str, text: Option<&str>, items: Vec<String>) -> String {
         None if items.is_empty() => return String::new(),
         None => format!("**{label}**"),
     };
-    let items: Vec<String> =
-        items.into_iter().map(|item| format!("- {}", item.replace('\n', "\n  ").replace("\n  \n", "\n\n"))).collect();
+    let items: Vec<String> = items
+        .into_iter()
+        .map(|item| format!("- {}", item.replace('\n', "\n  ").replace("\n  \n", "\n\n")))
+        .collect_vec();
     // Code in one text can pair with that of the next, so the whole is made safe again.
     stated("", &paragraphs([first, items.join("\n")]))
 }

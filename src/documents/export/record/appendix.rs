@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use indexmap::IndexMap;
 
 use super::Source;
+use crate::collect::CollectVec;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::rules::{Finding, Listed};
@@ -28,7 +29,7 @@ pub fn findings(s: &Source<'_>) -> Block {
     }
     if !missing.is_empty() {
         let paths: Vec<String> =
-            missing.iter().take(MOST_MISSING).filter_map(|f| f.at.first().map(|p| code(&p.to_string()))).collect();
+            missing.iter().take(MOST_MISSING).filter_map(|f| f.at.first().map(|p| code(&p.to_string()))).collect_vec();
         let more = match missing.len().checked_sub(MOST_MISSING) {
             None | Some(0) => String::new(),
             Some(more) => format!(", and {more} more"),
@@ -54,13 +55,13 @@ pub fn findings(s: &Source<'_>) -> Block {
     block.table(&waived);
     let mut unjudged: BTreeSet<String> = BTreeSet::new();
     for n in &s.report.not_judged {
-        let needs: Vec<String> = n.needs.iter().map(|a| code(&a.to_string())).collect();
+        let needs: Vec<String> = n.needs.iter().map(|a| code(&a.to_string())).collect_vec();
         unjudged.insert(format!("{} needs {}", n.rule.id, needs.join(", ")));
     }
     if !unjudged.is_empty() {
         block.text("Rules not checked because an input is not stated:");
         let total = unjudged.len();
-        let mut list: Vec<String> = unjudged.into_iter().take(60).collect();
+        let mut list: Vec<String> = unjudged.into_iter().take(60).collect_vec();
         if total > 60 {
             list.push(format!("and {} more", total - 60));
         }
@@ -85,7 +86,7 @@ fn listed(findings: &[&Finding], caption: &str, head: &str, name: impl Fn(&Findi
             continue;
         }
         let fix = f.fixes.first().map_or(String::new(), |fix| markdown(&fix.says()));
-        let rests: Vec<String> = f.rests_on().iter().map(|p| code(p)).collect();
+        let rests: Vec<String> = f.rests_on().iter().map(|p| code(p)).collect_vec();
         table.row(vec![name(f), markdown(&f.text), fix, rests.join(", ")]);
     }
     for (rule, met) in of.iter().filter(|(_, met)| **met > MOST) {
@@ -159,7 +160,7 @@ pub fn references(s: &Source<'_>) -> Block {
     let list: Vec<String> = cited
         .iter()
         .filter_map(|key| Some(format!("**{key}**: {}", crate::evaluation::reference::source(key)?)))
-        .collect();
+        .collect_vec();
     if list.is_empty() {
         block.text("No references are cited.");
     } else if !notes.rows.is_empty() {

@@ -1,6 +1,7 @@
 //! Section 1: summary, goals, CAP stance, consistency model and failure assumptions.
 
 use super::Source;
+use crate::collect::CollectVec;
 use crate::documents::decision::prose::lower_first;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::cell::{field, known, stated};
@@ -49,12 +50,12 @@ pub fn summary(s: &Source<'_>) -> Block {
     table.pair("Revision", stated(s, "brief.revision"));
     table.pair("State", state.to_owned());
     let approved = [stated(s, "brief.approval.by"), stated(s, "brief.approval.on")];
-    table.pair("Approved", approved.into_iter().filter(|t| !t.is_empty()).collect::<Vec<_>>().join(", "));
+    table.pair("Approved", approved.into_iter().filter(|t| !t.is_empty()).collect_vec().join(", "));
     block.table(&table);
     if let Some(incident) = w.stated().brief().as_ref().and_then(|b| b.incident.as_ref()) {
         let reference =
             incident.r#ref.as_ref().map_or_else(|| "an incident".to_owned(), |r| format!("incident {}", markdown(r)));
-        let symptoms: Vec<String> = incident.symptoms.iter().flatten().map(|s| s.in_prose()).collect();
+        let symptoms: Vec<String> = incident.symptoms.iter().flatten().map(|s| s.in_prose()).collect_vec();
         let what = if symptoms.is_empty() { String::new() } else { format!(": {}", symptoms.join(", ")) };
         block.text(format!("This brief responds to {reference}{what}."));
     }
@@ -111,7 +112,7 @@ pub fn goals(s: &Source<'_>) -> Block {
     if let Some(non_goals) = w.stated().brief().as_ref().and_then(|b| b.non_goals.as_ref()).filter(|g| !g.is_empty()) {
         s.mark_printed("brief.non_goals");
         block.text("Non-goals:");
-        block.list(&non_goals.iter().map(|g| markdown(g)).collect::<Vec<_>>());
+        block.list(&non_goals.iter().map(|g| markdown(g)).collect_vec());
     }
     block
 }
@@ -192,7 +193,7 @@ pub fn consistency_model(s: &Source<'_>) -> Block {
                 invariant.text.as_deref().map_or_else(|| "**not stated**".to_owned(), markdown),
                 invariant.kind.map_or_else(String::new, |v| in_prose(v.word())),
                 invariant.scope.map_or_else(|| "**not stated**".to_owned(), |v| in_prose(v.word())),
-                invariant.operations.iter().flatten().map(|o| code(o)).collect::<Vec<_>>().join(", "),
+                invariant.operations.iter().flatten().map(|o| code(o)).collect_vec().join(", "),
                 invariant.guard.map_or_else(|| "~none (default)".to_owned(), |v| in_prose(v.word())),
             ]);
         }
@@ -248,12 +249,12 @@ pub fn failure_assumptions(s: &Source<'_>) -> Block {
                     })
                 })
                 .map(|e| code(e.id))
-                .collect();
+                .collect_vec();
         let metrics: Vec<String> = w
             .metrics()
             .filter(|m| m.stated().detects().iter().flatten().any(|d| d.id == *f.id))
             .map(|m| code(m.id))
-            .collect();
+            .collect_vec();
         let or_nothing = |list: Vec<String>| if list.is_empty() { "nothing".to_owned() } else { list.join(", ") };
         table.row(vec![
             code(f.id),

@@ -1,6 +1,7 @@
 //! Section 2, calls: timeouts and retries, idempotency and transactions, locks.
 
 use super::Source;
+use crate::collect::CollectVec;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::call_graph;
 use crate::documents::export::cell::{entity, field, known, stated};
@@ -25,7 +26,7 @@ pub fn timeouts_retries(s: &Source<'_>) -> Block {
     }
     block.mermaid(&call_graph::detailed(w));
     if !w.graph.cycle.is_empty() {
-        let names: Vec<String> = w.graph.cycle.iter().map(|i| code(&w.graph.services[*i])).collect();
+        let names: Vec<String> = w.graph.cycle.iter().map(|i| code(&w.graph.services[*i])).collect_vec();
         block.text(format!(
             "The calls of these services form a cycle, so no load can be calculated: {}.",
             names.join(", ")
@@ -68,8 +69,9 @@ pub fn timeouts_retries(s: &Source<'_>) -> Block {
     }
     block.table(&table);
     block.rest([Place::each("call")]);
-    let of =
-        |ids: &[&str]| -> Vec<&Figure> { s.figures.iter().filter(|f| ids.contains(&f.id) && f.any_stated()).collect() };
+    let of = |ids: &[&str]| -> Vec<&Figure> {
+        s.figures.iter().filter(|f| ids.contains(&f.id) && f.any_stated()).collect_vec()
+    };
     figures::table(&mut block, "Retry amplification:", &of(&["D20", "D22", "D23", "D58"]));
     figures::table(&mut block, "Call duration:", &of(&["D24", "D26"]));
     block

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::Source;
+use crate::collect::CollectVec;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::cell::{field, known, stated};
 use crate::documents::export::escape::{code, markdown};
@@ -34,9 +35,9 @@ pub fn change_list(s: &Source<'_>) -> Block {
     for c in w.changes() {
         let at = |f: &str| format!("{}.{f}", c.at);
         let (cell, written) = (|f: &str| field(s, &at(f)), |f: &str| stated(s, &at(f)));
-        let names = |list: &[String]| list.iter().map(|t| code(t)).collect::<Vec<_>>().join(", ");
+        let names = |list: &[String]| list.iter().map(|t| code(t)).collect_vec().join(", ");
         let (missing, targets) = (cell("target"), names(c.stated().target().as_deref().unwrap_or_default()));
-        let findings: Vec<String> = c.stated().findings().iter().flatten().map(|f| code(f)).collect();
+        let findings: Vec<String> = c.stated().findings().iter().flatten().map(|f| code(f)).collect_vec();
         s.mark_rows_printed(&at("findings"), c.stated().findings().as_ref());
         let phase = c.stated().phase().as_ref().map_or_else(String::new, |p| code(p));
         s.mark_printed(&at("phase"));

@@ -1,6 +1,7 @@
 //! Every promise of the brief with its evidence and its gaps.
 
 use super::Source;
+use crate::collect::CollectVec;
 use crate::documents::decision::prose::typeset;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::escape::{code, markdown};
@@ -19,11 +20,11 @@ pub fn claims(s: &Source<'_>) -> Block {
     for row in &rows {
         let list = |ids: &[String]| match ids {
             [] => "**none**".to_owned(),
-            ids => ids.iter().map(|id| short(id)).collect::<Vec<_>>().join(", "),
+            ids => ids.iter().map(|id| short(id)).collect_vec().join(", "),
         };
         let owners = match row.owners.as_slice() {
             [] => "**none**".to_owned(),
-            owners => owners.iter().map(|o| markdown(o)).collect::<Vec<_>>().join(", "),
+            owners => owners.iter().map(|o| markdown(o)).collect_vec().join(", "),
         };
         table.row(vec![
             typeset(&row.claim.text),
@@ -35,7 +36,7 @@ pub fn claims(s: &Source<'_>) -> Block {
         ]);
         let gaps = row.gaps();
         if !gaps.is_empty() {
-            let words: Vec<&str> = gaps.iter().map(|(_, words)| words.as_str()).collect();
+            let words: Vec<&str> = gaps.iter().map(|(_, words)| words.as_str()).collect_vec();
             orphans.push(format!("{}: {}", typeset(&row.claim.text), markdown(&words.join("; "))));
         }
     }

@@ -1,6 +1,7 @@
 //! Section 2, data: topology, replication and quorums, partitioning.
 
 use super::{Source, mermaid};
+use crate::collect::CollectVec;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::cell::{entity, field, known, stated};
 use crate::documents::export::escape::{code, markdown};
@@ -54,14 +55,14 @@ pub fn topology(s: &Source<'_>) -> Block {
         .into_iter()
         .flatten()
         .map(|f| {
-            let zones: Vec<String> = f.zones.iter().flatten().map(|z| code(z)).collect();
+            let zones: Vec<String> = f.zones.iter().flatten().map(|z| code(z)).collect_vec();
             format!(
                 "{}: {}",
                 f.cause.as_deref().map_or_else(|| "**not stated**".to_owned(), markdown),
                 zones.join(", ")
             )
         })
-        .collect();
+        .collect_vec();
     if !shared.is_empty() {
         block.text("Shared dependencies of zones:");
         block.list(&shared);
@@ -75,11 +76,11 @@ fn regions(s: &Source<'_>, block: &mut Block) {
     for (id, region) in s.system.stated().region() {
         let at = |f: &str| stated(s, &format!("region.{id}.{f}"));
         let up = |zone: &Id| stated(s, &format!("region.{id}.zone.{zone}.availability"));
-        let zones: Vec<(&Id, String)> = region.zone.keys().map(|zone| (zone, up(zone))).collect();
+        let zones: Vec<(&Id, String)> = region.zone.keys().map(|zone| (zone, up(zone))).collect_vec();
         let mut cells = vec![code(id), at("name"), at("lat"), at("lon")];
         if zones.iter().any(|(_, up)| !up.is_empty()) {
             let words = zones.iter().map(|(zone, up)| format!("{} {up}", code(zone)).trim_end().to_owned());
-            cells.push(words.collect::<Vec<_>>().join(", "));
+            cells.push(words.collect_vec().join(", "));
         }
         if cells[1..].iter().any(|c| !c.is_empty()) {
             table.row(cells);

@@ -2,6 +2,7 @@
 
 use std::fmt::Write;
 
+use crate::collect::CollectVec;
 use crate::documents::export::diagram;
 use crate::documents::export::escape::mermaid as label;
 use crate::model::system::System;
@@ -14,7 +15,7 @@ pub fn topology(w: &System<'_>) -> String {
     for (i, region) in map.regions.iter().enumerate() {
         let _ = writeln!(out, "  subgraph r{i}[\"region {}\"]", label(&region.id));
         for zone in &region.zones {
-            let copies: Vec<String> = zone.copies.iter().map(|c| label(&c.words())).collect();
+            let copies: Vec<String> = zone.copies.iter().map(|c| label(&c.words())).collect_vec();
             let inside = if copies.is_empty() { String::new() } else { format!("<br/>{}", copies.join("<br/>")) };
             let _ = writeln!(out, "    z{zones}[\"{}{inside}\"]", label(&zone.name));
             zones += 1;

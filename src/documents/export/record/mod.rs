@@ -25,6 +25,7 @@ use std::collections::BTreeMap;
 use super::block::Block;
 use super::rest::Rest;
 pub use super::source::Source;
+use crate::collect::CollectVec;
 
 type Part = fn(&Source<'_>) -> Block;
 
@@ -73,7 +74,7 @@ pub static PARTS: &[(&str, Part)] = &[
 
 /// All parts as Markdown. Rendering comes last, because the fields that no table prints are known only then.
 pub fn all(source: &Source<'_>) -> BTreeMap<&'static str, String> {
-    let blocks: Vec<(&str, Block)> = PARTS.iter().map(|(name, part)| (*name, part(source))).collect();
+    let blocks: Vec<(&str, Block)> = PARTS.iter().map(|(name, part)| (*name, part(source))).collect_vec();
     let rest = Rest::new(source, blocks.iter().flat_map(|(_, block)| block.places()));
     blocks.into_iter().map(|(name, block)| (name, block.render(&rest))).collect()
 }

@@ -1,6 +1,7 @@
 //! Section 1: workloads, their objectives, and whether the design meets them.
 
 use super::Source;
+use crate::collect::CollectVec;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::cell::{assumed, entity, field, known, stated};
 use crate::documents::export::escape::{code, markdown};
@@ -77,7 +78,7 @@ fn workloads(s: &Source<'_>, block: &mut Block) {
             cells[1] = format!("{} x peak for {length}", show_number(*ratio));
         }
         if cells.iter().any(|c| !c.is_empty()) {
-            shape.row([code(l.id)].into_iter().chain(cells).collect());
+            shape.row([code(l.id)].into_iter().chain(cells).collect_vec());
         }
     }
     block.table(&table);
@@ -94,7 +95,7 @@ fn mix(s: &Source<'_>, l: &WorkloadView<'_>) -> String {
         [("read", mix.read), ("write", mix.write), ("cas", mix.cas), ("scan", mix.scan), ("delete", mix.delete)];
     let said = shares.iter().filter_map(|(name, share)| share.map(|x| (x.get(), *name)));
     let said = said.filter(|(x, _)| *x > 0.0).map(|(x, name)| format!("{} {name}", Shown::Share(x)));
-    said.collect::<Vec<_>>().join(", ")
+    said.collect_vec().join(", ")
 }
 
 fn slos(s: &Source<'_>, block: &mut Block) {

@@ -1,6 +1,7 @@
 //! The options that were considered, and the uncertain inputs of the design.
 
 use super::Source;
+use crate::collect::CollectVec;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::escape::{code, markdown};
 
@@ -27,7 +28,7 @@ pub fn options(s: &Source<'_>) -> Block {
         let changes = o.set.iter().flat_map(crate::model::brief::Changes::edits).map(|edit| code(&edit.to_string()));
         table.row(vec![
             o.name.as_deref().map_or(String::new(), markdown),
-            changes.collect::<Vec<_>>().join(", "),
+            changes.collect_vec().join(", "),
             o.verdict.map_or(String::new(), crate::model::brief::OptionVerdict::in_prose),
             o.because.as_deref().map_or(String::new(), markdown),
         ]);
@@ -36,7 +37,7 @@ pub fn options(s: &Source<'_>) -> Block {
         block.table(&table);
     }
     if let Some([head, rows @ ..]) = s.design.map(|design| design.options().rows()).as_deref() {
-        let head: Vec<&str> = head.iter().map(String::as_str).collect();
+        let head: Vec<&str> = head.iter().map(String::as_str).collect_vec();
         let mut table = Table::new(&head).caption("Variants of how the main dataset is replicated:");
         for row in rows {
             table.row(row.clone());

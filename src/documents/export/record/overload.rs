@@ -1,6 +1,7 @@
 //! Section 2, overload: capacity, queues, admission limits, load shedding, resource limits and caches.
 
 use super::Source;
+use crate::collect::CollectVec;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::cell::{field, known, share, stated};
 use crate::documents::export::escape::code;
@@ -16,7 +17,7 @@ pub fn overload(s: &Source<'_>) -> Block {
     limits(s, &mut block);
     caches(s, &mut block);
     let ids = ["D19", "D28", "D29", "D30", "D31", "D33", "D59"];
-    let figures: Vec<&Figure> = s.figures.iter().filter(|f| ids.contains(&f.id) && f.any_stated()).collect();
+    let figures: Vec<&Figure> = s.figures.iter().filter(|f| ids.contains(&f.id) && f.any_stated()).collect_vec();
     crate::documents::export::figures::table(&mut block, "Capacity and queueing:", &figures);
     block
 }

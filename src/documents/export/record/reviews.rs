@@ -2,6 +2,7 @@
 
 use super::Source;
 use super::options::OPTIONS;
+use crate::collect::CollectVec;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::escape::{code, markdown};
 use crate::model::brief::Decision;
@@ -20,7 +21,7 @@ pub fn reviews(s: &Source<'_>) -> Block {
                 let until = d.until.map_or_else(String::new, |u| format!(" until {u}"));
                 d.finding.as_ref().map(|f| format!("{}{until}", code(f)))
             });
-            keys.collect::<Vec<_>>().join(", ")
+            keys.collect_vec().join(", ")
         };
         table.row(vec![
             review.by.as_deref().map_or(String::new(), markdown),

@@ -2,6 +2,7 @@
 
 use super::Source;
 use super::appendix::MOST;
+use crate::collect::CollectVec;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::cell::{entity, field, known, stated};
 use crate::documents::export::escape::{code, markdown};
@@ -36,7 +37,7 @@ pub fn partition_handling(s: &Source<'_>) -> Block {
                     None => o.stated().under_partition().is_none(),
                 })
                 .map(|o| code(o.id))
-                .collect();
+                .collect_vec();
             list.join(", ")
         };
         table.row(vec![
@@ -61,9 +62,9 @@ pub fn partition_handling(s: &Source<'_>) -> Block {
                 known(s, &d.reconcile())
             )
         })
-        .collect();
+        .collect_vec();
     block.list(&merging);
-    let figures: Vec<_> = s.figures.iter().filter(|f| f.id == "D54" && f.any_stated()).collect();
+    let figures = s.figures.iter().filter(|f| f.id == "D54" && f.any_stated()).collect_vec();
     crate::documents::export::figures::table(&mut block, "Cost of a partition:", &figures);
     open(
         s,
@@ -119,7 +120,7 @@ pub fn split_brain(s: &Source<'_>) -> Block {
                 known(s, &l.client_margin())
             )
         })
-        .collect();
+        .collect_vec();
     block.list(&locks);
     open(
         s,
@@ -151,7 +152,7 @@ pub fn degraded_modes(s: &Source<'_>) -> Block {
     let mut block = Block::new();
     let w = s.system;
     let data: Vec<String> =
-        w.datasets().map(|d| format!("{}: {}", entity(&d.at), known(s, &d.degraded_mode()))).collect();
+        w.datasets().map(|d| format!("{}: {}", entity(&d.at), known(s, &d.degraded_mode()))).collect_vec();
     block.list(&data);
     let mut table = Table::new(&["Call", "Fallback", "Dependency", "Critical"]);
     for c in w.calls() {
@@ -173,7 +174,7 @@ pub fn degraded_modes(s: &Source<'_>) -> Block {
 pub fn register(s: &Source<'_>) -> Block {
     let mut block = Block::new();
     let w = s.system;
-    let mut rows: Vec<_> = w.stated().risk().iter().collect();
+    let mut rows = w.stated().risk().iter().collect_vec();
     rows.order_by_key(|(_, r)| std::cmp::Reverse(r.likelihood.unwrap_or(3) * r.impact.unwrap_or(3)));
     let mut table = Table::new(&[
         "Risk",
@@ -213,8 +214,8 @@ pub fn register(s: &Source<'_>) -> Block {
 
 /// Adds the open findings of these rules.
 fn open(s: &Source<'_>, block: &mut Block, topics: &[Topic]) {
-    let of: Vec<&Finding> = s.report.open.iter().filter(|f| topics.contains(&f.rule.topic)).collect();
-    let mut list: Vec<String> = of.iter().take(MOST).map(|f| line(f)).collect();
+    let of: Vec<&Finding> = s.report.open.iter().filter(|f| topics.contains(&f.rule.topic)).collect_vec();
+    let mut list: Vec<String> = of.iter().take(MOST).map(|f| line(f)).collect_vec();
     if of.len() > MOST {
         list.push(format!("{} more: run {}", of.len() - MOST, code("check")));
     }

@@ -1,6 +1,7 @@
 //! Section 4: phases, chaos and test plan, metrics and alerts, SLO impact.
 
 use super::Source;
+use crate::collect::CollectVec;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::cell::{field, known, stated};
 use crate::documents::export::escape::code;
@@ -17,7 +18,7 @@ pub fn phases(s: &Source<'_>) -> Block {
     if w.stated().phase().is_empty() {
         block.text("**not stated** (Q44): no phases, so the change would reach all users at once.");
     }
-    let mut phases: Vec<_> = w.phases().collect();
+    let mut phases = w.phases().collect_vec();
     phases.order_by_key(|p| p.order().value.unwrap_or(u64::MAX));
     let mut table = Table::new(&[
         "Phase",
@@ -115,7 +116,7 @@ pub fn test_plan(s: &Source<'_>) -> Block {
     for id in w.stated().model_check().keys() {
         let cell = |f: &str| stated(s, &format!("model_check.{id}.{f}"));
         let fields = ["dataset", "lock", "property", "scope.replicas", "scope.operations", "scope.faults"];
-        checks.row([code(id)].into_iter().chain(fields.map(cell)).collect());
+        checks.row([code(id)].into_iter().chain(fields.map(cell)).collect_vec());
     }
     block.table(&checks);
     block.rest([Place::each("model_check")]);

@@ -1,6 +1,7 @@
 //! The model check result of each claim, with its bounds and its counterexample.
 
 use super::Source;
+use crate::collect::CollectVec;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::model_check::claims::Checked;
@@ -20,7 +21,7 @@ pub fn searches(s: &Source<'_>) -> Block {
         let Some(steps) = c.steps() else { continue };
         block.text(format!("Steps that violate {}:", code(&c.claim.id)));
         let steps: Vec<String> =
-            steps.iter().enumerate().map(|(i, step)| format!("{}. {}", i + 1, markdown(step))).collect();
+            steps.iter().enumerate().map(|(i, step)| format!("{}. {}", i + 1, markdown(step))).collect_vec();
         block.text(steps.join("\n"));
     }
     if !s.checked.is_empty() {

@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use super::{Anchor, CHAR, Canvas, LINE, Picture, n};
+use crate::collect::CollectVec;
 use crate::evaluation::map::{self, Area, Detail, Graph, Kind, Layout, LinkKind, Look, Point};
 use crate::model::system::System;
 use crate::text::clip::clip;
@@ -26,14 +27,14 @@ pub(super) fn picture(w: &System<'_>) -> Option<Picture> {
         let row = look.cards[i].summary();
         let values = if row.value.is_empty() { row.text } else { format!("{} {} used", row.text, row.value) };
         let all = [graph.parts[i].name().to_owned(), map::purpose(w, &whole, *part), values];
-        let mut all: Vec<String> = all.iter().map(|text| clip(text.trim(), MOST_LETTERS)).collect();
+        let mut all: Vec<String> = all.iter().map(|text| clip(text.trim(), MOST_LETTERS)).collect_vec();
         all.retain(|text| !text.is_empty());
         all.dedup();
         all
     };
-    let texts: Vec<Vec<String>> = shown.parts.iter().enumerate().map(texts).collect();
+    let texts: Vec<Vec<String>> = shown.parts.iter().enumerate().map(texts).collect_vec();
     let widest = |own: &Vec<String>| own.iter().max_by_key(|text| text.chars().count()).cloned().unwrap_or_default();
-    let layout = Layout::spacious(&graph, &texts.iter().map(widest).collect::<Vec<_>>(), Detail::Large);
+    let layout = Layout::spacious(&graph, &texts.iter().map(widest).collect_vec(), Detail::Large);
     let mut canvas = Canvas::default();
     for (i, stretch) in layout.stretches().into_iter().enumerate() {
         let is_solid = matches!(graph.links[i].kind, LinkKind::Call | LinkKind::Data);
@@ -136,7 +137,7 @@ fn alt(graph: &Graph, look: &Look, texts: &[Vec<String>]) -> String {
         (_, Some(purpose)) => format!("{} ({purpose})", graph.parts[part].name()),
     };
     let entries = (0..graph.parts.len()).filter(|part| graph.parts[*part].entry);
-    let mut parts: Vec<String> = entries.map(|part| format!("requests enter at {}", name(part))).collect();
+    let mut parts: Vec<String> = entries.map(|part| format!("requests enter at {}", name(part))).collect_vec();
     for (link, label) in graph.links.iter().zip(&look.labels) {
         let verb = match link.kind {
             LinkKind::Call => "calls",

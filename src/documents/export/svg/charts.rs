@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use super::super::scale::Scale;
 use super::{Anchor, Canvas, LINE, Picture, n, width};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::charts::{Axis, Chart, Drawn, Grade, Heat, Line, Picture as Shown, listed};
 use crate::model::system::System;
 use crate::text::clip::clip;
@@ -69,8 +70,7 @@ fn alt(chart: &Chart, p: &Shown) -> String {
     if !p.result.is_empty() {
         parts.push(p.result.trim_end_matches('.').to_owned());
     }
-    let row =
-        |r: &Vec<String>| rows.heads.iter().zip(r).map(|(h, v)| format!("{h} {v}")).collect::<Vec<_>>().join(", ");
+    let row = |r: &Vec<String>| rows.heads.iter().zip(r).map(|(h, v)| format!("{h} {v}")).collect_vec().join(", ");
     if let (Some(first), Some(last)) = (rows.rows.first(), rows.rows.last()) {
         parts.push(format!("from {}", row(first)));
         if rows.rows.len() > 1 {
@@ -91,8 +91,8 @@ fn plot(canvas: &mut Canvas, chart: &Chart, p: &Shown) -> f64 {
     axes(canvas, chart, &xs, &ys);
     for (i, line) in lines.iter().enumerate() {
         let spots: Vec<(f64, f64)> =
-            line.points.iter().filter_map(|(a, b)| Some((x(xs.place(*a)?), y(ys.place(*b)?)))).collect();
-        let commands: Vec<String> = spots.iter().map(|(a, b)| format!("{} {}", n(*a), n(*b))).collect();
+            line.points.iter().filter_map(|(a, b)| Some((x(xs.place(*a)?), y(ys.place(*b)?)))).collect_vec();
+        let commands: Vec<String> = spots.iter().map(|(a, b)| format!("{} {}", n(*a), n(*b))).collect_vec();
         let class = CURVES[i % 3];
         if commands.len() > 1 {
             canvas.path(class, &format!("M{}", commands.join("L")));

@@ -1,6 +1,7 @@
 //! The topology as SVG: nested boxes for regions, zones and replicas, with the round-trip times below.
 
 use super::{Anchor, Canvas, LINE, Picture, width};
+use crate::collect::CollectVec;
 use crate::documents::export::diagram::{Topology, topology};
 use crate::model::system::System;
 use crate::text::clip::clip;
@@ -23,13 +24,14 @@ pub(super) fn picture(w: &System<'_>) -> Option<Picture> {
             .zones
             .iter()
             .map(|z| {
-                let mut copies: Vec<String> = z.copies.iter().take(MOST_COPIES).map(|c| clip(&c.words(), 28)).collect();
+                let mut copies: Vec<String> =
+                    z.copies.iter().take(MOST_COPIES).map(|c| clip(&c.words(), 28)).collect_vec();
                 if z.copies.len() > MOST_COPIES {
                     copies.push(format!("and {} more", z.copies.len() - MOST_COPIES));
                 }
                 (clip(&z.name, 28), copies)
             })
-            .collect();
+            .collect_vec();
         let cell =
             zones.iter().flat_map(|(name, copies)| copies.iter().chain([name])).map(|t| width(t)).fold(80.0, f64::max)
                 + 2.0 * PAD;
@@ -92,16 +94,16 @@ fn alt(map: &Topology) -> String {
                 .iter()
                 .map(|z| {
                     let copies: Vec<String> =
-                        z.copies.iter().take(MOST_COPIES).map(super::super::diagram::Copy::words).collect();
+                        z.copies.iter().take(MOST_COPIES).map(super::super::diagram::Copy::words).collect_vec();
                     if copies.is_empty() { z.name.clone() } else { format!("{} ({})", z.name, copies.join(", ")) }
                 })
-                .collect();
+                .collect_vec();
             format!(
                 "region {} with {}",
                 r.id,
                 if zones.is_empty() { "no zone stated".into() } else { zones.join(", ") }
             )
         })
-        .collect();
+        .collect_vec();
     format!("Topology: {}.", regions.join("; "))
 }

@@ -1,6 +1,7 @@
 //! The decisions of a design: the one that its worst finding calls for, its key decisions, and its stated options.
 
 use super::options::{Considered, change, compare};
+use crate::collect::CollectVec;
 use crate::documents::decision::options::options;
 use crate::documents::decision::prose::{capital, list, sentence};
 use crate::documents::decision::typeset::{self, consequence};
@@ -45,7 +46,7 @@ pub(super) struct Decision {
 
 pub(super) fn all(design: &Design<'_>) -> Vec<Decision> {
     let choices = every_choice(design);
-    let mut all: Vec<Decision> = choices.iter().filter_map(|choice| of_choice(design, choice)).collect();
+    let mut all: Vec<Decision> = choices.iter().filter_map(|choice| of_choice(design, choice)).collect_vec();
     all.extend(needed(design));
     all.extend(design.system().stated().option().iter().filter_map(|option| of_option(design, option)));
     for decision in &mut all {
@@ -169,7 +170,8 @@ fn of_choice(design: &Design<'_>, choice: &Choice) -> Option<Decision> {
         (None, []) => "the brief states it; no stated requirement excludes the other options".to_owned(),
         (None, [only]) if *only == choice.otherwise => only.clone(),
         (None, reasons) => {
-            let promises: Vec<&String> = reasons.iter().filter(|reason| **reason != choice.otherwise).take(2).collect();
+            let promises: Vec<&String> =
+                reasons.iter().filter(|reason| **reason != choice.otherwise).take(2).collect_vec();
             format!("a weaker option breaks {}", list(&promises))
         }
     };
@@ -199,7 +201,7 @@ fn replication(design: &Design<'_>, entity: &str, all: &mut Vec<Considered>) {
         first.name.clone_from(&row[0]);
     }
     for (edits, assessment) in compared.assessed().take(VARIANTS) {
-        let listed = edits.iter().map(|edit| code(&edit.to_string())).collect::<Vec<_>>().join(", ");
+        let listed = edits.iter().map(|edit| code(&edit.to_string())).collect_vec().join(", ");
         let Some(row) = rows.iter().find(|row| row[1] == listed) else { continue };
         all.extend(Considered::tried(design, row[0].clone(), edits, Some(format!("Assessment: {assessment}."))));
     }
@@ -235,7 +237,7 @@ fn confirmation(design: &Design<'_>, entity: &str) -> Vec<String> {
     let system = design.system();
     let names = |target: &str| target == entity || entity.split_once('.').is_some_and(|(_, id)| id == target);
     let tests = system.experiments().filter(|e| e.target().value.is_some_and(|target| names(&target)));
-    let tests: Vec<String> = tests.map(|experiment| code(experiment.id)).collect();
+    let tests: Vec<String> = tests.map(|experiment| code(experiment.id)).collect_vec();
     if !tests.is_empty() {
         all.push(format!("Experiments: {}.", list(&tests)));
     }
@@ -255,7 +257,7 @@ fn needed(design: &Design<'_>) -> Option<Decision> {
         let tried = (!fix.edits.is_empty()).then(|| Considered::tried(design, name.clone(), &fix.edits, price.clone()));
         tried.flatten().unwrap_or_else(|| Considered::in_words(name, price))
     };
-    let mut all: Vec<Considered> = [fix].into_iter().chain(other).map(considered).collect();
+    let mut all: Vec<Considered> = [fix].into_iter().chain(other).map(considered).collect_vec();
     let details = [
         Some("This is a recommendation; the brief does not contain it yet.".to_owned()),
         all[0].remark.clone(),
@@ -263,7 +265,8 @@ fn needed(design: &Design<'_>) -> Option<Decision> {
     ];
     all.extend(Considered::tried(design, PRESENT.to_owned(), &[], Some(headline.clone())));
     let broken = design.promises().broken_by(risk.lead().rule.id, &risk.lead().at);
-    let drivers: Vec<String> = broken.map(|promise| format!("\"{}\"", typeset::typeset(w, &promise.text))).collect();
+    let drivers: Vec<String> =
+        broken.map(|promise| format!("\"{}\"", typeset::typeset(w, &promise.text))).collect_vec();
     Some(Decision {
         title: headline.trim_end_matches('.').to_owned(),
         status: Status::Open,
@@ -273,7 +276,7 @@ fn needed(design: &Design<'_>) -> Option<Decision> {
             .map_or("it resolves this problem".to_owned(), |promise| format!("it keeps the promise {promise}")),
         drivers,
         options: all,
-        details: details.into_iter().flatten().collect::<Vec<_>>().join(" "),
+        details: details.into_iter().flatten().collect_vec().join(" "),
         price: "",
         confirmation: vec![
             "`dsbench check` no longer reports the problem once the brief contains the change.".to_owned(),

@@ -16,6 +16,8 @@ use crate::model::brief::escape::markdown;
 use crate::model::system::System;
 use decisions::{Decision, Status};
 
+use crate::collect::CollectVec;
+
 pub(super) const KIND: Kind = Kind {
     name: "adr",
     title: "decision records",
@@ -43,7 +45,7 @@ fn write(input: &Input<'_>, out: &mut Output) {
         .iter()
         .filter_map(|name| name.split_once('-'))
         .filter_map(|(n, rest)| Some((n.parse().ok()?, rest)))
-        .collect();
+        .collect_vec();
     let mut last = numbered.iter().map(|(number, _)| *number).max().unwrap_or(0);
     let (context, mut slugs) = (context(&design), Vec::<String>::new());
     for decision in &decisions {
@@ -76,7 +78,7 @@ fn context(design: &Design<'_>) -> String {
     let goals = goals.iter().filter(|goal| matches!(goal.name, "Peak load" | "Availability" | "Latency")).take(4);
     let goals = goals.map(|goal| decision::typeset::sentence(w, &format!("{}: {}", goal.name, goal.target)));
     let purpose = w.head().stated().purpose().as_deref().map(decision::prose::sentence);
-    purpose.into_iter().chain(goals).collect::<Vec<_>>().join(" ")
+    purpose.into_iter().chain(goals).collect_vec().join(" ")
 }
 
 /// A decision is accepted once the brief is approved.
@@ -93,14 +95,14 @@ fn front_matter(system: &System<'_>, status: &str) -> String {
     let head = system.head();
     let approval = head.stated().approval().clone().unwrap_or_default();
     let people = |names: Vec<String>| {
-        let mut names: Vec<String> = names.iter().map(|name| line(name)).collect();
+        let mut names: Vec<String> = names.iter().map(|name| line(name)).collect_vec();
         names.dedup();
         Some(names.join(", ")).filter(|names| !names.is_empty())
     };
     let keys = [
         ("status", Some(status.to_owned())),
         ("date", approval.on.filter(|_| status != "proposed").map(|date| date.to_string())),
-        ("decision-makers", people(head.owner().value.into_iter().chain(approval.by).collect())),
+        ("decision-makers", people(head.owner().value.into_iter().chain(approval.by).collect_vec())),
         ("consulted", people(head.reviewers().value.unwrap_or_default())),
     ];
     let keys: Map<String, Value> =
@@ -109,7 +111,7 @@ fn front_matter(system: &System<'_>, status: &str) -> String {
 }
 
 fn body(system: &System<'_>, d: &Decision, context: &str) -> String {
-    let bullets = |items: &[String]| items.iter().map(|item| format!("* {item}")).collect::<Vec<_>>().join("\n");
+    let bullets = |items: &[String]| items.iter().map(|item| format!("* {item}")).collect_vec().join("\n");
     let mut parts = vec![format!("# {}", d.title)];
     let mut section = |heading: &str, text: String| {
         if !text.trim().is_empty() {
@@ -117,15 +119,15 @@ fn body(system: &System<'_>, d: &Decision, context: &str) -> String {
         }
     };
     section("## Context and Problem Statement", format!("{context}\n\n{}", d.problem));
-    let drivers: Vec<String> = d.drivers.iter().map(|driver| decision::prose::capital(driver)).collect();
+    let drivers: Vec<String> = d.drivers.iter().map(|driver| decision::prose::capital(driver)).collect_vec();
     section("## Decision Drivers", bullets(&drivers));
-    section("## Considered Options", bullets(&d.options.iter().map(|o| o.name.clone()).collect::<Vec<_>>()));
+    section("## Considered Options", bullets(&d.options.iter().map(|o| o.name.clone()).collect_vec()));
     let chosen = d.options.first().map_or("", |option| option.name.as_str());
     section("## Decision Outcome", format!("Chosen option: \"{chosen}\", because {}.\n\n{}", d.because, d.details));
     section("### Consequences", bullets(&options::consequences(&d.options, d.price)));
     section("### Confirmation", bullets(&d.confirmation));
     let each = d.options.iter().skip(1).map(|option| format!("### {}\n\n{}", option.name, options::assessment(option)));
-    let compared: Vec<String> = options::table(&d.options).into_iter().chain(each).collect();
+    let compared: Vec<String> = options::table(&d.options).into_iter().chain(each).collect_vec();
     section("## Pros and Cons of the Options", compared.join("\n\n"));
     let title = system.head().title().value.map(|title| format!(" \"{}\"", markdown(&title))).unwrap_or_default();
     let source = format!("This record is generated from the brief{title}. To change the decision, change the brief.");

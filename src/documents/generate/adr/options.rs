@@ -2,6 +2,7 @@
 
 use indexmap::{IndexMap, IndexSet};
 
+use crate::collect::CollectVec;
 use crate::documents::decision::{Design, violated};
 use crate::evaluation::numbers::{Amount, Figure, changes};
 use crate::evaluation::rules::{FindingSummaries, FindingSummary, Severity, moved};
@@ -80,8 +81,8 @@ pub(super) fn compare(options: &mut [Considered]) {
             text: format!("it breaks the promise {r}"),
             reversed: format!("it keeps the promise {r}"),
         };
-        let mut good: Vec<Point> = titles(&go).into_iter().map(removes).collect();
-        let mut bad: Vec<Point> = option.violates.iter().map(violates).collect();
+        let mut good: Vec<Point> = titles(&go).into_iter().map(removes).collect_vec();
+        let mut bad: Vec<Point> = option.violates.iter().map(violates).collect_vec();
         if bad.is_empty() {
             bad.extend(titles(&appear).into_iter().map(adds));
         }
@@ -111,12 +112,12 @@ fn differences<'f>(first: &'f [Figure], second: &'f [Figure]) -> Vec<(&'f Figure
             let large = size(a).max(size(b)) >= size(a).min(size(b)) * SIGNIFICANT;
             a.any_stated() && shown(a) != shown(b) && (missed(a) != missed(b) || (large && COMPARED.contains(&a.id)))
         })
-        .collect();
+        .collect_vec();
     all.order_by_key(|(a, b, _)| (missed(a) == missed(b), a.target.is_none()));
     let mut kept: Vec<(&Figure, &Figure, bool)> = Vec::new();
     for (a, b, better) in all {
         let alike: Vec<FieldRef> =
-            kept.iter().filter(|(known, ..)| known.id == a.id).map(|(known, ..)| known.at).collect();
+            kept.iter().filter(|(known, ..)| known.id == a.id).map(|(known, ..)| known.at).collect_vec();
         if alike.len() < 2 && !alike.contains(&a.at) {
             kept.push((a, b, better));
         }
@@ -126,11 +127,13 @@ fn differences<'f>(first: &'f [Figure], second: &'f [Figure]) -> Vec<(&'f Figure
 
 /// The rules of errors and warnings, the errors first.
 fn titles(findings: &[&FindingSummary]) -> Vec<String> {
-    let mut serious: Vec<_> =
-        findings.iter().filter(|f| f.severity >= Severity::Warn && !f.guessed && !f.rule.reports_missing()).collect();
+    let mut serious = findings
+        .iter()
+        .filter(|f| f.severity >= Severity::Warn && !f.guessed && !f.rule.reports_missing())
+        .collect_vec();
     serious.order_by_key(|finding| std::cmp::Reverse(finding.severity));
     let titles: IndexMap<&str, &str> = serious.iter().map(|finding| (finding.rule.id, finding.rule.title)).collect();
-    titles.iter().take(2).map(|(id, title)| format!("{id} ({})", markdown(title))).collect()
+    titles.iter().take(2).map(|(id, title)| format!("{id} ({})", markdown(title))).collect_vec()
 }
 
 fn label(figure: &Figure) -> String {
@@ -149,13 +152,13 @@ pub(super) fn consequences(options: &[Considered], price: &str) -> Vec<String> {
         others().flat_map(|option| option.bad.iter().take(2)).map(|point| format!("Good, because {}.", point.reversed));
     let bad = others().filter_map(|option| option.good.first()).map(|point| point.reversed.as_str());
     let bad = bad.chain(Some(price).filter(|price| !price.is_empty())).map(|text| format!("Bad, because {text}."));
-    good.chain(bad).collect::<IndexSet<String>>().into_iter().collect()
+    good.chain(bad).collect::<IndexSet<String>>().into_iter().collect_vec()
 }
 
 /// The values that an option sets, as a sentence; empty if there are none.
 pub(super) fn change(edits: &[Edit]) -> String {
     let set = edits.iter().filter(|edit| !matches!(edit, Edit::Unset { .. })).map(|edit| code(&edit.headline()));
-    let set = set.collect::<Vec<_>>().join(", ");
+    let set = set.collect_vec().join(", ");
     if set.is_empty() { set } else { format!("Change: {set}.") }
 }
 
@@ -164,7 +167,7 @@ pub(super) fn assessment(option: &Considered) -> String {
     let change = Some(change(&option.edits)).filter(|text| !text.is_empty());
     let good = option.good.iter().map(|point| format!("* Good, because {}.", point.text));
     let mut points: Vec<String> =
-        good.chain(option.bad.iter().map(|point| format!("* Bad, because {}.", point.text))).collect();
+        good.chain(option.bad.iter().map(|point| format!("* Bad, because {}.", point.text))).collect_vec();
     if points.is_empty() {
         let why = if option.results.is_some() {
             "no finding differs, and no number by much"
@@ -173,13 +176,13 @@ pub(super) fn assessment(option: &Considered) -> String {
         };
         points.push(format!("* Neutral, because {why}."));
     }
-    change.into_iter().chain(option.remark.clone()).chain([points.join("\n")]).collect::<Vec<_>>().join("\n\n")
+    change.into_iter().chain(option.remark.clone()).chain([points.join("\n")]).collect_vec().join("\n\n")
 }
 
 /// The numbers in which the options differ; `None` if there are none.
 pub(super) fn table(options: &[Considered]) -> Option<String> {
     let calculated: Vec<(&str, &[Figure])> =
-        options.iter().filter_map(|o| Some((o.name.as_str(), o.results.as_ref()?.0.as_slice()))).collect();
+        options.iter().filter_map(|o| Some((o.name.as_str(), o.results.as_ref()?.0.as_slice()))).collect_vec();
     let (_, first) = calculated.first()?;
     let mut rows: IndexMap<String, &Figure> = IndexMap::new();
     for (_, figures) in &calculated[1..] {
@@ -191,17 +194,17 @@ pub(super) fn table(options: &[Considered]) -> Option<String> {
     }
     let targets = rows.values().any(|figure| figure.target.is_some());
     let line = |number: String, target: String, cells: Vec<String>| {
-        let cells: Vec<String> = [number].into_iter().chain(targets.then_some(target)).chain(cells).collect();
+        let cells: Vec<String> = [number].into_iter().chain(targets.then_some(target)).chain(cells).collect_vec();
         format!("| {} |", cells.join(" | "))
     };
-    let names = calculated.iter().map(|(name, _)| (*name).to_owned()).collect();
+    let names = calculated.iter().map(|(name, _)| (*name).to_owned()).collect_vec();
     let rule = line("---".into(), "---".into(), vec!["---".into(); calculated.len()]);
     let mut lines = vec![line("Number".into(), "Target".into(), names), rule];
     for figure in rows.values() {
         let same = |f: &&Figure| (f.id, f.part, f.at) == (figure.id, figure.part, figure.at);
         let cells = calculated.iter().map(|(_, all)| all.iter().find(same).map_or("not applicable".to_owned(), shown));
         let target = figure.target.as_ref().map(|target| markdown(&target.to_string())).unwrap_or_default();
-        lines.push(line(format!("{} {}", figure.id, label(figure)), target, cells.collect()));
+        lines.push(line(format!("{} {}", figure.id, label(figure)), target, cells.collect_vec()));
     }
     let defaults = lines.iter().any(|line| line.contains("\\~")).then_some("\n\n`~` marks values based on defaults.");
     Some(lines.join("\n") + defaults.unwrap_or_default())

@@ -2,6 +2,7 @@
 
 use super::metrics::{self, Metrics};
 use super::promql::{Matcher, Selector, WINDOW, query, series_labels};
+use crate::collect::CollectVec;
 use crate::documents::generate::entry::{server_of, workload_of};
 use crate::documents::generate::syntax::{decimal, prometheus_duration};
 use crate::documents::generate::{Output, Question};
@@ -27,7 +28,7 @@ impl Events {
         let (bad, total) = match self {
             Self::Errors { total, errors, .. } => {
                 // A series that two selectors match counts once.
-                let errors: Vec<String> = errors.iter().map(rate).collect();
+                let errors: Vec<String> = errors.iter().map(rate).collect_vec();
                 (format!("(\n  sum(\n    {}\n  ) or vector(0)\n)", errors.join("\n    or ")), rate(total))
             }
             Self::Slow { total, fast, .. } => (format!("1 - sum({})", rate(fast)), rate(total)),
@@ -84,10 +85,10 @@ pub(super) fn of(slo: &SloView<'_>, out: &mut Output) -> Option<Events> {
         .errors
         .iter()
         .map(|(label, pattern, sample)| total.and(Matcher::like(label, pattern, sample)))
-        .collect();
+        .collect_vec();
     let codes = series.error_codes.unwrap_or_default();
     if let Some(first) = codes.first() {
-        let pattern = codes.iter().map(u64::to_string).collect::<Vec<_>>().join("|");
+        let pattern = codes.iter().map(u64::to_string).collect_vec().join("|");
         errors.push(total.and(Matcher::like(metrics.status, &pattern, &first.to_string())));
     }
     Some(Events::Errors { total, errors, metrics, codes })
@@ -152,7 +153,7 @@ fn matchers(slo: &SloView<'_>, series: &SloSeries, metrics: &Metrics, out: &mut 
             }
         };
         let labels = out.parsed(series.labels.as_deref(), parse, question)?;
-        labels.iter().map(|(label, value)| Matcher::equal(label, value)).collect()
+        labels.iter().map(|(label, value)| Matcher::equal(label, value)).collect_vec()
     };
     if at_caller.is_none() && slo.sli().value == Some(Sli::Availability) {
         out.note(format!(
@@ -169,7 +170,7 @@ fn matchers(slo: &SloView<'_>, series: &SloSeries, metrics: &Metrics, out: &mut 
         ));
     }
     let fixed = (side.fixed)().into_iter().filter(|matcher| own.iter().all(|stated| stated.label != matcher.label));
-    Some(fixed.chain(own.iter().cloned()).collect())
+    Some(fixed.chain(own.iter().cloned()).collect_vec())
 }
 
 /// The bound of the bucket that counts good requests. A rule for a bound that does not exist would never fire.
@@ -187,12 +188,12 @@ fn bound(slo: &SloView<'_>, series: &SloSeries, threshold: Span, metrics: &Metri
     } else if !standard {
         let below = metrics.bounds_ms.iter().rev().find(|ms| **ms < bound.get());
         let above = metrics.bounds_ms.iter().find(|ms| **ms > bound.get());
-        let near: Vec<Span> = below.into_iter().chain(above).map(|ms| Span::natural(*ms)).collect();
+        let near: Vec<Span> = below.into_iter().chain(above).map(|ms| Span::natural(*ms)).collect_vec();
         let question = format!(
             "{} has no histogram bucket at {bound} by default. Which bound should the rules use: {}, or {bound} \
              after you have added it?",
             metrics.product,
-            near.iter().map(Span::to_string).collect::<Vec<_>>().join(", ")
+            near.iter().map(Span::to_string).collect_vec().join(", ")
         );
         out.ask(Question::new(slo.at.field("series.bucket"), question, format!("\"{}\"", near.first()?)), None);
         return None;

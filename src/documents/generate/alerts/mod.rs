@@ -16,6 +16,8 @@ use crate::order::Order;
 use crate::text::{agree, count, some_of};
 use events::Events;
 
+use crate::collect::CollectVec;
+
 pub(super) const KIND: Kind = Kind {
     name: "alerts",
     title: "alert rules",
@@ -69,7 +71,7 @@ impl Objective {
 
     /// The windows of all pairs, each once, the shortest first.
     fn windows(&self) -> Vec<f64> {
-        let mut all: Vec<f64> = self.pairs.iter().flat_map(|pair| [pair.short_ms, pair.long_ms]).collect();
+        let mut all: Vec<f64> = self.pairs.iter().flat_map(|pair| [pair.short_ms, pair.long_ms]).collect_vec();
         all.order_by(f64::total_cmp);
         all.dedup();
         all
@@ -101,7 +103,7 @@ fn write(input: &Input<'_>, out: &mut Output) {
         out.file(name, about, rules::file(&objective));
         out.file(format!("{}.test.yaml", objective.id), count(cases, "unit test"), tests);
     }
-    let others: Vec<_> = system.alerts().filter(|alert| alert.metric().stated()).map(|alert| alert.id).collect();
+    let others = system.alerts().filter(|alert| alert.metric().stated()).map(|alert| alert.id).collect_vec();
     if !others.is_empty() && !out.files.is_empty() {
         out.note(format!(
             "Not included: the {} {}. Only burn-rate alerts are generated.",
@@ -158,9 +160,9 @@ fn pairs(slo: &SloView<'_>, target: f64, window_ms: f64, out: &mut Output) -> Op
                 Some((pair.burn.filter(|burn| *burn > 0.0)?, long, pair.short.map_or(long / 12.0, Span::get)))
             })
             .collect(),
-        None => {
-            fitting_pairs(window_ms).ok().map(|all| all.iter().map(|p| (p.threshold, p.long_ms, p.short_ms)).collect())
-        }
+        None => fitting_pairs(window_ms)
+            .ok()
+            .map(|all| all.iter().map(|p| (p.threshold, p.long_ms, p.short_ms)).collect_vec()),
     };
     let Some(wanted) = wanted else {
         out.ask(question(), Some("each pair needs a burn rate above 0 and a long window".to_owned()));

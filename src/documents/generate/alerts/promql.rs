@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use crate::collect::CollectVec;
 use crate::documents::generate::syntax::{Labels, json_string, labels, line};
 
 /// The range in a user's query, spelled as in Sloth.
@@ -40,7 +41,7 @@ pub(super) struct Selector {
 
 impl Selector {
     pub(super) fn and(&self, matcher: Matcher) -> Self {
-        Self { metric: self.metric.clone(), matchers: self.matchers.iter().cloned().chain([matcher]).collect() }
+        Self { metric: self.metric.clone(), matchers: self.matchers.iter().cloned().chain([matcher]).collect_vec() }
     }
 
     /// A series that it selects, with those of `others` that no matcher names.
@@ -59,7 +60,7 @@ impl Selector {
 impl fmt::Display for Selector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let matchers = self.matchers.iter().map(|m| format!("{}{}{}", m.label, m.operator, json_string(&m.pattern)));
-        write!(f, "{}{{{}}}", self.metric, matchers.collect::<Vec<_>>().join(", "))
+        write!(f, "{}{{{}}}", self.metric, matchers.collect_vec().join(", "))
     }
 }
 

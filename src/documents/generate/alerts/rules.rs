@@ -4,6 +4,7 @@ use serde_json::{Map, Value, json};
 
 use super::promql::{Matcher, Selector};
 use super::{Objective, Pair};
+use crate::collect::CollectVec;
 use crate::documents::generate::syntax::{Labels, decimal, prometheus_duration, time, yaml};
 use crate::formulas::slo::DAY_MS;
 use crate::text::number::show_short;
@@ -21,7 +22,7 @@ pub(super) struct Alert {
 pub(super) fn file(o: &Objective) -> String {
     let record = |name: &str, expr: String, more: Labels| json!({ "record": name, "expr": expr, "labels": object(&[identity(o), more].concat(), str::to_owned) });
     let threshold = o.threshold.map(|threshold| label("threshold", threshold.to_string()));
-    let kind: Labels = [label("sli", o.sli.word())].into_iter().chain(threshold).collect();
+    let kind: Labels = [label("sli", o.sli.word())].into_iter().chain(threshold).collect_vec();
     let mut rules = vec![
         record("slo:objective:ratio", format!("vector({})", decimal(o.target.get())), kind),
         record("slo:time_period:days", format!("vector({})", decimal(o.window.get() / DAY_MS)), Labels::new()),
@@ -55,7 +56,7 @@ pub(super) fn file(o: &Objective) -> String {
 pub(super) fn ratio(o: &Objective, window_ms: f64) -> Selector {
     Selector {
         metric: format!("slo:sli_error:ratio_rate{}", prometheus_duration(window_ms)),
-        matchers: identity(o).iter().map(|(name, value)| Matcher::equal(name, value)).collect(),
+        matchers: identity(o).iter().map(|(name, value)| Matcher::equal(name, value)).collect_vec(),
     }
 }
 

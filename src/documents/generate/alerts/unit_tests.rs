@@ -7,6 +7,7 @@ use super::events::Events;
 use super::promql::{Matcher, Selector};
 use super::rules::{ABSENT_MS, Alert, absent_alert, burn_alert, object, pair_labels, ratio};
 use super::{Objective, Pair};
+use crate::collect::CollectVec;
 use crate::documents::generate::syntax::{decimal, prometheus_duration, time, yaml};
 
 /// The events between two samples.
@@ -33,7 +34,7 @@ struct Tests<'a> {
 /// The number of cases and the text of the file.
 pub(super) fn file(o: &Objective, rule_file: &str) -> (usize, String) {
     let tests = Tests { o, step_ms: step_ms(&o.pairs) };
-    let mut cases: Vec<Value> = o.pairs.iter().map(|pair| tests.outage(pair)).collect();
+    let mut cases: Vec<Value> = o.pairs.iter().map(|pair| tests.outage(pair)).collect_vec();
     cases.extend([tests.notifications(), tests.healthy()]);
     cases.extend(tests.idle());
     cases.push(tests.absent());
@@ -105,7 +106,7 @@ impl Tests<'_> {
     fn notifications(&self) -> Value {
         let samples = self.o.pairs.iter().map(|pair| self.samples(pair.detection_ms)).max().unwrap_or(0) + 2;
         let series = self.steady(samples, EVENTS, 1.0);
-        let alerts: Vec<Alert> = self.o.pairs.iter().map(|pair| burn_alert(self.o, pair)).collect();
+        let alerts: Vec<Alert> = self.o.pairs.iter().map(|pair| burn_alert(self.o, pair)).collect_vec();
         let check = self.firing(samples, &alerts[0].name, &alerts);
         self.case("a long outage fires every alert", &series, "alert_rule_test", &[check])
     }
@@ -146,7 +147,7 @@ impl Tests<'_> {
                 "exp_annotations": object(&alert.annotations, str::to_owned),
             })
         };
-        let alerts: Vec<Value> = alerts.iter().map(expected).collect();
+        let alerts: Vec<Value> = alerts.iter().map(expected).collect_vec();
         json!({ "eval_time": self.time(samples), "alertname": name, "exp_alerts": alerts })
     }
 
@@ -173,7 +174,7 @@ impl Tests<'_> {
 
     fn ratios(&self, values: impl Fn(f64) -> String) -> Vec<Value> {
         let series = |ms: f64| json!({ "series": ratio(self.o, ms).sample(&[]), "values": values(ms) });
-        self.o.windows().into_iter().map(series).collect()
+        self.o.windows().into_iter().map(series).collect_vec()
     }
 
     /// The counters of the standard metrics. The bad events are spread over all kinds of error, so each must count.
@@ -194,7 +195,7 @@ impl Tests<'_> {
             Events::Errors { total, errors, metrics, .. } => {
                 let failing =
                     errors.iter().map(|e| series(e.sample(metrics.success), &|s| s.bad / errors.len() as f64));
-                [series(total.sample(metrics.success), &|s| s.good)].into_iter().chain(failing).collect()
+                [series(total.sample(metrics.success), &|s| s.good)].into_iter().chain(failing).collect_vec()
             }
             Events::Slow { total, fast, .. } => {
                 vec![series(total.sample(&[]), &|s| s.good + s.bad), series(fast.sample(&[]), &|s| s.good)]

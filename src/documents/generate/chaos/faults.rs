@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use super::Case;
 use super::parts::{Cluster, Part, label_value};
+use crate::collect::CollectVec;
 use crate::documents::generate::syntax::{decimal, go_duration};
 use crate::documents::generate::{Output, Question};
 use crate::evaluation::numbers::show_ms;
@@ -111,10 +112,13 @@ fn pod(cluster: &Cluster<'_>, case: &Case<'_>, part: &Part<'_>, out: &mut Output
 /// Stops the pods of the parts in one zone or region. Other pods of the namespace keep running.
 fn place(cluster: &Cluster<'_>, case: &Case<'_>, parts: &[Part<'_>], out: &mut Output) -> Option<Fault> {
     let system = cluster.system;
-    let inside: Vec<&Part<'_>> = parts.iter().filter(|part| !part.is_outside()).collect();
+    let inside: Vec<&Part<'_>> = parts.iter().filter(|part| !part.is_outside()).collect_vec();
     let scope = case.failure.scope().value.unwrap_or_default();
-    let scoped: Vec<_> =
-        scope.iter().filter(|name| name.contains('/')).map(|name| crate::model::brief::refs::Ref::new(name)).collect();
+    let scoped = scope
+        .iter()
+        .filter(|name| name.contains('/'))
+        .map(|name| crate::model::brief::refs::Ref::new(name))
+        .collect_vec();
     // The zone of a leader is the hardest to lose.
     let datasets_first = inside.iter().filter(|p| matches!(p, Part::Dataset(_))).chain(&inside);
     let zone = system.zones_of(&scoped).into_iter().chain(datasets_first.flat_map(|part| part.zones())).next();
@@ -140,13 +144,13 @@ fn place(cluster: &Cluster<'_>, case: &Case<'_>, parts: &[Part<'_>], out: &mut O
         )
     };
     let there = |part: &&Part<'_>| part.zones().iter().any(|z| *z == zone || (kind == "region" && region_of(z) == id));
-    let hit: Vec<&Part<'_>> = inside.into_iter().filter(there).collect();
+    let hit: Vec<&Part<'_>> = inside.into_iter().filter(there).collect_vec();
     if hit.is_empty() {
         out.note(format!("{} has no workflow: none of its targets has pods in {id}.", case.failure.at));
         return None;
     }
-    let selectors: Vec<Option<Value>> = hit.iter().map(|part| cluster.pods(part, out)).collect();
-    let names: Vec<String> = hit.iter().copied().map(Part::name).collect();
+    let selectors: Vec<Option<Value>> = hit.iter().map(|part| cluster.pods(part, out)).collect_vec();
+    let names: Vec<String> = hit.iter().copied().map(Part::name).collect_vec();
     let nodes = json!({ "nodeSelectors": { format!("topology.kubernetes.io/{kind}"): name? } });
     let spec =
         |pods: Value| json!({ "action": "pod-failure", "mode": "all", "selector": merged(&pods, nodes.clone()) });
@@ -260,7 +264,7 @@ fn from_callers(
         ));
         return None;
     }
-    let selectors: Vec<Option<Value>> = callers.iter().map(|caller| cluster.pods(caller, out)).collect();
+    let selectors: Vec<Option<Value>> = callers.iter().map(|caller| cluster.pods(caller, out)).collect_vec();
     let (to, observation) = if part.is_outside() {
         let caveat = "If not, the host has other addresses than when the fault began";
         (json!({ "externalTargets": [cluster.host(part, out)?] }), format!("{sign}. {caveat}"))

@@ -16,6 +16,8 @@ use crate::model::system::facts::{ExperimentView, FailureView};
 use crate::text::join;
 use parts::{Cluster, Part};
 
+use crate::collect::CollectVec;
+
 pub(super) const KIND: Kind = Kind {
     name: "chaos",
     title: "chaos experiments",
@@ -54,7 +56,7 @@ fn write(input: &Input<'_>, out: &mut Output) {
     let system = input.system;
     let tolerated =
         |f: &FailureView<'_>| matches!(f.stance().value, Some(Stance::TolerateTransparent | Stance::TolerateDegraded));
-    let failures: Vec<FailureView<'_>> = system.failures().filter(tolerated).collect();
+    let failures: Vec<FailureView<'_>> = system.failures().filter(tolerated).collect_vec();
     let settings = system.validation().stated().chaos().clone().unwrap_or_default();
     let question = "In which Kubernetes namespace may the experiments run?";
     let namespace = out.parsed(
@@ -86,7 +88,7 @@ fn write(input: &Input<'_>, out: &mut Output) {
         }
         let tests =
             |e: &ExperimentView<'_>| e.stated().failure().iter().flat_map(tests_of).any(|id| id == **failure.id);
-        let experiments: Vec<_> = system.experiments().filter(tests).map(Some).collect();
+        let experiments = system.experiments().filter(tests).map(Some).collect_vec();
         for experiment in if experiments.is_empty() { vec![None] } else { experiments } {
             let case = Case { failure: failure.clone(), mode, experiment };
             let groups = parts::targets(&case, out);
@@ -140,7 +142,7 @@ fn plan(
         ("environment", case.experiment.as_ref().and_then(|e| *e.stated().env()).map(|env| env.word().to_owned())),
     ];
     let stem = out.unused(stem, "yaml");
-    let texts: Vec<(&str, String)> = texts.into_iter().filter_map(|(key, text)| Some((key, text?))).collect();
+    let texts: Vec<(&str, String)> = texts.into_iter().filter_map(|(key, text)| Some((key, text?))).collect_vec();
     let workflow = workflow::Workflow { brief: input.name, stem: &stem, namespace, duration_ms, check, texts };
     out.file(format!("{stem}.yaml"), fault.in_words.clone(), workflow.file(&fault.chaos));
     Some(())

@@ -3,6 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use super::Case;
+use crate::collect::CollectVec;
 use crate::documents::generate::entry::{is_client, server_of};
 use crate::documents::generate::syntax::{Labels, json_string, labels};
 use crate::documents::generate::{Output, Question};
@@ -68,7 +69,7 @@ impl<'a> Part<'a> {
             Self::Service(service) => service.system(),
             Self::Dataset(dataset) => dataset.system(),
         };
-        system.services().filter(uses).map(Part::Service).filter(|part| !part.is_outside()).collect()
+        system.services().filter(uses).map(Part::Service).filter(|part| !part.is_outside()).collect_vec()
     }
 
     /// Its zones, the one of a preferred leader first.
@@ -82,7 +83,7 @@ impl<'a> Part<'a> {
                     .value
                     .into_iter()
                     .chain(replication.placement().value.unwrap_or_default());
-                d.system().zones_of(&names.collect::<Vec<_>>())
+                d.system().zones_of(&names.collect_vec())
             }
         }
     }
@@ -94,7 +95,7 @@ pub(super) fn targets<'a>(case: &Case<'a>, out: &mut Output) -> Vec<Vec<Part<'a>
     let place = matches!(case.mode, FailureMode::ZoneLoss | FailureMode::RegionLoss);
     let dependency = matches!(case.mode, FailureMode::DepDown | FailureMode::DepSlow);
     let scope = case.failure.scope().value.unwrap_or_default();
-    let scope: Vec<Part<'a>> = scope.iter().flat_map(|name| named(system, name)).collect();
+    let scope: Vec<Part<'a>> = scope.iter().flat_map(|name| named(system, name)).collect_vec();
     let mut parts = match case.experiment.as_ref().map(ExperimentView::target).filter(|known| known.value.is_some()) {
         Some(known) => {
             let text = known.value.as_deref().unwrap_or_default();
@@ -121,21 +122,21 @@ pub(super) fn targets<'a>(case: &Case<'a>, out: &mut Output) -> Vec<Vec<Part<'a>
     }
     if place {
         let all = system.services().map(Part::Service).chain(system.datasets().map(Part::Dataset));
-        return vec![if parts.is_empty() { all.collect() } else { parts }];
+        return vec![if parts.is_empty() { all.collect_vec() } else { parts }];
     }
     if parts.is_empty() {
         let question = format!("Which service or dataset does {} hit?", case.failure.id);
         let question = Question::new(case.failure.at.field("scope"), question, r#"["service.shop"]"#);
         parts.extend(out.need(usual(system, case.mode).filter(|_| !dependency), question));
     }
-    parts.into_iter().map(|part| vec![part]).collect()
+    parts.into_iter().map(|part| vec![part]).collect_vec()
 }
 
 /// The parts that `service.ID`, `dataset.ID` or a bare id names, the service first.
 fn named<'a>(system: &'a System<'a>, name: &str) -> Vec<Part<'a>> {
     let service = system.service(name.strip_prefix("service.").unwrap_or(name)).map(Part::Service);
     let dataset = system.dataset(name.strip_prefix("dataset.").unwrap_or(name)).map(Part::Dataset);
-    service.into_iter().chain(dataset).collect()
+    service.into_iter().chain(dataset).collect_vec()
 }
 
 /// The target of a failure that can hit anything: the first replicated dataset, else the first server of a workload.

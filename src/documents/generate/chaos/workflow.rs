@@ -2,6 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
+use crate::collect::CollectVec;
 use crate::documents::export::hash;
 use crate::documents::generate::syntax::{go_duration, yaml};
 use crate::evaluation::numbers::show_ms;
@@ -73,10 +74,10 @@ pub(super) struct Workflow<'a> {
 impl Workflow<'_> {
     pub(super) fn file(&self, chaos: &[(&'static str, Value)]) -> String {
         let deadline = go_duration(self.duration_ms);
-        let names: Vec<String> = (1..=chaos.len()).map(|i| format!("fault-{i}")).collect();
+        let names: Vec<String> = (1..=chaos.len()).map(|i| format!("fault-{i}")).collect_vec();
         let mut watch = self.check.template("watch", "Continuous", self.check.interval_s, self.check.failures);
         watch["deadline"] = deadline.as_str().into();
-        let children: Vec<&str> = names.iter().map(String::as_str).chain(["watch"]).collect();
+        let children: Vec<&str> = names.iter().map(String::as_str).chain(["watch"]).collect_vec();
         let mut templates = vec![
             json!({ "name": "experiment", "templateType": "Serial", "children": ["healthy-before", "inject", "healthy-after"] }),
             self.check.until_healthy("healthy-before", 60_000.0),

@@ -17,6 +17,8 @@ use crate::text::number::{per_s_grouped, show_short};
 use crate::text::{agree, join};
 use steps::{Profile, Step};
 
+use crate::collect::CollectVec;
+
 pub(super) const KIND: Kind = Kind {
     name: "load-test",
     title: "load test",
@@ -48,7 +50,7 @@ fn write(input: &Input<'_>, out: &mut Output) {
         let example = r#"{ rate_peak = "100/s", requests = [{ path = "/" }] }"#;
         return out.ask(Question::new("workload.main", question, example), None);
     }
-    let stated: Vec<Option<LoadTestView<'_>>> = system.load_tests().map(Some).collect();
+    let stated: Vec<Option<LoadTestView<'_>>> = system.load_tests().map(Some).collect_vec();
     for test in if stated.is_empty() { vec![None] } else { stated } {
         let name = test.as_ref().map_or("recovery", |test| test.id.text());
         let Some(profile) = profile(test.as_ref(), out) else { continue };
@@ -89,8 +91,8 @@ fn profile(test: Option<&LoadTestView<'_>>, out: &mut Output) -> Option<Profile>
 }
 
 fn script(stem: &str, workloads: &[WorkloadView<'_>], profile: &Profile, out: &mut Output) -> Option<()> {
-    let peaks: Vec<Option<f64>> = workloads.iter().map(|w| peak(w, out)).collect();
-    let sent: Vec<_> = workloads.iter().map(|w| requests::of(w, out)).collect();
+    let peaks: Vec<Option<f64>> = workloads.iter().map(|w| peak(w, out)).collect_vec();
+    let sent = workloads.iter().map(|w| requests::of(w, out)).collect_vec();
     let limits = limits(workloads, out);
     let peaks: Vec<f64> = peaks.into_iter().collect::<Option<_>>()?;
     let (sent, limits) = (sent.into_iter().collect::<Option<Vec<_>>>()?, limits?);
@@ -112,8 +114,8 @@ fn script(stem: &str, workloads: &[WorkloadView<'_>], profile: &Profile, out: &m
     let latency_ms = workloads.iter().map(latency_ms).fold(0.0, f64::max).min(timeout_ms);
     let limit = |l: &Limit| json!({ "workload": l.workload, "metric": l.metric, "threshold": l.threshold });
     let plan = json!({
-        "steps": steps.iter().map(Step::plan).collect::<Vec<_>>(),
-        "limits": limits.iter().map(limit).collect::<Vec<_>>(),
+        "steps": steps.iter().map(Step::plan).collect_vec(),
+        "limits": limits.iter().map(limit).collect_vec(),
         "requests": requests,
         "latencyMs": latency_ms.ceil() as u64,
         "timeoutMs": timeout_ms as u64,
@@ -127,7 +129,7 @@ fn script(stem: &str, workloads: &[WorkloadView<'_>], profile: &Profile, out: &m
     let header = comment("//", &header(&name, workloads, &steps, &limits));
     let text = format!("{header}\n{imports}\n\nconst PLAN = {};\n\n{}", json(&plan), include_str!("script.js"));
     let rates = if profile.multiple > 1.0 { vec![peak, highest, peak] } else { vec![highest] };
-    let rates: Vec<String> = rates.into_iter().map(per_s_grouped).collect();
+    let rates: Vec<String> = rates.into_iter().map(per_s_grouped).collect_vec();
     out.file(name, format!("{} in {}", rates.join(", then "), time(profile.length_ms)), text);
     Some(())
 }
@@ -195,8 +197,8 @@ fn limits(workloads: &[WorkloadView<'_>], out: &mut Output) -> Option<Vec<Limit>
     if !complete {
         return None;
     }
-    let unjudged: Vec<_> =
-        workloads.iter().map(|w| w.id).filter(|id| all.iter().all(|l| l.workload != id.text())).collect();
+    let unjudged =
+        workloads.iter().map(|w| w.id).filter(|id| all.iter().all(|l| l.workload != id.text())).collect_vec();
     if all.is_empty() {
         let id = unjudged.first()?;
         let question =
@@ -245,7 +247,7 @@ fn remarks(name: &str, workloads: &[WorkloadView<'_>], profile: &Profile, users:
 fn overload_multiple(workloads: &[WorkloadView<'_>]) -> Option<f64> {
     let system = workloads.first()?.system();
     let places = system.workloads().enumerate().filter(|(_, w)| workloads.iter().any(|tested| tested.id == w.id));
-    let reached: Vec<&Vec<bool>> = places.filter_map(|(i, _)| Some(&system.graph.reach.get(i)?.services)).collect();
+    let reached: Vec<&Vec<bool>> = places.filter_map(|(i, _)| Some(&system.graph.reach.get(i)?.services)).collect_vec();
     let services = system.services().enumerate().filter(|(i, _)| reached.iter().any(|all| all.get(*i) == Some(&true)));
     let multiples = services.filter_map(|(_, s)| Some(s.capacity().value?.get() / s.load_peak()?));
     multiples.min_by(f64::total_cmp)

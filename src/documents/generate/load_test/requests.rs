@@ -2,6 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
+use crate::collect::CollectVec;
 use crate::documents::generate::syntax::{decimal, json_string};
 use crate::documents::generate::{Output, Question};
 use crate::model::brief::{Fraction, HttpMethod, HttpRequest, RequestKind, SkewKind};
@@ -16,7 +17,7 @@ pub(super) fn of(workload: &WorkloadView<'_>, out: &mut Output) -> Option<Vec<(f
     let stated = workload.stated().requests().as_deref().filter(|all| !all.is_empty());
     let Some(stated) = stated else {
         let kinds = mix(workload).unwrap_or_else(|| vec![(RequestKind::Read, 1.0)]);
-        let examples: Vec<String> = kinds.iter().map(|(kind, _)| example(*kind)).collect();
+        let examples: Vec<String> = kinds.iter().map(|(kind, _)| example(*kind)).collect_vec();
         let question = format!("Which HTTP requests does {id} consist of?");
         out.ask(Question::new(at, question, format!("[{}]", examples.join(", "))), None);
         return None;
@@ -30,7 +31,7 @@ pub(super) fn of(workload: &WorkloadView<'_>, out: &mut Output) -> Option<Vec<(f
     let mut all: Vec<Option<(f64, Value)>> = Vec::new();
     let mut absent = 0;
     for (of, share) in &mix {
-        let requests: Vec<_> = stated.iter().enumerate().filter(|(_, request)| kind(request) == *of).collect();
+        let requests = stated.iter().enumerate().filter(|(_, request)| kind(request) == *of).collect_vec();
         if requests.is_empty() {
             let question =
                 format!("{}% of the mix of {id} is {of}. Which request represents it?", decimal(share * 100.0));
@@ -52,7 +53,7 @@ pub(super) fn of(workload: &WorkloadView<'_>, out: &mut Output) -> Option<Vec<(f
 fn mix(workload: &WorkloadView<'_>) -> Option<Vec<(RequestKind, f64)>> {
     let mix = workload.stated().mix().as_ref()?;
     let shares = [mix.read, mix.write, mix.cas, mix.scan, mix.delete].map(|share| share.map_or(0.0, Fraction::get));
-    Some(RequestKind::ALL.iter().copied().zip(shares).filter(|(_, share)| *share > 0.0).collect())
+    Some(RequestKind::ALL.iter().copied().zip(shares).filter(|(_, share)| *share > 0.0).collect_vec())
 }
 
 fn kind(request: &HttpRequest) -> RequestKind {

@@ -5,6 +5,7 @@ use serde_json::{Deserializer, Value as Json};
 
 use super::prompt::line;
 use super::reply::{LONGEST, LONGEST_PLACE, Point, Reply};
+use crate::collect::CollectVec;
 
 /// The deepest nesting of envelopes.
 const MOST_DEPTH: usize = 5;
@@ -103,7 +104,7 @@ fn opened(json: &Json, reply: &mut Reply, depth: usize) -> Option<String> {
                 return Some(String::new());
             }
             let texts = parts.iter().filter_map(|p| p.get("text").and_then(Json::as_str));
-            let whole = texts.collect::<Vec<_>>().join("\n");
+            let whole = texts.collect_vec().join("\n");
             match parts.as_slice() {
                 _ if !whole.is_empty() => Some(unwrapped(&whole, reply, depth + 1)),
                 [only] => opened(only, reply, depth),
@@ -129,7 +130,7 @@ fn opened(json: &Json, reply: &mut Reply, depth: usize) -> Option<String> {
             let any = points.filter(|list| read_comments(list, reply)).count() > 0;
             let verdict = map.get("verdict").and_then(Json::as_str).map(|v| format!("VERDICT: {v}"));
             (text.is_some() || verdict.is_some() || any)
-                .then(|| [text, verdict].into_iter().flatten().collect::<Vec<_>>().join("\n"))
+                .then(|| [text, verdict].into_iter().flatten().collect_vec().join("\n"))
         }
         _ => None,
     }
@@ -158,7 +159,7 @@ fn failure(json: &Json) -> Option<String> {
     let reason = |error: &Json| match error {
         Json::String(text) => text.clone(),
         Json::Object(_) if !string_field(error, "message").is_empty() => string_field(error, "message").to_owned(),
-        Json::Array(all) => all.iter().filter_map(Json::as_str).collect::<Vec<_>>().join("; "),
+        Json::Array(all) => all.iter().filter_map(Json::as_str).collect_vec().join("; "),
         _ => error.to_string(),
     };
     let error = json.get("error").filter(|e| !matches!(e, Json::Null | Json::Bool(false)) && e.as_str() != Some(""));

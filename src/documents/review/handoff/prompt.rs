@@ -3,6 +3,7 @@
 
 use std::fmt::Write;
 
+use crate::collect::CollectVec;
 use crate::evaluation::coverage::coverage;
 use crate::evaluation::model_check::claims;
 use crate::evaluation::model_check::models::Verdict;
@@ -175,11 +176,11 @@ fn claims(input: &Input<'_>) -> Vec<String> {
     coverage(input.brief, &promises)
         .into_iter()
         .map(|row| {
-            let gaps: Vec<&str> = row.gaps().iter().map(|(what, _)| *what).collect();
+            let gaps: Vec<&str> = row.gaps().iter().map(|(what, _)| *what).collect_vec();
             let open = if gaps.is_empty() { String::new() } else { format!(" (without: {})", gaps.join(", ")) };
             line(&format!("{}: {}{open}", row.claim.at, row.claim.text), 300)
         })
-        .collect()
+        .collect_vec()
 }
 
 /// Limits the model check so that building a package stays fast.
@@ -200,7 +201,7 @@ fn searched(input: &Input<'_>) -> Vec<String> {
         };
         Some(line(&format!("{}: {said}", c.claim.id), 600))
     };
-    all.iter().filter_map(one).collect()
+    all.iter().filter_map(one).collect_vec()
 }
 
 fn numbers(input: &Input<'_>) -> Vec<String> {
@@ -210,13 +211,13 @@ fn numbers(input: &Input<'_>) -> Vec<String> {
         About::Algorithm => ALGORITHM.iter().position(|id| *id == f.id).unwrap_or(ALGORITHM.len()),
         _ => usize::from(f.target.is_none()),
     };
-    let mut figures: Vec<&Figure> = input.figures.iter().filter(|f| f.any_stated()).collect();
+    let mut figures: Vec<&Figure> = input.figures.iter().filter(|f| f.any_stated()).collect_vec();
     figures.order_by_key(first);
     let one = |f: &Figure| {
         let formula = crate::evaluation::numbers::number(f.id).map_or("", |n| n.formula);
         line(&format!("{} {} of {} = {} [{formula}]", f.id, f.label, f.at, f.shown()), 300)
     };
-    figures.into_iter().map(one).collect()
+    figures.into_iter().map(one).collect_vec()
 }
 
 fn changes(brief: &Brief) -> Vec<String> {
@@ -226,7 +227,7 @@ fn changes(brief: &Brief) -> Vec<String> {
         .change
         .iter()
         .map(|(id, c)| {
-            let findings: Vec<&str> = c.findings.iter().flatten().map(|f| f.id.as_ref()).collect();
+            let findings: Vec<&str> = c.findings.iter().flatten().map(|f| f.id.as_ref()).collect_vec();
             line(
                 &format!(
                     "{id}: {} -> {}; owner {}; guardrail {}; rollback {}; answers {}",
@@ -240,13 +241,13 @@ fn changes(brief: &Brief) -> Vec<String> {
                 600,
             )
         })
-        .collect()
+        .collect_vec()
 }
 
 fn findings(report: &Report) -> Vec<String> {
     let listed = |f: &&Finding| f.rule.id != crate::evaluation::rules::UNSTATED;
     let one = |f: &Finding| line(&format!("{} {}: {}", f.grade().word(), f.key(), f.with_condition()), 400);
-    report.open.iter().filter(listed).map(one).collect()
+    report.open.iter().filter(listed).map(one).collect_vec()
 }
 
 fn open(brief: &Brief) -> Vec<String> {
@@ -255,7 +256,7 @@ fn open(brief: &Brief) -> Vec<String> {
         let used = q.default_used.as_deref().unwrap_or("the conservative value");
         line(&format!("{path}: default {used}"), 300)
     };
-    brief.open_question.iter().map(one).collect()
+    brief.open_question.iter().map(one).collect_vec()
 }
 
 /// The reply format that the parser expects.
@@ -278,5 +279,5 @@ fn form(role: Role) -> String {
 /// Flattens a text to one line of at most `most` characters.
 pub(super) fn line(text: &str, most: usize) -> String {
     let flat: String = text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
-    clip(&flat.split_whitespace().collect::<Vec<_>>().join(" "), most)
+    clip(&flat.split_whitespace().collect_vec().join(" "), most)
 }

@@ -6,6 +6,7 @@ use toml::Table;
 use super::envelope;
 use super::prompt::line;
 use super::verdict;
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit, PointSeverity, ReviewNoteVerdict, Value};
 
 /// A comment in a reply.
@@ -104,7 +105,7 @@ pub(super) fn points(text: &str) -> Vec<Point> {
             last.push_str(l.trim_start_matches(['-', '*', '+', ' ']));
         }
     }
-    out.into_iter().filter(|(_, t)| !t.contains("<what is wrong>")).map(|(s, t)| point(s, &t)).collect()
+    out.into_iter().filter(|(_, t)| !t.contains("<what is wrong>")).map(|(s, t)| point(s, &t)).collect_vec()
 }
 
 /// The severity that starts a line, after any list or emphasis markers, and the remaining text.
@@ -198,7 +199,7 @@ fn paragraphs(text: &str) -> Vec<Point> {
         .filter(|p| p.chars().filter(|c| c.is_alphabetic()).count() >= 12)
         .take(MOST_PARAGRAPHS)
         .map(|text| Point { text, ..Point::default() })
-        .collect()
+        .collect_vec()
 }
 
 /// The edits that store a reply as one `[[review_note]]` with pending comments. The `name` and `text` of the brief are
@@ -217,7 +218,7 @@ pub fn notes(reply: &Reply, brief: &Brief, name: &str, text: &str) -> Vec<Edit> 
         row.insert("exit".into(), exit.into());
     }
     row.insert("verdict".into(), reply.verdict.unwrap_or(ReviewNoteVerdict::Unsure).word().into());
-    let points = reply.points.iter().map(|p| Value::Table(comment_row(p, brief, name, text))).collect();
+    let points = reply.points.iter().map(|p| Value::Table(comment_row(p, brief, name, text))).collect_vec();
     row.insert("points".into(), Value::Array(points));
     vec![Edit::append("review_note", Value::Table(row))]
 }

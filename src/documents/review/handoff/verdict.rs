@@ -1,6 +1,7 @@
 //! Finds the verdict of a reply: after its label, or on the next line if the label is alone.
 
 use super::reply::leveled;
+use crate::collect::CollectVec;
 use crate::model::brief::ReviewNoteVerdict::{self, Agree, Object, Unsure};
 
 /// A verdict, with its original line if that has conditions or is not understood.
@@ -8,7 +9,7 @@ type Verdict = (ReviewNoteVerdict, Option<String>);
 
 /// The first verdict of a text, and the text without the lines that only state a verdict.
 pub(super) fn take(text: &str) -> (Option<Verdict>, String) {
-    let mut lines: Vec<&str> = text.lines().collect();
+    let mut lines: Vec<&str> = text.lines().collect_vec();
     let mut found = None;
     for at in 0..lines.len() {
         let Some(mut said) = after_label(lines[at]) else { continue };
@@ -39,7 +40,7 @@ pub(super) fn take(text: &str) -> (Option<Verdict>, String) {
 }
 
 fn lowercase_words(line: &str) -> Vec<String> {
-    line.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty()).map(str::to_lowercase).collect()
+    line.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty()).map(str::to_lowercase).collect_vec()
 }
 
 /// The words after "Verdict" at the start of a line.
@@ -51,7 +52,8 @@ fn after_label(line: &str) -> Option<Vec<String>> {
 
 /// The verdict that some words state without a condition.
 fn parse_verdict(words: &[String]) -> Option<ReviewNoteVerdict> {
-    let words: Vec<&str> = words.iter().map(String::as_str).skip_while(|w| matches!(*w, "i" | "we" | "is")).collect();
+    let words: Vec<&str> =
+        words.iter().map(String::as_str).skip_while(|w| matches!(*w, "i" | "we" | "is")).collect_vec();
     let limited = words.iter().any(|w| matches!(*w, "but" | "not" | "only" | "after" | "with" | "if" | "once"));
     match words.as_slice() {
         ["no", "objection" | "objections", ..]

@@ -35,10 +35,10 @@ pub(super) fn at_stake(w: &System<'_>, world: &World, result: &Served) -> (Strin
     let is_alone = all.len() == 1;
     let (harms, others): (Vec<_>, Vec<_>) =
         all.into_iter().filter(|(text, _)| is_alone || text != IN_DOUBT).partition(|(_, harm)| harm.is_some());
-    let harmed = harms.iter().filter_map(|(_, harm)| *harm).collect();
+    let harmed = harms.iter().filter_map(|(_, harm)| *harm).collect_vec();
     let texts: IndexSet<String> = harms.into_iter().chain(others).map(|(text, _)| text).collect();
     let more = (texts.len() > LISTED + 1).then(|| format!("and {} more", texts.len() - LISTED));
-    let texts: Vec<String> = texts.into_iter().take(LISTED + usize::from(more.is_none())).chain(more).collect();
+    let texts: Vec<String> = texts.into_iter().take(LISTED + usize::from(more.is_none())).chain(more).collect_vec();
     (if texts.is_empty() { "no loss".to_owned() } else { texts.join("; ") }, harmed)
 }
 
@@ -107,7 +107,7 @@ fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
             Lost::Nothing => (hints(&d).filter(|_| struck.event == Event::Machines(1))?, None),
         })
     };
-    result.state.datasets.iter().filter_map(of_dataset).collect()
+    result.state.datasets.iter().filter_map(of_dataset).collect_vec()
 }
 
 /// The time for which the other nodes keep the writes that a lost one misses.
@@ -169,7 +169,7 @@ fn in_flight(w: &System<'_>, result: &Served) -> Vec<Stake> {
             ("a write that timed out may still take effect".to_owned(), None)
         })
     };
-    let mut all: Vec<Stake> = result.failing_calls.iter().filter_map(of_call).collect();
+    let mut all: Vec<Stake> = result.failing_calls.iter().filter_map(of_call).collect_vec();
     if all.iter().any(|(_, harm)| harm.is_some()) {
         all.retain(|(_, harm)| harm.is_some());
     }

@@ -82,7 +82,7 @@ fn is_informative(w: &System<'_>, row: &Row, case: &Case) -> bool {
 /// The rows in the order of their cause: machines, dependencies, places, and last those that are no goal.
 pub(crate) fn main_rows(w: &System<'_>) -> Vec<Row> {
     let all = cases::all(w);
-    let mut chosen: Vec<Case> = all.iter().filter(|case| is_candidate(w, case)).cloned().collect();
+    let mut chosen: Vec<Case> = all.iter().filter(|case| is_candidate(w, case)).cloned().collect_vec();
     chosen.order_by_key(|case| case.part.is_some());
     chosen.truncate(MOST_CASES);
     let has_goals = w.failures().any(|failure| failure.is_tolerated());
@@ -119,5 +119,5 @@ pub(crate) fn main_rows(w: &System<'_>) -> Vec<Row> {
     });
     // One failure beyond the goals shows where they end.
     rows.truncate(rows.iter().filter(|row| row.effect.is_tolerated).count() + 1);
-    peak(w).into_iter().chain(rows).collect()
+    peak(w).into_iter().chain(rows).collect_vec()
 }

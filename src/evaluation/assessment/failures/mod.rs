@@ -13,6 +13,8 @@ use crate::model::system::{FieldRef, System};
 use crate::order::Order;
 use crate::text::join;
 use cases::Case;
+
+use crate::collect::CollectVec;
 pub(crate) use cases::Kind;
 pub(crate) use data::Harm;
 pub(crate) use main::main_rows;
@@ -86,8 +88,8 @@ fn row(w: &System<'_>, world: &World, result: &Served, is_tolerated: bool) -> Ro
 /// Every failure. The harmful rows come first.
 pub(crate) fn table(w: &System<'_>) -> Vec<Row> {
     let cases = cases::all(w);
-    let rows = judged(w, &cases).into_iter().zip(&cases).collect();
-    peak(w).into_iter().chain(merged(rows, &cases, &|_| "")).collect()
+    let rows = judged(w, &cases).into_iter().zip(&cases).collect_vec();
+    peak(w).into_iter().chain(merged(rows, &cases, &|_| "")).collect_vec()
 }
 
 /// A system that fails at its peak would do so in every row, so its failures are then shown at a low load.
@@ -145,7 +147,7 @@ fn merged(rows: Vec<(Row, &Case)>, all: &[Case], remark: &dyn Fn(&Case) -> &'sta
         known.harms.extend(own.harms);
         alike.push(case);
     }
-    let mut rows: Vec<Row> = by_effect.into_values().map(|(row, alike)| named(row, &alike, all, remark)).collect();
+    let mut rows: Vec<Row> = by_effect.into_values().map(|(row, alike)| named(row, &alike, all, remark)).collect_vec();
     rows.order_by(|a, b| {
         let good = |row: &Row| row.good.map_or(1.0, |[least, _]| least);
         let rank = |row: &Row| (row.effect.is_harmful, row.effect.fails_requests && row.effect.is_tolerated);
@@ -166,10 +168,10 @@ fn named(row: Row, alike: &[&Case], all: &[Case], remark: &dyn Fn(&Case) -> &'st
         kind.clause(strikes_leader, (!is_any).then(|| join(shown, "or")).as_deref()) + remark
     };
     Row {
-        failures: by_kind.into_iter().map(clause).collect(),
-        parts: alike.iter().map(|case| case.path.clone()).collect::<IndexSet<_>>().into_iter().collect(),
-        waits_for: row.waits_for.iter().copied().collect::<IndexSet<_>>().into_iter().collect(),
-        causes: alike.iter().map(|case| (case.kind, case.part)).collect(),
+        failures: by_kind.into_iter().map(clause).collect_vec(),
+        parts: alike.iter().map(|case| case.path.clone()).collect::<IndexSet<_>>().into_iter().collect_vec(),
+        waits_for: row.waits_for.iter().copied().collect::<IndexSet<_>>().into_iter().collect_vec(),
+        causes: alike.iter().map(|case| (case.kind, case.part)).collect_vec(),
         ..row
     }
 }

@@ -148,7 +148,7 @@ pub(in crate::evaluation::assessment) fn failing(w: &System<'_>, world: &World, 
             .filter(|_| !is_peak && world.load > 0.0)
             .map_or(1.0, |before| before.least_good);
         let limits: Vec<&Limit> =
-            deciding.iter().copied().filter(|limit| Model::of(w).needs(&own.workload, limit.part)).collect();
+            deciding.iter().copied().filter(|limit| Model::of(w).needs(&own.workload, limit.part)).collect_vec();
         let is_needed = |call: &FailingCall| Model::of(w).needs(&own.workload, w.network().edges[call.edge].to);
         let is_chance = limits.is_empty() && !result.failing_calls.iter().any(is_needed) && own.least_good > 0.9;
         if before - own.least_good >= NOTICEABLE && !is_chance {
@@ -160,7 +160,7 @@ pub(in crate::evaluation::assessment) fn failing(w: &System<'_>, world: &World, 
         let of = if names.len() == result.requests.len() { String::new() } else { format!(" of {}", listed(names, 3)) };
         format!("{amount}{of} {verb}")
     };
-    by_effect.into_iter().map(clause).collect()
+    by_effect.into_iter().map(clause).collect_vec()
 }
 
 /// Whether all requests of a workload fail for a part that is gone, whatever their threads do.
@@ -476,7 +476,8 @@ fn open_answers(w: &System<'_>, world: &World, result: &Served, fields: &mut Vec
     for (part, s) in w.services().enumerate().filter(|(part, s)| model.is_needed[*part] && s.needs_capacity()) {
         let condition = result.state.conditions[part];
         if !world.events.is_empty() && condition.stop != Some(Stop::Down) {
-            let unstated: Vec<FieldRef> = instance_inputs(&s, world).deciding().iter().map(|input| input.at).collect();
+            let unstated: Vec<FieldRef> =
+                instance_inputs(&s, world).deciding().iter().map(|input| input.at).collect_vec();
             is_placed &= unstated.iter().all(|field| field.field != "replicas");
             fields.extend(unstated.into_iter().filter(|field| field.field == "replicas" || condition.left < 1.0));
         }

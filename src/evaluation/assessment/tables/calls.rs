@@ -164,7 +164,7 @@ fn through(call: &CallView<'_>, caller: &Above) -> Above {
     let (most, budgeted) = if is_counted { (retry.requests, retry.within_budget()) } else { (1, 1.0) };
     let inherited = |place: usize| if caller.rates[0] > 0.0 { caller.rates[place] / caller.rates[0] } else { 1.0 };
     Above {
-        factors: caller.factors.iter().copied().chain((most > 1).then_some(most)).collect(),
+        factors: caller.factors.iter().copied().chain((most > 1).then_some(most)).collect_vec(),
         rates: [rate, rate * inherited(1) * f64::from(most), rate * inherited(2) * budgeted],
         ..*caller
     }
@@ -266,7 +266,7 @@ fn amplification(call: &CallView<'_>, here: &Above) -> String {
         [] => return String::new(),
         [_] if call.stated_retries().is_none() => format!("{times}x by its callers"),
         [_] => format!("{times}x"),
-        several => format!("{} = {times}x", several.iter().map(u32::to_string).collect::<Vec<_>>().join(" x ")),
+        several => format!("{} = {times}x", several.iter().map(u32::to_string).collect_vec().join(" x ")),
     };
     let [rate, worst, budgeted] = here.rates;
     if rate > 0.0 {

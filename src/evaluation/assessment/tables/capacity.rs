@@ -9,7 +9,7 @@ const SMALL_BACKLOG: f64 = 100_000.0;
 const SMALL_BYTES: f64 = 500e9;
 
 pub(crate) fn main_rows<'a>(w: &'a System<'_>) -> Vec<&'a Row> {
-    sizing(w).rows.iter().filter(|row| is_informative(w, row)).collect()
+    sizing(w).rows.iter().filter(|row| is_informative(w, row)).collect_vec()
 }
 
 fn is_informative(w: &System<'_>, row: &Row) -> bool {

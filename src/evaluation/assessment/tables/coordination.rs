@@ -47,10 +47,10 @@ pub(crate) fn transactions(w: &System<'_>) -> Vec<Transaction> {
             at: t.at,
             participants: join(stated.participants().iter().flatten().map(|own| part(own)), "and"),
             protocol: stated.protocol().map_or(NOT_STATED, protocol_name).to_owned() + &isolation,
-            steps: stated.steps().iter().flatten().filter_map(step).collect(),
+            steps: stated.steps().iter().flatten().filter_map(step).collect_vec(),
         }
     };
-    w.transactions().map(row).collect()
+    w.transactions().map(row).collect_vec()
 }
 
 fn protocol_name(protocol: TxnProtocol) -> &'static str {
@@ -103,9 +103,9 @@ pub(crate) fn locks(w: &System<'_>, figures: &[Figure]) -> Vec<Lock> {
                 .map(|store| part(store))
                 .or(stated.provider().map(LockProvider::in_prose))
                 .unwrap_or_default(),
-            lease: lease.into_iter().flatten().collect::<Vec<_>>().join("; "),
+            lease: lease.into_iter().flatten().collect_vec().join("; "),
             fencing: fencing.unwrap_or_else(|| NOT_STATED.to_owned()),
         }
     };
-    w.locks().map(row).collect()
+    w.locks().map(row).collect_vec()
 }

@@ -65,7 +65,7 @@ fn name(promise: &Promise, w: &System<'_>) -> (u8, &'static str) {
 }
 
 pub(crate) fn goals<'a>(w: &System<'_>, figures: &[Figure], promises: &'a Promises) -> Vec<Goal<'a>> {
-    let mut sorted: Vec<&Promise> = promises.all().iter().collect();
+    let mut sorted: Vec<&Promise> = promises.all().iter().collect_vec();
     sorted.order_by_cached_key(|promise| name(promise, w).0);
     let mut all: Vec<Goal<'a>> = Vec::new();
     for promise in sorted {
@@ -223,15 +223,15 @@ fn not_stated(w: &System<'_>, fields: &[FieldRef]) -> String {
 
 /// The evidence without the bounds of a model check, which the record has.
 fn kept(evidence: &str) -> String {
-    let plain: Vec<&str> = evidence.split("; ").filter(|clause| !clause.starts_with(MODEL_HOLDS)).collect();
+    let plain: Vec<&str> = evidence.split("; ").filter(|clause| !clause.starts_with(MODEL_HOLDS)).collect_vec();
     if plain.is_empty() { "a model check of its replication finds no violation".to_owned() } else { plain.join("; ") }
 }
 
 /// The words for stores that all take writes in a tolerated failure, if stated values show that and some count replicas.
 fn quorums_hold(w: &System<'_>, promise: &Promise) -> Option<String> {
-    let datasets: Vec<DatasetView<'_>> = w.datasets().filter(|d| !d.is_cache()).collect();
+    let datasets: Vec<DatasetView<'_>> = w.datasets().filter(|d| !d.is_cache()).collect_vec();
     let of_dataset = |d| cases(d).iter().filter(|case| case.failure == promise.at).map(move |case| (d, &case.outcome));
-    let outcomes: Vec<(&DatasetView<'_>, &Outcome)> = datasets.iter().flat_map(of_dataset).collect();
+    let outcomes: Vec<(&DatasetView<'_>, &Outcome)> = datasets.iter().flat_map(of_dataset).collect_vec();
     let goes_on = |outcome: &Outcome| {
         outcome.inputs.is_proven() && matches!(outcome.writes, Writes::Continue | Writes::AfterFailover)
     };
@@ -330,7 +330,7 @@ fn between_regions(d: &DatasetView<'_>, figures: &[Figure]) -> Option<String> {
     }
     let commit = figures.iter().find(|f| (f.id, f.part, f.at) == ("D12", "commit", d.at))?.amount.number()?;
     (commit > 0.2 * trip.get()).then_some(())?;
-    let times: Vec<f64> = Times::by_region(d).into_iter().flatten().map(|own| own.write_ms).collect();
+    let times: Vec<f64> = Times::by_region(d).into_iter().flatten().map(|own| own.write_ms).collect_vec();
     let [least, most] =
         [f64::min, f64::max].map(|end| show_ms(times.iter().copied().reduce(end).unwrap_or(commit).round()));
     let time = if least == most { most } else { format!("{least} to {most}, depending on where it starts") };

@@ -13,7 +13,7 @@ pub(crate) fn stances(w: &System<'_>) -> Vec<(FieldRef, String)> {
         sentences.extend(stale_reads(&d).filter(|_| !sentences.is_empty()));
         (!sentences.is_empty()).then(|| (d.at, sentences.join(". ")))
     };
-    w.datasets().filter(|d| !d.is_cache()).filter_map(stance).collect()
+    w.datasets().filter(|d| !d.is_cache()).filter_map(stance).collect_vec()
 }
 
 fn stated(d: &DatasetView<'_>) -> Option<String> {
@@ -129,6 +129,6 @@ fn stale_reads(d: &DatasetView<'_>) -> Option<String> {
             && d.read_needs_quorum(Some(o), &mut Provenance::new()).is_none();
         o.reads() && (is_from_replica || goes_on)
     };
-    let names: Vec<String> = d.operations().filter(is_stale).map(|o| format!("{}.{}", d.id, o.id)).collect();
+    let names: Vec<String> = d.operations().filter(is_stale).map(|o| format!("{}.{}", d.id, o.id)).collect_vec();
     (!names.is_empty()).then(|| format!("{} can return stale data", join(names, "and")))
 }

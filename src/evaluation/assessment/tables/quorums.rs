@@ -33,7 +33,7 @@ struct Layout {
 }
 
 pub(crate) fn comparisons(w: &System<'_>) -> Vec<Comparison> {
-    w.datasets().filter_map(|d| comparison(&d)).collect()
+    w.datasets().filter_map(|d| comparison(&d)).collect_vec()
 }
 
 fn comparison(d: &DatasetView<'_>) -> Option<Comparison> {
@@ -70,7 +70,7 @@ fn comparison(d: &DatasetView<'_>) -> Option<Comparison> {
         [(half, half), (Quorum::Global(1), Quorum::Global(1)), (Quorum::Global(all), Quorum::Global(1))]
     };
     let pairs = std::iter::once(chosen).chain(usual.into_iter().filter(|pair| *pair != chosen).take(2));
-    let mut rows: Vec<Vec<String>> = pairs.map(|(write, read)| layout.row(write, read)).collect();
+    let mut rows: Vec<Vec<String>> = pairs.map(|(write, read)| layout.row(write, read)).collect_vec();
     // In one region, LOCAL_QUORUM and QUORUM are the same; the author's names stay.
     let named =
         |side| Some(d.system().written().get(&format!("{}.replication.quorum.{side}", d.at))?.as_str()?.to_uppercase());

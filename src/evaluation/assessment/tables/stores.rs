@@ -30,7 +30,7 @@ pub(crate) fn stores(w: &System<'_>) -> Vec<Store> {
         is_described: false,
         is_sharded: false,
     });
-    w.datasets().map(|d| store(&d)).chain(caches).collect()
+    w.datasets().map(|d| store(&d)).chain(caches).collect_vec()
 }
 
 fn store(d: &DatasetView<'_>) -> Store {
@@ -66,7 +66,8 @@ fn runs_as(d: &DatasetView<'_>) -> String {
     let product = stated.product().filter(|product| *product != StoreProduct::Other);
     let engine = stated.engine().filter(|engine| !d.product_title().contains(engine.title()));
     let engine = engine.map_or_else(String::new, |engine| format!("{} on ", engine.title()));
-    let mut replication: Vec<String> = product.iter().map(|product| format!("{engine}{}", product.title())).collect();
+    let mut replication: Vec<String> =
+        product.iter().map(|product| format!("{engine}{}", product.title())).collect_vec();
     replication.extend(replicas(d));
     if r.is_described() {
         let has_scheme = r.scheme().origin == Origin::Stated && !d.is_opaque() && r.n().value > Some(1);
@@ -98,7 +99,7 @@ fn runs_as(d: &DatasetView<'_>) -> String {
         stated.retention().as_ref().and_then(Or::value).map(|kept| format!("keeps {kept}")),
         d.system().cache(d.id).map(|cache| as_cache(&cache)),
     ];
-    let parts: Vec<String> = parts.into_iter().flatten().collect();
+    let parts: Vec<String> = parts.into_iter().flatten().collect_vec();
     if parts.is_empty() { NOT_STATED.to_owned() } else { parts.join("; ") }
 }
 
@@ -149,7 +150,7 @@ fn reads(d: &DatasetView<'_>) -> Option<&'static str> {
     let general = d.operations().all(|o| !o.reads() || o.writes()).then(|| r.read_path());
     let paths = d.operations().filter(OperationView::reads).map(|o| o.read_path()).chain(general);
     let paths: Vec<ReadPath> =
-        paths.filter(|path| has_replicas && path.origin == Origin::Stated).filter_map(|path| path.value).collect();
+        paths.filter(|path| has_replicas && path.origin == Origin::Stated).filter_map(|path| path.value).collect_vec();
     let is_from_replica =
         |path: &ReadPath| matches!(path, ReadPath::Follower | ReadPath::FollowerSession | ReadPath::Nearest);
     match paths.iter().filter(|path| is_from_replica(path)).count() {

@@ -285,7 +285,7 @@ fn of_backlog(w: &System<'_>, store: FieldRef) -> Option<Test> {
     let target = threshold(w, &[Sli::Freshness, Sli::QueueAge]).map(|(_, limit)| (limit, "target"));
     let kept = q.retention().and_then(|kept| Some((kept.value?, "retention")));
     let half = |(limit, name): (Span, &str)| format!("above {} (half the {name})", show_ms(limit.get() / 2.0));
-    let limits: Vec<String> = target.into_iter().chain(kept).map(half).collect();
+    let limits: Vec<String> = target.into_iter().chain(kept).map(half).collect_vec();
     let alert = if limits.is_empty() { String::new() } else { format!("oldest message {}", limits.join(", and ")) };
     Some(test(FailureMode::DepDown, format!("stop {} for {}", store.name(), show_ms(ms)), passes, alert))
 }

@@ -6,6 +6,7 @@ mod sentences;
 
 use serde::Serialize;
 
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 use crate::model::brief::catalogue::IncidentKind;
 use crate::order::Order;
@@ -59,7 +60,7 @@ fn leads(member: &Member) -> bool {
 }
 
 fn names<'a>(all: impl IntoIterator<Item = &'a Member>) -> Vec<String> {
-    all.into_iter().map(|member| member.name.clone()).collect()
+    all.into_iter().map(|member| member.name.clone()).collect_vec()
 }
 
 fn listed(all: &[&Member]) -> String {
@@ -87,7 +88,7 @@ fn holds(head: &Member, member: &Member) -> bool {
 
 /// The sides of the members that can be compared. The first is the largest one with a leader.
 fn sides(all: &[Member]) -> Vec<Side<'_>> {
-    let known: Vec<&Member> = all.iter().filter(|member| member.history.is_some()).collect();
+    let known: Vec<&Member> = all.iter().filter(|member| member.history.is_some()).collect_vec();
     let is_head = |i: usize, own: &Member| {
         let is_above = |(j, other): (usize, &&Member)| {
             j != i && holds(other, own) && (leads(other) || j < i || !holds(own, other))
@@ -95,7 +96,7 @@ fn sides(all: &[Member]) -> Vec<Side<'_>> {
         leads(own) || !known.iter().enumerate().any(is_above)
     };
     let (heads, rest): (Vec<_>, Vec<_>) = known.iter().copied().enumerate().partition(|(i, own)| is_head(*i, own));
-    let mut sides: Vec<Side<'_>> = heads.into_iter().map(|(_, head)| Side { head, rest: Vec::new() }).collect();
+    let mut sides: Vec<Side<'_>> = heads.into_iter().map(|(_, head)| Side { head, rest: Vec::new() }).collect_vec();
     for (_, member) in rest {
         let holding = sides.iter_mut().filter(|side| holds(side.head, member));
         if let Some(side) = holding.min_by_key(|side| surplus(side.head, member).number()) {
@@ -123,7 +124,7 @@ fn sides(all: &[Member]) -> Vec<Side<'_>> {
 /// The best replicas, which are level with each other; the error says why they are not known.
 fn most_advanced<'a>(all: &'a [Member], sides: &[Side<'a>], diverged: &[&Member]) -> Result<Vec<&'a Member>, String> {
     let leader = sides.first().map(|side| side.head).filter(|head| leads(head));
-    let replicas: Vec<&Member> = all.iter().filter(|member| !leads(member)).collect();
+    let replicas: Vec<&Member> = all.iter().filter(|member| !leads(member)).collect_vec();
     if all.len() - replicas.len() > 1 || leader.is_none() && sides.len() > 1 {
         return Err("one side has to be chosen first".to_owned());
     }
@@ -132,10 +133,11 @@ fn most_advanced<'a>(all: &'a [Member], sides: &[Side<'a>], diverged: &[&Member]
         return Err("it takes the files of two to compare them".to_owned());
     }
     let placed = sides.first().into_iter().flat_map(Side::all);
-    let ranked: Vec<&Member> =
-        placed.filter(|member| matches!(member.role, Role::Replica | Role::ReadOnly) && !member.is_partial).collect();
+    let ranked: Vec<&Member> = placed
+        .filter(|member| matches!(member.role, Role::Replica | Role::ReadOnly) && !member.is_partial)
+        .collect_vec();
     let is_best = |own: &&Member| ranked.iter().all(|other| surplus(other, own) == Surplus::Exactly(0));
-    let best: Vec<&Member> = ranked.iter().copied().filter(is_best).collect();
+    let best: Vec<&Member> = ranked.iter().copied().filter(is_best).collect_vec();
     let Some(first) = best.first() else { return Err("these positions do not compare".to_owned()) };
     let is_complete = leader.is_some_and(|leader| surplus(leader, first) == Surplus::Exactly(0));
     let is_among = |member: &Member, some: &[&Member]| some.iter().any(|own| std::ptr::eq(*own, member));
@@ -166,15 +168,15 @@ fn strangers(all: &[Member]) -> Vec<&Member> {
     others
         .into_iter()
         .filter(|own| !leaders.is_empty() && !leaders.iter().any(|leader| are_related(leader, own)))
-        .collect()
+        .collect_vec()
 }
 
 impl Comparison {
     pub fn new(Members { product, all, notes, left_out }: Members) -> Self {
-        let (sides, leaders) = (sides(&all), all.iter().filter(|member| leads(member)).collect::<Vec<_>>());
+        let (sides, leaders) = (sides(&all), all.iter().filter(|member| leads(member)).collect_vec());
         let main = sides.first().map(|side| side.head);
         let is_diverged = |own: &&Member| main.is_some_and(|main| leads(main) && surplus(own, main).is_proven());
-        let diverged: Vec<&Member> = sides.iter().skip(1).flat_map(Side::all).filter(is_diverged).collect();
+        let diverged: Vec<&Member> = sides.iter().skip(1).flat_map(Side::all).filter(is_diverged).collect_vec();
         let best = most_advanced(&all, &sides, &diverged);
         // Among equals, one is named only where one has to be promoted.
         let is_vacant = leaders.is_empty() && all.iter().all(|member| !member.is_linked);
@@ -189,7 +191,7 @@ impl Comparison {
             members: names(side.all()),
             loses: sides.get(usize::from(i == 0)).and_then(|other| surplus(side.head, other.head).number()),
         };
-        let losses: Vec<Loss> = sides.iter().enumerate().map(loss).collect();
+        let losses: Vec<Loss> = sides.iter().enumerate().map(loss).collect_vec();
         let is_whole = all.len() > 1
             && sides.iter().flat_map(Side::all).filter(|member| !member.is_partial).count() == all.len()
             && (sides.len() == 1 || losses.iter().all(|side| side.loses.is_some()));

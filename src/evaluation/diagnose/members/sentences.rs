@@ -1,12 +1,13 @@
 //! The sentences of a comparison: its summary, and the facts that its picture cannot show.
 
 use super::{Side, are_related, fork, leads, listed, strangers, surplus};
+use crate::collect::CollectVec;
 use crate::sources::status::{Member, Role, Surplus};
 use crate::text::{agree, count};
 
 pub(super) fn summary(all: &[Member], sides: &[Side<'_>], diverged: &[&Member], left_out: usize) -> String {
-    let leaders: Vec<&Member> = all.iter().filter(|member| leads(member)).collect();
-    let unknown: Vec<&Member> = all.iter().filter(|member| member.role == Role::Unknown).collect();
+    let leaders: Vec<&Member> = all.iter().filter(|member| leads(member)).collect_vec();
+    let unknown: Vec<&Member> = all.iter().filter(|member| member.role == Role::Unknown).collect_vec();
     let (leading, strangers) = (listed(&leaders), strangers(all));
     let is_split = leaders.iter().enumerate().any(|(i, a)| leaders[..i].iter().any(|b| are_related(a, b)));
     let found = match leaders[..] {
@@ -29,7 +30,7 @@ pub(super) fn summary(all: &[Member], sides: &[Side<'_>], diverged: &[&Member], 
     };
     let open = (!unknown.is_empty()).then(|| format!("The role of {} is not known.", listed(&unknown)));
     let missing = (left_out > 0).then(|| format!("{} left out.", count(left_out, "file")));
-    [found, open, missing].into_iter().flatten().collect::<Vec<_>>().join(" ")
+    [found, open, missing].into_iter().flatten().collect_vec().join(" ")
 }
 
 fn parting(side: &Side<'_>, main: &Member) -> Option<String> {
@@ -55,7 +56,7 @@ pub(super) fn limits(all: &[Member], sides: &[Side<'_>]) -> Vec<String> {
             notes.push("These files show no fork. That does not prove that the members hold the same data.".to_owned());
         }
     }
-    let alone: Vec<&Member> = all.iter().filter(|member| member.sees_no_majority).collect();
+    let alone: Vec<&Member> = all.iter().filter(|member| member.sees_no_majority).collect_vec();
     if !alone.is_empty() {
         notes.push(format!("No majority is seen from {}. The silent members may still run.", listed(&alone)));
     }

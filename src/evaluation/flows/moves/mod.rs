@@ -13,6 +13,8 @@ use crate::model::brief::{Consistency, Id, Level, PhaseKind};
 use crate::model::system::{FieldRef, Provenance, System};
 use model::{Claim, Method};
 
+use crate::collect::CollectVec;
+
 /// The result for one promise of a move.
 #[derive(Debug, Clone)]
 pub(crate) enum Shown {
@@ -113,12 +115,12 @@ impl Subject<'_> {
     fn method(&self) -> Method {
         let own = self.timeline.file.r#move.get(&self.id).cloned().unwrap_or_default();
         let [versions, tombstones, repair] = [own.versions, own.tombstones, own.repair].map(|flag| flag == Some(true));
-        Method { kinds: self.steps.iter().map(|(_, kind)| *kind).collect(), versions, tombstones, repair }
+        Method { kinds: self.steps.iter().map(|(_, kind)| *kind).collect_vec(), versions, tombstones, repair }
     }
 
     /// The counterexample, and the place of the phase in which its harm begins.
     fn searched(&self, claim: Claim, end: &str) -> Result<Option<(usize, Arc<Story>)>, String> {
-        let phases: Vec<Id> = self.steps.iter().map(|(place, _)| self.timeline.phases[*place]).collect();
+        let phases: Vec<Id> = self.steps.iter().map(|(place, _)| self.timeline.phases[*place]).collect_vec();
         let found = model::search(&self.method(), claim)?;
         Ok(found
             .map(|run| (self.steps[run.harm.min(phases.len() - 1)].0, Arc::new(run.story(&self.names, &phases, end)))))
@@ -156,12 +158,12 @@ impl Subject<'_> {
     /// Whether reads must see the latest write, or the field that would tell.
     fn needs_fresh_reads(&self) -> Result<bool, FieldRef> {
         let datasets = [self.today.dataset(&self.ends.0), self.target.dataset(&self.ends.1)];
-        let reads: Vec<_> = datasets
+        let reads = datasets
             .iter()
             .flatten()
             .flat_map(crate::model::system::facts::DatasetView::operations)
             .filter(|own| !own.writes())
-            .collect();
+            .collect_vec();
         let stated = reads.iter().filter_map(|read| read.stated().consistency().as_ref());
         let unstated = || {
             reads.last().map_or(FieldRef::entity("dataset", &self.ends.0).field("operation"), |read| {

@@ -8,6 +8,7 @@ use std::sync::{Mutex, PoisonError};
 use dsbench_flows::design::{Flow, Invariant, Literal, Store};
 use dsbench_flows::{self as engine, Counterexample, Design, Options, Program, Verdict};
 
+use crate::collect::CollectVec;
 use crate::evaluation::flows::{Depth, Story};
 use crate::model::brief::{Id, PhaseKind};
 
@@ -139,7 +140,7 @@ impl Method {
         };
         Design {
             stores: vec![Store { name: "db".into(), tables: Some(TABLE.into()), ..Store::default() }],
-            flows: std::iter::once(writer).chain(timers).collect(),
+            flows: std::iter::once(writer).chain(timers).collect_vec(),
             invariants: vec![Invariant { condition: self.condition(claim), ..Invariant::default() }],
             ..Design::default()
         }

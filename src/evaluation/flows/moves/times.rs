@@ -1,6 +1,7 @@
 //! The arithmetic of a move: the copy against the log, the backlog against the apply rate, and the pause of writes.
 
 use super::{Failure, Shown, Subject};
+use crate::collect::CollectVec;
 use crate::model::brief::units::show_ms;
 use crate::model::brief::{PhaseKind, Sli, Span};
 use crate::model::system::facts::{DatasetView, WorkloadView};
@@ -62,7 +63,10 @@ impl<'a> Sums<'a> {
     }
 
     fn workloads(&self) -> Vec<WorkloadView<'a>> {
-        self.data.iter().flat_map(|data| data.workloads().filter_map(|own| data.system().workload(own.id))).collect()
+        self.data
+            .iter()
+            .flat_map(|data| data.workloads().filter_map(|own| data.system().workload(own.id)))
+            .collect_vec()
     }
 
     /// The calculated length of a phase, or its bake time if that is longer.

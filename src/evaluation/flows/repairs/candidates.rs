@@ -5,6 +5,7 @@ use dsbench_flows::design::{Delivery, Ordering};
 use dsbench_flows::rewrites::{Cost, rewrites};
 
 use super::Repair;
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit, with_edits};
 use crate::model::system::System;
 use crate::order::Order;
@@ -18,7 +19,7 @@ pub(super) fn single(brief: &Brief, flows: &[usize]) -> Vec<Repair> {
         words: one.words,
         cost: one.cost,
     });
-    let mut all: Vec<Repair> = of_texts.chain(settings(&system, &design)).filter(is_new()).collect();
+    let mut all: Vec<Repair> = of_texts.chain(settings(&system, &design)).filter(is_new()).collect_vec();
     all.order_by_key(|repair| repair.cost);
     all
 }
@@ -31,8 +32,12 @@ pub(super) fn pairs<'a>(
     let all = singles.iter().flat_map(move |first| {
         let seconds = with_edits(brief, &first.edits).map(|changed| single(&changed, flows)).unwrap_or_default();
         seconds.into_iter().map(move |Repair { words, mut edits, cost }| {
-            let kept: Vec<Edit> =
-                first.edits.iter().filter(|old| edits.iter().all(|new| new.path() != old.path())).cloned().collect();
+            let kept: Vec<Edit> = first
+                .edits
+                .iter()
+                .filter(|old| edits.iter().all(|new| new.path() != old.path()))
+                .cloned()
+                .collect_vec();
             edits.extend(kept);
             edits.order_by_key(|edit| edit.path().to_owned());
             let same_flow = words.split_once(", ").filter(|(start, _)| first.words.starts_with(&format!("{start}, ")));
@@ -84,5 +89,5 @@ fn settings(system: &System<'_>, design: &Design) -> Vec<Repair> {
         .chain(of_queues)
         .filter(|(_, edits)| edits.first().is_some_and(|edit| system.unavailable(edit).is_none()))
         .map(|(words, edits)| Repair { words, edits, cost: Cost::Setting })
-        .collect()
+        .collect_vec()
 }

@@ -10,6 +10,7 @@ use dsbench_flows::{Ending, Options, Outcome, Program, Verdict, compile, good_en
 
 use super::searches::{Depth, may_search, uncached};
 use super::{Flows, Judged, story};
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit, with_edits};
 use crate::model::system::flows::Caveat;
 use crate::model::system::{FieldRef, System};
@@ -51,7 +52,7 @@ impl Goal {
                 .filter(move |way| !is_related(own) || own.waiver(way, brief).is_some())
                 .map(move |way| (number, way.key))
         });
-        Self { flows: flows.into_iter().collect(), tolerated: ways.collect(), only_race: None }
+        Self { flows: flows.into_iter().collect_vec(), tolerated: ways.collect_vec(), only_race: None }
     }
 }
 
@@ -91,13 +92,13 @@ impl Flows {
     /// The brief without the flows and invariants that no edit for the goal can affect, if it has any.
     fn part(&self, brief: &Brief, goal: &Goal, proceed: &dyn Fn() -> bool) -> Option<(Brief, Self)> {
         let is_related = |own: &&Judged| own.flows.iter().any(|flow| goal.flows.contains(flow));
-        let queues: Vec<_> = self
+        let queues = self
             .invariants
             .iter()
             .filter(is_related)
             .flat_map(|own| &own.parts)
             .filter(|part| part.kind == "queue")
-            .collect();
+            .collect_vec();
         let (kept, others): (Vec<_>, Vec<_>) = self
             .invariants
             .iter()
@@ -105,8 +106,7 @@ impl Flows {
         let flows =
             brief.flow.keys().enumerate().filter(|(number, _)| kept.iter().all(|own| !own.flows.contains(number)));
         let paths = flows.map(|(_, id)| format!("flow.{id}")).chain(others.iter().map(|own| own.at.to_string()));
-        let part =
-            (!others.is_empty()).then(|| with_edits(brief, &paths.map(Edit::unset).collect::<Vec<_>>()))?.ok()?;
+        let part = (!others.is_empty()).then(|| with_edits(brief, &paths.map(Edit::unset).collect_vec()))?.ok()?;
         let flows = uncached(&System::new(&part), proceed).filter(|own| own.mistake.is_none())?;
         Some((part, flows))
     }
@@ -139,7 +139,7 @@ impl Flows {
             return Some(whole);
         }
         let partial = reaching(&Goal { only_race: Some(number), ..goal })?;
-        Some(partial.into_iter().take(1).map(|repair| Repair { edits: Vec::new(), ..repair }).collect())
+        Some(partial.into_iter().take(1).map(|repair| Repair { edits: Vec::new(), ..repair }).collect_vec())
     }
 
     /// Empty while a key press waits and they are not known.
@@ -188,7 +188,7 @@ impl Search<'_> {
     fn working(&self, mut candidates: impl Iterator<Item = Repair>, most: usize, spent: &mut usize) -> Vec<Repair> {
         let mut found = Vec::new();
         while found.len() < most && *spent < BUDGET && (self.proceed)() {
-            let batch: Vec<Repair> = candidates.by_ref().take(BATCH).collect();
+            let batch: Vec<Repair> = candidates.by_ref().take(BATCH).collect_vec();
             if batch.is_empty() {
                 break;
             }

@@ -4,6 +4,7 @@ use foldhash::HashMap;
 use unicode_width::UnicodeWidthStr;
 
 use super::Painter;
+use crate::collect::CollectVec;
 use crate::evaluation::map::graph::{Item, LinkKind};
 use crate::evaluation::map::layout::Point;
 use crate::evaluation::map::look::{Label, Mark, Tone};
@@ -51,7 +52,7 @@ impl Painter<'_> {
 
     /// The links that are drawn as lines.
     fn drawn(&self) -> Vec<usize> {
-        (0..self.graph.links.len()).filter(|link| self.connector(*link).is_none()).collect()
+        (0..self.graph.links.len()).filter(|link| self.connector(*link).is_none()).collect_vec()
     }
 
     pub(super) fn lines(&mut self) -> Strokes {
@@ -90,7 +91,7 @@ impl Painter<'_> {
 
     /// The arrowheads, and the signs of connectors.
     pub(super) fn ends(&mut self, strokes: &Strokes) {
-        let mut links: Vec<usize> = (0..self.graph.links.len()).collect();
+        let mut links: Vec<usize> = (0..self.graph.links.len()).collect_vec();
         links.order_by_key(|link| self.tone_of(*link));
         for link in links {
             let (line, tone) = (&self.layout.lines[link], self.tone_of(link));
@@ -111,7 +112,7 @@ impl Painter<'_> {
         let many = self.look.labels.iter().filter(|label| label.mark.is_some()).count() > MOST_MARKS;
         let stretches = self.layout.stretches();
         let signs = (0..self.graph.links.len()).filter(|link| self.connector(*link).is_some());
-        let signs: Vec<Point> = signs.filter_map(|link| self.layout.lines[link].first().copied()).collect();
+        let signs: Vec<Point> = signs.filter_map(|link| self.layout.lines[link].first().copied()).collect_vec();
         for link in self.drawn() {
             let (label, line) = (&self.look.labels[link], &self.layout.lines[link]);
             // The first cell can carry the sign of a connector, and the last one has the arrowhead.

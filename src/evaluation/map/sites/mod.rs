@@ -4,6 +4,7 @@ mod paint;
 
 pub(crate) use paint::{Picture, picture};
 
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::latency::access::clients;
 use crate::evaluation::numbers::outcome::Event;
 use crate::evaluation::numbers::prelude::{DatasetView, region_of};
@@ -60,14 +61,14 @@ impl Scenario {
             return Event::Places([&self.lost[..], &self.cut].concat());
         }
         let others = all.iter().map(|column| column.part.clone()).filter(|part| !self.cut.contains(part));
-        Event::Partition(self.cut.clone(), others.collect())
+        Event::Partition(self.cut.clone(), others.collect_vec())
     }
 
     /// The parts that the clients of a column cannot reach.
     pub fn unreachable(&self, all: &[Column], from: &Column) -> Vec<Part> {
         let is_inside = self.cut.contains(&from.part);
         let beyond = all.iter().map(|column| &column.part).filter(|part| self.cut.contains(part) != is_inside);
-        self.lost.iter().chain(beyond).cloned().collect()
+        self.lost.iter().chain(beyond).cloned().collect_vec()
     }
 }
 
@@ -75,7 +76,7 @@ impl Scenario {
 pub(crate) fn columns(d: &DatasetView<'_>) -> Vec<Column> {
     let w = d.system();
     let zones = |id: &Id| w.zones_of(&[crate::model::brief::refs::Ref::new(&format!("{id}/*"))]);
-    let mut ids: Vec<Id> = w.stated().region().keys().copied().collect();
+    let mut ids: Vec<Id> = w.stated().region().keys().copied().collect_vec();
     for (region, _) in clients(d) {
         ids.extend(Some(Id::from(region)).filter(|id| !ids.contains(id)));
     }
@@ -83,13 +84,13 @@ pub(crate) fn columns(d: &DatasetView<'_>) -> Vec<Column> {
         return zones(only)
             .into_iter()
             .map(|zone| Column { part: Part::Zone(zone.to_string()), zones: vec![zone] })
-            .collect();
+            .collect_vec();
     }
     let east = |id: &Id| w.place_of(id).and_then(|(_, lon)| lon.value).or(w.city_of(id).map(|city| city.at.1));
     if ids.iter().all(|id| east(id).is_some()) {
         ids.order_by(|a, b| east(a).unwrap_or(0.0).total_cmp(&east(b).unwrap_or(0.0)));
     }
-    ids.iter().map(|id| Column { part: Part::Region(*id), zones: zones(id) }).collect()
+    ids.iter().map(|id| Column { part: Part::Region(*id), zones: zones(id) }).collect_vec()
 }
 
 /// The replicas in the order of the placement, then the members of the arbiter.
@@ -109,5 +110,5 @@ pub(crate) fn members(d: &DatasetView<'_>) -> Vec<Member> {
     };
     let arbiters = w.zones_of(&r.failover_arbiter_placement().value.unwrap_or_default());
     let replicas = zones.iter().enumerate().map(|(i, zone)| Member { zone: *zone, role: role(i) });
-    replicas.chain(arbiters.into_iter().map(|zone| Member { zone, role: Role::Arbiter })).collect()
+    replicas.chain(arbiters.into_iter().map(|zone| Member { zone, role: Role::Arbiter })).collect_vec()
 }

@@ -1,6 +1,7 @@
 //! Draws the boxes side by side, the links of a write as arcs below them, and its arithmetic at the bottom.
 
 use super::{Column, Member, Role, Scenario, columns, members};
+use crate::collect::CollectVec;
 use crate::evaluation::map::pen::{Pen, nth};
 use crate::evaluation::map::{Canvas, Tone};
 use crate::evaluation::numbers::distance::between;
@@ -142,7 +143,7 @@ impl Painter<'_> {
         if signs.is_empty() && self.members.iter().any(|member| self.columns[column].zones.contains(&member.zone)) {
             signs.push((" ".to_owned(), Tone::Plain));
         }
-        signs.into_iter().chain(words.into_iter().filter(|_| is_up)).collect()
+        signs.into_iter().chain(words.into_iter().filter(|_| is_up)).collect_vec()
     }
 
     /// The times of the clients of a column, or their fate.
@@ -271,13 +272,13 @@ impl Painter<'_> {
         let matters = |i: &usize| {
             (has(*i, |_| true) || has_clients(*i) || *i == from) && !unreachable.contains(&self.columns[*i].part)
         };
-        let left: Vec<usize> = (0..hub).rev().filter(matters).collect();
-        let right: Vec<usize> = (hub + 1..self.columns.len()).filter(matters).collect();
+        let left: Vec<usize> = (0..hub).rev().filter(matters).collect_vec();
+        let right: Vec<usize> = (hub + 1..self.columns.len()).filter(matters).collect_vec();
         let wait = route.commit.ms - route.to_first - route.flush;
         let depths = left.iter().enumerate().chain(right.iter().enumerate().rev());
-        let links: Vec<_> = depths
+        let links = depths
             .map(|(depth, i)| (*i, depth, has(*i, |role| matches!(role, Role::Replica | Role::Leader | Role::Witness))))
-            .collect();
+            .collect_vec();
         let middle = |i: usize, size: (usize, usize)| i * size.1 + size.0 / 2;
         let gap = if 2 * links.len() + 2 <= self.size.0 { 2 } else { 1 };
         let first = middle(hub, self.size).saturating_sub(gap * links.len().saturating_sub(1) / 2);
@@ -326,7 +327,8 @@ impl Painter<'_> {
             (route.commit.ms - route.to_first - route.flush, vec![(route.to_first, format!("to {first}"))]);
         terms.extend((needed > 1).then(|| (wait, format!("for {needed} of {all}"))));
         terms.extend((route.flush > 0.0).then(|| (route.flush, "to disk".to_owned())));
-        let terms: Vec<String> = terms.into_iter().map(|(time, what)| format!("{} {what}", ms(time, false))).collect();
+        let terms: Vec<String> =
+            terms.into_iter().map(|(time, what)| format!("{} {what}", ms(time, false))).collect_vec();
         let (terms, total) = (terms.join(" + "), ms(route.commit.ms, self.is_estimated));
         let region = column.region();
         vec![
@@ -393,7 +395,7 @@ pub(crate) fn picture(
     let routes = columns
         .iter()
         .map(|column| route(d, column.region(), &scenario.unreachable(&columns, column), &mut t))
-        .collect();
+        .collect_vec();
     let whole = count * (cells + gap) - gap;
     let farthest = |(region, _): &(String, f64)| columns.iter().position(|column| column.region() == region);
     let mut painter = Painter {
@@ -436,5 +438,5 @@ pub(crate) fn picture(
     let zones = columns.iter().enumerate().flat_map(|(i, column)| {
         (0..column.zones.len()).map(move |row| (i * (cells + gap)..i * (cells + gap) + cells, 1 + header + row))
     });
-    Picture { canvas: painter.canvas, width: whole, zones: zones.collect() }
+    Picture { canvas: painter.canvas, width: whole, zones: zones.collect_vec() }
 }

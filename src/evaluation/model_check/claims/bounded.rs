@@ -44,7 +44,7 @@ fn cached(machine: &Machine, asked: Properties) -> Option<Outcome> {
 }
 
 fn undecided(asked: Properties) -> Outcome {
-    Outcome { states: 0, verdicts: asked.each().map(|property| (property, Verdict::Inconclusive)).collect() }
+    Outcome { states: 0, verdicts: asked.each().map(|property| (property, Verdict::Inconclusive)).collect_vec() }
 }
 
 fn searched(machine: &Machine, asked: Properties) -> Outcome {

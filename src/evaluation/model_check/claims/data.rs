@@ -55,7 +55,7 @@ fn promised(o: &OperationView<'_>) -> Vec<Property> {
                 Guarantee::Mr => Some(Property::MonotonicReads),
                 Guarantee::Mw | Guarantee::Wfr => None,
             };
-            list.iter().filter_map(one).collect()
+            list.iter().filter_map(one).collect_vec()
         }
         _ => Vec::new(),
     }

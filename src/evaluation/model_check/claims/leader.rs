@@ -136,7 +136,7 @@ pub(super) fn single(
                 ..model
             }
         })
-        .collect();
+        .collect_vec();
     Ok(played(&variants, asked, scope))
 }
 
@@ -234,7 +234,7 @@ fn reads_matter(asked: Property) -> bool {
 fn played(variants: &[Leader], asked: Property, scope: Scope) -> Case {
     let scripts = if reads_matter(asked) { scripts(scope, false) } else { vec![script::ONE_WRITE, script::TWO_WRITES] };
     let most = longest(&scripts);
-    let all = variants.iter().flat_map(|v| scripts.iter().map(|script| Leader { script, ..*v })).collect();
+    let all = variants.iter().flat_map(|v| scripts.iter().map(|script| Leader { script, ..*v })).collect_vec();
     let mut bounds = Vec::new();
     if let Some(first) = variants.first() {
         bounds.extend([count(usize::from(first.nodes), "replica"), count(most, "operation")]);
@@ -267,7 +267,7 @@ pub(super) fn chain(s: &Settings, d: &DatasetView<'_>, scope: Scope, t: &mut Pro
     };
     let scripts = scripts(scope, false);
     let most = longest(&scripts);
-    let all = scripts.into_iter().map(|script| Chain { script, ..model }).collect();
+    let all = scripts.into_iter().map(|script| Chain { script, ..model }).collect_vec();
     let (replicas, operations) = (count(usize::from(n), "replica"), count(most, "operation"));
     let bounds = format!("{replicas}, {operations}, {}", count(usize::from(scope.faults), "reconfiguration"));
     Ok(Case { machine: Machine::Chain(all), bounds })

@@ -57,7 +57,7 @@ pub(super) fn quorum(
         ..Setup::new(n, asked, w)
     };
     let scripts = scripts(scope, one_writer);
-    let all: Vec<Register> = scripts.iter().filter_map(|script| Register::new(setup, script)).collect();
+    let all: Vec<Register> = scripts.iter().filter_map(|script| Register::new(setup, script)).collect_vec();
     if all.is_empty() {
         return Err(NoModel::Impossible);
     }
@@ -135,7 +135,8 @@ pub(super) fn sites(claim: &mut Claim, d: &DatasetView<'_>, scope: Scope, t: &mu
         _ => return Err(NoModel::NotCovered("sites that reject conflicts".into())),
     };
     let scripts = scripts(scope, one_writer);
-    let all: Vec<several::Register> = scripts.iter().filter_map(|s| several::Register::new(resolution, s)).collect();
+    let all: Vec<several::Register> =
+        scripts.iter().filter_map(|s| several::Register::new(resolution, s)).collect_vec();
     let bounds = format!("one site for each of 3 clients, {}", count(longest(&scripts), "operation"));
     Ok(Case { machine: Machine::Sites(all), bounds })
 }

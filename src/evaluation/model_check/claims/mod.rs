@@ -99,14 +99,14 @@ fn check_with(claims: Vec<Claim>, search: &mut Search<'_>) -> Vec<Checked> {
     }
     let numbered = searches.iter().enumerate();
     let outcomes: Vec<Outcome> =
-        numbered.map(|(done, (machine, asked))| search(machine, *asked, (done, searches.len()))).collect();
+        numbered.map(|(done, (machine, asked))| search(machine, *asked, (done, searches.len()))).collect_vec();
     let found = |claim: &Claim| {
         let case = claim.case.as_ref().ok()?;
         let place = searches.iter().position(|(machine, _)| *machine == case.machine)?;
         let outcome = &outcomes[place];
         Some((outcome.of(claim.judged)?.clone(), outcome.states))
     };
-    claims.into_iter().map(|claim| Checked { found: found(&claim), claim, remedies: Vec::new() }).collect()
+    claims.into_iter().map(|claim| Checked { found: found(&claim), claim, remedies: Vec::new() }).collect_vec()
 }
 
 // Names of earlier releases.

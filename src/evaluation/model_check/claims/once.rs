@@ -79,7 +79,7 @@ fn claim(
         // Short times count only once keys turn out to expire soon after the last repeat.
         let is_early = !window.stated() || f.trace.assumed().any(|input| input.at.field == "max_age");
         let small = LIMITED.iter().filter(|(_, most)| is_early || room >= *most);
-        let small: Vec<&str> = small.map(|(field, _)| *field).collect();
+        let small: Vec<&str> = small.map(|(field, _)| *field).collect_vec();
         let mut inputs = Provenance::new();
         inputs.extend_except(&f.trace, &small);
         t.include(&inputs, longest.zip(window.value).is_none_or(|(ms, window)| ms > window.get()));

@@ -19,7 +19,7 @@ pub struct Remedy {
 impl Remedy {
     /// The values to write: `dataset.orders.replication.read_path = "read_index"`.
     pub fn text(&self) -> String {
-        self.edits.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
+        self.edits.iter().map(ToString::to_string).collect_vec().join(", ")
     }
 }
 
@@ -28,7 +28,7 @@ impl Remedy {
 pub fn all_hold(brief: &Brief, broken: &[&Checked]) -> bool {
     let system = System::new(brief);
     let here = |c: &Claim| broken.iter().any(|b| b.claim.at == c.at);
-    let about: Vec<Claim> = data::claims(&system, Size::Small).into_iter().filter(here).collect();
+    let about: Vec<Claim> = data::claims(&system, Size::Small).into_iter().filter(here).collect_vec();
     let kept = broken.iter().all(|b| about.iter().any(|c| c.id == b.claim.id));
     kept && about.iter().all(|c| c.case.is_ok())
         && check(about, STATES, &|| false, &mut |_, _| ()).iter().all(|c| matches!(c.found, Some((Verdict::Held, _))))

@@ -62,7 +62,7 @@ impl Scope {
 /// The scripts with reads that fit the bounds and the number of writers; always includes the shortest.
 pub(super) fn scripts(scope: Scope, one_writer: bool) -> Vec<Script> {
     let suits = |s: &Script| script::length(s) <= scope.operations && (!one_writer || script::writers(s) <= 1);
-    let all: Vec<Script> = script::ALL.into_iter().filter(suits).collect();
+    let all: Vec<Script> = script::ALL.into_iter().filter(suits).collect_vec();
     if all.is_empty() { vec![script::ONE_READER] } else { all }
 }
 

@@ -14,7 +14,7 @@ pub(super) fn claims(w: &System<'_>) -> Vec<Claim> {
     let mut out = Vec::new();
     for x in w.transactions() {
         let operations: Vec<OperationView<'_>> =
-            x.stated().operations().iter().flatten().filter_map(|o| w.operation(&o.id)).collect();
+            x.stated().operations().iter().flatten().filter_map(|o| w.operation(&o.id)).collect_vec();
         if let Some(property) = strongest(&operations) {
             let mut claim = Claim::new(&x.at, x.id, property);
             // With two fixed keys there are no phantoms, so the levels are equivalent.
@@ -110,7 +110,7 @@ fn apart(
         replica_order: if order == Some(Order::Own) { ReplicaOrder::Own } else { ReplicaOrder::SameAsLeader },
         ..Transactions::new(isolation, script::TWO_UPDATES)
     };
-    let all = scripts.iter().map(|script| Transactions { script, ..model }).collect();
+    let all = scripts.iter().map(|script| Transactions { script, ..model }).collect_vec();
     let most = scripts.iter().map(|s| s.len()).max().unwrap_or(0);
     let replica = if copies { ", reads at a replica" } else { "" };
     Ok(Case { machine: Machine::Transactions(all), bounds: format!("{most} transactions on 2 keys{replica}") })

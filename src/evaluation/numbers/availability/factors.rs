@@ -169,7 +169,7 @@ pub(crate) fn needed(w: &System<'_>, workload: &WorkloadView<'_>, objective: f64
     let up = Availability::from_down(((each / digit + 1e-6).floor() * digit).min(1.0)).ok().filter(|_| left > 0.0)?;
     let who = match found.unstated.as_slice() {
         [(one, _)] => format!("{one} needs"),
-        few if few.len() < 4 => format!("{} need", few.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ")),
+        few if few.len() < 4 => format!("{} need", few.iter().map(|(name, _)| *name).collect_vec().join(", ")),
         many => format!("each of {} services needs", many.len()),
     };
     Some(format!("{who} {}", show_availability(up.up(), up.down())))
@@ -177,7 +177,7 @@ pub(crate) fn needed(w: &System<'_>, workload: &WorkloadView<'_>, objective: f64
 
 /// The availability of a request that may need all of these parts.
 pub(crate) fn composite(parts: &[Factor<'_>]) -> crate::formulas::Result<Availability> {
-    let shares: Vec<(Availability, f64)> = parts.iter().map(|p| (p.up, p.share)).collect();
+    let shares: Vec<(Availability, f64)> = parts.iter().map(|p| (p.up, p.share)).collect_vec();
     av::needed_by(&shares)
 }
 

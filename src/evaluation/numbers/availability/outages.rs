@@ -18,7 +18,7 @@ pub(crate) struct Outages<'a> {
 pub(crate) fn stated_outages<'a>(x: &WorkloadView<'a>) -> Outages<'a> {
     let costs =
         x.system().failures().filter_map(|failure| Some((cost(x, &failure).filter(|[_, most]| *most > 0.0)?, failure)));
-    let all: Vec<_> = costs.collect();
+    let all = costs.collect_vec();
     let [least, most] = [0, 1].map(|end| all.iter().map(|(cost, _)| cost[end]).sum::<f64>().min(1.0));
     Outages { least, most, worst: all.into_iter().max_by(|a, b| a.0[0].total_cmp(&b.0[0])).map(|(_, failure)| failure) }
 }

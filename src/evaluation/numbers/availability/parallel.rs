@@ -16,7 +16,7 @@ fn compute(s: &ServiceView<'_>, out: &mut Figures) {
     let mut t = w.trace();
     let Some(zones) = s.zones(&mut t).filter(|zones| zones.len() > 1) else { return };
     let Some(node) = t.num(w.topology().node_availability()) else { return };
-    let ups: Vec<f64> = zones.iter().filter_map(|z| t.num(w.zone_availability(z))).map(|z| z * node).collect();
+    let ups: Vec<f64> = zones.iter().filter_map(|z| t.num(w.zone_availability(z))).map(|z| z * node).collect_vec();
     let parts = av::all(&ups).and_then(|parts| av::parallel(&parts, 1.0));
     let f = out.push(&VALUE, &s.at, or_undefined(parts.map(Amount::from)), &t);
     f.say("excludes failover and what all zones share");

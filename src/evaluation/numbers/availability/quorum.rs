@@ -27,7 +27,7 @@ fn compute(d: &DatasetView<'_>, out: &mut Figures) {
 /// Dependencies that zones share and that the number excludes.
 fn shared_fate(w: &System<'_>) -> String {
     let stated = w.stated().topology().as_ref().and_then(|t| t.shared_fate.as_ref());
-    let causes: Vec<&str> = stated.into_iter().flatten().filter_map(|s| s.cause.as_deref()).collect();
+    let causes: Vec<&str> = stated.into_iter().flatten().filter_map(|s| s.cause.as_deref()).collect_vec();
     if causes.is_empty() {
         "excludes shared control plane, DNS and configuration".to_owned()
     } else {

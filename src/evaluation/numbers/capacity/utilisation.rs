@@ -43,7 +43,7 @@ pub(crate) fn beside(s: &ServiceView<'_>, t: &mut Provenance) -> Option<Utilisat
 
 /// The services by their utilisation at the peak, the highest first.
 pub(crate) fn busiest_first<'w>(w: &'w System<'w>) -> impl Iterator<Item = ServiceView<'w>> {
-    let mut all: Vec<_> = w.services().map(|s| (s.util_peak().value.unwrap_or(0.0), s)).collect();
+    let mut all = w.services().map(|s| (s.util_peak().value.unwrap_or(0.0), s)).collect_vec();
     all.order_by(|a, b| b.0.total_cmp(&a.0));
     all.into_iter().map(|(_, s)| s)
 }

@@ -119,7 +119,8 @@ fn shards(w: &System<'_>, at: &FieldRef, count: u32) -> Option<Picture> {
     let share = hot.share / hot.salts as f64;
     // Doubled from one shard on, to eight times the present number.
     let last = 12.min(64 - now.saturating_mul(8).max(16).leading_zeros() - 1);
-    let mut counts: Vec<u64> = steps(0.0, f64::from(last), count.min(last)).map(|i| 1 << i.round() as u32).collect();
+    let mut counts: Vec<u64> =
+        steps(0.0, f64::from(last), count.min(last)).map(|i| 1 << i.round() as u32).collect_vec();
     if let Err(place) = counts.binary_search(&now) {
         counts.insert(place, now);
     }

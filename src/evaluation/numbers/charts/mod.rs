@@ -11,6 +11,7 @@ mod staleness;
 use super::fact::FieldRef;
 use super::figure::{Amount, show_availability};
 use super::resolved::System;
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 /// A chart that can be drawn of some entities of a brief.
@@ -134,10 +135,10 @@ impl Picture {
         let cut = |line: &Line| {
             let most = line.points.iter().map(|p| p.1).fold(0.0, f64::max);
             let Some(x) = reaches(&line.points, top).filter(|_| most > top) else { return line.clone() };
-            let points = line.points.iter().copied().take_while(|p| p.1 < top).chain([(x, top)]).collect();
+            let points = line.points.iter().copied().take_while(|p| p.1 < top).chain([(x, top)]).collect_vec();
             Line { name: format!("{}, up to {}", line.name, chart.y.unit.show(most)), points }
         };
-        lines.iter().map(cut).collect()
+        lines.iter().map(cut).collect_vec()
     }
 
     /// The x values of all points, including clipped ones.
@@ -273,9 +274,9 @@ impl Chart {
     /// The entities it could be drawn of, in file order. Some may turn out to lack an input.
     pub fn entities(&self, w: &System<'_>) -> Vec<FieldRef> {
         match self.kind {
-            "dataset" => w.datasets().map(|d| d.at).collect(),
-            "service" => w.services().map(|s| s.at).collect(),
-            _ => w.slos().map(|s| s.at).collect(),
+            "dataset" => w.datasets().map(|d| d.at).collect_vec(),
+            "service" => w.services().map(|s| s.at).collect_vec(),
+            _ => w.slos().map(|s| s.at).collect_vec(),
         }
     }
 
@@ -317,7 +318,7 @@ pub fn listed(w: &System<'_>) -> Listed {
         }
     }
     shown.order_by(|a, b| b.0.total_cmp(&a.0));
-    Listed { shown: shown.into_iter().map(|(_, one)| one).collect(), flat }
+    Listed { shown: shown.into_iter().map(|(_, one)| one).collect_vec(), flat }
 }
 
 /// The key of a chart that needs none.
@@ -360,7 +361,7 @@ impl Picture {
                     row.extend(lines.iter().map(|l| l.points.get(i).map_or(String::new(), |p| chart.y.unit.show(p.1))));
                     row
                 };
-                Rows { heads, rows: places.iter().enumerate().map(row).collect() }
+                Rows { heads, rows: places.iter().enumerate().map(row).collect_vec() }
             }
             Drawn::Heat(heat) => {
                 let mut heads = vec![format!("{} \\ {}", chart.y.name, chart.x.name)];
@@ -371,11 +372,11 @@ impl Picture {
                     row.extend(cells.iter().map(|c| format!("{}, {}", c.text, c.reason)));
                     row
                 };
-                Rows { heads, rows: lines.map(row).collect() }
+                Rows { heads, rows: lines.map(row).collect_vec() }
             }
             Drawn::Bars(bars) => Rows {
                 heads: vec![chart.x.name.to_owned(), chart.y.name.to_owned()],
-                rows: bars.iter().map(|(name, x)| vec![name.clone(), chart.y.unit.show(*x)]).collect(),
+                rows: bars.iter().map(|(name, x)| vec![name.clone(), chart.y.unit.show(*x)]).collect_vec(),
             },
         }
     }

@@ -33,7 +33,7 @@ fn draw(w: &System<'_>, at: &FieldRef, _: u32) -> Option<Picture> {
     let mut inputs = Provenance::new();
     let found = stated_factors(w, &x, &mut inputs)?;
     let mut bars: Vec<(String, f64)> =
-        found.parts.iter().map(|part| (found.called(part), part.cost() / allowed)).collect();
+        found.parts.iter().map(|part| (found.called(part), part.cost() / allowed)).collect_vec();
     let mut cost = Figures::default();
     (YEARLY_COST.compute)(w, &mut cost);
     for d in x.datasets().value.unwrap_or_default() {
@@ -47,7 +47,7 @@ fn draw(w: &System<'_>, at: &FieldRef, _: u32) -> Option<Picture> {
     let sum: f64 = bars.iter().map(|b| b.1).sum();
     let (total, most) = (Unit::Share.show(sum), &bars.first()?.0);
     let unstated = found.unstated.iter().map(|(name, _)| *name);
-    let without: Vec<&str> = unstated.chain(found.without.iter().map(|x| x.name)).collect();
+    let without: Vec<&str> = unstated.chain(found.without.iter().map(|x| x.name)).collect_vec();
     let causes = if without.is_empty() { "All causes together" } else { "The known causes" };
     let largest = if sum > 1.0 { format!("; the largest is {most}") } else { String::new() };
     let result = format!("{causes} use {total} of the error budget{largest}.");

@@ -104,8 +104,8 @@ fn map(
         let worse = up[a.max(b) - 1];
         Cell { value: worse.down(), text: show_availability(worse.up(), worse.down()), grade, reason }
     };
-    let cells = (1..=n).flat_map(|a| (1..=n).map(move |b| (a, b))).map(cell).collect();
-    let sizes: Vec<f64> = (1..=n).map(|k| k as f64).collect();
+    let cells = (1..=n).flat_map(|a| (1..=n).map(move |b| (a, b))).map(cell).collect_vec();
+    let sizes: Vec<f64> = (1..=n).map(|k| k as f64).collect_vec();
     Some(Picture {
         at: d.at,
         result: String::new(),
@@ -139,7 +139,7 @@ fn unless_overridden(d: &DatasetView<'_>, mut picture: Picture) -> Picture {
             || (o.writes() && o.w().value != r.w().value)
             || (o.reads() && leaderless && reads)
     };
-    let names: Vec<String> = d.operations().filter(differs).map(|o| o.id.to_string()).collect();
+    let names: Vec<String> = d.operations().filter(differs).map(|o| o.id.to_string()).collect_vec();
     if !names.is_empty() {
         picture.result = format!("{} Other settings apply to {}.", picture.result, names.join(", "));
     }

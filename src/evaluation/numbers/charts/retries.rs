@@ -26,7 +26,7 @@ fn draw(w: &System<'_>, at: &FieldRef, count: u32) -> Option<Picture> {
     let flows = || w.graph.flows.iter().filter(|f| !f.workloads.is_empty());
     let line = |budgets: bool| -> Vec<(f64, f64)> {
         let load = |failing: f64| flows().map(|f| f.load_if(service, failing, budgets)).sum();
-        steps(0.0, 1.0, count).map(|failing| (failing, load(failing))).collect()
+        steps(0.0, 1.0, count).map(|failing| (failing, load(failing))).collect_vec()
     };
     let free = line(false);
     let limit = w.service_at(service).and_then(|s| *s.stated().capacity());

@@ -34,7 +34,7 @@ fn draw(w: &System<'_>, at: &FieldRef, count: u32) -> Option<Picture> {
     let queued = asked.sample_in_order(&|_| true);
     // From where nearly all reads are fresh down to where the curve begins to rise.
     let end = run.time_to(0.9999).ok()?.t_ms.max(1e-3);
-    let times: Vec<f64> = super::steps(-3.0, 0.0, count).map(|power| end * 10f64.powf(power)).collect();
+    let times: Vec<f64> = super::steps(-3.0, 0.0, count).map(|power| end * 10f64.powf(power)).collect_vec();
     let curve = |run: &Run| -> Option<Vec<(f64, f64)>> {
         times.iter().map(|t| Some((*t, run.at(*t).ok()?.p_consistent))).collect()
     };

@@ -17,7 +17,7 @@ pub(crate) fn clients(d: &DatasetView<'_>) -> Vec<(String, f64)> {
         }
     }
     let total: f64 = all.values().sum();
-    let mut all: Vec<_> = all.into_iter().filter(|(_, x)| *x > 0.0).map(|(region, x)| (region, x / total)).collect();
+    let mut all = all.into_iter().filter(|(_, x)| *x > 0.0).map(|(region, x)| (region, x / total)).collect_vec();
     all.order_by(|a, b| b.1.total_cmp(&a.1));
     all
 }

@@ -77,7 +77,7 @@ pub(crate) fn floors<'a>(slo: &SloView<'a>) -> Option<&'a Floors> {
         let [sequential] = deciding(&slo, Bound::Sequential, [|time| time.ms])?;
         Some(Floors { proven, least, sequential })
     };
-    let all = w.memo.request_times.get_or_init(|| w.slos().map(of).collect::<Vec<_>>());
+    let all = w.memo.request_times.get_or_init(|| w.slos().map(of).collect_vec());
     all[w.stated().slo().get_index_of(slo.id)?].as_ref()
 }
 
@@ -110,7 +110,7 @@ fn deciding<const N: usize>(slo: &SloView<'_>, bound: Bound, measures: [fn(Time)
     let (mut path, entry) = Path::new(&workload, bound, allowed)?;
     let stated = workload.stated().client_regions().iter().flat_map(|shares| shares.0.iter());
     let mut clients: Vec<(Option<Id>, f64)> =
-        stated.map(|(id, share)| (Some(Id::from(id.as_str())), share.get())).collect();
+        stated.map(|(id, share)| (Some(Id::from(id.as_str())), share.get())).collect_vec();
     if clients.is_empty() {
         clients.push((None, 1.0));
     } else {

@@ -161,7 +161,7 @@ impl<'a> Path<'a> {
         let of = |region: &str| {
             let zones =
                 self.w.stated().region().get(region).filter(|_| by_zone).into_iter().flat_map(|own| own.zone.keys());
-            let own: Vec<String> = zones.map(|zone| format!("{region}/{zone}")).collect();
+            let own: Vec<String> = zones.map(|zone| format!("{region}/{zone}")).collect_vec();
             if own.is_empty() { vec![format!("{region}/")] } else { own }
         };
         let (here, there) = (of(from), of(to));
@@ -203,7 +203,7 @@ impl<'a> Path<'a> {
     fn regions(&mut self, s: &ServiceView<'a>) -> (Vec<&'a str>, bool) {
         let mut t = Provenance::new();
         let zones = s.zones(&mut t).unwrap_or_default();
-        let mut regions: Vec<&str> = zones.iter().map(|zone| region_of(zone.text())).collect();
+        let mut regions: Vec<&str> = zones.iter().map(|zone| region_of(zone.text())).collect_vec();
         regions.dedup();
         let is_known = t.is_proven() || self.w.stated().region().len() < 2;
         if !is_known {
@@ -238,7 +238,7 @@ impl<'a> Path<'a> {
         let (regions, is_placed) = self.regions(&s);
         let stated = |ms: f64| Time::of(ms, 0.0, Step::Service(number));
         if let Some(ms) = self.stated_tail(number).and_then(|known| self.stated.num(known)) {
-            return regions.into_iter().map(|region| (region, Times { all: stated(ms), some: None })).collect();
+            return regions.into_iter().map(|region| (region, Times { all: stated(ms), some: None })).collect_vec();
         }
         let own = self.own_time(&s).map_or_else(Time::default, stated);
         let median = s.latency_p50().stated().then(|| self.stated.num(s.latency_p50())).flatten();
@@ -254,7 +254,7 @@ impl<'a> Path<'a> {
             times.all = median.map_or(times.all, |ms| times.all.longer(stated(ms)));
             (region, times)
         };
-        regions.into_iter().map(in_region).collect()
+        regions.into_iter().map(in_region).collect_vec()
     }
 
     fn own_time(&mut self, s: &ServiceView<'a>) -> Option<f64> {
@@ -277,7 +277,7 @@ impl<'a> Path<'a> {
 
     /// `is_measured` says that the service states its latency, so that the order of its calls decides nothing.
     fn waits_for_calls(&mut self, s: &ServiceView<'a>, number: usize, region: &'a str, is_measured: bool) -> Vec<Wait> {
-        let calls: Vec<_> = self.w.graph.outgoing[number].iter().filter_map(|n| Some((*n, self.calls(*n)?))).collect();
+        let calls = self.w.graph.outgoing[number].iter().filter_map(|n| Some((*n, self.calls(*n)?))).collect_vec();
         let fan_out = self
             .workload
             .stated()

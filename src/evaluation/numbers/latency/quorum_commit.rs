@@ -59,7 +59,7 @@ pub(crate) fn write_route(
     };
     let is_up = |zone: &Id| is_zone_up(zone, lost);
     let with_data: Vec<Id> =
-        zones.iter().take(usize::try_from(r.data_copies().value?).ok()?).copied().filter(is_up).collect();
+        zones.iter().take(usize::try_from(r.data_copies().value?).ok()?).copied().filter(is_up).collect_vec();
     zones.truncate(usize::try_from(r.acknowledging().value?).ok()?);
     zones.retain(is_up);
     let flush = match t.take(r.ack_level())? {
@@ -92,7 +92,7 @@ pub(crate) fn write_route(
         ));
     };
     zones.remove(own);
-    let mut others: Vec<f64> = zones.iter().map(|zone| between(w, &first, zone, t).p50).collect();
+    let mut others: Vec<f64> = zones.iter().map(|zone| between(w, &first, zone, t).p50).collect_vec();
     others.order_by(f64::total_cmp);
     let commit = if r.waits_for_all_in_sync() && others.len() >= least {
         let all = leader_commit(to_first, &others, others.len() + 1, flush);
@@ -126,8 +126,7 @@ pub(crate) fn read_ms(d: &DatasetView<'_>, client: &str, route: &Route, t: &mut 
         ReadPath::ReadIndex if scheme.is_consensus() => Some(route.to_first + quorum(r.w().value?).unwrap_or(0.0)),
         _ => Some(route.to_first + quorum(size.value?).unwrap_or(0.0)),
     };
-    let mut kinds: Vec<_> =
-        d.operations().filter(|o| o.reads() && !o.writes()).map(|o| (o.read_path(), o.r())).collect();
+    let mut kinds = d.operations().filter(|o| o.reads() && !o.writes()).map(|o| (o.read_path(), o.r())).collect_vec();
     if kinds.is_empty() {
         kinds.push((r.read_path(), r.r()));
     }

@@ -13,7 +13,7 @@ number! {
 }
 
 fn compute(w: &System<'_>, out: &mut Figures) {
-    let regions: Vec<&Id> = w.stated().region().keys().collect();
+    let regions: Vec<&Id> = w.stated().region().keys().collect_vec();
     let Some(home) = regions.first() else { return };
     for region in &regions[1..] {
         let mut t = w.trace();

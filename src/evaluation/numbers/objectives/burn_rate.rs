@@ -68,12 +68,12 @@ fn alerts(s: &SloView<'_>, window: f64, t: &mut Provenance) -> Vec<(f64, f64)> {
             .iter()
             .filter_map(|p| Some((p.burn?, p.long?.get())))
             .filter(|(b, l)| *b > 0.0 && *l > 0.0)
-            .collect();
+            .collect_vec();
     }
     let Ok(pairs) = alert_windows::fitting_pairs(window) else { return Vec::new() };
     match s.system().set_aside(&at) {
         Some(Origin::NotApplicable) => return Vec::new(),
         aside => t.note(at, aside.unwrap_or(Origin::Assumed), Shown::Count(pairs.len() as u64)),
     }
-    pairs.iter().map(|p| (p.threshold, p.long_ms)).collect()
+    pairs.iter().map(|p| (p.threshold, p.long_ms)).collect_vec()
 }

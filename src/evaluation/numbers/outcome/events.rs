@@ -59,10 +59,10 @@ fn combinations(places: &[Part], n: usize) -> Option<Vec<Vec<Part>>> {
         let longer = |some: Vec<usize>| {
             (some.last().map_or(0, |last| last + 1)..places.len()).map(move |next| [&some[..], &[next]].concat())
         };
-        chosen = chosen.into_iter().flat_map(longer).take(MOST_CASES + 1).collect();
+        chosen = chosen.into_iter().flat_map(longer).take(MOST_CASES + 1).collect_vec();
         (chosen.len() <= MOST_CASES).then_some(())?;
     }
-    Some(chosen.into_iter().map(|some| some.into_iter().map(|i| places[i].clone()).collect()).collect())
+    Some(chosen.into_iter().map(|some| some.into_iter().map(|i| places[i].clone()).collect_vec()).collect_vec())
 }
 
 /// The cases of a failure, and all of them in words; `None` for a mode that has none to count.
@@ -79,14 +79,14 @@ pub(crate) fn events(failure: &FailureView<'_>, t: &mut Provenance) -> Option<(V
         M::RegionLoss => (regions(w), "region"),
         _ => return None,
     };
-    let places: Vec<Part> = places.into_iter().filter(|place| failure.reaches(place)).collect();
+    let places: Vec<Part> = places.into_iter().filter(|place| failure.reaches(place)).collect_vec();
     if places.is_empty() {
         t.wait_for(FieldRef::single("region", ""));
         return Some((Vec::new(), String::new()));
     }
     let n = usize::try_from(at_once).unwrap_or(usize::MAX).min(places.len());
     let events: Vec<Event> =
-        combinations(&places, n)?.into_iter().map(|lost| Event::Places(with_shared_fate(w, lost))).collect();
+        combinations(&places, n)?.into_iter().map(|lost| Event::Places(with_shared_fate(w, lost))).collect_vec();
     let words = match &events[..] {
         [only] => only.opening(),
         _ => format!(
@@ -106,7 +106,7 @@ fn partitions(failure: &FailureView<'_>) -> (Vec<Event>, String) {
         return (vec![Event::Isolated], Event::Isolated.opening());
     }
     let cut = places.iter().filter(|place| failure.reaches(place));
-    (cut.map(|place| Event::cut(w, place.clone())).collect(), format!("while any one {kind} is cut off"))
+    (cut.map(|place| Event::cut(w, place.clone())).collect_vec(), format!("while any one {kind} is cut off"))
 }
 
 /// Some zones with those that fail together with them. A cause that takes a whole region is the loss of that region.
@@ -116,7 +116,7 @@ fn with_shared_fate(w: &System<'_>, mut lost: Vec<Part>) -> Vec<Part> {
             .zones_of(row.zones.as_deref().unwrap_or_default())
             .iter()
             .map(|zone| Part::Zone(zone.to_string()))
-            .collect();
+            .collect_vec();
         let Some(first) = lost.iter().find(|zone| shared.contains(zone)) else { continue };
         if zones(w).iter().any(|zone| region_of(zone.id()) == region_of(first.id()) && !shared.contains(zone)) {
             lost.retain(|zone| !shared.contains(zone));

@@ -233,7 +233,7 @@ pub(crate) fn cases<'a>(d: &DatasetView<'a>) -> &'a [Case] {
     let w = d.system();
     let all = w.memo.outcomes.get_or_init(|| {
         let tolerated = w.failures().filter(FailureView::is_tolerated);
-        let failures: Vec<_> = tolerated.filter_map(|f| Some((events(&f, &mut Provenance::new())?.0, f))).collect();
+        let failures = tolerated.filter_map(|f| Some((events(&f, &mut Provenance::new())?.0, f))).collect_vec();
         let of = |d: DatasetView<'_>| {
             let mut all = Vec::new();
             for (events, failure) in failures.iter().filter(|(_, failure)| failure.strikes(&d.at)) {
@@ -245,7 +245,7 @@ pub(crate) fn cases<'a>(d: &DatasetView<'a>) -> &'a [Case] {
             }
             all
         };
-        w.datasets().map(of).collect::<Vec<_>>()
+        w.datasets().map(of).collect_vec()
     });
     w.stated().dataset().get_index_of(d.id).map_or(&[], |i| &all[i])
 }

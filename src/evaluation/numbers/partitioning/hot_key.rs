@@ -28,7 +28,7 @@ pub(super) fn shares(w: &System<'_>) -> Vec<(Option<crate::formulas::Result<f64>
             let mut t = w.trace();
             (hottest_share(&x, &mut t), t)
         })
-        .collect()
+        .collect_vec()
 }
 
 /// The workload that puts most on one key of a dataset.

@@ -37,8 +37,8 @@ fn compute(w: &System<'_>, out: &mut Figures) {
         .workloads()
         .zip(w.graph.reach.iter().zip(calls))
         .filter(|(x, (reach, _))| x.stated().burst().is_some() && reach.entry.is_some())
-        .map(|(x, (reach, calls))| (x, calls.iter().map(|each| reach.rate * each).collect()))
-        .collect();
+        .map(|(x, (reach, calls))| (x, calls.iter().map(|each| reach.rate * each).collect_vec()))
+        .collect_vec();
     if stated.is_empty() {
         return;
     }

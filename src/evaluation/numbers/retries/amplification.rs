@@ -51,7 +51,7 @@ fn compute(w: &System<'_>, out: &mut Figures) {
         if deepest == Some(v) {
             let worst = g.worst_paths(5);
             if worst.len() > 1 {
-                let lines: Vec<String> = worst.iter().map(|(calls, x)| worst_line(w, calls, *x)).collect();
+                let lines: Vec<String> = worst.iter().map(|(calls, x)| worst_line(w, calls, *x)).collect_vec();
                 f.tell(|| format!("worst paths: {}", lines.join(", ")));
             }
         }

@@ -16,7 +16,7 @@ pub(super) struct Paths {
 impl Paths {
     /// None where the calls form a cycle, or where nothing calls anything.
     pub fn new(w: &System<'_>) -> Option<Self> {
-        let of: Vec<Vec<Path>> = w.graph.flows.iter().map(|f| f.paths(&w.graph)).collect();
+        let of: Vec<Vec<Path>> = w.graph.flows.iter().map(|f| f.paths(&w.graph)).collect_vec();
         let factor = |flow: usize, service: usize| of[flow][service].factor;
         let worst = |v: usize| (0..of.len()).rev().max_by(|a, b| factor(*a, v).total_cmp(&factor(*b, v)));
         let worst = (0..w.graph.services.len()).map(worst).collect::<Option<_>>()?;

@@ -48,7 +48,7 @@ pub(super) fn push(w: &System<'_>, mut paths: Vec<Path>, out: &mut Figures) {
     paths.order_by(|a, b| b.factor.total_cmp(&a.factor).then(a.service.cmp(&b.service)));
     for path in paths.into_iter().take(MOST_PATHS) {
         let mut t = w.trace();
-        let views: Vec<CallView<'_>> = path.calls.iter().filter_map(|n| w.call_at(*n)).collect();
+        let views: Vec<CallView<'_>> = path.calls.iter().filter_map(|n| w.call_at(*n)).collect_vec();
         let Some(tiers) = views.iter().map(|c| tier(c, &mut t)).collect::<Option<Vec<_>>>() else { continue };
         let times: f64 = views.iter().map(|c| c.stated().per_request().unwrap_or(1.0)).product();
         let found = timeline(&tiers, None);
@@ -68,7 +68,7 @@ pub(super) fn push(w: &System<'_>, mut paths: Vec<Path>, out: &mut Figures) {
             });
         }
         let names = |i: &usize| format!("{} and {}", views[*i].id, views[*i + 1].id);
-        let races: Vec<String> = x.races.iter().map(names).collect();
+        let races: Vec<String> = x.races.iter().map(names).collect_vec();
         if !races.is_empty() {
             f.tell(|| format!("race: {} reach their timeouts at the same time", races.join(", ")));
         }

@@ -18,7 +18,7 @@ static UNREAD: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
         .flat_map(|table| (table.ty)().inner_fields().unwrap_or_default().iter().map(|field| (table.name, field)));
     let unread =
         fields.filter(|(_, field)| field.served.is_none() && field.effect != Effect::Recorded && !field.repeated);
-    unread.map(|(table, field)| (table, field.name)).collect()
+    unread.map(|(table, field)| (table, field.name)).collect_vec()
 });
 
 /// The first such field of the parts that `is_on_path` accepts by their number, or of what belongs to those parts.

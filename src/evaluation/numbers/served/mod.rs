@@ -112,7 +112,7 @@ impl Served {
     /// The limits that fail requests of users. One that acts by chance counts only if the losses add up to [`BY_CHANCE`].
     pub fn deciding(&self) -> Vec<&Limit> {
         let needed = || self.limits.iter().filter(|limit| limit.is_needed);
-        let certain: Vec<&Limit> = needed().filter(|limit| !limit.is_chance).collect();
+        let certain: Vec<&Limit> = needed().filter(|limit| !limit.is_chance).collect_vec();
         if !certain.is_empty() || self.requests.iter().all(|own| own.least_good >= 1.0 - BY_CHANCE) {
             return certain;
         }
@@ -120,7 +120,7 @@ impl Served {
             .filter(|limit| limit.lost * limit.calls >= BY_CHANCE / 4.0)
             .max_by(|a, b| a.lost.total_cmp(&b.lost))
             .into_iter()
-            .collect()
+            .collect_vec()
     }
 
     pub fn of(&self, workload: &FieldRef) -> Option<&Requests> {
@@ -162,7 +162,7 @@ pub(crate) fn behind_lost_caches(w: &System<'_>, world: &World, state: &State) -
         let (edge, own) = (network.edges[number], model.caches_of_edge(number).iter().copied().find(is_lost));
         lost[edge.to] = lost[edge.to].or(own).or(lost[edge.from]);
     }
-    network.parts.iter().zip(lost).filter_map(|(at, cache)| Some((*at, model.at(cache?).id?))).collect()
+    network.parts.iter().zip(lost).filter_map(|(at, cache)| Some((*at, model.at(cache?).id?))).collect_vec()
 }
 
 /// Whether only the mix of the workloads tells the reads of a store from its writes. The operations of its calls can

@@ -98,18 +98,21 @@ impl Model {
 
     fn new(w: &System<'_>) -> Self {
         let network = w.network();
-        let mut parts: Vec<Part> =
-            network.parts.iter().enumerate().map(|(i, at)| Part { edges: network.leaving(i), ..part(w, at) }).collect();
-        let mut links: Vec<Link> = network.edges.iter().map(|edge| link(w, network, *edge)).collect();
+        let mut parts: Vec<Part> = network
+            .parts
+            .iter()
+            .enumerate()
+            .map(|(i, at)| Part { edges: network.leaving(i), ..part(w, at) })
+            .collect_vec();
+        let mut links: Vec<Link> = network.edges.iter().map(|edge| link(w, network, *edge)).collect_vec();
         let hits = add_caches(w, network, &mut links);
         let mut is_ordered = vec![false; parts.len()];
         network.order.iter().for_each(|part| is_ordered[*part] = true);
         let mut order: Vec<usize> =
-            network.order.iter().copied().chain((0..parts.len()).filter(|part| !is_ordered[*part])).collect();
+            network.order.iter().copied().chain((0..parts.len()).filter(|part| !is_ordered[*part])).collect_vec();
         let mut sources = sources(w, network, &links, &hits);
         // A dataset gets the load of the queues and caches that it holds, so it comes after them.
-        for (held, holder) in (0..parts.len()).filter_map(|held| Some((held, parts[held].held_by?))).collect::<Vec<_>>()
-        {
+        for (held, holder) in (0..parts.len()).filter_map(|held| Some((held, parts[held].held_by?))).collect_vec() {
             order.retain(|part| *part != holder);
             order.push(holder);
             // The modest rate of a database says nothing about a broker or a cache.
@@ -128,11 +131,11 @@ impl Model {
             let batch = network.parts[edge.from].id.and_then(|id| *w.queue(&id)?.stated().batch());
             parts[edge.to].batch = parts[edge.to].batch.max(batch.unwrap_or(1) as f64);
         }
-        let workloads: Vec<&Source> = sources.iter().filter(|source| source.is_workload()).collect();
+        let workloads: Vec<&Source> = sources.iter().filter(|source| source.is_workload()).collect_vec();
         let is_needed = |(i, at): (usize, &FieldRef)| {
             workloads.iter().any(|x| x.needs[i]) || workloads.is_empty() && at.kind == "service"
         };
-        let is_needed = network.parts.iter().enumerate().map(is_needed).collect();
+        let is_needed = network.parts.iter().enumerate().map(is_needed).collect_vec();
         Self { at: network.parts.clone(), parts, links, order, sources, is_needed }
             .with_usual_waits()
             .with_thread_rates()
@@ -186,7 +189,8 @@ impl Model {
             let queue = Some(self.links[edge].edge.to).filter(|to| self.at[*to].kind == "queue")?;
             Some((self.holder(queue)?, source.uses[edge].warm.min(1.0))).filter(|(_, share)| *share > 0.0)
         });
-        sent.chain(self.parts[service].probed.iter().map(|part| (self.holder(*part).unwrap_or(*part), 1.0))).collect()
+        sent.chain(self.parts[service].probed.iter().map(|part| (self.holder(*part).unwrap_or(*part), 1.0)))
+            .collect_vec()
     }
 
     pub fn at(&self, part: usize) -> FieldRef {
@@ -339,8 +343,8 @@ fn part(w: &System<'_>, at: &FieldRef) -> Part {
 }
 
 fn percentiles(latency: Option<&Latency>) -> Vec<(f64, f64)> {
-    let all = latency.iter().flat_map(|own| [(own.p50, 0.5), (own.p99, 0.01), (own.p999, 0.001)]).collect::<Vec<_>>();
-    all.into_iter().filter_map(|(time, share)| Some((time?.get(), share))).filter(|(ms, _)| *ms > 0.0).collect()
+    let all = latency.iter().flat_map(|own| [(own.p50, 0.5), (own.p99, 0.01), (own.p999, 0.001)]).collect_vec();
+    all.into_iter().filter_map(|(time, share)| Some((time?.get(), share))).filter(|(ms, _)| *ms > 0.0).collect_vec()
 }
 
 fn of_service(s: &ServiceView<'_>) -> Part {
@@ -380,8 +384,8 @@ fn of_service(s: &ServiceView<'_>) -> Part {
             .filter_map(|l| Gate::of_limiter(&l))
             .chain(limits)
             .chain(Gate::of_crashes(s))
-            .collect(),
-        probed: probed.filter_map(|name| named(&name.id)).collect(),
+            .collect_vec(),
+        probed: probed.filter_map(|name| named(&name.id)).collect_vec(),
         ..Part::default()
     };
     own.room.requests = own.gates.iter().filter_map(Gate::slots).fold(f64::INFINITY, f64::min);

@@ -116,7 +116,7 @@ impl Policy {
             may_retry_timeouts: retry.behind > 1 || own > 1 && c.repeats_requests(),
             hedge,
             breaker: breaker_of(c),
-            gates: limiters.chain(limits).chain(Gate::of_pool(c)).collect(),
+            gates: limiters.chain(limits).chain(Gate::of_pool(c)).collect_vec(),
             pending: stated.max_pending().map_or(f64::INFINITY, |pending| pending as f64),
             is_optional: c.is_optional(),
             in_turn: *stated.parallel() == Some(false),

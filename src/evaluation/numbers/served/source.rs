@@ -46,7 +46,7 @@ pub(super) fn sources(w: &System<'_>, network: &Network, links: &[Link], hits: &
             let mut caches = link.caches.iter().filter_map(|cache| w.cache(network.parts[*cache].name()));
             usage(w, link.edge, Some((place, &x)), if caches.any(|cache| cache.serves(*x.id)) { *hits } else { 0.0 })
         };
-        let uses = links.iter().zip(hits).map(used).collect();
+        let uses = links.iter().zip(hits).map(used).collect_vec();
         let per_s = x.stated().rate_peak().or(*x.stated().rate_avg()).map_or(0.0, Rate::get);
         let variation = x.service_cv().value.unwrap_or(1.0);
         let own = Source::new(x.at, entry, per_s, uses, network, links);
@@ -60,7 +60,7 @@ pub(super) fn sources(w: &System<'_>, network: &Network, links: &[Link], hits: &
         let Some(q) = at.id.and_then(|id| w.queue(&id)) else { continue };
         let per_s = q.stated().rate_in().map_or(0.0, |rate| rate.get() - q.sent().map_or(0.0, |load| load.proven));
         if per_s > 0.0 {
-            let uses = links.iter().zip(hits).map(|(link, hits)| usage(w, link.edge, None, *hits)).collect();
+            let uses = links.iter().zip(hits).map(|(link, hits)| usage(w, link.edge, None, *hits)).collect_vec();
             all.push(Source::new(*at, entry, per_s, uses, network, links));
         }
     }
@@ -144,7 +144,7 @@ fn applies_writes(w: &System<'_>, edge: Edge) -> bool {
     let [from, to] = [edge.from, edge.to].map(|part| w.network().parts[part]);
     let Some(consumer) = from.id.filter(|_| from.kind == "service" && to.kind == "dataset") else { return false };
     let inboxes = w.queues_on(&consumer).filter(|q| q.worker().is_some());
-    let named: Vec<_> = inboxes.filter_map(|q| q.stated().operations().clone()).flatten().collect();
+    let named = inboxes.filter_map(|q| q.stated().operations().clone()).flatten().collect_vec();
     let mut own = named.iter().filter_map(|name| w.operation(name)).filter(|o| o.dataset.at == to).peekable();
     own.peek().is_some() && own.all(|o| o.stated().kind().is_some() && o.writes())
 }

@@ -267,7 +267,7 @@ impl State {
             let trip = |edge: &Edge| {
                 Some(mean_trip_ms(&w.call_at(edge.call?)?, &losses(world, &w.network().parts[edge.from]).0))
             };
-            self.trips_ms = w.network().edges.iter().map(|edge| trip(edge).unwrap_or(0.0)).collect();
+            self.trips_ms = w.network().edges.iter().map(|edge| trip(edge).unwrap_or(0.0)).collect_vec();
         }
         for (condition, s) in
             self.conditions.iter_mut().zip(w.services()).filter(|(_, s)| is_own(s) || s.placement().stated())
@@ -314,7 +314,7 @@ impl State {
                 .any(|part| side[part].stop == Some(Stop::Unreachable))
         };
         let missing = |side: &[Condition], needs: &[bool]| {
-            (0..needs.len()).filter(|part| needs[*part] && is_missing(side, *part)).collect::<Vec<_>>()
+            (0..needs.len()).filter(|part| needs[*part] && is_missing(side, *part)).collect_vec()
         };
         let workloads = || model.sources.iter().filter(|source| source.is_workload());
         let serves_all = sides.each_ref().map(|side| missing(side, &model.is_needed).is_empty());

@@ -182,7 +182,7 @@ pub(crate) fn division(d: &DatasetView<'_>, lost: LostReplicas) -> Division {
 pub(super) fn ceilings(d: &DatasetView<'_>, lost: LostReplicas) -> Vec<Ceiling> {
     let (p, documented) = (d.partitioning(), d.replication().fact(|fact| fact.limit));
     let Division { shards, hot, busiest: shares, node } = division(d, lost);
-    let mut all: Vec<Ceiling> = node.iter().flat_map(|node| of_nodes(d, node)).flatten().collect();
+    let mut all: Vec<Ceiling> = node.iter().flat_map(|node| of_nodes(d, node)).flatten().collect_vec();
     let has_other_limit = d.stated().capacity().is_some() || d.stated().util_peak().is_some() || !all.is_empty();
     // The limits of databases are for items of 1 KiB.
     let size = d

@@ -61,7 +61,7 @@ impl Tolerance {
             format!("{} of the requests{of} fail", whole_percent(1.0 - good))
         });
         let waiting = (!self.backlogs.is_empty()).then(|| format!("messages wait in {}", some_of(&self.backlogs, 3)));
-        let facts: Vec<String> = data.or(hosted).into_iter().chain(load).chain(failing).chain(waiting).collect();
+        let facts: Vec<String> = data.or(hosted).into_iter().chain(load).chain(failing).chain(waiting).collect_vec();
         let facts =
             if facts.is_empty() { "every request gets a response".to_owned() } else { crate::text::join(facts, "and") };
         let reads = self.only_reads.map_or_else(String::new, |(id, reads)| {
@@ -92,7 +92,7 @@ const LEAST_GOODPUT: f64 = 0.05;
 /// The result of a tolerated failure; `None` for a mode that has no worlds.
 pub(crate) fn tolerance<'a>(failure: &FailureView<'a>) -> Option<&'a Tolerance> {
     let w = failure.system();
-    let all = w.memo.tolerance.get_or_init(|| w.failures().map(|f| judged(&f)).collect::<Vec<_>>());
+    let all = w.memo.tolerance.get_or_init(|| w.failures().map(|f| judged(&f)).collect_vec());
     all[w.stated().failure().get_index_of(failure.id)?].as_ref()
 }
 

@@ -73,7 +73,7 @@ impl World {
             .chain(self.down.iter().map(|part| format!("while {} is down", name(part))))
             .chain(slow)
             .chain((self.load > 1.0).then(|| format!("at {} times the peak", show_short(self.load))))
-            .collect();
+            .collect_vec();
         if all.is_empty() { "at the peak".to_owned() } else { crate::text::join(all, "and") }
     }
 
@@ -102,7 +102,7 @@ impl World {
                 continue;
             }
             (worlds.len() * more.len() <= MOST_WORLDS).then_some(())?;
-            let both: Vec<Self> = worlds.iter().flat_map(|own| more.iter().map(|other| own.and(other))).collect();
+            let both: Vec<Self> = worlds.iter().flat_map(|own| more.iter().map(|other| own.and(other))).collect_vec();
             if loses(&worlds, places) && loses(&more, machines) {
                 worlds.extend(both.into_iter().map(|own| Self { is_one_reading: true, ..own }));
             } else {
@@ -121,13 +121,13 @@ impl World {
         };
         let together = failure.stated().concurrent_max().unwrap_or(1) as usize;
         let each = |world: &dyn Fn(FieldRef) -> Self, t: &mut Provenance| {
-            Self::together(&dependencies_of(failure, t).into_iter().map(world).collect::<Vec<_>>(), together)
+            Self::together(&dependencies_of(failure, t).into_iter().map(world).collect_vec(), together)
         };
         let struck = failure
             .stated()
             .scope()
             .as_ref()
-            .map(|_| w.network().parts.iter().copied().filter(|at| failure.strikes(at)).collect::<Vec<_>>());
+            .map(|_| w.network().parts.iter().copied().filter(|at| failure.strikes(at)).collect_vec());
         let after = |event| Self { events: vec![(event, struck.clone())], ..Self::default() };
         let worlds: Vec<Self> = match (*failure.stated().mode())? {
             FailureMode::Overload => vec![Self { load: factor.unwrap_or(USUAL_OVERLOAD), ..Self::default() }],
@@ -140,7 +140,7 @@ impl World {
             }
             _ => {
                 let (events, words) = events(failure, t)?;
-                return Some((events.into_iter().map(after).collect(), words));
+                return Some((events.into_iter().map(after).collect_vec(), words));
             }
         };
         let words = match &worlds[..] {
@@ -153,15 +153,15 @@ impl World {
 
     /// Each choice of so many worlds at once; `None` where those are too many.
     fn together(single: &[Self], count: usize) -> Option<Vec<Self>> {
-        let mut all: Vec<(usize, Self)> = single.iter().cloned().enumerate().collect();
+        let mut all: Vec<(usize, Self)> = single.iter().cloned().enumerate().collect_vec();
         for _ in 1..count.min(single.len()) {
             let longer = |(last, own): &(usize, Self)| {
-                single.iter().enumerate().skip(last + 1).map(|(next, other)| (next, own.and(other))).collect::<Vec<_>>()
+                single.iter().enumerate().skip(last + 1).map(|(next, other)| (next, own.and(other))).collect_vec()
             };
-            all = all.iter().flat_map(longer).collect();
+            all = all.iter().flat_map(longer).collect_vec();
             (all.len() <= MOST_WORLDS).then_some(())?;
         }
-        Some(all.into_iter().map(|(_, world)| world).collect())
+        Some(all.into_iter().map(|(_, world)| world).collect_vec())
     }
 }
 
@@ -169,10 +169,15 @@ impl World {
 fn dependencies_of(failure: &FailureView<'_>, t: &mut Provenance) -> Vec<FieldRef> {
     let w = failure.system();
     if failure.stated().scope().is_some() {
-        return w.services().map(|s| s.at).chain(w.datasets().map(|d| d.at)).filter(|at| failure.names(at)).collect();
+        return w
+            .services()
+            .map(|s| s.at)
+            .chain(w.datasets().map(|d| d.at))
+            .filter(|at| failure.names(at))
+            .collect_vec();
     }
     let mut all: Vec<FieldRef> =
-        w.nodes().filter(|node| w.calls_to(node.id).any(|call| call.is_awaited())).map(|node| node.at).collect();
+        w.nodes().filter(|node| w.calls_to(node.id).any(|call| call.is_awaited())).map(|node| node.at).collect_vec();
     if all.len() > MOST_DEPENDENCIES {
         t.wait_for(failure.at.field("scope"));
         all.clear();

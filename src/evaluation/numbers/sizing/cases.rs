@@ -97,7 +97,7 @@ impl<'a> Cases<'a> {
     pub fn new(w: &'a System<'a>) -> Self {
         // A default hit ratio would be printed as a need, so such a cache counts as empty.
         let (measured, unmeasured): (Vec<_>, Vec<_>) = w.caches().partition(|c| c.stated().hit_ratio().is_some());
-        let base = World { down: unmeasured.iter().map(|c| c.at).collect(), ..World::default() };
+        let base = World { down: unmeasured.iter().map(|c| c.at).collect_vec(), ..World::default() };
         let case = |kind, failure, world: World| {
             let whole = world.and(&base);
             let demand = demand(w, &whole);
@@ -126,12 +126,16 @@ impl<'a> Cases<'a> {
             }));
         }
         for caches in measured.chunks(if measured.len() > MOST_CACHES { measured.len() } else { 1 }) {
-            all.push(case(Kind::Cold, None, World { down: caches.iter().map(|c| c.at).collect(), ..World::default() }));
+            all.push(case(
+                Kind::Cold,
+                None,
+                World { down: caches.iter().map(|c| c.at).collect_vec(), ..World::default() },
+            ));
         }
         let (model, network) = (Model::of(w), w.network());
         let mut incoming = vec![Vec::new(); network.parts.len()];
         network.edges.iter().enumerate().for_each(|(number, edge)| incoming[edge.to].push(number));
-        let held = (0..incoming.len()).filter_map(|part| Some((part, model.holder(part)?))).collect();
+        let held = (0..incoming.len()).filter_map(|part| Some((part, model.holder(part)?))).collect_vec();
         Self { w, model, all, mean: mean_demand(w), incoming, held }
     }
 
@@ -225,7 +229,7 @@ impl<'a> Cases<'a> {
     /// The queues of a service that gets nothing but their messages; otherwise none.
     pub fn inboxes(&self, part: usize) -> Vec<usize> {
         let network = self.w.network();
-        let callers: Vec<usize> = self.incoming[part].iter().map(|edge| network.edges[*edge].from).collect();
+        let callers: Vec<usize> = self.incoming[part].iter().map(|edge| network.edges[*edge].from).collect_vec();
         if callers.iter().all(|from| network.parts[*from].kind == "queue") { callers } else { Vec::new() }
     }
 
@@ -255,7 +259,7 @@ impl<'a> Cases<'a> {
 
     /// The stated size of an item of a dataset, else that of the requests which write it, if they agree.
     pub fn item_bytes(&self, part: usize, d: &DatasetView<'_>, t: &mut Provenance) -> Option<f64> {
-        let sizes: Vec<_> = self.workloads(part).map(|x| x.req_bytes_p50()).filter(Known::stated).collect();
+        let sizes = self.workloads(part).map(|x| x.req_bytes_p50()).filter(Known::stated).collect_vec();
         let agreed = sizes.first().filter(|first| sizes.iter().all(|size| size.value == first.value)).cloned();
         // Brokers reject larger messages by default, so those carry a reference.
         let agreed =

@@ -47,7 +47,7 @@ pub(super) fn of_service(s: &ServiceView<'_>) -> Vec<Row> {
             Row::new(s.at, Resource::Connections, "connections of the pools", Measure::Count, l.at.field("limit"));
         Some(with_pools(Row { has, doubt: copies.open, trace, ..row }, &pools))
     };
-    s.system().limits_of(s.id).filter_map(of_limit).collect()
+    s.system().limits_of(s.id).filter_map(of_limit).collect_vec()
 }
 
 fn with_pools(mut row: Row, pools: &[Pool]) -> Row {
@@ -60,7 +60,7 @@ fn with_pools(mut row: Row, pools: &[Pool]) -> Row {
     let term = |pool: &Pool| format!("{} x {}", number(pool.instances.least + pool.surge.0), number(pool.size));
     let sum = match pools.len() {
         many if many > NAMED => format!("the sum of {many} calls"),
-        _ => pools.iter().map(term).collect::<Vec<_>>().join(" + "),
+        _ => pools.iter().map(term).collect_vec().join(" + "),
     };
     for pool in pools {
         row.trace.extend(&pool.surge.1);

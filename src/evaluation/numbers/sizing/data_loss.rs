@@ -90,7 +90,7 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
             _ => own,
         }
     });
-    by_lag.into_iter().chain(by_backup).collect()
+    by_lag.into_iter().chain(by_backup).collect_vec()
 }
 
 /// The share of the writes that a lost region has accepted. With a single leader, that can be all.

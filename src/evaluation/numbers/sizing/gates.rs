@@ -33,7 +33,7 @@ pub(super) fn of_service(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) ->
     let inbox = cases.only_inbox(part);
     let batch = inbox.as_ref().and_then(|q| *q.stated().batch()).unwrap_or(1) as f64;
     let guard = |edge, gate: Gate, is_stated| Guard { s, part, edge, gate, is_stated, batch };
-    let mut all: Vec<_> = cases.model.gates(part).iter().map(|gate| guard(None, *gate, true)).collect();
+    let mut all = cases.model.gates(part).iter().map(|gate| guard(None, *gate, true)).collect_vec();
     // A consumer whose rate is measured may work on several messages at once.
     let is_measured = inbox.as_ref().is_some_and(|q| q.stated().rate_out().is_some() || s.load().is_known);
     if is_timed(s)
@@ -65,7 +65,7 @@ pub(super) fn of_service(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) ->
     all.iter()
         .filter(|own| own.gate.unit != Unit::Fatal && own.gate.size > 0.0)
         .filter_map(|own| own.row(cases))
-        .collect()
+        .collect_vec()
 }
 
 /// The quotas that limit the calls of a whole day.
@@ -104,7 +104,7 @@ pub(super) fn daily_quotas(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) 
             ..Row::new(s.at, Resource::RateLimit, subject, Measure::Count, l.at.field("limit"))
         })
     };
-    cases.w.limits_of(s.id).filter_map(of_limit).collect()
+    cases.w.limits_of(s.id).filter_map(of_limit).collect_vec()
 }
 
 impl Guard<'_> {

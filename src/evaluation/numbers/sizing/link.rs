@@ -43,7 +43,7 @@ pub(super) fn row(cases: &Cases<'_>) -> Option<Row> {
         let part = w.network().part(&d.at)?;
         Some((part, *d.id, stream(cases, part, &d, &mut row)?))
     };
-    let streams: Vec<_> = w.datasets().filter(is_used_by).filter_map(of_dataset).collect();
+    let streams = w.datasets().filter(is_used_by).filter_map(of_dataset).collect_vec();
     let sent = |case: &Case, part: usize, stream: &Stream| {
         let (written, usual) = (case.demand.parts[part].written, cases.peak().parts[part].written);
         match stream {
@@ -64,7 +64,7 @@ pub(super) fn row(cases: &Cases<'_>) -> Option<Row> {
     });
     let sum = match streams.len() {
         many if many > NAMED => format!("the writes of {many} datasets"),
-        _ => terms.collect::<Vec<_>>().join(" + "),
+        _ => terms.collect_vec().join(" + "),
     };
     let has = w.topology().stated().region_bandwidth().map(Bandwidth::get);
     let is_two_way = w.datasets().any(|d| {

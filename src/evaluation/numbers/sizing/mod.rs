@@ -53,7 +53,7 @@ pub(crate) fn sizing<'a>(w: &'a System<'_>) -> &'a Sizing {
 impl Sizing {
     fn new(w: &System<'_>) -> Self {
         let (cases, network, mut rows) = (Cases::new(w), w.network(), Vec::new());
-        let mut by_part: Vec<Vec<Row>> = (0..network.parts.len()).map(|part| of_part(&cases, part)).collect();
+        let mut by_part: Vec<Vec<Row>> = (0..network.parts.len()).map(|part| of_part(&cases, part)).collect_vec();
         let mut outflows = Vec::new();
         // A backlog drains only as fast as the other parts allow.
         for (part, at) in cases.model.in_order().filter(|(_, at)| at.kind == "queue") {

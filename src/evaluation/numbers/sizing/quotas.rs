@@ -52,7 +52,7 @@ pub(super) fn units(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<
         };
         Some(row.needing(worst, Some([quota.reads, quota.writes][kind].0.get()), &arithmetic))
     };
-    (0..KINDS.len()).filter_map(of_kind).collect()
+    (0..KINDS.len()).filter_map(of_kind).collect_vec()
 }
 
 /// "these take 20,000 write units", for a table whose capacity is stated in requests.

@@ -100,7 +100,7 @@ impl Steps {
     }
 
     fn kinds(&self) -> Vec<Step> {
-        self.all.iter().map(|(_, step)| *step).collect()
+        self.all.iter().map(|(_, step)| *step).collect_vec()
     }
 
     fn sum(&self) -> String {
@@ -110,7 +110,7 @@ impl Steps {
         self.all
             .iter()
             .map(|(ms, step)| format!("{} {}", Measure::Time.show(*ms), step.word()))
-            .collect::<Vec<_>>()
+            .collect_vec()
             .join(" + ")
     }
 
@@ -303,7 +303,7 @@ pub(super) fn of_dataset(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) ->
         Some(against(cases, part, rto(d), Row { weight: Weight::Error, ..own.row(d.at, case) }))
     };
     let is_kept = !d.is_cache() || rto(d).is_some();
-    let mut rows = longest(cases.all.iter().filter(|_| is_kept).filter_map(of_case).collect());
+    let mut rows = longest(cases.all.iter().filter(|_| is_kept).filter_map(of_case).collect_vec());
     rows.extend(restore(d).filter(|own| rows.iter().all(|row| !row.has_restore() || row.need < own.need)));
     rows
 }
@@ -390,5 +390,5 @@ pub(super) fn of_traffic(cases: &Cases<'_>, known: &[Row]) -> Vec<Row> {
         Some(against(cases, entry, rto.map(|(ms, _)| ms), row))
             .filter(|row| row.has.is_some() || ttl > Some(0.0) || !row.remarks.is_empty())
     };
-    longest(cases.all.iter().filter_map(of_case).collect())
+    longest(cases.all.iter().filter_map(of_case).collect_vec())
 }

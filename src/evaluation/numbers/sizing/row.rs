@@ -379,7 +379,7 @@ impl Row {
     pub fn arithmetic(&self) -> String {
         let full = self.full_in.map(|ms| format!("full in {}", time_left(ms)));
         let all = std::iter::once(&self.because).chain(&self.remarks).chain(&full);
-        all.filter(|text| !text.is_empty()).map(String::as_str).collect::<Vec<_>>().join("; ")
+        all.filter(|text| !text.is_empty()).map(String::as_str).collect_vec().join("; ")
     }
 
     /// The same with the answer that it waits for beside its supply.

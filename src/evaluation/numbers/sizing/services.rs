@@ -331,7 +331,7 @@ pub(super) fn from_callers(cases: &Cases<'_>, case: &Case, part: usize) -> Strin
     let rates: Vec<(f64, usize)> = edges()
         .map(|edge| (case.demand.edges[*edge].0, network.edges[*edge].from))
         .filter(|(per_s, _)| *per_s > 0.0)
-        .collect();
+        .collect_vec();
     let total = case.demand.parts[part].offered;
     // Limiters, and workloads that enter at the part, make the sum differ.
     if rates.is_empty() || (rates.iter().map(|(per_s, _)| per_s).sum::<f64>() / total - 1.0).abs() > 1e-6 {
@@ -346,5 +346,5 @@ pub(super) fn from_callers(cases: &Cases<'_>, case: &Case, part: usize) -> Strin
         format!("{} from {name}{}", rate(*per_s), if is_behind { " (which falls behind)" } else { "" })
     });
     let unrated = (!unrated.is_empty()).then(|| format!("an unknown rate from {}", some_of(unrated, 2)));
-    named.chain(unrated).collect::<Vec<_>>().join(" + ")
+    named.chain(unrated).collect_vec().join(" + ")
 }

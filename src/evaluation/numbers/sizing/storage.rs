@@ -94,7 +94,7 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
         _ => row,
     });
     let log = log(cases, part, d, disk.as_ref());
-    disk.into_iter().chain(log).collect()
+    disk.into_iter().chain(log).collect_vec()
 }
 
 /// A request may store only a reference to its content, so its size proves no shortage.

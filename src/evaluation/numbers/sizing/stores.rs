@@ -36,7 +36,8 @@ pub(super) fn load(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
         return Vec::new();
     }
     let counts: indexmap::IndexSet<_> = cases.all.iter().map(|case| lost(case, part)).collect();
-    let store = Store { cases, part, d, divisions: counts.into_iter().map(|lost| (lost, division(d, lost))).collect() };
+    let store =
+        Store { cases, part, d, divisions: counts.into_iter().map(|lost| (lost, division(d, lost))).collect_vec() };
     // A search without a routing key asks every shard, so its load does not divide.
     let is_search =
         d.stated().product().is_some_and(|product| product.kind() == crate::model::brief::catalogue::Kind::Search);
@@ -49,7 +50,7 @@ pub(super) fn load(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
     let split = [store.shard(0), store.shard(1), store.item(), store.network(), super::quotas::readers(cases, part, d)];
     let split =
         split.into_iter().flatten().chain(super::quotas::units(cases, part, d)).filter(|_| is_mixed && !asks_all);
-    whole.into_iter().chain(node).chain(split).collect()
+    whole.into_iter().chain(node).chain(split).collect_vec()
 }
 
 impl Store<'_> {
@@ -96,7 +97,7 @@ impl Store<'_> {
             format!("at {} a shard, that takes {}", rate(each), count(number((writes / each).ceil()), "shard"))
         });
         let units = super::quotas::in_units(cases, worst.case, part, self.d);
-        let remarks = shards.into_iter().chain(units).chain(self.batches(worst.case)).collect();
+        let remarks = shards.into_iter().chain(units).chain(self.batches(worst.case)).collect_vec();
         Some(Row { remarks, ..row }.needing(worst, has, &arithmetic))
     }
 
@@ -145,7 +146,7 @@ impl Store<'_> {
                 }
                 () => format!("{} of {} {kind}", percent(weight), number(per_s)),
             });
-        let sum = terms.collect::<Vec<_>>().join(" + ");
+        let sum = terms.collect_vec().join(" + ");
         let (subject, arithmetic) = if is_even {
             (Subject::Each("node"), format!("({sum}) / {}", count(all, "node")))
         } else {

@@ -14,7 +14,8 @@ number! {
 
 fn compute(x: &TransactionView<'_>, out: &mut Figures) {
     let Some(steps) = x.stated().steps() else { return };
-    let told: Vec<(f64, f64)> = steps.iter().filter_map(|s| Some((s.latency?.base(), s.fail_rate?.base()))).collect();
+    let told: Vec<(f64, f64)> =
+        steps.iter().filter_map(|s| Some((s.latency?.base(), s.fail_rate?.base()))).collect_vec();
     if told.is_empty() || told.len() < steps.len() {
         return;
     }

@@ -34,8 +34,8 @@ fn compute(w: &System<'_>, out: &mut Figures) {
                 ups.extend(t.num(s.availability()));
             }
             let sets = w.service(name).map_or_else(
-                || w.dataset(name).into_iter().collect::<Vec<_>>(),
-                |s| s.stated().datasets().iter().flatten().filter_map(|d| w.dataset(d)).collect(),
+                || w.dataset(name).into_iter().collect_vec(),
+                |s| s.stated().datasets().iter().flatten().filter_map(|d| w.dataset(d)).collect_vec(),
             );
             for d in sets {
                 match commit_of(w, &d, &mut t) {

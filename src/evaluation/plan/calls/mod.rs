@@ -6,6 +6,7 @@ mod waterfall;
 
 use super::Error;
 use super::sheet::Sheet;
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::show_ms;
 use crate::evaluation::rules::allotment::{Allotment, Allotted, Freedom};
 use crate::evaluation::rules::{FindingSummary, Grade, Judged, Listed, Method, PromiseKind};
@@ -71,7 +72,7 @@ fn edits(c: &CallView<'_>, own: &Allotted, pool: Option<u64>, passes_deadline: b
     let all = fields.into_iter().map(|(field, value)| (format!("{}.{field}", c.at), value));
     all.filter(|(path, value)| c.system().written().get(path).as_ref() != Some(value))
         .map(|(path, value)| Edit::set(path, value))
-        .collect()
+        .collect_vec()
 }
 
 fn sheet(w: &System<'_>, times: &Allotment, passes_deadline: bool) -> Sheet {
@@ -153,7 +154,7 @@ fn judge(mut sheet: Sheet, before: &Judged<'_>, today: Option<Date>) -> Result<S
         None => "Its recovery is not proven; dsbench simulate shows more.",
     };
     sheet.notes.insert(0, format!("An outage multiplies the load by at most {then} (today {now}). {recovery}"));
-    let errors: Vec<_> = after.findings().open.iter().filter(|key| key.grade() == Grade::Error).collect();
+    let errors = after.findings().open.iter().filter(|key| key.grade() == Grade::Error).collect_vec();
     let is_of_plan = |key: &&FindingSummary| {
         // Today's values are not simulated, so another rule may have reported the same overload.
         let overloads = |own: &FindingSummary| own.grade() == Grade::Error && own.rule.breaks == [PromiseKind::Load];

@@ -1,5 +1,6 @@
 //! The pool of each call, for one instance of its caller.
 
+use crate::collect::CollectVec;
 use crate::evaluation::rules::allotment::Allotment;
 use crate::model::brief::{Or, ResourceLimitKind};
 use crate::model::system::facts::CallView;
@@ -21,7 +22,7 @@ fn wanted(c: &CallView<'_>, tail: f64) -> Result<f64, FieldRef> {
 
 /// By the place of a call in the file; the error is the field that a pool waits for.
 pub(super) fn pools(w: &System<'_>, times: &Allotment) -> Vec<Result<f64, FieldRef>> {
-    let mut all: Vec<_> = w.calls().zip(&times.calls).map(|(c, own)| wanted(&c, own.tail)).collect();
+    let mut all = w.calls().zip(&times.calls).map(|(c, own)| wanted(&c, own.tail)).collect_vec();
     let t = &mut Provenance::new();
     for limit in w.limits().filter(|limit| *limit.stated().kind() == Some(ResourceLimitKind::Connections)) {
         let (Some(Or::A(most)), Some(copies)) = (*limit.stated().limit(), limit.copies(t)) else { continue };
@@ -30,7 +31,7 @@ pub(super) fn pools(w: &System<'_>, times: &Allotment) -> Vec<Result<f64, FieldR
             let instances = caller.max_replicas().value.or(*c.stated().clients())?;
             Some((place, all[place].ok()? * (instances + caller.surge(instances, t).unwrap_or(0)) as f64))
         };
-        let users: Vec<_> = limit.calls().iter().filter_map(&mut user).collect();
+        let users = limit.calls().iter().filter_map(&mut user).collect_vec();
         // A fifth stays free for operators and migrations.
         let part = (0.8 * most as f64 * copies.least / users.iter().map(|(_, open)| open).sum::<f64>()).min(1.0);
         for (place, _) in users {

@@ -3,6 +3,7 @@
 use super::layout::Layout;
 use super::phases::{Proposed, Safeguards};
 use super::units::Rank;
+use crate::collect::CollectVec;
 use crate::model::brief::links::following;
 use crate::model::brief::states::Alteration;
 use crate::model::brief::{Edit, Id, Value};
@@ -26,7 +27,7 @@ impl Safeguards {
 
 impl Layout<'_> {
     pub fn edits(&self) -> Vec<Edit> {
-        let mut edits: Vec<Edit> = (0..self.phases.len()).flat_map(|index| self.edits_of(index)).collect();
+        let mut edits: Vec<Edit> = (0..self.phases.len()).flat_map(|index| self.edits_of(index)).collect_vec();
         for &id in &self.dropped {
             edits.extend(self.redirections(id));
             edits.push(Edit::unset(format!("phase.{id}")));
@@ -70,7 +71,7 @@ impl Layout<'_> {
         wanted
             .into_iter()
             .map(|(path, value)| value.map_or_else(|| Edit::unset(&path), |value| Edit::set(&path, value)))
-            .collect()
+            .collect_vec()
     }
 
     /// The fields that say how a phase is carried out.

@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use super::moves::{MovePlan, place_of_target};
 use super::phases::{Proposed, phases};
 use super::units::Unit;
+use crate::collect::CollectVec;
 use crate::model::brief::links::without;
 use crate::model::brief::states::Timeline;
 use crate::model::brief::{Id, Phase, PhaseKind};
@@ -24,7 +25,7 @@ pub(super) struct Layout<'a> {
 impl<'a> Layout<'a> {
     /// Without `splits`, a phase that says how it is released, such as a canary, keeps its differences together.
     pub fn new(timeline: &'a Timeline<'a>, moves: &[MovePlan], order: &[&'a Unit], splits: bool) -> Self {
-        let dropped = moves.iter().flat_map(|plan| &plan.replaced).filter_map(|step| step.stated).collect();
+        let dropped = moves.iter().flat_map(|plan| &plan.replaced).filter_map(|step| step.stated).collect_vec();
         let mut layout = Self { timeline, phases: phases(timeline, moves, order), dropped };
         for (place, &id) in timeline.phases.iter().enumerate() {
             let Some(stated) = timeline.file.phase.get(&id).filter(|_| !layout.dropped.contains(&id)) else { continue };
@@ -53,7 +54,7 @@ impl<'a> Layout<'a> {
 
     /// The indices of the phases that do the work of one of the author.
     pub fn parts_of(&self, id: Id) -> Vec<usize> {
-        (0..self.phases.len()).filter(|&index| self.phases[index].origin == Some(id)).collect()
+        (0..self.phases.len()).filter(|&index| self.phases[index].origin == Some(id)).collect_vec()
     }
 
     /// Whether it is the only phase, and only there because `added`, `removed` and `set` need one.

@@ -22,6 +22,8 @@ use crate::text::number::roughly;
 use layout::Layout;
 use moves::{MovePlan, Reordering};
 
+use crate::collect::CollectVec;
+
 #[derive(Debug, Clone, serde::Serialize)]
 pub(crate) struct Rollout {
     #[serde(flatten)]
@@ -79,7 +81,7 @@ pub(crate) fn rollout(brief: &Brief, today: Option<Date>) -> Result<Rollout, Err
     let mut tried: Vec<Rollout> = Vec::new();
     'search: for freedom in freedoms {
         let complete = timeline.file.r#move.keys().filter(|id| timeline.ends_of(**id).is_some());
-        let moves: Vec<MovePlan> = complete.map(|id| MovePlan::new(&timeline, *id, freedom.reordering)).collect();
+        let moves: Vec<MovePlan> = complete.map(|id| MovePlan::new(&timeline, *id, freedom.reordering)).collect_vec();
         if freedom.reordering != Reordering::None && moves.is_empty() || moves.iter().any(|plan| plan.prolongs_pause) {
             continue;
         }
@@ -139,7 +141,7 @@ impl Rollout {
         };
         let others =
             layout.parts_of(id).into_iter().map(|index| &layout.phases[index]).filter(|part| part.kind.is_none());
-        let others: Vec<&str> = others.map(|part| part.name.as_str()).collect();
+        let others: Vec<&str> = others.map(|part| part.name.as_str()).collect_vec();
         if !others.is_empty() {
             note += &format!(" Its other changes are in {}.", crate::text::join(others, "and"));
         }
@@ -153,7 +155,7 @@ impl Rollout {
         self.notes.push(note);
         let Some(Value::Table(mut fields)) = layout.timeline.file.get(&format!("phase.{id}")) else { return };
         // The texts of an earlier proposal are not the author's.
-        let proposed: Vec<_> = step.safeguards.iter().flat_map(phases::Safeguards::fields).collect();
+        let proposed = step.safeguards.iter().flat_map(phases::Safeguards::fields).collect_vec();
         fields.retain(|field, value| {
             !["order", "kind", "move", "set"].contains(&field) && !proposed.contains(&(field, value.clone()))
         });
@@ -190,9 +192,12 @@ fn judged(planned: &Brief, edits: Vec<Edit>, today: Option<Date>) -> Option<Roll
     let fields: indexmap::IndexSet<_> =
         of_moves.chain(report.open.iter().filter(|f| f.is_passing()).flat_map(Finding::waits_for)).collect();
     Some(Rollout {
-        at_risk: at_risk.collect(),
-        waits_for: fields.iter().map(ToString::to_string).collect(),
-        passing_errors: errors().filter(|f| f.is_passing()).map(|f| format!("{} ({})", f.text, f.rule.id)).collect(),
+        at_risk: at_risk.collect_vec(),
+        waits_for: fields.iter().map(ToString::to_string).collect_vec(),
+        passing_errors: errors()
+            .filter(|f| f.is_passing())
+            .map(|f| format!("{} ({})", f.text, f.rule.id))
+            .collect_vec(),
         replaces: Vec::new(),
         replaced: Vec::new(),
         notes: Vec::new(),

@@ -8,6 +8,8 @@ use crate::model::brief::states::{Alteration, Timeline};
 use crate::order::Order;
 use Method::{DualWrites, Log, Offline};
 
+use crate::collect::CollectVec;
+
 /// How the target gets the writes that arrive during the backfill.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Method {
@@ -180,7 +182,7 @@ impl MovePlan {
     fn bakes_in_pause(&self, timeline: &Timeline<'_>) -> Vec<Id> {
         let Some(pause) = first(&self.steps, PauseWrites) else { return Vec::new() };
         let paused = self.steps[pause + 1..].iter().take_while(|step| step.template.kind != SwitchWrites);
-        paused.filter_map(|step| step.stated).filter(|phase| bakes(timeline, *phase)).collect()
+        paused.filter_map(|step| step.stated).filter(|phase| bakes(timeline, *phase)).collect_vec()
     }
 
     /// Adds a missing step as late as possible, so that it passes no gate of the author.

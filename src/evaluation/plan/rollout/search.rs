@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use super::units::Unit;
+use crate::collect::CollectVec;
 use crate::evaluation::rules::course::{Problems, problems_of};
 use crate::evaluation::rules::{FindingSummary, Grade, Listed};
 use crate::model::brief::Brief;
@@ -36,7 +37,7 @@ impl Search<'_> {
         if order.len() > self.longest.len() {
             self.longest = order.to_vec();
         }
-        let left: Vec<usize> = (0..self.units.len()).filter(|unit| !order.contains(unit)).collect();
+        let left: Vec<usize> = (0..self.units.len()).filter(|unit| !order.contains(unit)).collect_vec();
         for &next in &left {
             if left.iter().any(|&other| self.must_wait(next, other)) {
                 continue;
@@ -89,9 +90,9 @@ pub(super) fn ordered<'a>(
     let mut order = search.longest;
     if order.len() < units.len() {
         order.retain(|&unit| !units[unit].removes());
-        let rest: Vec<usize> = (0..units.len()).filter(|unit| !order.contains(unit)).collect();
+        let rest: Vec<usize> = (0..units.len()).filter(|unit| !order.contains(unit)).collect_vec();
         order.extend(rest);
         order.order_by_key(|&unit| units[unit].place);
     }
-    order.into_iter().map(|unit| &units[unit]).collect()
+    order.into_iter().map(|unit| &units[unit]).collect_vec()
 }

@@ -1,6 +1,7 @@
 //! The differences of a change, grouped into those that happen together.
 
 use super::moves::MovePlan;
+use crate::collect::CollectVec;
 use crate::model::brief::states::{Alteration, Stage, Timeline};
 use crate::model::brief::{Brief, Edit, Id, PhaseKind};
 use crate::order::Order;
@@ -87,7 +88,7 @@ pub(super) fn missing_moves(target: &Brief) -> Vec<Edit> {
     });
     let mut edits: Vec<Edit> = changed
         .flat_map(|(id, _)| ["from", "to"].map(|end| Edit::set(format!("move.{id}.{end}"), id.text())))
-        .collect();
+        .collect_vec();
     // The phases of a single move do not have to name it, until there is another one.
     if let Some(only) = target.r#move.keys().next().filter(|_| target.r#move.len() == 1 && !edits.is_empty()) {
         let timeline = Timeline::new(target);
@@ -121,7 +122,7 @@ fn of_move(timeline: &Timeline<'_>, plan: &MovePlan) -> Vec<Unit> {
         rank,
         place,
         part: format!("dataset.{from}"),
-        alterations: kinds.iter().map(|kind| Alteration::Move(plan.id, *kind)).collect(),
+        alterations: kinds.iter().map(|kind| Alteration::Move(plan.id, *kind)).collect_vec(),
         mentions: vec![to.to_string()],
         of_move: Some(plan.id),
     };
@@ -140,7 +141,7 @@ fn replaces(timeline: &Timeline<'_>, new: &Alteration, old: &Alteration) -> bool
 
 /// In the order of the author's phases, and within each in the usual one.
 pub(super) fn units(timeline: &Timeline<'_>, moves: &[MovePlan]) -> Vec<Unit> {
-    let mut all: Vec<Unit> = moves.iter().flat_map(|plan| of_move(timeline, plan)).collect();
+    let mut all: Vec<Unit> = moves.iter().flat_map(|plan| of_move(timeline, plan)).collect_vec();
     for &(place, ref alteration) in &timeline.alterations {
         let part = alteration.entity();
         let value = match alteration {

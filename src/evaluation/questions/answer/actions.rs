@@ -1,6 +1,7 @@
 //! The options that write what is calculated, or start something outside the brief.
 
 use super::{Noted, PendingAnswer};
+use crate::collect::CollectVec;
 use crate::evaluation::questions::{Error, facts::Known, record::Choice, step::Step};
 use crate::model::brief::Edit;
 
@@ -56,7 +57,7 @@ pub(super) fn start(
         let edits = planner.design(known.brief, &step.names.dataset, number).ok_or_else(|| Error::UnknownOption {
             question: step.header(),
             option: option.label.to_owned(),
-            options: step.on_offer(known).iter().map(|offer| offer.choice.label).collect(),
+            options: step.on_offer(known).iter().map(|offer| offer.choice.label).collect_vec(),
         })?;
         edits.into_iter().try_for_each(|edit| work.apply(edit))?;
     } else {

@@ -1,5 +1,6 @@
 //! Undoes the previous answer to a step, removes its rows, and records answers that wrote no value.
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Edit, Value};
 
 use crate::evaluation::questions::{
@@ -79,7 +80,7 @@ fn inferred(known: &Known, step: &Step) -> Vec<Done> {
 /// Removes the rows and marks an earlier answer to this step left.
 pub(super) fn clear_rows(known: &Known, step: &Step, work: &mut PendingAnswer) -> Result<(), Vec<Error>> {
     let known = known.with(known.brief);
-    let mut paths: Vec<String> = step.skip_paths(known.brief).into_iter().map(|(path, _)| path).collect();
+    let mut paths: Vec<String> = step.skip_paths(known.brief).into_iter().map(|(path, _)| path).collect_vec();
     paths.extend(step.key_paths(&known));
     let find = |path: Option<&str>| path.is_some_and(|p| paths.iter().any(|x| x == p));
     for i in (0..known.brief.open_question.len()).rev() {

@@ -1,5 +1,6 @@
 //! The dataset that holds the messages of a queue, so that its replicas count when a failure is judged.
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit, QueueKind, StoreProduct, Value};
 use crate::model::system::System;
 
@@ -25,7 +26,7 @@ pub(super) fn edits(brief: &Brief, how: &str) -> Vec<Edit> {
         system.dataset(id).is_none() && system.queue(id).is_some_and(|q| q.topic().is_none())
     };
     let all = crate::evaluation::questions::parts::brokers(brief).into_iter().filter(bare);
-    all.map(|id| Edit::set(format!("dataset.{id}"), dataset(brief, &id, how))).collect()
+    all.map(|id| Edit::set(format!("dataset.{id}"), dataset(brief, &id, how))).collect_vec()
 }
 
 pub(in crate::evaluation::questions) fn dataset(brief: &Brief, id: &str, how: &str) -> toml::Table {
@@ -44,7 +45,7 @@ pub(in crate::evaluation::questions) fn dataset(brief: &Brief, id: &str, how: &s
         brief.region.iter().flat_map(|(id, region)| region.zone.keys().map(move |zone| format!("{id}/{zone}")));
     if let Some(first) = zones.next() {
         let zones = if is_single { vec![first] } else { crate::evaluation::questions::parts::spread_zones(brief) };
-        let zones = Value::Array(zones.into_iter().map(Value::from).collect());
+        let zones = Value::Array(zones.into_iter().map(Value::from).collect_vec());
         if let Some(Value::Table(failover)) = replication.get_mut("failover") {
             failover.insert("arbiter_placement".into(), zones.clone());
         }

@@ -1,5 +1,6 @@
 //! The change list that follows from the decisions of a brief: one row for each store, queue and service.
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit, FailoverMode, IdempotencyMode, Sli, TxnProtocol};
 use crate::model::system::System;
 use crate::model::system::facts::{DatasetView, ServiceView};
@@ -42,23 +43,26 @@ pub(super) fn edits(brief: &Brief) -> Vec<Edit> {
     };
     let stores = system.datasets().filter(|d| system.queue(d.id).is_none());
     let (managed, own): (Vec<_>, Vec<_>) = stores.partition(crate::model::system::facts::DatasetView::is_managed);
-    let [managed, stores] = [managed, own].map(|all| all.iter().map(|d| (d.id.to_string(), store(d))).collect());
+    let [managed, stores] = [managed, own].map(|all| all.iter().map(|d| (d.id.to_string(), store(d))).collect_vec());
     let queues = system.queues().map(|q| {
         let limit = q.stated().max_receives().and_then(|most| most.value().copied());
         let replicas = system.dataset(q.id).map(|d| store(&d)).unwrap_or_default();
-        (q.id.to_string(), replicas.into_iter().chain(limit.map(|most| format!("at most {most} deliveries"))).collect())
+        (
+            q.id.to_string(),
+            replicas.into_iter().chain(limit.map(|most| format!("at most {most} deliveries"))).collect_vec(),
+        )
     });
     let services = system.services().filter(|s| !s.is_external()).map(|s| (s.id.to_string(), service(&system, &s)));
     let mut out = Vec::new();
     rows("set-up", "stores", stores, "infra", "a failover drill succeeds before it gets traffic", &mut out);
     rows("provision", "stores", managed, "infra", "a load test at the peak rate stays within its quotas", &mut out);
-    rows("create", "queues", queues.collect(), "infra", "the age of the oldest message does not grow", &mut out);
+    rows("create", "queues", queues.collect_vec(), "infra", "the age of the oldest message does not grow", &mut out);
     let others = out.len();
-    rows("release", "services", services.collect(), "code", &available, &mut out);
+    rows("release", "services", services.collect_vec(), "code", &available, &mut out);
     // A release is rolled back as its phases are.
     if let Some(how) = brief.phase.values().find_map(|phase| phase.rollback.as_ref()?.how.as_deref()) {
         let releases = out[others..].iter().filter_map(|edit| edit.path().strip_suffix(".target"));
-        let rollbacks: Vec<Edit> = releases.map(|change| Edit::set(format!("{change}.rollback"), how)).collect();
+        let rollbacks: Vec<Edit> = releases.map(|change| Edit::set(format!("{change}.rollback"), how)).collect_vec();
         out.extend(rollbacks);
     }
     out
@@ -78,7 +82,7 @@ fn rows(verb: &str, many: &str, parts: Vec<(String, Vec<String>)>, kind: &str, g
     };
     let id = |name: &str| format!("{verb}-{name}").chars().take(60).collect();
     if parts.len() > MOST_ROWS {
-        return row(id(many), parts.into_iter().map(|(name, _)| name).take(50).collect(), &[]);
+        return row(id(many), parts.into_iter().map(|(name, _)| name).take(50).collect_vec(), &[]);
     }
     for (name, decisions) in parts {
         row(id(&name), vec![name], &decisions);
@@ -91,17 +95,17 @@ fn store(d: &DatasetView<'_>) -> Vec<String> {
     let fails_over = r.failover.as_ref().is_some_and(|failover| failover.mode == Some(FailoverMode::Auto));
     let replicas = r.n.or(r.voters).map(|n| count(n as usize, "replica"));
     let shards = shards.map(|n| count(n as usize, "shard"));
-    [replicas, shards, fails_over.then(|| "automatic failover".to_owned())].into_iter().flatten().collect()
+    [replicas, shards, fails_over.then(|| "automatic failover".to_owned())].into_iter().flatten().collect_vec()
 }
 
 fn service(system: &System<'_>, s: &ServiceView<'_>) -> Vec<String> {
-    let own: Vec<_> = system
+    let own = system
         .calls()
         .filter(|c| c.stated().from().as_ref().is_some_and(|from| from.id == *s.id))
         .filter(|c| c.stated().queue().is_none())
-        .collect();
+        .collect_vec();
     let callees = |has: &dyn Fn(&crate::model::system::facts::CallView<'_>) -> bool, what: &str| {
-        let names: Vec<_> = own.iter().filter(|c| has(c)).filter_map(|c| Some(c.stated().to().as_ref()?.id)).collect();
+        let names = own.iter().filter(|c| has(c)).filter_map(|c| Some(c.stated().to().as_ref()?.id)).collect_vec();
         (!names.is_empty()).then(|| format!("{what} {}", join(&names, "and")))
     };
     let is_keyed = |mode: Option<IdempotencyMode>| mode == Some(IdempotencyMode::Keyed);
@@ -119,5 +123,5 @@ fn service(system: &System<'_>, s: &ServiceView<'_>) -> Vec<String> {
     ]
     .into_iter()
     .flatten()
-    .collect()
+    .collect_vec()
 }

@@ -1,6 +1,7 @@
 //! Turns one answer (an option, free text, "unsure" or "skip") into edits, including those that undo the previous
 //! answer and the notes on sources. Does not change the brief.
 
+use crate::collect::CollectVec;
 use crate::model::brief::{self, Brief, Edit, Value};
 
 mod actions;
@@ -46,7 +47,7 @@ pub enum Given {
 impl Given {
     /// Labels alone, entries as suggested.
     pub fn labels<S: AsRef<str>>(labels: &[S]) -> Self {
-        let labels = labels.iter().map(|l| l.as_ref().to_string()).collect();
+        let labels = labels.iter().map(|l| l.as_ref().to_string()).collect_vec();
         Self::Chosen { labels, typed: Vec::new(), other: None }
     }
 }
@@ -189,7 +190,7 @@ impl PendingAnswer {
     /// Appends to the remark.
     fn remark(&mut self, text: &str) {
         let parts = [self.remark.as_str(), text.trim()];
-        self.remark = parts.into_iter().filter(|p| !p.is_empty()).collect::<Vec<_>>().join("; ");
+        self.remark = parts.into_iter().filter(|p| !p.is_empty()).collect_vec().join("; ");
     }
 
     /// A text for a row, followed by the remark.
@@ -270,7 +271,7 @@ impl PendingAnswer {
             return Ok(());
         };
         let first: Vec<String> =
-            self.brief.service.keys().filter(|id| !is_called(id)).map(ToString::to_string).collect();
+            self.brief.service.keys().filter(|id| !is_called(id)).map(ToString::to_string).collect_vec();
         if let [only] = first.as_slice() { self.apply(Edit::set(path, only.as_str())) } else { Ok(()) }
     }
 
@@ -333,7 +334,7 @@ impl PendingAnswer {
 
 /// `region.eu` of `region.eu.zone.a`; the entity itself where it is not nested.
 fn outer(entity: &str) -> String {
-    entity.split('.').take(2).collect::<Vec<_>>().join(".")
+    entity.split('.').take(2).collect_vec().join(".")
 }
 
 /// The options of the labels, in the order of the registry.
@@ -346,7 +347,7 @@ fn valid_labels(step: &Step, labels: &[String], other: bool) -> Result<Vec<&'sta
         }
     }
     if let Some(strange) = labels.iter().find(|l| step.option(l).is_none()) {
-        let options = step.options().map(|o| o.label).collect();
+        let options = step.options().map(|o| o.label).collect_vec();
         return Err(Error::UnknownOption { question, option: strange.clone(), options });
     }
     if !step.multi() && out.len() != 1 {
@@ -398,7 +399,7 @@ fn choose(
                     let path = planned.path.clone();
                     // An entry of ids under `{new}` creates an entity for each.
                     if let (Some(table), Value::Array(ids)) = (path.strip_suffix(".{new}"), &value) {
-                        let names: Vec<String> = ids.iter().filter_map(Value::as_str).map(Into::into).collect();
+                        let names: Vec<String> = ids.iter().filter_map(Value::as_str).map(Into::into).collect_vec();
                         if let Some((path, to)) =
                             skeleton::region_to_name(known.brief, &names).filter(|_| table == "region")
                         {
@@ -517,7 +518,7 @@ fn nearly(
     work: &mut PendingAnswer,
 ) -> Result<(), Vec<Error>> {
     let Some((labels, tail)) = answer_text::meant(step, text) else {
-        let options = step.options().map(|o| o.label).collect();
+        let options = step.options().map(|o| o.label).collect_vec();
         // The hint is shown beside the question; one with names in it cannot be repeated here.
         let example = Some(step.question.other.hint)
             .filter(|hint| !step.is_follow_up() && !hint.contains('{'))
@@ -531,7 +532,7 @@ fn nearly(
     if typed.is_none() {
         work.remark(&tail);
     }
-    let labels: Vec<String> = labels.into_iter().map(Into::into).collect();
+    let labels: Vec<String> = labels.into_iter().map(Into::into).collect_vec();
     let options = valid_labels(step, &labels, false)?;
     choose(known, step, &options, &typed.unwrap_or_default(), work)
 }

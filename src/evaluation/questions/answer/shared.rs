@@ -1,6 +1,7 @@
 //! The answer to a question that several parts share.
 
 use super::{Answered, Given, remarked};
+use crate::collect::CollectVec;
 use crate::evaluation::questions::{Error, Known, Step, Walk, answer_text};
 use crate::model::brief::Brief;
 
@@ -26,9 +27,9 @@ pub(super) fn for_each(
 /// All parts get the same answer, unless the text names parts; the others then stay open.
 fn answers(step: &Step, given: &Given) -> Result<Vec<(Step, Given)>, Error> {
     let members = Vec::from_iter(step.members());
-    let keys: Vec<String> = members.iter().map(Step::key).collect();
-    let names: Vec<&str> = keys.iter().filter_map(|key| key.rsplit('.').next()).collect();
+    let keys: Vec<String> = members.iter().map(Step::key).collect_vec();
+    let names: Vec<&str> = keys.iter().filter_map(|key| key.rsplit('.').next()).collect_vec();
     let each = if let Given::Other(text) = given { answer_text::by_part(text, &names) } else { None };
-    let Some(each) = each else { return Ok(members.into_iter().map(|member| (member, given.clone())).collect()) };
+    let Some(each) = each else { return Ok(members.into_iter().map(|member| (member, given.clone())).collect_vec()) };
     each.into_iter().map(|(i, text)| Ok((members[i].clone(), answer_text::understand(&members[i], text)?))).collect()
 }

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::collect::CollectVec;
 use crate::evaluation::questions::{
     condition::{Expr, Pattern, Segment, parsed, pattern},
     facts::Known,
@@ -46,7 +47,9 @@ pub fn batch<'a>(known: &Known, route: &'a Route, limit: usize) -> Vec<&'a Step>
 /// Paths a step's options may write, as segments with `*`.
 fn writes(known: &Known, step: &Step) -> Vec<Vec<String>> {
     let all = step.question.options.iter().flat_map(|o| o.writes).map(|w| w.path);
-    all.chain(step.question.other.writes.iter().copied()).map(|p| segments(known, &step.names, &pattern(p))).collect()
+    all.chain(step.question.other.writes.iter().copied())
+        .map(|p| segments(known, &step.names, &pattern(p)))
+        .collect_vec()
 }
 
 /// Paths the asking of a step depends on.
@@ -59,7 +62,7 @@ fn reads(known: &Known, step: &Step) -> Vec<Vec<String>> {
         texts.extend(set.recommend.iter().filter_map(|r| r.when));
     }
     let patterns = texts.into_iter().filter_map(parsed).flat_map(Expr::patterns);
-    patterns.map(|p| segments(known, &step.names, p)).collect()
+    patterns.map(|p| segments(known, &step.names, p)).collect_vec()
 }
 
 fn segments(known: &Known, names: &Names, pattern: &Pattern) -> Vec<String> {
@@ -72,7 +75,7 @@ fn segments(known: &Known, names: &Names, pattern: &Pattern) -> Vec<String> {
             _ => "*".into(),
         },
     };
-    pattern.0.iter().map(one).collect()
+    pattern.0.iter().map(one).collect_vec()
 }
 
 /// One path is, or lies below, the other.

@@ -2,6 +2,7 @@
 
 use serde_json::{Map, Value};
 
+use crate::collect::CollectVec;
 use crate::evaluation::questions::{
     Error,
     answer::{Answered, remarked},
@@ -182,10 +183,10 @@ fn every_step(known: &Known, walk: &Walk) -> Vec<(String, Step)> {
             .into_iter()
             .chain(fields::former_text(s))
             .filter(|text| text != s.template() && s.names.also.is_empty());
-        texts.map(|text| (s.names.fill(known.brief, &text), s.clone())).collect::<Vec<_>>()
+        texts.map(|text| (s.names.fill(known.brief, &text), s.clone())).collect_vec()
     };
-    let former: Vec<_> = steps.iter().flat_map(before).collect();
-    steps.into_iter().map(|s| (s.text(known.brief), s)).chain(former).collect()
+    let former = steps.iter().flat_map(before).collect_vec();
+    steps.into_iter().map(|s| (s.text(known.brief), s)).chain(former).collect_vec()
 }
 
 fn unknown<'a>(text: &str, all: impl Iterator<Item = &'a str>) -> Error {

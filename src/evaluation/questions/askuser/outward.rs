@@ -3,6 +3,7 @@
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use crate::collect::CollectVec;
 use crate::evaluation::questions::{
     answer_text::RECOMMENDED, facts::Known, offer::Offer, record::Choice, step::Step, writes::What,
 };
@@ -13,7 +14,7 @@ pub type PreviewOf<'a> = &'a dyn Fn(&Step, &'static Choice) -> Option<String>;
 /// `{"questions": [..]}` for 1 to 4 steps: question, header, options with label and description, multiSelect. The
 /// recommended option comes first; Other is the client's to add. Previews only where one option is chosen.
 pub fn questions_json(known: &Known, steps: &[&Step], preview: Option<PreviewOf>) -> Value {
-    json!({ "questions": steps.iter().map(|step| Asked::new(known, step, preview)).collect::<Vec<_>>() })
+    json!({ "questions": steps.iter().map(|step| Asked::new(known, step, preview)).collect_vec() })
 }
 
 /// A question in the shape of AskUserQuestion.
@@ -55,7 +56,7 @@ impl Asked {
                     .map(|preview| preview(step, option).unwrap_or_else(|| "No numbers change.".to_owned())),
             }
         };
-        let options = first.into_iter().map(offered).collect();
+        let options = first.into_iter().map(offered).collect_vec();
         Self { question: step.text(known.brief), header: step.header().to_string(), options, several: step.multi() }
     }
 }

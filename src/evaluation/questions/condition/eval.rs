@@ -1,6 +1,7 @@
 //! Three-valued evaluation of a condition.
 
 use super::{Datum, Expr, Facts, Op, Operand, Pattern, Segment};
+use crate::collect::CollectVec;
 
 /// True, false, or not known because an input is not stated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -113,27 +114,27 @@ impl Context<'_> {
 
     fn side(&self, operand: &Operand) -> Vec<Side> {
         match operand {
-            Operand::Path(pattern) => self.paths(pattern).iter().map(|p| self.at(p)).collect(),
+            Operand::Path(pattern) => self.paths(pattern).iter().map(|p| self.at(p)).collect_vec(),
             Operand::Times(factor, pattern) => {
                 let scaled = |p: &String| match self.at(p) {
                     Side::Is(Datum::Num(n)) => Side::Is(Datum::Num(n * factor)),
                     other => other,
                 };
-                self.paths(pattern).iter().map(scaled).collect()
+                self.paths(pattern).iter().map(scaled).collect_vec()
             }
             Operand::Text(text) => vec![Side::Is(Datum::Word(self.fill(text)))],
             Operand::Num(n) => vec![Side::Is(Datum::Num(*n))],
             Operand::Bool(b) => vec![Side::Is(Datum::Bool(*b))],
             Operand::List(items) => {
                 let one = |s| if let Side::Is(d) = s { Some(d) } else { None };
-                vec![Side::Is(Datum::List(items.iter().flat_map(|i| self.side(i)).filter_map(one).collect()))]
+                vec![Side::Is(Datum::List(items.iter().flat_map(|i| self.side(i)).filter_map(one).collect_vec()))]
             }
             Operand::Figure(id) => {
                 let entity = (self.names)("entity").into_iter().next().unwrap_or_default();
                 vec![self.facts.figure(id, &entity).map_or(Side::Unstated, |n| Side::Is(Datum::Num(n)))]
             }
             Operand::Count(pattern) => vec![self.count(pattern)],
-            Operand::Kinds(name) => (self.names)(name).iter().map(|call| self.kinds(call)).collect(),
+            Operand::Kinds(name) => (self.names)(name).iter().map(|call| self.kinds(call)).collect_vec(),
         }
     }
 

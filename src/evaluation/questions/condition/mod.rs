@@ -12,6 +12,8 @@ mod words;
 
 use std::{collections::HashMap, sync::OnceLock};
 
+use crate::collect::CollectVec;
+
 pub use eval::{Context, Truth, expand};
 pub use parser::{parse, pattern};
 pub use words::why_false;
@@ -43,7 +45,7 @@ impl Expr {
     pub fn patterns(&self) -> Vec<&Pattern> {
         match self {
             Self::Const(_) | Self::Touches(_) => Vec::new(),
-            Self::Or(parts) | Self::And(parts) => parts.iter().flat_map(Self::patterns).collect(),
+            Self::Or(parts) | Self::And(parts) => parts.iter().flat_map(Self::patterns).collect_vec(),
             Self::Not(inner) | Self::Any(inner) | Self::All(inner) => inner.patterns(),
             Self::One(table, _) => vec![table],
             Self::Exists(pattern) | Self::Stated(pattern) | Self::Begun(pattern) => vec![pattern],
@@ -141,7 +143,7 @@ pub fn parsed(text: &'static str) -> Option<&'static Expr> {
 
 /// Every condition text of the registry.
 pub fn all_texts() -> Vec<&'static str> {
-    let mut out: Vec<_> = super::quick::conditions().chain(super::required::GUIDED.map(|(_, when)| when)).collect();
+    let mut out = super::quick::conditions().chain(super::required::GUIDED.map(|(_, when)| when)).collect_vec();
     for q in super::table::QUESTIONS {
         out.extend([q.asked_when, q.settled]);
         out.extend(q.recommend.iter().filter_map(|r| r.when));

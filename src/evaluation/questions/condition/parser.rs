@@ -1,6 +1,7 @@
 //! Condition text to expression tree. The grammar, loosest first: `or`, `and`, `not`, comparison.
 
 use super::{Expr, Op, Operand, Pattern, Segment, lexer::Token};
+use crate::collect::CollectVec;
 use crate::model::brief::Error;
 
 /// Reads a whole condition.
@@ -195,5 +196,5 @@ pub fn pattern(path: &str) -> Pattern {
         None if part == "*" => Segment::Star,
         None => Segment::Word(part.to_string()),
     };
-    Pattern(path.split('.').map(segment).collect())
+    Pattern(path.split('.').map(segment).collect_vec())
 }

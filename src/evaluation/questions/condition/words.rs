@@ -1,6 +1,7 @@
 //! Why a condition is false, in words: the field that decides and what it holds.
 
 use super::{Context, Datum, Expr, Op, Operand, Pattern, Truth};
+use crate::collect::CollectVec;
 
 /// The reason a condition is false, as a clause: `call.front-back.attempts is 1`.
 pub fn why_false(expr: &Expr, context: &Context) -> String {
@@ -59,11 +60,12 @@ fn compared(left: &Operand, op: Op, right: &Operand, context: &Context) -> Vec<S
                 Some(value) => format!("{path} is {}", shown(&value)),
                 None => format!("{path} is not {}", expected(op, right)),
             };
-            paths.iter().map(say).take(2).collect()
+            paths.iter().map(say).take(2).collect_vec()
         }
         Operand::Count(pattern) => {
             let count = context.paths(pattern).len();
-            let what: Vec<String> = pattern.to_string().split('.').filter(|p| *p != "*").map(String::from).collect();
+            let what: Vec<String> =
+                pattern.to_string().split('.').filter(|p| *p != "*").map(String::from).collect_vec();
             let what = what.last().cloned().unwrap_or_default();
             vec![match count {
                 0 => format!("there is no {what}"),
@@ -91,7 +93,7 @@ fn shown(value: &Datum) -> String {
         Datum::Bool(b) => b.to_string(),
         Datum::Num(n) => n.to_string(),
         Datum::Word(word) => word.clone(),
-        Datum::List(items) => items.iter().map(shown).collect::<Vec<_>>().join(", "),
+        Datum::List(items) => items.iter().map(shown).collect_vec().join(", "),
         Datum::Table => "a table".into(),
     }
 }

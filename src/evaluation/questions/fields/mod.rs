@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::sync::{LazyLock, Mutex, PoisonError};
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Field, Ty, entry, field_at};
 
 use super::{
@@ -113,7 +114,7 @@ fn kind(path: &str) -> String {
 fn general(path: &str) -> String {
     let Some(entity) = entity_of(path) else { return path.to_owned() };
     let named = |(i, part): (usize, &str)| if i % 2 == 1 { "*".to_owned() } else { part.to_owned() };
-    let entity_parts: Vec<String> = entity.split('.').enumerate().map(named).collect();
+    let entity_parts: Vec<String> = entity.split('.').enumerate().map(named).collect_vec();
     format!("{}{}", entity_parts.join("."), &path[entity.len()..])
 }
 
@@ -121,11 +122,11 @@ fn general(path: &str) -> String {
 fn writers(field: &str) -> Vec<&'static Question> {
     static WRITTEN: LazyLock<Vec<(&Question, BTreeSet<String>)>> = LazyLock::new(|| {
         let name = |part: &str| if part.contains(['{', '*']) { super::names::MAIN.to_owned() } else { part.to_owned() };
-        let at = |w: &Write| general(&w.path.split('.').map(name).collect::<Vec<_>>().join("."));
+        let at = |w: &Write| general(&w.path.split('.').map(name).collect_vec().join("."));
         let paths = |q: &Question| q.options.iter().flat_map(|o| o.writes).map(at).collect::<BTreeSet<_>>();
-        QUESTIONS.into_iter().map(|q| (q, paths(q))).collect()
+        QUESTIONS.into_iter().map(|q| (q, paths(q))).collect_vec()
     });
-    WRITTEN.iter().filter(|(_, paths)| paths.iter().any(|path| covers(field, path))).map(|(q, _)| *q).collect()
+    WRITTEN.iter().filter(|(_, paths)| paths.iter().any(|path| covers(field, path))).map(|(q, _)| *q).collect_vec()
 }
 
 /// A guided question whose every option writes the field, preferred because it explains its options. `again` includes
@@ -195,7 +196,7 @@ fn make(brief: &Brief, field: &str, path: &str) -> Question {
         rules: &["MET-02"],
         recommend: vec![Recommend::always(labels.leak())].leak(),
         options: options.leak(),
-        uses: uses.into_iter().collect::<Vec<_>>().leak(),
+        uses: uses.into_iter().collect_vec().leak(),
         cost_if_wrong: "Numbers that need it are then based on the default.",
         other: Other { parses: "field", hint: text(&hint(record)), writes: &[FIELDS] },
         ..Question::PLAIN
@@ -204,7 +205,7 @@ fn make(brief: &Brief, field: &str, path: &str) -> Question {
 
 /// The question about a field without a wording of its own.
 fn plain_question(field: &str, record: Option<&Field>) -> String {
-    let name = field.split('.').skip(1).filter(|part| *part != "*").collect::<Vec<_>>().join(" ").replace('_', " ");
+    let name = field.split('.').skip(1).filter(|part| *part != "*").collect_vec().join(" ").replace('_', " ");
     match record {
         None => format!("Which {} does the system have?", crate::text::plural(field)),
         Some(_) if field.contains('*') => format!("What is the {name} of {{subject}}?"),

@@ -1,5 +1,6 @@
 //! The options of a question about one field.
 
+use crate::collect::CollectVec;
 use crate::evaluation::questions::record::{self, Choice, Literal, UNLISTED, Write};
 use crate::evaluation::questions::writes::shown;
 use crate::model::brief::{Brief, Edit, Field, Ty, Value, apply, entry};
@@ -46,7 +47,7 @@ pub(super) fn options(brief: &Brief, field: Option<&Field>, path: &str, wording:
             let (word, label) = word.split_once('=').map_or((*word, None), |(word, label)| (word, Some(label)));
             Some((entry::parse(&ty, word).ok()?, (*what, label)))
         };
-        let described: Vec<(Value, (&str, Option<&str>))> = described.iter().filter_map(parsed).collect();
+        let described: Vec<(Value, (&str, Option<&str>))> = described.iter().filter_map(parsed).collect_vec();
         let mut values: Vec<Value> = Vec::new();
         for value in described.iter().map(|(value, _)| value.clone()).chain(usual).chain(rest) {
             if !values.contains(&value) {

@@ -2,6 +2,7 @@
 
 use super::services::{self, GraphWriter};
 use super::{Reading, Subject};
+use crate::collect::CollectVec;
 use crate::evaluation::questions::entry::id;
 use crate::evaluation::questions::facts::ids;
 use crate::evaluation::questions::graph::{Edge, Kind};
@@ -46,13 +47,13 @@ impl Target<'_> {
     fn line(&mut self, text: &str) -> Result<(), Error> {
         let (now, new) = (services::graph(&self.work.brief), services::read(&self.work.brief, text)?);
         let [gone, come] = [(&now, &new), (&new, &now)].map(|(one, other)| {
-            one.in_table("dataset").filter(|name| other.in_table("dataset").all(|own| own != *name)).collect::<Vec<_>>()
+            one.in_table("dataset").filter(|name| other.in_table("dataset").all(|own| own != *name)).collect_vec()
         });
         for from in &gone {
             let is_successor = |to: &&&str| {
                 gone.len() + come.len() == 2 || now.around(from, Kind::Dataset) == new.around(to, Kind::Dataset)
             };
-            if let [to] = come.iter().filter(is_successor).collect::<Vec<_>>()[..] {
+            if let [to] = come.iter().filter(is_successor).collect_vec()[..] {
                 self.move_data(from, to);
             }
         }
@@ -62,11 +63,11 @@ impl Target<'_> {
     fn phrase(&mut self, text: &str) -> Result<(), Error> {
         let lower = text.to_lowercase();
         let words: Vec<&str> =
-            lower.split([' ', ':', ',']).filter(|word| !["", "from", "the", "and"].contains(word)).collect();
+            lower.split([' ', ':', ',']).filter(|word| !["", "from", "the", "and"].contains(word)).collect_vec();
         match words[..] {
             [] => {}
             ["move" | "migrate", ref rest @ ..] => {
-                let [from, to @ [_, ..]] = rest.splitn(2, |word| *word == "to").collect::<Vec<_>>()[..] else {
+                let [from, to @ [_, ..]] = rest.splitn(2, |word| *word == "to").collect_vec()[..] else {
                     return Err(Error::unexpected(text, EXPECTED));
                 };
                 self.move_all(from, to)?;
@@ -105,7 +106,7 @@ impl Target<'_> {
     /// `from` holds the words of one name, or several names.
     fn move_all(&mut self, from: &[&str], to: &[&str]) -> Result<(), Error> {
         let are_several = from.len() > 1 && from.iter().all(|name| self.work.brief.dataset.contains_key(name));
-        for name in if are_several { from.chunks(1).collect() } else { vec![from] } {
+        for name in if are_several { from.chunks(1).collect_vec() } else { vec![from] } {
             let from = self.part("dataset", name)?;
             self.move_data(&from, &id(&crate::model::brief::to_id(&to.join(" ")))?);
         }
@@ -175,7 +176,7 @@ impl Target<'_> {
             self.work.set(format!("workload.{new}.entry_service"), format!("{entry}-{new}"));
             self.work.set(format!("workload.{new}.added"), self.phase);
         }
-        self.add_region(new, first, &parts.iter().map(String::as_str).collect::<Vec<_>>())
+        self.add_region(new, first, &parts.iter().map(String::as_str).collect_vec())
     }
 
     /// With the operations of another one, which calls can then name.
@@ -224,7 +225,7 @@ impl Target<'_> {
             .map(|(id, own)| (id, format!("dataset.{id}.replication.placement"), &own.added, is_record(own)));
         for (id, path, added, is_usual) in services.chain(stores) {
             let stated = brief.get(&path).and_then(|own| own.as_array().cloned());
-            let old = stated.unwrap_or_else(|| regions.iter().map(|region| format!("{region}/*").into()).collect());
+            let old = stated.unwrap_or_else(|| regions.iter().map(|region| format!("{region}/*").into()).collect_vec());
             let there = vec![Value::from(format!("{new}/*"))];
             let both = if path.starts_with("service.") {
                 [old.clone(), there.clone()].concat()
@@ -247,10 +248,10 @@ impl Target<'_> {
             Some(region) => ids(&self.work.brief, &format!("region.{region}.zone"))
                 .iter()
                 .map(|zone| format!("{region}/{zone}").into())
-                .collect(),
+                .collect_vec(),
             None => vec![Value::from(pattern)],
         };
-        let mut all: Vec<Value> = placement.iter().filter_map(Value::as_str).flat_map(zones).collect();
+        let mut all: Vec<Value> = placement.iter().filter_map(Value::as_str).flat_map(zones).collect_vec();
         all.truncate(all.len().saturating_sub(1).max(2));
         all.push(format!("{new}/a").into());
         all

@@ -1,6 +1,7 @@
 //! A chain of services typed as one line, `front x3 > back > store`. The placeholders of a new brief are renamed after
 //! the chain, so that none is left over.
 
+use crate::collect::CollectVec;
 use crate::evaluation::questions::{condition::Facts, facts::Known, skeleton};
 use crate::model::brief::{self, Brief, Edit, Error, Value, links};
 
@@ -25,7 +26,7 @@ pub(super) fn chain(at: &Subject) -> Result<Reading, Error> {
     // The rest works on the brief with the renames applied.
     let mut brief = at.known.brief.clone();
     let edits: Vec<Edit> =
-        out.renames.iter().map(|(path, to)| Edit::Rename { path: path.clone(), to: to.clone() }).collect();
+        out.renames.iter().map(|(path, to)| Edit::Rename { path: path.clone(), to: to.clone() }).collect_vec();
     brief::apply(&mut brief, &edits)?;
     write(&at.known.with(&brief), &hops, &mut out);
     if hops.iter().all(|(_, attempts)| attempts.is_none()) {
@@ -164,5 +165,5 @@ pub(super) fn named_by(brief: &Brief, path: &str) -> Vec<String> {
     const PROBE: &str = "removed-entity";
     let follow = links::following(brief, path, PROBE).unwrap_or_default();
     let paths = follow.iter().map(|e| e.path().to_owned());
-    paths.filter(|p| !p.contains(PROBE) && !p.starts_with("notes.")).collect()
+    paths.filter(|p| !p.contains(PROBE) && !p.starts_with("notes.")).collect_vec()
 }

@@ -1,6 +1,7 @@
 //! Several values in one line, such as `ttl 10s, work 8s, pause 15s`. They are the entries of the question's first
 //! option that has some, in its order or under the names that the question's hint gives them.
 
+use crate::collect::CollectVec;
 use crate::evaluation::questions::writes::Planned;
 use crate::model::brief::Error;
 
@@ -16,7 +17,7 @@ fn labelled(part: &str) -> (String, &str) {
 fn entries(at: &Subject) -> Vec<(String, Planned)> {
     let entries = at.step.options().map(|option| at.step.entries(at.known, option)).find(|all| !all.is_empty());
     let names = parts(at.step.question.other.hint).into_iter().map(|part| labelled(part).0);
-    names.zip(entries.unwrap_or_default()).collect()
+    names.zip(entries.unwrap_or_default()).collect_vec()
 }
 
 pub(super) fn form(at: &Subject) -> Result<Reading, Error> {
@@ -34,7 +35,7 @@ pub(super) fn form(at: &Subject) -> Result<Reading, Error> {
         // A value without a name that fits no entry gets the message of the next one.
         let place = left.iter().position(fits).or((label.is_empty() && !left.is_empty()).then_some(0));
         let Some(place) = place else {
-            let names: Vec<&str> = left.iter().map(|(name, _)| name.as_str()).collect();
+            let names: Vec<&str> = left.iter().map(|(name, _)| name.as_str()).collect_vec();
             let why = if names.is_empty() {
                 "one value too many".to_owned()
             } else {
@@ -55,7 +56,7 @@ pub(super) fn words(at: &Subject) -> Option<String> {
     let typed = |(name, planned): (String, Planned)| {
         Some(format!("{name} {}", entry::typed(planned.what.entry()?.0, &at.known.brief.get(&planned.path)?)?))
     };
-    let all: Vec<String> = entries(at).into_iter().filter_map(typed).collect();
+    let all: Vec<String> = entries(at).into_iter().filter_map(typed).collect_vec();
     (!all.is_empty()).then(|| all.join(", "))
 }
 
@@ -91,6 +92,6 @@ pub(super) fn capacity_words(at: &Subject) -> Option<String> {
         ))
     };
     let all: Vec<String> =
-        at.step.names.lookup(at.known.brief, "own_services").into_iter().filter_map(stated).collect();
+        at.step.names.lookup(at.known.brief, "own_services").into_iter().filter_map(stated).collect_vec();
     (!all.is_empty()).then(|| all.join(", "))
 }

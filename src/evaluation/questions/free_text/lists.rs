@@ -1,5 +1,6 @@
 //! Parsers for free text that is a list. Where it helps, all invalid parts are reported at once.
 
+use crate::collect::CollectVec;
 use crate::evaluation::questions::{SkipReason, condition::Facts, record::EntryKind, skeleton};
 use crate::model::brief::{Error, Fraction, Rate, Size, Span, Value, typed::two_ways};
 
@@ -49,16 +50,16 @@ pub(super) fn regions_with_zones(at: &Subject) -> Result<Reading, Error> {
             return Err(Error::unexpected(region, "the name of a region"));
         }
         let words = entry::list(zones.unwrap_or_default()).into_iter().filter(|w| !matches!(*w, "zone" | "zones"));
-        let words: Vec<&str> = words.collect();
+        let words: Vec<&str> = words.collect_vec();
         let zones: Vec<String> = match words.as_slice() {
             [count] if count.parse::<u8>().is_ok_and(|n| (1..=9).contains(&n)) => {
-                ('a'..='i').take(count.parse().unwrap_or(1)).map(String::from).collect()
+                ('a'..='i').take(count.parse().unwrap_or(1)).map(String::from).collect_vec()
             }
             words => words.iter().copied().map(id).collect::<Result<_, _>>()?,
         };
         all.push((id(region)?, zones));
     }
-    let names: Vec<String> = all.iter().map(|(region, _)| region.clone()).collect();
+    let names: Vec<String> = all.iter().map(|(region, _)| region.clone()).collect_vec();
     let begun = skeleton::region_to_name(at.known.brief, &names);
     for (i, (region, zones)) in all.iter_mut().enumerate().filter(|(_, (_, zones))| zones.is_empty()) {
         let path =
@@ -96,7 +97,7 @@ pub(super) fn regions_with_zones(at: &Subject) -> Result<Reading, Error> {
 /// `frankfurt 70%, tokyo 30%`. The placeholder region of a new brief takes the first name.
 pub(super) fn clients(at: &Subject) -> Result<Reading, Error> {
     let shares = read_shares(at.known.brief, at.text).map_err(|why| Error::malformed(at.text, why))?;
-    let names: Vec<String> = shares.as_table().iter().flat_map(|table| table.keys().cloned()).collect();
+    let names: Vec<String> = shares.as_table().iter().flat_map(|table| table.keys().cloned()).collect_vec();
     let mut out = at.only(at.field(), shares);
     out.renames.extend(skeleton::region_to_name(at.known.brief, &names));
     Ok(out)
@@ -225,7 +226,7 @@ pub(super) fn shard_limits(at: &Subject) -> Result<Reading, Error> {
         // "reads" or "writes" follows the rate or is part of its unit.
         let kinds = ["reads", "read", "writes", "write"];
         let plain = |word| kinds.iter().find_map(|kind| str::strip_prefix(word, kind)).unwrap_or(word);
-        let amount = lower.split_whitespace().map(plain).collect::<Vec<_>>().join(" ");
+        let amount = lower.split_whitespace().map(plain).collect_vec().join(" ");
         let wrong = |e: String| Error::unexpected(part, format!("{e}, nor a size such as \"10 GB\""));
         let rate: Rate = amount.parse().map_err(wrong)?;
         if lower.contains("write") {

@@ -12,6 +12,7 @@ mod structure;
 mod values;
 mod words;
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Error, Ty, Value, field_at, units::listed};
 
 pub use words::words;
@@ -225,7 +226,7 @@ fn id_for(known: &Known, table: &str, text: &str) -> String {
 
 /// Parts separated by commas or semicolons.
 fn parts(text: &str) -> Vec<&str> {
-    listed(text).into_iter().filter(|p| !p.is_empty()).collect()
+    listed(text).into_iter().filter(|p| !p.is_empty()).collect_vec()
 }
 
 /// Whether an entity holds nothing but the fields of a new brief, values that answers wrote, and `structure`.

@@ -1,6 +1,7 @@
 //! The phases of a change as their author lists them: `backfill; compare 7d: no differences: turn the flag off`.
 
 use super::{Reading, Subject};
+use crate::collect::CollectVec;
 use crate::evaluation::questions::entry::id;
 use crate::model::brief::links::without;
 use crate::model::brief::states::{Alteration, Timeline};
@@ -61,11 +62,15 @@ pub(super) fn own_phases(at: &Subject) -> Result<Reading, Error> {
             ("rollback.how", parts.next()),
         ];
         // Among several moves, a step is for the one that it names, or else for each in turn.
-        let moves: Vec<_> =
-            timeline.file.r#move.keys().filter(|_| kind(&name).is_some() && timeline.file.r#move.len() > 1).collect();
+        let moves = timeline
+            .file
+            .r#move
+            .keys()
+            .filter(|_| kind(&name).is_some() && timeline.file.r#move.len() > 1)
+            .collect_vec();
         let each = match moves.iter().find(|own| name.contains(own.text())) {
             None if !moves.is_empty() => {
-                moves.iter().map(|own| (crate::model::brief::to_id(&format!("{own}-{name}")), Some(own))).collect()
+                moves.iter().map(|own| (crate::model::brief::to_id(&format!("{own}-{name}")), Some(own))).collect_vec()
             }
             own => vec![(name, own)],
         };
@@ -103,7 +108,7 @@ pub(super) fn own_phases(at: &Subject) -> Result<Reading, Error> {
         .into_iter()
         .filter(|one| matches!(one, Alteration::Add(_)))
         .map(Alteration::entity)
-        .collect();
+        .collect_vec();
     let switch = names.iter().find(|name| kind(name) == Some(PhaseKind::SwitchWrites)).unwrap_or(first);
     let mut sets = indexmap::IndexMap::<&String, toml::Table>::new();
     for one in timeline.within(..) {
@@ -156,7 +161,7 @@ pub(super) fn own_phases(at: &Subject) -> Result<Reading, Error> {
         out.removes
             .extend(without(timeline.file, &path).iter().map(|edit| edit.path().to_owned()).chain([path.clone()]));
     }
-    let plain: Vec<_> = names.iter().filter(|name| kind(name).is_none() && !timeline.file.r#move.is_empty()).collect();
+    let plain = names.iter().filter(|name| kind(name).is_none() && !timeline.file.r#move.is_empty()).collect_vec();
     out.says
         .extend((!plain.is_empty()).then(|| format!("Read as moving no data: {}.", crate::text::join(plain, "and"))));
     Ok(out)
@@ -181,5 +186,5 @@ pub(super) fn words(at: &Subject) -> Option<String> {
         .iter()
         .all(|(id, own)| own.kind == kind(id) && at.known.brief.notes.get(&format!("phase.{id}.order")).is_some());
     (is_typed && at.known.brief.phase.len() > 1)
-        .then(|| Timeline::new(at.known.brief).phases.iter().map(one).collect::<Vec<_>>().join("; "))
+        .then(|| Timeline::new(at.known.brief).phases.iter().map(one).collect_vec().join("; "))
 }

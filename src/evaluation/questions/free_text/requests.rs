@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::collect::CollectVec;
 use crate::evaluation::questions::{entry, facts::ids};
 use crate::model::brief::{Brief, Error, Fraction, Rate, to_id};
 
@@ -20,13 +21,13 @@ struct Kind {
 type Link<'a> = (&'a str, &'a str, &'a str);
 
 fn links(brief: &Brief) -> Vec<Link<'_>> {
-    brief.call.iter().filter_map(|(id, call)| Some((&**id, call.from.as_deref()?, call.to.as_deref()?))).collect()
+    brief.call.iter().filter_map(|(id, call)| Some((&**id, call.from.as_deref()?, call.to.as_deref()?))).collect_vec()
 }
 
 pub(super) fn requests(at: &Subject) -> Result<Reading, Error> {
     let brief = at.known.brief;
     let entry = at.step.names.lookup(brief, "entry_service").concat();
-    let old: Vec<String> = ids(brief, "workload").into_iter().filter(|id| enters_at(brief, id, &entry)).collect();
+    let old: Vec<String> = ids(brief, "workload").into_iter().filter(|id| enters_at(brief, id, &entry)).collect_vec();
     let total: f64 = old.iter().filter_map(|id| Some(brief.workload.get(id.as_str())?.rate_peak?.get())).sum();
     let kinds = kinds(brief, at.text, total)?;
     let links = links(brief);
@@ -53,7 +54,7 @@ pub(super) fn requests(at: &Subject) -> Result<Reading, Error> {
     for (call, from, to) in &links {
         let passing = |service: &str| kinds.iter().zip(&paths).filter(|(_, path)| path.contains(service)).count();
         let taking = kinds.iter().zip(&paths).filter(|(_, path)| path.contains(from) && path.contains(to));
-        let taking: Vec<&str> = taking.map(|(kind, _)| kind.name.as_str()).collect();
+        let taking: Vec<&str> = taking.map(|(kind, _)| kind.name.as_str()).collect_vec();
         let field = format!("call.{call}.workloads");
         if taking.len() < passing(from) {
             out.set(field.clone(), entry::texts(taking));
@@ -180,8 +181,8 @@ pub(super) fn words(at: &Subject) -> Option<String> {
         let taken = brief.call.values().filter(|call| call.workloads.iter().flatten().any(|kind| kind.id == *id));
         let services: BTreeSet<&str> = taken.filter_map(|call| call.to.as_deref()).collect();
         let share = show_number((workload.rate_peak.map_or(0.0, Rate::get) / total * 1e4).round() / 100.0);
-        let services = services.into_iter().collect::<Vec<_>>().join(", ");
+        let services = services.into_iter().collect_vec().join(", ");
         format!("{id} {share}%{}{services}", if services.is_empty() { "" } else { ": " })
     };
-    (brief.workload.len() > 1).then(|| brief.workload.iter().map(kind).collect::<Vec<_>>().join("; "))
+    (brief.workload.len() > 1).then(|| brief.workload.iter().map(kind).collect_vec().join("; "))
 }

@@ -1,6 +1,7 @@
 //! The whole system in one line of text, written to a brief: its parts and calls take the names of the
 //! text, and nothing else is written. Entities that the text leaves out are removed, unless something else was stated about them.
 
+use crate::collect::CollectVec;
 use crate::evaluation::questions::{
     facts::{Known, ids},
     graph::{Edge, Graph, Kind, Node},
@@ -72,7 +73,7 @@ pub(crate) fn caches(brief: &Brief) -> Vec<[&str; 3]> {
         let name = shared.filter(|name| brief.cache.get(name).is_some_and(|first| first.store == cache.store));
         brief.service.contains_key(on).then_some([name.unwrap_or(id), on, store])
     });
-    placed.collect()
+    placed.collect_vec()
 }
 
 /// A text as a graph, read with the names of a brief in mind.
@@ -92,7 +93,7 @@ pub fn graph(brief: &Brief) -> Graph {
             .into_iter()
             .flatten()
             .map(|(name, kind)| place(&mut graph.nodes, name, kind))
-            .collect();
+            .collect_vec();
         for (from, to) in path.windows(2).map(|pair| (pair[0], pair[1])) {
             if from != to && !graph.edges.iter().any(|e| (e.from, e.to) == (from, to)) {
                 graph.edges.push(Edge { from, to, attempts: None });
@@ -215,9 +216,9 @@ impl GraphWriter<'_> {
         for (table, kind) in TABLES.map(|kind| (kind.table(), kind)) {
             let drawn = |id: &String| kind != Kind::Cache || now.in_table(table).any(|name| name == id);
             let have: Vec<String> =
-                ids(&self.brief, table).into_iter().filter(|id| !outside(&self.brief, id) && drawn(id)).collect();
-            let new: Vec<&str> = graph.in_table(table).filter(|name| !have.iter().any(|id| id == name)).collect();
-            let gone = have.into_iter().filter(|id| !graph.in_table(table).any(|name| name == id)).collect();
+                ids(&self.brief, table).into_iter().filter(|id| !outside(&self.brief, id) && drawn(id)).collect_vec();
+            let new: Vec<&str> = graph.in_table(table).filter(|name| !have.iter().any(|id| id == name)).collect_vec();
+            let gone = have.into_iter().filter(|id| !graph.in_table(table).any(|name| name == id)).collect_vec();
             lists.push((table, kind, gone, new));
         }
         let in_order = |lists: &[(&str, Kind, Vec<String>, Vec<&str>)]| {
@@ -238,7 +239,8 @@ impl GraphWriter<'_> {
             for id in gone {
                 let path = format!("{table}.{id}");
                 let place = now.around(&id, kind);
-                let there: Vec<&str> = new.iter().copied().filter(|name| graph.around(name, kind) == place).collect();
+                let there: Vec<&str> =
+                    new.iter().copied().filter(|name| graph.around(name, kind) == place).collect_vec();
                 let name = match there.as_slice() {
                     _ if only_names || equal && skeleton::untouched(&self.brief, &path) => new.first().copied(),
                     [name] if place != (Vec::new(), Vec::new()) => Some(*name),
@@ -367,9 +369,9 @@ impl GraphWriter<'_> {
             .filter_map(of)
             .flat_map(|(id, d)| {
                 let fits = d.operation.iter().filter(|(_, o)| !writes || !reads(o.kind));
-                fits.map(|(operation, _)| format!("{id}.{operation}")).collect::<Vec<_>>()
+                fits.map(|(operation, _)| format!("{id}.{operation}")).collect_vec()
             })
-            .collect()
+            .collect_vec()
     }
 
     fn unset(&mut self, path: String) {
@@ -384,7 +386,7 @@ impl GraphWriter<'_> {
             if !self.brief.has(&format!("queue.{queue}.kind")) {
                 self.set(format!("queue.{queue}.kind"), queue_kind(queue));
             }
-            let datasets: Vec<&str> = graph.consumers(queue).iter().flat_map(|s| graph.datasets_of(s)).collect();
+            let datasets: Vec<&str> = graph.consumers(queue).iter().flat_map(|s| graph.datasets_of(s)).collect_vec();
             let mut operations = self.operations(&datasets, true);
             operations.sort();
             operations.dedup();
@@ -412,16 +414,16 @@ impl GraphWriter<'_> {
             .map(|c| (c.from, c.to))
             .chain(uses_of_stores(graph))
             .filter_map(|(from, to)| call_between(&self.brief, from, to))
-            .collect();
+            .collect_vec();
         let inside = |brief: &Brief, id: &str| {
             let from = brief.call.get(id).and_then(|c| c.from.as_deref().map(|from| outside(brief, from)));
             from != Some(true)
         };
         let calls = ids(&self.brief, "call").into_iter().filter(|id| !wanted.contains(id) && inside(&self.brief, id));
-        let mut left: Vec<String> = calls.map(|id| format!("call.{id}")).collect();
+        let mut left: Vec<String> = calls.map(|id| format!("call.{id}")).collect_vec();
         let uses = graph.caches();
         let kept: Vec<String> =
-            uses.iter().enumerate().map(|(i, [name, on, _])| cache_id(&uses[..i], name, on)).collect();
+            uses.iter().enumerate().map(|(i, [name, on, _])| cache_id(&uses[..i], name, on)).collect_vec();
         let drawn = self.brief.cache.iter().filter(|(_, cache)| {
             cache.store.is_some() && cache.on.as_deref().is_some_and(|on| self.brief.service.contains_key(on))
         });
@@ -452,7 +454,7 @@ impl GraphWriter<'_> {
                 .keys()
                 .map(ToString::to_string)
                 .filter(|of| *of == path || of.starts_with(&below))
-                .collect();
+                .collect_vec();
             for note in notes {
                 self.unset(format!("notes.\"{note}\""));
             }

@@ -1,5 +1,6 @@
 //! Readings that change structure: quorums, goals, rules, keys.
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Error, Value};
 
 use super::{Reading, Subject, entry, id_for, skeleton, word_at};
@@ -31,7 +32,7 @@ pub(super) fn text(at: &Subject) -> Result<Reading, Error> {
 /// "spool: One instance, kafka: Three replicas".
 pub(super) fn brokers(at: &Subject) -> Result<Reading, Error> {
     use crate::evaluation::questions::{answer, answer_text, parts};
-    let queues: Vec<&str> = parts::brokers(at.known.brief).into_iter().map(|id| id.text()).collect();
+    let queues: Vec<&str> = parts::brokers(at.known.brief).into_iter().map(|id| id.text()).collect_vec();
     let each =
         answer_text::by_part(at.text, &queues).ok_or_else(|| Error::unexpected(at.text, "one of the options"))?;
     let mut out = Reading::default();

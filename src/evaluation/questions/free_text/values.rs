@@ -1,5 +1,6 @@
 //! Parsers for free text that sets one or a few existing fields.
 
+use crate::collect::CollectVec;
 use crate::evaluation::questions::names::named;
 use crate::model::brief::{
     self, Error, Field, Fraction, Rate, Size, Span, Ty, Value, field_at, split_number,
@@ -71,7 +72,7 @@ pub(super) fn field(at: &Subject) -> Result<Reading, Error> {
         })
         .collect();
     let each = each.filter(|each| fields.len() > 1 && !each.is_empty());
-    for (path, text) in each.unwrap_or_else(|| fields.iter().map(|f| (f, at.text)).collect()) {
+    for (path, text) in each.unwrap_or_else(|| fields.iter().map(|f| (f, at.text)).collect_vec()) {
         let Some(field) = field_at(path) else {
             // A kind of entity that the brief has none of.
             for id in entry::ids(text)? {
@@ -142,7 +143,7 @@ fn steps(brief: &brief::Brief, text: &str) -> Value {
         let fields = [("id", Some(name.trim())), ("on", service), ("compensation", undo)].into_iter();
         Value::Table(fields.filter_map(|(key, text)| Some((key.to_owned(), text?.into()))).collect())
     };
-    Value::Array(parts(text).into_iter().map(step).collect())
+    Value::Array(parts(text).into_iter().map(step).collect_vec())
 }
 
 /// `20% reads, 80% writes` or `100% writes`, as parts of a hundred.

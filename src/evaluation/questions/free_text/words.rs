@@ -1,5 +1,6 @@
 //! Turns stated values back into the free text that would be typed under "Other": the inverse of the parsers.
 
+use crate::collect::CollectVec;
 use crate::evaluation::questions::{condition::Facts, facts::Known, record::EntryKind, step::Step, writes::same};
 use crate::model::brief::entry::shown;
 use crate::model::brief::{Fraction, Value};
@@ -60,7 +61,7 @@ pub(super) fn text(at: &Subject) -> Option<String> {
         "Q03" => {
             let mut goals = at.known.brief.goal.values();
             let (goal, None) = (goals.next()?, goals.next()) else { return None };
-            let rest: Vec<&str> = [&goal.measure, &goal.target].into_iter().filter_map(|t| t.as_deref()).collect();
+            let rest: Vec<&str> = [&goal.measure, &goal.target].into_iter().filter_map(|t| t.as_deref()).collect_vec();
             let text = goal.text.clone()?;
             Some(if rest.is_empty() { text } else { format!("{text}: {}", rest.join(", ")) })
         }
@@ -87,7 +88,7 @@ fn mix(value: &Value) -> Option<String> {
     if let Some(cas) = share("cas") {
         parts.push(cas?);
     }
-    Some(parts.iter().map(|p| show_number(p * 100.0)).collect::<Vec<_>>().join("/"))
+    Some(parts.iter().map(|p| show_number(p * 100.0)).collect_vec().join("/"))
 }
 
 fn share_of(value: &Value) -> Option<f64> {
@@ -138,7 +139,7 @@ pub(super) fn quorum(at: &Subject) -> Option<String> {
     if let (Some(reads), Some(writes)) = (field("quorum.reads"), field("quorum.writes")) {
         return Some(format!("reads {reads} writes {writes}"));
     }
-    let mut out: Vec<String> = field("voters").map(|n| format!("{n} voters")).into_iter().collect();
+    let mut out: Vec<String> = field("voters").map(|n| format!("{n} voters")).into_iter().collect_vec();
     for (letter, name) in [("N", "n"), ("W", "w"), ("R", "r"), ("K", "k"), ("E", "election_quorum")] {
         out.extend(field(name).map(|n| format!("{letter}{n}")));
     }
@@ -167,7 +168,7 @@ pub(super) fn chain(at: &Subject) -> Option<String> {
 pub(super) fn fields_and_scheme(at: &Subject) -> Option<String> {
     let field = |name: &str| at.value(&format!("dataset.{{dataset}}.partitioning.{name}"));
     let Value::Array(fields) = field("shard_key")? else { return None };
-    let fields = fields.iter().map(shown).collect::<Vec<_>>().join(" ");
+    let fields = fields.iter().map(shown).collect_vec().join(" ");
     Some(field("scheme").map_or(fields.clone(), |scheme| format!("{fields}, {}", shown(&scheme))))
 }
 
@@ -192,12 +193,12 @@ pub(super) fn clients(at: &Subject) -> Option<String> {
 }
 
 pub(super) fn phases(at: &Subject) -> Option<String> {
-    let mut phases: Vec<_> = at.known.brief.phase.iter().collect();
+    let mut phases = at.known.brief.phase.iter().collect_vec();
     phases.order_by_key(|(_, phase)| phase.order);
     let words = |id: &str| {
         let field = |name: &str| at.stated_text(&format!("phase.{id}.{name}"));
         let kind = field("kind")?;
-        Some([Some(kind), field("share"), field("bake")].into_iter().flatten().collect::<Vec<_>>().join(" "))
+        Some([Some(kind), field("share"), field("bake")].into_iter().flatten().collect_vec().join(" "))
     };
     listed(phases.into_iter().map(|(id, _)| words(id)).collect::<Option<Vec<_>>>()?)
 }
@@ -219,6 +220,6 @@ pub(super) fn each(at: &Subject, table: &str, field: &str) -> Option<String> {
 }
 
 fn listed(parts: impl IntoIterator<Item = String>) -> Option<String> {
-    let parts: Vec<String> = parts.into_iter().collect();
+    let parts: Vec<String> = parts.into_iter().collect_vec();
     (!parts.is_empty()).then(|| parts.join(", "))
 }

@@ -8,6 +8,7 @@ mod text;
 
 use std::fmt::Write as _;
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Error, is_id, to_id};
 
 pub use kinds::Kind;
@@ -223,9 +224,9 @@ impl Graph {
         let named = || paths.iter().flatten().flatten();
         let callers = |steps: &Vec<Vec<Name>>| {
             let ends = steps.iter().take(steps.len() - 1).enumerate();
-            ends.flat_map(|(i, step)| step[if i == 0 { 0 } else { step.len() - 1 }..].to_vec()).collect::<Vec<_>>()
+            ends.flat_map(|(i, step)| step[if i == 0 { 0 } else { step.len() - 1 }..].to_vec()).collect_vec()
         };
-        let leading_on: Vec<Name> = paths.iter().flat_map(callers).collect();
+        let leading_on: Vec<Name> = paths.iter().flat_map(callers).collect_vec();
         // `redis -> sidekiq` holds jobs; in front of a database, or with "cache" in its name, it holds copies.
         let feeds_service = |id: &str| {
             let arrows = paths
@@ -260,7 +261,7 @@ impl Graph {
             let among =
                 |data: bool| steps[0].iter().filter(|n| data == (n.data || kind(&n.id) == Kind::Dataset)).count();
             if steps.len() == 1 && among(false) > 1 && among(true) > 0 {
-                let example = steps[0].iter().map(|n| n.id.as_str()).collect::<Vec<_>>().join(" -> ");
+                let example = steps[0].iter().map(|n| n.id.as_str()).collect_vec().join(" -> ");
                 return Err(Error::malformed(
                     &steps[0][0].id,
                     format!("who calls whom? For a chain write `{example}`"),
@@ -323,7 +324,7 @@ impl Graph {
             }
         }
         let into_cache = |e: &&Edge| self.nodes[e.to].kind == Kind::Cache;
-        let bypasses: Vec<_> = self.edges.iter().filter(into_cache).map(|e| (e.from, self.behind(e.to))).collect();
+        let bypasses = self.edges.iter().filter(into_cache).map(|e| (e.from, self.behind(e.to))).collect_vec();
         self.edges.retain(|e| !bypasses.contains(&(e.from, e.to)));
         Ok(())
     }
@@ -337,7 +338,7 @@ impl Graph {
     /// Each use of a cache: the cache, the service that asks it, and the store behind it.
     pub(crate) fn caches(&self) -> Vec<[&str; 3]> {
         let uses = self.edges.iter().filter(|e| self.nodes[e.to].kind == Kind::Cache);
-        uses.map(|e| [e.to, e.from, self.behind(e.to)].map(|i| self.nodes[i].name.as_str())).collect()
+        uses.map(|e| [e.to, e.from, self.behind(e.to)].map(|i| self.nodes[i].name.as_str())).collect_vec()
     }
 
     /// The names in one table of a brief, in the order of the text.
@@ -474,7 +475,7 @@ impl Graph {
     pub fn datasets_of(&self, service: &str) -> Vec<&str> {
         let own = |e: &&Edge| self.nodes[e.from].name == service && self.nodes[e.from].kind.takes_calls();
         let used = self.edges.iter().filter(own).map(|e| &self.nodes[self.behind(e.to)]);
-        let mut names: Vec<&str> = used.filter(|n| n.kind == Kind::Dataset).map(|n| n.name.as_str()).collect();
+        let mut names: Vec<&str> = used.filter(|n| n.kind == Kind::Dataset).map(|n| n.name.as_str()).collect_vec();
         names.dedup();
         names
     }
@@ -484,7 +485,7 @@ impl Graph {
         let here = |i: usize| self.nodes[i].name == name && self.nodes[i].kind.table() == kind.table();
         let list = |ends: &dyn Fn(&Edge) -> Option<usize>| {
             let mut names: Vec<&str> =
-                self.edges.iter().filter_map(ends).map(|i| self.nodes[i].name.as_str()).collect();
+                self.edges.iter().filter_map(ends).map(|i| self.nodes[i].name.as_str()).collect_vec();
             names.sort_unstable();
             names
         };
@@ -498,18 +499,19 @@ impl Graph {
             self.reach(entry, &mut seen);
         }
         let nodes = self.nodes.iter().zip(seen).filter(|(n, seen)| *seen && n.kind == Kind::Dataset);
-        nodes.map(|(n, _)| n.name.as_str()).collect()
+        nodes.map(|(n, _)| n.name.as_str()).collect_vec()
     }
 
     /// The services that take the messages of a queue.
     pub fn consumers(&self, queue: &str) -> Vec<&str> {
         let takes = |e: &&Edge| self.nodes[e.from].name == queue && self.nodes[e.from].kind == Kind::Queue;
-        self.edges.iter().filter(takes).map(|e| self.nodes[e.to].name.as_str()).collect()
+        self.edges.iter().filter(takes).map(|e| self.nodes[e.to].name.as_str()).collect_vec()
     }
 
     /// Nodes that nothing points to, and the first node of each cycle that none of them reaches.
     fn roots(&self) -> Vec<usize> {
-        let mut roots: Vec<usize> = (0..self.nodes.len()).filter(|i| !self.edges.iter().any(|e| e.to == *i)).collect();
+        let mut roots: Vec<usize> =
+            (0..self.nodes.len()).filter(|i| !self.edges.iter().any(|e| e.to == *i)).collect_vec();
         let mut seen = vec![false; self.nodes.len()];
         for root in &roots {
             self.reach(*root, &mut seen);
@@ -540,7 +542,7 @@ impl Graph {
     /// Whether two graphs have the same names and arrows, in any order.
     pub fn same(&self, other: &Self) -> bool {
         fn sorted<T: Ord>(items: impl Iterator<Item = T>) -> Vec<T> {
-            let mut items: Vec<T> = items.collect();
+            let mut items: Vec<T> = items.collect_vec();
             items.sort();
             items
         }

@@ -2,6 +2,7 @@
 //! of the service that writes to its store.
 
 use super::{Edge, Graph, Kind, kinds};
+use crate::collect::CollectVec;
 use crate::model::brief::Error;
 
 /// Messages that reach their queues through the store of their writer.
@@ -60,7 +61,7 @@ impl Graph {
         while let Some(store) =
             self.edges.iter().map(|edge| edge.from).find(|from| self.nodes[*from].kind == Kind::Dataset)
         {
-            let queues: Vec<usize> = self.callees(store).collect::<indexmap::IndexSet<_>>().into_iter().collect();
+            let queues: Vec<usize> = self.callees(store).collect::<indexmap::IndexSet<_>>().into_iter().collect_vec();
             let name = |node: usize| self.nodes[node].name.clone();
             if queues.iter().any(|to| self.nodes[*to].kind != Kind::Queue) {
                 return Err(Error::malformed(
@@ -75,7 +76,7 @@ impl Graph {
             all.push(Outbox {
                 writer: name(writer),
                 store: name(store),
-                queues: queues.iter().copied().map(name).collect(),
+                queues: queues.iter().copied().map(name).collect_vec(),
             });
             self.edges.retain(|edge| edge.from != store && !(edge.from == writer && queues.contains(&edge.to)));
             self.edges.extend(queues.into_iter().map(|to| Edge { from: writer, to, attempts: None }));

@@ -1,5 +1,7 @@
 //! Calls in words: "web calls api, which writes to postgres" means `web -> api -> postgres`.
 
+use crate::collect::CollectVec;
+
 const VERBS: [&str; 9] = ["calls", "feeds", "invokes", "publishes", "queries", "reads", "talks", "uses", "writes"];
 /// Words between a verb and its object.
 const PREPOSITIONS: [&str; 4] = ["from", "into", "to", "with"];
@@ -11,9 +13,9 @@ pub(super) fn as_arrows(text: &str) -> String {
         if path.contains(['>', '→', '⇒']) || !path.split_whitespace().skip(1).any(|word| among(&VERBS, word)) {
             return path.to_owned();
         }
-        path.split(". ").map(sentence).collect::<Vec<_>>().join(";")
+        path.split(". ").map(sentence).collect_vec().join(";")
     };
-    text.split([';', '\n', '\r']).map(path).collect::<Vec<_>>().join(";")
+    text.split([';', '\n', '\r']).map(path).collect_vec().join(";")
 }
 
 fn among(words: &[&str], word: &str) -> bool {

@@ -3,6 +3,7 @@
 use std::fmt::Write as _;
 
 use super::{Graph, Kind, Node, kinds};
+use crate::collect::CollectVec;
 
 impl Graph {
     /// The call graph as an indented tree, a line for each arrow. A service that several others call is unfolded once.
@@ -35,7 +36,7 @@ impl Graph {
                     let below = format!("{indent}{below}");
                     let mut callees = self.edges.iter().filter(|e| e.from == at).map(|e| e.to).rev();
                     let last = callees.next().map(|to| (to, below.clone(), Some(true)));
-                    let rest: Vec<_> = callees.map(|to| (to, below.clone(), Some(false))).collect();
+                    let rest = callees.map(|to| (to, below.clone(), Some(false))).collect_vec();
                     open.extend(last);
                     open.extend(rest);
                 }
@@ -50,7 +51,7 @@ impl Graph {
         out.extend([String::new(), format!("{}.", self.counts())]);
         let entry = self.entry();
         let others = self.roots().into_iter().map(|i| &self.nodes[i]).filter(|n| n.kind == Kind::Service);
-        let others: Vec<&str> = others.map(|n| n.name.as_str()).filter(|name| Some(*name) != entry).collect();
+        let others: Vec<&str> = others.map(|n| n.name.as_str()).filter(|name| Some(*name) != entry).collect_vec();
         if let (Some(entry), false) = (entry, others.is_empty()) {
             let have = crate::text::agree(others.len(), "has", "have");
             out.push(format!("Requests enter at {entry}; {} {have} no load yet.", others.join(", ")));
@@ -69,7 +70,7 @@ impl Graph {
             count(self.of(Kind::Queue).count(), "queue"),
             count(self.of(Kind::Dataset).count(), "database"),
         ];
-        parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
+        parts.into_iter().flatten().collect_vec().join(", ")
     }
 
     /// A text that reads as this graph. `known` is the same as for reading.
@@ -99,14 +100,14 @@ impl Graph {
             let mut path = shown(at);
             loop {
                 written[at] = true;
-                let step: Vec<usize> = callees(at).collect();
+                let step: Vec<usize> = callees(at).collect_vec();
                 if step.is_empty() {
                     break;
                 }
                 // An arrow behind a list could be read as one from each of its names.
                 let next = Some(step[0]).filter(|to| step.len() == 1 && !written[*to]);
                 open.extend(&step);
-                let names: Vec<String> = step.iter().map(|to| shown(*to)).collect();
+                let names: Vec<String> = step.iter().map(|to| shown(*to)).collect_vec();
                 let _ = write!(path, " -> {}", names.join(", "));
                 match next {
                     Some(next) => at = next,

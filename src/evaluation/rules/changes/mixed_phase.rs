@@ -35,9 +35,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         if touches.len() < 2 {
             continue;
         }
-        let at: Vec<&FieldRef> = changes.iter().collect();
+        let at: Vec<&FieldRef> = changes.iter().collect_vec();
         out.report(rule, &at, inputs, |finding| {
-            let what: Vec<&str> = touches.iter().map(|t| t.word()).collect();
+            let what: Vec<&str> = touches.iter().map(|t| t.word()).collect_vec();
             let text = format!("{name} changes {} together: if it fails, the cause is unclear", what.join(" and "));
             let finding = changes.iter().fold(finding.says(text), |finding, at| finding.because(at.field("touches")));
             finding.advise("move each to its own phase, schema first")

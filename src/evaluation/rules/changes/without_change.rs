@@ -21,14 +21,14 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let changes = w.stated().change().values().flat_map(|c| c.findings.iter().flatten().map(|f| f.id.as_ref()));
     let waivers = w.stated().waiver().iter().filter_map(|v| v.finding.as_deref());
     let addressed: HashSet<&str> = changes.chain(waivers).collect();
-    let before: Vec<_> = out.so_far(rule).collect();
+    let before = out.so_far(rule).collect_vec();
     let open: Vec<String> = before
         .iter()
         .zip(merged_into(&before))
         .filter(|(f, merged)| merged.is_none() && f.grade().is_proven())
         .map(|(f, _)| key_text(f.rule(), f.at()))
         .filter(|key| !addressed.contains(key.as_str()))
-        .collect();
+        .collect_vec();
     if open.is_empty() {
         return;
     }

@@ -6,7 +6,8 @@ rule!("CHG-02" "change-without-guardrail" Error Justified Review, "a change has 
 
 fn check(rule: &'static Rule, c: &ChangeView<'_>, out: &mut Out<'_>) {
     let fields = [("guardrail", c.guardrail().absent()), ("rollback", c.rollback().absent())];
-    let missing: Vec<&'static str> = fields.into_iter().filter(|(_, absent)| *absent).map(|(name, _)| name).collect();
+    let missing: Vec<&'static str> =
+        fields.into_iter().filter(|(_, absent)| *absent).map(|(name, _)| name).collect_vec();
     if missing.is_empty() {
         return;
     }

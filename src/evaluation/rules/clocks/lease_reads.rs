@@ -10,10 +10,10 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let whole = r.read_path().value == Some(ReadPath::LeaderLease)
         || (*r.stated().read_path() == Some(ReadPath::LeaderLocal)
             && r.stated().leader_lease().is_some_and(|l| l.get() > 0.0));
-    let own: Vec<_> = d
+    let own = d
         .operations()
         .filter(|o| o.stated().replication().as_ref().is_some_and(|x| x.read_path == Some(ReadPath::LeaderLease)))
-        .collect();
+        .collect_vec();
     if !whole && own.is_empty() {
         return;
     }
@@ -54,7 +54,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             return finding.advise("read from the leader only while it can reach a majority");
         }
         let places = whole.then_some(&d.at).into_iter().chain(own.iter().map(|o| &o.at));
-        let index = places.map(|at| set(at, "replication.read_path", "read_index")).collect();
+        let index = places.map(|at| set(at, "replication.read_path", "read_index")).collect_vec();
         finding.fix(1, "confirm leadership with a quorum before each read", index)
     });
 }

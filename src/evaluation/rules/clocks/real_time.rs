@@ -56,10 +56,10 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     {
         return;
     }
-    let strict: Vec<_> = d
+    let strict = d
         .operations()
         .filter(|o| o.stated().consistency().as_ref().is_some_and(|c| c.is(Level::StrictSerializable)))
-        .collect();
+        .collect_vec();
     let clock = w.clock();
     let mut bound = out.trace();
     let Some(eps) = bound.num(clock.skew_bound()) else { return };
@@ -85,7 +85,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     out.report(rule, &[&d.at], t, |finding| {
         let mut parts = Vec::new();
         if !strict.is_empty() {
-            let names: Vec<String> = strict.iter().map(named).collect();
+            let names: Vec<String> = strict.iter().map(named).collect_vec();
             parts.push(format!(
                 "{} {} strict serializability, but without commit wait clock skew can reverse the order of writes",
                 names.join(", "),
@@ -93,7 +93,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             ));
         }
         if !failures.is_empty() {
-            let words: Vec<&str> = failures.iter().map(|(_, words)| words.as_str()).collect();
+            let words: Vec<&str> = failures.iter().map(|(_, words)| words.as_str()).collect_vec();
             parts.push(format!("{}: {}, so reads can be stale and writes lost", d.id, words.join(" and ")));
         }
         let mut finding = finding

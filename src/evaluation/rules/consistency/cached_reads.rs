@@ -56,7 +56,7 @@ fn of_objectives(c: &CacheView<'_>) -> Option<Vec<Promise>> {
         let words = format!("the objective `{}` allows {threshold} of staleness", s.id);
         Some(Promise { words, allows: threshold.get(), strict: false, at: s.at.field("threshold"), trace })
     });
-    Some(fresh.collect())
+    Some(fresh.collect_vec())
 }
 
 /// One that certainly applies comes before any that only may.
@@ -75,7 +75,7 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
         _ => false,
     };
     let (all, named_here) = c.operations();
-    let reads: Vec<_> = all.iter().filter(|o| looks(o) && !o.writes()).map(|o| of_read(o).filter(broken)).collect();
+    let reads = all.iter().filter(|o| looks(o) && !o.writes()).map(|o| of_read(o).filter(broken)).collect_vec();
     let undivided = c.backing().and_then(|b| b.dataset).filter(|d| d.operations().next().is_none());
     let objective = tightest(of_objectives(c).into_iter().flatten().filter(broken));
     let whole = undivided.and_then(|d| of_dataset(&d)).filter(broken).or(objective);

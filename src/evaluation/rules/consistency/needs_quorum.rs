@@ -1,5 +1,6 @@
 //! CON-18: the stated behaviour during a partition needs the quorum that is lost.
 
+use crate::collect::CollectVec;
 use crate::evaluation::rules::{Out, Rule, named, needs_contact, rule, set};
 use crate::model::brief::{CapStance, DegradedMode, Edit, Scheme, UnderPartition};
 use crate::model::system::facts::{DatasetView, OperationView};
@@ -33,7 +34,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
 /// Reads that are expected to continue without a quorum, although each needs one.
 fn degraded(rule: &'static Rule, w: &System<'_>, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let Some(mode @ (DegradedMode::ReadOnly | DegradedMode::StaleServe)) = *d.stated().degraded_mode() else { return };
-    let readers: Vec<_> = d.operations().filter(OperationView::reads).collect();
+    let readers = d.operations().filter(OperationView::reads).collect_vec();
     let mut t = out.trace();
     let Some(field) = stops(d, readers.first(), &mut t) else { return };
     let stopped = readers.iter().skip(1).all(|o| stops(d, Some(o), &mut Provenance::new()).is_some());
@@ -49,7 +50,7 @@ fn degraded(rule: &'static Rule, w: &System<'_>, d: &DatasetView<'_>, out: &mut 
             .fields(["degraded_mode"])
             .because(field)
             .set(0, "reject reads without a quorum", "degraded_mode", "reject");
-        let relaxed: Vec<Edit> = readers.iter().filter(|o| may_be_old(o)).flat_map(|o| without_quorum(o)).collect();
+        let relaxed: Vec<Edit> = readers.iter().filter(|o| may_be_old(o)).flat_map(|o| without_quorum(o)).collect_vec();
         if relaxed.is_empty() {
             return finding;
         }

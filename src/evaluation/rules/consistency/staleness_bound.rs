@@ -15,7 +15,7 @@ fn behind(o: &OperationView<'_>) -> bool {
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let r = d.replication();
-    let reads: Vec<_> = d.operations().filter(OperationView::reads).collect();
+    let reads = d.operations().filter(OperationView::reads).collect_vec();
     for o in reads.iter().filter(|o| behind(o)) {
         let Some(Consistency::Bounded(bound)) = *o.stated().consistency() else { continue };
         let mut t = out.trace();

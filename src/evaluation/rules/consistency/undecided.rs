@@ -33,8 +33,8 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         let otherwise =
             if quick { ("pacelc_else", "EL", "prefer latency") } else { ("pacelc_else", "EC", "prefer consistency") };
         let answers = [cap.then_some(on_partition), pacelc.then_some(otherwise)];
-        let answers: Vec<_> = answers.into_iter().flatten().collect();
-        let words: Vec<&str> = answers.iter().map(|(.., words)| *words).collect();
+        let answers = answers.into_iter().flatten().collect_vec();
+        let words: Vec<&str> = answers.iter().map(|(.., words)| *words).collect_vec();
         finding
             .fields(answers.iter().map(|(field, ..)| *field))
             .says(if r.is_described() {
@@ -42,6 +42,10 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             } else {
                 format!("no priority is stated for the replicas that {} may have: {open}", d.id)
             })
-            .fix(0, words.join(", and "), answers.iter().map(|(field, value, _)| set(&d.at, field, *value)).collect())
+            .fix(
+                0,
+                words.join(", and "),
+                answers.iter().map(|(field, value, _)| set(&d.at, field, *value)).collect_vec(),
+            )
     });
 }

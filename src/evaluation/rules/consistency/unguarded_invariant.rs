@@ -81,7 +81,7 @@ fn unguarded(w: &System<'_>, guard: InvariantGuard, o: &OperationView<'_>) -> Op
 fn report(rule: &'static Rule, dataset: &FieldRef, f: Unguarded<'_>, out: &mut Out<'_>) {
     let o = &f.operation;
     out.report(rule, &[&o.at], f.inputs, |finding| {
-        let names: Vec<String> = f.invariants.iter().map(|(_, i)| format!("\"{}\"", text_of(i))).collect();
+        let names: Vec<String> = f.invariants.iter().map(|(_, i)| format!("\"{}\"", text_of(i))).collect_vec();
         let (mut escrow, mut one_key) = (Vec::new(), Vec::new());
         for (i, _) in &f.invariants {
             let path = |field: &str| format!("{dataset}.invariants[{i}].{field}");

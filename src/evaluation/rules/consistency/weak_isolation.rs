@@ -10,14 +10,14 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
     let Some(isolation) = t.take(x.isolation()) else { return };
     let carried = x.carried();
-    let claims: Vec<_> = carried.iter().filter_map(|o| Some((asked(o.stated().consistency().as_ref()?)?, o))).collect();
-    let unmet: Vec<_> = claims.iter().filter(|(claim, _)| !gives(isolation, *claim)).collect();
+    let claims = carried.iter().filter_map(|o| Some((asked(o.stated().consistency().as_ref()?)?, o))).collect_vec();
+    let unmet = claims.iter().filter(|(claim, _)| !gives(isolation, *claim)).collect_vec();
     let Some((most, _)) = unmet.iter().max_by_key(|(claim, _)| strength(*claim)) else { return };
     for (_, o) in &unmet {
         t.take(o.claimed());
     }
     out.report(rule, &[&x.at], t, |finding| {
-        let names: Vec<String> = unmet.iter().map(|(_, o)| named(o)).collect();
+        let names: Vec<String> = unmet.iter().map(|(_, o)| named(o)).collect_vec();
         let text = format!(
             "{} {} {}, but {} uses {}, which allows {}",
             names.join(", "),
@@ -32,9 +32,9 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
             finding = finding.because(o.at.field("consistency"));
         }
         // The suggested level provides the claims that are met today as well.
-        let all: Vec<Isolation> = claims.iter().map(|(claim, _)| *claim).collect();
+        let all: Vec<Isolation> = claims.iter().map(|(claim, _)| *claim).collect_vec();
         let raised = least_for(&all);
-        let lower = unmet.iter().map(|(_, o)| set(&o.at, "consistency", isolation.word())).collect();
+        let lower = unmet.iter().map(|(_, o)| set(&o.at, "consistency", isolation.word())).collect_vec();
         finding
             .set(1, format!("use {} isolation for this transaction", raised.in_prose()), "isolation", raised.word())
             .fix(2, format!("claim {} only", isolation.in_prose()), lower)

@@ -13,6 +13,7 @@ use std::sync::Arc;
 use super::Fix;
 use super::keys::in_full;
 use super::{Finding, FindingSummary, Grade, Judged, Listed, Method, VIOLATED};
+use crate::collect::CollectVec;
 use crate::evaluation::flows::moves::{Failure, Move};
 use crate::model::brief::Edit;
 use crate::model::brief::states::{Alteration, Halfway, Orphan, Stage, Timeline};
@@ -91,7 +92,7 @@ pub(crate) fn is_pending(system: &System<'_>) -> bool {
 
 fn problems(judged: &Judged<'_>) -> Vec<FindingSummary> {
     let all = judged.findings().open.iter().chain(judged.findings().waived.iter().map(|(key, _)| key));
-    all.filter(|key| key.grade().is_problem() && !key.rule.reports_missing()).cloned().collect()
+    all.filter(|key| key.grade().is_problem() && !key.rule.reports_missing()).cloned().collect_vec()
 }
 
 /// The problems of some states, by their first entity, so that comparing two states takes linear time.
@@ -151,19 +152,19 @@ impl Course {
         }
         let (today, target) = (System::new(&states[0]), System::new(target));
         let moves: Vec<Move> =
-            timeline.file.r#move.keys().map(|id| Move::judged(&timeline, *id, &today, &target)).collect();
-        let no_return = moves.iter().filter_map(|own| Some((own.at, own.no_return.clone()?))).collect();
+            timeline.file.r#move.keys().map(|id| Move::judged(&timeline, *id, &today, &target)).collect_vec();
+        let no_return = moves.iter().filter_map(|own| Some((own.at, own.no_return.clone()?))).collect_vec();
         let mut course = Self { phases: timeline.phases.clone(), moves, no_return, ..Self::default() };
-        let known: Vec<Problems<'_>> = found.iter().map(Problems::new).collect();
+        let known: Vec<Problems<'_>> = found.iter().map(Problems::new).collect_vec();
         let last = &known[timeline.phases.len()];
         for (place, &phase) in timeline.phases.iter().enumerate() {
             let new = found[place + 1].iter().filter(|key| !known[place].covers(key));
             let (lasting, passing): (Vec<_>, Vec<_>) = new.partition(|key| last.covers(key));
             course.since.extend(lasting.iter().map(|key| (key.text(), phase)));
-            let passing: Vec<_> = passing.into_iter().filter(|key| key.grade().is_proven()).collect();
+            let passing = passing.into_iter().filter(|key| key.grade().is_proven()).collect_vec();
             for mut finding in worded(&states[place + 1], simulates, &passing) {
                 let early = finding.fixes.iter().filter_map(|fix| prepared(&timeline, place, &states[place], fix));
-                let early: Vec<Fix> = early.collect();
+                let early: Vec<Fix> = early.collect_vec();
                 finding.fixes.iter_mut().for_each(|fix| fix.edits = timeline.file.filed_in(phase, &fix.edits));
                 finding.fixes.extend(early);
                 // A state has all its calls in full, but a canary divides the requests between an old and a new path.
@@ -197,7 +198,7 @@ impl Course {
             let target = ends.filter_map(|(from, to)| {
                 own.filter(|at| at.id == Some(from)).map(|at| FieldRef { id: Some(to), ..at })
             });
-            let target: Vec<FieldRef> = target.collect();
+            let target: Vec<FieldRef> = target.collect_vec();
             let has = |state: &Problems<'_>| {
                 let moves_along = |at: &FieldRef| state.about(Some(*at)).any(|new| new.rule == key.rule);
                 state.about(own).any(|other| other.id() == key.id()) || target.iter().any(moves_along)
@@ -205,7 +206,7 @@ impl Course {
             known.iter().rposition(has).and_then(|place| timeline.phases.get(place).copied())
         };
         course.today =
-            found[0].iter().filter(|key| key.grade().is_proven()).map(|key| (key.clone(), repaired(key))).collect();
+            found[0].iter().filter(|key| key.grade().is_proven()).map(|key| (key.clone(), repaired(key))).collect_vec();
         crate::order::Order::order_by_key(&mut course.no_return[..], |(_, own)| timeline.place(own.phase));
         Self { states, ..course }
     }
@@ -228,10 +229,10 @@ impl Course {
     fn judge_halfway(&mut self, phase: Id, half: &Halfway, known: &[&Problems<'_>], simulates: Simulates) {
         half.orphans.iter().filter(|orphan| orphan.is_removed).for_each(|orphan| self.orphan(phase, orphan, true));
         let found = problems_of(&half.brief, simulates);
-        let new: Vec<_> = found
+        let new = found
             .iter()
             .filter(|key| key.grade() == Grade::Error && !known.iter().any(|state| state.covers(key)))
-            .collect();
+            .collect_vec();
         for finding in worded(&half.brief, simulates, &new) {
             let mut finding = Finding { fixes: Vec::new(), ..finding };
             let advice = if let Some(id) = half.group {

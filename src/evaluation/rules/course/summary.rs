@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::{Course, course};
+use crate::collect::CollectVec;
 use crate::evaluation::rules::{Finding, Grade, Listed};
 use crate::model::brief::states::{Row, RowKind, Timeline};
 use crate::model::brief::{Id, PhaseKind, Span};
@@ -67,10 +68,10 @@ pub(crate) fn phase_words(timeline: &Timeline<'_>, rows: &[Row], place: usize) -
         (kind != PhaseKind::Cleanup || rows().all(|row| row.kind != RowKind::Removed))
             .then(|| step_words(kind, &timeline.names_of(*own)))
     });
-    let steps: Vec<String> = steps.collect();
+    let steps: Vec<String> = steps.collect_vec();
     let others = rows().filter(|row| row.kind != RowKind::Moved || steps.is_empty()).map(|row| row.words.clone());
     let share = timeline.file.phase.get(&id).and_then(|own| own.share).map(|share| format!("{share} of the traffic"));
-    others.chain(steps.iter().cloned()).chain(share).collect::<Vec<_>>().join("; ")
+    others.chain(steps.iter().cloned()).chain(share).collect_vec().join("; ")
 }
 
 impl Course {
@@ -83,7 +84,7 @@ impl Course {
             let own = findings
                 .iter()
                 .filter(|f| f.phase() == Some(id) && f.grade().is_problem() && (f.grade() == Grade::Error) == is_error);
-            own.map(|f| f.rule.id).collect::<indexmap::IndexSet<_>>().into_iter().collect()
+            own.map(|f| f.rule.id).collect::<indexmap::IndexSet<_>>().into_iter().collect_vec()
         };
         PhaseSummary {
             id: id.text(),
@@ -132,14 +133,14 @@ impl Summary {
         Some(Self {
             phases: (0..course.phases.len())
                 .map(|place| course.phase_summary(&timeline, &rows, place, findings))
-                .collect(),
+                .collect_vec(),
             point_of_no_return: calculated
                 .into_iter()
                 .chain(stated)
                 .min_by_key(|(id, _)| timeline.place(*id))
                 .map(|(id, why)| NoReturn { phase: id.text(), why: why.to_owned() }),
             pause_ms: course.moves.iter().filter_map(|own| own.times.pause).reduce(f64::max),
-            today: today.collect(),
+            today: today.collect_vec(),
         })
     }
 
@@ -149,7 +150,7 @@ impl Summary {
         let least = if self.phases.iter().all(|phase| phase.duration_ms.is_some()) { "" } else { "at least " };
         let (repaired, remaining): (Vec<_>, Vec<_>) = self.today.iter().partition(|own| own.repaired_in.is_some());
         // A contradiction in the brief is no problem of the system.
-        let repaired = repaired.into_iter().filter(|own| !own.key.starts_with("MET-")).collect();
+        let repaired = repaired.into_iter().filter(|own| !own.key.starts_with("MET-")).collect_vec();
         let list = |label: &str, all: Vec<&ProblemOfToday>| {
             (!all.is_empty()).then(|| {
                 format!(
@@ -168,7 +169,7 @@ impl Summary {
             list("The change repairs these problems of today", repaired),
             list(REMAINING, remaining),
         ];
-        all.into_iter().flatten().collect()
+        all.into_iter().flatten().collect_vec()
     }
 }
 

@@ -154,7 +154,7 @@ pub(crate) fn awaited(w: &System<'_>, service: usize, workload: Option<&Id>) -> 
             (*c.stated().parallel() != Some(true)).then(|| c.stated().per_request().unwrap_or(1.0).ceil().max(1.0));
         Some(Awaited { call, to: w.graph.ends[call]?.1, turns })
     };
-    w.graph.outgoing[service].iter().filter_map(one).collect()
+    w.graph.outgoing[service].iter().filter_map(one).collect_vec()
 }
 
 fn is_repeatable(c: &CallView<'_>) -> bool {
@@ -191,7 +191,7 @@ impl Allotment {
             ];
             own.calls[link.call].no_retry = reasons.into_iter().find_map(|(applies, why)| applies.then_some(why));
         }
-        let mut workloads: Vec<Option<&Id>> = w.stated().workload().keys().map(Some).collect();
+        let mut workloads: Vec<Option<&Id>> = w.stated().workload().keys().map(Some).collect_vec();
         workloads.extend(workloads.is_empty().then_some(None));
         for link in w.graph.callees_first() {
             if let Some(c) = w.call_at(link.call).filter(CallView::is_awaited) {
@@ -279,9 +279,9 @@ impl Allotment {
             }
         }
         let callers: indexmap::IndexSet<usize> = w.graph.callers_first().map(|link| link.from).collect();
-        let mut granted: Vec<f64> = self.calls.iter().map(|own| own.need.wish).collect();
+        let mut granted: Vec<f64> = self.calls.iter().map(|own| own.need.wish).collect_vec();
         for service in callers {
-            let calls: Vec<_> = workloads.iter().map(|id| awaited(w, service, *id)).collect();
+            let calls = workloads.iter().map(|id| awaited(w, service, *id)).collect_vec();
             for (calls, room) in calls.iter().zip(&rooms) {
                 let (_, all) = self.of_service(w, service, calls);
                 let longest = |time| self.sums(calls, time)[1];
@@ -315,7 +315,7 @@ impl Allotment {
         let time = |one: &Awaited| one.turns.unwrap_or(1.0) * self.calls[one.call].need.least;
         let longest = |service| awaited(w, service, Some(&id)).into_iter().max_by(|a, b| time(a).total_cmp(&time(b)));
         let path: Vec<usize> =
-            std::iter::successors(Some(longest(entry)?), |one| longest(one.to)).map(|one| one.call).collect();
+            std::iter::successors(Some(longest(entry)?), |one| longest(one.to)).map(|one| one.call).collect_vec();
         let [needed, deadline, lack] = [needed, deadline, needed - deadline].map(show_ms);
         Some(format!(
             "{id} has a deadline of {deadline}, but the p99 of its calls add up to {needed}: {lack} are missing. The longest path is {}.",

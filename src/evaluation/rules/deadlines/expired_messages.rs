@@ -11,7 +11,7 @@ rule!("DDL-06" "queue-outlives-caller" Warn Justified Latency, "messages are pro
 /// The calls that wait for the processing of a queue's messages.
 fn waiting<'a>(w: &'a System<'a>, q: &QueueView<'a>, by_queue: &HashMap<&str, Vec<usize>>) -> Vec<CallView<'a>> {
     let filled = by_queue.get(q.id.as_ref()).into_iter().flatten();
-    let mut found: Vec<CallView<'a>> = filled.filter_map(|n| w.call_at(*n)).collect();
+    let mut found: Vec<CallView<'a>> = filled.filter_map(|n| w.call_at(*n)).collect_vec();
     if let Some(on) = q.stated().on() {
         found.extend(w.call(on));
         // A queue in memory holds the requests to its service; a broker holds what the service sends.
@@ -70,7 +70,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             Some(Or::B(_)) => "without a limit".to_owned(),
             _ => continue,
         };
-        let others: Vec<_> = t.inputs.iter().map(|i| i.at).filter(|at| *at != q.at.field("max_age")).collect();
+        let others = t.inputs.iter().map(|i| i.at).filter(|at| *at != q.at.field("max_age")).collect_vec();
         out.report(rule, &[&q.at], t, |finding| {
             let text = format!("messages wait {age}, but {who} gives up after {}", show_ms(limit));
             let finding = finding
@@ -86,7 +86,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     short.to_string(),
                 );
             }
-            let released: Vec<Edit> = found.iter().map(|c| set(&c.at, "async", true)).collect();
+            let released: Vec<Edit> = found.iter().map(|c| set(&c.at, "async", true)).collect_vec();
             if released.is_empty() || place.is_some() {
                 return finding;
             }

@@ -21,7 +21,7 @@ pub(super) fn with_fixes(finding: Finding, w: &System<'_>, c: &CallView<'_>, own
         (Some(_), Some(raised)) => Some((1, format!("make one attempt, and {raised}"))),
         (None, raised) => raised.map(|text| (1, text)),
     };
-    let mut fixes: Vec<_> = shorter(w, c, own).into_iter().map(|(text, edits)| (0, text, edits)).collect();
+    let mut fixes = shorter(w, c, own).into_iter().map(|(text, edits)| (0, text, edits)).collect_vec();
     // Dropping attempts that cannot finish changes least; a longer wait above comes last.
     let place = if matches!(text, Some((0, _))) { 0 } else { fixes.len() };
     fixes.splice(place..place, text.map(|(weight, text)| (weight, text, edits)));
@@ -149,7 +149,7 @@ fn longer(w: &System<'_>, c: &CallView<'_>, own: f64) -> (Vec<Edit>, Option<Stri
             _ => format!("extend the deadline of {name}{more}"),
         }
     });
-    (edits.into_iter().map(|(at, value)| Edit::set(at.to_string(), value)).collect(), words)
+    (edits.into_iter().map(|(at, value)| Edit::set(at.to_string(), value)).collect_vec(), words)
 }
 
 /// Fits the attempts and the deadline of a call to a timeout. Returns its caller, and the time that this one needs, ms.

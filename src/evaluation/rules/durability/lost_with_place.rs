@@ -100,9 +100,9 @@ fn repairs(d: &DatasetView<'_>, places: &[Part], exposure: Exposure) -> Vec<(u8,
     let moved: Vec<String> = surplus
         .zip(free)
         .map(|((_, zone), to)| format!("from {} to {to}", std::mem::replace(zone, to.as_str().into())))
-        .collect();
+        .collect_vec();
     if !moved.is_empty() {
-        let placement = Value::Array(zones.iter().map(|zone| zone.text().into()).collect());
+        let placement = Value::Array(zones.iter().map(|zone| zone.text().into()).collect_vec());
         let edits =
             vec![set(&d.at, "replication.placement", placement), set(&d.at, "replication.leader_home", home.id.text())];
         all.push((3, format!("move a replica {}", join(moved, "and")), edits));

@@ -10,10 +10,10 @@ pub(crate) fn destinations<'a>(q: &QueueView<'a>, t: &mut Provenance) -> Vec<Dat
         // A consumer may only read its datasets.
         t.wait_for(q.at.field("operations"));
         let used = q.consumer().into_iter().flat_map(|s| s.stated().datasets().iter().flatten());
-        used.filter_map(|d| q.system().dataset(d)).collect()
+        used.filter_map(|d| q.system().dataset(d)).collect_vec()
     } else {
         t.mention(q.operations());
-        operations.into_iter().filter(OperationView::writes).map(|o| o.dataset).collect()
+        operations.into_iter().filter(OperationView::writes).map(|o| o.dataset).collect_vec()
     };
     let (topic, mut seen) = (q.topic().map(|d| d.at), foldhash::HashSet::default());
     all.retain(|d| Some(d.at) != topic && seen.insert(d.at));

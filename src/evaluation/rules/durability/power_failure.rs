@@ -31,11 +31,11 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             .fix(1, "flush to disk before acknowledging", vec![Edit::set(place.to_string(), flushed(level))])
             .set(1, "accept the loss with an RPO of 5s", "rpo", "5s");
         let all: Vec<String> =
-            w.stated().region().iter().flat_map(|(r, x)| x.zone.keys().map(move |z| format!("{r}/{z}"))).collect();
+            w.stated().region().iter().flat_map(|(r, x)| x.zone.keys().map(move |z| format!("{r}/{z}"))).collect_vec();
         if all.len() < 2 || replicas < 2 {
             return finding;
         }
-        let spread = all.iter().cycle().take(replicas).map(|z| Value::from(z.as_str())).collect();
+        let spread = all.iter().cycle().take(replicas).map(|z| Value::from(z.as_str())).collect_vec();
         finding.set(3, "place replicas in several zones", "replication.placement", Value::Array(spread))
     });
 }

@@ -45,9 +45,9 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     }
     t.any_of(&reasons);
     out.report(rule, &[&d.at], t, |finding| {
-        let words: Vec<&str> = wrong.iter().map(|(words, ..)| *words).collect();
+        let words: Vec<&str> = wrong.iter().map(|(words, ..)| *words).collect_vec();
         let text = format!("{}; acknowledged writes can be lost, but the RPO is 0", words.join(", "));
-        let edits = wrong.iter().map(|(_, at, value)| Edit::set(at.to_string(), value.clone())).collect();
+        let edits = wrong.iter().map(|(_, at, value)| Edit::set(at.to_string(), value.clone())).collect_vec();
         wrong
             .iter()
             .fold(finding.about(text), |finding, (_, at, _)| finding.because(*at))

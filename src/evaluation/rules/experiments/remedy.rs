@@ -69,7 +69,7 @@ pub fn remedies(brief: &Brief, checked: &mut [Checked], cancelled: &dyn Fn() -> 
 }
 
 pub(super) fn remedies_of_size(brief: &Brief, checked: &mut [Checked], size: Size, cancelled: &dyn Fn() -> bool) {
-    let places: Vec<FieldRef> = checked.iter().filter(|c| c.steps().is_some()).map(|c| c.claim.at).collect();
+    let places: Vec<FieldRef> = checked.iter().filter(|c| c.steps().is_some()).map(|c| c.claim.at).collect_vec();
     let mut done: Vec<FieldRef> = Vec::new();
     let before = Judged::new(brief, method());
     let mut left = SearchBudget { tries: tries(brief), states: STATES_PER_BRIEF, size };
@@ -97,8 +97,8 @@ fn of_entity(
     left: &mut SearchBudget,
     cancelled: &dyn Fn() -> bool,
 ) -> Vec<Remedy> {
-    let broken: Vec<&Checked> = checked.iter().filter(|c| c.claim.at == *at && c.steps().is_some()).collect();
-    let mut singles: Vec<Vec<Edit>> = candidates(brief, &broken).into_iter().map(|edit| vec![edit]).collect();
+    let broken: Vec<&Checked> = checked.iter().filter(|c| c.claim.at == *at && c.steps().is_some()).collect_vec();
+    let mut singles: Vec<Vec<Edit>> = candidates(brief, &broken).into_iter().map(|edit| vec![edit]).collect_vec();
     // Another protocol is the last resort.
     let place = singles.iter().position(|edits| edits[0].path().ends_with(".scheme")).unwrap_or(singles.len());
     singles.splice(place..place, lossless_failover(&before.system, at));
@@ -159,7 +159,7 @@ fn candidates(brief: &Brief, broken: &[&Checked]) -> Vec<Edit> {
     for (field, values) in SETTINGS {
         for c in broken {
             let inputs = c.claim.trace.inputs.iter().filter(|i| i.at.field == *field);
-            let now: Vec<(FieldRef, String)> = inputs.map(|i| (i.at, i.shown.to_string())).collect();
+            let now: Vec<(FieldRef, String)> = inputs.map(|i| (i.at, i.shown.to_string())).collect_vec();
             for (at, shown) in now {
                 // `w` matters only to quorum schemes; other schemes imply it.
                 if *field == "replication.w" && !counts(&system, &at) {
@@ -205,7 +205,7 @@ fn holds(
     size: Size,
     cancelled: &dyn Fn() -> bool,
 ) -> (bool, usize) {
-    let about: Vec<_> = sized(&changed.system, changed.figures(), size).into_iter().filter(|c| c.at == *at).collect();
+    let about = sized(&changed.system, changed.figures(), size).into_iter().filter(|c| c.at == *at).collect_vec();
     let gone = |c: &&Checked| at.kind != "lock" && !about.iter().any(|x| x.id == c.claim.id);
     if about.is_empty() || about.iter().any(|c| c.case.is_err()) || broken.iter().any(gone) {
         return (false, 0);

@@ -19,7 +19,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         return;
     }
     let tested: Vec<String> =
-        w.experiments().filter_map(|e| e.stated().failure().as_ref()).flat_map(tests_of).collect();
+        w.experiments().filter_map(|e| e.stated().failure().as_ref()).flat_map(tests_of).collect_vec();
     for f in w.failures().filter(|f| !external(w, f)) {
         let mut t = tier.clone();
         let Some((mode, stance)) = out.needed(t.take(f.mode()).zip(t.take(f.stance())), rule, &f.at, &t) else {

@@ -25,7 +25,7 @@ fn same_cause(property: Property) -> &'static [PromiseKind] {
 }
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
-    let violated: Vec<&Checked> = bounded(w, out.figures).claims.iter().filter(|c| c.steps().is_some()).collect();
+    let violated: Vec<&Checked> = bounded(w, out.figures).claims.iter().filter(|c| c.steps().is_some()).collect_vec();
     let mut reported = Vec::new();
     for checked in &violated {
         let (at, t) = (checked.claim.at, checked.inputs(w));
@@ -43,7 +43,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         reported.push(at);
         out.report(rule, &[&at], t, |finding| {
-            let mut own: Vec<Checked> = violated.iter().filter(|c| c.claim.at == at).map(|c| (*c).clone()).collect();
+            let mut own: Vec<Checked> =
+                violated.iter().filter(|c| c.claim.at == at).map(|c| (*c).clone()).collect_vec();
             remedies_of_size(w.written(), &mut own, Size::Small, &|| false);
             let Some(shortest) = own.iter().min_by_key(|c| c.steps().map(<[String]>::len)) else { return finding };
             let steps = shortest.steps().unwrap_or_default().join("; ");
@@ -66,10 +67,10 @@ pub fn counterexamples(checked: &[Checked]) -> Vec<Finding> {
     let mut out: Vec<Finding> = Vec::new();
     for first in checked.iter().filter(|c| c.steps().is_some()) {
         let at = first.claim.at;
-        let own: Vec<&Checked> = checked.iter().filter(|c| c.claim.at == at && c.steps().is_some()).collect();
+        let own: Vec<&Checked> = checked.iter().filter(|c| c.claim.at == at && c.steps().is_some()).collect_vec();
         let shortest = own.iter().min_by_key(|c| c.steps().map(<[String]>::len));
         let Some(shortest) = shortest.filter(|_| out.iter().all(|f| f.at[0] != at)) else { continue };
-        let words: Vec<&str> = own.iter().map(|c| c.claim.property.word()).collect();
+        let words: Vec<&str> = own.iter().map(|c| c.claim.property.word()).collect_vec();
         let text = format!("{} violated: {}", words.join(", "), shortest.steps().unwrap_or_default().join("; "));
         let mut trace = Provenance::new();
         for c in &own {

@@ -66,7 +66,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     }
     out.report(rule, &[&FieldRef::single("experiment", "")], t, |finding| {
         let who: Vec<&FieldRef> =
-            if partition { leases.iter().collect() } else { leases.iter().chain(&leaders).collect() };
+            if partition { leases.iter().collect_vec() } else { leases.iter().chain(&leaders).collect_vec() };
         let names = some_of(who, 3);
         let (lacks, words) = match (partition, clock) {
             (false, false) => ("a partition or a clock error", "test both outside production"),

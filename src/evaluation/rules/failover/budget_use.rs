@@ -14,7 +14,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let budgets = budgets.filter_map(|figure| Some((figure.amount.number()?, figure)));
     let Some((budget, of_budget)) = budgets.min_by(|a, b| a.0.total_cmp(&b.0)) else { return };
     let failovers: Vec<&Figure> =
-        out.figures_of(rule, "D14", "longest").filter(|own| !Model::of(w).is_behind_queue(&own.at)).collect();
+        out.figures_of(rule, "D14", "longest").filter(|own| !Model::of(w).is_behind_queue(&own.at)).collect_vec();
     for failover in failovers {
         let Some(r) = failover.at.id.and_then(|id| w.dataset(&id)).map(|d| d.replication()) else { continue };
         let is_stated = r.scheme().stated() && !r.can(catalogue::Ability::NoInstances);

@@ -20,10 +20,10 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             (prevote, "replication.prevote", "PreVote", "one member can force repeated elections"),
             (quorum, "replication.check_quorum", "CheckQuorum", "a leader without a quorum does not step down"),
         ];
-        let off: Vec<_> = off.into_iter().filter(|(on, ..)| !on).collect();
-        let effects: Vec<&str> = off.iter().map(|(.., effect)| *effect).collect();
-        let names: Vec<&str> = off.iter().map(|(_, _, name, _)| *name).collect();
-        let edits = off.iter().map(|(_, field, ..)| set(&d.at, field, true)).collect();
+        let off = off.into_iter().filter(|(on, ..)| !on).collect_vec();
+        let effects: Vec<&str> = off.iter().map(|(.., effect)| *effect).collect_vec();
+        let names: Vec<&str> = off.iter().map(|(_, _, name, _)| *name).collect_vec();
+        let edits = off.iter().map(|(_, field, ..)| set(&d.at, field, true)).collect_vec();
         let text = format!("during a partial network partition, {}", effects.join(", and "));
         finding.about(text).fields(off.iter().map(|(_, field, ..)| *field)).because(at).fix(
             1,

@@ -66,8 +66,8 @@ fn outbox(w: &System<'_>, step: &Use) -> Option<Contradiction> {
 }
 
 fn replica(w: &System<'_>, step: &Use) -> Option<Contradiction> {
-    let reads: Vec<_> =
-        w.dataset(&step.part.id.filter(|_| step.is_at_replica())?)?.operations().filter(|o| !o.writes()).collect();
+    let reads =
+        w.dataset(&step.part.id.filter(|_| step.is_at_replica())?)?.operations().filter(|o| !o.writes()).collect_vec();
     let are_strong = reads.iter().all(|o| o.stated().consistency().as_ref().is_some_and(Consistency::linearizable));
     let words = format!("it is stated as linearizable, but {} reads the replica", step.flow);
     Some((reads.first().filter(|_| are_strong)?.at.field("consistency"), words, "read from the leader"))

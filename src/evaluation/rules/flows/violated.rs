@@ -27,7 +27,7 @@ pub(crate) fn fixes_of_repairs(w: &System<'_>, invariant: &Judged, repairs: Vec<
         );
         return vec![Fix { text, edits: Vec::new(), weight: 3, touches: Touches::Design }];
     }
-    repairs.into_iter().map(|repair| fix(w.written(), invariant, repair)).collect()
+    repairs.into_iter().map(|repair| fix(w.written(), invariant, repair)).collect_vec()
 }
 
 /// The longest text of a change.
@@ -35,7 +35,7 @@ const LONGEST: usize = 199;
 
 /// With its row in the change list, since the code has yet to follow the steps.
 fn fix(brief: &Brief, invariant: &Judged, Repair { words, mut edits, cost }: Repair) -> Fix {
-    let parts: Vec<Vec<&str>> = edits.iter().map(|edit| edit.path().split('.').collect()).collect();
+    let parts: Vec<Vec<&str>> = edits.iter().map(|edit| edit.path().split('.').collect_vec()).collect_vec();
     let service = |flow: &str| brief.flow.get(flow).and_then(|flow| flow.service.as_deref());
     let targets: indexmap::IndexSet<&str> =
         parts.iter().map(|path| service(path[1]).filter(|_| path[0] == "flow").unwrap_or(path[1])).collect();
@@ -78,7 +78,7 @@ pub(crate) fn violations(flows: &Flows, brief: &Brief, today: Option<Date>) -> R
 
 fn report(rule: &'static Rule, flows: &Flows, out: &mut Out<'_>, with_fixes: &dyn Fn(&Judged, Finding) -> Finding) {
     let mut ways: Vec<(&Judged, &Way)> =
-        flows.invariants.iter().flat_map(|own| own.ways().iter().map(move |way| (own, way))).collect();
+        flows.invariants.iter().flat_map(|own| own.ways().iter().map(move |way| (own, way))).collect_vec();
     crate::order::Order::order_by_key(&mut ways[..], |(_, way)| way.faults.len());
     for (invariant, way) in ways {
         // A lease that can expire only adds ways to fail.

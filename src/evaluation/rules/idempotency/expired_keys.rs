@@ -64,7 +64,7 @@ fn report(
     // The fields that make the time long.
     let long = ["max_age", "dlq_replay", "client_offline", "max_receives", "retry_span"];
     let causes: Vec<FieldRef> =
-        t.inputs.iter().map(|i| i.at).filter(|x| long.contains(&x.field) && *x != field).collect();
+        t.inputs.iter().map(|i| i.at).filter(|x| long.contains(&x.field) && *x != field).collect_vec();
     // One stated time that is longer than the window is enough.
     let enough = |i: &Input| {
         i.origin.stated()

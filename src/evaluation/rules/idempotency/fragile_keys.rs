@@ -55,7 +55,7 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     let Some(store) = t.take(c.idempotency_store()) else { return };
     t.take(c.operations());
     let effects: Vec<DatasetView<'_>> =
-        c.carried().into_iter().filter(OperationView::writes).map(|o| o.dataset).collect();
+        c.carried().into_iter().filter(OperationView::writes).map(|o| o.dataset).collect_vec();
     let strongest = effects.iter().max_by_key(|d| durability(d, &mut Provenance::new()).unwrap_or((Medium::Memory, 0)));
     let Some(effect) = strongest else {
         if t.missing.is_empty() {

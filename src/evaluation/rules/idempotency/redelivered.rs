@@ -54,7 +54,7 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
         return;
     }
     out.report_at(if is_mild { Severity::Warn } else { Severity::Error }, rule, &[&q.at], t, |finding| {
-        let names: Vec<String> = harmed.iter().map(named).collect();
+        let names: Vec<String> = harmed.iter().map(named).collect_vec();
         let mut edits =
             vec![set(&q.at, "idempotency.mode", "keyed"), set(&q.at, "idempotency.atomic_with_effect", true)];
         if let Some(store) = key_store(&harmed) {

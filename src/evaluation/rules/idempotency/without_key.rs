@@ -9,7 +9,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     if !matches!(class, Some(DataClass::Money | DataClass::Inventory)) || d.system().workloads().next().is_none() {
         return;
     }
-    let retried: Vec<FieldRef> = out.so_far(rule).filter(|f| f.rule().id == "RTY-01").map(|f| f.at()[0]).collect();
+    let retried: Vec<FieldRef> = out.so_far(rule).filter(|f| f.rule().id == "RTY-01").map(|f| f.at()[0]).collect_vec();
     let unsafe_writes = d.operations().filter(|o| o.writes() && *o.stated().idempotent() == Some(Idempotent::No));
     let open: Vec<_> = unsafe_writes
         .filter(|o| {
@@ -20,7 +20,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
                 && !carrying
                     .any(|c| c.idempotency_mode().value == Some(IdempotencyMode::Keyed) || retried.contains(&c.at))
         })
-        .collect();
+        .collect_vec();
     if open.is_empty() {
         return;
     }
@@ -32,7 +32,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         return;
     }
     out.report(rule, &[&d.at], t, |finding| {
-        let names: Vec<String> = open.iter().map(|o| format!("`{}`", o.id)).collect();
+        let names: Vec<String> = open.iter().map(|o| format!("`{}`", o.id)).collect_vec();
         let text = format!("a client that repeats {} after a timeout executes it twice", names.join(" or "));
         let mut edits = Vec::new();
         for c in d.system().calls().filter(|c| c.carried().iter().any(|x| open.iter().any(|o| o.at == x.at))) {

@@ -41,7 +41,7 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
         ];
         let stated = stated.into_iter().flatten();
         let finding = finding.about(text).fields(stated.clone().map(|(field, _)| field)).fields(["replicas"]);
-        let mut edits: Vec<_> = stated.map(|(field, n)| set(&s.at, field, n as i64)).collect();
+        let mut edits = stated.map(|(field, n)| set(&s.at, field, n as i64)).collect_vec();
         if all > 1 {
             return finding.fix(0, "allow one eviction at a time", edits);
         }

@@ -71,7 +71,7 @@ fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
                 ("pauses", pause.value().is_none()),
                 ("message delays", delay.value().is_none()),
             ];
-            let names: Vec<&str> = unbounded.into_iter().filter_map(|(name, is)| is.then_some(name)).collect();
+            let names: Vec<&str> = unbounded.into_iter().filter_map(|(name, is)| is.then_some(name)).collect_vec();
             finding = finding.about(format!("no lease margin is safe with unbounded {}", names.join(" and ")));
         }
         let protects = protected(l);

@@ -34,20 +34,20 @@ fn for_correctness(l: &LockView<'_>, t: &mut Provenance) -> bool {
 
 /// The resources that a lock protects.
 fn protected(l: &LockView<'_>) -> Vec<String> {
-    l.stated().protects().iter().flatten().map(ToString::to_string).collect()
+    l.stated().protects().iter().flatten().map(ToString::to_string).collect_vec()
 }
 
 /// The protected resources that do not check the fencing token.
 fn unchecked(l: &LockView<'_>) -> Vec<String> {
     let checked = l.fencing_checked_by().value.unwrap_or_default();
-    l.stated().protects().iter().flatten().filter(|p| !checked.contains(p)).map(ToString::to_string).collect()
+    l.stated().protects().iter().flatten().filter(|p| !checked.contains(p)).map(ToString::to_string).collect_vec()
 }
 
 /// Adds a fencing token that these resources check.
 fn fence(l: &LockView<'_>, resources: &[String]) -> Vec<Edit> {
     let mut edits = vec![set(&l.at, "fencing.token", "monotonic")];
     if !resources.is_empty() {
-        let names = Value::Array(resources.iter().map(|n| Value::from(n.as_str())).collect());
+        let names = Value::Array(resources.iter().map(|n| Value::from(n.as_str())).collect_vec());
         edits.push(set(&l.at, "fencing.checked_by", names));
     }
     edits

@@ -8,7 +8,7 @@ use crate::evaluation::rules::required::{Awaited, each};
 rule!("MET-02" "required-answer-missing" Error Justified Review, "a required answer is missing", topic Brief; looks_back);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
-    let before: Vec<_> = out.so_far(rule).collect();
+    let before = out.so_far(rule).collect_vec();
     let open =
         before.iter().zip(merged_into(&before)).filter(|(f, merged)| merged.is_none() && f.grade() == Grade::Open);
     let awaited: Awaited =

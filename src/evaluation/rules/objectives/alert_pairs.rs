@@ -7,7 +7,7 @@ use crate::formulas::slo::max_burn;
 /// The standard pairs of the SRE Workbook, scaled to a window, without those that cannot fire.
 pub(super) fn fitting(objective: f64, window: f64) -> Vec<AlertPair> {
     let most = max_burn(objective).unwrap_or(f64::MAX);
-    fitting_pairs(window).unwrap_or_default().into_iter().filter(|p| p.threshold < most).collect()
+    fitting_pairs(window).unwrap_or_default().into_iter().filter(|p| p.threshold < most).collect_vec()
 }
 
 /// A burn rate as a brief states it.
@@ -25,5 +25,5 @@ pub(super) fn value(pairs: &[AlertPair]) -> Value {
             ("budget", Value::from(percent(p.budget_share))),
         ])
     };
-    Value::Array(pairs.iter().map(row).collect())
+    Value::Array(pairs.iter().map(row).collect_vec())
 }

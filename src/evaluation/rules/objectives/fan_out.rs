@@ -12,7 +12,7 @@ fn percentiles(s: &ServiceView<'_>) -> Vec<(f64, f64)> {
     [(0.5, l.and_then(|l| l.p50)), (0.99, l.and_then(|l| l.p99)), (0.999, l.and_then(|l| l.p999))]
         .into_iter()
         .filter_map(|(q, ms)| Some((q, ms?.get())))
-        .collect()
+        .collect_vec()
 }
 
 /// The value on the line through the nearest two points, which are sorted; `None` with fewer than two.
@@ -24,7 +24,7 @@ fn on_line(points: &[(f64, f64)], x: f64) -> Option<f64> {
 
 /// The share of calls that take at most `ms`. Between stated percentiles, the tail falls as a power of the time.
 fn share_within(known: &[(f64, f64)], ms: f64) -> f64 {
-    let points: Vec<(f64, f64)> = known.iter().map(|(share, ms)| (ms.ln(), (1.0 - share).ln())).collect();
+    let points: Vec<(f64, f64)> = known.iter().map(|(share, ms)| (ms.ln(), (1.0 - share).ln())).collect_vec();
     let stated = known.iter().filter(|(_, limit)| *limit <= ms).map(|(share, _)| *share).fold(0.0, f64::max);
     let inside = stated > 0.0 && known.last().is_some_and(|(_, last)| ms < *last);
     on_line(&points, ms.ln()).filter(|_| inside).map_or(stated, |tail| 1.0 - tail.exp())
@@ -32,7 +32,7 @@ fn share_within(known: &[(f64, f64)], ms: f64) -> f64 {
 
 /// The time within which a share of the calls ends.
 fn time_of_share(known: &[(f64, f64)], share: f64) -> f64 {
-    let points: Vec<(f64, f64)> = known.iter().map(|(share, ms)| (-(1.0 - share).ln(), ms.ln())).collect();
+    let points: Vec<(f64, f64)> = known.iter().map(|(share, ms)| (-(1.0 - share).ln(), ms.ln())).collect_vec();
     on_line(&points, -(1.0 - share).ln()).map_or_else(|| known.last().map_or(0.0, |(_, ms)| *ms), f64::exp)
 }
 
@@ -47,7 +47,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let Some(entry) = x.stated().entry_service().as_ref() else { continue };
         // If calls differ in number, the fan-out goes to the service that is called most.
         let made = w.calls_from(entry).filter(|c| c.made_for(x.id));
-        let calls: Vec<_> = made.filter(|c| *c.stated().r#async() != Some(true)).collect();
+        let calls = made.filter(|c| *c.stated().r#async() != Some(true)).collect_vec();
         let most = calls.iter().filter_map(|c| *c.stated().per_request()).fold(1.0, f64::max);
         for call in calls.iter().filter(|c| most <= 1.0 || *c.stated().per_request() == Some(most)) {
             let Some(leaf) = call.callee() else { continue };

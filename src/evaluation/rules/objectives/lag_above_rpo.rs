@@ -16,7 +16,7 @@ fn is_contradiction(r: &ReplicationView<'_>) -> bool {
 }
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
-    for f in out.figures_of(rule, "D16", "time").collect::<Vec<_>>() {
+    for f in out.figures_of(rule, "D16", "time").collect_vec() {
         let (Some(lag), Some(rpo)) = (f.amount.number(), f.target.as_ref().and_then(Amount::number)) else { continue };
         // FLV-02 and CON-15 report an RPO of 0, which no lag can meet.
         let Some(d) = f.at.id.and_then(|id| w.dataset(&id)).filter(|_| rpo > 0.0 && exceeds(lag, rpo)) else {

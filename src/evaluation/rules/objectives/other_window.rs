@@ -63,8 +63,7 @@ impl Mismatch {
 
 fn check(rule: &'static Rule, s: &SloView<'_>, out: &mut Out<'_>) {
     let (Some(window), Some(pairs)) = (*s.stated().window(), s.stated().alert_pairs()) else { return };
-    let wrong: Vec<_> =
-        pairs.iter().enumerate().filter_map(|(place, pair)| Mismatch::new(place, pair, window)).collect();
+    let wrong = pairs.iter().enumerate().filter_map(|(place, pair)| Mismatch::new(place, pair, window)).collect_vec();
     let Some(first) = wrong.first() else { return };
     let mut t = out.trace();
     t.take(s.window());

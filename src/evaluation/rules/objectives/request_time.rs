@@ -69,7 +69,7 @@ fn faster(mut finding: Finding, w: &System<'_>, slow: &Deciding) -> Finding {
     if let (Some(here), Some(there)) = (caller.stated().placement(), callee.stated().placement())
         && here.iter().all(|a| there.iter().all(|b| region_of(a) != region_of(b)))
     {
-        let zones = Value::Array(there.iter().map(|zone| zone.id.text().into()).collect());
+        let zones = Value::Array(there.iter().map(|zone| zone.id.text().into()).collect_vec());
         finding = finding.fix(
             3,
             format!("run {} in the region of {}", caller.id, callee.id),

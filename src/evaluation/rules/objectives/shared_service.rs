@@ -10,11 +10,11 @@ rule!("SLO-10" "everything-leans-on-one-service" Warn Justified Outage, "a share
 fn cycle(w: &System<'_>, service: &ServiceView<'_>) -> Option<Vec<String>> {
     let tools = service.stated().recovery_depends_on().as_ref()?;
     let mut seen: HashSet<&str> = HashSet::default();
-    let mut stack: Vec<Vec<&str>> = tools.iter().map(|x| vec![&**x]).collect();
+    let mut stack: Vec<Vec<&str>> = tools.iter().map(|x| vec![&**x]).collect_vec();
     while let Some(path) = stack.pop() {
         let last = *path.last()?;
         if last == &**service.id {
-            return Some(path.iter().map(|s| (*s).to_owned()).collect());
+            return Some(path.iter().map(|s| (*s).to_owned()).collect_vec());
         }
         if !seen.insert(last) {
             continue;
@@ -38,7 +38,7 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
     t.take(s.role());
     let callers: Vec<String> =
-        s.system().calls_to(s.id).filter_map(|c| c.stated().from().as_ref().map(ToString::to_string)).collect();
+        s.system().calls_to(s.id).filter_map(|c| c.stated().from().as_ref().map(ToString::to_string)).collect_vec();
     let shared = matches!(role, ServiceRole::Discovery | ServiceRole::Config | ServiceRole::Coordination);
     let uncached = shared && !callers.is_empty() && t.take(s.local_copy()) == Some(false);
     let cycle = cycle(s.system(), s);
@@ -64,7 +64,7 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
             let field = s.at.field("recovery_depends_on");
             let tools = s.stated().recovery_depends_on().iter().flatten();
             let keep = tools.filter(|x| cycle.first().is_none_or(|f| **f != ***x)).map(|x| Value::from(&**x));
-            edits.push(Edit::set(field.to_string(), Value::Array(keep.collect())));
+            edits.push(Edit::set(field.to_string(), Value::Array(keep.collect_vec())));
             finding = finding.because(field);
         }
         let words = match (uncached, cycle.is_some()) {

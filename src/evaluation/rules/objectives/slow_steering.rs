@@ -12,7 +12,7 @@ fn led<'a>(x: &WorkloadView<'a>) -> Vec<DatasetView<'a>> {
     let one_leader = |d: &DatasetView<'_>| {
         d.replication().stated().scheme().is_some_and(Scheme::has_leader) && d.partitioning().shards().value == Some(1)
     };
-    all.iter().filter_map(|d| x.system().dataset(d)).filter(one_leader).collect()
+    all.iter().filter_map(|d| x.system().dataset(d)).filter(one_leader).collect_vec()
 }
 
 /// The stated detection time of a failure, else the longest one of the leaders that it takes along.

@@ -130,7 +130,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 let leaf = w.calls_from(service.id).next().is_none()
                     && service.stated().datasets().as_ref().is_none_or(Vec::is_empty);
                 if service.is_external() {
-                    let others: Vec<_> = services.iter().filter(|p| p.name != &**service.id).copied().collect();
+                    let others = services.iter().filter(|p| p.name != &**service.id).copied().collect_vec();
                     let enough = others.is_empty() || composite(&others).is_ok_and(|a| a.down() <= allowed);
                     finding = replace_provider(w, service, enough, finding);
                 }

@@ -48,7 +48,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             continue;
         }
         let detects = |m: &Metric| m.detects.iter().flatten().any(|x| x.id == *f.id);
-        let found: Vec<_> = w.stated().metric().iter().filter(|(_, m)| detects(m)).map(|(id, _)| *id).collect();
+        let found = w.stated().metric().iter().filter(|(_, m)| detects(m)).map(|(id, _)| *id).collect_vec();
         if found.iter().any(|id| alerted.contains(id.as_ref())) {
             continue;
         }

@@ -30,8 +30,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let monitored =
             |entries: &[&str]| entries.iter().any(|e| covered.contains(&(&name, *e)) || covered.contains(&("", *e)));
         let applies = |what: &str| what != "leader changes" || scheme.has_leader();
-        let lacks: Vec<_> =
-            NEEDED.into_iter().filter(|(what, entries, _)| applies(what) && !monitored(entries)).collect();
+        let lacks = NEEDED.into_iter().filter(|(what, entries, _)| applies(what) && !monitored(entries)).collect_vec();
         if lacks.is_empty() {
             continue;
         }
@@ -45,8 +44,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 edits.push(Edit::set(format!("metric.{id}.catalogue"), entries[0]));
                 edits.push(Edit::set(format!("metric.{id}.on"), name.as_str()));
             }
-            let names: Vec<&str> = lacks.iter().map(|(what, ..)| *what).collect();
-            let entries: Vec<String> = lacks.iter().map(|(what, of, _)| format!("{what} ({})", of[0])).collect();
+            let names: Vec<&str> = lacks.iter().map(|(what, ..)| *what).collect_vec();
+            let entries: Vec<String> = lacks.iter().map(|(what, of, _)| format!("{what} ({})", of[0])).collect_vec();
             let finding = finding.about(format!("no metric for {}", join(&names, "or"))).fields(["replication.scheme"]);
             let advice = format!("add metrics for {}", entries.join(", "));
             if free { finding.fix(1, advice, edits) } else { finding.advise(advice) }

@@ -34,7 +34,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let of =
         |part| out.figures_of(rule, "D59", part).map(|f| (f.at, f)).collect::<foldhash::HashMap<FieldRef, &Figure>>();
     let (rates, waits) = (of("rate"), of("wait"));
-    for backlog in out.figures_of(rule, "D59", "backlog").collect::<Vec<_>>() {
+    for backlog in out.figures_of(rule, "D59", "backlog").collect_vec() {
         let at = backlog.at;
         let (rate, wait) = (rates.get(&at).and_then(|f| missed(f)), waits.get(&at));
         let start = rate.map_or_else(

@@ -22,7 +22,7 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
     let sends = |(place, x): &(usize, WorkloadView<'_>)| {
         w.graph.reaches(*place, consumer.id) || topic.as_ref().is_some_and(|d| d.workloads().any(|own| own.id == x.id))
     };
-    let senders: Vec<_> = w.workloads().enumerate().filter(sends).map(|(_, x)| x).collect();
+    let senders = w.workloads().enumerate().filter(sends).map(|(_, x)| x).collect_vec();
     let total: f64 = senders.iter().filter_map(|x| x.rate_peak().value).map(Rate::get).sum();
     let hottest = |x: &WorkloadView<'_>| {
         let figure = out.figure(rule, "D35", "top1", &x.at).filter(|_| x.skew_kind().stated())?;

@@ -21,7 +21,7 @@ fn strained(w: &System<'_>) -> Vec<bool> {
         let full = |l: LimitView<'_>| matches!(*l.stated().limit(), Some(Or::A(most)) if in_flight > most as f64);
         s.rate_limit().is_some_and(|most| load >= most) || w.limits_of(s.id).any(full)
     };
-    let mut all: Vec<bool> = w.nodes().map(over).collect();
+    let mut all: Vec<bool> = w.nodes().map(over).collect_vec();
     w.graph.callees_first().for_each(|link| all[link.from] |= all[link.to]);
     all
 }
@@ -127,7 +127,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let (Some(mut load), Some(callee)) = (c.offered().cloned(), c.callee()) else { continue };
         w.limiters_on(c.id).filter_map(|l| l.gate()).for_each(|gate| load.pass(&gate));
         let needed = || w.stated().call().get(c.id).is_none_or(|call| !answers_without(call));
-        let pools: Vec<_> = c.pool().into_iter().chain(c.slowed_pool().filter(|_| needed())).collect();
+        let pools = c.pool().into_iter().chain(c.slowed_pool().filter(|_| needed())).collect_vec();
         if !pools.iter().any(|pool| compare(rule, out, pool, &load, needed))
             && pools.is_empty()
             && load.proven > 0.0

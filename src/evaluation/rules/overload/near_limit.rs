@@ -160,9 +160,9 @@ impl Resource<'_> {
         let mut found = self.shortage(severity, rolling * self.limit / limit, text, &t);
         let smaller = |size: f64| (size * limit / rolling * 0.9).floor();
         found.repair = pools.iter().all(|p| smaller(p.size) >= 1.0).then(|| {
-            let sizes: Vec<_> = pools.iter().map(|p| smaller(p.size).to_string()).collect();
+            let sizes = pools.iter().map(|p| smaller(p.size).to_string()).collect_vec();
             let edits = pools.iter().map(|p| set(&p.at, p.at.field, smaller(p.size) as i64));
-            (format!("limit the pool of each instance to {}", sizes.join(", ")), edits.collect())
+            (format!("limit the pool of each instance to {}", sizes.join(", ")), edits.collect_vec())
         });
         Some(found)
     }
@@ -223,7 +223,7 @@ impl Resource<'_> {
     fn limiters(&self) -> Vec<(Gate, f64)> {
         let calls = if self.is_rate { self.l.calls() } else { Vec::new() };
         let gates = calls.iter().flat_map(|c| c.system().limiters_on(c.id)).filter_map(|l| l.gate());
-        gates.filter(|g| g.held_ms.is_none()).map(|g| (g.clone(), g.limit * g.copies.least)).collect()
+        gates.filter(|g| g.held_ms.is_none()).map(|g| (g.clone(), g.limit * g.copies.least)).collect_vec()
     }
 
     fn shared_limiter(&self, limit: f64) -> Option<(String, Vec<Edit>)> {
@@ -292,7 +292,7 @@ fn check(rule: &'static Rule, l: &LimitView<'_>, out: &mut Out<'_>) {
     };
     let copies = l.copies(&mut trace);
     let r = Resource { l, limit, is_rate, copies: copies.unwrap_or(Copies::ONE), trace };
-    let mut all: Vec<_> = [r.fleet(), r.measured()].into_iter().flatten().collect();
+    let mut all = [r.fleet(), r.measured()].into_iter().flatten().collect_vec();
     if l.daily_quota().is_some() {
         all.extend(r.daily());
     } else if copies.is_some() {

@@ -19,7 +19,7 @@ pub(super) struct Loss {
 /// Edits that raise every stated limit on the age of messages to a time.
 pub(super) fn keep_for(q: &QueueView<'_>, ms: f64) -> Vec<Edit> {
     let shorter = q.retentions().into_iter().filter(|known| known.value.is_some_and(|time| time.get() < ms));
-    shorter.map(|known| Edit::set(known.at.to_string(), rounded_up(ms).to_string())).collect()
+    shorter.map(|known| Edit::set(known.at.to_string(), rounded_up(ms).to_string())).collect_vec()
 }
 
 pub(super) fn loss(q: &QueueView<'_>) -> Option<Loss> {

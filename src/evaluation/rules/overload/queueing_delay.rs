@@ -25,7 +25,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let place = w.stated().workload().get_index_of(&s.stated().workload().as_ref()?.id)?;
             Some((s.threshold().value?.get(), s, place))
         })
-        .collect();
+        .collect_vec();
     if aims.is_empty() {
         return;
     }

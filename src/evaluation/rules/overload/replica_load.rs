@@ -7,7 +7,7 @@ rule!("OVL-17" "replicas-overloaded" Error Justified Overload, "the replicas can
     headline "the replicas of {part} cannot handle the peak load");
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
-    for f in out.figures_of(rule, "D57", "capacity").collect::<Vec<_>>() {
+    for f in out.figures_of(rule, "D57", "capacity").collect_vec() {
         let (Some(most), Some(load)) = (f.amount.number(), f.target.as_ref().and_then(Amount::number)) else {
             continue;
         };

@@ -25,7 +25,7 @@ pub(super) fn is_explained(rule: &Rule, w: &System<'_>, out: &Out<'_>, collapse:
     };
     let entity = |at: &FieldRef| service(at).map_or(FieldRef { sub: None, ..at.field("") }, |s| s.at);
     let store = |at: &FieldRef| Some(w.cache(&at.id.filter(|_| at.kind == "cache")?)?.backing()?.dataset?.at);
-    let parts: Vec<FieldRef> = collapse.parts.iter().map(entity).collect();
+    let parts: Vec<FieldRef> = collapse.parts.iter().map(entity).collect_vec();
     let is_cause = |other: &Rule| other.breaks.contains(&PromiseKind::Load) || other.topic.is_simulated();
     let is_about = |at: &FieldRef| parts.contains(&entity(at)) || store(at).is_some_and(|d| parts.contains(&d));
     // A limiter rejects requests deliberately, so its warning stays one.

@@ -23,7 +23,7 @@ fn lacks_capacity(s: &ServiceView<'_>) -> bool {
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let loaded =
         w.services().filter(lacks_capacity).filter_map(|s| Some((s.admitted().filter(|l| l.proven > 0.0)?, s)));
-    let mut open: Vec<_> = loaded.collect();
+    let mut open = loaded.collect_vec();
     open.order_by(|a, b| b.0.stated().total_cmp(&a.0.stated()));
     let Some(((load, busiest), others)) = open.split_first() else { return };
     let mut t = out.trace();
@@ -37,7 +37,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let condition = format!("its capacity is below {first}");
         if !others.is_empty() {
             let named = others.iter().take(NAMED - 1);
-            let mut rest: Vec<_> = named.map(|(load, s)| format!("{} below {}", s.id, per_s(load.stated()))).collect();
+            let mut rest = named.map(|(load, s)| format!("{} below {}", s.id, per_s(load.stated()))).collect_vec();
             if let Some((next, _)) = open.get(NAMED) {
                 rest.push(format!("{} more at up to {}", open.len() - NAMED, per_s(next.stated())));
             }

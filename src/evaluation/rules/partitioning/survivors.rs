@@ -85,7 +85,7 @@ fn overloading_losses(s: &ServiceView<'_>, failures: &[&FailureView<'_>], now: f
 /// Highest utilisation at the peak, in whole percent, that leaves a service enough capacity after each tolerated loss.
 pub(in crate::evaluation::rules) fn highest_safe_utilisation(w: &System<'_>, s: &ServiceView<'_>) -> Option<f64> {
     let tolerated = tolerated_losses(w);
-    let found = overloading_losses(s, &tolerated.iter().collect::<Vec<_>>(), 1.0, &mut Provenance::new());
+    let found = overloading_losses(s, &tolerated.iter().collect_vec(), 1.0, &mut Provenance::new());
     let growth = found.iter().map(|l| l.after).filter(|after| after.is_finite()).reduce(f64::max)?;
     Some((MAX_AFTER_FAILURE / growth * 100.0 + 1e-9).floor() / 100.0).filter(|most| *most > 0.0)
 }
@@ -93,14 +93,14 @@ pub(in crate::evaluation::rules) fn highest_safe_utilisation(w: &System<'_>, s: 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let tolerated = tolerated_losses(w);
 
-    let all: Vec<_> = tolerated.iter().collect();
+    let all = tolerated.iter().collect_vec();
     let sheds: HashSet<&str> = w
         .sheds()
         .filter(|x| x.stated().kind().is_some_and(|k| k != ShedKind::None))
         .filter_map(|x| x.stated().on().as_ref().map(|on| on.id.as_ref()))
         .collect();
     // Shedding hurts users, so it helps only where a degraded service is accepted.
-    let visible: Vec<_> = tolerated.iter().filter(|f| f.stance().value == Some(Stance::TolerateTransparent)).collect();
+    let visible = tolerated.iter().filter(|f| f.stance().value == Some(Stance::TolerateTransparent)).collect_vec();
     for s in busiest_first(w).filter(|s| *s.stated().role() != Some(ServiceRole::Client)) {
         let counting = if sheds.contains(s.id.as_ref()) { &visible } else { &all };
         if (counting.is_empty() || !check_service(rule, w, &s, counting, out)) && !sheds.contains(s.id.as_ref()) {
@@ -232,7 +232,7 @@ fn check_service(
         ];
         let stances = found.iter().map(|l| l.at.field("stance").to_string());
         let accepted = tolerated.iter().filter(|f| f.stance().value == Some(Stance::TolerateTransparent));
-        let visible: Vec<String> = accepted.map(|f| f.at.field("stance").to_string()).collect();
+        let visible: Vec<String> = accepted.map(|f| f.at.field("stance").to_string()).collect_vec();
         edits.extend(stances.filter(|at| visible.contains(at)).map(|at| Edit::set(at, "tolerate_degraded")));
         let words = if edits.len() > 3 { ", and accept that users notice the failure" } else { "" };
         // Shedding is the smaller change only against an overload in which most requests are still served.

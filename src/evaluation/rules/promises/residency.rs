@@ -22,13 +22,16 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             .condition(format!("a replica is in {}", region_of(outside)));
         let regions = crate::evaluation::rules::quorum::place::regions(w);
         let inside: Vec<Vec<String>> =
-            regions.into_iter().filter(|zones| zones.first().is_some_and(|z| allowed(z))).collect();
+            regions.into_iter().filter(|zones| zones.first().is_some_and(|z| allowed(z))).collect_vec();
         let moved = crate::evaluation::rules::quorum::place::round_robin(&inside, zones.len());
         if moved.is_empty() {
             return finding.advise("add an allowed region, and move the replicas there");
         }
-        let mut edits =
-            vec![set(&d.at, "replication.placement", Value::Array(moved.iter().map(|z| z.as_str().into()).collect()))];
+        let mut edits = vec![set(
+            &d.at,
+            "replication.placement",
+            Value::Array(moved.iter().map(|z| z.as_str().into()).collect_vec()),
+        )];
         if d.replication().stated().leader_home().as_ref().is_some_and(|home| !moved.contains(&home.to_string())) {
             edits.push(Edit::unset(d.at.field("replication.leader_home").to_string()));
         }

@@ -73,7 +73,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
 fn placed(finding: Finding, w: &System<'_>, harm: &Harm, kind: PromiseKind) -> Finding {
     let regions = crate::evaluation::rules::quorum::place::regions(w);
     let (places, name) = match kind {
-        PromiseKind::ZoneLoss => (regions.into_iter().flatten().map(|zone| vec![zone]).collect(), "zones"),
+        PromiseKind::ZoneLoss => (regions.into_iter().flatten().map(|zone| vec![zone]).collect_vec(), "zones"),
         _ => (regions, "regions"),
     };
     let replicas =
@@ -84,7 +84,7 @@ fn placed(finding: Finding, w: &System<'_>, harm: &Harm, kind: PromiseKind) -> F
         return finding.advise(format!("run it in several {name}"));
     }
     let words = format!("place it in several {name}: {}", zones.join(", "));
-    finding.set(3, words, harm.field.field, Value::Array(zones.into_iter().map(Value::from).collect()))
+    finding.set(3, words, harm.field.field, Value::Array(zones.into_iter().map(Value::from).collect_vec()))
 }
 
 fn with_rto(finding: Finding, w: &System<'_>, harm: &Harm) -> Finding {

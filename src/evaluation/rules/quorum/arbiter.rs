@@ -50,11 +50,11 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         let (places, words) = match (mode, super::place::regions(w)) {
             (FailureMode::RegionLoss, regions) => (regions, "run three members of the arbiter in three regions"),
             (_, regions) => (
-                regions.into_iter().flatten().map(|zone| vec![zone]).collect(),
+                regions.into_iter().flatten().map(|zone| vec![zone]).collect_vec(),
                 "run three members of the arbiter in three zones",
             ),
         };
-        let zones: Vec<Value> = super::place::round_robin(&places, 3).into_iter().map(Value::from).collect();
+        let zones: Vec<Value> = super::place::round_robin(&places, 3).into_iter().map(Value::from).collect_vec();
         if places.len() < 3 {
             return finding.advise(words);
         }

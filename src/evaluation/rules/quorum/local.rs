@@ -19,12 +19,13 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         if placement.iter().all(|z| region_of(z) == region_of(&placement[0])) {
             continue;
         }
-        let claims: Vec<_> = d.operations().filter(|o| o.claimed().value.is_some_and(|c| own_writes(&c))).collect();
+        let claims = d.operations().filter(|o| o.claimed().value.is_some_and(|c| own_writes(&c))).collect_vec();
         let Some(first) = claims.first() else { continue };
         // A region of their own gives users their own writes, but not those of others.
         let is_of_session = claims.iter().all(|o| o.claimed().value.is_some_and(|claim| !needs_contact(&claim)));
         let is_exposed = |x: &WorkloadView<'_>| !is_of_session || x.pinned().value != Some(true);
-        let roaming: Vec<FieldRef> = d.workloads().filter(is_exposed).filter_map(|x| in_several_regions(&x)).collect();
+        let roaming: Vec<FieldRef> =
+            d.workloads().filter(is_exposed).filter_map(|x| in_several_regions(&x)).collect_vec();
         let Some(&clients) = roaming.first() else { continue };
         let claim = t.take(first.claimed()).unwrap_or(Consistency::Session(Vec::new()));
         out.report(rule, &[&d.at], t, |mut finding| {
@@ -35,7 +36,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 crate::text::count(r.w().value.unwrap_or(1), "replica")
             );
             if is_of_session {
-                let pinned = d.workloads().map(|x| set(&x.at, "pinned", true)).collect();
+                let pinned = d.workloads().map(|x| set(&x.at, "pinned", true)).collect_vec();
                 let words = "pin each user to one region; they can then miss a write only when they are rerouted";
                 finding = finding.fix(1, words, pinned);
             }
@@ -58,7 +59,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 .fix(
                     2,
                     "claim eventual consistency",
-                    claims.iter().map(|o| set(&o.at, "consistency", "eventual")).collect(),
+                    claims.iter().map(|o| set(&o.at, "consistency", "eventual")).collect_vec(),
                 )
                 .advise("give each key a home region, and route requests there")
         });

@@ -50,7 +50,7 @@ fn majorities(d: &DatasetView<'_>) -> Vec<Edit> {
     .into_iter()
     .filter(|(stated, _)| *stated)
     .map(|(_, field)| Edit::unset(d.at.field(field).to_string()))
-    .collect()
+    .collect_vec()
 }
 
 /// The failure of this mode that affects a dataset and is tolerated.

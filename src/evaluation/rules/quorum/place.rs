@@ -12,7 +12,11 @@ pub(super) fn whole(zone: &str) -> &str {
 
 /// The zones of the brief, by region.
 pub(in crate::evaluation::rules) fn regions(w: &System<'_>) -> Vec<Vec<String>> {
-    w.stated().region().iter().map(|(r, region)| region.zone.keys().map(|z| format!("{r}/{z}")).collect()).collect()
+    w.stated()
+        .region()
+        .iter()
+        .map(|(r, region)| region.zone.keys().map(|z| format!("{r}/{z}")).collect_vec())
+        .collect_vec()
 }
 
 /// A placement of n replicas with at most `most` in each place, distributed round-robin.
@@ -22,17 +26,17 @@ pub(super) fn spread(places: &[Vec<String>], n: usize, most: u64) -> Option<Valu
     if most == 0 || used.count().saturating_mul(most) < n {
         return None;
     }
-    Some(Value::Array(round_robin(places, n).iter().map(|z| Value::from(z.as_str())).collect()))
+    Some(Value::Array(round_robin(places, n).iter().map(|z| Value::from(z.as_str())).collect_vec()))
 }
 
 /// A zone for each of n replicas, distributed over the places round-robin.
 pub(in crate::evaluation::rules) fn round_robin(places: &[Vec<String>], n: usize) -> Vec<String> {
-    let used: Vec<_> = places.iter().filter(|zones| !zones.is_empty()).collect();
+    let used = places.iter().filter(|zones| !zones.is_empty()).collect_vec();
     let each = |i: usize| {
         let zones = used[i % used.len()];
         zones[i / used.len() % zones.len()].clone()
     };
-    if used.is_empty() { Vec::new() } else { (0..n).map(each).collect() }
+    if used.is_empty() { Vec::new() } else { (0..n).map(each).collect_vec() }
 }
 
 /// Reports datasets that stop after a tolerated loss of a place: with the stated placement or, if none is stated, with

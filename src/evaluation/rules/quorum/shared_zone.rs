@@ -33,7 +33,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 up: t.mention(w.zone_availability(z)).map_or(1.0, Fraction::get),
                 nodes: vec![node; *count],
             })
-            .collect();
+            .collect_vec();
         let Ok(least) = usize::try_from(need) else { continue };
         let (Ok(alone), Ok(together)) = (k_of_n(least, zones.len(), node), zoned(least, &layout)) else { continue };
         out.report(rule, &[&d.at], t, |finding| {
@@ -45,7 +45,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             );
             let most = n - need;
             let finding = finding.about(text).fields(["replication.placement"]);
-            let each: Vec<Vec<String>> = regions(w).into_iter().flatten().map(|z| vec![z]).collect();
+            let each: Vec<Vec<String>> = regions(w).into_iter().flatten().map(|z| vec![z]).collect_vec();
             let finding = match spread(&each, zones.len(), most) {
                 Some(to) => finding.fix(
                     3,

@@ -28,7 +28,7 @@ impl Case<'_> {
         let size = usize::try_from(self.copies).ok()?;
         let mut all = self.named.clone();
         all.extend(regions(w).into_iter().flatten().filter(|z| !self.named.contains(z)));
-        let in_turn = |zones: &[String]| zones.iter().cycle().take(size).cloned().collect::<Vec<_>>();
+        let in_turn = |zones: &[String]| zones.iter().cycle().take(size).cloned().collect_vec();
         [in_turn(&self.named), in_turn(&all)].into_iter().find(|zones| zones.len() == size && self.survives(zones))
     }
 
@@ -53,7 +53,7 @@ pub(super) fn unplaced(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let (scheme, copies, stated) = (t.take(r.scheme()), t.take(r.n()), t.take(r.placement()));
         let (Some(scheme), Some(copies), Some(stated)) = (scheme, copies, stated) else { continue };
         let case = Case {
-            named: w.zones_of(&stated).iter().map(ToString::to_string).collect(),
+            named: w.zones_of(&stated).iter().map(ToString::to_string).collect_vec(),
             copies,
             failure: tolerated(w, FailureMode::ZoneLoss, &d.at, &mut Provenance::new()),
             quorums: quorums_of(&d),
@@ -80,7 +80,7 @@ fn mended(w: &System<'_>, finding: Finding, case: &Case<'_>, scheme: Scheme) -> 
     let mut finding = finding.because(at.field(field));
     if let Some(zones) = case.complete(w) {
         let words = format!("state the placement of all {}: {}", case.copies, zones.join(", "));
-        let places = Value::Array(zones.iter().map(|z| Value::from(z.as_str())).collect());
+        let places = Value::Array(zones.iter().map(|z| Value::from(z.as_str())).collect_vec());
         finding = finding.fix(0, words, vec![Edit::set(at.field("replication.placement").to_string(), places)]);
     }
     if let Some(fewer) = case.fewer(scheme).and_then(|n| i64::try_from(n).ok()) {

@@ -61,7 +61,8 @@ fn repaired(mut finding: Finding, d: &DatasetView<'_>, all: &[Unreachable]) -> F
         Some(majority(u.replicas.value?) - leader).filter(|value| *value > 0)
     };
     let Some(values) = all.iter().map(lower).collect::<Option<Vec<u64>>>() else { return finding };
-    let words: Vec<String> = all.iter().zip(&values).map(|(u, value)| format!("{value} as the {}", name(u))).collect();
+    let words: Vec<String> =
+        all.iter().zip(&values).map(|(u, value)| format!("{value} as the {}", name(u))).collect_vec();
     let edits = all.iter().zip(&values).map(|(u, value)| Edit::set(u.setting.at.to_string(), whole(*value)));
-    finding.fix(2, format!("require a majority of the replicas: {}", words.join(", ")), edits.collect())
+    finding.fix(2, format!("require a majority of the replicas: {}", words.join(", ")), edits.collect_vec())
 }

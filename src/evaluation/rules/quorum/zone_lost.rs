@@ -10,7 +10,7 @@ rule!(
 );
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
-    let zones: Vec<Vec<String>> = regions(w).into_iter().flatten().map(|zone| vec![zone]).collect();
+    let zones: Vec<Vec<String>> = regions(w).into_iter().flatten().map(|zone| vec![zone]).collect_vec();
     judge(rule, w, out, FailureMode::ZoneLoss, whole, &zones);
     unplaced(rule, w, out);
 }

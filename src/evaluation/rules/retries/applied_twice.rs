@@ -16,7 +16,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         // The default retries only requests that were certainly not executed.
         let on = c.retry_on();
         let stated = if on.stated() { on.value.clone().unwrap_or_default() } else { continue };
-        let risky: Vec<String> = stated.iter().filter(|r| UNSURE.contains(r)).map(|r| r.in_prose()).collect();
+        let risky: Vec<String> = stated.iter().filter(|r| UNSURE.contains(r)).map(|r| r.in_prose()).collect_vec();
         // Configured retries may include writes; the default of such a product does not.
         let spared = on.origin != Origin::Stated && c.client().is_some_and(|p| p.setting.writes_once);
         if risky.is_empty() || spared {

@@ -11,13 +11,13 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     if w.graph.cycle.is_empty() {
         return;
     }
-    let calls: Vec<_> = w.graph.cycle_calls().filter_map(|call| w.call_at(call)).collect();
+    let calls = w.graph.cycle_calls().filter_map(|call| w.call_at(call)).collect_vec();
     let mut t = out.trace();
     for c in &calls {
         t.take(c.from());
         t.take(c.to());
     }
-    let at: Vec<&FieldRef> = calls.iter().map(|c| &c.at).collect();
+    let at: Vec<&FieldRef> = calls.iter().map(|c| &c.at).collect_vec();
     // An event that comes back later is common, and usually ends.
     let waits = calls.iter().all(|c| *c.stated().r#async() != Some(true));
     out.report_at(if waits { Severity::Error } else { Severity::Warn }, rule, &at, t, |finding| {

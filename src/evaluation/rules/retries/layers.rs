@@ -57,7 +57,7 @@ fn layers(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Vec<Layer> {
             .flatten()
             .filter(|p| p.word() != product.name)
             .map(|p| Value::from(p.word()))
-            .collect();
+            .collect_vec();
         let off = Edit::set(c.at.field("via").to_string(), Value::Array(left));
         let name = format!("{} on {}", product.title, c.id);
         found.push(Layer { factor: attempts.into(), off: Some(off), name, at: c.at.field("via"), stated: true });
@@ -86,7 +86,7 @@ impl CallLayers {
     fn new(w: &System<'_>, call: usize, entities: &mut IndexSet<FieldRef>) -> Self {
         let mut inputs = Provenance::new();
         let layers = w.call_at(call).map_or_else(Vec::new, |c| layers(w, &c, &mut inputs));
-        let entities = layers.iter().map(|layer| entities.insert_full(layer.at.field("")).0).collect();
+        let entities = layers.iter().map(|layer| entities.insert_full(layer.at.field("")).0).collect_vec();
         Self { layers, entities, inputs }
     }
 }
@@ -123,27 +123,28 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let call_count = w.stated().call().len();
     let paths = w.graph.worst_paths(PATHS.max(call_count / 8));
     let mut entities = IndexSet::new();
-    let mut by_call: Vec<Option<CallLayers>> = (0..call_count).map(|_| None).collect();
+    let mut by_call: Vec<Option<CallLayers>> = (0..call_count).map(|_| None).collect_vec();
     for call in paths.iter().flat_map(|(calls, _)| calls) {
         by_call[*call].get_or_insert_with(|| CallLayers::new(w, *call, &mut entities));
     }
     let mut reported = ReportedPaths { by_entity: vec![Vec::new(); entities.len()] };
     for (rank, (calls, _)) in paths.iter().enumerate() {
         let path = || calls.iter().filter_map(|call| by_call[*call].as_ref());
-        let found: Vec<&Layer> = path().flat_map(|call| &call.layers).collect();
+        let found: Vec<&Layer> = path().flat_map(|call| &call.layers).collect_vec();
         let product = times(found.iter().copied());
         if found.len() < 2 || product <= 3.0 {
             continue;
         }
-        let on_path: Vec<usize> = path().flat_map(|call| &call.entities).copied().collect();
+        let on_path: Vec<usize> = path().flat_map(|call| &call.entities).copied().collect_vec();
         // A worse path with the same layers has already been reported.
         if reported.covers(&on_path) {
             continue;
         }
-        let at: Vec<&FieldRef> = reported.insert(rank, on_path).into_iter().map(|entity| &entities[entity]).collect();
+        let at: Vec<&FieldRef> =
+            reported.insert(rank, on_path).into_iter().map(|entity| &entities[entity]).collect_vec();
         let mut inputs = out.trace();
         path().for_each(|call| inputs.extend(&call.inputs));
-        let stated: Vec<&Layer> = found.iter().copied().filter(|l| l.stated).collect();
+        let stated: Vec<&Layer> = found.iter().copied().filter(|l| l.stated).collect_vec();
         let proven = stated.len() > 1 && times(stated.iter().copied()) > 3.0;
         let mut t = out.trace();
         t.include(&inputs, !proven);
@@ -165,7 +166,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let severity = simulated.severity(severity, factor > 3.0).max(severity.min(Severity::Warn));
         out.report_at(severity, rule, &at, t, |finding| {
             let finding = finding.condition("more than one of these calls retries");
-            let factors: Vec<String> = found.iter().map(|l| l.factor.to_string()).collect();
+            let factors: Vec<String> = found.iter().map(|l| l.factor.to_string()).collect_vec();
             let mut text = format!(
                 "{}: one request can cause up to {product:.0} calls ({})",
                 w.graph.path_text(calls),
@@ -242,7 +243,7 @@ fn with_budgets(w: &System<'_>, layers: &[&Layer], load: Option<f64>) -> Option<
         |c: &CallView<'_>| [set(&c.at, "retry_budget.kind", "ratio"), set(&c.at, "retry_budget.fraction", BUDGET)];
     let fix = Fix {
         text: format!("set a retry budget of 10% on {whose}{effect}"),
-        edits: calls.iter().flat_map(budget).collect(),
+        edits: calls.iter().flat_map(budget).collect_vec(),
         weight: 0,
         touches: crate::evaluation::rules::Touches::Design,
     };

@@ -36,7 +36,7 @@ pub(super) const RULES: &[&Rule] = &[
 
 /// The writes among some operations that are not idempotent by nature.
 pub(super) fn harmful(operations: Vec<OperationView<'_>>) -> Vec<OperationView<'_>> {
-    operations.into_iter().filter(|o| o.writes() && *o.stated().idempotent() != Some(Idempotent::Natural)).collect()
+    operations.into_iter().filter(|o| o.writes() && *o.stated().idempotent() != Some(Idempotent::Natural)).collect_vec()
 }
 
 /// The writes that a repeated call would apply twice, in words; None if there are none. Notes the inputs.
@@ -74,7 +74,7 @@ fn is_passed_on_safely(c: &CallView<'_>, o: &OperationView<'_>) -> bool {
 
 /// At most three names.
 fn list(operations: &[OperationView<'_>]) -> String {
-    let mut names: Vec<String> = operations.iter().take(3).map(named).collect();
+    let mut names: Vec<String> = operations.iter().take(3).map(named).collect_vec();
     if operations.len() > 3 {
         names.push(format!("{} more", operations.len() - 3));
     }
@@ -88,7 +88,7 @@ pub(super) fn key_store(operations: &[OperationView<'_>]) -> Option<String> {
 
 /// The errors to retry on, without some.
 fn without(on: &[RetryOn], out: &[RetryOn]) -> Value {
-    let left: Vec<Value> = on.iter().filter(|r| !out.contains(r)).map(|r| Value::from(r.word())).collect();
+    let left: Vec<Value> = on.iter().filter(|r| !out.contains(r)).map(|r| Value::from(r.word())).collect_vec();
     let safe = || vec![Value::from("connect_fail"), Value::from("unavailable")];
     Value::Array(if left.is_empty() { safe() } else { left })
 }
@@ -108,5 +108,5 @@ pub(super) fn take_harm(harmed: &[OperationView<'_>], unprotected: bool, t: &mut
         };
         reason
     };
-    t.any_of(&harmed.iter().map(reason).collect::<Vec<_>>());
+    t.any_of(&harmed.iter().map(reason).collect_vec());
 }

@@ -59,7 +59,7 @@ fn is_release(p: &PhaseView<'_>) -> bool {
 
 /// Returns the phases in the order in which they run.
 fn in_order<'a>(w: &'a System<'a>) -> Vec<PhaseView<'a>> {
-    let mut phases: Vec<_> = w.phases().collect();
+    let mut phases = w.phases().collect_vec();
     phases.order_by_key(|p| p.order().value.unwrap_or(u64::MAX));
     phases
 }

@@ -14,18 +14,20 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         super::report(rule, row, out, |finding| {
             let (Some(need), Some(has)) = (row.need, row.has) else { return finding };
             let is_own = |c: &CallView<'_>| c.callee().is_some_and(|to| to.at == row.at);
-            let pools: Vec<_> =
-                w.calls().filter(is_own).filter_map(|c| c.connections(&mut Provenance::new())).collect();
+            let pools = w.calls().filter(is_own).filter_map(|c| c.connections(&mut Provenance::new())).collect_vec();
             // A tenth stays free for administration and replication.
-            let sizes: Vec<f64> = pools.iter().map(|pool| (0.9 * pool.size * has / need).floor()).collect();
+            let sizes: Vec<f64> = pools.iter().map(|pool| (0.9 * pool.size * has / need).floor()).collect_vec();
             let busy = |at: FieldRef| sizing(w).rows.iter().find(|own| own.field == at).and_then(|own| own.need);
             let is_too_small =
                 pools.iter().zip(&sizes).any(|(pool, size)| *size < busy(pool.at).unwrap_or(0.0).max(1.0));
             let finding = if sizes.is_empty() || is_too_small {
                 finding
             } else {
-                let edits =
-                    pools.iter().zip(&sizes).map(|(pool, size)| set(&pool.at, pool.at.field, *size as i64)).collect();
+                let edits = pools
+                    .iter()
+                    .zip(&sizes)
+                    .map(|(pool, size)| set(&pool.at, pool.at.field, *size as i64))
+                    .collect_vec();
                 let is_alike = sizes.iter().all(|size| *size == sizes[0]);
                 let named = pools.iter().zip(&sizes).map(|(pool, size)| format!("{size} for {}", pool.at.name()));
                 let sizes = if is_alike { sizes[0].to_string() } else { crate::text::join(named, "and") };

@@ -22,7 +22,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         .problems(&[Resource::DataLoss])
         .filter(|row| is_rare(row) || row.weight == Weight::Advice)
         .filter(|row| !super::is_reported(&lost, row))
-        .collect();
+        .collect_vec();
     for row in sizing(w).problems(&[Resource::Recovery]) {
         let is_restore = row.has_restore();
         if !is_restore && super::is_reported(&failovers, row) || !reported.insert((row.at, row.failure)) {

@@ -27,7 +27,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             known.extend(q.worker().zip(known.get(&q.at).copied()).map(|(s, grade)| (s.at, grade)));
         }
         // So does a cache for its store.
-        for c in w.caches().filter(|c| known.contains_key(&c.at)).collect::<Vec<_>>() {
+        for c in w.caches().filter(|c| known.contains_key(&c.at)).collect_vec() {
             let store = c.backing().and_then(|own| own.service.map(|s| s.at).or(own.dataset.map(|d| d.at)));
             known.extend(store.zip(known.get(&c.at).copied()));
         }

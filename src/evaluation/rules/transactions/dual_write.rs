@@ -26,8 +26,8 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
             brokers.push(name);
         }
     }
-    let touched: Vec<_> =
-        x.stated().operations().iter().flatten().filter_map(|o| o.split_once('.').map(|(d, _)| d)).collect();
+    let touched =
+        x.stated().operations().iter().flatten().filter_map(|o| o.split_once('.').map(|(d, _)| d)).collect_vec();
     for name in touched {
         if !stores.contains(&name) {
             stores.push(name);
@@ -36,7 +36,7 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     // Two datasets can be tables of one store; a stated span decides.
     let pair = match *x.stated().span() {
         Some(TxnSpan::CrossService) => {
-            let mut all: Vec<&str> = services.iter().chain(&stores).chain(&brokers).copied().collect();
+            let mut all: Vec<&str> = services.iter().chain(&stores).chain(&brokers).copied().collect_vec();
             let mut seen = HashSet::default();
             all.retain(|name| seen.insert(*name));
             Some(if all.len() > 1 { all } else { vec!["several services"] })

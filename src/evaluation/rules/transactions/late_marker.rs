@@ -22,8 +22,8 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
             .flatten()
             .any(|o| x.stated().operations().iter().flatten().any(|mine| mine.id == o.id))
     };
-    let carriers: Vec<_> = x.system().calls().filter(mine).collect();
-    let retrying: Vec<_> = carriers.iter().filter(|c| c.retries()).collect();
+    let carriers = x.system().calls().filter(mine).collect_vec();
+    let retrying = carriers.iter().filter(|c| c.retries()).collect_vec();
     for c in &retrying {
         c.take_attempts(&mut retried);
     }

@@ -41,5 +41,5 @@ pub(super) const RULES: &[&Rule] = &[
 fn outbox(x: &TransactionView<'_>) -> Vec<Edit> {
     // In a transaction with the name of its sender, `via` would mean that the sender still calls the broker itself.
     let via = x.system().service(x.id).is_none().then(|| set(&x.at, "outbox.via", "cdc"));
-    std::iter::once(set(&x.at, "protocol", "outbox")).chain(via).collect()
+    std::iter::once(set(&x.at, "protocol", "outbox")).chain(via).collect_vec()
 }

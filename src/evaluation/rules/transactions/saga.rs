@@ -11,13 +11,13 @@ pub(crate) fn undoable<'a>(x: &TransactionView<'a>) -> Vec<(usize, &'a Step)> {
     let steps = x.stated().steps().as_deref().unwrap_or_default();
     let pivot =
         x.stated().pivot_step().as_ref().and_then(|p| steps.iter().position(|s| s.id.as_deref() == Some(&p.id)));
-    steps.iter().enumerate().take(pivot.unwrap_or(steps.len())).collect()
+    steps.iter().enumerate().take(pivot.unwrap_or(steps.len())).collect_vec()
 }
 
 /// The steps that a later failure compensates; no step can fail after the last one.
 pub(crate) fn compensated<'a>(x: &TransactionView<'a>) -> Vec<(usize, &'a Step)> {
     let last = x.stated().steps().as_ref().map_or(0, Vec::len);
-    undoable(x).into_iter().filter(|(i, _)| i + 1 < last).collect()
+    undoable(x).into_iter().filter(|(i, _)| i + 1 < last).collect_vec()
 }
 
 /// The id of a step, or its position.

@@ -10,7 +10,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for x in w.transactions().filter(is_saga) {
         let Some(steps) = x.stated().steps().as_ref().filter(|s| s.len() > 1) else { continue };
         let open: Vec<(usize, &Step)> =
-            undoable(&x).into_iter().filter(|(_, s)| s.semantic_lock != Some(true)).collect();
+            undoable(&x).into_iter().filter(|(_, s)| s.semantic_lock != Some(true)).collect_vec();
         if open.is_empty() {
             continue;
         }
@@ -40,7 +40,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let seen = if visible > 0.0 { format!(" for {}", show_ms(visible)) } else { String::new() };
             let text =
                 format!("{}: other requests can see its intermediate state{seen} and break \"{invariant}\"", x.id);
-            let edits = open.iter().map(|(i, _)| write(&x, *i, "semantic_lock", true)).collect();
+            let edits = open.iter().map(|(i, _)| write(&x, *i, "semantic_lock", true)).collect_vec();
             finding
                 .says(text)
                 .fields(["steps"])

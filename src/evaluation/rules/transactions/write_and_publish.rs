@@ -27,7 +27,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         out.report(rule, &[&s.at], t, |finding| {
             let (store, queues) = (publisher.store, join(&publisher.queues, "and"));
-            let parts = std::iter::once(&store).chain(&publisher.queues).map(|id| Value::from(&**id)).collect();
+            let parts = std::iter::once(&store).chain(&publisher.queues).map(|id| Value::from(&**id)).collect_vec();
             let outbox =
                 vec![set(&transaction, "protocol", "outbox"), set(&transaction, "participants", Value::Array(parts))];
             finding

@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet, VecDeque};
 
 use super::{new_errors, remains};
+use crate::collect::CollectVec;
 use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary, Fix, Listed, Rule, Touches, UNSTATED};
 use crate::model::brief::{Brief, Date, Edit, misfits, with_edits};
 use crate::model::system::FieldRef;
@@ -94,7 +95,7 @@ fn apply_batch<A: Analysis>(current: &mut A, made: &mut Vec<Made>, batch: Vec<Pl
         if batch.len() < all {
             waiting.extend((!batch.is_empty()).then_some(batch));
         } else {
-            let fixes: Vec<_> = batch.into_iter().map(|(key, fix)| (key.text(), fix.says(), fix.edits)).collect();
+            let fixes = batch.into_iter().map(|(key, fix)| (key.text(), fix.says(), fix.edits)).collect_vec();
             made.push(Made { fixes });
             *current = after;
         }
@@ -104,7 +105,7 @@ fn apply_batch<A: Analysis>(current: &mut A, made: &mut Vec<Made>, batch: Vec<Pl
 /// Drops repeated edits, which fixes of one batch can share.
 pub(crate) fn distinct_edits<'e>(edits: impl Iterator<Item = &'e Edit>) -> Vec<Edit> {
     let mut last = HashMap::new();
-    edits.filter(|edit| last.insert(edit.path(), *edit) != Some(*edit)).cloned().collect()
+    edits.filter(|edit| last.insert(edit.path(), *edit) != Some(*edit)).cloned().collect_vec()
 }
 
 /// For each new error, the paths of its entities and inputs.
@@ -114,7 +115,7 @@ fn caused_errors<A: Analysis>(before: &A, after: &A, rule: &Rule, edits: &[Edit]
         let inputs = f.trace.inputs.iter().map(|input| &input.at);
         f.at.iter().chain(&f.paths).chain(inputs).map(ToString::to_string).collect()
     };
-    after.findings(&new).into_iter().map(paths).collect()
+    after.findings(&new).into_iter().map(paths).collect_vec()
 }
 
 /// Splits fixes that together cause errors into groups in which no two are inputs of the same error. A fix that causes
@@ -131,7 +132,7 @@ fn split_by_errors(batch: Vec<Planned>, caused: &[HashSet<String>]) -> Vec<Vec<P
     };
     let (suspects, unrelated): (Vec<_>, Vec<_>) =
         batch.into_iter().map(|planned| (blamed(&planned.1), planned)).partition(|(errors, _)| !errors.is_empty());
-    let mut unrelated: Vec<Planned> = unrelated.into_iter().map(|(_, planned)| planned).collect();
+    let mut unrelated: Vec<Planned> = unrelated.into_iter().map(|(_, planned)| planned).collect_vec();
     if suspects.is_empty() {
         // No edit is an input of an error, so bisect.
         let rest = unrelated.split_off(unrelated.len() / 2);
@@ -149,7 +150,7 @@ fn split_by_errors(batch: Vec<Planned>, caused: &[HashSet<String>]) -> Vec<Vec<P
         groups[group].0.extend(errors);
         groups[group].1.push(planned);
     }
-    groups.into_iter().map(|(_, group)| group).collect()
+    groups.into_iter().map(|(_, group)| group).collect_vec()
 }
 
 /// Whether a fix is safe to apply without confirmation.
@@ -176,8 +177,8 @@ impl Batch {
     /// next batch, because the others may settle its finding.
     fn add(&mut self, key: FindingSummary, fix: &Fix) {
         let edits_at =
-            |at: &FieldRef| fix.edits.iter().filter(|e| e.paths().any(|path| at.reads(path))).cloned().collect();
-        let own: Vec<(FieldRef, Vec<Edit>)> = key.at.iter().map(|at| (*at, edits_at(at))).collect();
+            |at: &FieldRef| fix.edits.iter().filter(|e| e.paths().any(|path| at.reads(path))).cloned().collect_vec();
+        let own: Vec<(FieldRef, Vec<Edit>)> = key.at.iter().map(|at| (*at, edits_at(at))).collect_vec();
         let agrees = own.iter().all(|(at, edits)| self.edits.get(at).is_none_or(|planned| planned == edits))
             && fix.edits.iter().all(|e| self.fields.get(e.path()).is_none_or(|planned| planned == e));
         // A second row in the change list does not make the same repair a new one.
@@ -197,7 +198,7 @@ fn next_batch(current: &impl Analysis, which: Which<'_>, tried: &HashSet<String>
     let rules = current.summaries().open.chunk_by(|a, b| a.rule == b.rule);
     let selected = |id: &str| which.rule().map_or(id != UNSTATED, |only| id == only);
     rules.filter(|keys| selected(keys[0].rule.id)).find_map(|keys| {
-        let left: Vec<&FindingSummary> = keys.iter().filter(|k| !tried.contains(&k.text())).collect();
+        let left: Vec<&FindingSummary> = keys.iter().filter(|k| !tried.contains(&k.text())).collect_vec();
         let mut batch = Batch::default();
         for finding in current.findings(&left) {
             let key = FindingSummary::of(&finding);

@@ -20,6 +20,8 @@ use crate::model::system::resolved::Simulates;
 use crate::order::Order;
 use variant::{Method, try_change};
 
+use crate::collect::CollectVec;
+
 /// The events of the runs for one fix of each problem.
 const SIMULATED_EVENTS: u64 = 2_000_000;
 
@@ -70,7 +72,7 @@ pub fn new_errors<'k>(
     // A rule that lists only the worst cases shows the next one when one of them is gone.
     let next = |k: &FindingSummary| k.rule == rule && !k.at.iter().any(|at| edited.contains(at.to_string().as_str()));
     let merged = |k: &FindingSummary| before.contradictions().any(|old| k.is_merged_into(old));
-    after.contradictions().filter(|k| !known.contains(&k.id()) && !next(k) && !merged(k)).collect()
+    after.contradictions().filter(|k| !known.contains(&k.id()) && !next(k) && !merged(k)).collect_vec()
 }
 
 impl<'a> Trial<'a> {
@@ -217,7 +219,7 @@ impl<'a> Trial<'a> {
 }
 
 fn summaries(report: &Report) -> FindingSummaries {
-    FindingSummaries { open: report.open.iter().map(FindingSummary::of).collect(), waived: Vec::new() }
+    FindingSummaries { open: report.open.iter().map(FindingSummary::of).collect_vec(), waived: Vec::new() }
 }
 
 /// The first fix that can be offered for a finding of a report.

@@ -6,6 +6,7 @@ use foldhash::HashSet;
 
 use super::variant::{Method, try_change};
 use super::{Outcome, Trial};
+use crate::collect::CollectVec;
 use crate::evaluation::rules::keys::Ids;
 use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary, Fix, Listed, Touches};
 use crate::evaluation::simulation::evidence::evidence;
@@ -80,6 +81,6 @@ impl<'a> Recommender<'a> {
             let is_judged = is_simulated || !other.rule.topic.is_simulated();
             is_judged && !is_merged && !ids.contains(&(other.rule.id, &other.at[..]))
         };
-        others.iter().map(is_removed).collect()
+        others.iter().map(is_removed).collect_vec()
     }
 }

@@ -3,6 +3,7 @@
 use dsbench_core::simulation::engine::model::{Dependency, Failure, NEVER};
 
 use super::Design;
+use crate::collect::CollectVec;
 use crate::model::system::{FieldRef, System};
 
 /// The peak utilisation of a part without a capacity is taken to be at most this.
@@ -61,7 +62,8 @@ impl Assumed {
 impl Design {
     /// The size of each station, with plausible values in the place of missing ones, and the fields that are missing.
     pub(super) fn plausible_sizes(&self, w: &System<'_>, assumed: Assumed) -> (Vec<Option<Size>>, Vec<Unstated>) {
-        let (mut sizes, mut unstated): (Vec<_>, _) = (self.stations.iter().map(|part| part.size).collect(), Vec::new());
+        let (mut sizes, mut unstated): (Vec<_>, _) =
+            (self.stations.iter().map(|part| part.size).collect_vec(), Vec::new());
         let depth = self.flow.depth.max(1) as f64;
         for station in self.reached() {
             let (part, Some(size)) = (&self.stations[station], &mut sizes[station]) else { continue };

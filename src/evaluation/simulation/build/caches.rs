@@ -4,6 +4,7 @@ use dsbench_core::simulation::engine::model::{Cache, NEVER, time};
 
 use super::stations::small;
 use super::{Design, Flow};
+use crate::collect::CollectVec;
 use crate::model::brief::{Fraction, Or, SkewKind, StampedeGuard};
 use crate::model::system::System;
 use crate::model::system::facts::{CacheView, OperationView};
@@ -66,7 +67,7 @@ impl Design {
             };
             let calls = calls.chain(own.filter(is_of_host));
             let calls: Vec<usize> =
-                calls.filter(|i| self.model.calls[*i].cache.is_none() && lookups[*i] > 0.0).collect();
+                calls.filter(|i| self.model.calls[*i].cache.is_none() && lookups[*i] > 0.0).collect_vec();
             let Some(&first) = calls.first() else { continue };
             let asking =
                 self.workloads.iter().zip(&self.model.workloads).filter(|(_, x)| x.uses[first].per_request > 0.0);

@@ -8,6 +8,7 @@ use foldhash::HashMap;
 
 use super::Design;
 use super::stations::{gate_of, resource_gate, small};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::distance::between;
 use crate::formulas::backoff;
 use crate::model::brief::{
@@ -108,7 +109,7 @@ fn guards_of(c: &CallView<'_>, hosts: u32) -> Guards {
             .limiters_on(c.id)
             .filter_map(|l| gate_of(&l))
             .chain(limits().filter_map(|l| resource_gate(&l)))
-            .collect(),
+            .collect_vec(),
         throttle: sheds.find(|s| s.kind().value == Some(ShedKind::AdaptiveThrottle)).and_then(|s| s.k().value),
     }
 }
@@ -137,7 +138,7 @@ fn network_of(c: &CallView<'_>, timeout: Time) -> Vec<RoundTrip> {
     };
     let (from, to) = (zones(c.caller()), zones(c.callee()));
     let nearest = |a: &Id| to.iter().map(|b| between(w, a, b, &mut w.trace())).min_by(|a, b| a.p50.total_cmp(&b.p50));
-    let trips: Vec<_> = from.iter().filter_map(nearest).collect();
+    let trips = from.iter().filter_map(nearest).collect_vec();
     let matters = trips.iter().any(|trip| trip.p50 >= NEARBY_MS || time(trip.p99) > timeout / 20);
     // 2.326 is the 99th percentile of the standard normal.
     let sigma = |p50: f64, p99: f64| (p99 / p50.max(1e-9)).max(1.0).ln() / 2.326;
@@ -145,7 +146,7 @@ fn network_of(c: &CallView<'_>, timeout: Time) -> Vec<RoundTrip> {
         .iter()
         .filter(|_| matters)
         .map(|trip| RoundTrip { median: time(trip.p50), sigma: sigma(trip.p50, trip.p99) })
-        .collect()
+        .collect_vec()
 }
 
 impl Design {
@@ -175,7 +176,7 @@ impl Design {
             timeout,
             network: network_of(c, timeout),
             attempts: retry.attempts.saturating_mul(retry.behind),
-            retry_on: c.retry_on().value.into_iter().flatten().filter_map(failure_of).collect(),
+            retry_on: c.retry_on().value.into_iter().flatten().filter_map(failure_of).collect_vec(),
             backoff: wait.map_or(plain.backoff, |wait| backoff_of(wait.backoff)),
             deadline: Deadline {
                 own: wait.and_then(|wait| wait.deadline).map_or(NEVER, time),
@@ -203,7 +204,9 @@ impl Design {
             let Some(c) = w.call_at(link.call) else { continue };
             // Calls that carry the same operations are made by the same requests.
             let selector = match c.stated().operations().as_ref().filter(|named| !named.is_empty()) {
-                Some(named) => *selectors.entry(named.iter().map(|o| o.id.text()).collect()).or_insert(index as u32),
+                Some(named) => {
+                    *selectors.entry(named.iter().map(|o| o.id.text()).collect_vec()).or_insert(index as u32)
+                }
                 None => index as u32,
             };
             self.model.calls.push(Call { selector, ..self.call_of(&c, link.to) });

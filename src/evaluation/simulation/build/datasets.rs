@@ -5,6 +5,7 @@ use dsbench_core::simulation::engine::model::{Balancing, Call, Station, Use};
 use super::scale::resize;
 use super::stations::small;
 use super::{Design, StationPart};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::partitioning::hottest_share;
 use crate::evaluation::numbers::served::Model;
 use crate::model::brief::HotKey;
@@ -39,7 +40,7 @@ fn capacities(d: &DatasetView<'_>, shards: f64) -> Vec<(&'static str, f64)> {
     let writes = Some(d.partitioning().shard_cap_rps_w()).filter(Known::stated).and_then(|cap| cap.value);
     let reads = dataset_capacity(d).filter(|found| found.at != d.node_rate().at || d.uncounted_nodes().is_none());
     let both = [("reads", reads.map(|found| found.per_s)), ("writes", writes.map(|each| each.get() * shards))];
-    both.into_iter().filter_map(|(operations, per_s)| Some((operations, per_s.filter(|x| *x > 0.0)?))).collect()
+    both.into_iter().filter_map(|(operations, per_s)| Some((operations, per_s.filter(|x| *x > 0.0)?))).collect_vec()
 }
 
 impl Design {
@@ -53,7 +54,7 @@ impl Design {
             let calls = self.model.stations[i].calls.iter().map(|call| &self.model.calls[*call]);
             calls.filter(|call| super::is_awaited(call)).any(|call| holds(call.to))
         };
-        let mut all: Vec<usize> = (0..self.stations.len()).filter(|i| holds(*i) && !passes_on(*i)).collect();
+        let mut all: Vec<usize> = (0..self.stations.len()).filter(|i| holds(*i) && !passes_on(*i)).collect_vec();
         // A log stores a message once, however many consumer groups read it.
         let group = |i: usize| {
             let is_own = |q: &QueueView<'_>| q.consumer().map(|s| *s.id) == self.stations[i].service;
@@ -73,11 +74,11 @@ impl Design {
             let only_lists = |i: &usize| {
                 self.stations[*i].service.and_then(|id| w.service(&id)).is_some_and(|s| !s.calls_dataset(*d.id))
             };
-            let users: Vec<usize> = self.holders(w, &d).into_iter().filter(only_lists).collect();
+            let users: Vec<usize> = self.holders(w, &d).into_iter().filter(only_lists).collect_vec();
             let is_used = |id: &crate::model::brief::Id| {
                 w.stated().workload().get_index_of(id).is_none_or(|place| w.graph.reach[place].datasets.contains(d.id))
             };
-            let shares: Vec<f64> = self.workloads.iter().map(|id| f64::from(u8::from(is_used(id)))).collect();
+            let shares: Vec<f64> = self.workloads.iter().map(|id| f64::from(u8::from(is_used(id)))).collect_vec();
             self.add_plain_calls(&users, station, &shares);
         }
     }
@@ -104,7 +105,7 @@ impl Design {
                 let place = w.stated().workload().get_index_of(id).filter(|_| !holders.is_empty())?;
                 w.workload(id).filter(|_| w.graph.reach[place].datasets.contains(d.id))
             };
-            let users: Vec<_> = self.workloads.iter().map(user).collect();
+            let users = self.workloads.iter().map(user).collect_vec();
             for (operations, per_s) in limited.into_iter().filter(|_| users.iter().any(Option::is_some)) {
                 let share = |x: &WorkloadView<'_>| {
                     let writes = w.trace().num(x.mix_writes()).unwrap_or(0.0);
@@ -129,7 +130,7 @@ impl Design {
                     1.0,
                     (f64::INFINITY, f64::INFINITY),
                 );
-                let shares: Vec<f64> = users.iter().map(|user| user.as_ref().map_or(0.0, share)).collect();
+                let shares: Vec<f64> = users.iter().map(|user| user.as_ref().map_or(0.0, share)).collect_vec();
                 self.add_plain_calls(&holders, self.stations.len(), &shares);
                 self.model.stations.push(station);
                 self.stations.push(StationPart { dataset: Some((*d.id, operations)), ..StationPart::default() });

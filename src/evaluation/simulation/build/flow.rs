@@ -2,6 +2,8 @@
 
 use dsbench_core::simulation::engine::model::{Budget, Call, Dependency, Gate, Limit, Model, NEVER, Time};
 
+use crate::collect::CollectVec;
+
 /// More attempts of one call rarely fit into a run.
 const MOST_ATTEMPTS: u32 = 100;
 
@@ -30,7 +32,7 @@ fn callers_first(model: &Model) -> Vec<usize> {
     let mut callers = vec![0_usize; model.stations.len()];
     let callees = |station: usize| model.stations[station].calls.iter().map(|call| model.calls[*call].to);
     (0..callers.len()).flat_map(callees).for_each(|to| callers[to] += 1);
-    let mut order: Vec<usize> = (0..callers.len()).filter(|i| callers[*i] == 0).collect();
+    let mut order: Vec<usize> = (0..callers.len()).filter(|i| callers[*i] == 0).collect_vec();
     let mut next = 0;
     while let Some(&station) = order.get(next) {
         for to in callees(station) {

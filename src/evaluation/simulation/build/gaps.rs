@@ -4,6 +4,7 @@ use dsbench_core::simulation::engine::model::Dependency;
 
 use super::Design;
 use super::stations::{awaited_threads, gate_of, resource_gate};
+use crate::collect::CollectVec;
 use crate::model::brief::stated::stated_values;
 use crate::model::brief::{LimitScope, LimiterKind, Or, ResourceLimitKind, SkewKind, Span, entry};
 use crate::model::system::fact::Show;
@@ -14,7 +15,7 @@ use crate::model::system::{FieldRef, Known, System};
 pub(in crate::evaluation::simulation) fn not_modelled(w: &System<'_>, design: &Design) -> Vec<String> {
     let omitted =
         stated_values(w.written()).into_iter().filter(|one| one.field.omitted.covers(&entry::shown(&one.value)));
-    let mut all: Vec<String> = omitted.map(|one| one.path).collect();
+    let mut all: Vec<String> = omitted.map(|one| one.path).collect_vec();
     let is_skewed = |kind| !matches!(kind, SkewKind::Uniform | SkewKind::SingleKey) && !design.caches.is_empty();
     let skews = w.workloads().map(|x| x.skew_kind()).filter(|skew| skew.stated() && skew.value.is_some_and(is_skewed));
     let sized = w.queues().map(|q| q.bound()).filter(|bound| matches!(bound.value, Some(Or::B(Or::B(Or::A(_))))));
@@ -70,7 +71,7 @@ pub(in crate::evaluation::simulation) fn bottlenecks(w: &System<'_>, design: &De
     let stores = caches
         .filter_map(|c| Some(c.backing()?.capacity().ok()?.at))
         .filter(|at| at.id.is_none_or(|id| !is_reached(&id)));
-    limits.chain(w.services().filter_map(of_service)).chain(stores).collect()
+    limits.chain(w.services().filter_map(of_service)).chain(stores).collect_vec()
 }
 
 fn default_of<T: Show>(known: &Known<T>) -> Option<String> {
@@ -90,12 +91,12 @@ pub(in crate::evaluation::simulation) fn guessed(w: &System<'_>, design: &Design
     let rates = workloads.filter_map(|(id, _)| Some(w.workload(id)?.rate_peak())).map(|rate| (rate.at, rate.origin));
     let calls = requested(w, design).filter(|c| c.callee().is_some_and(|s| stations[w.graph.index[s.id]]));
     let policies = calls.flat_map(|c| [(c.timeout().at, c.timeout().origin), (c.attempts().at, c.attempts().origin)]);
-    rates.chain(policies).filter(|(_, origin)| origin.assumed()).map(|(at, _)| at).collect()
+    rates.chain(policies).filter(|(_, origin)| origin.assumed()).map(|(at, _)| at).collect_vec()
 }
 
 /// The defaults that can decide whether the system recovers, as `path = value`.
 pub(in crate::evaluation::simulation) fn defaults(w: &System<'_>, design: &Design) -> Vec<String> {
-    let mut all: Vec<_> = design.workloads.iter().filter_map(|id| default_of(&w.workload(id)?.rate_peak())).collect();
+    let mut all = design.workloads.iter().filter_map(|id| default_of(&w.workload(id)?.rate_peak())).collect_vec();
     for c in requested(w, design) {
         let cancels = c.cancel_propagation().map(|_| "false".to_owned());
         let has_minimum =

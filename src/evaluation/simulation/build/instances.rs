@@ -7,6 +7,7 @@ use dsbench_core::simulation::engine::model::{
 use super::calls::span;
 use super::stations::small;
 use super::{Assumed, Design, Unstated, UnstatedKind};
+use crate::collect::CollectVec;
 use crate::model::brief::refs::{Ref, ToParticipant};
 use crate::model::brief::{LimitScope, Span};
 use crate::model::system::facts::{QueueView, ServiceView};
@@ -60,9 +61,9 @@ impl Design {
         let stations = |name: &Ref<ToParticipant>| {
             let holds = |s: &ServiceView<'_>| s.stated().datasets().iter().flatten().any(|d| d.id == name.id);
             let holders = w.services().filter(|s| w.service(name).is_none() && holds(s)).map(|s| *s.id);
-            holders.chain([name.id]).flat_map(|id| self.stations_named(&id)).collect::<Vec<_>>()
+            holders.chain([name.id]).flat_map(|id| self.stations_named(&id)).collect_vec()
         };
-        names.into_iter().flatten().flat_map(stations).filter(|station| *station != own).collect()
+        names.into_iter().flatten().flat_map(stations).filter(|station| *station != own).collect_vec()
     }
 
     /// Completes the probes, and notes those that do not say whether they wait behind requests.

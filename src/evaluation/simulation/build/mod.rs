@@ -19,6 +19,7 @@ pub(super) use scale::{places, places_of};
 
 use self::assumed::Size;
 use super::options::Error;
+use crate::collect::CollectVec;
 use crate::model::brief::{ArrivalKind, Id, Span};
 use crate::model::system::facts::WorkloadView;
 use crate::model::system::{FieldRef, System};
@@ -195,7 +196,7 @@ impl Design {
     pub fn stations_named(&self, name: &str) -> Vec<usize> {
         let named = |name: &str, of: fn(&StationPart) -> Option<Id>| {
             let is_named = |i: &usize| of(&self.stations[*i]).is_some_and(|id| id.text() == name);
-            Some(self.reached().filter(is_named).collect::<Vec<_>>()).filter(|all| !all.is_empty())
+            Some(self.reached().filter(is_named).collect_vec()).filter(|all| !all.is_empty())
         };
         (named(name, |part| part.service))
             .or_else(|| named(name.strip_prefix("queue.").unwrap_or(name), |part| part.queue))
@@ -210,7 +211,7 @@ impl Design {
             return vec![own];
         }
         let users = w.services().filter(|s| s.stated().datasets().iter().flatten().any(|d| d.id.text() == dataset));
-        users.flat_map(|s| self.stations_named(s.id)).collect()
+        users.flat_map(|s| self.stations_named(s.id)).collect_vec()
     }
 
     /// The calls to a station that are made.
@@ -219,9 +220,9 @@ impl Design {
     }
 
     fn add_workloads(&mut self, w: &System<'_>) {
-        let in_file: Vec<usize> = w.graph.links.iter().map(|link| link.call).collect();
+        let in_file: Vec<usize> = w.graph.links.iter().map(|link| link.call).collect_vec();
         let uses = |per_request: &dyn Fn(usize) -> f64| -> Vec<Use> {
-            in_file.iter().map(|call| Use { per_request: per_request(*call), cacheable: 0.0 }).collect()
+            in_file.iter().map(|call| Use { per_request: per_request(*call), cacheable: 0.0 }).collect_vec()
         };
         let entering =
             || w.workloads().zip(&w.graph.reach).filter_map(|(x, reach)| Some((x, reach.entry?, reach.rate)));

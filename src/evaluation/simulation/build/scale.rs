@@ -5,6 +5,7 @@
 use dsbench_core::simulation::engine::model::{Budget, Call, Gate, Limit, NEVER, SECOND, Station, UNLIMITED, time};
 
 use super::{Design, Flow};
+use crate::collect::CollectVec;
 
 const MOST_REPLICAS: f64 = 1000.0;
 const MOST_CLIENTS: f64 = 10_000.0;
@@ -202,7 +203,7 @@ impl Design {
     /// The design at one `scale`th of its size.
     pub(in crate::evaluation::simulation) fn scaled(&self, scale: f64) -> Self {
         let (mut design, share) = (Self { scale, ..self.clone() }, 1.0 / scale);
-        design.unscaled = self.reached().filter(|i| scale > self.largest_scale_of(*i).max(1.0)).collect();
+        design.unscaled = self.reached().filter(|i| scale > self.largest_scale_of(*i).max(1.0)).collect_vec();
         let model = &mut design.model;
         for (i, station) in model.stations.iter_mut().enumerate().filter(|_| scale > 1.0) {
             let (before, fewer) = (f64::from(station.replicas), (f64::from(station.replicas) * share).round());

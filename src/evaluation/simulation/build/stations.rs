@@ -9,6 +9,7 @@ use super::datasets::hot_share;
 use super::instances::{consumer_scaling, instances_of};
 use super::scale::{all_replicas, resize};
 use super::{Design, StationPart};
+use crate::collect::CollectVec;
 use crate::model::brief::{
     self, Delivery, LimitScope, LimiterKind, Or, QueueDiscipline, QueueKind, ResourceLimitKind, ServiceRole, ShedKind,
     Span,
@@ -134,7 +135,7 @@ fn of_service(s: &ServiceView<'_>, assumed: Option<Size>) -> (Station, StationPa
         replicas,
         balancing,
         hot: if balancing == Balancing::Hash { hot_share(w, reaching.map(|(x, reach)| (x, reach.rate))) } else { 0.0 },
-        gates: w.limiters_on(s.id).filter_map(|l| gate_of(&l)).chain(resources).collect(),
+        gates: w.limiters_on(s.id).filter_map(|l| gate_of(&l)).chain(resources).collect_vec(),
         threads: w.limits_of(s.id).filter_map(|l| awaited_threads(&l)).min().map(|each| Threads { each, call_time: 0 }),
         reject_cost: s.stated().reject_cost().map_or(0.0, brief::Fraction::get),
         instances: instances_of(s),
@@ -210,10 +211,10 @@ impl Design {
     /// Adds the services in the order of the file, then each broker's queue once for each service that consumes it.
     pub(super) fn add_stations(&mut self, w: &System<'_>, sizes: &[Option<Size>]) {
         let size = |station: usize| sizes.get(station).copied().flatten();
-        let mut all: Vec<_> = w.nodes().enumerate().map(|(i, s)| of_service(&s, size(i))).collect();
+        let mut all = w.nodes().enumerate().map(|(i, s)| of_service(&s, size(i))).collect_vec();
         for q in w.queues() {
             let senders = q.senders();
-            let mut consumers: Vec<_> = senders.iter().filter(|c| c.broker().is_some()).map(CallView::callee).collect();
+            let mut consumers = senders.iter().filter(|c| c.broker().is_some()).map(CallView::callee).collect_vec();
             consumers.order_by_key(|s| s.as_ref().map(|s| s.id.text()));
             consumers.dedup_by_key(|s| s.as_ref().map(|s| *s.id));
             if senders.is_empty() && !q.is_awaited() {

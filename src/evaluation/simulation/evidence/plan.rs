@@ -4,6 +4,7 @@ use dsbench_core::simulation::engine::model::Disturbance;
 
 use super::runs::{EVENTS_OF_A_FAULT, Subject};
 use super::{Evidence, Outcome, Tried};
+use crate::collect::CollectVec;
 use crate::evaluation::simulation::build::{Design, UnstatedKind, bottlenecks, guessed};
 use crate::evaluation::simulation::catalogue::{Listed, listed};
 use crate::evaluation::simulation::effects::disturbances;
@@ -33,7 +34,7 @@ fn planned(w: &System<'_>, subject: &Subject, fault: Fault) -> Option<Planned> {
     let disturbances = disturbances(w, &subject.design, &fault).ok()?;
     let involved = involved(&subject.design, &disturbances);
     let at_risk = subject.design.reached().filter(|i| involved[*i] && !drains(subject.harshest(), *i, &disturbances));
-    Some(Planned { at_risk: at_risk.collect(), fault, disturbances, involved })
+    Some(Planned { at_risk: at_risk.collect_vec(), fault, disturbances, involved })
 }
 
 /// The outages of the parts that retries endanger most come first.
@@ -44,9 +45,9 @@ fn in_order(w: &System<'_>, subject: &Subject) -> Vec<(Planned, Vec<FieldRef>)> 
         let worst = struck.iter().map(|i| worst_utilisation(subject.harshest(), *i)).fold(0.0, f64::max);
         Some((!matches!(plan.fault.kind, Kind::Capacity | Kind::Cold | Kind::Load), worst, (plan, failures)))
     };
-    let mut all: Vec<_> = listed(w, &subject.design).into_iter().filter_map(one).collect();
+    let mut all = listed(w, &subject.design).into_iter().filter_map(one).collect_vec();
     all.order_by(|a, b| a.0.cmp(&b.0).then(b.1.total_cmp(&a.1)));
-    all.into_iter().map(|(.., one)| one).collect()
+    all.into_iter().map(|(.., one)| one).collect_vec()
 }
 
 struct Judge<'a> {
@@ -81,7 +82,7 @@ impl Judge<'_> {
         let (w, design) = (self.w, &self.subject.design);
         let mut none = planned(w, self.subject, Fault::none())?;
         let strained = strained(self.subject.harshest());
-        none.at_risk = design.reached().filter(|i| strained[*i] || design.utilisation(*i) > 0.9).collect();
+        none.at_risk = design.reached().filter(|i| strained[*i] || design.utilisation(*i) > 0.9).collect_vec();
         let mut found = Evidence { at_peak: Some(self.outcome(&none)?), ..Evidence::default() };
         if matches!(found.at_peak, Some(Outcome::Fails(_))) {
             return Some(found);
@@ -99,7 +100,7 @@ impl Judge<'_> {
                 self.outcome(&plan)?
             };
             let lacks = design.unstated.iter().filter(|x| x.kind == UnstatedKind::Capacity && plan.involved[x.station]);
-            found.faults.push(Tried { lacks: lacks.map(|x| x.at).collect(), fault: plan.fault, failures, outcome });
+            found.faults.push(Tried { lacks: lacks.map(|x| x.at).collect_vec(), fault: plan.fault, failures, outcome });
         }
         Some(found)
     }

@@ -6,6 +6,7 @@ use dsbench_core::simulation::engine::Log;
 
 use super::plan::Planned;
 use super::{Collapse, Outcome};
+use crate::collect::CollectVec;
 use crate::evaluation::simulation::build::{Assumed, Design, UnstatedKind as K};
 use crate::evaluation::simulation::cause::{Culprit, cause};
 use crate::evaluation::simulation::experiment::{Experiment, MARGIN, Size, struck};
@@ -157,7 +158,7 @@ impl Runner<'_> {
         {
             let kinds: &[K] = if fails { &[K::ServiceTime] } else { &VARIED };
             let open = design.unstated.iter().filter(|x| kinds.contains(&x.kind) && plan.involved[x.station]);
-            return Some(Outcome::Open(open.map(|x| x.at).collect()));
+            return Some(Outcome::Open(open.map(|x| x.at).collect_vec()));
         }
         Some(outcome)
     }
@@ -195,8 +196,8 @@ impl Run {
             Culprit::Breaker(call) | Culprit::Timeout(call) | Culprit::Pool(call) => {
                 vec![FieldRef::entity("call", call)]
             }
-            Culprit::None => design.model.workloads.iter().take(1).map(|x| design.stations[x.entry].at()).collect(),
-            other => other.stations().iter().map(|i| design.stations[*i].at()).collect(),
+            Culprit::None => design.model.workloads.iter().take(1).map(|x| design.stations[x.entry].at()).collect_vec(),
+            other => other.stations().iter().map(|i| design.stations[*i].at()).collect_vec(),
         };
         let is_passing = found.culprit.is_passing();
         Collapse { parts, cause: found.text, is_passing, timeline: self.timeline(), culprit: found.culprit }

@@ -7,6 +7,7 @@ use indexmap::IndexSet;
 use serde::Deserialize;
 
 use super::record::{Fact, Parsed};
+use crate::collect::CollectVec;
 use crate::model::brief::{Arbiter, Brief, Replication, Scheme};
 
 /// `2` or `2+`.
@@ -74,13 +75,13 @@ impl<'a> Deployment<'a> {
             }
         }
         let stated = self.replication.n.map_or(all.len(), |n| n as usize);
-        all.into_iter().cycle().take(stated).collect()
+        all.into_iter().cycle().take(stated).collect_vec()
     }
 
     fn home_zones(self) -> Vec<&'a str> {
         let (all, home) = (self.places(), self.replication.leader_home.as_ref());
         let home = home.and_then(|home| home.split('/').next()).or(all.first().map(|(region, _)| *region));
-        all.into_iter().filter(|(region, _)| Some(*region) == home).map(|(_, zone)| zone).collect()
+        all.into_iter().filter(|(region, _)| Some(*region) == home).map(|(_, zone)| zone).collect_vec()
     }
 
     /// The instances in the region of the leader; 0 if that is not stated.

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::record::Parsed;
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 
 crate::words! {
@@ -84,7 +85,7 @@ impl AidStep {
         let colon = if self.step == Turn::Never { "" } else { ":" };
         let head = format!("**{}{colon}** {}", self.step.label(), self.after_label());
         let head = self.because.iter().fold(head, |head, reason| format!("{head} {reason}"));
-        [Some(head), commands].into_iter().flatten().collect::<Vec<_>>().join("\n\n")
+        [Some(head), commands].into_iter().flatten().collect_vec().join("\n\n")
     }
 }
 
@@ -101,7 +102,7 @@ impl StoreProduct {
         let is_like_engine = !kind.endangers_data() || self.record().replicates_like_engine && !self.is_hosted();
         let records = std::iter::once(self).chain(self.engine().filter(|_| is_like_engine)).map(Self::record);
         let own = |record: &super::Product| -> Vec<AidStep> {
-            record.first_aid.iter().filter(|step| step.kind.0 == kind).cloned().collect()
+            record.first_aid.iter().filter(|step| step.kind.0 == kind).cloned().collect_vec()
         };
         let mut steps = records.map(own).find(|steps| !steps.is_empty()).unwrap_or_default();
         if let Some(status) = self.status().filter(|_| kind.endangers_data() && !steps.is_empty()) {
@@ -116,7 +117,7 @@ impl StoreProduct {
                     .iter()
                     .cloned()
                     .chain([format!("dsbench diagnose {product}{COMPARE}")])
-                    .collect(),
+                    .collect_vec(),
                 because: None,
                 source: status.source.clone(),
                 run: status.run.clone(),

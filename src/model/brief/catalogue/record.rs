@@ -6,6 +6,7 @@ use indexmap::IndexMap;
 use serde::Deserialize;
 
 use super::condition::Condition;
+use crate::collect::CollectVec;
 use crate::model::brief::{Arbiter, Fraction, Isolation, LockProvider, Rate, Scheme, Span, StoreProduct};
 
 use crate::model::brief::{Brief, Value};
@@ -232,5 +233,5 @@ pub(crate) fn product_words(table: &IndexMap<String, String>, brief: &Brief, dat
         };
         wanted.is_none_or(|wanted| wanted == value).then(|| words.replace("{}", &value))
     };
-    table.iter().filter_map(setting).collect()
+    table.iter().filter_map(setting).collect_vec()
 }

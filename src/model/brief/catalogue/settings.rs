@@ -4,6 +4,7 @@ use indexmap::IndexMap;
 use serde::Deserialize;
 
 use super::Ability;
+use crate::collect::CollectVec;
 use crate::model::brief::{StoreProduct, Value};
 
 /// One row of a card.
@@ -139,10 +140,11 @@ impl StoreProduct {
 pub(crate) fn named_in(text: &str) -> Option<(StoreProduct, Option<StoreProduct>)> {
     let lower = text.to_lowercase();
     let is_filler = |word: &&str| ["", "for", "with", "database"].contains(word);
-    let words: Vec<&str> = lower.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !is_filler(word)).collect();
+    let words: Vec<&str> =
+        lower.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !is_filler(word)).collect_vec();
     let runs = (1..=3).rev().flat_map(|length| words.windows(length)).map(<[&str]>::concat);
     let found: Vec<StoreProduct> =
-        runs.filter_map(|name| StoreProduct::named(&name)).filter(|own| *own != StoreProduct::Other).collect();
+        runs.filter_map(|name| StoreProduct::named(&name)).filter(|own| *own != StoreProduct::Other).collect_vec();
     let product = *found.iter().min_by_key(|own| (!own.is_hosted(), own.engine().is_none()))?;
     Some((product, found.into_iter().find(|engine| product.can_run(*engine))))
 }

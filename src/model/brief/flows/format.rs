@@ -2,6 +2,7 @@
 
 use dsbench_flows::syntax;
 
+use crate::collect::CollectVec;
 use crate::model::brief::Date;
 
 const LONGEST_TABLES_OF_5: usize = 100_000;
@@ -51,13 +52,13 @@ fn is_in_word(letter: char) -> bool {
 /// Its words and signs outside texts, in lower case.
 fn tokens(sql: &str) -> Vec<String> {
     let code: Vec<char> =
-        sql.to_lowercase().split('\'').step_by(2).flat_map(|part| part.chars().chain(['\''])).collect();
+        sql.to_lowercase().split('\'').step_by(2).flat_map(|part| part.chars().chain(['\''])).collect_vec();
     let all = code.chunk_by(|a, b| is_in_word(*a) && is_in_word(*b));
-    all.filter(|token| !token[0].is_whitespace()).map(String::from_iter).collect()
+    all.filter(|token| !token[0].is_whitespace()).map(String::from_iter).collect_vec()
 }
 
 fn count(tokens: &[String], phrase: &str) -> usize {
-    let words: Vec<&str> = phrase.split(' ').collect();
+    let words: Vec<&str> = phrase.split(' ').collect_vec();
     tokens.windows(words.len()).filter(|own| **own == *words).count()
 }
 

@@ -4,6 +4,7 @@ use dsbench_core::text::nearest;
 use dsbench_flows::design::identifier;
 use dsbench_flows::syntax::{Form, Item, flatten};
 
+use crate::collect::CollectVec;
 use crate::model::brief::catalogue::Kind;
 use crate::model::brief::{Brief, Edit, Id, StoreProduct, Value, apply, is_id, to_id};
 
@@ -22,8 +23,7 @@ pub(crate) fn implied_parts(brief: &Brief) -> Vec<Edit> {
             parts.add("service", service, []);
         }
     }
-    let bodies: Vec<_> =
-        brief.flow.values().map(|flow| (flow.service.as_ref().map(|own| own.id), flow.body())).collect();
+    let bodies = brief.flow.values().map(|flow| (flow.service.as_ref().map(|own| own.id), flow.body())).collect_vec();
     let steps =
         || bodies.iter().flat_map(|(service, body)| flatten(body).into_iter().map(move |item| (*service, item)));
     steps().for_each(|(_, item)| parts.declare(item));
@@ -66,7 +66,7 @@ impl Parts<'_> {
     /// A name near a known one is a typing error, which the reader or the compiler reports.
     fn is_new(&self, kinds: &[&str], name: &str) -> bool {
         let known = if kinds == KINDS { &self.brief } else { self.written };
-        let names: Vec<String> = kinds.iter().flat_map(|kind| known.ids(kind)).map(|id| identifier(id)).collect();
+        let names: Vec<String> = kinds.iter().flat_map(|kind| known.ids(kind)).map(|id| identifier(id)).collect_vec();
         kinds.iter().all(|kind| self.brief.part(kind, name).is_none())
             && nearest(name, names.iter().map(String::as_str)).is_none_or(|near| strsim::osa_distance(near, name) > 1)
     }
@@ -75,7 +75,7 @@ impl Parts<'_> {
     fn consumers(&self, part: &str, message: &str) -> Vec<Id> {
         let trigger = Some(format!("{part}.{message}"));
         let handlers = self.written.flow.values().filter(|flow| flow.on.as_deref().map(identifier) == trigger);
-        handlers.filter_map(|flow| Some(flow.service.as_ref()?.id)).collect()
+        handlers.filter_map(|flow| Some(flow.service.as_ref()?.id)).collect_vec()
     }
 
     fn declare(&mut self, item: &Item) {
@@ -131,7 +131,7 @@ impl Parts<'_> {
                 .iter()
                 .flat_map(|own| own.datasets.iter().flatten())
                 .map(|own| own.id.text())
-                .collect()
+                .collect_vec()
         };
         // An import puts a server in front of a store, and such a server has no flows.
         let is_server = |id: &&str| self.brief.flow.values().all(|flow| flow.service.as_deref() != Some(id));

@@ -5,6 +5,7 @@ use std::ops::Range;
 use dsbench_flows::design::identifier;
 use dsbench_flows::syntax::{Form, Item, Kind, Piece, flatten};
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit};
 
 /// The paths are those after the rename.
@@ -29,7 +30,7 @@ pub(crate) fn renamed_in_steps(brief: &Brief, kind: &str, from: &str, to: &str) 
         let (id, body) = (if kind == "flow" && **id == *from { to } else { id }, flow.body());
         let names = |_: &str| {
             let all = flatten(&body).into_iter().filter_map(|item| name_of(brief, item, kind));
-            all.filter(|name| name.name() == old).map(|name| name.at.offset..name.end()).collect()
+            all.filter(|name| name.name() == old).map(|name| name.at.offset..name.end()).collect_vec()
         };
         replace(format!("flow.{id}.steps"), flow.steps.as_ref(), &names);
         replace(format!("flow.{id}.on"), flow.on.as_ref(), &qualifiers);
@@ -70,5 +71,5 @@ fn qualifiers(text: &str, name: &str, fits: impl Fn(&str) -> bool) -> Vec<Range<
             && before.matches('\'').count().is_multiple_of(2)
             && plain[place.end..].strip_prefix('.').is_some_and(&fits)
     };
-    plain.match_indices(name).map(|(start, _)| start..start + name.len()).filter(is_qualifier).collect()
+    plain.match_indices(name).map(|(start, _)| start..start + name.len()).filter(is_qualifier).collect_vec()
 }

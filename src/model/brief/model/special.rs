@@ -1,6 +1,7 @@
 //! Field types with custom parsing: the consistency of an operation, percentiles, quorum expressions, and keywords that
 //! replace a value ("unbounded", "none").
 
+use crate::collect::CollectVec;
 use crate::model::brief::reader::{Node, Reader, describe};
 use crate::model::brief::record::{Field, FieldValue, Ty};
 use crate::model::brief::units::{Span, split_number};
@@ -66,7 +67,7 @@ impl Consistency {
     pub fn in_prose(&self) -> String {
         match self {
             Self::Level(level) => level.in_prose(),
-            Self::Session(list) => list.iter().map(|g| g.in_prose()).collect::<Vec<_>>().join(" and "),
+            Self::Session(list) => list.iter().map(|g| g.in_prose()).collect_vec().join(" and "),
             Self::Bounded(bound) => format!("at most {bound} of staleness"),
         }
     }
@@ -91,7 +92,7 @@ impl std::fmt::Display for Consistency {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::Level(level) => level.fmt(f),
-            Self::Session(list) => f.write_str(&list.iter().map(|g| g.word()).collect::<Vec<_>>().join(", ")),
+            Self::Session(list) => f.write_str(&list.iter().map(|g| g.word()).collect_vec().join(", ")),
             Self::Bounded(bound) => write!(f, "bounded {bound}"),
         }
     }

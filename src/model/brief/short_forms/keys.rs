@@ -2,6 +2,7 @@
 
 use super::table::{ADVICE, KEYS, Meaning};
 use super::{Expansion, joined, values};
+use crate::collect::CollectVec;
 use crate::model::brief::Value;
 use crate::model::brief::record::{Field, Ty};
 
@@ -61,9 +62,9 @@ pub(super) fn expansion(place: &Place<'_>, key: &str, value: &Value) -> Option<E
             Meaning::With(field, others) => {
                 let open = others.iter().filter(|(key, word)| super::at(place.table, key) != Some(&(*word).into()));
                 let others = open.map(|(key, word)| to(key, (*word).into()));
-                value.is_str().then(|| std::iter::once(to(field, value.clone())).chain(others).collect())
+                value.is_str().then(|| std::iter::once(to(field, value.clone())).chain(others).collect_vec())
             }
-            Meaning::Inline => value.as_table().map(|all| all.iter().map(|(key, v)| to(key, v.clone())).collect()),
+            Meaning::Inline => value.as_table().map(|all| all.iter().map(|(key, v)| to(key, v.clone())).collect_vec()),
             Meaning::Replicas => {
                 let scheme = place.table.get("scheme").and_then(Value::as_str);
                 let is_settled = scheme.is_none_or(|word| word.parse::<crate::model::brief::Scheme>().is_ok());

@@ -12,6 +12,7 @@ use super::path::{Path, Step};
 use super::record::{Field, Record, Ty};
 use super::rewrite::{set, unset};
 use super::{Brief, Value};
+use crate::collect::CollectVec;
 
 pub(super) use {keys::advice, values::fits};
 
@@ -213,7 +214,7 @@ fn rename(document: &mut DocumentMut, from: &Path, to: &Path) -> Option<()> {
     let (Step::Key(name), above) = to.0.split_last()? else { return None };
     (from.0.split_last()?.1 == above).then_some(())?;
     let (table, old) = holder(document, from)?;
-    let keys: Vec<_> = table.iter().filter_map(|(key, _)| table.key(key).cloned()).collect();
+    let keys = table.iter().filter_map(|(key, _)| table.key(key).cloned()).collect_vec();
     for key in keys.into_iter().skip_while(|key| key.get() != old) {
         let item = table.remove(key.get())?;
         let key =

@@ -1,6 +1,7 @@
 //! Short forms that relate several tables: regions for zones, the ends of a queue, and a store as the target of a call.
 
 use super::{Expansion, Found, at};
+use crate::collect::CollectVec;
 use crate::model::brief::Value;
 
 pub(super) fn find(found: &mut Found<'_>) {
@@ -43,12 +44,12 @@ fn zones(found: &mut Found<'_>) {
     for (path, region) in each(found.root, "region") {
         let Some(zones) = region.get("zones") else { continue };
         let names: Vec<String> = match zones.as_integer() {
-            Some(count @ 1..=26) => ('a'..='z').take(count as usize).map(String::from).collect(),
-            _ => texts(zones).into_iter().flatten().map(String::from).collect(),
+            Some(count @ 1..=26) => ('a'..='z').take(count as usize).map(String::from).collect_vec(),
+            _ => texts(zones).into_iter().flatten().map(String::from).collect_vec(),
         };
         if !names.is_empty() && names.iter().all(|name| crate::model::brief::is_id(name)) {
             let tables = names.iter().map(|name| (format!("{path}.zone.{name}"), empty()));
-            found.add(Expansion::new(&format!("{path}.zones"), tables.collect()));
+            found.add(Expansion::new(&format!("{path}.zones"), tables.collect_vec()));
         }
     }
 }
@@ -56,13 +57,14 @@ fn zones(found: &mut Found<'_>) {
 /// The zones of a region of the brief, as a placement names them.
 fn zones_of(root: &Value, region: &str) -> Vec<String> {
     let zones = root.get("region").and_then(|all| all.get(region)?.get("zone")?.as_table());
-    zones.into_iter().flatten().map(|(zone, _)| format!("{region}/{zone}")).collect()
+    zones.into_iter().flatten().map(|(zone, _)| format!("{region}/{zone}")).collect_vec()
 }
 
 /// The zone or zones that a name without a slash stands for.
 fn place(root: &Value, name: &str) -> String {
     let regions = each(root, "region").flat_map(|(path, _)| zones_of(root, id(&path)));
-    let of_zone: Vec<String> = regions.filter(|zone| zone.split_once('/').is_some_and(|(_, z)| z == name)).collect();
+    let of_zone: Vec<String> =
+        regions.filter(|zone| zone.split_once('/').is_some_and(|(_, z)| z == name)).collect_vec();
     match &of_zone[..] {
         _ if name.contains('/') => name.to_owned(),
         [only] if !exists(root, "region", name) => only.clone(),
@@ -92,7 +94,7 @@ fn places(found: &mut Found<'_>) {
     let lists = each(root, "service").map(|(path, _)| format!("{path}.placement"));
     for path in lists.chain((0..rtts).map(|i| format!("topology.rtt[{i}].between"))) {
         if let Some(names) = at(root, &path).and_then(texts).filter(is_short) {
-            let zones: Vec<String> = names.iter().map(|name| place(root, name)).collect();
+            let zones: Vec<String> = names.iter().map(|name| place(root, name)).collect_vec();
             found.add(Expansion::in_place(&path, zones.into()));
         }
     }
@@ -110,7 +112,7 @@ fn places(found: &mut Found<'_>) {
             let witnesses = replication.get("witnesses").and_then(Value::as_integer).unwrap_or(0);
             let zones = match names.iter().filter(|name| exists(root, "region", name)).count() {
                 1 if names.len() == 1 => Some(vec![place(root, names[0])]),
-                0 => Some(names.iter().map(|name| place(root, name)).collect()),
+                0 => Some(names.iter().map(|name| place(root, name)).collect_vec()),
                 _ => spread(root, &names, replicas.map(|n| n.saturating_add(witnesses))),
             };
             if let Some(zones) = zones {
@@ -132,12 +134,12 @@ fn consistency(found: &mut Found<'_>) {
         let to = match dataset.get("operation").and_then(Value::as_table) {
             Some(all) => {
                 let open = all.iter().filter(|(_, operation)| operation.get("consistency").is_none());
-                open.map(|(name, _)| (field(name, "consistency"), level.clone())).collect()
+                open.map(|(name, _)| (field(name, "consistency"), level.clone())).collect_vec()
             }
             None => ["read", "write"]
                 .into_iter()
                 .flat_map(|kind| [(field(kind, "consistency"), level.clone()), (field(kind, "kind"), kind.into())])
-                .collect::<Vec<_>>(),
+                .collect_vec(),
         };
         if !to.is_empty() {
             found.add(Expansion::new(&format!("{path}.consistency"), to));

@@ -1,6 +1,7 @@
 //! The single things that a change does, each in its phase.
 
 use super::Stage;
+use crate::collect::CollectVec;
 use crate::model::brief::catalogue::Kind;
 use crate::model::brief::{Brief, Dataset, Id, PhaseKind, Value};
 use crate::order::Order;
@@ -84,9 +85,10 @@ impl<'a> Timeline<'a> {
     pub fn new(brief: &'a Brief) -> Self {
         let file = brief.as_filed();
         let mut numbered: Vec<(u64, Id)> =
-            (1..).zip(&file.phase).map(|(place, (id, phase))| (phase.order.unwrap_or(place), *id)).collect();
+            (1..).zip(&file.phase).map(|(place, (id, phase))| (phase.order.unwrap_or(place), *id)).collect_vec();
         numbered.order_by_key(|(order, _)| *order);
-        let mut own = Self { file, phases: numbered.into_iter().map(|(_, id)| id).collect(), alterations: Vec::new() };
+        let mut own =
+            Self { file, phases: numbered.into_iter().map(|(_, id)| id).collect_vec(), alterations: Vec::new() };
         for (path, added, removed) in lifetimes(file) {
             let both = [(added, Alteration::Add(path.clone())), (removed, Alteration::Remove(path))];
             let placed = both.map(|(phase, one)| Some((own.place(phase?)?, one)));
@@ -118,7 +120,11 @@ impl<'a> Timeline<'a> {
     }
 
     pub fn stages(&self) -> Vec<Stage> {
-        [Stage::Today].into_iter().chain(self.phases.iter().copied().map(Stage::After)).chain([Stage::Target]).collect()
+        [Stage::Today]
+            .into_iter()
+            .chain(self.phases.iter().copied().map(Stage::After))
+            .chain([Stage::Target])
+            .collect_vec()
     }
 
     /// The phases of a move, with their places.
@@ -126,7 +132,7 @@ impl<'a> Timeline<'a> {
         let phases = self.phases.iter().filter_map(|phase| self.file.phase.get(phase)).enumerate();
         let own = phases
             .filter(|(_, phase)| phase.r#move.as_ref().map_or(self.file.r#move.len() == 1, |named| named.id == id));
-        own.filter_map(|(place, phase)| Some((place, phase.kind.filter(|kind| kind.moves_data())?))).collect()
+        own.filter_map(|(place, phase)| Some((place, phase.kind.filter(|kind| kind.moves_data())?))).collect_vec()
     }
 
     /// The source and the target of a move.
@@ -157,7 +163,7 @@ impl<'a> Timeline<'a> {
     }
 
     pub fn within(&self, places: impl std::ops::RangeBounds<usize>) -> Vec<&Alteration> {
-        self.alterations.iter().filter(|(place, _)| places.contains(place)).map(|(_, one)| one).collect()
+        self.alterations.iter().filter(|(place, _)| places.contains(place)).map(|(_, one)| one).collect_vec()
     }
 
     pub fn changes(&self, field: &str) -> bool {

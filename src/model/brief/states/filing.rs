@@ -3,6 +3,7 @@
 
 use super::alterations::{Alteration, Timeline, entity_of, is_change};
 use super::{Brief, Stage};
+use crate::collect::CollectVec;
 use crate::model::brief::edit::apply_plainly;
 use crate::model::brief::{Edit, Id, Problem, Value, field_at};
 
@@ -70,7 +71,7 @@ fn filed(file: &Brief, stage: Stage, edit: &Edit) -> Vec<Edit> {
     let is_part = PARTS.contains(&kind) && !(kind == "dataset" && file.queue.contains_key(id));
     let is_unset = matches!(edit, Edit::Unset { .. });
     if !file.has(entity) {
-        return [Some(edit.clone()), (is_part && !is_unset).then(|| mark("added"))].into_iter().flatten().collect();
+        return [Some(edit.clone()), (is_part && !is_unset).then(|| mark("added"))].into_iter().flatten().collect_vec();
     }
     if path == entity {
         return if is_unset && is_part && !is_new { vec![mark("removed")] } else { as_it_is() };
@@ -196,7 +197,7 @@ impl Brief {
                 .chain(marks)
                 .chain((!sets.is_empty()).then(|| Edit::set(path, sets)))
                 .chain(rest)
-                .collect(),
+                .collect_vec(),
         )
     }
 
@@ -238,5 +239,5 @@ pub(in crate::model::brief) fn apply(brief: &mut Brief, edits: &[Edit]) -> Resul
     // Only a part that is still marked as new is taken out of the file.
     let is_needed =
         |edit: &&Edit| edit.path().strip_suffix(".added").is_none_or(|part| !back.contains(&Edit::unset(part)));
-    Ok(back.iter().filter(is_needed).cloned().map(exact).collect())
+    Ok(back.iter().filter(is_needed).cloned().map(exact).collect_vec())
 }

@@ -4,6 +4,7 @@ use indexmap::IndexMap;
 
 use super::alterations::{Alteration, Timeline};
 use super::projection::{Orphan, write};
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit, Id, Maintenance, Reconfig, Replication};
 use crate::text::join;
 
@@ -32,7 +33,7 @@ impl Timeline<'_> {
         let in_any_order = firsts.chain(lasts).map(|(part, is_first)| {
             let some =
                 parts.iter().filter(|(other, _)| (*other == part) == is_first).flat_map(|(_, all)| all.iter().copied());
-            let (brief, orphans) = self.state(&[self.within(..place), moves.clone(), some.collect()].concat());
+            let (brief, orphans) = self.state(&[self.within(..place), moves.clone(), some.collect_vec()].concat());
             let words = if is_first {
                 format!("while only {part} has changed")
             } else {
@@ -40,7 +41,7 @@ impl Timeline<'_> {
             };
             Halfway { brief, words, orphans, group: None }
         });
-        in_any_order.chain(members(before, after)).chain(both_versions(before, after)).collect()
+        in_any_order.chain(members(before, after)).chain(both_versions(before, after)).collect_vec()
     }
 }
 
@@ -62,7 +63,7 @@ fn both_versions(before: &Brief, after: &Brief) -> Vec<Halfway> {
             group: None,
         })
     });
-    mixed.into_iter().flatten().collect()
+    mixed.into_iter().flatten().collect_vec()
 }
 
 /// The zone of each voter, dealt out in turn.
@@ -74,14 +75,14 @@ fn voters(brief: &Brief, replication: &Replication) -> Option<Vec<String>> {
                 zone == pattern
                     || pattern.contains('*') && zone.starts_with(pattern.split('*').next().unwrap_or_default())
             })
-            .collect::<Vec<_>>()
+            .collect_vec()
     };
-    let zones: Vec<String> = replication.placement.as_ref()?.iter().flat_map(|pattern| matching(pattern)).collect();
+    let zones: Vec<String> = replication.placement.as_ref()?.iter().flat_map(|pattern| matching(pattern)).collect_vec();
     let count = replication
         .voters
         .map(|voters| voters as usize)
         .or(replication.scheme.filter(|scheme| scheme.is_consensus()).map(|_| zones.len()))?;
-    Some(zones.into_iter().cycle().take(count).collect())
+    Some(zones.into_iter().cycle().take(count).collect_vec())
 }
 
 /// The configurations between two sets of voters, unless joint consensus skips them.

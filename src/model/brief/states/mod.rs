@@ -22,6 +22,7 @@ use std::sync::{Arc, OnceLock};
 
 use super::reader::did_you_mean;
 use super::{Brief, Id};
+use crate::collect::CollectVec;
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum Stage {
@@ -117,8 +118,7 @@ impl Brief {
     pub(crate) fn at_named(self, name: Option<&str>) -> Result<Self, UnknownStage> {
         let Some(name) = name else { return Ok(self) };
         let phases = self.phase.keys().map(|id| (id.text(), Stage::After(*id)));
-        let all: Vec<_> =
-            [("today", Stage::Today)].into_iter().chain(phases).chain([("target", Stage::Target)]).collect();
+        let all = [("today", Stage::Today)].into_iter().chain(phases).chain([("target", Stage::Target)]).collect_vec();
         let names = || all.iter().map(|(name, _)| *name);
         let help =
             || did_you_mean(name, names()).unwrap_or_else(|| format!("use {}", crate::text::join(names(), "or")));

@@ -1,6 +1,7 @@
 //! The services that a move switches, and the alterations that lead requests to its target.
 
 use super::alterations::{Alteration, Timeline};
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Id, Value};
 
 /// The dataset that a call names.
@@ -29,7 +30,7 @@ impl Timeline<'_> {
         let lists = |id: Id| {
             value.and_then(Value::as_array).is_some_and(|all| all.iter().any(|name| name.as_str() == Some(id.text())))
         };
-        let service = match path.split('.').collect::<Vec<_>>()[..] {
+        let service = match path.split('.').collect_vec()[..] {
             ["service", id, "datasets"] if lists(to) && !lists(from) => Id::from(id),
             ["call", id, "to"] if dataset_called(file, value?.as_str()?) == Some(to) => {
                 file.call.get(id)?.from.as_ref()?.id
@@ -56,7 +57,7 @@ impl Timeline<'_> {
         let callee = match one {
             Alteration::Set(path, value)
                 if matches!(
-                    path.split('.').collect::<Vec<_>>()[..],
+                    path.split('.').collect_vec()[..],
                     ["call", _, "to"] | ["workload", _, "entry_service"]
                 ) =>
             {
@@ -79,18 +80,18 @@ impl Timeline<'_> {
         self.alterations
             .iter()
             .filter(|(_, one)| self.repointed(ends, one).is_some() || self.reaches_new_user(ends, one))
-            .collect()
+            .collect_vec()
     }
 
     /// The services that a move switches, unless those are all users of its source.
     pub fn movers(&self, id: Id) -> Option<Vec<Id>> {
         let ends = self.ends_of(id)?;
         let repointed = || {
-            Some(self.alterations.iter().filter_map(|(_, one)| self.repointed(ends, one)).collect::<Vec<_>>())
+            Some(self.alterations.iter().filter_map(|(_, one)| self.repointed(ends, one)).collect_vec())
                 .filter(|all| !all.is_empty())
         };
         let named =
-            self.file.r#move.get(&id)?.services.as_ref().map(|all| all.iter().map(|service| service.id).collect());
+            self.file.r#move.get(&id)?.services.as_ref().map(|all| all.iter().map(|service| service.id).collect_vec());
         named
             .or_else(repointed)
             .filter(|movers| self.file.service.keys().any(|s| !movers.contains(s) && self.file.uses(s, ends.0)))

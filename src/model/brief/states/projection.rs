@@ -1,6 +1,7 @@
 //! The ordinary brief that some alterations make of a file.
 
 use super::alterations::{Alteration, Timeline, entity_of};
+use crate::collect::CollectVec;
 use crate::model::brief::edit::apply_plainly;
 use crate::model::brief::links::{following, without};
 use crate::model::brief::{Brief, Edit, Id, PhaseKind, Value};
@@ -176,5 +177,5 @@ fn take_out(state: &mut Brief, mut absent: Vec<(String, bool)>, done: &[&Alterat
         .into_iter()
         .filter(|(runner, _)| runner.as_ref().is_none_or(|path| state.has(path)))
         .map(|(_, orphan)| orphan)
-        .collect()
+        .collect_vec()
 }

@@ -1,6 +1,7 @@
 //! The difference between today and the target in words, with one row for each part and phase.
 
 use super::alterations::{Alteration, Timeline, entity_of};
+use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Id, NoteSource, PhaseKind, StoreProduct, TxnProtocol, differences, entry};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -76,7 +77,7 @@ fn changed_values(before: &Brief, after: &Brief, part: &str) -> String {
             (_, new) => format!("{field} {new}"),
         })
     });
-    own.collect::<Vec<_>>().join("; ")
+    own.collect_vec().join("; ")
 }
 
 impl Timeline<'_> {
@@ -129,7 +130,7 @@ impl Timeline<'_> {
                 .filter(|(path, note)| note.source == Some(NoteSource::Import) && entity_of(path) == part);
             let files: indexmap::IndexSet<String> =
                 notes.filter_map(|(_, note)| Some(note.text.as_ref()?.split_once(':')?.0.to_owned())).collect();
-            let row = Row { part, kind, phase, words, files: files.into_iter().collect() };
+            let row = Row { part, kind, phase, words, files: files.into_iter().collect_vec() };
             if !rows.contains(&row) {
                 rows.push(row);
             }

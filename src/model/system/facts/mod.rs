@@ -26,6 +26,7 @@ use crate::model::brief::record::Stated;
 
 mod prelude {
     pub use super::*;
+    pub(crate) use crate::collect::CollectVec;
     pub use crate::facts;
     pub use crate::model::brief::model::*;
     pub use crate::model::brief::record::Defaults;
@@ -53,6 +54,16 @@ pub(super) fn resolve<T>(
     let value = if aside == Some(Origin::NotApplicable) { None } else { default() };
     let origin = aside.unwrap_or(if value.is_some() { Origin::Assumed } else { Origin::Missing });
     Known { value, at, origin }
+}
+
+/// [`resolve`] with the default of the field table. A function pointer keeps it to one instance for each type.
+pub(super) fn resolve_field<T: Clone>(
+    system: &System<'_>,
+    at: FieldRef,
+    stated: Option<&T>,
+    default: fn() -> &'static Option<T>,
+) -> Known<T> {
+    resolve(system, at, stated.cloned(), || default().clone())
 }
 
 /// Declares the view of a record of the brief.
@@ -174,12 +185,14 @@ macro_rules! facts {
         }
     };
     (@get $s:ident, $Rec:ident, $text:literal, $f:ident) => {
-        resolve($s.system(), $s.at.field($text), $s.raw.$f.clone(), || Defaults::<$Rec>::$f().clone())
+        resolve_field($s.system(), $s.at.field($text), $s.raw.$f.as_ref(), Defaults::<$Rec>::$f)
     };
-    (@get $s:ident, $Rec:ident, $text:literal, $a:ident [$A:ident] . $f:ident) => {
-        resolve($s.system(), $s.at.field($text), $s.raw.$a.as_ref().and_then(|x| x.$f.clone()), || Defaults::<$A>::$f().clone())
-    };
-    (@get $s:ident, $Rec:ident, $text:literal, $a:ident [$A:ident] . $b:ident [$B:ident] . $f:ident) => {
-        resolve($s.system(), $s.at.field($text), $s.raw.$a.as_ref().and_then(|x| x.$b.as_ref()).and_then(|x| x.$f.clone()), || Defaults::<$B>::$f().clone())
-    };
+    (@get $s:ident, $Rec:ident, $text:literal, $a:ident [$A:ident] . $f:ident) => {{
+        let stated = if let Some($A { $f: Some(value), .. }) = &$s.raw.$a { Some(value) } else { None };
+        resolve_field($s.system(), $s.at.field($text), stated, Defaults::<$A>::$f)
+    }};
+    (@get $s:ident, $Rec:ident, $text:literal, $a:ident [$A:ident] . $b:ident [$B:ident] . $f:ident) => {{
+        let stated = if let Some($A { $b: Some($B { $f: Some(value), .. }), .. }) = &$s.raw.$a { Some(value) } else { None };
+        resolve_field($s.system(), $s.at.field($text), stated, Defaults::<$B>::$f)
+    }};
 }

@@ -12,7 +12,7 @@ impl System<'_> {
     fn zone_names(&self) -> &[Id] {
         self.memo.zone_names.get_or_init(|| {
             let regions = self.brief.region.iter();
-            regions.flat_map(|(r, region)| region.zone.keys().map(move |z| Id::from(format!("{r}/{z}")))).collect()
+            regions.flat_map(|(r, region)| region.zone.keys().map(move |z| Id::from(format!("{r}/{z}")))).collect_vec()
         })
     }
 
@@ -35,7 +35,7 @@ impl System<'_> {
     pub(super) fn home_zones(&self) -> Option<Vec<Ref<ToZone>>> {
         let home = self.memo.home.get_or_init(|| {
             let (region, first) = self.brief.region.first()?;
-            Some(first.zone.keys().map(|z| Ref::new(&format!("{region}/{z}"))).collect())
+            Some(first.zone.keys().map(|z| Ref::new(&format!("{region}/{z}"))).collect_vec())
         });
         home.clone()
     }

@@ -4,6 +4,7 @@ use dsbench_flows::syntax::{Item, flatten};
 use indexmap::IndexSet;
 
 use super::{Use, bounded};
+use crate::collect::CollectVec;
 use crate::model::brief::catalogue::Kind;
 use crate::model::brief::{Fallback, IdempotencyKeySource, QueueDiscipline, ReadPath, Scheme, StoreProduct};
 use crate::model::system::facts::{CallView, DatasetView};
@@ -36,7 +37,7 @@ impl System<'_> {
 
     pub(crate) fn caveats(&self, step: &Use) -> Vec<Caveat> {
         let calls = step.calls.iter().filter_map(|at| self.call(&at.id?));
-        let mut all: Vec<Caveat> = calls.flat_map(|call| of_call(&call, step)).collect();
+        let mut all: Vec<Caveat> = calls.flat_map(|call| of_call(&call, step)).collect_vec();
         let id = step.part.id.map_or("", |id| id.text());
         match step.part.kind {
             "dataset" => {
@@ -96,7 +97,7 @@ fn of_call(call: &CallView<'_>, step: &Use) -> Vec<Caveat> {
             own.title
         )))
     });
-    stated(call.at, fields).chain(assumption).collect()
+    stated(call.at, fields).chain(assumption).collect_vec()
 }
 
 fn of_dataset(d: &DatasetView<'_>, step: &Use) -> Vec<Caveat> {
@@ -111,7 +112,7 @@ fn of_dataset(d: &DatasetView<'_>, step: &Use) -> Vec<Caveat> {
         ("retention", bounded(d.raw.retention.as_ref()).is_some()),
         ("partitioning.shards", is_relational && step.is_transaction() && d.partitioning().raw.shards > Some(1)),
     ];
-    let mut all: Vec<Caveat> = stated(d.at, fields).collect();
+    let mut all: Vec<Caveat> = stated(d.at, fields).collect_vec();
     if all.is_empty() && diverges(d.replication().raw.scheme) {
         all.push(Caveat::Product(format!("the replication of {}", d.product_title())));
     }

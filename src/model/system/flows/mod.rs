@@ -12,6 +12,7 @@ use dsbench_flows::{Fault, Source};
 
 use super::facts::{CallView, DatasetView, LockView, QueueView};
 use super::{FieldRef, System};
+use crate::collect::CollectVec;
 use crate::model::brief::catalogue::Kind;
 use crate::model::brief::{
     Delivery, FlowInvariant, FlowSteps, Id, Literal, LockProvider, Or, QueueDiscipline, QueueKind, QueueOrdering,
@@ -56,7 +57,7 @@ impl System<'_> {
             .iter()
             .take(NAMED_STORES)
             .map(|d| design::Store { name: d.id.to_string(), ..design::Store::default() });
-        let stores: Vec<design::Store> = searched.iter().map(DatasetView::for_flows).chain(others).collect();
+        let stores: Vec<design::Store> = searched.iter().map(DatasetView::for_flows).chain(others).collect_vec();
         let comparison = brief.flow.keys().next().filter(|_| brief.invariant.is_empty());
         let comparison = comparison.map(|id| design::Invariant {
             name: id.to_string(),
@@ -64,15 +65,15 @@ impl System<'_> {
             ..design::Invariant::default()
         });
         Some(Design {
-            queues: self.queues().map(|queue| queue.for_flows()).collect(),
+            queues: self.queues().map(|queue| queue.for_flows()).collect_vec(),
             services: self
                 .services()
                 .map(|s| design::Service { name: s.id.to_string(), is_external: s.is_external() })
-                .collect(),
-            calls: self.calls().filter(|call| is_used(call.at)).filter_map(|call| call.for_flows()).collect(),
-            locks: self.locks().map(|lock| lock.for_flows(&stores)).collect(),
-            flows: brief.flow.iter().map(|(id, flow)| self.flow_for_search(*id, flow)).collect(),
-            invariants: brief.invariant.iter().map(|(id, own)| invariant(*id, own)).chain(comparison).collect(),
+                .collect_vec(),
+            calls: self.calls().filter(|call| is_used(call.at)).filter_map(|call| call.for_flows()).collect_vec(),
+            locks: self.locks().map(|lock| lock.for_flows(&stores)).collect_vec(),
+            flows: brief.flow.iter().map(|(id, flow)| self.flow_for_search(*id, flow)).collect_vec(),
+            invariants: brief.invariant.iter().map(|(id, own)| invariant(*id, own)).chain(comparison).collect_vec(),
             max_delay: bounded(self.clock().raw.max_msg_delay.as_ref()).map(ms),
             max_pause: bounded(self.clock().raw.max_pause.as_ref()).map(ms),
             stores,
@@ -83,14 +84,14 @@ impl System<'_> {
         let queue = flow.source().and_then(|name| self.queue(&self.written().part("queue", &name)?));
         let handlers = queue.and_then(|queue| Some(queue.raw.consumers?.saturating_mul(queue.raw.batch.unwrap_or(1))));
         let values = |values: &Or<Vec<Literal>, Literal>| match values {
-            Or::A(all) => all.iter().map(literal).collect(),
+            Or::A(all) => all.iter().map(literal).collect_vec(),
             Or::B(one) => vec![literal(one)],
         };
         design::Flow {
             name: id.to_string(),
             service: flow.service.as_ref().map_or(id, |service| service.id).to_string(),
             on: flow.on.clone(),
-            with: flow.with.iter().flat_map(|all| &all.0).map(|(name, own)| (name.clone(), values(own))).collect(),
+            with: flow.with.iter().flat_map(|all| &all.0).map(|(name, own)| (name.clone(), values(own))).collect_vec(),
             runs: flow.runs.unwrap_or(handlers.unwrap_or(RUNS).min(RUNS)) as usize,
             steps: flow.steps.clone().unwrap_or_default(),
         }
@@ -112,7 +113,8 @@ impl System<'_> {
     /// The sentence of each invariant, or else its name.
     pub(crate) fn invariant_texts(&self) -> impl Iterator<Item = (FieldRef, String)> {
         self.written().invariant.iter().map(|(id, own)| {
-            let words: Vec<&str> = own.text.as_deref().unwrap_or(id).trim_end_matches('.').split_whitespace().collect();
+            let words: Vec<&str> =
+                own.text.as_deref().unwrap_or(id).trim_end_matches('.').split_whitespace().collect_vec();
             (FieldRef::entity("invariant", id), words.join(" "))
         })
     }
@@ -128,7 +130,7 @@ fn invariant(id: Id, own: &FlowInvariant) -> design::Invariant {
         condition: own.conditions().next().map(|(_, text)| text.clone()).unwrap_or_default(),
         claim: own.conditions().next().map(|(claim, _)| claim).unwrap_or_default(),
         within: own.within.map(ms),
-        except: Fault::ALL.into_iter().filter(is_left_out).collect(),
+        except: Fault::ALL.into_iter().filter(is_left_out).collect_vec(),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use dsbench_flows::design::{Engine, Feature, Level, StaleReads, Store};
 
+use crate::collect::CollectVec;
 use crate::model::brief::catalogue::{Ability, Fact, Kind};
 use crate::model::brief::{AckLevel, DataClass, FailoverMode, Isolation, ReadPath, Replication, Scheme, StoreProduct};
 use crate::model::system::facts::DatasetView;
@@ -73,20 +74,20 @@ impl DatasetView<'_> {
                 .iter()
                 .flat_map(|all| &all.0)
                 .map(|(key, value)| (key.clone(), super::literal(value)))
-                .collect(),
+                .collect_vec(),
             engine: if self.default_isolation() == Some(Isolation::MysqlRr) {
                 Engine::MySql
             } else {
                 Engine::PostgreSql
             },
             default_level,
-            levels: Level::ALL.into_iter().filter_map(|named| Some((named, meant(named)?))).collect(),
+            levels: Level::ALL.into_iter().filter_map(|named| Some((named, meant(named)?))).collect_vec(),
             lacks: lacking
                 .chain((!has_sql).then_some(Feature::RowLocks))
                 .chain(
                     (self.default_isolation().is_some() && !self.can_be_postgresql()).then_some(Feature::AdvisoryLocks),
                 )
-                .collect(),
+                .collect_vec(),
             stale_reads: self.stale_reads(),
             writes_by_key: self.ability(Ability::SearchedWrites) == Some(false),
             evicts: self.is_evicted_in_flows(),
@@ -112,7 +113,7 @@ impl DatasetView<'_> {
         let lags = |path: Option<ReadPath>| matches!(path, Some(ReadPath::Follower | ReadPath::Nearest));
         let (written, usual) =
             (self.written_replication().and_then(|own| own.read_path), self.replication().raw.read_path);
-        let reads: Vec<_> = self.operations().filter(|operation| !operation.writes()).collect();
+        let reads = self.operations().filter(|operation| !operation.writes()).collect_vec();
         let any_lags = reads.iter().any(|read| {
             let is_strong = read.raw.consistency.as_ref().is_some_and(crate::model::brief::Consistency::linearizable);
             lags(

@@ -2,6 +2,7 @@
 
 use dsbench_flows::syntax::{Form, Item, Kind, Request, flatten};
 
+use crate::collect::CollectVec;
 use crate::model::brief::{FlowSteps, Id};
 use crate::model::system::facts::CallView;
 use crate::model::system::{FieldRef, System};
@@ -45,9 +46,9 @@ impl System<'_> {
         self.memo.uses.get_or_init(|| {
             let of_flow = self.written().flow.iter().flat_map(|(id, flow)| {
                 let body = flow.body();
-                flatten(&body).into_iter().filter_map(|item| self.use_of(*id, flow, item)).collect::<Vec<_>>()
+                flatten(&body).into_iter().filter_map(|item| self.use_of(*id, flow, item)).collect_vec()
             });
-            of_flow.collect()
+            of_flow.collect_vec()
         })
     }
 
@@ -74,7 +75,8 @@ impl System<'_> {
             ("service" | "dataset", None) => call.raw.to.as_deref() == Some(&*id),
             _ => false,
         };
-        let calls = service.iter().flat_map(|from| self.calls_from(from)).filter(carries).map(|call| call.at).collect();
+        let calls =
+            service.iter().flat_map(|from| self.calls_from(from)).filter(carries).map(|call| call.at).collect_vec();
         Some(Use { flow, service, is_in_request, item: item.clone(), part: FieldRef::entity(kind, &id), calls })
     }
 }

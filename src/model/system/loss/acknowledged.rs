@@ -1,6 +1,7 @@
 //! Where acknowledged writes exist after a loss, and whether a new leader can be chosen.
 
 use super::{Part, is_zone_up};
+use crate::collect::CollectVec;
 use crate::model::brief::catalogue::Ability;
 use crate::model::brief::{AckLevel, Arbiter, FailoverMode, InSyncSet, Or, QuorumScope, Scheme};
 use crate::model::system::Provenance;
@@ -56,7 +57,7 @@ impl DatasetView<'_> {
         let scheme = r.scheme().value?;
         let mut zones = r.zones(t)?.ok()?;
         zones.truncate(usize::try_from(r.data_copies().value?).ok()?);
-        let gone: Vec<_> = zones.iter().filter(|zone| !is_zone_up(zone, lost)).collect();
+        let gone = zones.iter().filter(|zone| !is_zone_up(zone, lost)).collect_vec();
         let whole_region = lost.iter().any(|part| matches!(part, Part::Region(_)));
         if !whole_region && r.can(Ability::SharedStorage) {
             return None;

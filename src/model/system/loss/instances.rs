@@ -1,6 +1,7 @@
 //! The load on the instances that remain after a loss.
 
 use super::{Part, is_zone_up};
+use crate::collect::CollectVec;
 use crate::formulas::capacity::instances_left;
 use crate::model::brief::{FailureMode, Id, Site};
 use crate::model::system::facts::{ServiceView, region_of};
@@ -37,7 +38,7 @@ impl ServiceView<'_> {
         let placed = self.stated().placement().is_some() || self.system().stated().region().len() == 1;
         let mut places = self.zones(&mut Provenance::new()).filter(|_| placed)?;
         if unit == Unit::Region {
-            places = places.iter().map(|zone| region_of(zone).into()).collect();
+            places = places.iter().map(|zone| region_of(zone).into()).collect_vec();
         } else if let Some(active) =
             self.raw.sites.as_ref().and_then(|_| self.serving_zones(&[])).filter(|all| all.len() > 1)
         {
@@ -84,7 +85,7 @@ impl ServiceView<'_> {
         let mut zones = match &self.raw.sites {
             Some(sites) => {
                 let serving = sites.iter().filter(|site| site.standby.unwrap_or(false) == is_standby);
-                serving.flat_map(|site| w.zones_of(site.place.as_slice())).collect()
+                serving.flat_map(|site| w.zones_of(site.place.as_slice())).collect_vec()
             }
             None => w.zones_of(self.raw.placement.as_ref()?),
         };
@@ -96,7 +97,7 @@ impl ServiceView<'_> {
     fn spreads(&self) -> Vec<(Vec<Id>, Option<u64>)> {
         match &self.raw.sites {
             Some(sites) => {
-                sites.iter().map(|site| (self.system().zones_of(site.place.as_slice()), site.replicas)).collect()
+                sites.iter().map(|site| (self.system().zones_of(site.place.as_slice()), site.replicas)).collect_vec()
             }
             None => vec![(self.zones(&mut Provenance::new()).unwrap_or_default(), self.raw.replicas)],
         }
@@ -153,7 +154,7 @@ impl ServiceView<'_> {
         }
         // Each world asks this of each service.
         let w = self.system();
-        let all = w.memo.placements.get_or_init(|| w.nodes().map(|s| s.zones(&mut Provenance::new())).collect());
+        let all = w.memo.placements.get_or_init(|| w.nodes().map(|s| s.zones(&mut Provenance::new())).collect_vec());
         let zones = all[*w.graph.index.get(self.id)?].as_ref()?;
         let (down, places) = lost_places(zones, lost);
         (down > 0).then(|| self.growth_without(down, places, &mut Provenance::new()))

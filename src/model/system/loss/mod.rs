@@ -12,6 +12,7 @@ pub(crate) use replicas::{LostQuorum, RemainingReplicas, stated_zones, worst_pla
 
 use super::facts::{DatasetView, FailureView, region_of};
 use super::{FieldRef, System};
+use crate::collect::CollectVec;
 use crate::model::brief::catalogue::Kind as ProductKind;
 use crate::model::brief::{DataClass, Dataset, FailureMode, Id, Scheme, Stance, StoreProduct};
 
@@ -129,11 +130,11 @@ impl Dataset {
 /// The zones of the brief.
 pub(crate) fn zones(w: &System<'_>) -> Vec<Part> {
     let regions = w.stated().region().iter();
-    regions.flat_map(|(id, r)| r.zone.keys().map(move |zone| Part::Zone(format!("{id}/{zone}")))).collect()
+    regions.flat_map(|(id, r)| r.zone.keys().map(move |zone| Part::Zone(format!("{id}/{zone}")))).collect_vec()
 }
 
 pub(crate) fn regions(w: &System<'_>) -> Vec<Part> {
-    w.stated().region().keys().map(|id| Part::Region(*id)).collect()
+    w.stated().region().keys().map(|id| Part::Region(*id)).collect_vec()
 }
 
 /// Everything that can be lost.
@@ -146,7 +147,7 @@ pub(crate) fn parts(w: &System<'_>) -> Vec<Part> {
         .chain(led.map(|d| Part::Leader(*d.id)))
         .chain(w.services().map(|s| Part::Service(*s.id)))
         .chain(w.queues().map(|q| Part::Queue(*q.id)))
-        .collect()
+        .collect_vec()
 }
 
 /// The losses of instances, zones and regions that the brief tolerates.
@@ -155,7 +156,7 @@ pub(crate) fn tolerated_losses<'w>(w: &'w System<'w>) -> Vec<FailureView<'w>> {
     w.failures()
         .filter(|f| matches!(f.stance().value, Some(Stance::TolerateTransparent | Stance::TolerateDegraded)))
         .filter(|f| matches!(*f.stated().mode(), Some(NodeLoss | ProcessCrash | ZoneLoss | RegionLoss)))
-        .collect()
+        .collect_vec()
 }
 
 pub(crate) fn is_zone_up(zone: &str, lost: &[Part]) -> bool {

@@ -1,6 +1,7 @@
 //! The replicas that remain after a loss, and whether they still form a quorum.
 
 use super::{Part, is_zone_up};
+use crate::collect::CollectVec;
 use crate::model::brief::{ReadPath, Scheme, UnderPartition};
 use crate::model::system::facts::{DatasetView, FailureView, OperationView, region_of};
 use crate::model::system::replicas::{Purpose, Quorum, Quorums};
@@ -24,7 +25,7 @@ impl RemainingReplicas {
     pub fn after(d: &DatasetView<'_>, lost: &[Part]) -> Option<Self> {
         let r = d.replication();
         let zones = r.zones(&mut Provenance::new())?.ok()?;
-        let mut up: Vec<bool> = zones.iter().map(|zone| is_zone_up(zone, lost)).collect();
+        let mut up: Vec<bool> = zones.iter().map(|zone| is_zone_up(zone, lost)).collect_vec();
         let leader = r.leader_home().value.and_then(|home| zones.iter().position(|zone| *zone == home.id)).unwrap_or(0);
         if let Some(up) = up.get_mut(leader).filter(|_| lost.contains(&Part::Leader(*d.id))) {
             *up = false;
@@ -48,7 +49,7 @@ impl RemainingReplicas {
 
     /// Whether reads stop, and whether writes stop; `None` while every quorum holds.
     pub fn stopped(&self, d: &DatasetView<'_>) -> Option<(bool, bool)> {
-        let missed: Vec<Purpose> = missed_quorums(&self.quorums, |i| self.is_up(i)).map(|q| q.purpose).collect();
+        let missed: Vec<Purpose> = missed_quorums(&self.quorums, |i| self.is_up(i)).map(|q| q.purpose).collect_vec();
         (!missed.is_empty()).then(|| {
             let reads = missed.contains(&Purpose::Read) || d.operations().any(|o| o.reads() && needs_leader(&o));
             (reads, missed.iter().any(|purpose| *purpose != Purpose::Read))
@@ -100,7 +101,7 @@ pub(crate) fn worst_place<'a>(
             None => places.push((place, vec![i])),
         }
     }
-    let scope: Vec<_> = failure.iter().flat_map(|f| f.stated().scope()).flatten().filter(|s| s.contains('/')).collect();
+    let scope = failure.iter().flat_map(|f| f.stated().scope()).flatten().filter(|s| s.contains('/')).collect_vec();
     let struck =
         |place: &str| scope.is_empty() || scope.iter().any(|s| place == &***s || region_of(s) == region_of(place));
     let mut worst: Option<LostQuorum<'a>> = None;
@@ -122,8 +123,8 @@ pub(crate) fn stated_zones(w: &System<'_>, d: &DatasetView<'_>, count: usize) ->
     let zones = w.zones_of(stated).into_iter().map(|z| z.to_string());
     let pattern = stated.iter().any(|z| z.ends_with('*'));
     Some(if pattern {
-        zones.collect::<Vec<_>>().into_iter().cycle().take(count).collect()
+        zones.collect_vec().into_iter().cycle().take(count).collect_vec()
     } else {
-        zones.take(count).collect()
+        zones.take(count).collect_vec()
     })
 }

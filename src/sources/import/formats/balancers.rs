@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use super::name_of;
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, Value};
 use crate::sources::import::doc::Node;
 use crate::sources::import::join::System;
@@ -60,7 +61,7 @@ pub(super) fn note(node: Node<'_>) -> Vec<Kept> {
     let direct = annotation("target-type")
         .filter(|kind| kind.text() == Some("ip"))
         .map(|kind| setting("direct", "", kind.place()));
-    let settings: Vec<Setting> = idle.into_iter().chain(direct).collect();
+    let settings: Vec<Setting> = idle.into_iter().chain(direct).collect_vec();
     let backends =
         node.list("spec.rules").flat_map(|rule| rule.list("http.paths")).filter_map(|path| path.get("backend"));
     let services = backends.chain(node.at("spec.defaultBackend")).filter_map(|backend| backend.text_at("service.name"));
@@ -70,7 +71,7 @@ pub(super) fn note(node: Node<'_>) -> Vec<Kept> {
         place: place.clone(),
         settings: settings.clone(),
     };
-    services.map(kept).collect()
+    services.map(kept).collect_vec()
 }
 
 type Field = (&'static str, Value, Source, Confidence);
@@ -117,7 +118,7 @@ pub(in crate::sources::import) fn values(system: &System, found: &Resources, fac
         };
         let own = service.workloads.iter().map(|w| &found.workloads[*w]);
         let pods: Vec<&Workload> =
-            own.filter(|w| !labels.is_empty() && labels.iter().all(|label| w.labels.contains(label))).collect();
+            own.filter(|w| !labels.is_empty() && labels.iter().all(|label| w.labels.contains(label))).collect_vec();
         let fields = if kept.kind == BY_NUMBER {
             [not_listening(&pods).filter(|_| service.store.is_none()), None]
         } else {

@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use super::{Format, nothing_more};
+use crate::collect::CollectVec;
 use crate::model::brief::Confidence;
 use crate::sources::import::doc::Node;
 use crate::sources::import::environment::Standing;
@@ -64,7 +65,7 @@ fn one(folder: &str, id: &str, service: Node<'_>, out: &mut Resources) {
     let env = below(folder, ".env");
     let mut workload = Workload::new(name.clone(), service.place());
     workload.layered = true;
-    workload.keys = service.entries().into_iter().map(|(key, _)| key.to_owned()).collect();
+    workload.keys = service.entries().into_iter().map(|(key, _)| key.to_owned()).collect_vec();
     workload.keys.extend(service.at("deploy.restart_policy").map(|_| "restart".to_owned()));
     if matches!(service.text_at("restart"), Some("no" | "false"))
         || service.text_at("deploy.restart_policy.condition") == Some("none")
@@ -90,7 +91,7 @@ fn one(folder: &str, id: &str, service: Node<'_>, out: &mut Resources) {
         workload.extends = base.text().or_else(|| base.text_at("service")).map(|base| (file, base.to_owned()));
     }
     let profiles = service.get("profiles").into_iter().flat_map(Node::items);
-    workload.profiles = profiles.filter_map(Node::text).map(ToOwned::to_owned).collect();
+    workload.profiles = profiles.filter_map(Node::text).map(ToOwned::to_owned).collect_vec();
     variables(service, &env, &mut workload);
     for file in service
         .get("env_file")
@@ -140,7 +141,7 @@ fn one(folder: &str, id: &str, service: Node<'_>, out: &mut Resources) {
     workload.after.extend(after.map(|(other, node)| (Name::new(folder, other), node.place())));
     let conditions = service.get("depends_on").map(Node::entries).unwrap_or_default().into_iter();
     let ended = conditions.filter(|(_, node)| node.text_at("condition") == Some("service_completed_successfully"));
-    workload.awaits_end = ended.map(|(other, _)| other.to_owned()).collect();
+    workload.awaits_end = ended.map(|(other, _)| other.to_owned()).collect_vec();
     workload.is_for_development = is_for_development(folder, service, &workload);
     ports(service, &name, &mut workload, out);
     let mut host = |host: &str| {
@@ -178,7 +179,7 @@ fn one(folder: &str, id: &str, service: Node<'_>, out: &mut Resources) {
 fn is_for_development(folder: &str, service: Node<'_>, workload: &Workload) -> bool {
     const SERVERS: [&str; 7] = ["run dev", "yarn dev", "pnpm dev", "runserver", "--reload", "--watch", "nodemon"];
     let words = service.get("command").into_iter().flat_map(Node::one_or_more).filter_map(Node::text);
-    let command = words.collect::<Vec<_>>().join(" ");
+    let command = words.collect_vec().join(" ");
     let context = service
         .get("build")
         .map(|build| below(folder, build.text().or_else(|| build.text_at("context")).unwrap_or(".")));
@@ -194,7 +195,7 @@ pub(in crate::sources::import) fn join_layers(parts: &mut [Part]) {
     let layers = || parts.iter().flat_map(|part| &part.found.workloads).filter(|w| w.layered);
     let whole: HashSet<Name> = layers().filter(|w| is_whole(w)).map(|w| w.name.clone()).collect();
     for part in parts {
-        let own: Vec<&Workload> = part.found.workloads.iter().filter(|w| w.layered).collect();
+        let own: Vec<&Workload> = part.found.workloads.iter().filter(|w| w.layered).collect_vec();
         let Some(folder) = own.first().map(|w| w.name.space.clone()) else { continue };
         let mut above = folder.rmatch_indices('/').map(|(i, _)| &folder[..i]).chain([""]).filter(|at| *at != folder);
         let adds_to = |project: &&str| {
@@ -255,7 +256,7 @@ pub(in crate::sources::import) fn without_inactive(found: &mut Resources, enviro
     if active.is_empty() || environment.is_none() && inactive.len() > 3 * active.len().max(2) {
         return;
     }
-    let inactive: Vec<String> = found.workloads.extract_if(.., |w| !starts(w)).map(|w| w.name.name).collect();
+    let inactive: Vec<String> = found.workloads.extract_if(.., |w| !starts(w)).map(|w| w.name.name).collect_vec();
     if !inactive.is_empty() {
         let text = "no active profile starts this. To choose one: --env PROFILE".to_owned();
         found.remarks.push(Remark { kind: RemarkKind::LeftOut, what: some_of(&inactive, 3), text, question: None });

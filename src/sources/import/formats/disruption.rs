@@ -7,6 +7,7 @@ use super::lookup::Lookup;
 use super::name_of;
 use super::pods::amount;
 use super::policies::{chosen, index};
+use crate::collect::CollectVec;
 use crate::model::brief::Confidence;
 use crate::sources::import::doc::Node;
 use crate::sources::import::resources::{Kept, Name, Own, Resources, Scaled, Setting};
@@ -23,7 +24,7 @@ pub(super) fn budget(node: Node<'_>) -> Option<Kept> {
     let mut selector = labels(spec.at("selector.matchLabels"));
     for test in spec.at("selector.matchExpressions").into_iter().flat_map(Node::items) {
         // Any other expression could select pods of several workloads.
-        let values: Vec<Node<'_>> = test.get("values")?.items().collect();
+        let values: Vec<Node<'_>> = test.get("values")?.items().collect_vec();
         let (Some("In"), [value]) = (test.text_at("operator"), values.as_slice()) else { return None };
         selector.push((test.text_at("key")?.to_owned(), value.text()?.to_owned()));
     }
@@ -32,7 +33,7 @@ pub(super) fn budget(node: Node<'_>) -> Option<Kept> {
         Some(Setting { key: key.to_owned(), text: value.text()?.to_owned(), place: value.place() })
     };
     let label = |(key, text)| Setting { key: format!("label {key}"), text, place: node.place() };
-    let settings = LIMITS.iter().filter_map(|(key, _)| limit(key)).chain(selector.into_iter().map(label)).collect();
+    let settings = LIMITS.iter().filter_map(|(key, _)| limit(key)).chain(selector.into_iter().map(label)).collect_vec();
     Some(Kept { kind: BUDGET, name: name_of(node), place: node.place(), settings })
 }
 

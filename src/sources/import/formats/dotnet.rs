@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::lookup::{Lookup, Open};
 use super::open::Writer;
 use super::{Format, Project, ProjectReader};
+use crate::collect::CollectVec;
 use crate::model::brief::Confidence;
 use crate::order::Order;
 use crate::sources::import::File;
@@ -74,7 +75,7 @@ fn read(files: &[File<'_>], wanted: Option<&str>) -> Vec<Project> {
             Err(why) => Project::broken(&file.name, why),
         })
     };
-    files.iter().filter_map(project).collect()
+    files.iter().filter_map(project).collect_vec()
 }
 
 /// Variables override the file of the environment, which overrides `appsettings.json`.
@@ -142,7 +143,7 @@ pub(super) fn prepare(found: &mut Resources, wanted: Option<&str>) {
 
 /// `00:00:17`, `1.02:00:00` or `00:00:00.250`, in milliseconds. A number alone counts days.
 fn time_span(text: &str) -> Option<f64> {
-    let parts: Vec<&str> = text.trim().split(':').collect();
+    let parts: Vec<&str> = text.trim().split(':').collect_vec();
     let [first, rest @ ..] = parts.as_slice() else { return None };
     let (days, hours) = if rest.is_empty() { (*first, "0") } else { first.split_once('.').unwrap_or(("0", first)) };
     let minutes =
@@ -175,10 +176,10 @@ fn route<'o>(
 fn yarp(settings: &Settings, owner: &Party, out: &mut Resources) {
     let routes = settings.below("ReverseProxy.Routes");
     for (name, cluster) in settings.below("ReverseProxy.Clusters") {
-        let own: Vec<_> = routes
+        let own = routes
             .iter()
             .filter(|(_, r)| r.text("ClusterId").is_some_and(|id| id.eq_ignore_ascii_case(&name)))
-            .collect();
+            .collect_vec();
         if own.is_empty() && !routes.is_empty() {
             continue;
         }
@@ -190,7 +191,7 @@ fn yarp(settings: &Settings, owner: &Party, out: &mut Resources) {
             let mut fields = route(owner, &host, port, &place, "YARP", out);
             fields.set_or("timeout", cluster.read("HttpRequest.ActivityTimeout", time_span).span(), "100s");
             fields.set("max_concurrency", cluster.read("HttpClient.MaxConnectionsPerServer", count).whole());
-            let limits: Vec<Lookup<f64>> = own.iter().map(|(_, route)| route.read("Timeout", time_span)).collect();
+            let limits: Vec<Lookup<f64>> = own.iter().map(|(_, route)| route.read("Timeout", time_span)).collect_vec();
             if let Some(first) = limits.first().filter(|first| limits.iter().all(|other| other.get() == first.get())) {
                 fields.set("deadline", first.clone().map(crate::sources::import::units::deadline));
             }

@@ -1,6 +1,7 @@
 //! `.env` files: variables that other files use by name.
 
 use super::{Format, nothing_more};
+use crate::collect::CollectVec;
 use crate::model::brief::Confidence;
 use crate::sources::import::doc::Node;
 use crate::sources::import::resources::{Name, Resources, Text, Variables};
@@ -24,6 +25,6 @@ fn read(node: Node<'_>, out: &mut Resources) {
     out.maps.push(Variables {
         name: Name::new("", node.file()),
         secret: false,
-        texts: node.entries().into_iter().filter_map(text).collect(),
+        texts: node.entries().into_iter().filter_map(text).collect_vec(),
     });
 }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::lookup::{Lookup, Open};
 use super::open::Writer;
 use super::{Format, nothing_more};
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, Value};
 use crate::sources::import::doc::Node;
 use crate::sources::import::resources::{About, Entry, Link, Name, Party, Rank, Resources};
@@ -65,7 +66,7 @@ fn hosts(cluster: Node<'_>) -> Vec<Party> {
     let addresses = endpoints.filter_map(|e| e.text_at("endpoint.address.socket_address.address"));
     // Version 2 of the configuration named them directly.
     let old = cluster.list("hosts").filter_map(|h| h.text_at("socket_address.address"));
-    let mut all: Vec<Party> = addresses.chain(old).map(|host| Party::Name(Name::new("", host))).collect();
+    let mut all: Vec<Party> = addresses.chain(old).map(|host| Party::Name(Name::new("", host))).collect_vec();
     all.dedup();
     all
 }
@@ -193,7 +194,7 @@ fn retries(route: Node<'_>, host: Node<'_>, fields: &mut Writer<'_>) {
     }
     let number = policy.count("num_retries").unless(unknown.clone()).or(|| Lookup::Stated(1, place.clone()));
     fields.set("attempts", conditions.clone().and_then(|_, _| number.map(|n| n + 1).whole()));
-    let codes: Vec<&str> = policy.list("retriable_status_codes").filter_map(Node::text).collect();
+    let codes: Vec<&str> = policy.list("retriable_status_codes").filter_map(Node::text).collect_vec();
     fields
         .set("retry_on", conditions.known(|text| retry_on(&text.replace("retriable-status-codes", &codes.join(",")))));
     let hedges = route.find("hedge_policy").or(|| host.find("hedge_policy")).find("hedge_on_per_try_timeout");

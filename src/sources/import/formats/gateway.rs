@@ -3,6 +3,7 @@
 use super::lookup::Open;
 use super::open::Writer;
 use super::{Format, name_of, nothing_more};
+use crate::collect::CollectVec;
 use crate::sources::import::doc::Node;
 use crate::sources::import::resources::{About, Entry, Name, Party, Rank, Resources};
 use crate::sources::import::units::deadline;
@@ -30,7 +31,7 @@ pub(super) fn services(route: Node<'_>) -> Vec<Party> {
         .list("spec.parentRefs")
         .filter(|p| p.text_at("kind") == Some("Service"))
         .filter_map(|p| named(route, p))
-        .collect()
+        .collect_vec()
 }
 
 fn is_foreign(route: Node<'_>, parent: Node<'_>) -> bool {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::lookup::{Lookup, Open};
 use super::open::Writer;
 use super::{Format, nothing_more};
+use crate::collect::CollectVec;
 use crate::formulas::backoff::{Backoff, Growth, Jitter};
 use crate::model::brief::{Confidence, Value};
 use crate::sources::import::doc::Node;
@@ -25,7 +26,7 @@ fn read(node: Node<'_>, out: &mut Resources) {
     let (owner, node) = (Party::Owner(Arc::from(node.file())), node.any_case());
     let part = |name: Node<'_>, key: &str| name.text_at(key).unwrap_or_default().to_owned();
     let entries = node.list("methodConfig").flat_map(|config| config.list("name").map(move |name| (name, config)));
-    let entries: Vec<_> = entries.map(|(name, config)| (part(name, "service"), part(name, "method"), config)).collect();
+    let entries = entries.map(|(name, config)| (part(name, "service"), part(name, "method"), config)).collect_vec();
     let has = |wanted: &str| entries.iter().any(|(service, method, _)| service == wanted && method.is_empty());
     for (service, method, config) in entries.iter().filter(|(service, method, _)| method.is_empty() || !has(service)) {
         let replaces = !service.is_empty() && has("");
@@ -71,7 +72,7 @@ fn about(owner: &Party, service: Option<&str>) -> Vec<About> {
     let mut names = vec![last.to_ascii_lowercase(), long, short];
     names.dedup();
     let calls = |name: String| About::Calls { from: Some(owner.clone()), to: Party::Name(Name::new("", &name)) };
-    names.into_iter().map(calls).collect()
+    names.into_iter().map(calls).collect_vec()
 }
 
 /// The status codes in the order of their numbers, with the words of a brief.

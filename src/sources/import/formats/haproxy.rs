@@ -3,6 +3,7 @@
 use super::lookup::{Lookup, Open};
 use super::open::Writer;
 use super::{Format, Project, ProjectReader, nginx};
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, Value};
 use crate::sources::import::File;
 use crate::sources::import::address::addresses;
@@ -52,7 +53,7 @@ fn sections<'t>(file: &File<'t>) -> Vec<Section<'t>> {
     let (mut out, mut depth) = (Vec::<Section<'t>>::new(), 0_usize);
     for (line, text) in (1..).zip(file.text.lines()) {
         let words = text.split('#').next().unwrap_or_default().split_whitespace();
-        let words: Vec<&str> = words.map(|word| word.trim_matches(['"', '\''])).collect();
+        let words: Vec<&str> = words.map(|word| word.trim_matches(['"', '\''])).collect_vec();
         let Some(first) = words.first().copied() else { continue };
         let control = if first.starts_with("{{") || first.starts_with("{%") {
             words.get(1).copied()
@@ -84,7 +85,7 @@ fn sections<'t>(file: &File<'t>) -> Vec<Section<'t>> {
 
 fn read(files: &[File<'_>], _: Option<&str>) -> Vec<Project> {
     let all: Vec<(&File<'_>, Vec<Section<'_>>)> =
-        files.iter().filter(|f| owns(&f.name)).map(|f| (f, sections(f))).collect();
+        files.iter().filter(|f| owns(&f.name)).map(|f| (f, sections(f))).collect_vec();
     let mut projects = Vec::new();
     for (file, sections) in &all {
         let (mut project, owner) = (Project::new(&file.name), Party::Owner(file.name.clone()));
@@ -175,7 +176,7 @@ impl<'s> Backend<'s> {
             let text = "servers of HAProxy without a host name give no calls. State the calls in the brief".to_owned();
             out.remarks.push(Remark { kind: RemarkKind::LeftOut, what: line.place.to_string(), text, question: None });
         }
-        out.pools.extend((servers.len() > 1).then(|| servers.iter().map(|(_, host, ..)| host.clone()).collect()));
+        out.pools.extend((servers.len() > 1).then(|| servers.iter().map(|(_, host, ..)| host.clone()).collect_vec()));
         let http = self.setting(&["mode"], |mode| Some(mode == "http")).value_or(false) == Ok(true);
         let connect = self.setting(&["timeout", "connect"], duration).filter(|ms| *ms > 0.0);
         let redispatch =
@@ -210,7 +211,7 @@ impl<'s> Backend<'s> {
             if redispatch && servers.len() > 1 {
                 fields.stated("peers", whole(servers.len() as u64), head.clone());
             }
-            let same: Vec<_> = servers.iter().filter(|(_, other, ..)| other == host).collect();
+            let same = servers.iter().filter(|(_, other, ..)| other == host).collect_vec();
             for (field, option) in [("max_concurrency", "maxconn"), ("max_pending", "maxqueue")] {
                 let each = same.iter().map(|(line, .., n)| Some(self.option(line, option).stated()? * (*n)?));
                 let first = self.option(same[0].0, option);
@@ -258,7 +259,7 @@ fn retry_on(text: &str) -> Option<Vec<&'static str>> {
             "all-retryable-errors" => &["connect_fail", "unavailable", "unavailable_after_send", "timeout"],
             _ => return None,
         };
-        out.extend(words.iter().filter(|word| !out.contains(*word)).collect::<Vec<_>>());
+        out.extend(words.iter().filter(|word| !out.contains(*word)).collect_vec());
     }
     Some(out)
 }

@@ -6,6 +6,7 @@ use super::envoy::{balancing, ejection, ratio, retry_on};
 use super::lookup::{Lookup, Open};
 use super::open::Writer;
 use super::{Format, mesh, name_of};
+use crate::collect::CollectVec;
 use crate::formulas::retry::product::product;
 use crate::model::brief::Confidence;
 use crate::sources::import::doc::Node;
@@ -82,10 +83,10 @@ fn read(node: Node<'_>, out: &mut Resources) {
 fn routes(node: Node<'_>, out: &mut Resources) {
     let space = name_of(node).space;
     let party = |host: &str| Party::Name(Name::new(&space, host));
-    let gateways: Vec<&str> = node.list("spec.gateways").filter_map(Node::text).collect();
+    let gateways: Vec<&str> = node.list("spec.gateways").filter_map(Node::text).collect_vec();
     if gateways.iter().any(|gateway| *gateway != "mesh") {
         for route in node.list("spec.http") {
-            let mut hosts: Vec<&str> = route.list("route").filter_map(|d| d.text_at("destination.host")).collect();
+            let mut hosts: Vec<&str> = route.list("route").filter_map(|d| d.text_at("destination.host")).collect_vec();
             hosts.dedup();
             out.entries.extend(hosts.into_iter().map(|host| Entry { to: party(host), place: route.place(), rank: 0 }));
         }
@@ -107,7 +108,7 @@ fn routes(node: Node<'_>, out: &mut Resources) {
     // The first route that matches counts. Routes for some users or callers say nothing about the others.
     let usual: Vec<Node<'_>> = match node.list("spec.http").find(takes_all) {
         Some(route) => vec![route],
-        None => node.list("spec.http").filter(by_path).collect(),
+        None => node.list("spec.http").filter(by_path).collect_vec(),
     };
     let first = out.facts.len();
     for host in node.list("spec.hosts").filter_map(Node::text) {
@@ -231,7 +232,7 @@ fn values(system: &System, found: &Resources, out: &mut Vec<Fact>) {
         // Only the most specific rule counts: that of the port, of the host, or of a wildcard.
         let wild = |call: &&Call| !rules.contains(&(call.to, None)) && covers(fact, call, system, found);
         let own = mesh::callee(system, fact).map(|to| calls.get(&to).cloned().unwrap_or_default());
-        for call in own.unwrap_or_else(|| system.calls.iter().filter(wild).collect()) {
+        for call in own.unwrap_or_else(|| system.calls.iter().filter(wild).collect_vec()) {
             let called = call.port.or_else(|| system.services[call.to].ports.last()?.number);
             let by_port = called.filter(|_| fact.rank == Rank::Service && rules.contains(&(call.to, called)));
             let of_connections = matches!(&*fact.field, "connect_timeout" | "outlier_ejection" | CONNECTIONS);

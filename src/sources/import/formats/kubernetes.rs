@@ -3,6 +3,7 @@
 use super::balancers::{self, Serving};
 use super::lookup::Lookup;
 use super::{Format, disruption, name_of, pods, policies, volumes};
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, Value};
 use crate::sources::import::address::possible;
 use crate::sources::import::doc::Node;
@@ -205,7 +206,7 @@ fn mesh(pod: Node<'_>, out: &mut Resources) {
 
 pub(super) fn labels(node: Option<Node<'_>>) -> Vec<(String, String)> {
     let entries = node.map(Node::entries).unwrap_or_default();
-    entries.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value.text()?.to_owned()))).collect()
+    entries.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value.text()?.to_owned()))).collect_vec()
 }
 
 pub(super) fn container(node: Node<'_>, out: &mut Workload) {
@@ -253,7 +254,7 @@ fn text(name: &str, value: Node<'_>, trust: Confidence) -> Option<Text> {
 
 fn variables(node: Node<'_>, keys: &[&str]) -> Option<Variables> {
     let entries = keys.iter().filter_map(|key| node.get(key)).flat_map(Node::entries);
-    let texts: Vec<Text> = entries.filter_map(|(name, value)| text(name, value, Confidence::High)).collect();
+    let texts: Vec<Text> = entries.filter_map(|(name, value)| text(name, value, Confidence::High)).collect_vec();
     (!texts.is_empty()).then(|| Variables { name: name_of(node), secret: false, texts })
 }
 
@@ -311,7 +312,7 @@ fn host(node: Node<'_>, out: &mut Resources) {
         |port: Node<'_>| port.text_at("targetPort").filter(|to| to.parse::<u16>().is_err()).map(ToOwned::to_owned);
     let targets = node.list("spec.ports").map(target).collect::<Option<Vec<String>>>();
     out.named_ports.extend(targets.map(|targets| (name.clone(), targets)));
-    out.hosts.push(Host { name, place: node.place(), behind, ports: ports.collect(), layered: false });
+    out.hosts.push(Host { name, place: node.place(), behind, ports: ports.collect_vec(), layered: false });
 }
 
 fn ingress(node: Node<'_>, out: &mut Resources) {

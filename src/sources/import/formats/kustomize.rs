@@ -1,6 +1,7 @@
 //! Kustomize: maps of variables that a `kustomization.yaml` generates. Which files count is decided in `select.rs`.
 
 use super::{Format, nothing_more};
+use crate::collect::CollectVec;
 use crate::model::brief::Confidence;
 use crate::sources::import::doc::Node;
 use crate::sources::import::resources::{Name, Resources, Text, Variables};
@@ -30,7 +31,7 @@ fn read(node: Node<'_>, out: &mut Resources) {
                 trust: Confidence::High,
             })
         });
-        out.maps.push(Variables { name: name.clone(), secret: kind == "secretGenerator", texts: texts.collect() });
+        out.maps.push(Variables { name: name.clone(), secret: kind == "secretGenerator", texts: texts.collect_vec() });
         for files in ["envs", "env"] {
             for file in map.get(files).into_iter().flat_map(Node::one_or_more).filter_map(Node::text) {
                 out.same.push((name.clone(), below(folder, file)));

@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use super::lookup::{Lookup, Open};
 use super::open::Writer;
 use super::{Format, gateway, mesh, name_of};
+use crate::collect::CollectVec;
 use crate::model::brief::Confidence;
 use crate::sources::import::doc::Node;
 use crate::sources::import::join::{System, in_use};
@@ -95,7 +96,7 @@ fn profile(node: Node<'_>, out: &mut Resources) {
     let mut fields = Writer::new(&mut out.facts, about, Rank::Route, "Linkerd", node.place());
     fields.stated("", true, node.place());
     // One call in a brief covers all routes, so a timeout counts only if all routes have the same.
-    let times: Vec<Lookup<f64>> = node.list("spec.routes").map(|route| route.millis("timeout")).collect();
+    let times: Vec<Lookup<f64>> = node.list("spec.routes").map(|route| route.millis("timeout")).collect_vec();
     if let Some(first) = times.first().filter(|first| times.iter().all(|other| other.get() == first.get())) {
         fields.set("deadline", first.clone().map(deadline));
     }

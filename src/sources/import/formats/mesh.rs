@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use super::name_of;
+use crate::collect::CollectVec;
 use crate::model::brief::Confidence;
 use crate::sources::import::doc::Node;
 use crate::sources::import::join::{Call, System};
@@ -25,11 +26,11 @@ pub(super) fn hold(facts: &mut [Fact], mesh: &str, port: Option<u64>) {
 pub(super) fn release(facts: &mut Vec<Fact>, mesh: &str) -> Vec<(Option<u16>, Fact)> {
     let held = facts.extract_if(.., |fact| fact.field.split_once(HELD).is_some_and(|(name, _)| name == mesh));
     let plain = |mut fact: Fact| {
-        let parts: Vec<String> = fact.field.splitn(3, HELD).map(ToOwned::to_owned).collect();
+        let parts: Vec<String> = fact.field.splitn(3, HELD).map(ToOwned::to_owned).collect_vec();
         fact.field = parts.last().cloned().unwrap_or_default().into();
         (parts.get(1).and_then(|port| port.parse().ok()).filter(|port| *port > 0), fact)
     };
-    held.map(plain).collect()
+    held.map(plain).collect_vec()
 }
 
 /// The calls to each service.
@@ -85,7 +86,7 @@ pub(super) fn members(mesh: &str, system: &System, found: &Resources) -> Vec<Opt
             None => Some(Confidence::High),
         }
     };
-    system.services.iter().map(member).collect()
+    system.services.iter().map(member).collect_vec()
 }
 
 /// How sure it is that the proxy sees the requests of a call. It cannot read TLS or other protocols.

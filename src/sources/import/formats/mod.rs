@@ -43,6 +43,7 @@ use super::join::System;
 use super::resources::{Fact, Name, Resources};
 use super::source::Place;
 use super::{File, Options};
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 /// A format of configuration files.
@@ -139,7 +140,7 @@ pub(super) static PROJECTS: &[ProjectReader] =
 pub(super) fn projects(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
     let mut files = files.to_vec();
     files.order_by(|a, b| a.name.cmp(&b.name));
-    PROJECTS.iter().flat_map(|reader| (reader.read)(&files, environment)).collect()
+    PROJECTS.iter().flat_map(|reader| (reader.read)(&files, environment)).collect_vec()
 }
 
 /// Completes the resources that need several documents, before they are joined.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::lookup::{Lookup, Open};
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, Value};
 use crate::sources::import::join::System;
 use crate::sources::import::resources::{About, Fact, Rank, Remark, RemarkKind};
@@ -116,7 +117,7 @@ fn reason(fact: &Fact) -> Option<&str> {
 /// Replaces the marks of open fields by remarks, and removes the values that an unread setting would override. Returns
 /// one remark for all of them.
 pub(crate) fn resolve(system: &System, facts: &mut Vec<Fact>, remarks: &mut Vec<Remark>) -> Option<Remark> {
-    let marks: Vec<Fact> = facts.extract_if(.., |fact| reason(fact).is_some()).collect();
+    let marks: Vec<Fact> = facts.extract_if(.., |fact| reason(fact).is_some()).collect_vec();
     let fields: HashSet<&str> = marks.iter().map(|mark| &*mark.field).collect();
     let mut open: HashMap<(String, &str), &Fact> = HashMap::new();
     for mark in &marks {

@@ -4,6 +4,7 @@
 use super::lookup::Lookup;
 use super::open::Writer;
 use super::{Format, name_of, nothing_more, poolers, postgres, topologies};
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, StoreProduct, Value};
 use crate::sources::import::doc::Node;
 use crate::sources::import::resources::{About, Behind, Fact, Host, Name, Party, Rank, Resources, Workload};
@@ -295,7 +296,7 @@ fn hosts(node: Node<'_>, operator: &Operator) -> Vec<String> {
         node.list("spec.cassandra.datacenters")
             .filter_map(|one| Some(format!("{cluster}-{}", one.text_at("metadata.name")?))),
     );
-    names.iter().flat_map(|name| operator.hosts.iter().map(move |host| host.replace('*', name))).collect()
+    names.iter().flat_map(|name| operator.hosts.iter().map(move |host| host.replace('*', name))).collect_vec()
 }
 
 /// The source of a default of a product.
@@ -331,8 +332,8 @@ fn typed(text: &str) -> Value {
 fn every<'d>(node: Node<'d>, path: &str) -> Vec<Node<'d>> {
     match path.split_once(".*.") {
         Some((before, after)) => {
-            node.at(before).into_iter().flat_map(Node::items).flat_map(|item| every(item, after)).collect()
+            node.at(before).into_iter().flat_map(Node::items).flat_map(|item| every(item, after)).collect_vec()
         }
-        None => node.at(path).into_iter().collect(),
+        None => node.at(path).into_iter().collect_vec(),
     }
 }

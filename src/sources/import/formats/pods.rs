@@ -1,6 +1,7 @@
 //! Settings of a Kubernetes workload that decide how its pods start, stop and spread.
 
 use super::lookup::Lookup;
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, Value};
 use crate::sources::import::doc::Node;
 use crate::sources::import::resources::{Own, Workload};
@@ -93,7 +94,7 @@ fn acts_after(probe: Node<'_>) -> Option<(f64, Source)> {
     // The kubelet starts a check only after the one before it has ended.
     let period = if timeout.value_or(1.0).ok()? > period.value_or(10.0).ok()? { timeout } else { period };
     let ms = threshold.value_or(3.0).ok()? * period.value_or(10.0).ok()? * 1000.0;
-    let places: Vec<Place> = [threshold.place(), period.place()].into_iter().flatten().cloned().collect();
+    let places: Vec<Place> = [threshold.place(), period.place()].into_iter().flatten().cloned().collect_vec();
     Some((ms, if places.is_empty() { default(probe.place()) } else { Source::Files(places) }))
 }
 
@@ -159,7 +160,7 @@ fn sleep(container: Node<'_>) -> Option<(f64, Place)> {
     let parts = hook.at("exec.command")?.items();
     let split = |c: char| c.is_whitespace() || c == ';';
     let words = parts.flat_map(|part| part.text().unwrap_or_default().split(split).map(move |word| (word, part)));
-    let words: Vec<_> = words.filter(|(word, _)| !word.is_empty()).collect();
+    let words = words.filter(|(word, _)| !word.is_empty()).collect_vec();
     // In a loop or a branch, the sleep says nothing about the length of the hook.
     if words.iter().any(|(word, _)| matches!(*word, "while" | "until" | "for" | "if" | "||")) {
         return None;
@@ -186,7 +187,7 @@ fn selects_own(rule: Node<'_>, workload: &Workload) -> bool {
     let differs =
         |key: &str, wanted: &[&str]| own(key).map_or(!workload.labels.is_empty(), |text| !wanted.contains(&text));
     let fails = |test: Node<'_>| {
-        let values: Vec<&str> = test.list("values").filter_map(Node::text).collect();
+        let values: Vec<&str> = test.list("values").filter_map(Node::text).collect_vec();
         test.text_at("operator") == Some("In") && test.text_at("key").is_some_and(|key| differs(key, &values))
     };
     let wanted = super::kubernetes::labels(rule.at("labelSelector.matchLabels"));

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, Value};
 use crate::sources::import::join::System;
 use crate::sources::import::resources::{About, Fact, Kept, Rank, Resources, Workload};
@@ -24,12 +25,12 @@ pub(super) fn index(workloads: &[Workload]) -> Index<'_> {
 /// The workloads that have all labels that a policy stores under the prefix `word`.
 pub(super) fn chosen(kept: &Kept, word: &str, index: &Index<'_>, workloads: &[Workload]) -> Vec<usize> {
     let wanted = kept.settings.iter().filter_map(|s| Some((s.key.strip_prefix(word)?, s.text.as_str())));
-    let wanted: Vec<(&str, &str)> = wanted.collect();
+    let wanted: Vec<(&str, &str)> = wanted.collect_vec();
     let rarest = wanted.iter().map(|label| index.get(label).map_or(&[][..], Vec::as_slice)).min_by_key(|of| of.len());
     let fits = |w: &Workload| {
         w.name.near(&kept.name) && wanted.iter().all(|(key, text)| w.labels.iter().any(|(k, v)| k == key && v == text))
     };
-    rarest.into_iter().flatten().copied().filter(|i| fits(&workloads[*i])).collect()
+    rarest.into_iter().flatten().copied().filter(|i| fits(&workloads[*i])).collect_vec()
 }
 
 /// The flags of controllers that elect a leader, with the fields and the defaults of the Kubernetes client.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use super::{Format, nothing_more};
+use crate::collect::CollectVec;
 use crate::model::brief::{Sli, Span, Value};
 use crate::sources::import::doc::Node;
 use crate::sources::import::ids::draft;
@@ -26,13 +27,13 @@ fn fits(node: Node<'_>) -> bool {
 
 fn read(node: Node<'_>, out: &mut Resources) {
     let groups = node.get("spec").unwrap_or(node).get("groups").into_iter().flat_map(Node::items);
-    let rules: Vec<Node<'_>> = groups.filter_map(|g| g.get("rules")).flat_map(Node::items).collect();
+    let rules: Vec<Node<'_>> = groups.filter_map(|g| g.get("rules")).flat_map(Node::items).collect_vec();
     let objectives = objectives(&rules, out);
     // A burn-rate alert is a pair of its objective, not a separate alert.
     let others = rules
         .into_iter()
         .filter(|rule| pair(*rule).is_none() || slo_of(*rule).is_none_or(|id| !objectives.contains(&id)));
-    let alerts: Vec<(&str, Node<'_>)> = others.filter_map(|rule| Some((rule.text_at("alert")?, rule))).collect();
+    let alerts: Vec<(&str, Node<'_>)> = others.filter_map(|rule| Some((rule.text_at("alert")?, rule))).collect_vec();
     // An alert is often repeated for each severity.
     let mut names: BTreeMap<&str, usize> = BTreeMap::new();
     for (name, _) in &alerts {
@@ -78,7 +79,7 @@ fn objectives(rules: &[Node<'_>], out: &mut Resources) -> Vec<String> {
             add("threshold", time.to_string().into(), node);
         }
         if let Some(first) = own().find(|other| pair(*other).is_some()) {
-            add("alert_pairs", Value::Array(own().filter_map(pair).collect()), first);
+            add("alert_pairs", Value::Array(own().filter_map(pair).collect_vec()), first);
         }
         ids.push(id);
     }
@@ -148,7 +149,7 @@ fn alert(id: &str, rule: Node<'_>, out: &mut Resources) {
         out.facts.push(Fact::stated(about.clone(), field, value, node.place(), Rank::Service));
     };
     if let Some((expr, text)) = rule.get("expr").and_then(|n| Some((n, n.text()?))) {
-        let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+        let text = text.split_whitespace().collect_vec().join(" ");
         // A longer expression does not fit the field; the alert keeps its line.
         if (1..=400).contains(&text.chars().count()) {
             if let Some(threshold) = threshold(&text) {

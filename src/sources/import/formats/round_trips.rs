@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use indexmap::{IndexMap, IndexSet};
 
 use super::{Format, nothing_more};
+use crate::collect::CollectVec;
 use crate::formulas::latency::{great_circle_km, rtt_floor_ms};
 use crate::geography;
 use crate::model::brief::{Brief, Confidence, Value, to_id};
@@ -49,11 +50,11 @@ pub(crate) fn cells<'t>(text: &str) -> Vec<(u32, Cow<'t, str>, Cow<'t, str>)> {
         return Vec::new();
     };
     // A header that begins with a region has no corner cell.
-    let rows: Vec<_> = rows.collect();
+    let rows = rows.collect_vec();
     let corner = usize::from(
         head[0].is_empty() || rows.iter().all(|row| row[0] != head[0]) && geography::place(&id(&head[0])).is_none(),
     );
-    let (columns, mut all): (Vec<String>, _) = (head.iter().skip(corner).map(id).collect(), Vec::new());
+    let (columns, mut all): (Vec<String>, _) = (head.iter().skip(corner).map(id).collect_vec(), Vec::new());
     // Only in a lower triangle do the cells of a short row lie under their columns.
     let is_triangle =
         rows.iter().all(|row| columns.iter().position(|own| *own == id(&row[0])).is_none_or(|i| row.len() <= i + 2));
@@ -144,7 +145,7 @@ fn read(node: Node<'_>, out: &mut Resources) {
     out.facts.extend((!pairs.is_empty()).then(|| Fact {
         about: About::Entity("topology".to_owned()),
         field: "rtt".into(),
-        value: Value::Array(pairs.iter().map(row).collect()),
+        value: Value::Array(pairs.iter().map(row).collect_vec()),
         source: Source::Measured(node.place()),
         confidence: Confidence::High,
         rank: Rank::Service,
@@ -172,5 +173,5 @@ pub(crate) fn for_brief(brief: &Brief, rows: &[Value]) -> Vec<Value> {
         row.insert("between".to_owned(), between.into());
         Some(Value::Table(row))
     };
-    rows.iter().filter_map(renamed).collect()
+    rows.iter().filter_map(renamed).collect_vec()
 }

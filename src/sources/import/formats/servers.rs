@@ -1,5 +1,6 @@
 //! The keep-alive of the HTTP server that a container starts.
 
+use crate::collect::CollectVec;
 use crate::model::brief::Confidence;
 use crate::sources::import::doc::Node;
 use crate::sources::import::resources::Own;
@@ -55,9 +56,9 @@ const SERVERS: [Server; 4] = [
 
 /// None where a variable or a file of settings may state it.
 pub(super) fn keep_alive(container: Node<'_>) -> Option<Own> {
-    let parts: Vec<Node<'_>> = container.list("command").chain(container.list("args")).collect();
+    let parts: Vec<Node<'_>> = container.list("command").chain(container.list("args")).collect_vec();
     let words: Vec<&str> =
-        parts.iter().filter_map(|part| part.text()).flat_map(|text| text.split([' ', '=', '\n'])).collect();
+        parts.iter().filter_map(|part| part.text()).flat_map(|text| text.split([' ', '=', '\n'])).collect_vec();
     let position = |command: &[&str]| {
         words
             .windows(command.len())

@@ -2,6 +2,7 @@
 
 use super::open::Writer;
 use super::{Format, name_of, nothing_more};
+use crate::collect::CollectVec;
 use crate::model::brief::Value;
 use crate::sources::import::doc::Node;
 use crate::sources::import::ids::draft;
@@ -77,7 +78,7 @@ fn sloth(node: Node<'_>, out: &mut Resources) {
             ),
         ];
         let pairs: Vec<Value> =
-            pairs.into_iter().filter(|(on, _)| *on).flat_map(|(_, pairs)| pairs).map(pair).collect();
+            pairs.into_iter().filter(|(on, _)| *on).flat_map(|(_, pairs)| pairs).map(pair).collect_vec();
         if !pairs.is_empty() {
             slo.default("alert_pairs", Value::Array(pairs), "Sloth", one);
         }
@@ -91,7 +92,7 @@ fn pair((burn, long, short, budget): (f64, &str, &str, &str)) -> Value {
 fn open_slo(node: Node<'_>, out: &mut Resources) {
     let name = name_of(node).name;
     let Some(spec) = node.get("spec") else { return };
-    let targets: Vec<Node<'_>> = spec.get("objectives").into_iter().flat_map(Node::items).collect();
+    let targets: Vec<Node<'_>> = spec.get("objectives").into_iter().flat_map(Node::items).collect_vec();
     for (i, target) in targets.iter().enumerate() {
         let id = if i == 0 { draft(&name) } else { draft(&format!("{name}-{}", i + 1)) };
         let mut slo = Slo { id, out };

@@ -4,6 +4,7 @@ use super::lookup::{Lookup, Open};
 use super::open::Writer;
 use super::operators::defaults;
 use super::{Format, name_of};
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 use crate::sources::import::doc::Node;
 use crate::sources::import::expand::filled;
@@ -108,7 +109,7 @@ fn settings(node: Option<Node<'_>>) -> Vec<Setting> {
         .into_iter()
         .filter_map(setting)
         .chain(more.map(|place| Setting { key: MORE.into(), text: String::new(), place }))
-        .collect()
+        .collect_vec()
 }
 
 fn setting<T>(kept: &Kept, key: &str, parse: impl Fn(&str) -> Option<T>) -> Lookup<T> {
@@ -152,7 +153,7 @@ fn voters(cluster: &Name, voters: Lookup<u64>, scheme: &str, out: &mut Vec<Fact>
 fn values(system: &System, found: &Resources, out: &mut Vec<Fact>) {
     let of_kind = |kind: &'static str| found.kept.iter().filter(move |kept| kept.kind == kind);
     // The controllers of all pools of a cluster vote.
-    let mut clusters: Vec<&Name> = of_kind("controllers").map(|pool| &pool.name).collect();
+    let mut clusters: Vec<&Name> = of_kind("controllers").map(|pool| &pool.name).collect_vec();
     clusters.sort_unstable();
     clusters.dedup();
     for name in clusters {

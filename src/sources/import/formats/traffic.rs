@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use super::lookup::Open;
 use super::open::Writer;
 use super::{Format, nothing_more};
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, Value};
 use crate::order::Order;
 use crate::sources::import::doc::Node;
@@ -188,7 +189,7 @@ pub(in crate::sources::import) fn services(name: &str, place: &Place, found: &mu
 /// As `histogram_quantile` of the sum by `le`: interpolated linearly within its bucket.
 fn of_buckets(series: &[(f64, f64)], share: f64) -> Option<f64> {
     let sum = |same: &[(f64, f64)]| (same[0].0, same.iter().map(|(_, n)| n).sum::<f64>());
-    let buckets: Vec<(f64, f64)> = series.chunk_by(|a, b| a.0 == b.0).map(sum).collect();
+    let buckets: Vec<(f64, f64)> = series.chunk_by(|a, b| a.0 == b.0).map(sum).collect_vec();
     let wanted = buckets.iter().map(|(_, n)| *n).reduce(f64::max).filter(|total| *total > 0.0)? * share;
     let (mut before, mut below) = (0.0, 0.0);
     for (bound, n) in buckets {

@@ -4,6 +4,7 @@
 //! system is not attached, and the scheduler puts all pods of a local volume on its node.
 
 use super::name_of;
+use crate::collect::CollectVec;
 use crate::sources::import::doc::Node;
 use crate::sources::import::resources::{Kept, Setting};
 
@@ -25,7 +26,7 @@ fn kept(kind: &'static str, node: Node<'_>, settings: &[(&str, Option<&str>)]) -
     let setting = |(key, text): &(&str, Option<&str>)| {
         Some(Setting { key: (*key).to_owned(), text: (*text)?.to_owned(), place: node.place() })
     };
-    Kept { kind, name: name_of(node), place: node.place(), settings: settings.iter().filter_map(setting).collect() }
+    Kept { kind, name: name_of(node), place: node.place(), settings: settings.iter().filter_map(setting).collect_vec() }
 }
 
 fn annotation<'d>(node: Node<'d>, key: &str) -> Option<Node<'d>> {
@@ -68,7 +69,7 @@ fn text<'k>(kept: &'k Kept, key: &str) -> Option<&'k str> {
 
 /// The claims that keep a pod on a second node from starting.
 pub(super) fn exclusive(all: &[Kept]) -> Vec<&Kept> {
-    let of_kind = |kind: &str| all.iter().filter(|one| one.kind == kind).collect::<Vec<_>>();
+    let of_kind = |kind: &str| all.iter().filter(|one| one.kind == kind).collect_vec();
     let (volumes, classes, mut claims) = (of_kind(VOLUME), of_kind(CLASS), of_kind(CLAIM));
     claims.retain(|claim| {
         let class = text(claim, "class");
@@ -79,7 +80,7 @@ pub(super) fn exclusive(all: &[Kept]) -> Vec<&Kept> {
         };
         let is_its_class =
             |one: &&&Kept| class.map_or_else(|| one.get("default").is_some(), |name| one.name.name == name);
-        let mut storage: Vec<_> = volumes.iter().filter(may_bind).map(|volume| text(volume, "storage")).collect();
+        let mut storage = volumes.iter().filter(may_bind).map(|volume| text(volume, "storage")).collect_vec();
         if storage.is_empty() {
             storage.push(classes.iter().find(is_its_class).and_then(|one| text(one, "storage")).or(class));
         }

@@ -7,6 +7,7 @@ use super::Texts;
 use super::leaves::{Resource, parse};
 use super::releases::Release;
 use super::values::Values;
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::sources::import::doc::{Doc, Node};
 use crate::sources::import::environment::Standing;
@@ -103,7 +104,7 @@ impl Chart {
             let name = node.text_at("name").filter(plain)?.to_owned();
             Some(Dependency { name, folder: local.map(|path| below(folder, path)) })
         };
-        let dependencies = lists.flat_map(Node::items).filter_map(dependency).collect();
+        let dependencies = lists.flat_map(Node::items).filter_map(dependency).collect_vec();
         let name = main.root().text_at("name").filter(plain).filter(|name| name.len() <= 53).unwrap_or("release");
         let name = name.to_ascii_lowercase().replace('_', "-");
         let chart = Self { folder: folder.to_owned(), name, dependencies, ..Self::default() };
@@ -136,9 +137,9 @@ fn overrides(yaml: &str, defaults: &[&str]) -> bool {
 /// The folders of all charts, and the charts that are no part of another one, the most likely first.
 pub(crate) fn find(texts: &Texts, wanted: Option<&str>) -> (Vec<String>, Vec<Chart>) {
     let mut folders: Vec<&str> =
-        texts.keys().filter(|f| f.rsplit('/').next() == Some("Chart.yaml")).map(|f| parent(f)).collect();
+        texts.keys().filter(|f| f.rsplit('/').next() == Some("Chart.yaml")).map(|f| parent(f)).collect_vec();
     folders.sort_unstable();
-    let all: Vec<(Chart, bool)> = folders.iter().filter_map(|folder| Chart::read(folder, texts)).collect();
+    let all: Vec<(Chart, bool)> = folders.iter().filter_map(|folder| Chart::read(folder, texts)).collect_vec();
     let included = |chart: &Chart| {
         let by_path =
             all.iter().flat_map(|(other, _)| &other.dependencies).any(|d| d.folder.as_ref() == Some(&chart.folder));
@@ -146,12 +147,12 @@ pub(crate) fn find(texts: &Texts, wanted: Option<&str>) -> (Vec<String>, Vec<Cha
             || folders.iter().any(|above| within(&chart.folder, above).is_some_and(|rest| rest.starts_with("charts/")))
     };
     let mut charts: Vec<Chart> =
-        all.iter().filter(|(c, library)| !library && !included(c)).map(|(c, _)| c.clone()).collect();
+        all.iter().filter(|(c, library)| !library && !included(c)).map(|(c, _)| c.clone()).collect_vec();
     let special = |file: &&Arc<str>| {
         let yaml = has_ending(file, &[".yaml", ".yml"]);
         yaml && Standing::of(file, wanted) < Standing::Plain
     };
-    let special: Vec<&Arc<str>> = texts.keys().filter(special).collect();
+    let special: Vec<&Arc<str>> = texts.keys().filter(special).collect_vec();
     for chart in &mut charts {
         // Values beside a chart belong to it only if it is the only chart there.
         let above = parent(&chart.folder);
@@ -160,7 +161,7 @@ pub(crate) fn find(texts: &Texts, wanted: Option<&str>) -> (Vec<String>, Vec<Cha
             .get(below(&chart.folder, "values.yaml").as_str())
             .into_iter()
             .flat_map(|text| top_keys(text))
-            .collect();
+            .collect_vec();
         let own = |file: &&&Arc<str>| {
             let path = within(file, &chart.folder).or_else(|| within(file, above).filter(|_| alone));
             path.is_some_and(|path| {
@@ -180,5 +181,5 @@ pub(crate) fn find(texts: &Texts, wanted: Option<&str>) -> (Vec<String>, Vec<Cha
         let size = texts.keys().filter(|file| within(file, &templates).is_some()).count();
         (Standing::of(&below(&chart.folder, "Chart.yaml"), wanted), Reverse(size), chart.folder.clone())
     });
-    (folders.into_iter().map(ToOwned::to_owned).collect(), charts)
+    (folders.into_iter().map(ToOwned::to_owned).collect_vec(), charts)
 }

@@ -13,6 +13,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use super::{Found, Place, Source};
+use crate::collect::CollectVec;
 use crate::order::Order;
 
 /// The texts of files by their names.
@@ -87,7 +88,7 @@ impl Rendering {
     /// Replaces each place in a rendered text by the place in the files that it comes from.
     pub(crate) fn relocate(&self, found: &mut Found, texts: &Texts) {
         let used = |one: &&Rendered| found.files.contains(&one.input.output_name());
-        found.scope.commands = self.outputs.iter().filter(used).map(|one| one.command.clone()).collect();
+        found.scope.commands = self.outputs.iter().filter(used).map(|one| one.command.clone()).collect_vec();
         found.scope.has_chart_without_values = self.outputs.iter().filter(used).any(|one| match &one.input {
             Input::Chart(chart) => chart.values.iter().all(|values| values.file().is_none()),
             Input::Overlay(_) => false,
@@ -127,7 +128,8 @@ impl Rendering {
                 [&mut remark.what, &mut remark.text].into_iter().chain(question).filter(|t| t.contains(RENDERED))
             {
                 // The name for the current folder is the end of all others.
-                let mut names: Vec<Arc<str>> = origins.keys().filter(|name| text.contains(&***name)).cloned().collect();
+                let mut names: Vec<Arc<str>> =
+                    origins.keys().filter(|name| text.contains(&***name)).cloned().collect_vec();
                 names.order_by_key(|name| std::cmp::Reverse(name.len()));
                 for name in names {
                     *text = replaced(text, &name, |line| origins.get_mut(&name).map(|origins| origins.of(line)));

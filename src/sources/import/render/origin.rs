@@ -7,6 +7,7 @@ use super::charts::Chart;
 use super::leaves::{ANY, Leaf, Resource, parse, same_path};
 use super::overlays::{Overlay, is_kustomization};
 use super::{Input, Rendered, Texts};
+use crate::collect::CollectVec;
 use crate::sources::import::doc::Node;
 use crate::sources::import::source::Place;
 use crate::sources::import::text::{below, variable};
@@ -54,7 +55,7 @@ impl<'t> Origins<'t> {
 impl Index {
     fn new(output: &Rendered, texts: &Texts) -> Self {
         let templates = (1..).zip(output.text.lines()).filter_map(|(n, l)| Some((n, l.strip_prefix("# Source: ")?)));
-        let templates: Vec<(u32, &str)> = templates.collect();
+        let templates: Vec<(u32, &str)> = templates.collect_vec();
         let (mut rendered, mut sources) = (Vec::new(), Vec::new());
         parse(&output.input.output_name(), 1, &output.text, |node| {
             let above = templates.partition_point(|(line, _)| *line <= node.place().line);
@@ -81,7 +82,7 @@ impl Index {
             let fits = |(s, patch): &(Resource, bool)| {
                 within(s) && (*patch && s.name.is_empty() || Some(s.name.len()) >= longest)
             };
-            (0..sources.len()).filter(|i| fits(&sources[*i])).collect()
+            (0..sources.len()).filter(|i| fits(&sources[*i])).collect_vec()
         });
         let related = || related.iter().map(|i| &sources[*i]);
         let start = || Some(related().rfind(|(_, patch)| !patch)?.0.leaves.first()?.place.clone());
@@ -101,10 +102,13 @@ impl Index {
     fn in_chart(&self, chart: &Chart, texts: &Texts, at: usize, leaf: &Leaf) -> Option<Place> {
         let (resource, template) = &self.rendered[at];
         let (_, path) = template.as_ref()?.split_once('/')?;
-        let parts: Vec<&str> = path.split('/').collect();
+        let parts: Vec<&str> = path.split('/').collect_vec();
         // The values of a subchart are below its name.
-        let subcharts: Vec<String> =
-            parts.chunks(2).take_while(|p| p[0] == "charts").filter_map(|p| Some((*p.get(1)?).to_owned())).collect();
+        let subcharts: Vec<String> = parts
+            .chunks(2)
+            .take_while(|p| p[0] == "charts")
+            .filter_map(|p| Some((*p.get(1)?).to_owned()))
+            .collect_vec();
         let values = || {
             self.sources
                 .iter()
@@ -121,7 +125,7 @@ impl Index {
             return by_name
                 .or_else(|| section.map(|l| Place { line: l.place.line.saturating_sub(1).max(1), ..l.place.clone() }));
         };
-        let lines: Vec<&str> = text.lines().collect();
+        let lines: Vec<&str> = text.lines().collect_vec();
         let (line, matched) = in_template(&lines, &resource.kind, leaf);
         let here = Place { file: file.clone(), line: line as u32 + 1 };
         let rest = &leaf.path[matched..];
@@ -134,7 +138,7 @@ impl Index {
         let referenced = references.filter_map(|reference| {
             let reference = reference.split(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '.' | '_')).next()?;
             let path: Vec<String> =
-                subcharts.iter().cloned().chain(reference.split('.').map(ToOwned::to_owned)).collect();
+                subcharts.iter().cloned().chain(reference.split('.').map(ToOwned::to_owned)).collect_vec();
             let fits = |l: &&Leaf| {
                 l.path.starts_with(&path)
                     && (l.path.len() == path.len() && rest.iter().all(|step| step == ANY)
@@ -163,7 +167,7 @@ fn by_name<'l>(values: impl Iterator<Item = &'l Leaf>, leaf: &Leaf, resource: &R
             sections.iter().any(|section| name.ends_with(&section.to_ascii_lowercase().replace(['-', '_'], "")));
         tail(&l.path) == tail(&leaf.path) && probe(&l.path) == probe(&leaf.path) && (sections.is_empty() || of_resource)
     };
-    let all: Vec<&Leaf> = values.filter(fits).collect();
+    let all: Vec<&Leaf> = values.filter(fits).collect_vec();
     all.first().filter(|first| all.iter().all(|other| other.path == first.path)).map(|first| first.place.clone())
 }
 
@@ -233,7 +237,7 @@ fn patched(node: Node<'_>) -> Resource {
         let step = |step: &str| {
             if step == "-" || step.parse::<u32>().is_ok() { ANY.to_owned() } else { step.replace("~1", "/") }
         };
-        out.add(value, &mut path.split('/').skip(1).map(step).collect());
+        out.add(value, &mut path.split('/').skip(1).map(step).collect_vec());
     }
     out
 }
@@ -252,7 +256,7 @@ fn kustomization(node: Node<'_>, texts: &Texts, out: &mut Vec<(Resource, bool)>)
         out.push((resource, true));
     }
     let patches: Vec<Node<'_>> =
-        list("patchesStrategicMerge").chain(list("patches")).chain(list("patchesJson6902")).collect();
+        list("patchesStrategicMerge").chain(list("patches")).chain(list("patchesJson6902")).collect_vec();
     for entry in patches.into_iter().rev() {
         let mut add = |node: Node<'_>| {
             let mut resource = patched(node);

@@ -4,6 +4,7 @@ use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use super::Texts;
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::sources::import::doc::{Doc, Node};
 use crate::sources::import::environment::Standing;
@@ -113,7 +114,7 @@ impl Search<'_> {
         if let Some(charts) = root.get("helmCharts").or_else(|| root.get("helmChartInflationGenerator")) {
             self.refuse(charts, "needs the Helm plugin, which can download charts");
         }
-        let list = |key: &str| root.get(key).into_iter().flat_map(Node::items).collect::<Vec<_>>();
+        let list = |key: &str| root.get(key).into_iter().flat_map(Node::items).collect_vec();
         let mut parts = ["patchesStrategicMerge", "crds", "configurations"].map(&list).concat();
         parts.extend(
             ["patches", "patchesJson6902", "replacements"]
@@ -161,7 +162,7 @@ impl Search<'_> {
                 if configures {
                     self.out.has_plugins = true;
                     let added = self.out.files[before..].iter().filter_map(|(file, _)| self.texts.get(file).cloned());
-                    let settings: Vec<String> = added.chain([path.to_owned()]).collect();
+                    let settings: Vec<String> = added.chain([path.to_owned()]).collect_vec();
                     for text in &settings {
                         self.plugin(folder, node, text);
                     }
@@ -207,7 +208,7 @@ pub(crate) fn choose(
     wanted: Option<&str>,
     load: &dyn Fn(&str) -> Option<String>,
 ) -> (Vec<Overlay>, Vec<Overlay>) {
-    let mut roots: Vec<Arc<str>> = texts.keys().filter(|file| is_kustomization(file)).cloned().collect();
+    let mut roots: Vec<Arc<str>> = texts.keys().filter(|file| is_kustomization(file)).cloned().collect_vec();
     roots.sort_unstable();
     let follow = |file: &Arc<str>| {
         let folder = file.rsplit_once('/').map_or("", |(folder, _)| folder).to_owned();
@@ -216,9 +217,9 @@ pub(crate) fn choose(
         search.kustomization(file, 0);
         search.out
     };
-    let mut all: Vec<Overlay> = roots.iter().map(follow).filter(|overlay| !overlay.component).collect();
+    let mut all: Vec<Overlay> = roots.iter().map(follow).filter(|overlay| !overlay.component).collect_vec();
     let variants = variants(&all, wanted);
-    let mut others: Vec<Overlay> = all.extract_if(.., |overlay| variants.contains(&overlay.folder)).collect();
+    let mut others: Vec<Overlay> = all.extract_if(.., |overlay| variants.contains(&overlay.folder)).collect_vec();
     let nested: HashSet<Arc<str>> = all.iter().flat_map(|o| &o.files[1..]).map(|(file, _)| file.clone()).collect();
     let standing = |overlay: &Overlay| Standing::of(&overlay.files[0].0, wanted);
     // An overlay has more files than one that it includes.
@@ -266,8 +267,10 @@ pub(crate) fn strays(chosen: &[Overlay], others: &[Overlay], texts: &Texts, want
     let all = texts.iter().filter(|(file, text)| {
         !listed.is_empty() && !listed.contains(file) && text.contains("containers:") && !text.contains("{{")
     });
-    let mut all: Vec<_> =
-        all.map(|(file, _)| file.clone()).filter(|file| is_unreached(folder_of(file), chosen, texts, wanted)).collect();
+    let mut all = all
+        .map(|(file, _)| file.clone())
+        .filter(|file| is_unreached(folder_of(file), chosen, texts, wanted))
+        .collect_vec();
     all.sort_unstable();
     all
 }

@@ -6,6 +6,7 @@ use super::Texts;
 use super::charts::{Chart, within};
 use super::leaves::{Leaf, Resource, parse};
 use super::values::{UNKNOWN_VALUE, Values, filled};
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::sources::import::doc::{Doc, Node, documents};
 use crate::sources::import::environment::{PRODUCTION, Standing, named};
@@ -103,7 +104,7 @@ impl Release {
     fn trace_to(&mut self, parents: &[Leaf]) {
         let step = format!("={}", self.name);
         let own: Vec<&Leaf> =
-            parents.iter().filter(|leaf| leaf.path.contains(&step) || leaf.path.contains(&self.name)).collect();
+            parents.iter().filter(|leaf| leaf.path.contains(&step) || leaf.path.contains(&self.name)).collect_vec();
         for values in &mut self.values {
             let Values::Inline(inline) = values else { continue };
             for leaf in &mut inline.leaves {
@@ -132,7 +133,7 @@ impl Repository<'_> {
                 Some("HelmRelease") => out.extend(self.flux(doc.root())),
                 Some("ApplicationSet") => {
                     let all = doc.root().list("spec.generators").flat_map(|one| self.generated(one, 0));
-                    let all: Vec<Variables> = all.take(MOST_GENERATED).collect();
+                    let all: Vec<Variables> = all.take(MOST_GENERATED).collect_vec();
                     for set in if all.is_empty() { vec![Vec::new()] } else { all } {
                         let known = |name: &str| Some(set.iter().find(|(own, _)| own == name)?.1.clone());
                         parse(file, line, &filled(text, &known), |node| {
@@ -144,7 +145,7 @@ impl Repository<'_> {
             }
         }
         let parents = parent.filter(|_| !out.is_empty()).map(|chart| chart.sources(self.texts)).unwrap_or_default();
-        let parents: Vec<Leaf> = parents.into_iter().flat_map(|source: Resource| source.leaves).collect();
+        let parents: Vec<Leaf> = parents.into_iter().flat_map(|source: Resource| source.leaves).collect_vec();
         for release in &mut out {
             release.trace_to(&parents);
         }
@@ -180,9 +181,9 @@ impl Repository<'_> {
     /// The variables of each application of a generator. Clusters and pull requests are in no file.
     fn generated(&self, generator: Node<'_>, depth: usize) -> Vec<Variables> {
         let of_element = |element: Node<'_>| {
-            Resource::from_node(element).leaves.into_iter().map(|leaf| (leaf.path.join("."), leaf.value)).collect()
+            Resource::from_node(element).leaves.into_iter().map(|leaf| (leaf.path.join("."), leaf.value)).collect_vec()
         };
-        let mut all: Vec<Variables> = generator.list("list.elements").map(of_element).collect();
+        let mut all: Vec<Variables> = generator.list("list.elements").map(of_element).collect_vec();
         let matches = |rule: &Node<'_>, folder: &str| {
             let pattern = rule.text_at("path").unwrap_or_default();
             pattern.strip_suffix("/*").map_or_else(|| is_at(folder, pattern), |above| is_at(folder_of(folder), above))
@@ -204,7 +205,7 @@ impl Repository<'_> {
             generator.list("matrix.generators").filter(|_| depth < 2).map(|one| self.generated(one, depth + 1));
         let product = |left: Vec<Variables>, right: Vec<Variables>| {
             let pairs = left.iter().flat_map(|a| right.iter().map(move |b| [&a[..], b].concat()));
-            pairs.take(MOST_GENERATED).collect()
+            pairs.take(MOST_GENERATED).collect_vec()
         };
         all.extend(factors.filter(|sets| !sets.is_empty()).reduce(product).unwrap_or_default());
         all

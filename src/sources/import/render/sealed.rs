@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use super::Texts;
 use super::overlays::{NAMES, Overlay, PLUGINS, is_kustomization};
+use crate::collect::CollectVec;
 use crate::sources::import::doc::{Doc, Node, documents};
 use crate::sources::import::text::below;
 
@@ -43,7 +44,10 @@ pub(crate) fn sealed(overlay: &Overlay, texts: &Texts) -> Sealed {
         Some((path, writer.kustomization(text)))
     };
     let empty = overlay.absent.iter().map(|file| (below(&base, file), String::new()));
-    Sealed { folder: below(&base, &overlay.folder), files: overlay.all_files().filter_map(copy).chain(empty).collect() }
+    Sealed {
+        folder: below(&base, &overlay.folder),
+        files: overlay.all_files().filter_map(copy).chain(empty).collect_vec(),
+    }
 }
 
 /// Writes the documents of one folder in the flow style of YAML, which has no anchors, tags or folded lines.
@@ -70,11 +74,11 @@ fn quoted(text: &str) -> String {
 }
 
 fn map(entries: impl Iterator<Item = (String, String)>) -> String {
-    format!("{{{}}}", entries.map(|(key, value)| format!("{key}: {value}")).collect::<Vec<_>>().join(", "))
+    format!("{{{}}}", entries.map(|(key, value)| format!("{key}: {value}")).collect_vec().join(", "))
 }
 
 fn list(items: impl Iterator<Item = String>) -> String {
-    format!("[{}]", items.collect::<Vec<_>>().join(", "))
+    format!("[{}]", items.collect_vec().join(", "))
 }
 
 impl Writer<'_> {
@@ -106,13 +110,16 @@ impl Writer<'_> {
                 return resources
                     .filter_map(Node::text)
                     .flat_map(|entry| self.settings(&name, entry, depth + 1))
-                    .collect();
+                    .collect_vec();
             }
             Some((_, text)) => text,
             None => entry,
         };
         let parsed = documents(text).into_iter().filter_map(|(_, text)| parse(text));
-        parsed.filter(|doc| doc.root().is_map()).map(|doc| format!("---\n{}\n", self.node(doc.root(), false))).collect()
+        parsed
+            .filter(|doc| doc.root().is_map())
+            .map(|doc| format!("---\n{}\n", self.node(doc.root(), false)))
+            .collect_vec()
     }
 
     fn node(&self, node: Node<'_>, is_data: bool) -> String {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use super::leaves::{Leaf, Resource};
+use crate::collect::CollectVec;
 use crate::sources::import::doc::Node;
 
 /// Stands for a value that only a program or a pipeline knows. It is no number, so its setting stays open.
@@ -45,10 +46,10 @@ impl Values {
 
     /// One value as `--set` takes it, unless it addresses an element of a list.
     pub(super) fn set(name: Node<'_>, value: Node<'_>) -> Option<Self> {
-        let path: Vec<&str> = name.text().filter(|name| !name.contains(['[', '\\']))?.split('.').collect();
+        let path: Vec<&str> = name.text().filter(|name| !name.contains(['[', '\\']))?.split('.').collect_vec();
         let text = value.text()?;
         let typed = serde_json::from_str(text).ok().filter(|typed: &Value| typed.is_i64() || typed.is_boolean());
-        let keys = path.iter().map(|key| (*key).to_owned()).collect();
+        let keys = path.iter().map(|key| (*key).to_owned()).collect_vec();
         let leaves = vec![Leaf { path: keys, value: text.to_owned(), place: value.place() }];
         Some(Self::Inline(Inline { json: nested(&path, typed.unwrap_or_else(|| text.into())), leaves }))
     }

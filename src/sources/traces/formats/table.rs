@@ -3,6 +3,7 @@
 use std::io::{self, BufRead};
 
 use super::id;
+use crate::collect::CollectVec;
 use crate::sources::traces::{Span, Traces};
 
 /// A column without letter case and separators.
@@ -20,13 +21,15 @@ fn has_failed(cell: &str, is_flag: bool) -> bool {
 
 pub(in crate::sources::traces) fn fits(head: &[u8]) -> bool {
     let line = head.split(|byte| *byte == b'\n').next().unwrap_or_default();
-    let columns: Vec<String> = String::from_utf8_lossy(&line[..line.len().min(1000)]).split(',').map(plain).collect();
+    let columns: Vec<String> =
+        String::from_utf8_lossy(&line[..line.len().min(1000)]).split(',').map(plain).collect_vec();
     ["traceid", "spanid"].iter().all(|name| columns.iter().any(|own| own == name))
 }
 
 pub(in crate::sources::traces) fn read(traces: &mut Traces, file: u32, bytes: impl BufRead) -> io::Result<()> {
     let mut reader = csv::Reader::from_reader(bytes);
-    let header: Vec<String> = reader.byte_headers()?.iter().map(|name| plain(&String::from_utf8_lossy(name))).collect();
+    let header: Vec<String> =
+        reader.byte_headers()?.iter().map(|name| plain(&String::from_utf8_lossy(name))).collect_vec();
     let names: [&[&str]; 10] = [
         &["traceid"],
         &["spanid"],

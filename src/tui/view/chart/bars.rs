@@ -2,6 +2,7 @@
 
 use ratatui::text::{Line, Span};
 
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::charts::{Chart, Limit};
 use crate::tui::text;
 use crate::tui::theme::{Role, Theme};
@@ -29,7 +30,7 @@ pub(super) fn lines(
         if !eighths.is_multiple_of(8) && eighths / 8 < width {
             bar.push_str(t.glyphs.bar[eighths % 8 - 1]);
         }
-        let mut drawn: Vec<String> = text::pad(&bar, width, "").chars().map(String::from).collect();
+        let mut drawn: Vec<String> = text::pad(&bar, width, "").chars().map(String::from).collect_vec();
         if let Some((l, _)) = limit {
             let at = ((l / most) * width.saturating_sub(1) as f64).round() as usize;
             if let Some(cell) = drawn.get_mut(at) {

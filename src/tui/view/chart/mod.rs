@@ -10,6 +10,7 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use super::{no_match, note, pane, wrapped};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::charts::{Chart, Drawn, Picture};
 use crate::tui::app::App;
 use crate::tui::text;
@@ -91,7 +92,7 @@ fn table(chart: &Chart, p: &Picture, cells: usize, t: &Theme) -> Vec<Line<'stati
     };
     let most = (cells / columns).saturating_sub(1).max(4);
     let widths: Vec<usize> =
-        (0..columns).map(|c| wide(c).min(most.max(if c == 0 { 20.min(cells / 2) } else { 0 }))).collect();
+        (0..columns).map(|c| wide(c).min(most.max(if c == 0 { 20.min(cells / 2) } else { 0 }))).collect_vec();
     let line = |row: &[String], role: Role| {
         let mut spans = Vec::new();
         for (c, width) in widths.iter().enumerate() {

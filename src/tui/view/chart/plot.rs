@@ -8,6 +8,7 @@ use ratatui::text::{Line, Span};
 use ratatui::widgets::Widget;
 use ratatui::widgets::canvas::{Canvas, Context, Line as Stroke};
 
+use crate::collect::CollectVec;
 use crate::documents::export::scale::Scale;
 use crate::evaluation::numbers::charts::{Axis, Chart, Line as Series, Picture};
 use crate::order::Order;
@@ -97,9 +98,10 @@ fn plot(
     let mut buffer = Buffer::empty(area);
     let place = |(x, y): (f64, f64)| Some((xs.place(x)?, ys.place(y)?));
     let curves: Vec<Vec<(f64, f64)>> =
-        series.iter().map(|l| l.points.iter().filter_map(|q| place(*q)).collect()).collect();
+        series.iter().map(|l| l.points.iter().filter_map(|q| place(*q)).collect_vec()).collect_vec();
     draw(&mut buffer, &curves, limit.as_ref().and_then(|(_, l)| ys.place(l.value)), t);
-    let mut names = Names { taken: taken(&buffer), curves: curves.iter().map(|c| rows_of(c, width, height)).collect() };
+    let mut names =
+        Names { taken: taken(&buffer), curves: curves.iter().map(|c| rows_of(c, width, height)).collect_vec() };
     if let Some((column, row)) = p
         .here
         .as_ref()
@@ -132,7 +134,7 @@ fn plot(
             spans.extend(row_spans(row));
             Line::from(spans)
         })
-        .collect();
+        .collect_vec();
     let rule = t.glyphs.border.horizontal_bottom.repeat(width);
     let corner = format!("{} {}{rule}", " ".repeat(lead), t.glyphs.border.bottom_left);
     out.push(Line::from(Span::styled(corner, t.style(Role::Border))));
@@ -186,7 +188,7 @@ fn draw(buffer: &mut Buffer, curves: &[Vec<(f64, f64)>], limit: Option<f64>, t: 
 /// The cells that are drawn on.
 fn taken(buffer: &Buffer) -> Vec<Vec<bool>> {
     let rows = buffer.content.chunks(usize::from(buffer.area.width));
-    rows.map(|row| row.iter().map(|cell| shown(cell) != " ").collect()).collect()
+    rows.map(|row| row.iter().map(|cell| shown(cell) != " ").collect_vec()).collect_vec()
 }
 
 /// The row of a line in each column.
@@ -201,7 +203,7 @@ fn rows_of(curve: &[(f64, f64)], width: usize, height: usize) -> Vec<f64> {
         x if curve.last().is_none_or(|end| x > end.0 + 1e-9) => -2.0 * FURTHEST,
         x => (1.0 - at(x)) * (height - 1) as f64,
     };
-    (0..width).map(row).collect()
+    (0..width).map(row).collect_vec()
 }
 
 /// Rows between a line and its name, at most.
@@ -237,7 +239,7 @@ impl Names {
         let distance = |rows: &[f64], y: usize| rows.iter().map(|r| (r - y as f64).abs()).fold(f64::INFINITY, less);
         let mut best: Option<(f64, usize, usize)> = None;
         let aside = |x: usize| near.map_or_else(|| (width - length - x) / 8, |near| near.abs_diff(x) / 2);
-        let mut columns: Vec<usize> = (0..width - length).collect();
+        let mut columns: Vec<usize> = (0..width - length).collect_vec();
         columns.order_by_key(|x| aside(*x));
         for x in columns {
             let (span, aside) = (x..x + length, aside(x) as f64);

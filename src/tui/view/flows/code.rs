@@ -4,6 +4,7 @@ use ratatui::style::Modifier;
 use ratatui::text::{Line, Span};
 
 use super::Pane;
+use crate::collect::CollectVec;
 use crate::evaluation::flows::Spot;
 use crate::evaluation::flows::sequence::Row;
 use crate::model::system::FieldRef;
@@ -93,7 +94,7 @@ pub(super) fn pane(app: &App, field: FieldRef, stored: &str, reached: Option<&Ro
             };
             Span::styled(text::visible(&letter.to_string()).into_owned(), style)
         });
-        let letters: Vec<Span<'static>> = letters.collect();
+        let letters: Vec<Span<'static>> = letters.collect_vec();
         let (mark, role) = match () {
             () if is_at(error) => (t.glyphs.error, Role::Danger),
             () if is_at(walked) => (t.glyphs.cursor, Role::Focus),

@@ -3,6 +3,7 @@
 use ratatui::text::{Line, Span};
 
 use super::{Pane, title};
+use crate::collect::CollectVec;
 use crate::evaluation::flows::Conclusion;
 use crate::evaluation::flows::sequence::{Row, Sequence, Shape};
 use crate::tui::app::App;
@@ -79,13 +80,13 @@ impl Lanes<'_> {
             Some((None, _)) => cells[..self.width.saturating_sub(1)].fill((g.branch[3], colour)),
             _ => {}
         }
-        cells.into_iter().map(|(sign, role)| Span::styled(sign, self.t.style(role))).collect()
+        cells.into_iter().map(|(sign, role)| Span::styled(sign, self.t.style(role))).collect_vec()
     }
 }
 
 /// Names that do not fit side by side go on further lines.
 fn head<'a>(sequence: &Sequence, room: usize, spreads: bool, t: &'a Theme) -> (Lanes<'a>, Vec<Line<'static>>) {
-    let widths: Vec<usize> = sequence.lanes.iter().map(|name| (text::width(name) + 2).max(5)).collect();
+    let widths: Vec<usize> = sequence.lanes.iter().map(|name| (text::width(name) + 2).max(5)).collect_vec();
     let fits = widths.iter().rev().skip(1).sum::<usize>() + 3 <= room;
     let narrow = (room.saturating_sub(3) / widths.len().saturating_sub(1).max(1)).max(3);
     let (mut lines, mut columns, mut next) = (Vec::<Line<'static>>::new(), Vec::new(), 1);

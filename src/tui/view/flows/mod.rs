@@ -11,6 +11,7 @@ use ratatui::text::{Line, Span};
 
 use super::map::{beside, panel, under};
 use super::{WIDE, list, wrapped};
+use crate::collect::CollectVec;
 use crate::model::system::FieldRef;
 use crate::tui::app::App;
 use crate::tui::text;
@@ -69,13 +70,8 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     let help = remarks::help(app, field, right_cells);
     if is_wide {
         let about = remarks::setting(app, field, left_cells);
-        column(
-            app,
-            frame,
-            left,
-            &[Some(source), advice, Some(invariants), about].into_iter().flatten().collect::<Vec<_>>(),
-        );
-        column(app, frame, right, &[Some(diagram), rows, help].into_iter().flatten().collect::<Vec<_>>());
+        column(app, frame, left, &[Some(source), advice, Some(invariants), about].into_iter().flatten().collect_vec());
+        column(app, frame, right, &[Some(diagram), rows, help].into_iter().flatten().collect_vec());
     } else {
         column(app, frame, area, &[source, diagram, rows.or(advice).or(help).unwrap_or(invariants)]);
     }
@@ -95,7 +91,7 @@ fn names(app: &App, shown: FieldRef, cells: u16) -> Line<'static> {
         }
     };
     let (spans, place) =
-        (all.iter().map(span).collect::<Vec<_>>(), all.iter().position(|field| *field == shown).unwrap_or(0));
+        (all.iter().map(span).collect_vec(), all.iter().position(|field| *field == shown).unwrap_or(0));
     let fits =
         |first: usize, last: usize| spans[first..=last].iter().map(Span::width).sum::<usize>() + 2 <= cells.into();
     let first = (0..place).find(|&first| fits(first, place)).unwrap_or(place);
@@ -108,7 +104,7 @@ fn names(app: &App, shown: FieldRef, cells: u16) -> Line<'static> {
 fn column(app: &mut App, frame: &mut Frame, mut area: Rect, panes: &[Pane]) {
     let room = usize::from(area.height).saturating_sub(panes.len() + 1);
     let mut heights: Vec<usize> =
-        panes.iter().map(|pane| (pane.head.len() + pane.lines.len()).max(1).min(room)).collect();
+        panes.iter().map(|pane| (pane.head.len() + pane.lines.len()).max(1).min(room)).collect_vec();
     for _ in room..heights.iter().sum() {
         heights.iter_mut().max().into_iter().for_each(|tallest| *tallest -= 1);
     }

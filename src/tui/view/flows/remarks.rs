@@ -4,6 +4,7 @@ use ratatui::text::{Line, Span};
 
 use super::{Pane, title};
 use crate::app::session::Action;
+use crate::collect::CollectVec;
 use crate::evaluation::flows::Conclusion;
 use crate::evaluation::flows::sequence::Row;
 use crate::model::brief::Edit;
@@ -54,7 +55,7 @@ fn changes(app: &App, edit: &Edit, cells: u16) -> Vec<Line<'static>> {
             &app.theme,
         )
     });
-    shown.collect()
+    shown.collect_vec()
 }
 
 pub(super) fn fix(app: &App, cells: u16, has_room: bool) -> Option<Pane> {
@@ -80,7 +81,7 @@ pub(super) fn rows(app: &App, reached: Option<&Row>, cells: u16) -> Option<Pane>
     let (screen, t) = (&app.session.flows, &app.theme);
     let events = &screen.way().filter(|_| !screen.draws_flow)?.1.story.events;
     let number = reached.map_or(events.len().checked_sub(1)?, |row| row.event);
-    let mut tables: Vec<_> = events[number].tables.iter().zip(events[number.saturating_sub(1)].tables.iter()).collect();
+    let mut tables = events[number].tables.iter().zip(events[number.saturating_sub(1)].tables.iter()).collect_vec();
     let widest = tables.iter().map(|(table, _)| text::width(&table.name)).max().unwrap_or(0);
     if tables.len() > 3 {
         crate::order::Order::order_by_key(&mut tables[..], |(now, before)| now.rows == before.rows);
@@ -89,7 +90,7 @@ pub(super) fn rows(app: &App, reached: Option<&Row>, cells: u16) -> Option<Pane>
     for (table, before) in tables {
         let rows = table.rows.iter().map(|row| {
             let values: Vec<String> =
-                table.columns.iter().zip(row).map(|(name, value)| format!("{name} = {value}")).collect();
+                table.columns.iter().zip(row).map(|(name, value)| format!("{name} = {value}")).collect_vec();
             (values.join(", "), if before.rows.contains(row) { Role::Text } else { Role::Changed })
         });
         let first = lines.len();
@@ -145,14 +146,14 @@ pub(super) fn invariants(app: &App, cells: u16) -> Pane {
 }
 
 fn table_heads(app: &App) -> Vec<String> {
-    app.session.flows.searched.iter().flat_map(|own| own.flows.table_heads()).collect()
+    app.session.flows.searched.iter().flat_map(|own| own.flows.table_heads()).collect_vec()
 }
 
 /// The trigger and the variables of a flow, and the tables of all flows.
 pub(super) fn setting(app: &App, shown: FieldRef, cells: u16) -> Option<Pane> {
     let stated = |field| Some(format!("{field} = {}", app.session.doc.brief().get(&shown.field(field).to_string())?));
     let all = ["on", "with", "runs", "within", "except"].into_iter().filter_map(stated).chain(table_heads(app));
-    let lines: Vec<_> = all.flat_map(|words| say(app, &words, Role::Muted, cells)).collect();
+    let lines = all.flat_map(|words| say(app, &words, Role::Muted, cells)).collect_vec();
     (!lines.is_empty()).then(|| pane(app, ("Variables and tables", Role::Heading), cells, lines))
 }
 

@@ -10,6 +10,7 @@ use super::map::{beside, panel, style, under};
 use super::{hanging, list};
 use crate::app::cards::pictures::{self, Picture};
 use crate::app::cards::{Row, Step};
+use crate::collect::CollectVec;
 use crate::evaluation::rules::Severity;
 use crate::tui::app::{App, Spot};
 use crate::tui::keymap::{Action, Context};
@@ -47,7 +48,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     };
     let inner =
         panel(frame, Rect { height: height + 2, ..own }, &cards.card.id.title(app.session.doc.brief()), true, &t);
-    let of_step: Vec<_> = cards.deck.iter().filter(|id| id.step() == cards.card.id.step()).collect();
+    let of_step = cards.deck.iter().filter(|id| id.step() == cards.card.id.step()).collect_vec();
     if let Some(place) = of_step.iter().position(|id| **id == cards.card.id).filter(|_| of_step.len() > 1) {
         let words = format!(" {} of {} ", place + 1, of_step.len());
         frame.buffer_mut().set_string(own.right() - words.len() as u16 - 1, own.y, words, t.style(Role::Muted));
@@ -79,7 +80,7 @@ fn draw_pictures(frame: &mut Frame, mut area: Rect, all: &[Picture], mut risk: V
             std::iter::once(Span::raw("   ")).chain(spans).collect::<Line>()
         };
         let top = (picture.focus + 1).min(picture.lines.len()).saturating_sub(room);
-        let mut lines: Vec<Line> = picture.lines.iter().skip(top).take(room).map(line).collect();
+        let mut lines: Vec<Line> = picture.lines.iter().skip(top).take(room).map(line).collect_vec();
         lines.extend((!risk.is_empty() && lines.len() < room).then(Line::default));
         lines.append(&mut risk);
         let rest: usize = all[place + 1..].iter().map(|next| next.lines.len() + 2).sum();
@@ -122,7 +123,7 @@ pub(super) fn steps(app: &App, frame: &mut Frame, area: Rect) {
         }
         _ => Span::styled(step.name(), t.style(Role::Muted)),
     };
-    let mut spans: Vec<Span> = Step::all(app.session.doc.brief()).map(span).collect();
+    let mut spans: Vec<Span> = Step::all(app.session.doc.brief()).map(span).collect_vec();
     let width = |spans: &[Span], gap: usize| spans.iter().map(|span| span.width() + gap).sum::<usize>();
     let gap = if width(&spans, 2) <= usize::from(area.width) { "  " } else { " " };
     while width(&spans, 1) > usize::from(area.width) && !spans[0].content.starts_with('[') {
@@ -173,5 +174,5 @@ pub(super) fn hints(app: &App) -> Vec<(String, &'static str)> {
     all.into_iter()
         .filter(|(.., works)| *works)
         .filter_map(|(action, word, _)| Some((short(key(action)?), word)))
-        .collect()
+        .collect_vec()
 }

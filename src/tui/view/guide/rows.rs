@@ -6,6 +6,7 @@ use ratatui::text::{Line, Span};
 
 use super::printable;
 use crate::app::cards::{Card, Row, Subject};
+use crate::collect::CollectVec;
 use crate::tui::app::App;
 use crate::tui::text;
 use crate::tui::theme::Role;
@@ -46,8 +47,12 @@ pub(super) fn body(app: &App, (cells, height): (usize, usize)) -> Body {
     let tried = cards.trial.as_ref().and_then(|trial| trial.card.as_ref());
     let card = tried.unwrap_or(&cards.card);
     let mut out = Writer { app, card, cells, height, choices: app.session.choices(), body: Body::default() };
-    let shown: Vec<usize> =
-        cards.shown(card).into_iter().enumerate().filter_map(|(place, is_shown)| is_shown.then_some(place)).collect();
+    let shown: Vec<usize> = cards
+        .shown(card)
+        .into_iter()
+        .enumerate()
+        .filter_map(|(place, is_shown)| is_shown.then_some(place))
+        .collect_vec();
     let table = |place: &usize| card.rows[*place].cell.as_ref().map(|(table, _)| *table);
     for block in shown.chunk_by(|a, b| table(a).is_some() && table(a) == table(b)) {
         if table(&block[0]).is_some() { out.table(block) } else { out.row(block[0]) }
@@ -130,7 +135,7 @@ impl Writer<'_> {
             let (mut value, role) = self.value(row);
             // Its rows are about different parts.
             if let (Subject::Fields(_), [_, part, _, ..]) =
-                (&self.card.id.subject, &row.path.split('.').collect::<Vec<_>>()[..])
+                (&self.card.id.subject, &row.path.split('.').collect_vec()[..])
             {
                 value = format!("{part}: {value}");
             }
@@ -203,7 +208,7 @@ impl Writer<'_> {
             block.iter().map(|place| text::width(label(*place))).max().unwrap_or(0).min(self.cells * 2 / 5);
         let here = block.contains(&at).then(|| columns.get_index_of(rows[at].header)).flatten();
         let window = fitting(
-            &columns.values().map(|width| width + 2).collect::<Vec<_>>(),
+            &columns.values().map(|width| width + 2).collect_vec(),
             here.unwrap_or(0),
             self.cells.saturating_sub(first_width + 4),
         );
@@ -216,7 +221,7 @@ impl Writer<'_> {
         let top = self.body.lines.len();
         self.body.lines.push(head.into());
         // Around the cursor, a long table leaves room for its head and the question.
-        let lines: Vec<&[usize]> = block.chunk_by(|a, b| label(*a) == label(*b)).collect();
+        let lines: Vec<&[usize]> = block.chunk_by(|a, b| label(*a) == label(*b)).collect_vec();
         let line = lines.iter().position(|line| line.contains(&at));
         let most = if line.is_some() { (self.height.saturating_sub(10) / 2).max(1) } else { lines.len() };
         let first = line.map_or(0, |line| (line + 2).min(lines.len()).saturating_sub(most));

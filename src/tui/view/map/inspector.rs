@@ -6,6 +6,7 @@ use ratatui::text::{Line, Span};
 
 use super::{Section, beside, offered, panel, stacked};
 use crate::app::session::map::{Field, Mode};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment;
 use crate::evaluation::map::{self, Item};
 use crate::evaluation::numbers::by_distance;
@@ -54,7 +55,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect, item: Item) {
     }
     let has_findings = app.session.map.trial.is_some() || !app.session.map_findings().is_empty();
     let numbers = section("Numbers", &numbers(app, item, cells(rest), &t));
-    stacked(frame, rest, &has_findings.then_some(findings).into_iter().chain([numbers]).collect::<Vec<_>>(), &t);
+    stacked(frame, rest, &has_findings.then_some(findings).into_iter().chain([numbers]).collect_vec(), &t);
 }
 
 pub(in crate::tui::view) fn fields_width(area: Rect) -> u16 {
@@ -70,7 +71,7 @@ pub(in crate::tui::view) fn fields(app: &mut App, frame: &mut Frame, area: Rect,
     app.fields_of_map = area;
     let (all, facts) = (app.session.map_fields(), app.session.map_facts());
     let need = |field: &Field| facts.capacity().rows.iter().find_map(|row| row.least_for(&field.path));
-    let needs: Vec<Option<String>> = all.iter().map(need).collect();
+    let needs: Vec<Option<String>> = all.iter().map(need).collect_vec();
     rows(app, frame, inner, "map fields", (all.len(), at.unwrap_or(0)), |_, i| {
         marked(field(&all[i], needs[i].as_deref(), usize::from(inner.width), &t), at == Some(i), true, &t)
     });
@@ -130,7 +131,7 @@ fn numbers(app: &App, item: Item, cells: u16, t: &Theme) -> Vec<Vec<Line<'static
     let (w, graph) = (facts.system(), &facts.scene().graph);
     let (table, name) = graph.path_of(item).split_once('.').unwrap_or_default();
     let is_part = |row: &&Row| row.at.kind == table && row.name() == name;
-    let mut out: Vec<_> = facts.capacity().rows.iter().filter(is_part).map(|row| need_lines(row, cells, t)).collect();
+    let mut out = facts.capacity().rows.iter().filter(is_part).map(|row| need_lines(row, cells, t)).collect_vec();
     let load = match (table, item) {
         ("service", _) => w.service(name).and_then(|s| s.load().admitted),
         ("call", _) => w.call(name).and_then(|c| c.admitted_peak()),
@@ -156,7 +157,7 @@ fn numbers(app: &App, item: Item, cells: u16, t: &Theme) -> Vec<Vec<Line<'static
     out.extend(replicas.iter().map(|all| replica_lines(all, cells, t)));
     let is_own =
         |f: &&crate::evaluation::numbers::Figure| f.at.kind == table && f.at.id.is_some_and(|id| id.text() == name);
-    let mut figures: Vec<_> = facts.figures.iter().filter(is_own).filter(|f| f.amount.number().is_some()).collect();
+    let mut figures = facts.figures.iter().filter(is_own).filter(|f| f.amount.number().is_some()).collect_vec();
     // Without a load, or for a store without its replication, such a number would describe only the defaults.
     let is_described = graph.has_values && (table != "dataset" || replicas.is_some());
     figures.retain(|f| is_described || !f.assumed());
@@ -224,8 +225,8 @@ fn findings(app: &App, (cells, rows): (u16, usize), t: &Theme) -> Vec<Line<'stat
         out.extend(sentence);
     }
     out.extend(fix);
-    let others: Vec<_> =
-        all.iter().skip(1).filter(|k| k.rule.id != found.rule).map(|k| assessment::named(k, false)).collect();
+    let others =
+        all.iter().skip(1).filter(|k| k.rule.id != found.rule).map(|k| assessment::named(k, false)).collect_vec();
     out.extend(finding_lines(&others, cells, "", t));
     out
 }

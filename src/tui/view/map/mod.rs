@@ -27,6 +27,7 @@ use super::{focused, hanging, note};
 use crate::app::session::map::{Mode, View};
 use crate::app::session::overview::Pane;
 use crate::app::session::view_model::Touches;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::rows::Fix;
 use crate::evaluation::map::{self, Canvas, Graph, Item, Look, Point, Tone};
 use crate::model::brief::Brief;
@@ -47,7 +48,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
         let (facts, is_summed_up) = (std::sync::Arc::clone(&app.session.facts), app.session.map_item().is_none());
         let mut draw = || {
             let (title, look) = (
-                app.session.stage_title().into_iter().chain([title(app)]).collect::<Vec<_>>().join(". "),
+                app.session.stage_title().into_iter().chain([title(app)]).collect_vec().join(". "),
                 app.session.map_look(),
             );
             picture(app, frame, area, (&title, least_below(frame)), &look)
@@ -211,7 +212,7 @@ pub(super) fn style(tone: Tone, t: &Theme) -> Style {
 fn canvas_lines(canvas: &Canvas, (x, y): Point, (cells, rows): (u16, u16), t: &Theme) -> Vec<Line<'static>> {
     let span = |(text, tone): (String, Tone)| Span::styled(text, style(tone, t));
     let line = |y| canvas.runs((x, y), cells.into()).into_iter().map(span).collect();
-    (y..canvas.height().min(y + usize::from(rows))).map(line).collect()
+    (y..canvas.height().min(y + usize::from(rows))).map(line).collect_vec()
 }
 
 /// Any brief as a map that is as large as fits; only the rows that it needs are returned.

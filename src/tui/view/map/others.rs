@@ -4,6 +4,7 @@ use ratatui::text::{Line, Span};
 
 use super::Section;
 use crate::app::session::Session;
+use crate::collect::CollectVec;
 use crate::evaluation::assessment;
 use crate::evaluation::rules::{FindingSummary, Grade, Listed};
 use crate::text::{count, some_of};
@@ -48,8 +49,8 @@ fn line(same: &[&FindingSummary], cells: usize, t: &Theme) -> Line<'static> {
     let (sign, role) = finding_sign(&found, t);
     let title = text::truncate(&found.title, cells.saturating_sub(3), t.glyphs.ellipsis).into_owned();
     let mut seen = foldhash::HashSet::default();
-    let places: Vec<&str> = same.iter().filter_map(|key| Some(key.at.first()?.id?.text())).collect();
-    let places: Vec<&str> = places.into_iter().filter(|place| seen.insert(*place)).collect();
+    let places: Vec<&str> = same.iter().filter_map(|key| Some(key.at.first()?.id?.text())).collect_vec();
+    let places: Vec<&str> = places.into_iter().filter(|place| seen.insert(*place)).collect_vec();
     let named = [3, 2, 1].into_iter().filter(|_| !places.is_empty()).map(|most| some_of(&places, most));
     let counted = (places.len() > 1).then(|| count(places.len(), "place"));
     let fits = |note: &String| text::width(&title) + text::width(note) + 5 <= cells;

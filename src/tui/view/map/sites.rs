@@ -5,6 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::text::Line;
 
 use super::{canvas_lines, is_unicode, panel, under};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::losses::outcome;
 use crate::evaluation::map::Tone;
 use crate::evaluation::map::sites::{Picture, Scenario, columns, picture};
@@ -47,7 +48,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
             let role = |i: usize| if i == step { Role::Text } else { Role::Muted };
             let lines =
                 told.flat_map(|(i, scene)| hanging(&format!(" {}. ", i + 1), &scene.sentence, room, role(i), &t));
-            (format!("Step {} of {} against: {claim}", step + 1, steps.len()), lines.collect())
+            (format!("Step {} of {} against: {claim}", step + 1, steps.len()), lines.collect_vec())
         }
         _ if !sites.scenario.lost.is_empty() || !sites.scenario.cut.is_empty() => {
             disturbed(&d, &facts.figures, &sites.scenario, room, &t)
@@ -114,5 +115,5 @@ pub(in crate::tui::view) fn over_time(
     let bars = timeline::bars(d, outcome, cells.saturating_sub(1).into(), is_unicode(t));
     bars.into_iter()
         .map(|(text, tone)| ratatui::text::Span::styled(format!(" {text}"), super::style(tone, t)).into())
-        .collect()
+        .collect_vec()
 }

@@ -7,6 +7,7 @@ use ratatui::text::{Line, Span};
 
 use super::{Section, beside, offered, others, stacked};
 use crate::app::session::overview::{Overview, Pane};
+use crate::collect::CollectVec;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::assessment::rows::TO_DO;
 use crate::evaluation::numbers::achievable::Verdict;
@@ -60,7 +61,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
         focus_in_sight(&mut main, rows);
         return stacked(frame, left, &main, &t);
     }
-    let mut aside: Vec<Section> = [goals(side)].into_iter().chain(next(side)).chain(limit(side)).collect();
+    let mut aside: Vec<Section> = [goals(side)].into_iter().chain(next(side)).chain(limit(side)).collect_vec();
     // Trying the loss of each of hundreds of parts takes longer than a frame.
     let lost = |cells| {
         let lines = facts.is_small().then(|| losses::summary(facts.losses(), cells, &t))?;
@@ -74,7 +75,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
         None => aside.extend(lost(side)),
     }
     // The other findings take the rows that a chart leaves.
-    let few: Vec<Section> = rest(app, inner, MOST_OTHERS).into_iter().collect();
+    let few: Vec<Section> = rest(app, inner, MOST_OTHERS).into_iter().collect_vec();
     let room = free(&[&main[..], &few, &below].concat());
     below.extend(retries(app, usize::from(cells), room, &t).map(|(title, lines)| (title, false, lines)));
     main.extend(rest(app, inner, free(&[&main[..], &below].concat())));
@@ -123,7 +124,7 @@ fn objective_lines(overview: &Overview, here: Option<usize>, cells: u16, whole: 
         lines[0].spans[0].style = t.style(role);
         lines.into_iter().map(move |line| marked(line, here == Some(i), true, t))
     };
-    overview.objectives.iter().enumerate().flat_map(lines).collect()
+    overview.objectives.iter().enumerate().flat_map(lines).collect_vec()
 }
 
 /// The sentence of the finding and its fix come first; its title and the effect of the fix follow as far as they fit.

@@ -4,6 +4,7 @@
 use ratatui::text::{Line, Span};
 
 use crate::app::session::Session;
+use crate::collect::CollectVec;
 use crate::evaluation::simulation::Scenario;
 use crate::text::number::{compact_percent, compact_rate};
 use crate::tui::text;
@@ -81,7 +82,7 @@ fn series(run: &Scenario, part: &str, quantity: Quantity) -> Series {
     let capacity = own.and_then(|own| own.capacity);
     let share = |(good, all): (&f64, &f64)| if *all > 0.0 { good / all } else { 1.0 };
     let (values, sound) = match quantity {
-        Quantity::Succeeded => (line.good.iter().zip(&line.requests).map(share).collect(), (RECOVERED, 1.0)),
+        Quantity::Succeeded => (line.good.iter().zip(&line.requests).map(share).collect_vec(), (RECOVERED, 1.0)),
         Quantity::Attempts => {
             (own.map(|own| own.attempts.clone()).unwrap_or_default(), (0.0, capacity.unwrap_or(f64::MAX)))
         }
@@ -110,7 +111,7 @@ pub(super) fn lines(s: &Session, run: &Scenario, (cells, rows): (u16, usize), t:
     let cells = usize::from(cells).saturating_sub(NAME + SCALE + 1 + VALUE).max(1);
     let axis = Axis { cells, seconds: state.seconds().max(1), now: state.second };
     let part = s.selected().filter(|part| run.timeline.part(part).is_some()).unwrap_or(&run.watch);
-    let runs: Vec<&Scenario> = [run].into_iter().chain(&state.tried).collect();
+    let runs: Vec<&Scenario> = [run].into_iter().chain(&state.tried).collect_vec();
     let leave = run.timeline.serving(part).is_some();
     let mut quantities = if leave {
         vec![Q::Succeeded, Q::Instances, Q::Attempts, Q::Waiting]
@@ -126,7 +127,7 @@ pub(super) fn lines(s: &Session, run: &Scenario, (cells, rows): (u16, usize), t:
         let spare =
             (place + quantities.len() - usize::from(quantities.len() > 1)) % quantities.len() < each % quantities.len();
         let height = (each / quantities.len() + usize::from(spare)).max(1);
-        let all: Vec<Series> = runs.iter().map(|run| series(run, part, *quantity)).collect();
+        let all: Vec<Series> = runs.iter().map(|run| series(run, part, *quantity)).collect_vec();
         let top = top(*quantity, &all, axis, run.load);
         for (i, series) in all.iter().enumerate() {
             let labels = match (i, quantity) {
@@ -184,13 +185,13 @@ impl Chart<'_> {
             spans.push(Span::styled(text::pad_left(&note, VALUE, t.glyphs.ellipsis), t.style(role)));
             Line::from(spans)
         };
-        (0..self.height).map(line).collect()
+        (0..self.height).map(line).collect_vec()
     }
 
     /// One row of the bars, counted from the bottom. The seconds that the map has not reached are muted.
     fn bars(&self, row: usize, t: &Theme) -> Vec<Span<'static>> {
         let (Self { series, axis, .. }, is_ascii) = (self, t.glyphs.rule.is_ascii());
-        let signs: Vec<char> = if is_ascii { " __..:::#" } else { " ▁▂▃▄▅▆▇█" }.chars().collect();
+        let signs: Vec<char> = if is_ascii { " __..:::#" } else { " ▁▂▃▄▅▆▇█" }.chars().collect_vec();
         // A backlog that is gone in the end was a delay, and one that stays is the failure.
         let stays = series.values.last().is_some_and(|last| *last > series.sound.1);
         let bar = |column: usize| {
@@ -209,7 +210,7 @@ impl Chart<'_> {
             };
             Span::styled(sign.to_string(), t.style(role))
         };
-        (0..axis.cells).map(bar).collect()
+        (0..axis.cells).map(bar).collect_vec()
     }
 }
 

@@ -1,6 +1,7 @@
 //! The walk for a system in which no part is too small: one pass each way, so that no retry adds load.
 
 use super::{Station, Walk};
+use crate::collect::CollectVec;
 use crate::evaluation::numbers::served::model::Model;
 use crate::evaluation::numbers::served::state::{Condition, HEALTHY};
 use crate::evaluation::numbers::served::{Served, State};
@@ -51,7 +52,7 @@ fn unlimited_walk<'a>(model: &'a Model, state: &'a State, rates: Rates) -> Walk<
 /// For each part, the mean wait for its calls without a failure, ms.
 pub(in crate::evaluation::numbers::served) fn usual_waits(model: &Model) -> Vec<f64> {
     let state = State { conditions: vec![HEALTHY; model.parts.len()], ..State::default() };
-    unlimited_walk(model, &state, Rates::Mean).stations.iter().map(|station| station.calls_ms).collect()
+    unlimited_walk(model, &state, Rates::Mean).stations.iter().map(|station| station.calls_ms).collect_vec()
 }
 
 pub(in crate::evaluation::numbers::served) fn demand(model: &Model, state: State, rates: Rates) -> Demand {
@@ -64,7 +65,7 @@ pub(in crate::evaluation::numbers::served) fn demand(model: &Model, state: State
         written: station.operations[1],
         held_ms: station.held_ms,
     };
-    let mut parts: Vec<Arrivals> = walk.stations.iter().enumerate().map(arrivals).collect();
+    let mut parts: Vec<Arrivals> = walk.stations.iter().enumerate().map(arrivals).collect_vec();
     for (edge, link) in model.links.iter().enumerate() {
         let (from, to, station) = (link.edge.from, link.edge.to, walk.stations[link.edge.from]);
         if model.at[from].kind == "queue" {
@@ -77,7 +78,7 @@ pub(in crate::evaluation::numbers::served) fn demand(model: &Model, state: State
             parts[model.holder(to).unwrap_or(to)].written += writes * station.admitted * (link.batch - 1.0);
         }
     }
-    let edges = walk.traffic.iter().map(|own| (own.per_s, own.attempt_ms)).collect();
+    let edges = walk.traffic.iter().map(|own| (own.per_s, own.attempt_ms)).collect_vec();
     Demand { state, parts, edges }
 }
 

@@ -16,6 +16,7 @@ use super::reply::{Reply, Stall};
 use super::source::Use;
 use super::state::{State, Stop};
 use super::world::Slowdown;
+use crate::collect::CollectVec;
 use crate::model::system::admitted::exceeds;
 use crate::model::system::callees::EdgeKind;
 
@@ -124,7 +125,7 @@ impl<'a> Walk<'a> {
             };
             self.send_load();
             first_attempts.get_or_insert_with(|| self.out.admitted.clone());
-            causes.get_or_insert_with(|| self.out.limits.iter().copied().filter(Limit::is_of_rate).collect());
+            causes.get_or_insert_with(|| self.out.limits.iter().copied().filter(Limit::is_of_rate).collect_vec());
             if !self.return_responses() {
                 break;
             }

@@ -180,7 +180,7 @@ impl Flow<'_> {
         let source = self.passed_on.filter(|_| self.left_over() == Some(messages)).and_then(|earlier| {
             Some(format!("{} passes on its bulk work at {}", earlier.queue.id?, rate(earlier.per_s)))
         });
-        let remarks = source.into_iter().chain(full).chain(self.end_of(messages, surge)).collect();
+        let remarks = source.into_iter().chain(full).chain(self.end_of(messages, surge)).collect_vec();
         let missed = ramp.zip(row.has).filter(|_| row.is_exceeded());
         let needed_rate = missed.and_then(|(ramp, limit_ms)| self.needed_rate(ramp, (all, per_s), limit_ms));
         let met = ramp.zip(row.has).zip(surge).filter(|_| !row.is_exceeded() && row.trace.is_proven());
@@ -196,7 +196,7 @@ impl Flow<'_> {
 
     /// The longest wait behind a burst.
     pub(super) fn burst(&self) -> Option<Row> {
-        let (q, all) = (self.q, self.bursts().map(|burst| self.wait_behind(burst)).collect::<Vec<_>>());
+        let (q, all) = (self.q, self.bursts().map(|burst| self.wait_behind(burst)).collect_vec());
         let runs_out_at = all.iter().filter_map(|row| row.runs_out_at).reduce(f64::min);
         let row = all.into_iter().max_by(|a, b| a.need.unwrap_or(0.0).total_cmp(&b.need.unwrap_or(0.0)))?;
         // Under these disciplines, other messages do not wait behind a burst.

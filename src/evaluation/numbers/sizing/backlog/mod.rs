@@ -119,7 +119,7 @@ impl<'a> Flow<'a> {
         }
         let burst = self.overflow().or_else(|| self.burst());
         let all = [self.partition(), self.outage(), self.dead_letters(), burst, self.batch()];
-        all.into_iter().flatten().chain(self.rebuilds()).collect()
+        all.into_iter().flatten().chain(self.rebuilds()).collect_vec()
     }
 
     fn row(&self, resource: Resource, subject: Subject, measure: Measure, field: FieldRef) -> Row {
@@ -235,7 +235,7 @@ impl<'a> Flow<'a> {
         let terms = [(self.peak, peak_ms, "peak"), (self.mean, ms - peak_ms, "mean")];
         let named = terms.iter().filter(|(_, ms, _)| *ms > 0.0);
         let named = named.map(|(per_s, ms, which)| format!("{} x {} at the {which} rate", rate(*per_s), time(*ms)));
-        (terms.iter().map(|(per_s, ms, _)| per_s * ms / 1000.0).sum(), named.collect::<Vec<_>>().join(" + "))
+        (terms.iter().map(|(per_s, ms, _)| per_s * ms / 1000.0).sum(), named.collect_vec().join(" + "))
     }
 
     /// The messages that fit on a node of a broker which keeps only those that wait, with that in words.
@@ -367,6 +367,6 @@ impl<'a> Flow<'a> {
                 )
             })
         };
-        w.network().leaving(self.consumer).filter_map(of_store).collect()
+        w.network().leaving(self.consumer).filter_map(of_store).collect_vec()
     }
 }

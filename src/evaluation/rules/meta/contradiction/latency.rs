@@ -7,7 +7,7 @@ use crate::evaluation::rules::prelude::*;
 pub(super) fn percentiles(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     let Some(l) = s.stated().latency() else { return };
     let all = [("latency.p50", l.p50), ("latency.p99", l.p99), ("latency.p999", l.p999)];
-    let stated: Vec<(&'static str, Span)> = all.into_iter().filter_map(|(field, ms)| Some((field, ms?))).collect();
+    let stated: Vec<(&'static str, Span)> = all.into_iter().filter_map(|(field, ms)| Some((field, ms?))).collect_vec();
     let falls = stated.windows(2).find(|pair| pair[0].1.get() > pair[1].1.get());
     let Some(&[(low, fast), (high, slow)]) = falls else { return };
     let at = s.at.field(high);

@@ -12,7 +12,7 @@ pub(super) fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let name = || Shown::Text(region.to_string().into());
         report(rule, &allow, [(&allow, name()), (&deny, name())], out, |finding| {
             let left = residency.allow.iter().flatten().filter(|r| r.id != *region).map(|r| Value::from(r.to_string()));
-            let edits = vec![set(&d.at, "residency.allow", Value::Array(left.collect()))];
+            let edits = vec![set(&d.at, "residency.allow", Value::Array(left.collect_vec()))];
             finding.says(format!("{}: region {region} is both allowed and denied", d.id)).fix(
                 0,
                 format!("remove {region} from the allowed regions"),

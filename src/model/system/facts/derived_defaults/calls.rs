@@ -92,7 +92,12 @@ impl<'a> CallView<'a> {
     pub fn operations(&self) -> Known<Vec<Ref<ToOperation>>> {
         resolve(self.system(), self.at.field("operations"), self.raw.operations.clone(), || {
             self.callee()?;
-            Some(self.operations_of_callee().iter().map(|o| Ref::new(&format!("{}.{}", o.dataset.id, o.id))).collect())
+            Some(
+                self.operations_of_callee()
+                    .iter()
+                    .map(|o| Ref::new(&format!("{}.{}", o.dataset.id, o.id)))
+                    .collect_vec(),
+            )
         })
     }
 
@@ -106,7 +111,7 @@ impl<'a> CallView<'a> {
                 w.calls_from(callee.id).filter(is_to_dataset).map(|call| call.raw.operations.as_ref()).collect();
             match named.filter(|lists| !lists.is_empty()) {
                 Some(lists) => {
-                    let used: Vec<_> = lists.into_iter().flatten().filter_map(|name| w.operation(name)).collect();
+                    let used = lists.into_iter().flatten().filter_map(|name| w.operation(name)).collect_vec();
                     all.extend(dataset.operations().filter(|own| used.iter().any(|other| other.at == own.at)));
                 }
                 None => all.extend(dataset.operations()),
@@ -118,7 +123,7 @@ impl<'a> CallView<'a> {
     /// The views of [`CallView::operations`], without building the names of default operations.
     pub fn carried(&self) -> Vec<OperationView<'a>> {
         if let Some(stated) = &self.raw.operations {
-            return stated.iter().filter_map(|o| self.system().operation(o)).collect();
+            return stated.iter().filter_map(|o| self.system().operation(o)).collect_vec();
         }
         if self.system().set_aside(&self.at.field("operations")) == Some(Origin::NotApplicable) {
             return Vec::new();
@@ -165,7 +170,7 @@ impl<'a> CallView<'a> {
 
 /// The weakest idempotency of some operations.
 fn mode_of(operations: &[OperationView<'_>]) -> IdempotencyMode {
-    let writes: Vec<_> = operations.iter().filter(|o| o.writes() || o.raw.kind.is_none()).collect();
+    let writes = operations.iter().filter(|o| o.writes() || o.raw.kind.is_none()).collect_vec();
     if writes.is_empty() && !operations.is_empty() {
         return IdempotencyMode::Natural;
     }
@@ -227,7 +232,7 @@ impl<'a> QueueView<'a> {
 
     /// The operations of its consumers.
     pub fn carried(&self) -> Vec<OperationView<'a>> {
-        self.raw.operations.iter().flatten().filter_map(|o| self.system().operation(o)).collect()
+        self.raw.operations.iter().flatten().filter_map(|o| self.system().operation(o)).collect_vec()
     }
 
     /// The idempotency of a redelivery: stated, else that of its operations.
@@ -352,6 +357,6 @@ impl TransactionView<'_> {
 
     /// The operations it groups, resolved.
     pub fn carried(&self) -> Vec<OperationView<'_>> {
-        self.raw.operations.iter().flatten().filter_map(|o| self.system().operation(o)).collect()
+        self.raw.operations.iter().flatten().filter_map(|o| self.system().operation(o)).collect_vec()
     }
 }

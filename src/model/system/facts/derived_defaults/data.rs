@@ -306,7 +306,7 @@ impl ReplicationView<'_> {
             if first.zone.is_empty() {
                 return None;
             }
-            Some(first.zone.keys().cycle().take(n).map(|z| Ref::new(&format!("{region}/{z}"))).collect())
+            Some(first.zone.keys().cycle().take(n).map(|z| Ref::new(&format!("{region}/{z}"))).collect_vec())
         })
     }
 

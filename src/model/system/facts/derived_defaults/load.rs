@@ -39,7 +39,7 @@ impl<'a> WorkloadView<'a> {
     pub fn datasets(&self) -> Known<Vec<Ref<ToDataset>>> {
         resolve(self.system(), self.at.field("datasets"), self.raw.datasets.clone(), || {
             let place = self.system().brief.workload.get_index_of(self.id)?;
-            Some(self.system().graph.reach[place].datasets.iter().map(|d| Ref::new(d)).collect())
+            Some(self.system().graph.reach[place].datasets.iter().map(|d| Ref::new(d)).collect_vec())
         })
     }
 

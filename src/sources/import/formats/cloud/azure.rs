@@ -2,6 +2,7 @@
 
 use super::compute::at_least;
 use super::{Cloud, Kind, stores};
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 use crate::sources::import::formats::lookup::{Lookup, Open};
 use crate::sources::import::resources::About;
@@ -19,7 +20,7 @@ pub(super) fn read(cloud: &mut Cloud<'_>) {
         let kind = Kind::AzureDatabase(product);
         for i in stack.of_kind(kind).filter(|i| !is_replica(i)) {
             let readers: Vec<usize> =
-                stack.referrers(i, kind, "source_server_id").into_iter().filter(is_replica).collect();
+                stack.referrers(i, kind, "source_server_id").into_iter().filter(is_replica).collect_vec();
             database(cloud, i, product, &readers);
         }
     }

@@ -1,6 +1,7 @@
 //! Settings that change the meaning of those that the readers take, and so leave their fields open.
 
 use super::{Cloud, Kind, Val};
+use crate::collect::CollectVec;
 use crate::model::brief::StoreProduct;
 use crate::sources::import::formats::lookup::{Lookup, Open};
 use crate::sources::import::resources::About;
@@ -92,10 +93,10 @@ pub(super) fn read(cloud: &mut Cloud<'_>) {
                 continue;
             }
             let mut affected: Vec<usize> =
-                if setting.affects.is_empty() { vec![i] } else { named(i, setting.affects).collect() };
+                if setting.affects.is_empty() { vec![i] } else { named(i, setting.affects).collect_vec() };
             // A schedule names the target of an autoscaler, which names the service.
             let scalers = affected.iter().filter(|i| stack.resources[**i].kind == Kind::ScalingTarget);
-            affected.extend(scalers.flat_map(|i| named(*i, SCALED)).collect::<Vec<_>>());
+            affected.extend(scalers.flat_map(|i| named(*i, SCALED)).collect_vec());
             affected.retain(|to| cloud.workloads.contains_key(to));
             for (to, field) in affected.iter().flat_map(|to| setting.fields.iter().map(move |field| (*to, *field))) {
                 let about = if field.starts_with("replication.") { About::Dataset } else { About::Service };

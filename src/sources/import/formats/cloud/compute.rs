@@ -2,6 +2,7 @@
 
 use super::value::pieces;
 use super::{Cloud, Kind, Tool, Val};
+use crate::collect::CollectVec;
 use crate::model::brief::Confidence;
 use crate::sources::import::doc::UNKNOWN;
 use crate::sources::import::formats::lookup::{Lookup, Open};
@@ -43,14 +44,14 @@ fn function(cloud: &mut Cloud<'_>, i: usize) {
 
 fn containers(cloud: &mut Cloud<'_>, i: usize) {
     let (stack, settings) = (cloud.stack, cloud.settings(i));
-    let images = definitions(cloud, i).iter().flat_map(|all| all.all("image")).filter_map(Val::scalar).collect();
+    let images = definitions(cloud, i).iter().flat_map(|all| all.all("image")).filter_map(Val::scalar).collect_vec();
     cloud.add(i, None).images = images;
     let registered = stack.targets(i, "service_registries", |kind| kind == Kind::Discovery);
     let names = registered.iter().flat_map(|(entry, _)| cloud.settings(*entry).all("name"));
     let connect = "service_connect_configuration.service.client_alias.dns_name|\
                    service_connect_configuration.service.discovery_name|\
                    ServiceConnectConfiguration.Services.ClientAliases.DnsName";
-    for name in names.chain(settings.all(connect)).filter_map(Val::scalar).collect::<Vec<_>>() {
+    for name in names.chain(settings.all(connect)).filter_map(Val::scalar).collect_vec() {
         let (name, behind) = (Name::new(cloud.space, &name), Behind::Workload(cloud.id(i).to_owned()));
         cloud.out.hosts.push(Host { name, place: cloud.place(i), behind, ports: Vec::new(), layered: false });
     }
@@ -134,7 +135,7 @@ pub(super) fn instances(cloud: &mut Cloud<'_>, i: usize) {
 /// The lists of containers of a service.
 fn definitions(cloud: &Cloud<'_>, i: usize) -> Vec<Val> {
     let Some(task) = cloud.stack.target(i, "task_definition", Kind::TaskDefinition) else { return Vec::new() };
-    cloud.settings(task).all("container_definitions").into_iter().map(Val::decoded).collect()
+    cloud.settings(task).all("container_definitions").into_iter().map(Val::decoded).collect_vec()
 }
 
 /// The variables and arguments of a service, each with its name if it has one.
@@ -200,7 +201,7 @@ pub(super) fn calls(cloud: &mut Cloud<'_>) -> Vec<Mention> {
             place: value.place.clone(),
             trust: Confidence::High,
         };
-        let texts: Vec<Text> = variables.iter().map(text).collect();
+        let texts: Vec<Text> = variables.iter().map(text).collect_vec();
         let workload = &mut cloud.out.workloads[workload];
         if stack.tool == Tool::TerraformState {
             let (map, place) = (workload.name.name.clone(), workload.place.clone());

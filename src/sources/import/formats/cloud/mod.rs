@@ -20,6 +20,7 @@ pub(super) use self::value::{Data, Val};
 pub(super) use self::variants::{choose, environment_value};
 use super::lookup::Lookup;
 use super::open::Writer;
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, StoreProduct, Value, to_id};
 use crate::sources::import::ids::unused;
 use crate::sources::import::join::System;
@@ -63,9 +64,9 @@ pub(super) fn read(stack: &Stack, space: &str) -> Resources {
         !cloud.workloads.contains_key(i) && ["load_balancers", "LoadBalancerNames"].iter().any(names)
     };
     let unread = stack.of_kind(Kind::InstanceGroup).filter(is_classic);
-    let unread: Vec<_> = unread
+    let unread = unread
         .map(|i| ("a group behind a Classic Load Balancer".to_owned(), stack.resources[i].place.clone()))
-        .collect();
+        .collect_vec();
     cloud.out.remarks.extend(crate::sources::import::ledger::unknown(&unread));
     cloud.finish()
 }
@@ -207,7 +208,7 @@ fn ids(stack: &Stack) -> HashMap<usize, String> {
     let mut all: Vec<(usize, [String; 4])> = Vec::new();
     for (i, resource) in stack.resources.iter().enumerate().filter(|(_, r)| shown(r.kind)) {
         let noun = resource.kind.noun();
-        let mut words: Vec<String> = resource.path.iter().map(|name| to_id(&kebab(name))).collect();
+        let mut words: Vec<String> = resource.path.iter().map(|name| to_id(&kebab(name))).collect_vec();
         words.retain(|word| !word.is_empty() && !GENERIC.contains(&word.as_str()));
         words.dedup();
         let last = |n: usize| words[words.len().saturating_sub(n)..].join("-");

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 
 use super::compute::Mention;
 use super::{Cloud, Kind, Val};
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, Value};
 use crate::sources::import::formats::lookup::Lookup;
 use crate::sources::import::resources::About;
@@ -35,7 +36,7 @@ pub(super) fn read(cloud: &mut Cloud<'_>, mentions: &[Mention]) {
     }
     let unassigned = stack.of_kind(Kind::Redrive).find(|r| stack.target(*r, "queue_url", Kind::Queue).is_none());
     let redrives: Vec<(usize, Lookup<Val>)> =
-        stack.of_kind(Kind::Queue).map(|i| (i, redrive(cloud, i, unassigned))).collect();
+        stack.of_kind(Kind::Queue).map(|i| (i, redrive(cloud, i, unassigned))).collect_vec();
     let dead = redrives.iter().filter_map(|(_, policy)| policy.clone().stated());
     let dead: HashSet<usize> = dead.flat_map(|policy| stack.named(&policy, false)).collect();
     for (i, policy) in redrives.into_iter().filter(|(i, _)| !dead.contains(i) || consumers.contains_key(i)) {
@@ -71,7 +72,7 @@ fn receivers(cloud: &Cloud<'_>, channel: usize) -> Vec<usize> {
     let subscriptions = stack.referrers(channel, Kind::Subscription, "topic_arn").into_iter().chain([channel]);
     let ends =
         |i| stack.targets(i, "endpoint|Subscription.Endpoint", |kind| matches!(kind, Kind::Queue | Kind::Function));
-    subscriptions.flat_map(ends).map(|(end, _)| end).collect()
+    subscriptions.flat_map(ends).map(|(end, _)| end).collect_vec()
 }
 
 /// Whether the role of a task names the permission to receive from a queue. Senders often hold `sqs:*` too.

@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 
 use super::kinds::Kind;
 use super::value::{Data, Val};
+use crate::collect::CollectVec;
 use crate::sources::import::doc::UNKNOWN;
 use crate::sources::import::formats::lookup::Open;
 use crate::sources::import::source::Place;
@@ -131,7 +132,7 @@ impl Stack {
             let place = value.place.clone();
             self.behind(self.named(value, true), &wanted).into_iter().map(move |i| (i, place.clone()))
         };
-        values.into_iter().flat_map(found).filter(|(i, _)| *i != from).collect()
+        values.into_iter().flat_map(found).filter(|(i, _)| *i != from).collect_vec()
     }
 
     /// The first resource of a kind that the settings at `paths` lead to.
@@ -147,7 +148,7 @@ impl Stack {
                 && resource.kind == kind
                 && resource.settings.all(paths).iter().any(|v| self.named(v, true).contains(&to))
         };
-        self.named_by[to].iter().copied().filter(names).collect()
+        self.named_by[to].iter().copied().filter(names).collect_vec()
     }
 
     /// Follows aliases and secrets to the resources of the wanted kinds.

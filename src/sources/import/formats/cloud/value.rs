@@ -5,6 +5,7 @@
 use std::borrow::Cow;
 use std::rc::Rc;
 
+use crate::collect::CollectVec;
 use crate::sources::import::doc::{DEPTH, Doc, Node, UNKNOWN};
 use crate::sources::import::formats::lookup::{Lookup, Open};
 use crate::sources::import::source::Place;
@@ -96,7 +97,7 @@ impl Val {
 
     /// The unknown result of an operation. It keeps the references of its inputs, and the first cause among them.
     pub(crate) fn derived(inputs: &[Self], place: Place) -> Self {
-        let mut mentions: Vec<usize> = inputs.iter().flat_map(Self::mentions).collect();
+        let mut mentions: Vec<usize> = inputs.iter().flat_map(Self::mentions).collect_vec();
         mentions.sort_unstable();
         mentions.dedup();
         let cause = inputs.iter().find_map(|input| match &input.data {
@@ -143,7 +144,7 @@ impl Val {
         if !self.is_known() || self.items().len().saturating_mul(separator.len()) > HEAVIEST {
             return Self::derived(std::slice::from_ref(self), place);
         }
-        Self::text(self.items().iter().map(Self::written).collect::<Vec<_>>().join(separator), place)
+        Self::text(self.items().iter().map(Self::written).collect_vec().join(separator), place)
     }
 
     pub(crate) fn is_null(&self) -> bool {
@@ -179,11 +180,11 @@ impl Val {
             Data::Bool(flag) => flag.to_string(),
             Data::Number(number) => number.to_string(),
             Data::Text(text) => text.to_string(),
-            Data::List(items) => format!("[{}]", items.iter().map(quoted).collect::<Vec<_>>().join(",")),
+            Data::List(items) => format!("[{}]", items.iter().map(quoted).collect_vec().join(",")),
             Data::Map(pairs) => {
                 let pair =
                     |(key, value): &(String, Self)| format!("{}:{}", serde_json::Value::from(&**key), quoted(value));
-                format!("{{{}}}", pairs.iter().map(pair).collect::<Vec<_>>().join(","))
+                format!("{{{}}}", pairs.iter().map(pair).collect_vec().join(","))
             }
             Data::Resource(resource) => mark(*resource),
             Data::Module(_) => UNKNOWN.to_string(),
@@ -282,10 +283,10 @@ impl Val {
         for path in paths.split('|') {
             let mut at = vec![self];
             for key in path.split('.') {
-                let blocks: Vec<&Self> = at.iter().flat_map(|value| value.items()).collect();
+                let blocks: Vec<&Self> = at.iter().flat_map(|value| value.items()).collect_vec();
                 out.extend(blocks.iter().filter(|block| !block.is_known()));
                 let pairs = blocks.iter().flat_map(|block| block.entries());
-                at = pairs.filter(|(name, _)| same_letters(name, key)).map(|(_, value)| value).collect();
+                at = pairs.filter(|(name, _)| same_letters(name, key)).map(|(_, value)| value).collect_vec();
             }
             out.extend(at.into_iter().flat_map(Self::items));
         }

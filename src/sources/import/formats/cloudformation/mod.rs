@@ -9,6 +9,7 @@ use std::collections::{HashMap, HashSet};
 use self::template::{Expansion, declared, is_stack, nested};
 use super::cloud::{self, Stack, Tool, Val};
 use super::{Format, Project, ProjectReader};
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::sources::import::doc::{Doc, Node, Unreadable};
 use crate::sources::import::environment::Standing;
@@ -47,12 +48,12 @@ fn read(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
             Err(_) => {}
         }
     }
-    let templates: Vec<Node<'_>> = docs.iter().map(Doc::root).collect();
+    let templates: Vec<Node<'_>> = docs.iter().map(Doc::root).collect_vec();
     let stacks = templates.iter().flat_map(|root| declared(*root)).filter(|(_, node)| is_stack(*node));
     let inner: HashSet<&str> = stacks.filter_map(|(_, stack)| nested(&templates, stack)).map(Node::file).collect();
-    let sets = if templates.is_empty() { Vec::new() } else { files.iter().flat_map(parameter_sets).collect() };
+    let sets = if templates.is_empty() { Vec::new() } else { files.iter().flat_map(parameter_sets).collect_vec() };
     let configs = files.iter().filter(|file| is_sam_config(&file.name));
-    let broken: Vec<_> = configs.filter_map(|file| Some((file.name.clone(), sam_config(file).err()?))).collect();
+    let broken = configs.filter_map(|file| Some((file.name.clone(), sam_config(file).err()?))).collect_vec();
     for root in templates.iter().filter(|root| !inner.contains(root.file())) {
         let mut project = Project::new(&root.place().file);
         let mut inputs = inputs(*root, &sets, environment, &mut project);
@@ -70,7 +71,7 @@ fn read(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
         project.found =
             cloud::read(&stack, space.unwrap_or_else(|| root.file().rsplit_once('.').map_or("", |(stem, _)| stem)));
         let own = templates.iter().filter(|one| project.files.iter().any(|file| **file == *one.file()));
-        let unread: Vec<_> = own.flat_map(|one| declared(*one)).filter_map(|(_, node)| unread(node)).collect();
+        let unread = own.flat_map(|one| declared(*one)).filter_map(|(_, node)| unread(node)).collect_vec();
         project
             .found
             .remarks
@@ -81,7 +82,7 @@ fn read(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
     without_variants(projects)
         .into_iter()
         .chain(services.filter_map(|file| service(file, files, environment)))
-        .collect()
+        .collect_vec()
 }
 
 /// A resource that runs something and has no reader, or an API whose routes are in its OpenAPI document.
@@ -106,15 +107,15 @@ fn service(file: &File<'_>, files: &[File<'_>], environment: Option<&str>) -> Op
         .root()
         .get("functions")
         .into_iter()
-        .flat_map(|node| if node.is_list() { node.items().collect() } else { vec![node] })
-        .collect();
+        .flat_map(|node| if node.is_list() { node.items().collect_vec() } else { vec![node] })
+        .collect_vec();
     let included = |node: &Node<'_>| {
         let name = below(folder_of(&file.name), node.text()?.strip_prefix("${file(")?.strip_suffix(")}")?);
         files.iter().find(|other| *other.name == name).and_then(|other| Doc::parse(&other.name, 1, other.text).ok())
     };
-    let docs: Vec<_> = lists.iter().map(included).collect();
+    let docs = lists.iter().map(included).collect_vec();
     let lists: Vec<Node<'_>> =
-        lists.iter().zip(&docs).map(|(node, doc)| doc.as_ref().map_or(*node, Doc::root)).collect();
+        lists.iter().zip(&docs).map(|(node, doc)| doc.as_ref().map_or(*node, Doc::root)).collect_vec();
     let (resources, elsewhere) = serverless::resources(doc.root(), &lists, environment);
     let mut project = Project::new(&file.name);
     project.files.extend(docs.iter().flatten().map(|doc| doc.root().place().file));
@@ -127,7 +128,7 @@ fn service(file: &File<'_>, files: &[File<'_>], environment: Option<&str>) -> Op
     }));
     if Standing::of(&file.name, environment) != Standing::Aside {
         let own = doc.root().get("resources").map(declared).unwrap_or_default();
-        let unread: Vec<_> = own.into_iter().filter_map(|(_, node)| unread(node)).collect();
+        let unread = own.into_iter().filter_map(|(_, node)| unread(node)).collect_vec();
         let is_empty = cloud::is_empty(&project.found) && elsewhere.is_empty();
         let text = "a plugin or a component deploys this, and none is run. \
                     Run: serverless package, then dsbench scan .serverless";
@@ -156,7 +157,7 @@ fn sam_config(file: &File<'_>) -> Result<toml::Table, Unreadable> {
 fn as_toml(node: Node<'_>) -> toml::Value {
     match node.text() {
         Some(text) => text.into(),
-        None if node.is_list() => toml::Value::Array(node.items().map(as_toml).collect()),
+        None if node.is_list() => toml::Value::Array(node.items().map(as_toml).collect_vec()),
         None => toml::Value::Table(
             node.entries().into_iter().map(|(key, value)| (key.to_owned(), as_toml(value))).collect(),
         ),
@@ -223,10 +224,10 @@ fn parameter_sets(file: &File<'_>) -> Vec<Parameters> {
                             .map_or_else(|| word.split_once('='), |rest| rest.split_once(",ParameterValue="))
                     })
                     .map(pair)
-                    .collect(),
+                    .collect_vec(),
             ))
         };
-        return config.iter().filter_map(overrides).collect();
+        return config.iter().filter_map(overrides).collect_vec();
     }
     let named =
         file.text.contains("ParameterKey") || file.text.contains("\"Parameters\"") && !file.text.contains("AWS::");
@@ -237,7 +238,7 @@ fn parameter_sets(file: &File<'_>) -> Vec<Parameters> {
         .items()
         .iter()
         .filter_map(|one| Some((one.get("ParameterKey")?.scalar()?, one.get("ParameterValue")?.clone())));
-    vec![set(&file.name, listed.chain(all.entries().iter().cloned()).collect())]
+    vec![set(&file.name, listed.chain(all.entries().iter().cloned()).collect_vec())]
 }
 
 /// The parameters of a root stack. One that only other environments set is unknown.
@@ -251,8 +252,8 @@ fn inputs(root: Node<'_>, sets: &[Parameters], wanted: Option<&str>, project: &m
         }
         !set.values.is_empty() && declared.all(|is| is)
     };
-    let sets: Vec<&Parameters> = sets.iter().filter(fits).collect();
-    let labels: Vec<&str> = sets.iter().map(|set| set.label.as_str()).collect();
+    let sets: Vec<&Parameters> = sets.iter().filter(fits).collect_vec();
+    let labels: Vec<&str> = sets.iter().map(|set| set.label.as_str()).collect_vec();
     let chosen = cloud::choose(&labels, wanted);
     project.environment = chosen.and(wanted).map(ToOwned::to_owned);
     let only = (sets.len() == 1 && crate::sources::import::environment::named(labels[0]).is_none()).then_some(0);

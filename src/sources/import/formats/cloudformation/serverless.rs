@@ -5,6 +5,7 @@ use std::collections::HashMap;
 
 use super::sam;
 use super::template::Expansion;
+use crate::collect::CollectVec;
 use crate::sources::import::doc::Node;
 use crate::sources::import::formats::cloud::{Data, Kind, Resource, Val};
 use crate::sources::import::source::Place;
@@ -81,7 +82,7 @@ pub(super) fn resources<'d>(root: Node<'d>, lists: &[Node<'d>], wanted: Option<&
     );
     let provider = root.get("provider").map(|node| expansion.eval(node, 0));
     let mut implicit = sam::Implicit::default();
-    let functions: Vec<_> = lists.iter().flat_map(|list| list.entries()).collect();
+    let functions = lists.iter().flat_map(|list| list.entries()).collect_vec();
     for (name, node) in &functions {
         let (function, place) = (expansion.eval(*node, 0), node.key_place());
         let shared = |key: &str| provider.as_ref().and_then(|all| all.get(key));
@@ -114,5 +115,5 @@ pub(super) fn resources<'d>(root: Node<'d>, lists: &[Node<'d>], wanted: Option<&
         resource.settings = resolved(&resource.settings, root, stage);
     }
     let parts = lists.iter().copied().chain(root.get("resources")).chain(functions.iter().map(|(_, node)| *node));
-    (all, parts.filter(|node| !node.is_map() && !node.is_null()).map(Node::place).collect())
+    (all, parts.filter(|node| !node.is_map() && !node.is_null()).map(Node::place).collect_vec())
 }

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use super::sam;
+use crate::collect::CollectVec;
 use crate::sources::import::doc::{Node, UNKNOWN};
 use crate::sources::import::formats::cloud::{Data, Kind, Resource, Val, environment_value};
 use crate::sources::import::source::Place;
@@ -160,7 +161,7 @@ impl<'d> Expansion<'d> {
     fn plain(&mut self, node: Node<'d>, instance: usize) -> Val {
         let place = node.place();
         if node.is_list() {
-            let items: Vec<Val> = node.items().map(|item| self.eval(item, instance)).collect();
+            let items: Vec<Val> = node.items().map(|item| self.eval(item, instance)).collect_vec();
             return Val::list(items, place);
         }
         if node.is_map() {
@@ -270,7 +271,7 @@ impl<'d> Expansion<'d> {
         let default = || {
             let node = parameter.get("Default")?;
             let (text, allowed) = (node.text().unwrap_or_default(), parameter.get("AllowedValues"));
-            let allowed: Vec<&str> = allowed.into_iter().flat_map(Node::items).filter_map(Node::text).collect();
+            let allowed: Vec<&str> = allowed.into_iter().flat_map(Node::items).filter_map(Node::text).collect_vec();
             let value = if instance == 0 {
                 environment_value(name, text, &allowed, self.environment)?
             } else {

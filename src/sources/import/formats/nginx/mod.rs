@@ -9,6 +9,7 @@ use self::syntax::{Directive, Parsed};
 use super::lookup::{Lookup, Open};
 use super::open::Writer;
 use super::{Format, Project, ProjectReader};
+use crate::collect::CollectVec;
 use crate::model::brief::{Confidence, Value};
 use crate::sources::import::File;
 use crate::sources::import::address::addresses;
@@ -39,7 +40,7 @@ fn pools(servers: &[Server<'_>], out: &mut Resources) {
     if let [first, _, ..] = servers
         && first.upstream.is_some()
     {
-        out.pools.push(servers.iter().map(|server| server.host.clone()).collect());
+        out.pools.push(servers.iter().map(|server| server.host.clone()).collect_vec());
     }
 }
 
@@ -75,7 +76,7 @@ fn read(files: &[File<'_>], _: Option<&str>) -> Vec<Project> {
         let mut used = Vec::new();
         (file.clone(), syntax::expanded(directives, file, &parsed, &mut used, 0), used)
     };
-    let whole: Vec<_> = parsed.iter().map(expand).collect();
+    let whole = parsed.iter().map(expand).collect_vec();
     let included: HashSet<&Arc<str>> = whole.iter().flat_map(|(.., used)| used).collect();
     for (file, directives, used) in whole.iter().filter(|(file, ..)| !included.contains(file)) {
         let mut project = Project::new(file);
@@ -83,8 +84,8 @@ fn read(files: &[File<'_>], _: Option<&str>) -> Vec<Project> {
         collect(directives, &mut vec![], &mut routes);
         // The sites of one folder share their upstreams.
         let beside = whole.iter().filter(|(other, ..)| folder_of(other) == folder_of(file)).flat_map(|(_, all, _)| all);
-        let upstreams: Vec<&Directive> = beside.filter(|directive| directive.name == "upstream").collect();
-        let targets: Vec<Vec<Server<'_>>> = routes.iter().map(|route| route.servers(&upstreams)).collect();
+        let upstreams: Vec<&Directive> = beside.filter(|directive| directive.name == "upstream").collect_vec();
+        let targets: Vec<Vec<Server<'_>>> = routes.iter().map(|route| route.servers(&upstreams)).collect_vec();
         for (route, servers) in routes.iter().zip(&targets) {
             pools(servers, &mut project.found);
             for server in servers {
@@ -95,7 +96,7 @@ fn read(files: &[File<'_>], _: Option<&str>) -> Vec<Project> {
                     .map(|(other, _)| other)
                     .filter(|other| other.takes_all() == route.takes_all())
                     .take(MOST_RIVALS)
-                    .collect();
+                    .collect_vec();
                 let mut owners = vec![Party::Owner(file.clone()), Party::Owner(route.pass.place.file.clone())];
                 owners.dedup();
                 for owner in owners {
@@ -193,7 +194,7 @@ impl<'d> Route<'d> {
         let upstream =
             visible().chain(beside.iter().copied()).find(|d| d.name == "upstream" && d.first() == host_of(text));
         let lines: Vec<(&str, Option<_>)> = match upstream {
-            Some(upstream) => live(upstream).map(|line| (line.first(), Some((upstream, line)))).collect(),
+            Some(upstream) => live(upstream).map(|line| (line.first(), Some((upstream, line)))).collect_vec(),
             None => vec![(text, None)],
         };
         let mut out: Vec<Server<'_>> = Vec::new();
@@ -312,7 +313,7 @@ fn retry_on(text: &str) -> Option<Vec<&'static str>> {
             "non_idempotent" => &[],
             _ => return None,
         };
-        out.extend(words.iter().filter(|word| !out.contains(*word)).collect::<Vec<_>>());
+        out.extend(words.iter().filter(|word| !out.contains(*word)).collect_vec());
     }
     Some(out)
 }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::collect::CollectVec;
 use crate::sources::import::doc::{DEPTH, Unreadable};
 use crate::sources::import::source::Place;
 use crate::sources::import::text::{below, folder_of};
@@ -46,7 +47,7 @@ pub(super) fn parse(file: &Arc<str>, text: &str) -> Result<Vec<Directive>, Unrea
             _ if ends => {
                 let mut args = std::mem::take(&mut words).into_iter();
                 let (name, place) = (args.next().unwrap_or_default(), Place { file: file.clone(), line: first });
-                let directive = Directive { name, args: args.collect(), place, inside: Vec::new() };
+                let directive = Directive { name, args: args.collect_vec(), place, inside: Vec::new() };
                 match c {
                     '{' if open.len() >= DEPTH => break,
                     '{' => open.push((directive, std::mem::take(&mut done))),
@@ -102,7 +103,7 @@ fn included<'f>(pattern: &str, main: &str, files: &'f [Parsed]) -> Vec<&'f Parse
         let is_site = |directives: &[Directive]| {
             sites && directives.iter().any(|d| matches!(d.name.as_str(), "server" | "upstream"))
         };
-        files.iter().filter(|(file, all)| &**file != main && fits(&path, file) && (!bare || is_site(all))).collect()
+        files.iter().filter(|(file, all)| &**file != main && fits(&path, file) && (!bare || is_site(all))).collect_vec()
     };
     ends.chain(others).map(matching).find(|all| !all.is_empty()).unwrap_or_default()
 }

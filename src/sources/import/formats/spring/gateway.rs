@@ -1,6 +1,7 @@
 //! Spring Cloud Gateway and Zuul: routes with their timeouts and filters.
 
 use super::{duration, first_host, resilience4j};
+use crate::collect::CollectVec;
 use crate::formulas::backoff::{Backoff, Jitter};
 use crate::model::brief::Confidence;
 use crate::sources::import::formats::lookup::{Lookup, Open};
@@ -35,7 +36,7 @@ fn filter(stated: &Settings) -> Option<(String, Settings, Place)> {
         resources::Setting { key: key.trim().to_owned(), text: text.trim().to_owned(), place: first.place.clone() }
     };
     let mut args = stated.within("args");
-    args.add_below(&keys.iter().zip(short.split_terminator(',')).map(argument).collect::<Vec<_>>(), false);
+    args.add_below(&keys.iter().zip(short.split_terminator(',')).map(argument).collect_vec(), false);
     Some((name.to_owned(), args, first.place.clone()))
 }
 
@@ -57,7 +58,7 @@ pub(super) fn read(settings: &Settings, owner: &Party, out: &mut Resources) {
             fields.set("timeout", time("response-timeout"));
             fields.set("connect_timeout", time("connect-timeout"));
             let filters = gateway.below("default-filters").into_iter().chain(route.below("filters"));
-            let filters: Vec<_> = filters.filter_map(|(_, stated)| filter(&stated)).collect();
+            let filters = filters.filter_map(|(_, stated)| filter(&stated)).collect_vec();
             let mut retrying = filters.iter().filter(|(name, ..)| name == "Retry");
             match (retrying.next(), retrying.next()) {
                 (Some((_, args, place)), None) => retries(args, part.ends_with("mvc"), &about, place, out),

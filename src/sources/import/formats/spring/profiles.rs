@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::sources::import::doc::Node;
 use crate::sources::import::formats::Project;
@@ -47,8 +48,7 @@ pub(super) fn read(files: &[File<'_>], wanted: Option<&str>) -> Vec<Project> {
         let mut project = Project::new(&file.name);
         let documents = text::documents(&file.name, file.text).into_iter();
         // A document that cannot be parsed is reported with all others.
-        let docs: Vec<_> =
-            documents.filter_map(|(line, part)| text::parse(&file.name, line, part, false).ok()?).collect();
+        let docs = documents.filter_map(|(line, part)| text::parse(&file.name, line, part, false).ok()?).collect_vec();
         (of_application || docs.iter().any(|doc| fits(doc.root()))).then_some(())?;
         for root in docs.iter().map(crate::sources::import::doc::Doc::root) {
             let stated = ["spring.config.activate.on-profile", "spring.config.activate.onProfile", "spring.profiles"];
@@ -57,14 +57,10 @@ pub(super) fn read(files: &[File<'_>], wanted: Option<&str>) -> Vec<Project> {
                 .filter_map(|key| root.at(key))
                 .flat_map(Node::one_or_more)
                 .filter_map(Node::text)
-                .collect();
+                .collect_vec();
             let parts = [named(&file.name).1.unwrap_or_default().to_owned(), stated.join("|")];
-            let condition = parts
-                .iter()
-                .filter(|part| !part.is_empty())
-                .map(|part| format!("({part})"))
-                .collect::<Vec<_>>()
-                .join("&");
+            let condition =
+                parts.iter().filter(|part| !part.is_empty()).map(|part| format!("({part})")).collect_vec().join("&");
             if wanted.is_some_and(|wanted| words(&condition).any(|word| word == wanted)) {
                 project.environment = wanted.map(ToOwned::to_owned);
             }
@@ -79,7 +75,7 @@ pub(super) fn read(files: &[File<'_>], wanted: Option<&str>) -> Vec<Project> {
     };
     let is_settings = |file: &&File<'_>| !file.text.contains("apiVersion") && !text::has_format(&file.name);
     let mut projects: Vec<Project> =
-        files.iter().filter(is_settings).filter(mentions).filter_map(|file| project(file, false)).collect();
+        files.iter().filter(is_settings).filter(mentions).filter_map(|file| project(file, false)).collect_vec();
     // The file of a profile may hold nothing but keys of the application itself.
     let known: BTreeSet<_> =
         projects.iter().map(|project| (home(&project.place.file).to_owned(), project.place.file.clone())).collect();
@@ -144,7 +140,7 @@ fn profile_list(settings: &Settings, path: &str) -> Vec<String> {
         .flat_map(|one| one.text.split(','))
         .map(|name| name.trim().to_owned())
         .filter(|name| !name.is_empty() && !name.contains('$'))
-        .collect()
+        .collect_vec()
 }
 
 /// The profiles of `--env`, of the container or of the files, else the one that may be production.
@@ -159,7 +155,7 @@ fn active(
     let running = |name: &str| !ELSEWHERE.contains(&name);
     let mut stated = profile_list(variables, KEY);
     if stated.is_empty() {
-        stated = profile_list(base, KEY).into_iter().filter(|name| running(name)).collect();
+        stated = profile_list(base, KEY).into_iter().filter(|name| running(name)).collect_vec();
     }
     let mut active = match wanted {
         Some(wanted) if !stated.iter().any(|name| name == wanted) => vec![wanted.to_owned()],
@@ -169,7 +165,7 @@ fn active(
         let positive = documents.iter().filter(|document| !document.name.name.contains('!'));
         let known: BTreeSet<&str> =
             positive.flat_map(|document| words(&document.name.name)).filter(|name| running(name)).collect();
-        let known: Vec<&str> = known.into_iter().collect();
+        let known: Vec<&str> = known.into_iter().collect_vec();
         let chosen = choose(&known, None).or((known.len() == 1).then_some(0));
         if let (None, [first, ..]) = (chosen, known.as_slice()) {
             let file = documents.iter().find(|document| words(&document.name.name).any(|name| name == *first));
@@ -182,13 +178,13 @@ fn active(
         active.push(chosen.map_or("default", |i| known[i]).to_owned());
     }
     let groups: Vec<String> =
-        active.iter().flat_map(|name| profile_list(base, &format!("spring.profiles.group.{name}"))).collect();
+        active.iter().flat_map(|name| profile_list(base, &format!("spring.profiles.group.{name}"))).collect_vec();
     [profile_list(base, "spring.profiles.include"), active, groups].concat()
 }
 
 /// Combines the documents of each application: variables, then files of profiles, then later documents.
 pub(super) fn applications(found: &mut Resources, wanted: Option<&str>) -> Vec<Application> {
-    let all: Vec<Kept> = found.kept.extract_if(.., |kept| kept.kind == KIND).collect();
+    let all: Vec<Kept> = found.kept.extract_if(.., |kept| kept.kind == KIND).collect_vec();
     let mut groups: BTreeMap<(&str, &str), Vec<&Kept>> = BTreeMap::new();
     for document in &all {
         groups.entry((home(&document.place.file), named(&document.place.file).0)).or_default().push(document);
@@ -207,8 +203,9 @@ pub(super) fn applications(found: &mut Resources, wanted: Option<&str>) -> Vec<A
         let shared = groups
             .get(&(*folder, "application"))
             .filter(|shared| *stem != "application" && !shared.iter().any(names_itself));
-        let mut documents: Vec<&Kept> = own.iter().chain(shared.into_iter().flatten()).copied().collect();
-        let plain: Vec<&Kept> = documents.iter().copied().filter(|document| document.name.name.is_empty()).collect();
+        let mut documents: Vec<&Kept> = own.iter().chain(shared.into_iter().flatten()).copied().collect_vec();
+        let plain: Vec<&Kept> =
+            documents.iter().copied().filter(|document| document.name.name.is_empty()).collect_vec();
         let base = layered(Settings::default(), &plain);
         let name = base.text("spring.application.name").filter(|name| !name.contains('$'));
         let name = name.or(Some(*stem).filter(|stem| *stem != "application"));
@@ -228,7 +225,7 @@ pub(super) fn applications(found: &mut Resources, wanted: Option<&str>) -> Vec<A
             );
             std::cmp::Reverse((order, document.place.line))
         });
-        let mut files: Vec<Arc<str>> = own.iter().map(|document| document.place.file.clone()).collect();
+        let mut files: Vec<Arc<str>> = own.iter().map(|document| document.place.file.clone()).collect_vec();
         files.order_by_key(|file| (file.len(), file.clone()));
         files.dedup();
         let (name, count) = (name.map(ToOwned::to_owned), variables.iter().count());

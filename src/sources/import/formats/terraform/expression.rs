@@ -9,6 +9,7 @@ use hcl_edit::template::{Directive, Element, Template};
 use super::functions;
 use super::graph::{Graph, Scope};
 use super::syntax::Lines;
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::sources::import::formats::cloud::{Data, Val};
 use crate::sources::import::source::Place;
@@ -25,12 +26,12 @@ pub(super) fn elements(value: &Val) -> Option<Vec<(Val, Val)>> {
     let place = || value.place.clone();
     match &value.data {
         Data::List(items) => {
-            Some((0..).map(|i| Val::new(Data::Number(f64::from(i)), place())).zip(items.to_vec()).collect())
+            Some((0..).map(|i| Val::new(Data::Number(f64::from(i)), place())).zip(items.to_vec()).collect_vec())
         }
         Data::Map(pairs) => {
             let mut pairs = pairs.to_vec();
             pairs.order_by(|a, b| a.0.cmp(&b.0));
-            Some(pairs.into_iter().map(|(key, value)| (Val::text(key, place()), value)).collect())
+            Some(pairs.into_iter().map(|(key, value)| (Val::text(key, place()), value)).collect_vec())
         }
         _ => None,
     }
@@ -302,7 +303,7 @@ impl Graph<'_> {
     }
 
     fn call(&mut self, call: &FuncCall, scope: &Scope, place: Place) -> Val {
-        let mut args: Vec<Val> = call.args.iter().map(|arg| self.eval(arg, scope)).collect();
+        let mut args: Vec<Val> = call.args.iter().map(|arg| self.eval(arg, scope)).collect_vec();
         if call.args.expand_final() {
             let Some(last) = args.pop_if(|last| last.is_known()) else { return Val::derived(&args, place) };
             args.extend_from_slice(last.items());

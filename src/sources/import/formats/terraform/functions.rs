@@ -1,6 +1,7 @@
 //! The functions of Terraform that settings are commonly made with. For any other one the result is unknown.
 
 use super::expression::{elements, equal};
+use crate::collect::CollectVec;
 use crate::sources::import::formats::cloud::{Data, Val};
 use crate::sources::import::source::Place;
 
@@ -64,18 +65,18 @@ fn of_lists(name: &str, args: &[Val], place: &Place) -> Option<Val> {
     let list = |items: Vec<Val>| Some(Val::list(items, place.clone()));
     let certain = items.iter().all(|item| !matches!(item.data, Data::Unknown(_)));
     match name {
-        "concat" if args.iter().all(Val::is_known) => list(args.iter().flat_map(Val::items).cloned().collect()),
+        "concat" if args.iter().all(Val::is_known) => list(args.iter().flat_map(Val::items).cloned().collect_vec()),
         "flatten" => {
             let mut out = Vec::new();
             flatten(&args[0], &mut out)?;
             list(out)
         }
         "compact" if certain => {
-            list(items.iter().filter(|item| !item.is_null() && !item.written().is_empty()).cloned().collect())
+            list(items.iter().filter(|item| !item.is_null() && !item.written().is_empty()).cloned().collect_vec())
         }
         "toset" | "distinct" if certain => {
             let mut seen = std::collections::HashSet::new();
-            let mut all: Vec<Val> = items.iter().filter(|item| seen.insert(item.written())).cloned().collect();
+            let mut all: Vec<Val> = items.iter().filter(|item| seen.insert(item.written())).cloned().collect_vec();
             if name == "toset" {
                 crate::order::Order::order_by(&mut all[..], |a, b| {
                     let number = |own: &Val| if let Data::Number(n) = own.data { n } else { 0.0 };

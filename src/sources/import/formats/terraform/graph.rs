@@ -10,6 +10,7 @@ use hcl_edit::structure::{Block, Body, Structure};
 
 use super::registry;
 use super::syntax::{Blocks, Lines, Module, attribute};
+use crate::collect::CollectVec;
 use crate::sources::import::File;
 use crate::sources::import::formats::cloud::{Data, Kind, Resource, Val, environment_value};
 use crate::sources::import::formats::lookup::Open;
@@ -106,7 +107,7 @@ impl<'m> Graph<'m> {
         while let Some(body) = self.bodies.get(next).cloned() {
             if let Some((blocks, scope)) = body.filter(|_| self.resources[next].kind != Kind::Other) {
                 let all = blocks.iter().rev().map(|(block, lines)| self.body(&block.body, &scope.within(lines)));
-                let pairs: Vec<(String, Val)> = all.flatten().collect();
+                let pairs: Vec<(String, Val)> = all.flatten().collect_vec();
                 self.resources[next].settings = Val::map(pairs, self.resources[next].place.clone());
             }
             next += 1;
@@ -157,8 +158,7 @@ impl<'m> Graph<'m> {
         let call = self.instances[instance].call.as_ref().map(|(blocks, _)| *blocks);
         let keys = call.into_iter().flatten().flat_map(|(block, _)| block.body.attributes()).map(|a| a.key.as_str());
         let inputs = keys.filter(|key| !META.contains(key));
-        let pairs: Vec<_> =
-            inputs.map(|key| (key, self.named(instance, &format!("var.{key}"), place.clone()))).collect();
+        let pairs = inputs.map(|key| (key, self.named(instance, &format!("var.{key}"), place.clone()))).collect_vec();
         Val::map(pairs, place)
     }
 
@@ -306,7 +306,8 @@ impl<'m> Graph<'m> {
                 Structure::Attribute(one) => match one.key.as_str() {
                     "tags" | "depends_on" | "for_each" | "provider" | "providers" | "source" => {}
                     "ignore_changes" => {
-                        let names = one.value.as_array().map_or_else(|| vec![&one.value], |all| all.iter().collect());
+                        let names =
+                            one.value.as_array().map_or_else(|| vec![&one.value], |all| all.iter().collect_vec());
                         let place = self.place(scope, one);
                         let names = names.into_iter().filter_map(Expression::as_variable);
                         let names = Val::list(names.map(|name| Val::text(name.as_str(), place.clone())), place.clone());
@@ -349,7 +350,7 @@ impl<'m> Graph<'m> {
                 .into_iter()
                 .take(MOST_COPIES)
                 .map(|(k, v)| one(Val::map([("key", k), ("value", v)], place.clone())))
-                .collect(),
+                .collect_vec(),
             None => vec![Val::derived(&[each.clone(), one(each)], place.clone())],
         }
     }

@@ -16,6 +16,7 @@ use self::syntax::Module;
 use super::cloud::{self, Stack, Tool, Val};
 use super::lookup::Open;
 use super::{Format, Project, ProjectReader};
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::sources::import::doc::{Doc, Node, Unreadable};
 use crate::sources::import::environment::{PRODUCTION, Standing};
@@ -61,11 +62,11 @@ fn read(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
     }
     let local = |module: &Module| -> Vec<String> {
         let calls = module.calls().filter(|(_, source)| source.starts_with('.'));
-        calls.map(|(_, source)| below(&module.folder, source)).filter(|folder| *folder != module.folder).collect()
+        calls.map(|(_, source)| below(&module.folder, source)).filter(|folder| *folder != module.folder).collect_vec()
     };
     let called: HashSet<String> = modules.values().flat_map(local).collect();
     let used: Vec<String> =
-        modules.values().flat_map(Module::calls).filter_map(|(_, source)| registry::name(source)).collect();
+        modules.values().flat_map(Module::calls).filter_map(|(_, source)| registry::name(source)).collect_vec();
     let registry = registry::outlines(|name| used.iter().any(|one| name.starts_with(one)));
     let sources = Sources { modules: &modules, registry: &registry, files, environment };
     let units = terragrunt::units(&sources);
@@ -84,7 +85,7 @@ fn read(files: &[File<'_>], environment: Option<&str>) -> Vec<Project> {
         projects.retain(|project| !in_library(project));
     }
     let without: Vec<&Project> =
-        empty.iter().filter(|p| p.unreadable.is_empty() && p.found.remarks.is_empty()).collect();
+        empty.iter().filter(|p| p.unreadable.is_empty() && p.found.remarks.is_empty()).collect_vec();
     let folders = without.iter().map(|p| Some(folder_of(&p.place.file)).filter(|f| !f.is_empty()).unwrap_or("."));
     let what = format!(
         "{} in {}",
@@ -116,7 +117,7 @@ fn workspace<'m>(sources: &Sources<'m>, root: &Module) -> Option<&'m str> {
         .files
         .iter()
         .filter(|file| folder_of(&file.name) == root.folder && file.text.contains("terraform.workspace"));
-    let lines: Vec<&str> = files.flat_map(|file| file.text.lines()).collect();
+    let lines: Vec<&str> = files.flat_map(|file| file.text.lines()).collect_vec();
     let is_compared = |line: &str, name: &str| line.contains(&format!("workspace == \"{name}\""));
     let is_key = |line: &str, name: &str| {
         line.split(['{', ','])
@@ -142,7 +143,7 @@ fn project(sources: &Sources<'_>, root: &Module, unit: Option<&File<'_>>) -> Pro
         let is_loaded = |file: &&File<'_>| {
             folder_of(&file.name) == folder && file.name.rsplit('/').next().is_some_and(is_automatic)
         };
-        let pairs = load(&mut graph, sources.files.iter().filter(is_loaded).collect(), &mut project);
+        let pairs = load(&mut graph, sources.files.iter().filter(is_loaded).collect_vec(), &mut project);
         graph.inputs.extend(pairs);
     }
     let unread_inputs = project.unreadable.first().map(|(file, _)| file.clone());
@@ -182,14 +183,15 @@ fn project(sources: &Sources<'_>, root: &Module, unit: Option<&File<'_>>) -> Pro
             Open::new(Place { file: file.clone(), line: why.line }, "a file that was not read may set it"),
         )
     };
-    let unread = project.unreadable.iter().map(unread).collect();
+    let unread = project.unreadable.iter().map(unread).collect_vec();
     // A repeated block cannot add to its original, so it leaves no field open.
     project.unreadable.append(&mut repeated);
     let stack = Stack::new(Tool::Terraform, graph.resources, unread);
     project.found = cloud::read(&stack, folder_of(&project.place.file));
     let counts = Standing::of(&project.place.file, sources.environment) != Standing::Aside;
     project.found.remarks.extend(ledger::unknown(&others).filter(|_| counts));
-    project.others = root.other_environments(sources.environment).iter().map(|name| format!("module.{name}")).collect();
+    project.others =
+        root.other_environments(sources.environment).iter().map(|name| format!("module.{name}")).collect_vec();
     if !project.others.is_empty() {
         project.environment = sources.environment.map(ToOwned::to_owned);
     }
@@ -239,9 +241,9 @@ fn inputs(graph: &mut Graph<'_>, root: &Module, has_unit: bool, project: &mut Pr
         |file: &File<'_>| file.name.strip_prefix(&root.folder).unwrap_or(&file.name).trim_start_matches('/').to_owned();
     let (automatic, mut others): (Vec<&File<'_>>, Vec<_>) = all.partition(|file| is_automatic(&short(file)));
     others.retain(|file| !["example", "sample", "backend"].iter().any(|word| short(file).contains(word)));
-    let labels: Vec<String> = others.iter().map(|file| short(file)).collect();
-    let chosen = cloud::choose(&labels.iter().map(String::as_str).collect::<Vec<_>>(), sources.environment)
-        .map(|i| others.remove(i));
+    let labels: Vec<String> = others.iter().map(|file| short(file)).collect_vec();
+    let chosen =
+        cloud::choose(&labels.iter().map(String::as_str).collect_vec(), sources.environment).map(|i| others.remove(i));
     if chosen.is_some() {
         project.environment = sources.environment.map(ToOwned::to_owned);
         others.retain(|file| crate::sources::import::environment::named(&file.name).is_none());
@@ -286,5 +288,5 @@ fn assignments(graph: &mut Graph<'_>, file: &Arc<str>, text: &str) -> Result<Vec
     }
     let (body, lines) = syntax::parse(file, text)?;
     let scope = Scope { instance: 0, lines, names: Vec::new() };
-    Ok(body.attributes().map(|one| (one.key.as_str().to_owned(), graph.eval(&one.value, &scope))).collect())
+    Ok(body.attributes().map(|one| (one.key.as_str().to_owned(), graph.eval(&one.value, &scope))).collect_vec())
 }

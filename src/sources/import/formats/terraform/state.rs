@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::sources::import::doc::Node;
 use crate::sources::import::formats::cloud::{Kind, Resource, Val};
@@ -52,7 +53,7 @@ pub(super) fn resources(node: Node<'_>) -> Vec<Resource> {
             [Some((*name).to_owned()), key]
         });
         let kind = Kind::from_type(one.text_at("type").unwrap_or_default());
-        let mut resource = Resource::new(kind, names.flatten().collect(), one.place());
+        let mut resource = Resource::new(kind, names.flatten().collect_vec(), one.place());
         if let Some(values) = one.get("values").filter(|_| kind != Kind::Other) {
             resource.settings = Val::from_node(values);
             if let Some(configuration) = node.at("configuration.root_module") {
@@ -61,7 +62,7 @@ pub(super) fn resources(node: Node<'_>) -> Vec<Resource> {
         }
         resource
     };
-    all.iter().map(resource).collect()
+    all.iter().map(resource).collect_vec()
 }
 
 /// A plan omits the values that are known only after it is applied. Its configuration says what they refer to.
@@ -104,7 +105,7 @@ impl Plan {
                 let all = self.references(expression, levels, key, HOPS).into_iter();
                 let cause = Val::unknown("the value is known only after a deployment", place.clone());
                 Val::derived(
-                    &std::iter::once(cause).chain(all.map(|i| Val::reference(i, place.clone()))).collect::<Vec<_>>(),
+                    &std::iter::once(cause).chain(all.map(|i| Val::reference(i, place.clone()))).collect_vec(),
                     place.clone(),
                 )
             };
@@ -131,7 +132,7 @@ impl Plan {
         let (Some(hops), Some(((_, prefix, call), outer))) = (hops.checked_sub(1), levels.split_last()) else {
             return Vec::new();
         };
-        let texts: Vec<&str> = expression.list("references").filter_map(Node::text).take(64).collect();
+        let texts: Vec<&str> = expression.list("references").filter_map(Node::text).take(64).collect_vec();
         // Terraform lists each reference again without its last step.
         let is_prefix = |text: &str| {
             texts.iter().any(|other| other.strip_prefix(text).is_some_and(|rest| rest.starts_with(['.', '['])))

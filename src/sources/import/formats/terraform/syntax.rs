@@ -9,6 +9,7 @@ use hcl_edit::Span;
 use hcl_edit::expr::Expression;
 use hcl_edit::structure::{Block, Body};
 
+use crate::collect::CollectVec;
 use crate::sources::import::doc::{TOO_DEEP, Unreadable};
 use crate::sources::import::environment::Standing;
 use crate::sources::import::source::Place;
@@ -23,7 +24,7 @@ pub(super) struct Lines {
 
 impl Lines {
     pub(super) fn new(file: &Arc<str>, text: &str) -> Rc<Self> {
-        Rc::new(Self { file: file.clone(), starts: text.match_indices('\n').map(|(i, _)| i + 1).collect() })
+        Rc::new(Self { file: file.clone(), starts: text.match_indices('\n').map(|(i, _)| i + 1).collect_vec() })
     }
 
     pub(super) fn place(&self, item: &impl Span) -> Place {
@@ -91,7 +92,7 @@ impl Module {
         };
         let overrides = file.ends_with("override.tf");
         for block in body.into_blocks() {
-            let labels = block.labels.iter().map(hcl_edit::structure::BlockLabel::as_str).collect::<Vec<_>>().join(".");
+            let labels = block.labels.iter().map(hcl_edit::structure::BlockLabel::as_str).collect_vec().join(".");
             let name = match block.ident.as_str() {
                 "resource" => labels,
                 "variable" => format!("var.{labels}"),
@@ -146,7 +147,7 @@ impl Module {
             has(name, |own| own == Standing::Aside)
                 && chosen.iter().any(|(own, same)| same == source && rest(own) == rest(name))
         };
-        others.into_iter().filter(repeats).map(|(name, _)| name).collect()
+        others.into_iter().filter(repeats).map(|(name, _)| name).collect_vec()
     }
 }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::graph::{Graph, Scope, Sources};
 use super::syntax::{self, Module};
+use crate::collect::CollectVec;
 use crate::sources::import::File;
 use crate::sources::import::environment::Standing;
 use crate::sources::import::formats::cloud::Val;
@@ -42,7 +43,7 @@ pub(super) fn units<'m>(sources: &Sources<'m>) -> Vec<Unit<'m>> {
         Some(Unit { file, module, is_chosen: Standing::of(&file.name, sources.environment) != Standing::Aside })
     };
     let mut all: Vec<Unit<'m>> =
-        sources.files.iter().filter(|file| file.name.ends_with("terragrunt.hcl")).filter_map(unit).collect();
+        sources.files.iter().filter(|file| file.name.ends_with("terragrunt.hcl")).filter_map(unit).collect_vec();
     if all.iter().all(|unit| !unit.is_chosen) {
         for unit in &mut all {
             unit.is_chosen = true;
@@ -63,7 +64,7 @@ pub(super) fn inputs(sources: &Sources<'_>, file: &File<'_>, module: &Module) ->
             || !other.name.ends_with("terragrunt.hcl") && other.name.contains("common");
         other.name.ends_with(".hcl") && other.name != file.name && is_above
     };
-    let shared: Vec<&File<'_>> = sources.files.iter().filter(is_shared).collect();
+    let shared: Vec<&File<'_>> = sources.files.iter().filter(is_shared).collect_vec();
     let sets = |name: &str| {
         let line_of = |other: &&File<'_>| {
             let line = other.text.lines().position(|line| line.split('=').next().unwrap_or_default().trim() == name)?;
@@ -79,5 +80,5 @@ pub(super) fn inputs(sources: &Sources<'_>, file: &File<'_>, module: &Module) ->
     let unknown = names.filter_map(|name| {
         Some((name.to_owned(), Val::unknown(format!("Terragrunt may set var.{name}"), sets(name)?)))
     });
-    unknown.chain(stated.iter().flat_map(Val::entries).cloned()).collect()
+    unknown.chain(stated.iter().flat_map(Val::entries).cloned()).collect_vec()
 }
