@@ -30,19 +30,9 @@ macro_rules! record {
         impl $crate::brief::record::Defaults<$Name> {
             $(
                 /// The default of this field.
+                #[inline]
                 pub fn $field() -> &'static Option<$ty> { &<$Name as $crate::brief::record::Record>::defaults().$field }
             )*
-        }
-
-        impl $Name {
-            /// Compares with constants, because a search through the table misses the cache at each field.
-            fn field_index(name: &str) -> Option<usize> {
-                let mut at = 0;
-                $( if name == const { $crate::brief::record::plain(stringify!($field)) } { return Some(at); } at += 1; )*
-                $( $( if name == const { $crate::brief::record::plain(stringify!($map)) } { return Some(at); } at += 1; )* )?
-                let _ = at;
-                None
-            }
         }
 
         impl $crate::brief::record::Record for $Name {
@@ -103,7 +93,14 @@ macro_rules! record {
             fn table(&self) -> &'static [$crate::brief::record::Field] {
                 <Self as $crate::brief::record::Record>::fields()
             }
-            fn index_of(&self, name: &str) -> Option<usize> { Self::field_index(name) }
+            fn index_of(&self, name: &str) -> Option<usize> {
+                // A list of its own, because a search through the table misses the cache at each field.
+                const NAMES: &[&str] = &[
+                    $( $crate::brief::record::plain(stringify!($field)), )*
+                    $( $( $crate::brief::record::plain(stringify!($map)), )* )?
+                ];
+                $crate::brief::record::position(NAMES, name)
+            }
             fn slot(&self, i: usize) -> &dyn $crate::brief::record::Slot {
                 let mut at = 0;
                 $( if at == i { return &self.$field; } at += 1; )*

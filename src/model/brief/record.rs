@@ -6,6 +6,7 @@ use toml::de::DeValue;
 use super::effect::{Effect, Omitted};
 use super::reader::{Node, Reader, describe};
 use super::{Value, mistakes};
+use crate::collect::CollectVec;
 
 /// How necessary it is to state a field.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -141,7 +142,7 @@ impl Ty {
             Ty::Date => "a date such as 2026-11-24".to_owned(),
             Ty::DateTime => "a date and time such as 2026-11-24T10:00:00Z".to_owned(),
             Ty::Quantity { name, example, units, .. } => {
-                let units: Vec<_> = units.iter().map(|u| if u.is_empty() { "bare" } else { u }).collect();
+                let units = units.iter().map(|u| if u.is_empty() { "bare" } else { u }).collect_vec();
                 format!("{name} such as \"{example}\" ({})", units.join(", "))
             }
             Ty::Words([only]) => format!("\"{only}\""),
@@ -151,7 +152,7 @@ impl Ty {
             Ty::List(of) => format!("a list of: {}", of.words()),
             Ty::Either(a, b) => format!("{}, or {}", a.words(), b.words()),
             Ty::Record(fields) => {
-                format!("a table with the fields {}", fields.iter().map(|f| f.name).collect::<Vec<_>>().join(", "))
+                format!("a table with the fields {}", fields.iter().map(|f| f.name).collect_vec().join(", "))
             }
             Ty::Map(_) => "a table of entities".to_owned(),
             Ty::Shares(of) => format!("a table that maps names to {}", of.words()),
@@ -444,6 +445,20 @@ pub fn word_at(words: &[&str], word: &str) -> Result<usize, String> {
 }
 
 pub use super::prose::in_prose;
+
+/// The index of a field among the names of its record.
+#[doc(hidden)]
+#[inline]
+pub fn position(names: &[&str], name: &str) -> Option<usize> {
+    let mut at = 0;
+    while at < names.len() {
+        if names[at].len() == name.len() && names[at] == name {
+            return Some(at);
+        }
+        at += 1;
+    }
+    None
+}
 
 /// A field name without the `r#` that Rust keywords need.
 pub const fn plain(name: &'static str) -> &'static str {
