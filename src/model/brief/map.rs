@@ -35,14 +35,14 @@ impl<T> Map<T> {
     }
     /// The entity of that name.
     pub fn get(&self, id: &str) -> Option<&T> {
-        self.ids.get_index_of(id).map(|i| &self.all[i])
+        position(&self.ids, id).map(|i| &self.all[i])
     }
     pub fn get_mut(&mut self, id: &str) -> Option<&mut T> {
-        self.ids.get_index_of(id).map(|i| &mut self.all[i])
+        position(&self.ids, id).map(|i| &mut self.all[i])
     }
     /// The position, stored id and entity for an id.
     pub fn get_full(&self, id: &str) -> Option<(usize, &Id, &T)> {
-        self.ids.get_full(id).map(|(i, id)| (i, id, &self.all[i]))
+        position(&self.ids, id).map(|i| (i, &self.ids[i], &self.all[i]))
     }
     /// The entity at a position.
     pub fn get_index(&self, i: usize) -> Option<(&Id, &T)> {
@@ -50,10 +50,10 @@ impl<T> Map<T> {
     }
     /// The position of the entity of that name.
     pub fn get_index_of(&self, id: &str) -> Option<usize> {
-        self.ids.get_index_of(id)
+        position(&self.ids, id)
     }
     pub fn contains_key(&self, id: &str) -> bool {
-        self.ids.contains(id)
+        position(&self.ids, id).is_some()
     }
     pub fn first(&self) -> Option<(&Id, &T)> {
         self.get_index(0)
@@ -79,6 +79,11 @@ impl<T> Map<T> {
             self.all[i] = entity;
         }
     }
+}
+
+/// Most briefs have few entities of a kind, and comparing those takes less time than a hash.
+fn position(ids: &Ids, id: &str) -> Option<usize> {
+    if ids.len() <= 6 { ids.iter().position(|own| **own == *id) } else { ids.get_index_of(id) }
 }
 
 /// Ids with their entities.
