@@ -5,6 +5,14 @@ use std::cmp::Ordering;
 
 /// Sorts a slice by way of its indices.
 pub trait Order<T> {
+    /// Like `sort`.
+    fn order(&mut self)
+    where
+        T: Ord,
+    {
+        self.order_by(T::cmp);
+    }
+
     /// Like `sort_by`.
     fn order_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
 

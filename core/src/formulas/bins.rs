@@ -176,7 +176,7 @@ fn by_normal_law(n: f64, mean: f64) -> f64 {
     let mut expected = 0.0;
     for i in 0..=steps {
         let x = h * f64::from(i) - end;
-        let below = 0.5 * statrs::function::erf::erfc(-x / std::f64::consts::SQRT_2);
+        let below = 0.5 * libm::erfc(-x / std::f64::consts::SQRT_2);
         let value = if i < steps / 2 { -(n * below.ln()).exp() } else { -f64::exp_m1(n * below.ln()) };
         let weight = match i {
             // The integrand jumps by 1 at 0: half of it belongs to either side.

@@ -267,7 +267,7 @@ mod tests {
                     time - e.heartbeat_ms * rng.random::<f64>()
                 })
                 .collect();
-            times.sort_by(f64::total_cmp);
+            times.sort_unstable_by(f64::total_cmp);
             for level in [0.1, 0.5, 0.95] {
                 let (got, want) = (percentile_ms(&e, level).unwrap(), times[(level * 1e5) as usize]);
                 assert!((got - want).abs() < 0.01 * want, "{e:?} p{level}: {got} for {want}");

@@ -94,7 +94,7 @@ fn sorted(rtts: &[f64]) -> Result<Vec<f64>> {
         checks::amount("a round trip between replicas (ms)", rtt)?;
     }
     let mut sorted = rtts.to_vec();
-    sorted.sort_by(f64::total_cmp);
+    sorted.sort_unstable_by(f64::total_cmp);
     Ok(sorted)
 }
 

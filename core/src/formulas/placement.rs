@@ -84,7 +84,7 @@ pub fn fullest_shard(what: &Skewed, trials: u32, seed: u64) -> Result<FullestSha
         }
         ratios.push(load.iter().fold(0.0f64, |a, &b| a.max(b)) * shards as f64);
     }
-    ratios.sort_by(f64::total_cmp);
+    ratios.sort_unstable_by(f64::total_cmp);
     let at = |q: f64| ratios[((ratios.len() - 1) as f64 * q).round() as usize];
     let mean = ratios.iter().sum::<f64>() / ratios.len() as f64;
     Ok(FullestShard { mean, p05: at(0.05), p95: at(0.95), trials, seed })

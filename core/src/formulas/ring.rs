@@ -109,7 +109,7 @@ pub fn spread(nodes: u64, tokens: u64, trials: u32, seed: u64) -> Result<Spread>
             max * nodes as f64 / sum
         })
         .collect();
-    ratios.sort_by(f64::total_cmp);
+    ratios.sort_unstable_by(f64::total_cmp);
     let at = |q: f64| ratios[((ratios.len() - 1) as f64 * q).round() as usize];
     Ok(Spread { p05: at(0.05), p50: at(0.5), p95: at(0.95), trials, seed })
 }

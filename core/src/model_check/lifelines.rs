@@ -3,12 +3,13 @@
 use std::fmt::Write;
 
 use super::scene::{Actor, Scene};
+use crate::order::Order;
 
 /// The diagram of a run; `None` if it exceeds `width` or no step connects two actors.
 pub fn diagram(steps: &[Scene], width: usize) -> Option<String> {
     let told: Vec<Vec<Actor>> = steps.iter().map(|step| step.actors.clone()).collect();
     let mut all: Vec<Actor> = told.iter().flatten().copied().collect();
-    all.sort_unstable();
+    all.order();
     all.dedup();
     if told.iter().all(|actors| actors.len() < 2) {
         return None;

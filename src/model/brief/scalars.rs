@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use jiff::{SignedDuration, civil};
 use toml::de::DeValue;
 use toml::value::Datetime;
 
@@ -14,6 +13,7 @@ use super::record::{Field, FieldValue, Fields, Ty};
 use super::typed::padded;
 use super::units::{Dimension, Money, Quantity, split_number};
 use super::{Error, Value};
+use crate::collect::CollectVec;
 
 /// Reads a word as its index in `words`; reports an unknown word with the nearest valid one.
 pub fn read_word(node: &Node<'_>, words: &'static [&'static str], reader: &mut Reader) -> Option<usize> {
@@ -147,7 +147,7 @@ impl FieldValue for u64 {
 
 impl<D: Dimension> FieldValue for Quantity<D> {
     fn ty() -> Ty {
-        let units = D::UNITS.iter().map(|u| u.suffix).collect();
+        let units = D::UNITS.iter().map(|u| u.suffix).collect_vec();
         Ty::Quantity { name: D::NAME, example: D::EXAMPLE, units, bare: D::BARE }
     }
     fn read(node: &Node<'_>, field: &Field, reader: &mut Reader) -> Option<Self> {
@@ -213,20 +213,22 @@ impl FieldValue for Money {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Date(pub toml::value::Date);
 
-const EPOCH: civil::Date = civil::Date::constant(1970, 1, 1);
-const DAY_S: i64 = 86_400;
+const EPOCH: time::Date = time::UtcDateTime::UNIX_EPOCH.date();
+/// From 0000-01-01 to 9999-12-31, in days after [`EPOCH`].
+const TOML_DAYS: (i64, i64) = (-719_528, 2_932_896);
 
 impl Date {
     /// Days since 1970-01-01, for differences between dates.
     pub fn days(self) -> i64 {
-        let date = civil::Date::new(self.0.year as i16, self.0.month as i8, self.0.day as i8);
-        date.map_or(0, |date| date.duration_since(EPOCH).as_secs() / DAY_S)
+        let month = self.0.month.try_into();
+        let date = month.and_then(|month| time::Date::from_calendar_date(self.0.year.into(), month, self.0.day));
+        date.map_or(0, |date| (date - EPOCH).whole_days())
     }
 
     /// The date that many days after 1970-01-01, within the years 0 to 9999 of TOML.
     pub fn from_days(days: i64) -> Self {
-        let date = EPOCH.saturating_add(SignedDuration::from_secs(days.saturating_mul(DAY_S))).max(civil::Date::ZERO);
-        Self(toml::value::Date { year: date.year() as u16, month: date.month() as u8, day: date.day() as u8 })
+        let date = EPOCH + time::Duration::days(days.clamp(TOML_DAYS.0, TOML_DAYS.1));
+        Self(toml::value::Date { year: date.year() as u16, month: date.month().into(), day: date.day() })
     }
 }
 
@@ -293,7 +295,7 @@ impl<T: FieldValue> FieldValue for Vec<T> {
         whole.then_some(items)
     }
     fn value(&self) -> Value {
-        Value::Array(self.iter().map(FieldValue::value).collect())
+        Value::Array(self.iter().map(FieldValue::value).collect_vec())
     }
 }
 
@@ -341,7 +343,7 @@ impl<A: FieldValue, B: FieldValue> FieldValue for Or<A, B> {
         if let Some(a) = A::read(node, field, reader) {
             return Some(Or::A(a));
         }
-        let first: Vec<_> = reader.problems.drain(mark.0..).collect();
+        let first = reader.problems.drain(mark.0..).collect_vec();
         reader.references.truncate(mark.1);
         reader.format = mark.2;
         if let Some(b) = B::read(node, field, reader) {
@@ -443,7 +445,7 @@ impl Changes {
 
     /// The same changes as edits.
     pub fn edits(&self) -> Vec<Edit> {
-        self.0.iter().map(|(path, value)| Edit::set(path, value.clone())).collect()
+        self.0.iter().map(|(path, value)| Edit::set(path, value.clone())).collect_vec()
     }
 }
 
@@ -484,7 +486,7 @@ fn plain(value: &DeValue<'_>) -> Value {
         DeValue::Float(x) => Value::Float(x.as_str().parse().unwrap_or(f64::NAN)),
         DeValue::Boolean(b) => Value::Boolean(*b),
         DeValue::Datetime(d) => Value::Datetime(*d),
-        DeValue::Array(all) => Value::Array(all.iter().map(|item| plain(item.get_ref())).collect()),
+        DeValue::Array(all) => Value::Array(all.iter().map(|item| plain(item.get_ref())).collect_vec()),
         DeValue::Table(all) => {
             Value::Table(all.iter().map(|(k, v)| (k.get_ref().to_string(), plain(v.get_ref()))).collect())
         }

@@ -11,6 +11,7 @@ use super::state::{Message, State};
 use super::transition::{Halt, Outcome};
 use crate::flows::program::Times;
 use crate::flows::value::Value;
+use crate::order::Order;
 
 /// The distance between groups of times that no interval bridges.
 pub(super) const FAR_MS: i64 = 1 << 47;
@@ -47,7 +48,7 @@ impl State {
             }
         });
         if setup.reductions.renumber {
-            all.sort_unstable_by_key(|time| (time.domain, Reverse((time.ms, time.tick))));
+            all.order_by_key(|time| (time.domain, Reverse((time.ms, time.tick))));
             let mut groups = 0;
             for own in all.chunk_by_mut(|a, b| a.domain == b.domain) {
                 if let Some(domain) = own[0].domain {
@@ -56,7 +57,7 @@ impl State {
             }
         }
         let mut ticks: SmallVec<[(usize, u16); 8]> = all.iter().map(|time| (time.group, time.tick)).collect();
-        ticks.sort_unstable();
+        ticks.order();
         ticks.dedup();
         let rank = |group: usize, tick: u16| {
             2 * ticks.iter().filter(|other| other.0 == group && other.1 <= tick).count() as u16
@@ -90,10 +91,10 @@ impl State {
             && pending.leases.is_sorted())
         {
             let pending = self.pending_mut();
-            pending.messages.sort_by(line);
-            pending.repeats.sort_unstable();
-            pending.effects.sort_unstable();
-            pending.leases.sort_unstable();
+            pending.messages.order_by(line);
+            pending.repeats.order();
+            pending.effects.order();
+            pending.leases.order();
         }
         fits
     }

@@ -9,6 +9,7 @@ use super::story::{duration, show_list};
 use super::transition::{Halt, Origin, Outcome, Transition};
 use crate::flows::program::{DEADLINE, Times};
 use crate::flows::value::Value;
+use crate::order::Order;
 
 /// A future moment at which a key or lease ends, or a comparison changes its result.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -46,7 +47,7 @@ impl State {
                 }
             });
         }
-        all.sort_unstable();
+        all.order();
         all
     }
 }

@@ -8,6 +8,7 @@ use crate::flows::program::Program;
 use crate::flows::sql::{Owner, Table};
 use crate::flows::texts::marked;
 use crate::flows::value::Value;
+use crate::order::Order;
 
 /// Sorted rows, without the times, serials, uuids and tokens that any other order changes.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -40,7 +41,7 @@ impl State {
                 .filter(|(table, _)| (table.owner == Owner::Clients) == are_replies);
             let mut all: Vec<_> =
                 tables.flat_map(|(table, rows)| rows.iter().map(|row| spelled(table, row, program))).collect();
-            all.sort_unstable();
+            all.order();
             all
         };
         (self.runs.is_empty() && self.pending.messages.is_empty())

@@ -131,7 +131,7 @@ impl Expr {
     /// The time at which the expression first holds if node i answers at `at(i)`. Also correct for repeated nodes.
     pub fn time(&self, at: &impl Fn(usize) -> f64) -> f64 {
         self.fold(&mut |i| at(i), &mut |k, mut parts| {
-            parts.sort_by(f64::total_cmp);
+            parts.sort_unstable_by(f64::total_cmp);
             parts[k - 1]
         })
     }

@@ -2,6 +2,7 @@
 
 use super::expr::Kind;
 use super::{Error, Expr, Result};
+use crate::order::Order;
 
 /// The most sets listed; a larger linear programme takes more than 0.1 s.
 pub const MOST_SETS: usize = 20_000;
@@ -24,7 +25,7 @@ pub struct Census {
 }
 
 fn smallest_first(sets: &mut [u64]) {
-    sets.sort_unstable_by_key(|s| (s.count_ones(), *s));
+    sets.order_by_key(|s| (s.count_ones(), *s));
 }
 
 /// Counts the minimal quorums: from the tree when each node appears once, else by listing them.
@@ -50,7 +51,7 @@ pub fn census(e: &Expr) -> Result<Census> {
         let mut small: Vec<usize> = parts.iter().map(|p| p.smallest).collect();
         let mut large: Vec<usize> = parts.iter().map(|p| p.largest).collect();
         small.sort_unstable();
-        large.sort_unstable_by(|a, b| b.cmp(a));
+        large.order_by(|a, b| b.cmp(a));
         Census { count: ways[k], smallest: small[..k].iter().sum(), largest: large[..k].iter().sum() }
     }))
 }

@@ -4,7 +4,8 @@
 //! no further validation.
 
 use crate::formulas::{OutOfDomain, Result, checks};
-use statrs::function::erf::{erfc, erfc_inv};
+use libm::erfc;
+use statrs::function::erf::erfc_inv;
 
 /// How the writes that share a link follow each other.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
