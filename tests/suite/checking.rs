@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex, OnceLock};
 use serde_json::Value;
 
 use crate::cli_support::Sandbox;
+use crate::support::sweep::{is_exhaustive, rounds};
 
 const MISTAKE: &str = "RTY-02/call.gateway-orders+call.orders-payments";
 
@@ -265,7 +266,7 @@ fn every_output_counts_as_the_session_does() {
     let n = dsbench::session::analysis::of(&dsbench::brief::read(NINE).unwrap(), None).counts();
     let counts = format!("Design: {} errors, {} warning", n.errors, n.warnings);
     let review = format!("Review: {} answers are missing", n.required);
-    for options in [&[][..], &["--all"]] {
+    for options in [&[][..], &["--all"]].into_iter().take(rounds(2, 1) as usize) {
         let out = flat(&nine_checked(options));
         assert!(out.contains(&counts) && out.contains(&review), "{out}");
     }
@@ -277,13 +278,24 @@ fn every_output_counts_as_the_session_does() {
 
 #[test]
 fn every_format_has_one_order_and_the_column() {
-    let doc: Value = serde_json::from_str(&nine_checked(&["--json"])).unwrap();
+    const BRIEF: &str = include_str!("../data/pairs/mongo-acknowledges-on-the-primary.flawed.brief.toml");
+    let w = Sandbox::new();
+    w.write("a.brief.toml", BRIEF);
+    let checked = |options: &[&str]| w.run(&[&["check", "a.brief.toml"], options].concat()).no();
+    assert_one_order(("a.brief.toml", BRIEF), &checked);
+    if is_exhaustive() {
+        assert_one_order(("nine.brief.toml", NINE), &nine_checked);
+    }
+}
+
+fn assert_one_order((file, text): (&str, &str), checked: &dyn Fn(&'static [&'static str]) -> String) {
+    let doc: Value = serde_json::from_str(&checked(&["--json"])).unwrap();
     let findings = doc["findings"].as_array().unwrap();
     let mut grades: Vec<&Value> = findings.iter().map(|f| &f["grade"]).collect();
     grades.dedup();
     assert_eq!(grades, ["error", "warn", "advice", "missing"]);
-    let (all, github) = (nine_checked(&["--all"]), nine_checked(&["--format", "github"]));
-    let sarif: Value = serde_json::from_str(&nine_checked(&["--format", "sarif"])).unwrap();
+    let (all, github) = (checked(&["--all"]), checked(&["--format", "github"]));
+    let sarif: Value = serde_json::from_str(&checked(&["--format", "sarif"])).unwrap();
     let (mut rest, mut annotations) = (all.as_str(), github.lines());
     for (f, result) in findings.iter().zip(sarif["runs"][0]["results"].as_array().unwrap()) {
         let (key, annotation) = (f["key"].as_str().unwrap(), annotations.next().unwrap());
@@ -291,8 +303,8 @@ fn every_format_has_one_order_and_the_column() {
         let (Some(line), Some(column)) = (f["line"].as_u64(), f["column"].as_u64()) else { continue };
         assert_eq!(result["locations"][0]["physicalLocation"]["region"]["startColumn"], column);
         assert!(annotation.contains(&format!(",line={line},col={column},title={key}::")), "{annotation}");
-        let source = NINE.lines().nth(line as usize - 1).unwrap();
-        let place = format!("--> nine.brief.toml:{line}:{column} | {}", &source[..source.len().min(20)]);
+        let source = text.lines().nth(line as usize - 1).unwrap();
+        let place = format!("--> {file}:{line}:{column} | {}", &source[..source.len().min(20)]);
         if f["rule"] == "MET-02" {
             assert!(all.contains(&place) && all.contains(&key["MET-02/".len()..]), "no {key}: {all}");
             continue;

@@ -232,7 +232,7 @@ fn export_refuses_what_was_edited_and_checks_what_stands_there() {
     assert_eq!(w.run(&["export", "a.brief.toml", "--check"]).ok(), "docs/a.md: up to date\n");
     assert_eq!(w.run(&["export", "a.brief.toml"]).ok(), "unchanged docs/a.md\n");
     let exported = w.read("docs/a.md");
-    let edited = exported.replace("**Goals.**", "**My goals.**");
+    let edited = exported.replace("| Goal |", "| My goal |");
     w.write("docs/a.md", &edited);
     assert!(w.run(&["export", "a.brief.toml", "--check"]).no().contains("edited by hand"));
     let err = w.run(&["export", "a.brief.toml"]).wrong();

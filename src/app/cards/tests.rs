@@ -132,7 +132,7 @@ fn each_value_of_each_setting_is_taken_and_shown_again() {
             }
         }
     }
-    assert!(wrong.is_empty() && tried > 100, "{tried}: {wrong:#?}");
+    assert!(wrong.is_empty() && tried > rounds(100, 20) as usize, "{tried}: {wrong:#?}");
 }
 
 #[test]
