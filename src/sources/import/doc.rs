@@ -202,7 +202,7 @@ impl<'t> Doc<'t> {
                     match &mut doc.nodes[node as usize].1 {
                         Kind::List(items) => *items = inside,
                         Kind::Map(pairs) => {
-                            *pairs = inside.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect_vec()
+                            *pairs = inside.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect_vec();
                         }
                         Kind::Text(..) => {}
                     }
