@@ -61,7 +61,7 @@ fn recovery_with(
     // The spread of a herd is the length of its fault.
     let length_ms = spread(&w).filter(|ms| Some(*ms) != before).unwrap_or(fault.length_ms);
     let fault = &Fault { length_ms, ..fault.clone() };
-    let Ok(experiment) = Experiment::sized(&w, &Design::new(&w)?, fault, options, Size::Smallest) else {
+    let Ok(experiment) = Experiment::sized(&w, &Design::cautious(&w)?, fault, options, Size::Smallest) else {
         return Ok(None);
     };
     Ok(experiment.if_all_recover(options, &control.quiet())?.map(|logs| median(&experiment, &logs).1))

@@ -74,7 +74,7 @@ fn narrowed(
     options: &Options,
     control: &Control<'_>,
 ) -> Result<LoadLimit, Error> {
-    let (design, present) = (Design::new(w)?, limit.present);
+    let (design, present) = (Design::cautious(w)?, limit.present);
     // A queue that levels its peaks has to keep up with the mean.
     let mean_share = |i: usize| {
         let part = &design.stations[i];
@@ -111,7 +111,7 @@ pub(super) fn lowest_limit<'a>(
     options: &Options,
     control: &Control<'_>,
 ) -> Result<(LoadLimit, Option<&'a Fault>), Error> {
-    let (design, mut deciding) = (Design::new(w)?, scenarios.first().map(|s| &s.fault));
+    let (design, mut deciding) = (Design::cautious(w)?, scenarios.first().map(|s| &s.fault));
     for (i, scenario) in scenarios.iter().enumerate().skip(1) {
         let at_limit = Options { load: limit.recovers, ..options.clone() };
         let experiment = Experiment::sized(w, &design, &scenario.fault, &at_limit, Size::Smallest).ok();

@@ -355,6 +355,11 @@ fn notes(s: &Scenario, design: &Design) -> Vec<String> {
         let range = if s.lacks_capacity { ", a capacity up to a peak utilisation of 80%" } else { "" };
         notes.push(format!("Not stated: {names}. {both} tried at both ends of the plausible range{range}."));
     }
+    let is_choice = |kind| matches!(kind, UnstatedKind::RetryOn | UnstatedKind::ProbeTimeout);
+    let choices = design.unstated.iter().filter(|one| is_choice(one.kind)).map(|one| one.at).collect_vec();
+    if !choices.is_empty() && s.has_limit() {
+        notes.push(format!("The highest load and any fixes assume the worst case for {}.", some_of(&choices, 2)));
+    }
     if s.scale > 1.0 {
         notes.push(format!(
             "Simulated at 1/{} of its size, with the same utilisation and timeouts; counts are scaled back.",

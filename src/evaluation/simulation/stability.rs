@@ -63,7 +63,7 @@ impl StabilityMap {
         control: &Control<'_>,
         on_cell: &(dyn Fn(usize, usize, u32) + Sync),
     ) -> Result<(), Error> {
-        let design = Design::new(w)?;
+        let design = Design::cautious(w)?;
         let mut cells = Vec::new();
         for (row, length_ms) in self.lengths_ms.iter().enumerate() {
             // Every row has the same time after its fault.

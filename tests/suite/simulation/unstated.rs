@@ -1,10 +1,10 @@
 //! Values that people rarely know: each is tried at both ends of its range.
 
 use dsbench::brief::{self, Brief, Edit};
-use dsbench::simulation::{Control, Options, Request, Verdict, study};
+use dsbench::simulation::{Control, Fault, Options, Request, Verdict, study};
 use dsbench::system::System;
 
-use super::{quick, with};
+use super::{quick, simulated, with};
 
 fn without(changes: &str, fields: &[&str]) -> Brief {
     let mut brief = with(changes);
@@ -70,5 +70,32 @@ fn every_preset_gets_an_answer() {
         let request = Request { options: Options { seeds: 1, threads: 1, ..Options::default() }, ..Request::default() };
         let worst = study(&System::new(&brief), &request, &Control::NONE).unwrap().scenarios.remove(0);
         assert!(worst.load == 500.0 && worst.headline.contains("the system recovers"), "{}", worst.headline);
+    }
+}
+
+#[test]
+fn the_highest_load_and_the_fixes_hold_if_timeouts_turn_out_to_be_retried() {
+    let options = Options { seeds: 1, threads: 1, ..Options::default() };
+    for (outer, inner, rate) in [(3, 3, 45), (2, 3, 60), (4, 2, 55)] {
+        let layers = format!(
+            "workload.pages.rate_peak = \"{rate}/s\"\n\
+             service.api = {{ replicas = 1, capacity = \"1000/s\", service_time.mean = \"1ms\" }}\n\
+             call.web-api = {{ from = \"web\", to = \"api\", timeout = \"5s\", attempts = {outer} }}\n\
+             call.web-db = {{ from = \"api\", attempts = {inner} }}"
+        );
+        let brief = without(&layers, &["call.web-db.retry_on"]);
+        let faults = vec![Fault::parse(&System::new(&brief), "capacity:db").unwrap()];
+        let request = Request { faults, options: options.clone(), map: false };
+        let found = study(&System::new(&brief), &request, &Control::NONE).unwrap();
+        let limit = found.load_limit.unwrap().per_s().unwrap();
+        assert!(limit <= 100.0 / f64::from(outer * inner) * 1.1, "{limit}");
+        assert!(found.notes.iter().any(|note| note.contains("the worst case for call.")), "{:?}", found.notes);
+        assert!(found.fixes.len() > 1);
+        for fix in &found.fixes {
+            let mut changed = brief.clone();
+            brief::apply(&mut changed, &fix.edits).unwrap();
+            let again = simulated(&changed, "capacity:db", &options);
+            assert_eq!(again.verdict, Verdict::Recovers, "{}: {}", fix.text, again.outcome);
+        }
     }
 }

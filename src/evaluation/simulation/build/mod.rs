@@ -107,6 +107,12 @@ impl Design {
         Self::assuming(w, Assumed::MILD)
     }
 
+    /// The design behind advice, such as a highest load or a fix. Advice has to hold whichever way the author later states
+    /// whether timeouts are retried and probes wait.
+    pub fn cautious(w: &System<'_>) -> Result<Self, Error> {
+        Self::assuming(w, Assumed::MILD.with(UnstatedKind::RetryOn, 1.0).with(UnstatedKind::ProbeTimeout, 1.0))
+    }
+
     pub fn assuming(w: &System<'_>, assumed: Assumed) -> Result<Self, Error> {
         let stated = Self::build(w, assumed, &[])?;
         // Plausible sizes follow from the load and the timeouts, which only a first model knows.
