@@ -210,12 +210,14 @@ fn of_many_problems_the_worst_is_in_full_and_each_other_has_its_sentence() {
 
 #[test]
 fn the_listed_changes_are_those_of_the_command() {
-    let (w, out) = (nine(), nine_checked(&[]));
+    // With room for three attempts the fix adds no line, so the files can be compared line by line.
+    let (w, text) = (nine(), NINE.replace("rate_peak = \"900/s\"", "rate_peak = \"300/s\""));
+    let out = w.write("nine.brief.toml", &text).run(&["check", "nine.brief.toml"]).no();
     let listed = out.lines().filter_map(|l| l.strip_prefix("    line ")?.split(':').next()?.parse().ok());
     let listed: Vec<usize> = listed.collect();
     w.run(&["fix", "nine.brief.toml", "--rule", "RTY-02"]).ok();
     let after = w.read("nine.brief.toml");
-    let changed = after.lines().zip(NINE.lines()).enumerate().filter(|(_, (a, b))| a != b).map(|(i, _)| i + 1);
+    let changed = after.lines().zip(text.lines()).enumerate().filter(|(_, (a, b))| a != b).map(|(i, _)| i + 1);
     assert_eq!((listed.len(), listed), (4, changed.collect()), "{out}");
     let call = |i: u32| format!("[service.s{i}]\n[call.c{i}]\nfrom = \"web\"\nto = \"s{i}\"\n");
     w.write("large.brief.toml", &(NINE.to_owned() + &(0..200).map(call).collect::<String>()));
@@ -229,7 +231,9 @@ fn a_finding_shows_its_consequence_and_what_the_fix_leaves() {
     assert!(out.contains("payments: worst-case load 2430/s, capacity 1200/s; after the fix 810/s\n"), "{out}");
     assert!(!out.contains("note") && !out.contains("do not exist"), "outside a repository: {out}");
     let out = nine_checked(&[]);
-    assert!(out.contains("mail: worst-case load 97200/s, capacity 2000/s; after the fix still 5400/s\n"), "{out}");
+    let left =
+        "mail: worst-case load 97200/s, capacity 2000/s; after the fix 5400/s, until a retry budget takes effect";
+    assert!(flat(&out).contains(left), "{out}");
 }
 
 #[test]

@@ -134,12 +134,13 @@ fn a_service_in_one_zone_is_marked() {
 
 #[test]
 fn a_fix_shows_first_what_it_leaves_above_capacity() {
-    let call = |(from, to)| format!("[call.{from}-{to}]\nfrom = \"{from}\"\nto = \"{to}\"\nattempts = 3\n");
-    let mut app = app_with(&format!(
-        "schema = 1\n[workload.main]\nentry_service = \"web\"\nrate_peak = \"100/s\"\n[service.web]\n\
-         [service.api]\ncapacity = \"200/s\"\n[service.mail]\ncapacity = \"200/s\"\n{}",
-        [("web", "api"), ("api", "mail")].map(call).concat()
-    ));
+    // The budget of the inner call is too large to help, and the fix leaves a stated budget alone.
+    let mut app = app_with(
+        "schema = 1\nworkload.main = { entry_service = 'web', rate_peak = '100/s' }\n\
+         service = { web = {}, api.capacity = '200/s', mail.capacity = '200/s' }\n\
+         call.web-api = { from = 'web', to = 'api', attempts = 3 }\n\
+         call.api-mail = { from = 'api', to = 'mail', attempts = 3, retry_budget = { kind = 'ratio', min_rate = '500/s' } }",
+    );
     let left = "mail: worst-case load 900/s to 300/s; target 200/s missed";
     assert_eq!(app.session.facts.overview().effect[0].words(), left);
     press(&mut app, "<f3>");

@@ -9,6 +9,7 @@ use crate::evaluation::questions::free_text::services;
 use crate::evaluation::questions::skeleton;
 use crate::evaluation::rules::{self, FindingSummary, UNSTATED};
 use crate::model::brief::Brief;
+use crate::model::system::FieldRef;
 use crate::order::Order;
 
 /// A number that differs between two briefs.
@@ -148,12 +149,17 @@ impl Difference {
     }
 }
 
+/// The services that retries cannot overload once their budgets apply. The worst-case load ignores budgets; the load of a
+/// storm counts them.
+pub(crate) fn within_budget(figures: &[Figure]) -> foldhash::HashSet<FieldRef> {
+    let is_bearable = |f: &&Figure| f.id == "D23" && f.part == "storm" && f.distance().is_none_or(|d| d <= 0.0);
+    figures.iter().filter(is_bearable).map(|f| f.at).collect()
+}
+
 /// The changed numbers that pass `wanted`, in the order of `after`; removed ones come last.
 pub(super) fn deltas(before: &[Figure], after: &[Figure], wanted: fn(&numbers::Change<'_>) -> bool) -> Vec<Delta> {
     let beyond = |f: &Figure| f.distance().unwrap_or_default().max(0.0);
-    // The worst-case load ignores retry budgets; the load of a storm counts them.
-    let storms = after.iter().filter(|f| f.id == "D23" && f.part == "storm" && beyond(f) == 0.0);
-    let budgeted: foldhash::HashSet<_> = storms.map(|f| f.at).collect();
+    let budgeted = within_budget(after);
     numbers::changes(before, after)
         .into_iter()
         .filter(wanted)

@@ -25,6 +25,25 @@ fn the_document_check_and_fix_agree_on_a_fix_that_leaves_advice() {
 }
 
 #[test]
+fn the_layer_that_keeps_its_retries_gets_a_budget_if_they_alone_overload_the_callee() {
+    for (outer, inner, capacity, needs_budget) in
+        [(3, 3, 100, true), (2, 4, 150, true), (4, 2, 70, true), (3, 3, 200, false)]
+    {
+        let text = format!(
+            "schema = 6\nservice = {{ a = {{}}, b.capacity = '900/s', c.capacity = '{capacity}/s' }}\n\
+             workload.w = {{ entry_service = 'a', rate_peak = '40/s' }}\n\
+             call.ab = {{ from = 'a', to = 'b', timeout = '2s', attempts = {outer} }}\n\
+             call.bc = {{ from = 'b', to = 'c', timeout = '200ms', attempts = {inner} }}"
+        );
+        let folder = Sandbox::new();
+        let fixed = folder.write("a.brief.toml", &text).run(&["fix", "--rule", "RTY-02"]).ok();
+        assert_has(&fixed, &["call.ab.attempts = 1"]);
+        assert_eq!(fixed.contains("call.bc.retry_budget"), needs_budget, "{fixed}");
+        assert_lacks(&folder.run(&["check"]).out, &["RTY-02", "RTY-04", "RTY-05"]);
+    }
+}
+
+#[test]
 fn a_weakened_requirement_is_named_with_its_former_value_and_the_repair() {
     for (product, rto) in [("postgresql", "5min"), ("mysql", "90s"), ("postgresql", "20min")] {
         let manual = "failover = { mode = 'manual', detect = '10min', promotion = '20min' }";

@@ -10,6 +10,7 @@ use crate::app::report::check::{CheckRun, CheckedBrief};
 use crate::app::report::finding::position;
 use crate::cli::output::{WIDTH, clipped};
 use crate::cli::prelude::*;
+use crate::evaluation::assessment::difference::within_budget;
 use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::numbers::{Figure, by_distance, changes};
 use crate::evaluation::rules::Severity;
@@ -360,12 +361,17 @@ fn effect(page: &mut Page, before: &[Figure], after: &[Figure]) {
     // Two values are hard to compare if their target moves too.
     let rank = |(before, after): &(&Figure, &Figure)| (before.assumed(), before.target != after.target);
     let worst = changed.min_by(|a, b| rank(a).cmp(&rank(b)).then_with(|| by_distance(a.0, b.0)));
+    let budgeted = within_budget(after);
     let Some((before, after)) = worst else { return };
     let name = before.at.id.map_or_else(|| before.at.kind.to_owned(), |id| id.to_string());
     let limit = if (before.id, before.part) == ("D20", "load") { "capacity" } else { "target" };
     let target = |f: &Figure| f.target.as_ref().map_or_else(String::new, |target| format!(", {limit} {target}"));
     let moved = if after.target == before.target { String::new() } else { target(after) };
-    let still = if missed(after) { "still " } else { "" };
+    let (still, until) = match missed(after) {
+        true if limit == "capacity" && budgeted.contains(&after.at) => ("", ", until a retry budget takes effect"),
+        true => ("still ", ""),
+        false => ("", ""),
+    };
     let now = format!("{name}: {} {}{};", before.label, before.shown(), target(before));
-    page.wrap(2, [now, format!("after the fix {still}{}{moved}", after.shown())]);
+    page.wrap(2, [now, format!("after the fix {still}{}{moved}{until}", after.shown())]);
 }

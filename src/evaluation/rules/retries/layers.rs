@@ -3,6 +3,7 @@
 use indexmap::IndexSet;
 
 use super::storm;
+use super::without_budget::budget_for;
 use crate::evaluation::rules::prelude::*;
 
 rule!(
@@ -202,9 +203,17 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             // waits.
             let first = if w.queue(&found[0].name).is_some() { "by redelivery" } else { "at the edge" };
             for (keep, place) in [(last, "closest to the failing service"), (0, first)] {
-                if let Some(edits) = only(keep) {
-                    finding = finding.fix(0, format!("retry only at {}, {place}", found[keep].name), edits);
+                let (Some(mut edits), kept) = (only(keep), found[keep]) else { continue };
+                let mut text = format!("retry only at {}, {place}", kept.name);
+                // One layer is still too many for a callee without room for its attempts.
+                let overloads = peak.is_some_and(|peak| peak * kept.factor as f64 >= 1.0)
+                    && !matches!(simulated, storm::Simulated::Recovers(_));
+                if let Some(call) = unbudgeted_call(w, kept).filter(|_| overloads) {
+                    let (budget, more) = budget_for(&call, simulated);
+                    text += &format!(", with {budget}");
+                    edits.extend(more);
                 }
+                finding = finding.fix(0, text, edits);
             }
             let Some(queue) = found.iter().position(|l| l.off.is_none()).filter(|i| *i > 0 && *i < last) else {
                 return finding;
@@ -226,16 +235,18 @@ fn stated_load(c: &CallView<'_>) -> Option<f64> {
     c.admitted().filter(|load| load.trace.is_proven()).map(|load| load.proven).filter(|per_s| *per_s > 0.0)
 }
 
+/// The call whose own attempts are this layer, if no budget limits them.
+fn unbudgeted_call<'a>(w: &'a System<'a>, layer: &Layer) -> Option<CallView<'a>> {
+    w.call(layer.at.name()).filter(|c| layer.at == c.at.field("attempts") && c.retry().budget.is_none())
+}
+
 /// The retries that a budget allows for each first attempt, as in the Google SRE book.
 const BUDGET: f64 = 0.1;
 
 /// The fix that gives each layer a retry budget, where the brief states that they have none. It comes first, because it
 /// keeps the retries that hide the loss of an instance.
 fn with_budgets(w: &System<'_>, layers: &[&Layer], load: Option<f64>) -> Option<Fix> {
-    let call_of = |layer: &&Layer| {
-        w.call(layer.at.name()).filter(|c| layer.at == c.at.field("attempts") && c.retry().budget.is_none())
-    };
-    let calls: Vec<CallView<'_>> = layers.iter().map(call_of).collect::<Option<_>>()?;
+    let calls: Vec<CallView<'_>> = layers.iter().map(|layer| unbudgeted_call(w, layer)).collect::<Option<_>>()?;
     let limited = load.map(|load| per_s(load * (1.0 + BUDGET).powi(calls.len() as i32)));
     let effect = limited.map_or_else(String::new, |rate| format!("; that limits the load to {rate}"));
     let whose = if calls.len() == 2 { "both calls" } else { "each of these calls" };

@@ -69,18 +69,22 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 }
                 (None, None) => format!("{name} runs above {}% at the peak", show_short(100.0 / factor)),
             });
-            let budget = vec![set(&c.at, "retry_budget.kind", "ratio"), set(&c.at, "retry_budget.fraction", 0.1)];
+            let (budget, edits) = budget_for(&c, simulated);
             let finding = finding.says(text).fields(["retry_budget.kind", "attempts"]);
-            let finding = match least_min_rate(&c).filter(|_| simulated == storm::Simulated::StaysOverloaded) {
-                Some(least) => {
-                    let words = format!("set a retry budget of 10% of first attempts, plus {least} for each client");
-                    finding.fix(0, words, [budget, vec![set(&c.at, "retry_budget.min_rate", least)]].concat())
-                }
-                None => finding.fix(0, "set a retry budget of 10% of first attempts", budget),
-            };
-            finding.set(0, "make one attempt", "attempts", 1)
+            finding.fix(0, format!("set {budget}"), edits).set(0, "make one attempt", "attempts", 1)
         });
     }
+}
+
+/// A retry budget for a call, in words and as edits.
+pub(super) fn budget_for(c: &CallView<'_>, simulated: storm::Simulated<'_>) -> (String, Vec<Edit>) {
+    let mut words = "a retry budget of 10% of first attempts".to_owned();
+    let mut edits = vec![set(&c.at, "retry_budget.kind", "ratio"), set(&c.at, "retry_budget.fraction", 0.1)];
+    if let Some(least) = least_min_rate(c).filter(|_| simulated == storm::Simulated::StaysOverloaded) {
+        words += &format!(", plus {least} for each client");
+        edits.push(set(&c.at, "retry_budget.min_rate", least));
+    }
+    (words, edits)
 }
 
 /// The end of a clause on the load of a service, if that counts the default attempts of a call on the way to it.
