@@ -63,8 +63,8 @@ mod text;
 #[path = "../tests/suite/support/sweep.rs"]
 mod sweep;
 
-#[doc(hidden)]
-pub use dsbench_core::formulas;
 use dsbench_core::{geography, order, parallel};
+#[doc(hidden)]
+pub use dsbench_formulas as formulas;
 #[doc(hidden)]
 pub use released::*;

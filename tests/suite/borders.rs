@@ -39,7 +39,8 @@ pub(super) fn program() -> Vec<(PathBuf, String)> {
         sources(folder).into_iter().map(move |(path, text)| (path.strip_prefix(&root).unwrap().to_owned(), text))
     };
     let compiler = below("flows/src").map(|(path, text)| (Path::new("compiler").join(path), text));
-    below("src").chain(below("core/src")).chain(compiler).collect()
+    let formulas = below("formulas/src").map(|(path, text)| (Path::new("formulas").join(path), text));
+    below("src").chain(below("core/src")).chain(compiler).chain(formulas).collect()
 }
 
 /// Code without comments: what is only talked about is not used.

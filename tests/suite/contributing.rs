@@ -80,9 +80,20 @@ fn every_file_that_a_manual_names_exists() {
         .into_iter()
         .flat_map(spans)
         .filter(|s| {
-            ["src/", "core/", "flows/src/", "tests/", "reference/", "templates/", "benches/", "assets/", ".ci/"]
-                .iter()
-                .any(|p| s.starts_with(p))
+            [
+                "src/",
+                "core/",
+                "flows/src/",
+                "formulas/src/",
+                "tests/",
+                "reference/",
+                "templates/",
+                "benches/",
+                "assets/",
+                ".ci/",
+            ]
+            .iter()
+            .any(|p| s.starts_with(p))
         })
         .filter(|s| !placeholder(s) && !root(s).exists())
         .collect();

@@ -15,7 +15,7 @@ const LAYERS: &[(&str, &str)] = &[
     ("order", ""),
     ("collect", ""),
     ("formulas", ""),
-    ("geography", "formulas"),
+    ("geography", ""),
     ("templates", ""),
     ("brief", "geography"),
     ("system", "brief formulas geography"),
@@ -182,8 +182,8 @@ fn each_layer_uses_only_the_layers_listed_for_it() {
         let file = path.with_extension("");
         let mut module: Vec<&str> =
             file.iter().map(|part| part.to_str().unwrap()).filter(|part| *part != "mod").collect();
-        // That crate is one layer, and can name nothing but the core.
-        if module[0] == "compiler" {
+        // Each of these crates is one layer, and can name nothing but the core.
+        if matches!(module[0], "compiler" | "formulas") {
             continue;
         }
         // The core crate has no wings.

@@ -8,7 +8,7 @@ mod routes;
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
-pub use routes::{round_trip_ms, route_km};
+pub use routes::{round_trip_ms, route_km, straight_km};
 
 /// Latitude and longitude in degrees.
 pub type Point = (f64, f64);

@@ -3,8 +3,9 @@
 use std::sync::LazyLock;
 
 use super::{PLACES, Point};
-use crate::formulas::latency::great_circle_km;
 
+/// The mean radius of the Earth.
+const EARTH_KM: f64 = 6371.0;
 /// The time of routers and of the way through two cities, ms.
 const BASE_MS: f64 = 6.0;
 /// Light in fibre needs 1 ms, and cables are longer than the straight lines between their stations.
@@ -20,8 +21,12 @@ struct Network {
     km: Vec<Vec<f64>>,
 }
 
-fn straight(a: Point, b: Point) -> f64 {
-    great_circle_km(a, b).unwrap_or(f64::INFINITY)
+/// The great-circle distance, by the haversine formula.
+pub fn straight_km(from: Point, to: Point) -> f64 {
+    let (a, b) = (from.0.to_radians(), to.0.to_radians());
+    let (dlat, dlon) = (b - a, (to.1 - from.1).to_radians());
+    let h = (dlat / 2.0).sin().powi(2) + a.cos() * b.cos() * (dlon / 2.0).sin().powi(2);
+    2.0 * EARTH_KM * h.clamp(0.0, 1.0).sqrt().asin()
 }
 
 static NETWORK: LazyLock<Network> = LazyLock::new(|| {
@@ -32,7 +37,7 @@ static NETWORK: LazyLock<Network> = LazyLock::new(|| {
         let stops: Vec<usize> = chain.filter_map(|id| used.iter().position(|place| place.id == id)).collect();
         for pair in stops.windows(2) {
             let (a, b) = (pair[0], pair[1]);
-            let length = straight(used[a].at, used[b].at);
+            let length = straight_km(used[a].at, used[b].at);
             (km[a][b], km[b][a], km[a][a], km[b][b]) = (length, length, 0.0, 0.0);
         }
     }
@@ -53,7 +58,7 @@ fn entries(point: Point) -> [(f64, usize); 2] {
     for (i, junction) in NETWORK.junctions.iter().enumerate() {
         // A degree of latitude is 111 km, which rules out most junctions without trigonometry.
         if (junction.0 - point.0).abs() * 111.0 < nearest[1].0 {
-            let km = straight(point, *junction);
+            let km = straight_km(point, *junction);
             if km < nearest[1].0 {
                 nearest = if km < nearest[0].0 { [(km, i), nearest[0]] } else { [nearest[0], (km, i)] };
             }
@@ -64,7 +69,7 @@ fn entries(point: Point) -> [(f64, usize); 2] {
 
 /// The length of the cables between two points.
 pub fn route_km(a: Point, b: Point) -> f64 {
-    let direct = straight(a, b);
+    let direct = straight_km(a, b);
     if direct < DIRECT_KM {
         return direct;
     }
@@ -87,7 +92,7 @@ mod tests {
         assert!(include_str!("routes.txt").split_whitespace().all(|id| place(id).is_some()));
         for (a, b) in REGIONS.iter().flat_map(|a| REGIONS.iter().map(|b| (a.place.at, b.place.at))) {
             let ms = round_trip_ms(a, b);
-            assert!(ms >= straight(a, b) / 100.0 && ms < 500.0, "{a:?} {b:?}: {ms}");
+            assert!(ms >= straight_km(a, b) / 100.0 && ms < 500.0, "{a:?} {b:?}: {ms}");
             assert!((route_km(a, b) - route_km(b, a)).abs() < 1e-6);
         }
     }
@@ -96,7 +101,7 @@ mod tests {
     fn cables_go_around_what_a_great_circle_crosses() {
         let detour = |a, b| {
             let (a, b) = (place(a).unwrap().at, place(b).unwrap().at);
-            route_km(a, b) / straight(a, b)
+            route_km(a, b) / straight_km(a, b)
         };
         assert!(detour("london", "new-york") < 1.05);
         assert!(detour("frankfurt", "tokyo") > 1.7, "by Suez and Singapore, or across America");
