@@ -1,4 +1,4 @@
-//! The inner loops of `dsbench`: state models, the machine of flows, routes and the event simulation, all on plain arguments.
+//! The inner loops of `dsbench`: state models, the machine of flows and routes between regions, all on plain arguments.
 //!
 //! They are a crate of their own so that every build optimises them. It has no stable interface.
 
@@ -7,5 +7,4 @@ pub mod geography;
 pub mod model_check;
 pub mod order;
 pub mod parallel;
-pub mod simulation;
 pub mod text;

@@ -32,15 +32,20 @@ fn sources(below: &str) -> Vec<(PathBuf, String)> {
     out
 }
 
-/// The sources of all crates, each with its path below `src`. Those of `flows/` count as the folder `compiler`.
+/// The crates that are one layer each, with the folder that their sources count as.
+pub(super) const CRATES: [(&str, &str); 3] =
+    [("flows/src", "compiler"), ("formulas/src", "formulas"), ("simulation/src", "engine")];
+
+/// The sources of all crates, each with its path below `src`.
 pub(super) fn program() -> Vec<(PathBuf, String)> {
     let below = |folder: &'static str| {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
         sources(folder).into_iter().map(move |(path, text)| (path.strip_prefix(&root).unwrap().to_owned(), text))
     };
-    let compiler = below("flows/src").map(|(path, text)| (Path::new("compiler").join(path), text));
-    let formulas = below("formulas/src").map(|(path, text)| (Path::new("formulas").join(path), text));
-    below("src").chain(below("core/src")).chain(compiler).chain(formulas).collect()
+    let crates = CRATES
+        .into_iter()
+        .flat_map(|(folder, name)| below(folder).map(move |(path, text)| (Path::new(name).join(path), text)));
+    below("src").chain(below("core/src")).chain(crates).collect()
 }
 
 /// Code without comments: what is only talked about is not used.

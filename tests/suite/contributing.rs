@@ -85,6 +85,7 @@ fn every_file_that_a_manual_names_exists() {
                 "core/",
                 "flows/src/",
                 "formulas/src/",
+                "simulation/src/",
                 "tests/",
                 "reference/",
                 "templates/",

@@ -69,7 +69,7 @@ fn every_dependency_may_be_used_and_comes_from_the_registry() {
     assert!(all.len() > 50, "only {} packages are known", all.len());
     for package in all {
         let name = package["name"].as_str().unwrap_or_default();
-        if ["dsbench", "dsbench-core", "dsbench-flows", "dsbench-formulas"].contains(&name) {
+        if ["dsbench", "dsbench-core", "dsbench-flows", "dsbench-formulas", "dsbench-simulation"].contains(&name) {
             continue;
         }
         let license = package["license"].as_str().unwrap_or("no licence");

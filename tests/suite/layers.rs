@@ -183,12 +183,12 @@ fn each_layer_uses_only_the_layers_listed_for_it() {
         let mut module: Vec<&str> =
             file.iter().map(|part| part.to_str().unwrap()).filter(|part| *part != "mod").collect();
         // Each of these crates is one layer, and can name nothing but the core.
-        if matches!(module[0], "compiler" | "formulas") {
+        if crate::borders::CRATES.iter().any(|(_, name)| *name == module[0]) {
             continue;
         }
         // The core crate has no wings.
         let mut source = source;
-        if let ["flows" | "model_check" | "simulation", ..] = module[..] {
+        if let ["flows" | "model_check", ..] = module[..] {
             source = source.replace(&format!("crate::{}", module[0]), &format!("crate::evaluation::{}", module[0]));
             module.insert(0, "evaluation");
         }

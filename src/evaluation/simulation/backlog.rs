@@ -1,6 +1,6 @@
 //! The messages that a fault leaves in a queue. Their senders have succeeded, so no count of requests shows them.
 
-use dsbench_core::simulation::engine::Log;
+use dsbench_simulation::Log;
 
 use super::experiment::Experiment;
 use super::fault::{Fault, Kind};

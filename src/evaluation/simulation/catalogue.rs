@@ -1,6 +1,6 @@
 //! The faults that fit a part, and those that a brief asks for.
 
-use dsbench_core::simulation::engine::model::NEVER;
+use dsbench_simulation::model::NEVER;
 
 use super::build::Design;
 use super::effects::disturbances;

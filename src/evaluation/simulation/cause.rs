@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use dsbench_core::simulation::engine::model::{Budget, Effect, Harm, NEVER, Plan, Probe, SECOND, Time, UNLIMITED};
-use dsbench_core::simulation::engine::{Counts, LAST_SECONDS, Log, Tally};
+use dsbench_simulation::model::{Budget, Effect, Harm, NEVER, Plan, Probe, SECOND, Time, UNLIMITED};
+use dsbench_simulation::{Counts, LAST_SECONDS, Log, Tally};
 
 use super::build::{Design, rate_limit};
 use super::measured::{WORKING, has_backlog, recovers, recovery_ms, spare};

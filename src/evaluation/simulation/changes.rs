@@ -1,6 +1,6 @@
 //! The changes of a brief that may end an overload, each kind in growing steps.
 
-use dsbench_core::simulation::engine::model::{Budget, Dependency, NEVER, SECOND, UNLIMITED};
+use dsbench_simulation::model::{Budget, Dependency, NEVER, SECOND, UNLIMITED};
 
 use super::build::Design;
 use super::cause::Culprit;

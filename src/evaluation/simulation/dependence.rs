@@ -1,6 +1,6 @@
 //! Whether the verdict on a fault depends on a value that the brief does not state, and from which value on.
 
-use dsbench_core::simulation::engine::Log;
+use dsbench_simulation::Log;
 
 use super::build::{Assumed, Design, Unstated, UnstatedKind as K};
 use super::cause::cause;

@@ -1,6 +1,6 @@
 //! The effects of a fault on the parts of a model.
 
-use dsbench_core::simulation::engine::model::{Dependency, Disturbance, Effect, Failure, Harm, time};
+use dsbench_simulation::model::{Dependency, Disturbance, Effect, Failure, Harm, time};
 
 use super::build::Design;
 use super::fault::{Fault, Kind, Target, failover_ms};

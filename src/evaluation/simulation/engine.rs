@@ -1,14 +1,14 @@
 //! The engine with the input types of earlier releases, which programs build field by field.
 
-pub use dsbench_core::simulation::engine::{Counts, LAST_SECONDS, Log, StationLog, Stop, Tally};
+pub use dsbench_simulation::{Counts, LAST_SECONDS, Log, StationLog, Stop, Tally};
 
 /// Simulates one run. The same arguments always give the same result.
 pub fn run(model: &model::Model, plan: &model::Plan, seed: u64, cancelled: &dyn Fn() -> bool) -> Result<Log, Stop> {
-    dsbench_core::simulation::engine::run(&model.into(), &plan.into(), seed, cancelled)
+    dsbench_simulation::run(&model.into(), &plan.into(), seed, cancelled)
 }
 
 pub mod model {
-    use dsbench_core::simulation::engine::model as full;
+    use dsbench_simulation::model as full;
     pub use full::{
         Backoff, Balancing, Breaker, Broker, Budget, Cache, Deadline, Dependency, Discipline, Ejection, Failure, Gate,
         Guards, Hedge, Jitter, Limit, NEVER, Pool, SECOND, Time, UNLIMITED, Use, time,

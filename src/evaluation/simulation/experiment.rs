@@ -3,10 +3,8 @@
 use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use dsbench_core::simulation::engine::model::{
-    Budget, Call, Disturbance, Effect, NEVER, Plan, SECOND, UNLIMITED, time,
-};
-use dsbench_core::simulation::engine::{self, GROWING_SECONDS, LAST_SECONDS, Log, Stop};
+use dsbench_simulation::model::{Budget, Call, Disturbance, Effect, NEVER, Plan, SECOND, UNLIMITED, time};
+use dsbench_simulation::{GROWING_SECONDS, LAST_SECONDS, Log, Stop};
 
 use super::build::Design;
 use super::effects::disturbances;
@@ -194,7 +192,7 @@ impl Experiment {
         if (control.cancelled)() {
             return Err(Error::Cancelled);
         }
-        engine::run(&self.design.model, &self.plan, seed, control.cancelled).map_err(stopped)
+        dsbench_simulation::run(&self.design.model, &self.plan, seed, control.cancelled).map_err(stopped)
     }
 
     /// One run for each of some seeds, counted from the first seed of the options.

@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 
-use dsbench_core::simulation::engine::model::{Plan, Time};
-use dsbench_core::simulation::engine::{Counts, LAST_SECONDS, Log, Tally};
+use dsbench_simulation::model::{Plan, Time};
+use dsbench_simulation::{Counts, LAST_SECONDS, Log, Tally};
 
 use super::build::{Design, rate_limit};
 

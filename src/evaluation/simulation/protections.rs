@@ -1,6 +1,6 @@
 //! The protections of a station, and the design without each of them.
 
-use dsbench_core::simulation::engine::model::{Call, Discipline, Failure, Model, NEVER, UNLIMITED};
+use dsbench_simulation::model::{Call, Discipline, Failure, Model, NEVER, UNLIMITED};
 
 use super::build::{Design, Flow};
 

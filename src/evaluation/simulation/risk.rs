@@ -1,6 +1,6 @@
 //! The arithmetic that says whether a fault needs a run: where the worst case fits the capacity, none does.
 
-use dsbench_core::simulation::engine::model::{Disturbance, Effect, Harm, NEVER, SECOND, UNLIMITED};
+use dsbench_simulation::model::{Disturbance, Effect, Harm, NEVER, SECOND, UNLIMITED};
 
 use super::build::{Design, is_awaited, places, places_of};
 use super::experiment::struck;

@@ -1,6 +1,6 @@
 //! The runs of one fault, and their verdict in words.
 
-use dsbench_core::simulation::engine::Log;
+use dsbench_simulation::Log;
 
 use super::backlog::Backlog;
 use super::build::{Design, StationPart, UnstatedKind, bottlenecks, defaults, not_modelled};

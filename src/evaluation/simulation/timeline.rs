@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use dsbench_core::simulation::engine::{Counts, Log};
+use dsbench_simulation::{Counts, Log};
 
 use super::build::Design;
 use super::fault::Fault;

@@ -3,12 +3,12 @@
 use dsbench::brief::{self, Edit};
 use dsbench::simulation::{Control, Options, Verdict, default_faults, simulate};
 use dsbench::system::System;
-use dsbench_core::simulation::engine::model::{
+use dsbench_simulation::model::{
     Backoff, Balancing, Breaker, Broker, Budget, Cache, Call, Closed, Deadline, Dependency, Discipline, Disturbance,
     Effect, Ejection, Failure, Gate, Guards, Harm, Hedge, Instances, Jitter, Limit, Model, NEVER, Plan, Pool, Probe,
     RoundTrip, SECOND, Scaling, Station, Threads, UNLIMITED, Use, Workload, time,
 };
-use dsbench_core::simulation::engine::{Tally, run};
+use dsbench_simulation::{Tally, run};
 
 use super::{lasting, simulated, with};
 use crate::support::random::{Dice, places, value};

@@ -1,6 +1,6 @@
 //! The values that a simulation needs and people rarely know, each with its plausible range.
 
-use dsbench_core::simulation::engine::model::{Dependency, Failure, NEVER};
+use dsbench_simulation::model::{Dependency, Failure, NEVER};
 
 use super::Design;
 use crate::collect::CollectVec;

@@ -1,6 +1,6 @@
 //! Caches in front of calls: their keys, and the share of the lookups that they can answer.
 
-use dsbench_core::simulation::engine::model::{Cache, NEVER, time};
+use dsbench_simulation::model::{Cache, NEVER, time};
 
 use super::stations::small;
 use super::{Design, Flow};

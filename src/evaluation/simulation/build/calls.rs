@@ -1,6 +1,6 @@
 //! The calls of a brief with their timeouts, retries and guards.
 
-use dsbench_core::simulation::engine::model::{
+use dsbench_simulation::model::{
     Backoff, Breaker, Budget, Call, Deadline, Dependency, Ejection, Failure, Guards, Hedge, Jitter, NEVER, Pool,
     RoundTrip, Time, UNLIMITED, time,
 };

@@ -1,6 +1,6 @@
 //! The shards of datasets with a stated capacity, as stations behind the services that use them.
 
-use dsbench_core::simulation::engine::model::{Balancing, Call, Station, Use};
+use dsbench_simulation::model::{Balancing, Call, Station, Use};
 
 use super::scale::resize;
 use super::stations::small;

@@ -1,6 +1,6 @@
 //! The mean rates of a model, which size a run before it starts.
 
-use dsbench_core::simulation::engine::model::{Budget, Call, Dependency, Gate, Limit, Model, NEVER, Time};
+use dsbench_simulation::model::{Budget, Call, Dependency, Gate, Limit, Model, NEVER, Time};
 
 use crate::collect::CollectVec;
 

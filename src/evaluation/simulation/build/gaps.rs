@@ -1,6 +1,6 @@
 //! The differences between a brief and its model: stated settings that have no effect, and defaults that have one.
 
-use dsbench_core::simulation::engine::model::Dependency;
+use dsbench_simulation::model::Dependency;
 
 use super::Design;
 use super::stations::{awaited_threads, gate_of, resource_gate};

@@ -1,8 +1,6 @@
 //! The ways in which the instances of a service leave and return: probes, crashes, cold starts and autoscaling.
 
-use dsbench_core::simulation::engine::model::{
-    ConsumerScaling, Instances, NEVER, Probe, SECOND, Scaling, Time, UNLIMITED, time,
-};
+use dsbench_simulation::model::{ConsumerScaling, Instances, NEVER, Probe, SECOND, Scaling, Time, UNLIMITED, time};
 
 use super::calls::span;
 use super::stations::small;

@@ -10,7 +10,7 @@ mod instances;
 mod scale;
 mod stations;
 
-use dsbench_core::simulation::engine::model::{Closed, Model, NEVER, Use, Workload, time};
+use dsbench_simulation::model::{Closed, Model, NEVER, Use, Workload, time};
 
 pub(super) use assumed::{Assumed, Unstated, UnstatedKind};
 pub(super) use flow::{Flow, is_awaited, rate_limit};

@@ -2,7 +2,7 @@
 //!
 //! Replicas and clients become fewer before they become smaller, because then each behaves exactly as before.
 
-use dsbench_core::simulation::engine::model::{Budget, Call, Gate, Limit, NEVER, SECOND, Station, UNLIMITED, time};
+use dsbench_simulation::model::{Budget, Call, Gate, Limit, NEVER, SECOND, Station, UNLIMITED, time};
 
 use super::{Design, Flow};
 use crate::collect::CollectVec;

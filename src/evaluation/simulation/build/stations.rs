@@ -1,6 +1,6 @@
 //! Services and the consumers of brokers as stations.
 
-use dsbench_core::simulation::engine::model::{
+use dsbench_simulation::model::{
     Balancing, Broker, Discipline, Failure, Gate, Limit, NEVER, SECOND, Station, Threads, UNLIMITED, time,
 };
 

@@ -1,6 +1,6 @@
 //! The faults that a verdict runs, their order, and the bound on all runs.
 
-use dsbench_core::simulation::engine::model::Disturbance;
+use dsbench_simulation::model::Disturbance;
 
 use super::runs::{EVENTS_OF_A_FAULT, Subject};
 use super::{Evidence, Outcome, Tried};

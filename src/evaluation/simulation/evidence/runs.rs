@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use dsbench_core::simulation::engine::Log;
+use dsbench_simulation::Log;
 
 use super::plan::Planned;
 use super::{Collapse, Outcome};

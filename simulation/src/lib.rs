@@ -1,4 +1,4 @@
-//! The event simulation: a plain model and a seed in, measurements out. It uses nothing else of this crate.
+//! The event simulation: a plain model and a seed in, measurements out. It has no stable interface.
 //!
 //! A *job* is a request, an attempt or a message at a station. An *open call* is one call with all its attempts.
 #![allow(clippy::inline_always, reason = "the path of one request is a fifth faster as one function")]

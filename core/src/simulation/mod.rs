@@ -1,3 +1,0 @@
-//! The part of the simulation that needs no brief.
-
-pub mod engine;
