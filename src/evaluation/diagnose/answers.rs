@@ -9,7 +9,7 @@ use super::record::{Entry, Hypothesis, Question, Tree};
 use super::stores::PRODUCT;
 use super::table::prompts::{Choice, PROMPTS, Prompt, UNKNOWN};
 use super::table::{ENTRIES, TREES};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, Opaque};
 use crate::model::brief::StoreProduct;
 use crate::model::brief::reader::did_you_mean;
 
@@ -229,7 +229,7 @@ impl Answers {
     }
 
     pub(crate) fn choices(&self) -> impl Iterator<Item = (&'static Prompt, &'static Choice)> {
-        PROMPTS.iter().filter_map(|prompt| Some((prompt, prompt.choice(self.choice(prompt.id)?).ok()?)))
+        Opaque(PROMPTS.iter().filter_map(|prompt| Some((prompt, prompt.choice(self.choice(prompt.id)?).ok()?))))
     }
 
     /// The implied answers that no given one overrides.

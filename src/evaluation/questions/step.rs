@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, Opaque};
 use crate::model::brief::{Brief, NoteSource, Value};
 
 use super::{
@@ -176,10 +176,10 @@ impl Step {
     /// The options on offer, in the order of the registry.
     pub fn options(&self) -> impl Iterator<Item = &'static Choice> + use<> {
         let set = self.set;
-        self.question.options.iter().filter(move |o| match set {
+        Opaque(self.question.options.iter().filter(move |o| match set {
             Some(set) => o.sets.contains(&set.name),
             None => o.sets.is_empty(),
-        })
+        }))
     }
 
     /// The options on offer, then those that are accepted when their label is typed.

@@ -13,7 +13,7 @@ use super::keys::FindingSummary;
 use super::merge::Located;
 use super::rule::{Rule, Severity, Waivable};
 use super::verdict::Grade;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, Opaque};
 use crate::evaluation::flows::{Excerpt, Story};
 use crate::evaluation::numbers::Figure;
 use crate::model::brief::{Date, Edit, Span, Value};
@@ -321,7 +321,7 @@ impl<'a> Out<'a> {
         debug_assert!(rule.looks_back, "{} does not say that it looks back", rule.id);
         let full = matches!(self.detail, Detail::Full);
         let findings = self.findings.iter().filter(move |_| full).map(|f| f as &dyn Located);
-        findings.chain(self.keys.iter().map(|k| k as &dyn Located))
+        Opaque(findings.chain(self.keys.iter().map(|k| k as &dyn Located)))
     }
 
     /// Whether an earlier rule that breaks one of these kinds of promise has reported an entity, with this grade or worse.
@@ -374,7 +374,7 @@ impl<'a> Out<'a> {
         debug_assert!(rule.reads.contains(&id), "{} does not say that it reads {id}", rule.id);
         let figures = self.figures;
         let runs = self.runs.iter().filter(move |(of, _)| *of == id).map(|(_, run)| run.clone());
-        runs.flat_map(move |run| &figures[run]).filter(move |f| f.part == part)
+        Opaque(runs.flat_map(move |run| &figures[run]).filter(move |f| f.part == part))
     }
 
     /// A value by number, part and entity.

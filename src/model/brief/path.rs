@@ -7,7 +7,7 @@ use super::reader::nearest;
 use super::record::{Field, Record, Ty};
 use super::record::{Inside, Slot};
 use super::{Brief, Error, Id, Value};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, Opaque};
 
 /// One step of a path.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -262,7 +262,7 @@ impl Brief {
     pub fn ids(&self, table: &str) -> impl Iterator<Item = &Id> {
         let top: &dyn Slot = self;
         let found = table.split('.').try_fold(top, |slot, key| slot.child(key));
-        found.into_iter().flat_map(<dyn Slot>::entities).map(|(id, _)| id)
+        Opaque(found.into_iter().flat_map(<dyn Slot>::entities).map(|(id, _)| id))
     }
 }
 

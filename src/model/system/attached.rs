@@ -4,7 +4,7 @@ use foldhash::HashMap;
 
 use super::facts::{CacheView, CallView, LimitView, LimiterView, QueueView, ServiceView, ShedView};
 use super::resolved::System;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, Opaque};
 use crate::model::brief::{Id, ShedKind};
 
 type Index = HashMap<Id, Vec<Id>>;
@@ -47,11 +47,11 @@ impl<'a> System<'a> {
     }
 
     pub(crate) fn limiters_on(&'a self, place: &str) -> impl Iterator<Item = LimiterView<'a>> + use<'a> {
-        self.attached(|all| &all.limiters, place).filter_map(|id| self.limiter(id))
+        Opaque(self.attached(|all| &all.limiters, place).filter_map(|id| self.limiter(id)))
     }
 
     pub(crate) fn limits_of(&'a self, service: &str) -> impl Iterator<Item = LimitView<'a>> + use<'a> {
-        self.attached(|all| &all.limits, service).filter_map(|id| self.limit(id))
+        Opaque(self.attached(|all| &all.limits, service).filter_map(|id| self.limit(id)))
     }
 
     pub(crate) fn threads_of(&'a self, service: &str) -> Option<LimitView<'a>> {
@@ -63,7 +63,7 @@ impl<'a> System<'a> {
     }
 
     pub(crate) fn queues_on(&'a self, place: &str) -> impl Iterator<Item = QueueView<'a>> + use<'a> {
-        self.attached(|all| &all.queues, place).filter_map(|id| self.queue(id))
+        Opaque(self.attached(|all| &all.queues, place).filter_map(|id| self.queue(id)))
     }
 
     /// The load shedding policy of a service or call, if it has a kind.

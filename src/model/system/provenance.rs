@@ -9,7 +9,7 @@ use foldhash::HashSet;
 
 use super::fact::{FieldRef, Input, Known, Origin, Show, Shown};
 use super::unstated::Certainty;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, Opaque};
 use crate::model::brief::units::{Dimension, Quantity};
 
 /// Inputs in the order of their use.
@@ -349,7 +349,7 @@ impl Provenance {
 
     /// The inputs that are defaults.
     pub fn assumed(&self) -> impl Iterator<Item = &Input> {
-        self.inputs.iter().filter(|i| i.origin.assumed())
+        Opaque(self.inputs.iter().filter(|i| i.origin.assumed()))
     }
 
     /// Whether at least one input was stated.

@@ -10,6 +10,7 @@ use super::memo::{Memo, Searches};
 use super::product_defaults::Running;
 use super::provenance::Provenance;
 use super::unanswered::Unanswered;
+use crate::collect::Opaque;
 use crate::model::brief::record::Stated;
 use crate::model::brief::{self, Brief, Id};
 
@@ -85,7 +86,7 @@ macro_rules! entities {
         impl<'a> System<'a> { $(
             #[doc = concat!("Every `", $kind, "`, in file order.")]
             pub fn $all(&'a self) -> impl Iterator<Item = $View<'a>> + 'a {
-                self.used().$field.iter().map(move |(id, raw)| $View { world: self, id, raw, at: FieldRef::entity($kind, id) })
+                Opaque(self.used().$field.iter().map(move |(id, raw)| $View { world: self, id, raw, at: FieldRef::entity($kind, id) }))
             }
             #[doc = concat!("One `", $kind, "` by id.")]
             pub fn $one(&'a self, id: &str) -> Option<$View<'a>> {
@@ -186,7 +187,7 @@ impl<'a> System<'a> {
 
     /// Every `service`, in file order.
     pub fn services(&'a self) -> impl Iterator<Item = ServiceView<'a>> + 'a {
-        self.nodes().take(self.brief.service.len())
+        Opaque(self.nodes().take(self.brief.service.len()))
     }
 
     /// One `service` by id.
@@ -196,7 +197,7 @@ impl<'a> System<'a> {
 
     /// The nodes of the call graph: the services, then the stores that calls name.
     pub(crate) fn nodes(&'a self) -> impl Iterator<Item = ServiceView<'a>> + 'a {
-        (0..self.used().service.len()).filter_map(|number| self.service_at(number))
+        Opaque((0..self.used().service.len()).filter_map(|number| self.service_at(number)))
     }
 
     pub(crate) fn node(&'a self, id: &str) -> Option<ServiceView<'a>> {
@@ -274,12 +275,12 @@ impl<'a> System<'a> {
     fn calls_at(&'a self, service: &str, lists: &'a [Vec<usize>]) -> impl Iterator<Item = CallView<'a>> + use<'a> {
         let place = self.graph.index.get(service).copied();
         let numbers: &'a [usize] = place.map_or(&[], |p| lists[p].as_slice());
-        numbers.iter().filter_map(|n| self.used().call.get_index(*n)).map(|(id, raw)| CallView {
+        Opaque(numbers.iter().filter_map(|n| self.used().call.get_index(*n)).map(|(id, raw)| CallView {
             world: self,
             id,
             raw,
             at: FieldRef::entity("call", id),
-        })
+        }))
     }
 
     /// The operation named DATASET.OPERATION.
@@ -293,13 +294,13 @@ impl<'a> DatasetView<'a> {
     /// Its operations, in file order.
     pub fn operations(&self) -> impl Iterator<Item = OperationView<'a>> + use<'a> {
         let dataset = self.clone();
-        self.raw.operation.iter().map(move |(id, raw)| OperationView {
+        Opaque(self.raw.operation.iter().map(move |(id, raw)| OperationView {
             world: dataset.system(),
             id,
             raw,
             at: dataset.at.sub(id),
             dataset: dataset.clone(),
-        })
+        }))
     }
 
     pub fn operation(&self, id: &str) -> Option<OperationView<'a>> {

@@ -12,7 +12,7 @@ use super::expand::filled;
 use super::source::Place;
 pub use super::split::documents;
 use super::units;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, Opaque};
 
 /// How deep lists and maps may be nested.
 pub const DEPTH: usize = 64;
@@ -419,12 +419,12 @@ impl<'d> Node<'d> {
     /// The elements of a list.
     pub fn items(self) -> impl Iterator<Item = Node<'d>> {
         let items: &'d [u32] = if let Kind::List(items) = self.kind() { items } else { &[] };
-        items.iter().map(move |at| self.with(*at))
+        Opaque(items.iter().map(move |at| self.with(*at)))
     }
 
     /// The elements of a list; a single value counts as a list of one.
     pub fn one_or_more(self) -> impl Iterator<Item = Node<'d>> {
-        self.items().chain(self.text().map(|_| self))
+        Opaque(self.items().chain(self.text().map(|_| self)))
     }
 
     pub fn is_map(self) -> bool {

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use super::key::Key;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, Opaque};
 
 macro_rules! contexts {
     ($($name:ident = $word:literal, $title:literal;)*) => {
@@ -155,7 +155,7 @@ impl Keymap {
     }
 
     fn rows_in(&self, context: Context) -> impl Iterator<Item = (&Binding, &[Key])> {
-        self.rows.iter().filter(move |row| row.binding.context == context).map(Row::parts)
+        Opaque(self.rows.iter().filter(move |row| row.binding.context == context).map(Row::parts))
     }
 
     /// The bindings of these contexts that a key reaches: a row whose every key is taken by an inner context is left out.

@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 use super::CheckedBrief;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, Opaque};
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::rules::{Finding, FindingSummary, Report};
 use crate::model::system::System;
@@ -74,6 +74,6 @@ impl CheckedBrief<'_> {
             });
             batches.flatten()
         });
-        report.open[..complete].iter().map(Cow::Borrowed).chain(rest.map(Cow::Owned))
+        Opaque(report.open[..complete].iter().map(Cow::Borrowed).chain(rest.map(Cow::Owned)))
     }
 }

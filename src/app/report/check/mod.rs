@@ -21,7 +21,7 @@ use crate::model::brief::{Brief, Date};
 use crate::model::system::System;
 use baseline::Baseline;
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, Opaque};
 
 /// One brief with its findings.
 pub(crate) struct CheckedBrief<'t> {
@@ -157,7 +157,7 @@ impl<'a> CheckRun<'a> {
 
     /// The same findings, each with its message and fixes.
     pub fn complete_new_findings(self, brief: &'a CheckedBrief<'a>) -> impl Iterator<Item = Cow<'a, Finding>> {
-        brief.complete_findings().filter(move |f| self.is_new(brief, f))
+        Opaque(brief.complete_findings().filter(move |f| self.is_new(brief, f)))
     }
 
     fn is_new(self, brief: &CheckedBrief<'_>, finding: &Finding) -> bool {

@@ -5,6 +5,7 @@ use super::policy::Policy;
 use super::scaling::Autoscaler;
 use super::source::{Source, sources};
 use super::stores::{Ceiling, LostReplicas, ceilings, hot_share, quorum_ms};
+use crate::collect::Opaque;
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::network::{Edge, Network};
@@ -219,7 +220,7 @@ impl Model {
 
     /// The workloads and queues whose requests arrive at a part.
     pub fn sources_of(&self, part: usize) -> impl Iterator<Item = FieldRef> {
-        self.sources.iter().filter(move |source| source.reaches[part]).map(|source| source.at)
+        Opaque(self.sources.iter().filter(move |source| source.reaches[part]).map(|source| source.at))
     }
 
     /// The requests that arrive at a part for one request of a workload.

@@ -1,5 +1,6 @@
 //! The worlds that the parts are sized for, each with its demand.
 
+use crate::collect::Opaque;
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{
     Demand, Model, World, behind_lost_caches, burst_demand, demand, load_inputs, mean_demand, needs_mix,
@@ -163,7 +164,7 @@ impl<'a> Cases<'a> {
     /// The workloads whose requests arrive at a part.
     pub fn workloads(&self, part: usize) -> impl Iterator<Item = WorkloadView<'a>> {
         let w = self.w;
-        self.model.sources_of(part).filter(|at| at.kind == "workload").filter_map(move |at| w.workload(&at.id?))
+        Opaque(self.model.sources_of(part).filter(|at| at.kind == "workload").filter_map(move |at| w.workload(&at.id?)))
     }
 
     /// The yearly growth of the requests or the writes of a part: that of its workloads, by their share of today's.

@@ -19,7 +19,7 @@ pub(super) use scale::{places, places_of};
 
 use self::assumed::Size;
 use super::options::Error;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, Opaque};
 use crate::model::brief::{ArrivalKind, Id, Span};
 use crate::model::system::facts::WorkloadView;
 use crate::model::system::{FieldRef, System};
@@ -195,7 +195,7 @@ impl Design {
 
     /// The stations that receive requests.
     pub fn reached(&self) -> impl Iterator<Item = usize> {
-        (0..self.stations.len()).filter(|i| self.flow.worst[*i] > 0.0)
+        Opaque((0..self.stations.len()).filter(|i| self.flow.worst[*i] > 0.0))
     }
 
     /// The stations of a service, else of a queue, else of a dataset, that receive requests. `queue.ID` means the queue.
@@ -222,7 +222,7 @@ impl Design {
 
     /// The calls to a station that are made.
     pub fn calls_to(&self, station: usize) -> impl Iterator<Item = usize> {
-        (0..self.calls.len()).filter(move |i| self.model.calls[*i].to == station && self.flow.lookups[*i] > 0.0)
+        Opaque((0..self.calls.len()).filter(move |i| self.model.calls[*i].to == station && self.flow.lookups[*i] > 0.0))
     }
 
     fn add_workloads(&mut self, w: &System<'_>) {

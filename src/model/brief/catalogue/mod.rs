@@ -6,6 +6,7 @@ mod page;
 mod record;
 mod settings;
 
+use crate::collect::Opaque;
 use std::sync::OnceLock;
 
 pub(crate) use condition::Deployment;
@@ -68,12 +69,12 @@ impl StoreProduct {
 
     /// Of two facts on one subject, the first that applies counts.
     pub(crate) fn facts(self) -> impl Iterator<Item = &'static Fact> {
-        self.records().flat_map(|record| &record.facts)
+        Opaque(self.records().flat_map(|record| &record.facts))
     }
 
     /// The facts that hold for every deployment.
     pub(crate) fn general_facts(self) -> impl Iterator<Item = &'static Fact> {
-        self.facts().filter(|fact| fact.when.is_none())
+        Opaque(self.facts().filter(|fact| fact.when.is_none()))
     }
 
     /// Whether every deployment has an ability; `None` if neither its record nor that of its engine says so.

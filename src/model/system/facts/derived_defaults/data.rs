@@ -1,5 +1,6 @@
 //! Facts of datasets, operations, replication and partitioning whose default depends on other fields.
 
+use crate::collect::Opaque;
 use crate::formulas::consensus::etcd::ELECTION_PER_HEARTBEAT;
 use crate::model::brief::catalogue::Ability;
 
@@ -43,11 +44,13 @@ impl DatasetView<'_> {
 
     /// The workloads that touch it, with their place in the file.
     pub fn workloads(&self) -> impl Iterator<Item = WorkloadView<'_>> {
-        self.system()
-            .workloads()
-            .zip(&self.system().graph.reach)
-            .filter(|(_, r)| r.datasets.contains(self.id))
-            .map(|(w, _)| w)
+        Opaque(
+            self.system()
+                .workloads()
+                .zip(&self.system().graph.reach)
+                .filter(|(_, r)| r.datasets.contains(self.id))
+                .map(|(w, _)| w),
+        )
     }
 
     /// The replicas that count for a quorum: those in the clients' region for local quorums, else all.
