@@ -15,6 +15,17 @@ pub(crate) trait CollectVec: Iterator + Sized {
 
 impl<I: Iterator> CollectVec for I {}
 
+pub(crate) trait OptionalList<T> {
+    /// The elements, or none without a list. `iter().flatten()` instantiates a dozen functions for the same result.
+    fn elements(&self) -> std::slice::Iter<'_, T>;
+}
+
+impl<T> OptionalList<T> for Option<Vec<T>> {
+    fn elements(&self) -> std::slice::Iter<'_, T> {
+        self.as_deref().unwrap_or_default().iter()
+    }
+}
+
 /// Hides the adapters of an iterator that many callers extend. Otherwise each `filter`, `any` or `sum` of a caller instantiates
 /// a fold for every one of them.
 #[derive(Debug, Clone)]

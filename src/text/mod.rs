@@ -5,8 +5,6 @@ pub mod diff;
 
 use std::fmt::Display;
 
-use crate::collect::CollectVec;
-
 pub(crate) use dsbench_core::text::number;
 
 /// The plural of a noun, or of the last word of a phrase: "calls", "retries", "fixes".
@@ -46,26 +44,49 @@ fn is_one(n: impl Display) -> bool {
 
 /// "a, b and c", with `last` as the word before the last item.
 pub(crate) fn join(items: impl IntoIterator<Item = impl Display>, last: &str) -> String {
-    match &items.into_iter().map(|item| item.to_string()).collect_vec()[..] {
-        [first @ .., end] if !first.is_empty() => format!("{} {last} {end}", first.join(", ")),
-        all => all.concat(),
-    }
+    with_conjunction(&first_texts(items, usize::MAX).0, last)
 }
 
 /// "a, b and c", or like [`some_of`] if there are more than `most` items.
 pub(crate) fn listed(items: impl IntoIterator<Item = impl Display>, most: usize) -> String {
-    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect_vec();
-    if items.len() > most { some_of(items, most) } else { join(items, "and") }
+    let (named, more) = first_texts(items, most);
+    if more > 0 { with_count(&named, more) } else { with_conjunction(&named, "and") }
 }
 
 /// "a, b, c and 4 more": names at most `most` items, and counts the rest.
 pub(crate) fn some_of(items: impl IntoIterator<Item = impl Display>, most: usize) -> String {
-    let mut items = items.into_iter();
-    let named: Vec<String> = items.by_ref().take(most).map(|item| item.to_string()).collect_vec();
-    match items.count() {
-        0 => named.join(", "),
-        more => format!("{} and {more} more", named.join(", ")),
+    let (named, more) = first_texts(items, most);
+    with_count(&named, more)
+}
+
+/// The texts of at most `most` items, and the number of the others.
+fn first_texts(items: impl IntoIterator<Item = impl Display>, most: usize) -> (Vec<String>, usize) {
+    let (mut named, mut more) = (Vec::new(), 0);
+    for item in items {
+        if named.len() < most {
+            named.push(item.to_string());
+        } else {
+            more += 1;
+        }
     }
+    (named, more)
+}
+
+fn with_conjunction(named: &[String], conjunction: &str) -> String {
+    match named {
+        [first @ .., last] if !first.is_empty() => format!("{} {conjunction} {last}", first.join(", ")),
+        all => all.concat(),
+    }
+}
+
+fn with_count(named: &[String], more: usize) -> String {
+    if more == 0 { named.join(", ") } else { format!("{} and {more} more", named.join(", ")) }
+}
+
+/// The SHA-256 hash as 64 hexadecimal digits.
+pub fn sha256(bytes: &[u8]) -> String {
+    let digits = hmac_sha256::Hash::hash(bytes).into_iter().flat_map(|byte| [byte >> 4, byte & 15]);
+    digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect()
 }
 
 #[cfg(test)]

@@ -4,11 +4,13 @@ pub mod number;
 
 /// The most similar name, if one is similar enough to suggest.
 pub fn nearest<'a>(name: &str, among: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
-    let name = name.to_lowercase();
-    among
-        .into_iter()
-        .map(|candidate| (strsim::jaro_winkler(&name, &candidate.to_lowercase()), candidate))
-        .filter(|(score, _)| *score >= 0.78)
-        .min_by(|a, b| b.0.total_cmp(&a.0)) // the first of equals
-        .map(|(_, candidate)| candidate)
+    let (name, mut best, mut best_score) = (name.to_lowercase(), None, 0.0);
+    for candidate in among {
+        let score = strsim::jaro_winkler(&name, &candidate.to_lowercase());
+        // Of equally similar names, the first wins.
+        if score >= 0.78 && score > best_score {
+            (best, best_score) = (Some(candidate), score);
+        }
+    }
+    best
 }

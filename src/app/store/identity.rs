@@ -5,9 +5,8 @@ use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use sha2::{Digest, Sha256};
-
 use super::error::{Cause, Error};
+pub use crate::text::sha256;
 
 /// One file, whatever link or relative path it was opened through.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -25,11 +24,6 @@ impl Identity {
         let key = sha256(path.as_os_str().as_encoded_bytes());
         Ok(Self { path, key })
     }
-}
-
-/// SHA-256 as 64 hexadecimal digits.
-pub fn sha256(bytes: &[u8]) -> String {
-    format!("{:x}", Sha256::digest(bytes))
 }
 
 /// Follows links to the end, which may be a file that does not exist yet.

@@ -3,8 +3,6 @@
 
 use std::fmt::Write;
 
-use sha2::{Digest, Sha256};
-
 use super::blocks::{checksum, head_length, is_checksum, is_earlier_checksum};
 use crate::model::brief::Brief;
 use crate::model::brief::record::record_value;
@@ -16,11 +14,7 @@ const HASH_BYTES: usize = 16;
 
 /// The first 16 bytes of the SHA-256 hash, in hexadecimal.
 pub fn hash(text: &str) -> String {
-    let digest = Sha256::digest(text.as_bytes());
-    digest.iter().take(HASH_BYTES).fold(String::new(), |mut text, byte| {
-        let _ = write!(text, "{byte:02x}");
-        text
-    })
+    crate::text::sha256(text.as_bytes())[..2 * HASH_BYTES].to_owned()
 }
 
 /// The hash of the decisions of a brief: comments and formatting do not count.

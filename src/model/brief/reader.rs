@@ -7,6 +7,7 @@ use std::ops::Range;
 use toml::de::DeValue;
 
 use super::record::Field;
+use crate::collect::CollectVec;
 
 /// A parsed value with its place in the text.
 pub type Node<'i> = toml::Spanned<DeValue<'i>>;
@@ -229,14 +230,17 @@ pub(super) const QUOTED: usize = 63;
 pub use dsbench_core::text::nearest;
 
 /// The one candidate of which a name is a part between underscores: `raft` of `consensus_raft`.
-fn part_of<'a>(name: &str, among: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    let mut having = among.filter(|candidate| candidate.split('_').any(|part| part == name));
+fn part_of<'a>(name: &str, among: &[&'a str]) -> Option<&'a str> {
+    let mut having = among.iter().copied().filter(|candidate| candidate.split('_').any(|part| part == name));
     having.next().filter(|_| having.next().is_none())
 }
 
 /// "did you mean `replicas`?", when something is near.
 pub fn did_you_mean<'a>(name: &str, among: impl IntoIterator<Item = &'a str, IntoIter: Clone>) -> Option<String> {
-    let among = among.into_iter();
-    let found = nearest(name, among.clone()).or_else(|| part_of(name, among));
+    suggestion(name, &among.into_iter().collect_vec())
+}
+
+fn suggestion(name: &str, among: &[&str]) -> Option<String> {
+    let found = nearest(name, among.iter().copied()).or_else(|| part_of(name, among));
     found.map(|n| format!("did you mean `{n}`?"))
 }

@@ -4,8 +4,6 @@
 
 use std::collections::{HashMap, HashSet};
 
-use sha2::{Digest, Sha256};
-
 use super::join::System;
 use super::resources::{About, Fact, Remark};
 use crate::model::brief::{Value, to_id};
@@ -17,8 +15,7 @@ const LONGEST: usize = 64;
 
 /// A placeholder for the id of a name until [`assign`] has run.
 pub(super) fn draft(name: &str) -> String {
-    let hash = Sha256::digest(name).iter().take(4).fold(0_u32, |number, byte| number << 8 | u32::from(*byte));
-    format!("{}{MARK}{hash:08x}", to_id(name))
+    format!("{}{MARK}{}", to_id(name), &crate::text::sha256(name.as_bytes())[..8])
 }
 
 /// The id itself, or the first of `id-2`, `id-3` and so on that `take` accepts.

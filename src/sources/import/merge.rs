@@ -4,8 +4,6 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use sha2::{Digest, Sha256};
-
 use super::formats::round_trips;
 use super::source::{Imported, Source};
 use super::{Found, Place, unread};
@@ -266,9 +264,7 @@ pub(super) fn by_import(note: &Note) -> bool {
 fn hash(values: &[(&str, Value)]) -> String {
     let mut lines: Vec<String> = values.iter().map(|(field, value)| format!("{field} = {value}\n")).collect_vec();
     lines.sort_unstable();
-    let digest = Sha256::digest(lines.concat());
-    let first = digest.iter().take(4).fold(0_u32, |number, byte| number << 8 | u32::from(*byte));
-    format!("{first:08x}")
+    crate::text::sha256(lines.concat().as_bytes())[..8].to_owned()
 }
 
 /// The notes of an entity: one for the source that most of its values share, and one for each other value.

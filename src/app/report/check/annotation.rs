@@ -1,7 +1,5 @@
 //! Findings and read problems as messages at a position, the common form of SARIF, GitLab and JUnit.
 
-use sha2::{Digest, Sha256};
-
 use super::{CheckRun, CheckedBrief, ReadProblem};
 use crate::app::report::finding::position;
 use crate::collect::CollectVec;
@@ -24,7 +22,7 @@ pub(crate) struct Annotation<'a> {
 impl Annotation<'_> {
     /// An id that stays the same while lines move.
     pub fn fingerprint(&self) -> String {
-        format!("{:x}", Sha256::digest(format!("{}\0{}", self.file, self.key)))
+        crate::text::sha256(format!("{}\0{}", self.file, self.key).as_bytes())
     }
 }
 
