@@ -20,7 +20,7 @@ use std::borrow::Cow;
 pub(crate) use answer::Answer;
 pub(crate) use row::{Choice, Rank, Row};
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::assessment::Assessment;
 use crate::model::brief::states::Stage;
 use crate::model::brief::{Brief, Edit, Id, Trigger, entry};
@@ -201,7 +201,7 @@ fn subject_of(brief: &Brief, path: &str) -> Option<Subject> {
         "lock" => brief.lock.contains_key(&id).then_some(Subject::Lock(id)),
         "transaction" if rows::coordination::transactions(brief).any(|own| own == id) => Some(Subject::Transaction(id)),
         "transaction" => {
-            let mut parts = brief.transaction.get(&id)?.participants.iter().flatten();
+            let mut parts = brief.transaction.get(&id)?.participants.elements();
             parts.find(|part| brief.queue.contains_key(part)).map(|queue| Subject::Queue(queue.id))
         }
         "risk" => Some(Subject::Risks),

@@ -2,7 +2,7 @@
 
 use super::draft::Draft;
 use super::places;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::questions::free_text::services::{self, place};
 use crate::evaluation::questions::graph::{Edge, Graph, Kind, Outbox};
 use crate::evaluation::questions::skeleton::untouched;
@@ -21,7 +21,7 @@ pub(super) fn broker(brief: &Brief, queue: Id) -> Id {
             && brief.dataset.get(id).and_then(|d| d.product).is_some_and(StoreProduct::carries_messages)
     };
     let consumer = brief.queue.get(&queue).and_then(|own| brief.service.get(own.on.as_ref()?));
-    let topic = consumer.and_then(|own| own.datasets.iter().flatten().map(|used| used.id).find(is_topic));
+    let topic = consumer.and_then(|own| own.datasets.elements().map(|used| used.id).find(is_topic));
     topic.filter(|_| !brief.dataset.contains_key(&queue)).unwrap_or(queue)
 }
 
@@ -90,7 +90,7 @@ pub(super) fn graph(brief: &Brief) -> Graph {
     }
     for (id, own) in &brief.service {
         link(service(*id), service(*id));
-        let used = own.datasets.iter().flatten().filter(|used| !holders.contains(&used.id));
+        let used = own.datasets.elements().filter(|used| !holders.contains(&used.id));
         used.for_each(|used| link(service(*id), (used.id, Kind::Dataset)));
     }
     graph

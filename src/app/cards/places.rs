@@ -2,7 +2,7 @@
 
 use super::draft::Draft;
 use super::typed;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::{Brief, Error, Id, Scheme, Service, Value};
 use crate::model::system::facts::region_of;
 use crate::text::{count, join};
@@ -200,7 +200,7 @@ pub(super) fn by_zone(brief: &Brief, service: Id, total: usize) -> Vec<usize> {
 }
 
 pub(super) fn has_standby(brief: &Brief) -> bool {
-    brief.service.values().flat_map(|own| own.sites.iter().flatten()).any(|site| site.standby == Some(true))
+    brief.service.values().flat_map(|own| own.sites.elements()).any(|site| site.standby == Some(true))
 }
 
 pub(super) fn own_services(brief: &Brief) -> Vec<Id> {

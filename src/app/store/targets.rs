@@ -3,7 +3,7 @@
 
 use std::path::{Component, Path, PathBuf};
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::{Brief, is_id};
 
 /// A file that a change names and that is not there.
@@ -30,7 +30,7 @@ pub fn files(path: &Path, brief: &Brief) -> Vec<Named> {
     let root = root(path);
     let mut out = Vec::new();
     for (id, change) in &brief.change {
-        for target in change.target.iter().flatten() {
+        for target in change.target.elements() {
             let Some(file) = file(target, brief) else { continue };
             let there = within(file) && root.join(file).symlink_metadata().is_ok();
             out.push(Named { change: id.to_string(), target: target.clone(), there });

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use crate::cli::output::wrapped;
 use crate::cli::prelude::*;
+use crate::collect::OptionalList;
 use crate::evaluation::assessment;
 use crate::evaluation::assessment::fixing::{Fixed, Made};
 use crate::evaluation::assessment::rows::Found;
@@ -131,7 +132,7 @@ fn write_fixes(
         paragraph(2, text, out)?;
         for edit in edits.iter().filter(|edit| printed.insert(edit.path(), *edit) != Some(*edit)) {
             paragraph(4, &edit.headline(), out)?;
-            edit.changed_lines(before).iter().flatten().try_for_each(|line| writeln!(out, "    {}", clean(line)))?;
+            edit.changed_lines(before).elements().try_for_each(|line| writeln!(out, "    {}", clean(line)))?;
         }
     }
     let n = made.iter().map(|together| together.fixes.len()).sum::<usize>();

@@ -5,7 +5,7 @@ use super::prose::{self, count};
 use super::sides::{allowed, needs_quorum, session_limit};
 use super::typeset::typeset;
 use super::variants::other_system;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::rules::Judged;
 use crate::evaluation::rules::{CONTRADICTED, Finding, FindingSummary, Topic};
 use crate::model::brief::escape::code;
@@ -62,7 +62,7 @@ fn placement_text(d: &DatasetView<'_>) -> Option<String> {
 
 /// Whether the brief says how many replicas a dataset has.
 pub(super) fn is_counted(d: &DatasetView<'_>) -> bool {
-    let listed = |r: &crate::model::brief::Replication| r.placement.iter().flatten().any(|zone| !zone.ends_with('*'));
+    let listed = |r: &crate::model::brief::Replication| r.placement.elements().any(|zone| !zone.ends_with('*'));
     d.stated().replication().as_ref().is_some_and(|r| r.n.or(r.voters).is_some() || listed(r))
 }
 
@@ -292,7 +292,7 @@ fn transactions(system: &System<'_>) -> Vec<Choice> {
     let mut all: Vec<Choice> = Vec::new();
     let (sagas, others): (Vec<_>, Vec<_>) = system.transactions().partition(crate::evaluation::rules::saga::is_saga);
     for x in sagas.into_iter().chain(others) {
-        let who: Vec<String> = x.stated().participants().iter().flatten().map(|p| name(p.id.text())).collect_vec();
+        let who: Vec<String> = x.stated().participants().elements().map(|p| name(p.id.text())).collect_vec();
         let Some(protocol) = x.stated().protocol().filter(|_| who.len() > 1) else { continue };
         let how = match protocol {
             TxnProtocol::SagaOrchestrated | TxnProtocol::Outbox => format!("an {}", protocol.in_prose()),

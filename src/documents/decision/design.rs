@@ -4,7 +4,7 @@ use std::sync::OnceLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::options::{Options, options};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::assessment::risks::{Risk, risks};
 use crate::evaluation::assessment::{Assessment, failures};
 use crate::evaluation::model_check::claims::Checked;
@@ -232,7 +232,7 @@ fn main_dataset<'a>(system: &'a System<'a>) -> Option<DatasetView<'a>> {
         brief.call().values().filter(|c| c.queue.is_some()).filter_map(|c| Some(c.to.as_ref()?.id)).collect();
     let served = brief.service().iter().filter(|(id, _)| !consumers.contains(*id));
     // Of two alike stores, the one that requests wait for matters more than one behind a queue.
-    let awaited: foldhash::HashSet<_> = served.flat_map(|(_, s)| s.datasets.iter().flatten().map(|d| d.id)).collect();
+    let awaited: foldhash::HashSet<_> = served.flat_map(|(_, s)| s.datasets.elements().map(|d| d.id)).collect();
     let rank = |d: &DatasetView<'_>| {
         let size = d.stated().size().map_or(0.0, |s| -s.get());
         // A coordination service or a broker only supports the other stores.

@@ -1,7 +1,7 @@
 //! The answers and decisions that a review still needs, as the last message of the guide.
 
 use super::prose;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::promises::{Promise, Promises, State};
 use crate::evaluation::rules::{FindingSummaries, FindingSummary, Grade, Listed, PromiseKind, Severity, UNSTATED};
@@ -32,7 +32,7 @@ fn named_gaps(findings: &FindingSummaries) -> String {
 fn preconditions(system: &System<'_>, promises: &Promises) -> Vec<String> {
     let mut tasks = Vec::new();
     for d in system.datasets().filter(|d| *d.stated().class() == Some(DataClass::Money)) {
-        let all = d.stated().invariants().iter().flatten();
+        let all = d.stated().invariants().elements();
         let all = all.filter(|i| i.kind != Some(crate::model::brief::InvariantKind::None));
         let unenforced = all.filter(|i| i.guard.is_none_or(|guard| guard == InvariantGuard::None));
         for text in unenforced.filter_map(|i| i.text.as_deref()) {

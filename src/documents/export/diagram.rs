@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::Fallback;
 use crate::model::system::{Provenance, System};
 use crate::text::count;
@@ -101,8 +101,8 @@ pub fn topology(w: &System<'_>) -> Option<Topology> {
         out.regions.push(Region { id: id.to_string(), zones: zones.collect_vec() });
     }
     let mut drawn = BTreeSet::new();
-    for row in w.stated().topology().iter().flat_map(|t| t.rtt.iter().flatten()) {
-        let ends: Vec<&str> = row.between.iter().flatten().filter_map(|z| z.split('/').next()).collect_vec();
+    for row in w.stated().topology().iter().flat_map(|t| t.rtt.elements()) {
+        let ends: Vec<&str> = row.between.elements().filter_map(|z| z.split('/').next()).collect_vec();
         let place = |i: usize| ends.get(i).and_then(|e| out.regions.iter().position(|r| r.id == *e));
         if let (Some(a), Some(b), Some(p50)) = (place(0), place(1), row.p50)
             && a != b

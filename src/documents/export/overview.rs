@@ -7,7 +7,7 @@ use indexmap::{IndexMap, IndexSet};
 
 use super::call_graph::LONGEST_HORIZONTAL;
 use super::escape::mermaid as label;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::decision::prose::{stated_rate, stated_share, stated_time};
 use crate::model::brief::{Or, StoreProduct};
 use crate::model::system::callees::EdgeKind;
@@ -115,7 +115,7 @@ impl Chart {
                 }
             }
         }
-        for d in s.stated().datasets().iter().flatten().filter_map(|d| system.dataset(d)) {
+        for d in s.stated().datasets().elements().filter_map(|d| system.dataset(d)) {
             if d.queue().is_some_and(|q| q.is_named_as_group()) {
                 continue;
             }
@@ -182,14 +182,8 @@ fn service_text(s: &ServiceView<'_>) -> Option<String> {
         let up = s.stated().availability().map_or_else(String::new, |up| format!(", {}", stated_share(up)));
         return Some(format!("external{up}"));
     }
-    let standby: u64 = s
-        .stated()
-        .sites()
-        .iter()
-        .flatten()
-        .filter(|site| site.standby == Some(true))
-        .filter_map(|site| site.replicas)
-        .sum();
+    let standby: u64 =
+        s.stated().sites().elements().filter(|site| site.standby == Some(true)).filter_map(|site| site.replicas).sum();
     let standby = if standby > 0 { format!(", {standby} on standby") } else { String::new() };
     s.stated().replicas().map(|instances| count(instances, "instance") + &standby)
 }

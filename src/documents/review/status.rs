@@ -1,7 +1,7 @@
 //! The status of a review: findings with their decisions, the checklist, external comments and readiness. It is
 //! calculated from the brief and its findings alone.
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::rules::{
     Counts, Finding, FindingSummaries, FindingSummary, Report, Severity, UNSTATED, Waivable,
 };
@@ -157,7 +157,7 @@ pub fn review<'a>(brief: &'a Brief, report: &'a Report, today: Option<Date>) -> 
 
 /// The latest matching decision, with its reviewer.
 fn last(brief: &Brief, fits: impl Fn(&Decided) -> bool) -> Option<(&Decided, Decision)> {
-    let all = brief.review.iter().flat_map(|r| r.decided.iter().flatten().map(move |d| (r, d)));
+    let all = brief.review.iter().flat_map(|r| r.decided.elements().map(move |d| (r, d)));
     all.filter(|(_, d)| fits(d)).last().map(|(r, d)| (d, made(r, d)))
 }
 
@@ -173,7 +173,7 @@ fn made(review: &brief::Review, decided: &Decided) -> Decision {
 fn fixed(brief: &Brief, entries: &[Entry<'_>]) -> Vec<(String, Decision)> {
     let mut out: Vec<(String, Decision)> = Vec::new();
     for review in brief.review.iter() {
-        for decided in review.decided.iter().flatten().filter(|d| d.decision == Some(brief::Decision::Fix)) {
+        for decided in review.decided.elements().filter(|d| d.decision == Some(brief::Decision::Fix)) {
             let Some(finding) = &decided.finding else { continue };
             let key = finding.id.to_string();
             if !entries.iter().any(|e| e.finding.key() == key) {
@@ -196,7 +196,7 @@ fn ticked(brief: &Brief, item: &'static Item) -> Ticked {
 fn points(brief: &Brief) -> Vec<Point<'_>> {
     let mut out = Vec::new();
     for (i, note) in brief.review_note.iter().enumerate() {
-        for (j, point) in note.points.iter().flatten().enumerate() {
+        for (j, point) in note.points.elements().enumerate() {
             out.push(Point { at: (i, j), from: note.cli.as_deref().unwrap_or("another reviewer"), point });
         }
     }

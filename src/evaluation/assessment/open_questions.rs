@@ -210,7 +210,7 @@ fn moving_traffic(w: &System<'_>) -> Option<String> {
     let regions = zones.iter().map(|zone| region_of(zone)).collect::<indexmap::IndexSet<_>>().len();
     let stated =
         x.stated().client_regions().as_ref().and_then(|all| all.0.values().map(|share| share.get()).reduce(f64::max));
-    let has_standby = entry.stated().sites().iter().flatten().any(|site| site.standby == Some(true));
+    let has_standby = entry.stated().sites().elements().any(|site| site.standby == Some(true));
     let lost = if has_standby { 1.0 } else { stated.unwrap_or(1.0 / regions as f64) };
     (regions > 1).then(|| {
         format!(

@@ -1,6 +1,6 @@
 //! Matches each claim with the failure modes, tests, metrics, alerts and owners that cover it.
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::promises::Promises;
 use crate::model::brief::{Brief, FailureMode, Or, Stance};
 
@@ -128,16 +128,17 @@ fn concerns(brief: &Brief, claim: &Claim, kind: &str, id: &str) -> bool {
         return true;
     }
     let uses = |service: &str, dataset: &str| {
-        brief.service.get(service).is_some_and(|s| s.datasets.iter().flatten().any(|d| d.id.as_ref() == dataset))
+        brief.service.get(service).is_some_and(|s| s.datasets.elements().any(|d| d.id.as_ref() == dataset))
     };
     match (of, kind) {
         ("dataset", "service") => uses(id, name),
         ("call", "service") => {
             brief.call.get(name).is_some_and(|c| [&c.from, &c.to].iter().any(|end| end.as_deref() == Some(id)))
         }
-        ("lock", "dataset") => brief.lock.get(name).is_some_and(|l| {
-            l.store.as_deref() == Some(id) || l.protects.iter().flatten().any(|p| p.id.as_ref() == id)
-        }),
+        ("lock", "dataset") => brief
+            .lock
+            .get(name)
+            .is_some_and(|l| l.store.as_deref() == Some(id) || l.protects.elements().any(|p| p.id.as_ref() == id)),
         ("transaction", _) => {
             let participants = brief.transaction.get(name).and_then(|transaction| transaction.participants.as_ref());
             participants.into_iter().flatten().any(|one| one.id.rsplit('.').next() == Some(id))
@@ -188,7 +189,7 @@ fn metrics(brief: &Brief, claim: &Claim, failures: &[String]) -> Vec<String> {
     let here = format!("{of}.{name}");
     let shows = |m: &crate::model::brief::Metric| {
         let on = m.on.as_ref().map(|on| on.id.as_ref());
-        let detects = m.detects.iter().flatten().any(|f| failures.iter().any(|x| *x == *f.id));
+        let detects = m.detects.elements().any(|f| failures.iter().any(|x| *x == *f.id));
         let watches = m.catalogue.as_deref().is_some_and(|c| claim.kind.metrics.contains(&c));
         // A transaction is measured at its participants.
         let is_participant = |on: &&str| {
@@ -219,7 +220,7 @@ fn owners(brief: &Brief, claim: &Claim) -> Vec<String> {
     let (of, name) = entity(claim);
     let service = |id: &str| brief.service.get(id).and_then(|s| s.owner.clone());
     let holding = |dataset: &str| {
-        let holds = |s: &&crate::model::brief::Service| s.datasets.iter().flatten().any(|d| d.id.as_ref() == dataset);
+        let holds = |s: &&crate::model::brief::Service| s.datasets.elements().any(|d| d.id.as_ref() == dataset);
         brief.service.values().filter(holds).filter_map(|s| s.owner.clone()).collect_vec()
     };
     let mut out: Vec<String> = match of {

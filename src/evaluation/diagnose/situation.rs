@@ -7,7 +7,7 @@ use super::stores::{self, PRODUCT};
 use super::table::prompts::{KIND, Prompt};
 use super::traced::Traced;
 use super::{Diagnosis, Tree, commands, description, diagnose, incident, symptoms};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::catalogue::IncidentKind;
 use crate::model::brief::{Brief, StoreProduct, Symptom};
 use crate::sources::secrets::Masked;
@@ -32,7 +32,7 @@ impl Observations {
     /// Those that a brief keeps.
     pub fn of(brief: &Brief) -> Self {
         let stated = incident::incident(brief);
-        let ids = stated.iter().flat_map(|i| i.symptoms.iter().flatten()).map(|symptom| symptom.word().to_owned());
+        let ids = stated.iter().flat_map(|i| i.symptoms.elements()).map(|symptom| symptom.word().to_owned());
         let symptoms = ids.chain(stated.and_then(|i| i.description.clone())).collect_vec();
         Self { symptoms, answers: incident::answers(brief), load: Load::of(brief), ..Self::default() }
     }

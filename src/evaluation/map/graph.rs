@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use foldhash::{HashMap, HashSet};
 
 use super::{MOST_PARTS, NEIGHBOURS};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::catalogue::Kind as ProductKind;
 use crate::model::brief::{CallClientAvailDependency, DataClass, QueueKind, ServiceRole, ServiceState, StoreProduct};
 use crate::model::system::System;
@@ -205,7 +205,7 @@ impl Graph {
             }
         }
         for (service, s) in w.services().enumerate() {
-            for name in s.stated().datasets().iter().flatten().filter(|name| !s.calls_dataset(name.id)) {
+            for name in s.stated().datasets().elements().filter(|name| !s.calls_dataset(name.id)) {
                 let Some(Item::Part(data)) = graph.item_at(&format!("dataset.{}", name.id)) else { continue };
                 if service != data && !cached_data.contains(&(service, data)) && !links.pairs.contains(&(data, service))
                 {

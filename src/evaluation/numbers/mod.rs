@@ -64,7 +64,7 @@ pub use staleness::{derive_known, derive_whole, derive_whole_telling};
 /// Imports that all numbers share.
 pub(crate) mod prelude {
     pub use super::*;
-    pub(crate) use crate::collect::CollectVec;
+    pub(crate) use crate::collect::{CollectVec, OptionalList};
     pub use crate::model::brief::*;
 }
 

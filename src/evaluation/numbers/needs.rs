@@ -2,7 +2,7 @@
 //! that need it.
 
 use super::facts::{CallView, ServiceView, WorkloadView};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 
 use super::provenance::Provenance;
 use super::resolved::System;
@@ -112,7 +112,7 @@ fn way(w: &System<'_>, workload: &WorkloadView<'_>) -> Option<DependencyIndex> {
     for (service, _, share) in &found.services {
         let Some(service) = w.service_at(*service) else { continue };
         // A call to a dataset decides which requests need it.
-        for name in service.stated().datasets().iter().flatten().filter(|name| !service.calls_dataset(name.id)) {
+        for name in service.stated().datasets().elements().filter(|name| !service.calls_dataset(name.id)) {
             let used = workload.stated().datasets().as_ref().is_none_or(|list| list.iter().any(|d| d.id == name.id));
             let Some(place) = w.stated().dataset().get_index_of(&name.id).filter(|_| used) else { continue };
             if needed[place].is_none() {

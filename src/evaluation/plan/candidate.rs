@@ -9,7 +9,7 @@ use super::products::Offer;
 use super::search::{Group, home_of, placements};
 use super::shapes::Spread;
 use super::{Rejected, Shards, edits, homes, shards};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::numbers::latency::access::{Recovery, Times};
 use crate::evaluation::numbers::outcome::{Event, Lost, Outcome};
 use crate::evaluation::numbers::prelude::{DatasetView, region_of};
@@ -176,7 +176,7 @@ impl<'a> Judge<'a> {
             |reason: String| Box::new(Rejected { name: offer.shape.name.to_owned(), reason, rule: None, brief: None });
         let dataset = self.brief.dataset.get(&self.problem.dataset);
         let global =
-            dataset.iter().flat_map(|d| d.invariants.iter().flatten()).any(|x| x.scope == Some(InvariantScope::Global));
+            dataset.iter().flat_map(|d| d.invariants.elements()).any(|x| x.scope == Some(InvariantScope::Global));
         match placements(self.problem, offer) {
             Ok(all) if offer.shape.spread == Spread::Homes && global && !all.is_empty() => {
                 vec![Err(unplaced("an invariant spans all data, so no home can enforce it alone".to_owned()))]

@@ -2,7 +2,7 @@
 
 use super::problem::{Problem, objectives};
 use super::search::home_of;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::numbers::prelude::{Base, DatasetView};
 use crate::model::brief::{Edit, Id, Value};
 use crate::text::number::{rounded, show_number};
@@ -24,7 +24,7 @@ pub(super) fn split(problem: &Problem, d: &DatasetView<'_>, homes: &[usize]) -> 
         edits.extend(copy("dataset", d.id, dataset));
         let size = d.stated().size().map(|size| format!("{} GB", show_number(size.base() * part / 1e9)));
         edits.extend(size.map(|size| Edit::set(format!("dataset.{dataset}.size"), size)));
-        let users = w.services().filter(|s| s.stated().datasets().iter().flatten().any(|own| own.id == *d.id));
+        let users = w.services().filter(|s| s.stated().datasets().elements().any(|own| own.id == *d.id));
         edits.extend(users.map(|s| Edit::append(format!("{}.datasets", s.at), dataset.text())));
         for (x, reach) in w.workloads().zip(&w.graph.reach).filter(|(_, reach)| reach.datasets.contains(d.id)) {
             let mut all = x.clients();

@@ -3,7 +3,7 @@
 use super::Error;
 use super::shards::{USED, YEARS};
 use super::sheet::Sheet;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::numbers::prelude::{Amount, Base, DatasetView};
 use crate::model::brief::{Brief, CandidateKey, Edit, InvariantKind, KeyShape, PartitionScheme, Value};
 use crate::model::system::{Known, System};
@@ -95,15 +95,14 @@ impl Usage {
             own.total[kind] += rate;
         }
         for (id, one) in &d.system().written().transaction {
-            if one.operations.iter().flatten().any(|name| name.split('.').next() == Some(d.id)) {
+            if one.operations.elements().any(|name| name.split('.').next() == Some(d.id)) {
                 own.units.push((id.to_string(), keys(format!("transaction.{id}"), &one.keys)));
             }
         }
         for (i, one) in d
             .stated()
             .invariants()
-            .iter()
-            .flatten()
+            .elements()
             .enumerate()
             .filter(|(_, one)| one.keys.is_some() || one.kind == Some(InvariantKind::Uniqueness))
         {

@@ -22,7 +22,7 @@ fn is_above(cache: &CacheView<'_>, d: &DatasetView<'_>) -> bool {
     let mut below: indexmap::IndexSet<Id> = first.iter().map(|s| *s.id).collect();
     let mut next = 0;
     while let Some(s) = below.get_index(next).and_then(|id| w.service(id)) {
-        if s.stated().datasets().iter().flatten().any(|own| own.id == *d.id) {
+        if s.stated().datasets().elements().any(|own| own.id == *d.id) {
             return true;
         }
         below.extend(w.calls_from(s.id).filter(CallView::is_awaited).filter_map(|call| Some(*call.callee()?.id)));

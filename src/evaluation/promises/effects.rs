@@ -166,8 +166,8 @@ fn saga(x: &TransactionView<'_>) -> Evidence {
     }
     // After a timeout, a step at a provider may still have succeeded.
     let w = x.system();
-    let is_unsure = x.stated().steps().iter().flatten().any(|step| step.idempotent != Some(true));
-    let services = x.stated().participants().iter().flatten().filter_map(|part| w.service(part));
+    let is_unsure = x.stated().steps().elements().any(|step| step.idempotent != Some(true));
+    let services = x.stated().participants().elements().filter_map(|part| w.service(part));
     for provider in services.filter(|s| is_unsure && s.is_external()) {
         let modes = w.calls_to(provider.id).map(|call| call.idempotency_mode()).collect_vec();
         match modes.iter().find(|mode| mode.value == Some(IdempotencyMode::None)) {
@@ -197,7 +197,7 @@ fn saga(x: &TransactionView<'_>) -> Evidence {
 fn by_its_stores(x: &TransactionView<'_>) -> Evidence {
     use TxnProtocol as P;
     let (w, operations) = (x.system(), x.carried());
-    let named = x.stated().participants().iter().flatten().map(|part| part.id);
+    let named = x.stated().participants().elements().map(|part| part.id);
     let ids: indexmap::IndexSet<Id> =
         operations.iter().filter(|o| o.writes()).map(|o| *o.dataset.id).chain(named).collect();
     let is_outbox = *x.stated().protocol() == Some(P::Outbox);

@@ -37,8 +37,7 @@ pub(super) fn failures(judge: &mut Judge<'_>) {
         let names: Vec<&str> = failure
             .stated()
             .scope()
-            .iter()
-            .flatten()
+            .elements()
             .map(|name| name.split_once('.').map_or(&**name, |(_, id)| id))
             .collect_vec();
         let text = match (mode, some_of(names, 2)) {

@@ -11,8 +11,7 @@ use crate::model::brief::catalogue::Ability;
 
 pub(super) fn invariants(judge: &mut Judge<'_>) {
     for d in judge.system.datasets() {
-        let all =
-            d.stated().invariants().iter().flatten().enumerate().filter(|(_, i)| i.kind != Some(InvariantKind::None));
+        let all = d.stated().invariants().elements().enumerate().filter(|(_, i)| i.kind != Some(InvariantKind::None));
         for (n, invariant) in all {
             let named = |o: &OperationView<'_>| {
                 invariant.operations.as_ref().map_or(o.writes(), |names| names.iter().any(|name| name.id == *o.id))

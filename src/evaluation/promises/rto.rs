@@ -20,7 +20,7 @@ pub(super) fn recovery(judge: &mut Judge<'_>) {
             at: d.at,
             text: format!("{} recovers within {rto}", d.id),
         };
-        let holds = |lock: &LockView<'_>| lock.stated().protects().iter().flatten().any(|p| p.id == *d.id);
+        let holds = |lock: &LockView<'_>| lock.stated().protects().elements().any(|p| p.id == *d.id);
         let of_lock = |at: &FieldRef| {
             at.kind == "lock" && at.id.and_then(|id| d.system().lock(&id)).is_some_and(|lock| holds(&lock))
         };

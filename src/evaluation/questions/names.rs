@@ -1,6 +1,6 @@
 //! Resolves the placeholders of questions to the entities asked about, or to the names that they would get.
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::{Brief, Call, TxnProtocol};
 use crate::model::system::hazards::is_awaited;
 
@@ -208,7 +208,7 @@ fn transaction(brief: &Brief) -> String {
     let wide = |protocol: Option<&'static str>| protocol != Some("cas");
     let first = brief.transaction.iter().find(|(id, t)| {
         let publishes =
-            brief.service.contains_key(id) && t.participants.iter().flatten().any(|p| brief.queue.contains_key(&p.id));
+            brief.service.contains_key(id) && t.participants.elements().any(|p| brief.queue.contains_key(&p.id));
         wide(t.protocol.map(TxnProtocol::word)) && !publishes
     });
     match first {

@@ -1,6 +1,6 @@
 //! The placeholders that stand for a place in the call graph, such as the callee of a call or the store of a cache.
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::{Brief, Id, OptionVerdict, QueueKind, StoreProduct};
 use crate::model::system::hazards;
 use crate::text::{join, listed};
@@ -147,8 +147,7 @@ fn protected(brief: &Brief) -> String {
 
 /// The likely participants of a distributed transaction: the services that hold data, else the stores, else a fork.
 fn participants(brief: &Brief) -> Vec<String> {
-    let holders =
-        texts(brief.service.iter().filter(|(_, s)| s.datasets.iter().flatten().next().is_some()).map(|(id, _)| id));
+    let holders = texts(brief.service.iter().filter(|(_, s)| s.datasets.elements().next().is_some()).map(|(id, _)| id));
     let stores = texts(brief.dataset.iter().filter(|(_, d)| hazards::is_record(d)).map(|(id, _)| id));
     let branches = hazards::forks(brief).first().map(|(_, calls)| texts(callees(brief, calls))).unwrap_or_default();
     [holders, stores, branches].into_iter().find(|parts| parts.len() > 1).unwrap_or_else(|| texts(brief.service.keys()))

@@ -9,7 +9,7 @@ use super::{
     step::{State, Step, covers},
     writes::holds,
 };
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::{Brief, Id};
 use crate::model::system::hazards::{is_awaited, is_record};
 use crate::order::Order;
@@ -145,8 +145,7 @@ fn of_parts(brief: &Brief) -> Vec<String> {
     let guards = brief.dataset.iter().flat_map(|(id, dataset)| {
         let rules = dataset
             .invariants
-            .iter()
-            .flatten()
+            .elements()
             .enumerate()
             .filter(|(_, rule)| rule.kind != Some(crate::model::brief::InvariantKind::None));
         rules.map(move |(i, _)| format!("dataset.{id}.invariants[{i}].guard"))

@@ -93,7 +93,7 @@ use out::{exact_span, round_span, rounded_up};
 /// Imports that all rules share.
 mod prelude {
     pub use super::*;
-    pub(crate) use crate::collect::CollectVec;
+    pub(crate) use crate::collect::{CollectVec, OptionalList};
     pub use crate::evaluation::numbers::*;
     pub use crate::model::brief::*;
     pub use crate::model::system::{FieldRef, Known, Origin, Provenance, System};

@@ -27,7 +27,7 @@ pub(super) fn quorum_of(s: &ServiceView<'_>, instances: u64) -> Option<u64> {
         let by_product = d.stated().product().is_some_and(StoreProduct::coordinates);
         r.stated().scheme().map_or(by_product, Scheme::is_consensus) && members.is_none_or(|n| n == instances)
     };
-    let datasets = s.stated().datasets().iter().flatten();
+    let datasets = s.stated().datasets().elements();
     (instances >= 3 && s.stores_data() && datasets.filter_map(|d| s.system().dataset(d)).any(votes))
         .then_some(instances / 2 + 1)
 }

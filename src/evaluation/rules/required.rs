@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 use foldhash::HashSet;
 
 use super::essential::is_essential;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 #[allow(clippy::wildcard_imports)]
 use crate::model::brief::model::*;
 use crate::model::brief::record::{Field, Need, Record, Slot, Ty};
@@ -390,7 +390,7 @@ fn retried(w: &System<'_>) -> HashSet<(usize, usize)> {
         }
     }
     for (service, _) in w.used().service.values().zip(callees).filter(|(_, carried)| *carried) {
-        for d in service.datasets.iter().flatten().filter_map(|d| w.dataset(d)) {
+        for d in service.datasets.elements().filter_map(|d| w.dataset(d)) {
             found.extend(d.operations().map(|o| (d.id.address(), o.id.address())));
         }
     }

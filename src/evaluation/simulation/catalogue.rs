@@ -5,7 +5,7 @@ use dsbench_simulation::model::NEVER;
 use super::build::Design;
 use super::effects::disturbances;
 use super::fault::{Fault, Kind, Target, failover_ms};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::{FailureMode, Or, ServiceRole, Stance};
 use crate::model::system::facts::{CallView, FailureView, ServiceView};
 use crate::model::system::{FieldRef, System};
@@ -137,7 +137,7 @@ fn of_failure(w: &System<'_>, f: &FailureView<'_>, servers: &[&String]) -> Vec<F
     use FailureMode as M;
     let scope = f.scope().value;
     let named = |table: &str| -> Vec<String> {
-        let ids = scope.iter().flatten().filter_map(|name| name.strip_prefix(table)?.strip_prefix('.'));
+        let ids = scope.elements().filter_map(|name| name.strip_prefix(table)?.strip_prefix('.'));
         ids.map(str::to_owned).collect_vec()
     };
     let new = |kind: Kind, on: Option<&str>| {
@@ -157,7 +157,7 @@ fn of_failure(w: &System<'_>, f: &FailureView<'_>, servers: &[&String]) -> Vec<F
         let datasets = named("dataset");
         let holds = |id: &&&String| {
             let holds = |s: ServiceView<'_>| {
-                let mut held = s.stated().datasets().iter().flatten().filter(|d| !s.calls_dataset(d.id));
+                let mut held = s.stated().datasets().elements().filter(|d| !s.calls_dataset(d.id));
                 held.any(|d| datasets.iter().any(|name| name == d.id.text()))
             };
             kind != Kind::Instance && w.node(id).is_some_and(holds)
@@ -178,12 +178,7 @@ fn of_failure(w: &System<'_>, f: &FailureView<'_>, servers: &[&String]) -> Vec<F
         Fault { amount: factor.unwrap_or(fault.amount), ..fault }
     };
     let zones = w.zones_of(
-        &scope
-            .iter()
-            .flatten()
-            .filter(|s| s.contains('/'))
-            .map(|s| crate::model::brief::refs::Ref::new(s))
-            .collect_vec(),
+        &scope.elements().filter(|s| s.contains('/')).map(|s| crate::model::brief::refs::Ref::new(s)).collect_vec(),
     );
     match f.mode().value {
         Some(M::ProcessCrash | M::OsCrash | M::PowerLoss | M::NodeLoss) => {

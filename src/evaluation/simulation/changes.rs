@@ -5,7 +5,7 @@ use dsbench_simulation::model::{Budget, Dependency, NEVER, SECOND, UNLIMITED};
 use super::build::Design;
 use super::cause::Culprit;
 use super::fault::Fault;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::units::show_ms;
 use crate::model::brief::{Edit, Id, Value};
 use crate::model::system::System;
@@ -152,8 +152,7 @@ impl Candidates<'_> {
         let s = self.w.service(&self.design.stations[*self.stations.first()?].service?)?;
         let (liveness, readiness) = (s.stated().liveness().as_ref(), s.stated().readiness().as_ref());
         let needs = [("liveness", liveness.map(|p| &p.depends_on)), ("readiness", readiness.map(|p| &p.depends_on))];
-        let stated =
-            needs.into_iter().filter(|(_, needs)| needs.is_some_and(|needs| needs.iter().flatten().count() > 0));
+        let stated = needs.into_iter().filter(|(_, needs)| needs.is_some_and(|needs| needs.elements().count() > 0));
         let edits = stated
             .map(|(probe, _)| Edit::set(format!("service.{}.{probe}.depends_on", s.id), Value::Array(Vec::new())));
         Some(Ladder { weight: 0, steps: vec![edits.collect_vec()] })

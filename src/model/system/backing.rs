@@ -4,7 +4,7 @@ use super::admitted::Load;
 use super::fact::FieldRef;
 use super::facts::{CacheView, CallView, DatasetView, OperationView, ServiceView};
 use super::provenance::Provenance;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::refs::{Ref, ToResource};
 use crate::model::brief::{Id, LimiterKind, Or, Rate, StampedeGuard};
 
@@ -147,10 +147,10 @@ impl<'a> CacheView<'a> {
             )
             .collect_vec();
         let named = self.named_store();
-        let own = || only(host.as_ref()?.raw.datasets.iter().flatten());
+        let own = || only(host.as_ref()?.raw.datasets.elements());
         let dataset = named.map_or_else(|| w.dataset(own()?), |store| w.dataset(store));
         let holds = |s: &ServiceView<'_>| {
-            dataset.as_ref().is_some_and(|d| s.raw.datasets.iter().flatten().any(|held| held.id == *d.id))
+            dataset.as_ref().is_some_and(|d| s.raw.datasets.elements().any(|held| held.id == *d.id))
         };
         // A service often has the name of its dataset, and is not the store behind its own cache.
         let is_host = |s: &ServiceView<'_>| *s.id == on.id && dataset.is_some();
@@ -159,7 +159,7 @@ impl<'a> CacheView<'a> {
             (None, Some(_)) => made.iter().filter_map(CallView::callee).find(holds),
             (None, None) => only(made.iter())?.callee(),
         };
-        let dataset = dataset.or_else(|| w.dataset(only(service.as_ref()?.raw.datasets.iter().flatten())?));
+        let dataset = dataset.or_else(|| w.dataset(only(service.as_ref()?.raw.datasets.elements())?));
         let reaches = |c: &CallView<'_>| c.callee().zip(service.as_ref()).is_some_and(|(a, b)| a.id == b.id);
         let calls = made.into_iter().filter(|c| call.is_some() || reaches(c)).collect_vec();
         let of_shard = || Some(dataset.as_ref()?.at.field("partitioning.shard_cap.rps_r"));

@@ -2,7 +2,7 @@
 
 use super::facts::{majority, region_of};
 use super::product_defaults::Running;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::{Brief, Edit, QuorumPair, QuorumScope, QuorumText, Replication};
 
 /// The levels of Cassandra, the most usual first.
@@ -74,7 +74,7 @@ impl Level {
 
 /// The replicas of each region; evenly spread unless the placement lists each.
 fn regions<'a>(brief: &'a Brief, r: &'a Replication) -> Option<Vec<(&'a str, u64)>> {
-    let mut listed: Vec<&str> = r.placement.iter().flatten().map(|zone| region_of(&zone.id)).collect_vec();
+    let mut listed: Vec<&str> = r.placement.elements().map(|zone| region_of(&zone.id)).collect_vec();
     if listed.is_empty() || listed.contains(&"*") {
         listed = brief.region.keys().map(crate::model::brief::Id::text).collect_vec();
     }

@@ -3,7 +3,7 @@
 use super::fact::{FieldRef, Known};
 use super::facts::{CallView, DatasetView, QueueView, ServiceView};
 use super::provenance::Provenance;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::catalogue::Kind as ProductKind;
 use crate::model::brief::{
     DataClass, Or, QueueKind, QueueOrdering, Rate, ResourceLimitKind, Semantics, SkewKind, StoreProduct,
@@ -106,7 +106,7 @@ impl<'a> QueueView<'a> {
         let read = |d: &DatasetView<'_>| !effects.iter().any(|o| o.dataset.id == d.id && o.writes());
         // A log that its consumer calls gets the results.
         let consumer = self.consumer()?;
-        let listed = consumer.raw.datasets.iter().flatten().filter(|d| !consumer.calls_dataset(d.id));
+        let listed = consumer.raw.datasets.elements().filter(|d| !consumer.calls_dataset(d.id));
         let datasets = listed.filter_map(|d| w.dataset(d));
         let mut logs = datasets.filter(is_log).filter(read).filter(|d| w.queue(d.id).is_none());
         logs.next().filter(|_| logs.next().is_none() && self.raw.kind != Some(QueueKind::InMemory))

@@ -8,7 +8,7 @@ use super::flow::{Calls, Flow, Link};
 use super::product_defaults::Running;
 use super::retry::Retry;
 use super::unanswered::Unanswered;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::formulas::retry::{Edge, Graph, GraphError, Loads};
 use crate::model::brief::record::Defaults;
 use crate::model::brief::units::Quantity;
@@ -296,7 +296,7 @@ impl CallGraph {
         let reached = brief.service.values().zip(&services).filter(|(_, reached)| **reached);
         let datasets: IndexSet<Id> = match &workload.datasets {
             Some(stated) => stated.iter().map(|d| d.id).collect(),
-            None => reached.flat_map(|(s, _)| s.datasets.iter().flatten()).map(|d| d.id).collect(),
+            None => reached.flat_map(|(s, _)| s.datasets.elements()).map(|d| d.id).collect(),
         };
         Reach { entry, rate: peak_of(workload), services, datasets: datasets.into_iter().collect_vec() }
     }

@@ -5,7 +5,7 @@ use std::collections::hash_map::Entry;
 use foldhash::{HashMap, HashSet};
 
 use super::facts::{CallView, DatasetView, ServiceView};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::catalogue::Kind as ProductKind;
 use crate::model::brief::{
     Brief, Call, DataClass, Dataset, Delivery, Id, InvariantGuard, OperationKind, QueueKind, RetryOn, Semantics,
@@ -174,7 +174,7 @@ pub(crate) fn publishers(brief: &Brief) -> Vec<Publisher> {
             return None;
         }
         let written = |d: &Id| brief.dataset.get(d).is_some_and(is_record) && links.writes(*id, *d, is_awaited);
-        let store = service.datasets.iter().flatten().map(|d| d.id).find(written)?;
+        let store = service.datasets.elements().map(|d| d.id).find(written)?;
         let found = Publisher { service: *id, store, queues };
         (!service.is_external() && !readers.contains(id) && !is_described(brief, &found)).then_some(found)
     };
@@ -184,11 +184,11 @@ pub(crate) fn publishers(brief: &Brief) -> Vec<Publisher> {
 fn is_described(brief: &Brief, publisher: &Publisher) -> bool {
     use TxnProtocol::{ListenToYourself, Outbox, SagaChoreo, SagaOrchestrated};
     brief.transaction.iter().filter(|(id, _)| **id != publisher.service).any(|(_, t)| {
-        let parts = || t.participants.iter().flatten().map(|p| p.id);
+        let parts = || t.participants.elements().map(|p| p.id);
         let operates = |o: &str| o.split_once('.').is_some_and(|(dataset, _)| *dataset == *publisher.store);
         let about = t.participants.is_none() && t.operations.is_none()
             || parts().any(|part| part == publisher.service || part == publisher.store)
-            || t.operations.iter().flatten().any(|o| operates(o));
+            || t.operations.elements().any(|o| operates(o));
         let relays =
             t.outbox.is_some() || matches!(t.protocol, Some(Outbox | ListenToYourself | SagaChoreo | SagaOrchestrated));
         about && relays || parts().any(|part| publisher.queues.contains(&part))
@@ -242,19 +242,19 @@ pub(crate) fn repeated_effects(brief: &Brief) -> Vec<RepeatedEffect> {
 pub(crate) fn shared_datasets(brief: &Brief) -> Vec<(Id, Vec<Id>)> {
     let mut users: HashMap<Id, Vec<Id>> = HashMap::default();
     for (id, service) in brief.service.iter().filter(|(_, s)| !s.is_external()) {
-        service.datasets.iter().flatten().for_each(|d| users.entry(d.id).or_default().push(*id));
+        service.datasets.elements().for_each(|d| users.entry(d.id).or_default().push(*id));
     }
     users.retain(|_, services| services.len() > 1);
     if users.is_empty() {
         return Vec::new();
     }
     let links = Links::new(brief);
-    let operations = brief.transaction.values().flat_map(|t| t.operations.iter().flatten());
+    let operations = brief.transaction.values().flat_map(|t| t.operations.elements());
     let in_transaction: HashSet<&str> = operations.filter_map(|o| Some(o.split_once('.')?.0)).collect();
     let shared = |(id, dataset): (&Id, &Dataset)| {
         let mut writers = users.remove(id)?;
         writers.retain(|service| links.writes(*service, *id, |_| true));
-        let guarded = dataset.invariants.iter().flatten().any(|i| i.guard.is_some_and(|g| g != InvariantGuard::None));
+        let guarded = dataset.invariants.elements().any(|i| i.guard.is_some_and(|g| g != InvariantGuard::None));
         let ordered = guarded || in_transaction.contains(&**id);
         (writers.len() > 1 && is_record(dataset) && !ordered).then_some((*id, writers))
     };

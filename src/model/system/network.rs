@@ -6,7 +6,7 @@ use super::callees::EdgeKind;
 use super::fact::FieldRef;
 use super::facts::{CallView, QueueView, ServiceView};
 use super::resolved::System;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::order::Order;
 
 #[derive(Debug, Clone, Copy)]
@@ -53,7 +53,7 @@ impl CallView<'_> {
         own.is_some_and(|own| {
             own.protocol == Some(crate::model::brief::TxnProtocol::Outbox)
                 && own.outbox.as_ref().is_none_or(|outbox| outbox.via.is_none())
-                && self.broker().is_some_and(|q| own.participants.iter().flatten().any(|part| part.id == *q.id))
+                && self.broker().is_some_and(|q| own.participants.elements().any(|part| part.id == *q.id))
         })
     }
 }
@@ -126,8 +126,7 @@ impl Network {
     }
 
     fn add_listed_datasets(&mut self, w: &System<'_>) {
-        let lists =
-            |s: &ServiceView<'_>, at: &FieldRef| s.stated().datasets().iter().flatten().any(|d| Some(d.id) == at.id);
+        let lists = |s: &ServiceView<'_>, at: &FieldRef| s.stated().datasets().elements().any(|d| Some(d.id) == at.id);
         let users = |q: QueueView<'_>| {
             let (topic, producers) = (q.topic()?.at, q.senders().into_iter().filter(|call| call.broker().is_some()));
             let all = producers.filter_map(|call| call.caller()).chain(q.consumer());
@@ -135,7 +134,7 @@ impl Network {
         };
         let topics = w.queues().filter_map(users).flatten().collect_vec();
         for (from, s) in w.services().enumerate() {
-            let listed = s.stated().datasets().iter().flatten().filter(|d| !s.calls_dataset(d.id));
+            let listed = s.stated().datasets().elements().filter(|d| !s.calls_dataset(d.id));
             for at in listed.map(|d| FieldRef::entity("dataset", &d.id)) {
                 // A service may list the data of the server that it calls, or the topic that it consumes or sends to.
                 let passes_on = |call: CallView<'_>| {
@@ -153,7 +152,7 @@ impl Network {
         }
         // The entry of a workload uses those of its datasets that no service on its path lists.
         for (x, reach) in w.workloads().zip(&w.graph.reach) {
-            for at in x.stated().datasets().iter().flatten().map(|d| FieldRef::entity("dataset", &d.id)) {
+            for at in x.stated().datasets().elements().map(|d| FieldRef::entity("dataset", &d.id)) {
                 let is_listed = w.services().zip(&reach.services).any(|(s, is_reached)| *is_reached && lists(&s, &at));
                 let ends = reach.entry.zip(self.part(&at)).filter(|_| !is_listed);
                 if let Some((from, to)) =

@@ -3,7 +3,7 @@
 use super::fact::{FieldRef, Known, Origin};
 use super::facts::{FailureView, QueueView, ServiceView, answers_without};
 use super::provenance::Provenance;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::{Delivery, FailureMode, Id, Or, QueueKind, Span, Stance};
 
 /// A time in which no message is processed.
@@ -28,7 +28,7 @@ fn as_stated(at: FieldRef, value: Option<Span>) -> Known<Span> {
 impl FailureView<'_> {
     /// Whether its scope names an entity.
     pub(crate) fn names(&self, entity: &FieldRef) -> bool {
-        self.raw.scope.iter().flatten().any(|named| entity.reads(named))
+        self.raw.scope.elements().any(|named| entity.reads(named))
     }
 
     /// Whether it has no scope or names an entity, and is not out of scope.
@@ -131,7 +131,7 @@ impl QueueView<'_> {
                 add(f.length(Some(s.recovery())), s.id, s.id != consumer.id, true);
             }
             if follow && down(&f) {
-                let datasets = needed.iter().flat_map(|s| s.raw.datasets.iter().flatten()).filter_map(|d| w.dataset(d));
+                let datasets = needed.iter().flat_map(|s| s.raw.datasets.elements()).filter_map(|d| w.dataset(d));
                 for d in datasets.filter(|d| f.names(&d.at) && f.is_expected_of(&d.at)) {
                     add(f.length(None), d.id, true, true);
                 }

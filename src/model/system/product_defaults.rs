@@ -4,7 +4,7 @@ use foldhash::HashMap;
 
 use super::fact::FieldRef;
 use super::facts::CallView;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::formulas::backoff::{Backoff, Growth, Jitter};
 use crate::formulas::retry::product::{Budget, PRODUCTS, Product, product};
 use crate::model::brief::catalogue::Deployment;
@@ -106,8 +106,7 @@ impl Running {
         }
         for (id, call) in &brief.call {
             let usual = usual_client(brief, call);
-            let via: Vec<&Product> =
-                call.via.iter().flatten().chain(&usual).filter_map(|p| product(p.word())).collect_vec();
+            let via: Vec<&Product> = call.via.elements().chain(&usual).filter_map(|p| product(p.word())).collect_vec();
             let Some((first, others)) = via.split_first() else { continue };
             let servers = call.to.as_ref().and_then(|to| brief.service.get(&to.id)?.replicas);
             if let Some(call) = running.brief.call.get_mut(id) {
@@ -144,7 +143,7 @@ impl Running {
     /// Resolves isolation levels by their behaviour, because products use one name for different levels.
     fn resolve_isolation_levels(&mut self, brief: &Brief) {
         for transaction in self.brief.transaction.values_mut() {
-            let datasets = transaction.operations.iter().flatten().filter_map(|o| o.id.split_once('.'));
+            let datasets = transaction.operations.elements().filter_map(|o| o.id.split_once('.'));
             let mut products =
                 datasets.map(|(dataset, _)| brief.dataset.get(dataset).and_then(|d| d.engine.or(d.product)));
             let Some(Some(product)) = products.next().filter(|first| products.all(|other| other == *first)) else {
@@ -206,7 +205,7 @@ impl CallView<'_> {
     /// The proxies that retry the caller's requests, each with its attempts.
     pub fn repeating_behind(&self) -> Vec<(&'static Product, u32)> {
         let servers = self.callee().and_then(|s| s.raw.replicas);
-        let others = self.raw.via.iter().flatten().skip(1).filter_map(|p| product(p.word()));
+        let others = self.raw.via.elements().skip(1).filter_map(|p| product(p.word()));
         others.map(|p| (p, attempts(p, servers))).filter(|(_, attempts)| *attempts > 1).collect_vec()
     }
 }

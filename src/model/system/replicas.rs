@@ -3,7 +3,7 @@
 use super::fact::{FieldRef, Known, Origin, Shown};
 use super::facts::{DatasetView, OperationView, ReplicationView, ServiceView, majority, region_of, resolve};
 use super::provenance::Provenance;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::formulas::capacity::instances_left;
 use crate::formulas::quorum::{self, System as QuorumSystem};
 use crate::model::brief::catalogue::Ability;
@@ -263,7 +263,7 @@ impl ReplicationView<'_> {
     pub fn spans_regions(&self) -> bool {
         let zones = self.placement().value.map(|p| self.system().zones_of(&p)).unwrap_or_default();
         // A pattern can name more zones than there are replicas.
-        let is_pattern = self.raw.placement.iter().flatten().any(|zone| zone.ends_with('*'));
+        let is_pattern = self.raw.placement.elements().any(|zone| zone.ends_with('*'));
         let used =
             self.raw.n.or(self.raw.voters).filter(|_| is_pattern && self.raw.witnesses.or(self.raw.learners).is_none());
         zones.iter().take(used.map_or(usize::MAX, |n| n as usize)).any(|z| region_of(z) != region_of(&zones[0]))

@@ -1,7 +1,7 @@
 //! Turns the values that a brief states for a site, an instance or a batch into the totals that calculations read.
 
 use super::product_defaults::Running;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::formulas::shard_limit::Limits;
 use crate::model::brief::{Brief, Call, Edit, Rate, Service, StoreProduct};
 
@@ -31,7 +31,7 @@ pub(crate) fn in_stated_terms(brief: &Brief, edits: &mut Vec<Edit>) {
     for (id, (s, needed)) in raised {
         let set = |field: &str, count: u64| Edit::set(format!("service.{id}.{field}"), count as i64);
         let now = instances(s).unwrap_or(1);
-        for (i, site) in s.sites.iter().flatten().enumerate() {
+        for (i, site) in s.sites.elements().enumerate() {
             let share = site.replicas.unwrap_or(1).saturating_mul(needed).div_ceil(now);
             edits.push(set(&format!("sites[{i}].replicas"), share));
         }

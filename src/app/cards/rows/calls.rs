@@ -24,7 +24,7 @@ pub(in crate::app::cards) fn lines(b: &Brief) -> Vec<Line> {
     let (holders, stated): (_, foldhash::HashSet<_>) =
         (parts::holders(b), all.iter().map(|line| (line.from, line.to.0)).collect());
     for (from, service) in &b.service {
-        let used = service.datasets.iter().flatten().map(|used| used.id);
+        let used = service.datasets.elements().map(|used| used.id);
         let uncalled =
             used.filter(|to| !b.service.contains_key(to) && !holders.contains(to) && !stated.contains(&(*from, *to)));
         all.extend(uncalled.map(|to| Line { call: None, from: *from, to: (to, Kind::Dataset) }));

@@ -6,7 +6,7 @@ use crate::model::brief::{FencingToken, LockPurpose, TxnProtocol};
 /// Those with a card. The write and the message of one service are a row of its queue.
 pub(in crate::app::cards) fn transactions(b: &Brief) -> impl Iterator<Item = Id> {
     let publishes = |id: &Id, own: &crate::model::brief::Transaction| {
-        b.service.contains_key(id) && own.participants.iter().flatten().any(|part| b.queue.contains_key(part))
+        b.service.contains_key(id) && own.participants.elements().any(|part| b.queue.contains_key(part))
     };
     b.transaction.iter().filter(move |(id, own)| !publishes(id, own)).map(|(id, _)| *id)
 }

@@ -25,7 +25,7 @@ mod prelude {
     pub(super) use crate::app::cards::pictures::View;
     pub(super) use crate::app::cards::row::{Choice, Rank, Row};
     pub(super) use crate::app::cards::{parts, places, typed};
-    pub(crate) use crate::collect::CollectVec;
+    pub(crate) use crate::collect::{CollectVec, OptionalList};
     pub(super) use crate::model::brief::{Brief, Edit, Error, Id, Value};
     pub(super) use crate::model::system::System;
 }

@@ -188,7 +188,7 @@ fn places(b: &Brief) -> Vec<Row> {
 
 fn traffic(b: &Brief, first: &str) -> Row {
     let spans = |own: &crate::model::brief::Service| {
-        let mut regions = own.placement.iter().flatten().map(|zone| region_of(zone));
+        let mut regions = own.placement.elements().map(|zone| region_of(zone));
         own.sites.is_some() || regions.next().is_some_and(|one| one == "*" || regions.any(|other| other != one))
     };
     let value = if places::has_standby(b) {
@@ -228,14 +228,10 @@ fn traffic(b: &Brief, first: &str) -> Row {
 
 fn round_trip(b: &Brief, pair: [&'static str; 2], place: usize) -> Row {
     let joins = move |row: &crate::model::brief::Rtt| {
-        pair.iter().all(|region| row.between.iter().flatten().any(|zone| region_of(zone) == *region))
+        pair.iter().all(|region| row.between.elements().any(|zone| region_of(zone) == *region))
     };
-    let stated = b
-        .topology
-        .iter()
-        .flat_map(|own| own.rtt.iter().flatten())
-        .position(joins)
-        .map(|row| format!("topology.rtt[{row}]"));
+    let stated =
+        b.topology.iter().flat_map(|own| own.rtt.elements()).position(joins).map(|row| format!("topology.rtt[{row}]"));
     let header = if b.region.len() > 2 { format!("RTT {}", place + 1) } else { "Round trip".to_owned() };
     let between = if b.region.len() > 2 { format!(" ({} to {})", pair[0], pair[1]) } else { String::new() };
     Row::new("topology.rtt", &header, format!("How long is a round trip between {} and {}?", pair[0], pair[1]))

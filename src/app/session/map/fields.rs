@@ -6,7 +6,7 @@ use super::{Map, Mode, Trial};
 use crate::app::session::dialog::{Dialog, Purpose};
 use crate::app::session::status::Status;
 use crate::app::session::{Effect, Error, Session};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::whatif::nudge::nudge;
 use crate::model::brief::{self, Edit, NoteSource, Scheme, Value, entry};
 use crate::model::system::System;
@@ -113,7 +113,7 @@ fn paths(w: &System<'_>, entity: &str) -> Vec<(String, String)> {
             let waiting = w.queues_on(name).find(|q| *q.stated().kind() == Some(brief::QueueKind::InMemory));
             out.extend(waiting.map(|q| ("queue length".to_owned(), format!("{}.bound", q.at))));
             let written = w.written().service.get(name);
-            for (i, site) in written.iter().flat_map(|s| s.sites.iter().flatten()).enumerate() {
+            for (i, site) in written.iter().flat_map(|s| s.sites.elements()).enumerate() {
                 let place = site.place.as_deref().unwrap_or_default().trim_end_matches("/*");
                 out.push((format!("instances in {place}"), format!("{entity}.sites[{i}].replicas")));
             }

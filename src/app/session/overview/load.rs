@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::numbers::capacity::MAX_AFTER_FAILURE;
 use crate::evaluation::numbers::{Amount, Figure};
 use crate::model::system::facts::{CallView, ServiceView};
@@ -71,7 +71,7 @@ pub(super) fn services(w: &System<'_>, figures: &[Figure]) -> Vec<Service> {
             let used = s.load().known_utilisation().map(|used| (used, s.load().inputs.any_assumed()));
             let spare = known.get(&("D19", "factor", s.at)).and_then(|f| f.amount.number()).filter(|_| !measured_here);
             let worst = measured("D20", "load", s.at);
-            let data = s.stated().datasets().iter().flatten().filter_map(|d| w.dataset(d));
+            let data = s.stated().datasets().elements().filter_map(|d| w.dataset(d));
             let queues = w.queues().filter(|q| q.stated().on().as_ref().is_some_and(|on| on.id == *s.id));
             let queues = queues.map(|q| format!("takes its messages from {}", q.id));
             let data = data.filter_map(|d| {

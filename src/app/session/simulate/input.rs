@@ -6,7 +6,7 @@ use super::Simulation;
 use crate::app::session::dialog::{Dialog, Pager, Pick, Purpose};
 use crate::app::session::status::Status;
 use crate::app::session::{Action, Effect, Error, Session};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::export::escape_markdown;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::simulation::{self, Fault, Fix};
@@ -28,7 +28,7 @@ impl Simulation {
         let run = self.run.as_ref()?;
         let sentences = [&run.headline, &run.cause].into_iter().chain(&self.limit).filter(|text| !text.is_empty());
         let mut out: String = sentences.map(|text| escape_markdown(text) + "\n\n").collect();
-        let fixes = self.fixes.iter().flatten().map(|fix| format!("{}: {}", fix.text, fix.outcome)).collect_vec();
+        let fixes = self.fixes.elements().map(|fix| format!("{}: {}", fix.text, fix.outcome)).collect_vec();
         for (heading, lines) in [("Changes that recover", &fixes), ("Notes on the model", &run.notes)] {
             if !lines.is_empty() {
                 let _ = writeln!(out, "## {heading}\n");

@@ -3,7 +3,7 @@
 use indexmap::IndexSet;
 
 use super::{Page, course, table};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::decision::typeset::task;
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::risks::Risk;
@@ -20,8 +20,7 @@ const LONGEST_MITIGATION: usize = 200;
 fn resolves(change: &Change, risk: &Risk) -> bool {
     change
         .findings
-        .iter()
-        .flatten()
+        .elements()
         .any(|key| risk.findings.iter().any(|finding| finding.key() == **key || finding.rule.id == &**key))
 }
 
@@ -61,7 +60,7 @@ pub(in crate::documents::export) fn changes(p: &Page<'_>) -> String {
             |risk: &Risk| phase.as_ref().is_some_and(|phase| risk.concerns(&phase.at, |f| f.rule == &UNSAFE_ROLLBACK));
         [
             text.clone(),
-            own.target.iter().flatten().map(|name| code(name)).collect_vec().join(", "),
+            own.target.elements().map(|name| code(name)).collect_vec().join(", "),
             capital(&p.risks_named(|risk| resolves(own, risk)).unwrap_or_default()),
             own.phase.as_deref().map(code).unwrap_or_default(),
             words(&own.owner),

@@ -2,7 +2,7 @@
 
 use super::rollout::rollback;
 use super::{Page, paragraphs, table};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::decision::prose::{count, counted};
 use crate::documents::export::escape::{code, markdown};
 use crate::documents::export::overview::overview;
@@ -141,7 +141,7 @@ pub(super) fn differences(p: &Page<'_>, stated: &mut Vec<(&Id, &Change)>) -> Vec
     let change = |row: &Row| {
         let fits = |own: &Change| {
             (own.after.is_none() || own.phase.as_ref().is_none_or(|phase| Some(phase.id) == row.phase))
-                && own.target.iter().flatten().any(|name| name == row.name())
+                && own.target.elements().any(|name| name == row.name())
         };
         let own = stated
             .iter()
@@ -152,7 +152,7 @@ pub(super) fn differences(p: &Page<'_>, stated: &mut Vec<(&Id, &Change)>) -> Vec
         let text =
             p.cell(&row.words) + &own.after.as_deref().map(|text| format!("; {}", markdown(text))).unwrap_or_default();
         let files: indexmap::IndexSet<String> =
-            row.files.iter().chain(own.target.iter().flatten()).filter(|name| *name != row.name()).cloned().collect();
+            row.files.iter().chain(own.target.elements()).filter(|name| *name != row.name()).cloned().collect();
         let change = Change {
             target: Some(Vec::from_iter(files)),
             phase: row.phase.map(|id| crate::model::brief::refs::Ref::new(&id)),

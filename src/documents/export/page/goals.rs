@@ -1,7 +1,7 @@
 //! Section 1: the table of goals, the goals in the author's words, and the CAP stance.
 
 use super::{Page, line, paragraphs, table};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::decision::prose::sentence;
 use crate::documents::export::escape::markdown;
 use crate::evaluation::assessment::risks::Risk;
@@ -105,7 +105,7 @@ pub(in crate::documents::export) fn stated(p: &Page<'_>) -> String {
             format!("{} ({details}).", markdown(text.trim_end_matches('.')))
         })
     });
-    let non_goals = w.head().stated().non_goals().iter().flatten().map(|text| sentence(text));
+    let non_goals = w.head().stated().non_goals().elements().map(|text| sentence(text));
     let excluded = w.failures().filter(|failure| *failure.stated().stance() == Some(Stance::OutOfScope));
     let excluded: Vec<String> = excluded
         .filter_map(|failure| Some(failure.stated().mode().as_ref()?.event(&|noun| format!("a {noun}"))))

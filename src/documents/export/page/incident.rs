@@ -1,7 +1,7 @@
 //! The incident note at the top of a document: symptoms, cause, mitigation and changes.
 
 use super::Page;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::decision::prose::{Paragraph, list, lower_first, sentence};
 use crate::documents::export::escape::markdown;
 use crate::evaluation::diagnose::shedding;
@@ -12,7 +12,7 @@ use crate::evaluation::diagnose::{Answer, Asked, Ranking, incident as stored};
 pub(in crate::documents::export) fn note(p: &Page<'_>) -> Option<String> {
     let brief = p.system().written();
     let incident = stored::incident(brief)?;
-    let symptoms: Vec<String> = incident.symptoms.iter().flatten().map(|s| s.in_prose()).collect_vec();
+    let symptoms: Vec<String> = incident.symptoms.elements().map(|s| s.in_prose()).collect_vec();
     let situation = Situation::of(brief);
     let diagnosis = &situation.diagnosis;
     let rankings = || diagnosis.trees.iter().map(|tree| &tree.ranking);

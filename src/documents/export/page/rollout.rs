@@ -1,7 +1,7 @@
 //! Section 4: phases, tests and alerts. The author's own come first, and the others are marked as suggested.
 
 use super::{Page, paragraphs, table};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::decision::of_phase;
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::tables::NOT_STATED;
@@ -108,7 +108,7 @@ pub(in crate::documents::export) fn alerts(p: &Page<'_>) -> String {
         ]
     });
     let burns = w.slos().filter_map(|slo| {
-        let pairs = slo.stated().alert_pairs().iter().flatten();
+        let pairs = slo.stated().alert_pairs().elements();
         let pairs: Vec<String> =
             pairs.filter_map(|pair| Some(format!("{} for {}", show_number(pair.burn?), pair.long?))).collect_vec();
         let condition = (!pairs.is_empty()).then(|| p.cell(&format!("a burn rate of {}", join(pairs, "or"))))?;

@@ -1,7 +1,7 @@
 //! Section 1: summary, goals, CAP stance, consistency model and failure assumptions.
 
 use super::Source;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::decision::prose::lower_first;
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::cell::{field, known, stated};
@@ -55,7 +55,7 @@ pub fn summary(s: &Source<'_>) -> Block {
     if let Some(incident) = w.stated().brief().as_ref().and_then(|b| b.incident.as_ref()) {
         let reference =
             incident.r#ref.as_ref().map_or_else(|| "an incident".to_owned(), |r| format!("incident {}", markdown(r)));
-        let symptoms: Vec<String> = incident.symptoms.iter().flatten().map(|s| s.in_prose()).collect_vec();
+        let symptoms: Vec<String> = incident.symptoms.elements().map(|s| s.in_prose()).collect_vec();
         let what = if symptoms.is_empty() { String::new() } else { format!(": {}", symptoms.join(", ")) };
         block.text(format!("This brief responds to {reference}{what}."));
     }
@@ -187,13 +187,13 @@ pub fn consistency_model(s: &Source<'_>) -> Block {
         .caption("Invariants:");
     for d in w.datasets() {
         s.mark_rows_printed(&d.at.field("invariants").to_string(), d.stated().invariants().as_ref());
-        for invariant in d.stated().invariants().iter().flatten() {
+        for invariant in d.stated().invariants().elements() {
             rules.row(vec![
                 code(d.id),
                 invariant.text.as_deref().map_or_else(|| "**not stated**".to_owned(), markdown),
                 invariant.kind.map_or_else(String::new, |v| in_prose(v.word())),
                 invariant.scope.map_or_else(|| "**not stated**".to_owned(), |v| in_prose(v.word())),
-                invariant.operations.iter().flatten().map(|o| code(o)).collect_vec().join(", "),
+                invariant.operations.elements().map(|o| code(o)).collect_vec().join(", "),
                 invariant.guard.map_or_else(|| "~none (default)".to_owned(), |v| in_prose(v.word())),
             ]);
         }
@@ -252,7 +252,7 @@ pub fn failure_assumptions(s: &Source<'_>) -> Block {
                 .collect_vec();
         let metrics: Vec<String> = w
             .metrics()
-            .filter(|m| m.stated().detects().iter().flatten().any(|d| d.id == *f.id))
+            .filter(|m| m.stated().detects().elements().any(|d| d.id == *f.id))
             .map(|m| code(m.id))
             .collect_vec();
         let or_nothing = |list: Vec<String>| if list.is_empty() { "nothing".to_owned() } else { list.join(", ") };

@@ -1,7 +1,7 @@
 //! Section 2, calls: timeouts and retries, idempotency and transactions, locks.
 
 use super::Source;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::call_graph;
 use crate::documents::export::cell::{entity, field, known, stated};
@@ -233,7 +233,7 @@ fn steps(s: &Source<'_>, block: &mut Block, t: &TransactionView<'_>) {
     ])
     .caption(format!("Steps of {}:", entity(&t.at)));
     let yes = |said: Option<bool>| said.map_or("", |yes| if yes { "yes" } else { "no" }).to_owned();
-    for step in t.stated().steps().iter().flatten() {
+    for step in t.stated().steps().elements() {
         let last = step.id.as_deref().is_some_and(|id| pivot == Some(id));
         table.row(vec![
             step.id.as_deref().map_or_else(String::new, markdown),

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::Source;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::cell::{field, known, stated};
 use crate::documents::export::escape::{code, markdown};
@@ -37,7 +37,7 @@ pub fn change_list(s: &Source<'_>) -> Block {
         let (cell, written) = (|f: &str| field(s, &at(f)), |f: &str| stated(s, &at(f)));
         let names = |list: &[String]| list.iter().map(|t| code(t)).collect_vec().join(", ");
         let (missing, targets) = (cell("target"), names(c.stated().target().as_deref().unwrap_or_default()));
-        let findings: Vec<String> = c.stated().findings().iter().flatten().map(|f| code(f)).collect_vec();
+        let findings: Vec<String> = c.stated().findings().elements().map(|f| code(f)).collect_vec();
         s.mark_rows_printed(&at("findings"), c.stated().findings().as_ref());
         let phase = c.stated().phase().as_ref().map_or_else(String::new, |p| code(p));
         s.mark_printed(&at("phase"));
@@ -73,7 +73,7 @@ pub fn files(s: &Source<'_>) -> Block {
     let mut block = Block::new();
     let mut by_target: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for c in s.system.changes() {
-        for target in c.stated().target().iter().flatten() {
+        for target in c.stated().target().elements() {
             by_target.entry(target).or_default().push(code(c.id));
         }
     }

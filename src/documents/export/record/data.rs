@@ -1,7 +1,7 @@
 //! Section 2, data: topology, replication and quorums, partitioning.
 
 use super::{Source, mermaid};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::cell::{entity, field, known, stated};
 use crate::documents::export::escape::{code, markdown};
@@ -55,7 +55,7 @@ pub fn topology(s: &Source<'_>) -> Block {
         .into_iter()
         .flatten()
         .map(|f| {
-            let zones: Vec<String> = f.zones.iter().flatten().map(|z| code(z)).collect_vec();
+            let zones: Vec<String> = f.zones.elements().map(|z| code(z)).collect_vec();
             format!(
                 "{}: {}",
                 f.cause.as_deref().map_or_else(|| "**not stated**".to_owned(), markdown),

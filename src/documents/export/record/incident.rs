@@ -4,7 +4,7 @@
 use std::str::FromStr;
 
 use super::Source;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::diagnose::{Answer, Asked, Evidence, Opened, Standing, confirm, incident as stored};
@@ -16,7 +16,7 @@ pub fn incident(s: &Source<'_>) -> Block {
     let Some(i) = stored::incident(brief) else { return block };
     s.mark_printed("brief.incident");
     let mut head = Table::new(&["Incident", ""]);
-    let seen: Vec<String> = i.symptoms.iter().flatten().map(|s| s.in_prose()).collect_vec();
+    let seen: Vec<String> = i.symptoms.elements().map(|s| s.in_prose()).collect_vec();
     let mut row = |name: &str, value: Option<String>| {
         if let Some(value) = value {
             head.row(vec![name.to_owned(), value]);
@@ -54,7 +54,7 @@ pub fn incident(s: &Source<'_>) -> Block {
         text.split_once('=')
             .is_some_and(|(id, word)| Asked::find(id).is_some() && Answer::from_str(word.trim()).is_ok())
     };
-    let unread: Vec<String> = i.evidence.iter().flatten().filter(|t| !answers(t)).map(|t| markdown(t)).collect_vec();
+    let unread: Vec<String> = i.evidence.elements().filter(|t| !answers(t)).map(|t| markdown(t)).collect_vec();
     row("Other evidence", (!unread.is_empty()).then(|| unread.join("; ")));
     block.table(&head);
     for opened in &stored::of(brief).trees {

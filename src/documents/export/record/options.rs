@@ -1,7 +1,7 @@
 //! The options that were considered, and the uncertain inputs of the design.
 
 use super::Source;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::escape::{code, markdown};
 
@@ -13,7 +13,7 @@ pub fn options(s: &Source<'_>) -> Block {
     let mut block = Block::new();
     for note in s.system.stated().review_note().iter().filter(|n| n.prompt.as_deref() == Some(OPTIONS)) {
         let mut table = Table::new(&["Option", "Description", "Chosen"]);
-        for point in note.points.iter().flatten() {
+        for point in note.points.elements() {
             table.row(vec![
                 point.text.as_deref().map_or(String::new(), markdown),
                 point.path.as_ref().map_or(String::new(), |p| code(p)),

@@ -2,7 +2,7 @@
 
 use super::Source;
 use super::options::OPTIONS;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::escape::{code, markdown};
 use crate::model::brief::Decision;
@@ -16,7 +16,7 @@ pub fn reviews(s: &Source<'_>) -> Block {
         Table::new(&["Reviewer", "Verdict", "Date", "Revision", "Disputes", "Deferred", "Note"]).caption("Reviews:");
     for review in brief.review.iter() {
         let keys = |wanted: Decision| {
-            let of = review.decided.iter().flatten().filter(|d| d.decision == Some(wanted));
+            let of = review.decided.elements().filter(|d| d.decision == Some(wanted));
             let keys = of.filter_map(|d| {
                 let until = d.until.map_or_else(String::new, |u| format!(" until {u}"));
                 d.finding.as_ref().map(|f| format!("{}{until}", code(f)))
@@ -58,7 +58,7 @@ fn comments(s: &Source<'_>, block: &mut Block) {
     let head = ["Comment", "Tool", "About", "Impact", "Suggested fix", "Accepted"];
     let mut points = Table::new(&head).caption("Review comments:");
     for note in s.system.stated().review_note().iter().filter(|n| n.prompt.as_deref() != Some(OPTIONS)) {
-        for p in note.points.iter().flatten().filter(|p| p.accepted != Some(false)) {
+        for p in note.points.elements().filter(|p| p.accepted != Some(false)) {
             let severity = p.severity.map_or_else(String::new, |s| format!("**{}** ", s.word()));
             points.row(vec![
                 format!("{severity}{}", p.text.as_deref().map_or(String::new(), markdown)),

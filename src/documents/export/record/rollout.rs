@@ -1,7 +1,7 @@
 //! Section 4: phases, chaos and test plan, metrics and alerts, SLO impact.
 
 use super::Source;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::cell::{field, known, stated};
 use crate::documents::export::escape::code;
@@ -177,7 +177,7 @@ fn burn_alerts(s: &Source<'_>, block: &mut Block) {
         .caption("Burn-rate alerts:");
     for slo in s.system.slos().filter(|slo| slo.stated().alert_pairs().is_some()) {
         s.mark_rows_printed(&slo.at.field("alert_pairs").to_string(), slo.stated().alert_pairs().as_ref());
-        for pair in slo.stated().alert_pairs().iter().flatten() {
+        for pair in slo.stated().alert_pairs().elements() {
             let time = |t: Option<crate::model::brief::Span>| t.map_or_else(String::new, |t| t.to_string());
             table.row(vec![
                 code(slo.id),

@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use super::Case;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::generate::entry::{is_client, server_of};
 use crate::documents::generate::syntax::{Labels, json_string, labels};
 use crate::documents::generate::{Output, Question};
@@ -63,7 +63,7 @@ impl<'a> Part<'a> {
             Self::Service(s) => {
                 s.system().calls_to(s.id).any(|call| call.from().value.is_some_and(|from| from.id == *caller.id))
             }
-            Self::Dataset(d) => caller.datasets().value.iter().flatten().any(|used| used.id == *d.id),
+            Self::Dataset(d) => caller.datasets().value.elements().any(|used| used.id == *d.id),
         };
         let system = match self {
             Self::Service(service) => service.system(),
@@ -149,7 +149,7 @@ fn usual<'a>(system: &'a System<'a>, mode: FailureMode) -> Option<Part<'a>> {
 
 /// The row of `validation.chaos.targets` for a part, with its position.
 fn target<'s>(settings: &'s ChaosSettings, part: &Part<'_>) -> Option<(usize, &'s ChaosTarget)> {
-    settings.targets.iter().flatten().enumerate().find(|(_, t)| t.of.as_ref().is_some_and(|of| part.at().reads(of)))
+    settings.targets.elements().enumerate().find(|(_, t)| t.of.as_ref().is_some_and(|of| part.at().reads(of)))
 }
 
 /// The cluster in which the experiments run.

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::documents::generate::syntax::{decimal, json_string};
 use crate::documents::generate::{Output, Question};
 use crate::model::brief::{Fraction, HttpMethod, HttpRequest, RequestKind, SkewKind};
@@ -79,7 +79,7 @@ fn plan(workload: &WorkloadView<'_>, at: &str, request: &HttpRequest, out: &mut 
     let path = out.parsed(request.path.as_deref(), path, question);
     let mut headers = Map::new();
     let mut complete = true;
-    for text in request.headers.iter().flatten() {
+    for text in request.headers.elements() {
         let question =
             Question::new(format!("{at}.headers"), "Which headers does the request have?", r#"["Accept: text/html"]"#);
         match out.parsed(Some(text), header, question) {
@@ -90,7 +90,7 @@ fn plan(workload: &WorkloadView<'_>, at: &str, request: &HttpRequest, out: &mut 
     if request.body.is_some() && !headers.keys().any(|name| name.eq_ignore_ascii_case("content-type")) {
         headers.insert("Content-Type".to_owned(), "application/json".into());
     }
-    let mut texts = request.path.iter().chain(&request.body).chain(request.headers.iter().flatten());
+    let mut texts = request.path.iter().chain(&request.body).chain(request.headers.elements());
     let keys = if texts.any(|text| text.contains(KEY)) { Some(keys(workload, out)?) } else { None };
     let method = request.method.unwrap_or(HttpMethod::Get).word();
     let mut plan = json!({ "method": method, "path": path.filter(|_| complete)?, "headers": headers });

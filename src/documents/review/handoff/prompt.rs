@@ -3,7 +3,7 @@
 
 use std::fmt::Write;
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::coverage::coverage;
 use crate::evaluation::model_check::claims;
 use crate::evaluation::model_check::models::Verdict;
@@ -227,7 +227,7 @@ fn changes(brief: &Brief) -> Vec<String> {
         .change
         .iter()
         .map(|(id, c)| {
-            let findings: Vec<&str> = c.findings.iter().flatten().map(|f| f.id.as_ref()).collect_vec();
+            let findings: Vec<&str> = c.findings.elements().map(|f| f.id.as_ref()).collect_vec();
             line(
                 &format!(
                     "{id}: {} -> {}; owner {}; guardrail {}; rollback {}; answers {}",

@@ -45,9 +45,9 @@ pub(crate) fn transactions(w: &System<'_>) -> Vec<Transaction> {
         let isolation = stated.isolation().map_or_else(String::new, |level| format!(", {}", level.in_prose()));
         Transaction {
             at: t.at,
-            participants: join(stated.participants().iter().flatten().map(|own| part(own)), "and"),
+            participants: join(stated.participants().elements().map(|own| part(own)), "and"),
             protocol: stated.protocol().map_or(NOT_STATED, protocol_name).to_owned() + &isolation,
-            steps: stated.steps().iter().flatten().filter_map(step).collect_vec(),
+            steps: stated.steps().elements().filter_map(step).collect_vec(),
         }
     };
     w.transactions().map(row).collect_vec()
@@ -87,7 +87,7 @@ pub(crate) fn locks(w: &System<'_>, figures: &[Figure]) -> Vec<Lock> {
             stated.client_margin().map(|margin| format!("margin {margin}{needed}")),
         ];
         let fencing = stated.fencing().as_ref().and_then(|fencing| {
-            let checkers = join(fencing.checked_by.iter().flatten().map(|own| part(own)), "and");
+            let checkers = join(fencing.checked_by.elements().map(|own| part(own)), "and");
             Some(match fencing.token? {
                 FencingToken::None => "none".to_owned(),
                 FencingToken::Monotonic if checkers.is_empty() => "a token".to_owned(),
@@ -96,7 +96,7 @@ pub(crate) fn locks(w: &System<'_>, figures: &[Figure]) -> Vec<Lock> {
         });
         Lock {
             at: l.at,
-            protects: join(stated.protects().iter().flatten().map(|own| part(own)), "and"),
+            protects: join(stated.protects().elements().map(|own| part(own)), "and"),
             store: stated
                 .store()
                 .as_ref()

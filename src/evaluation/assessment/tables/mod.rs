@@ -35,7 +35,7 @@ fn replicas_by_region(d: &DatasetView<'_>) -> IndexMap<&'static str, u64> {
 
 /// The longest stated round trip between two regions.
 pub(crate) fn longest_round_trip(w: &System<'_>) -> Option<Span> {
-    let rows = w.stated().topology().as_ref()?.rtt.iter().flatten();
+    let rows = w.stated().topology().as_ref()?.rtt.elements();
     let crosses = |row: &&Rtt| matches!(row.between.as_deref(), Some([a, b]) if region_of(a) != region_of(b));
     rows.filter(crosses).filter_map(|row| row.p50).max_by(|a, b| a.get().total_cmp(&b.get()))
 }

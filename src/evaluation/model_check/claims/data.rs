@@ -76,7 +76,7 @@ fn kept(d: &DatasetView<'_>) -> Vec<Property> {
         out.push(Property::OneLeaderPerTerm);
     }
     let sites = d.stated().replication().as_ref().and_then(|r| r.scheme).is_some_and(writes_on_its_own);
-    let bounded = d.stated().invariants().iter().flatten().any(|i| i.kind == Some(InvariantKind::NonNegative));
+    let bounded = d.stated().invariants().elements().any(|i| i.kind == Some(InvariantKind::NonNegative));
     if sites && bounded {
         out.push(Property::NonNegative);
     }

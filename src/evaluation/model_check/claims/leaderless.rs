@@ -109,7 +109,7 @@ fn reduced(n: u64, r: u64, w: u64, most: u64) -> Option<(u8, u8, u8)> {
 /// Sites that accept writes independently.
 pub(super) fn sites(claim: &mut Claim, d: &DatasetView<'_>, scope: Scope, t: &mut Provenance) -> Result<Case, NoModel> {
     let numeric = matches!(*d.stated().semantics(), Some(Semantics::Counter))
-        || d.stated().invariants().iter().flatten().any(|i| i.kind == Some(InvariantKind::NonNegative));
+        || d.stated().invariants().elements().any(|i| i.kind == Some(InvariantKind::NonNegative));
     if claim.judged == Property::NoLoss {
         claim.judged = Property::NoLostUpdate;
     }
@@ -145,7 +145,7 @@ pub(super) fn sites(claim: &mut Claim, d: &DatasetView<'_>, scope: Scope, t: &mu
 fn counter(d: &DatasetView<'_>, scheme: Option<Scheme>, t: &mut Provenance) -> Case {
     t.take(d.semantics());
     let escrow =
-        d.stated().invariants().iter().flatten().any(|i| i.guard == Some(crate::model::brief::InvariantGuard::Escrow));
+        d.stated().invariants().elements().any(|i| i.guard == Some(crate::model::brief::InvariantGuard::Escrow));
     let counting = match scheme {
         _ if escrow => Counting::Escrow([1, 1]),
         Some(Scheme::MultiLeaderLww) => Counting::Overwritten,

@@ -14,7 +14,7 @@ pub(super) fn claims(w: &System<'_>) -> Vec<Claim> {
     let mut out = Vec::new();
     for x in w.transactions() {
         let operations: Vec<OperationView<'_>> =
-            x.stated().operations().iter().flatten().filter_map(|o| w.operation(&o.id)).collect_vec();
+            x.stated().operations().elements().filter_map(|o| w.operation(&o.id)).collect_vec();
         if let Some(property) = strongest(&operations) {
             let mut claim = Claim::new(&x.at, x.id, property);
             // With two fixed keys there are no phantoms, so the levels are equivalent.

@@ -340,7 +340,7 @@ impl<'a> Path<'a> {
     fn waits_for_stores(&mut self, s: &ServiceView<'a>, workload: usize, region: &'a str) -> Vec<Wait> {
         let used = &self.w.graph.reach[workload].datasets;
         let datasets =
-            s.stated().datasets().iter().flatten().filter(|d| used.contains(&d.id)).filter_map(|d| self.w.dataset(d));
+            s.stated().datasets().elements().filter(|d| used.contains(&d.id)).filter_map(|d| self.w.dataset(d));
         let is_tail = matches!(self.bound, Bound::Tail(_));
         let mut waits = Vec::new();
         for d in datasets {

@@ -23,7 +23,7 @@ fn compute(l: &LockView<'_>, out: &mut Figures) {
     };
     let home = w.stated().region().keys().next().map(|r| format!("{r}/"));
     let rtt = home.map_or(1.0, |home| between(w, &home, &home, &mut t).p50);
-    let protects = l.stated().protects().iter().flatten();
+    let protects = l.stated().protects().elements();
     let rto = protects.filter_map(|p| w.stated().dataset().get(&p.id)?.rto).find_map(|rto| match rto {
         Or::A(rto) => Some(Amount::Ms(rto.get())),
         Or::B(_) => None,

@@ -111,7 +111,7 @@ fn partitions(failure: &FailureView<'_>) -> (Vec<Event>, String) {
 
 /// Some zones with those that fail together with them. A cause that takes a whole region is the loss of that region.
 fn with_shared_fate(w: &System<'_>, mut lost: Vec<Part>) -> Vec<Part> {
-    for row in w.stated().topology().iter().flat_map(|topology| topology.shared_fate.iter().flatten()) {
+    for row in w.stated().topology().iter().flat_map(|topology| topology.shared_fate.elements()) {
         let shared: Vec<Part> = w
             .zones_of(row.zones.as_deref().unwrap_or_default())
             .iter()

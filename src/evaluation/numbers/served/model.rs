@@ -325,7 +325,7 @@ fn part(w: &System<'_>, at: &FieldRef) -> Part {
         }),
         "cache" => w.cache(id).map(|c| {
             let host = c.stated().on().as_ref().and_then(|on| w.service(on).or_else(|| w.call(on)?.caller()));
-            let listed = host.iter().flat_map(|s| s.stated().datasets().iter().flatten()).map(|d| d.id);
+            let listed = host.iter().flat_map(|s| s.stated().datasets().elements()).map(|d| d.id);
             let holder =
                 std::iter::once(*c.id).chain(listed).find_map(|id| w.dataset(&id).filter(DatasetView::is_cache));
             let percentiles = percentiles(c.stated().latency().as_ref());

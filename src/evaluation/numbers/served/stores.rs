@@ -241,8 +241,7 @@ pub(crate) fn spread_reads(d: &DatasetView<'_>) -> f64 {
     let shares: Option<Vec<(f64, bool)>> =
         reads().map(|o| Some((o.stated().share().as_ref()?.get(), is_near(o.read_path())))).collect();
     let (near, all) = shares
-        .iter()
-        .flatten()
+        .elements()
         .fold((0.0, 0.0), |(near, all), (share, is)| (near + if *is { *share } else { 0.0 }, all + share));
     let is_any = d.operations().map(|o| o.read_path()).chain([d.replication().read_path()]).any(is_near);
     if all > 0.0 { near / all } else { f64::from(u8::from(is_any)) }

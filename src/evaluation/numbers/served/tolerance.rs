@@ -436,7 +436,7 @@ impl Trial<'_> {
     /// The replicas of brokers and locks are those of their datasets, which only a failure without a scope leaves open.
     fn brokers_and_locks(&mut self, worlds: &[World]) {
         let (w, events) = (self.failure.system(), || worlds.iter().flat_map(|world| &world.events));
-        if events().next().is_none() || !self.failure.stated().scope().iter().flatten().all(|name| name.contains('/')) {
+        if events().next().is_none() || !self.failure.stated().scope().elements().all(|name| name.contains('/')) {
             return;
         }
         let brokers =

@@ -82,7 +82,7 @@ impl World {
     pub fn of(failure: &FailureView<'_>, t: &mut Provenance) -> Option<(Vec<Self>, String)> {
         let (mut worlds, mut words) = Self::alone(failure, t)?;
         let lists = |a: &FailureView<'_>, b: &FailureView<'_>| {
-            a.stated().correlated_with().iter().flatten().any(|own| own.id == *b.id)
+            a.stated().correlated_with().elements().any(|own| own.id == *b.id)
         };
         for other in failure.system().failures().filter(|other| other.id != failure.id) {
             let is_expected = *other.stated().stance() != Some(Stance::OutOfScope);

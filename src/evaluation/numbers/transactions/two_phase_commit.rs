@@ -35,7 +35,7 @@ fn compute(w: &System<'_>, out: &mut Figures) {
             }
             let sets = w.service(name).map_or_else(
                 || w.dataset(name).into_iter().collect_vec(),
-                |s| s.stated().datasets().iter().flatten().filter_map(|d| w.dataset(d)).collect_vec(),
+                |s| s.stated().datasets().elements().filter_map(|d| w.dataset(d)).collect_vec(),
             );
             for d in sets {
                 match commit_of(w, &d, &mut t) {

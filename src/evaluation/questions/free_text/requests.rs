@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::questions::{entry, facts::ids};
 use crate::model::brief::{Brief, Error, Fraction, Rate, to_id};
 
@@ -44,7 +44,7 @@ pub(super) fn requests(at: &Subject) -> Result<Reading, Error> {
         out.set(format!("workload.{name}.entry_service"), entry.as_str());
         out.set(format!("workload.{name}.rate_peak"), format!("{}/s", show_number((kind.per_s * 1e6).round() / 1e6)));
         let held =
-            brief.service.iter().filter(|(id, _)| path.contains(&***id)).flat_map(|(_, s)| s.datasets.iter().flatten());
+            brief.service.iter().filter(|(id, _)| path.contains(&***id)).flat_map(|(_, s)| s.datasets.elements());
         out.set(
             format!("workload.{name}.datasets"),
             entry::texts(held.map(ToString::to_string).collect::<BTreeSet<_>>()),
@@ -178,7 +178,7 @@ pub(super) fn words(at: &Subject) -> Option<String> {
     let brief = at.known.brief;
     let total: f64 = brief.workload.values().map(|x| x.rate_peak.map(Rate::get)).sum::<Option<f64>>()?;
     let kind = |(id, workload): (&crate::model::brief::Id, &crate::model::brief::Workload)| {
-        let taken = brief.call.values().filter(|call| call.workloads.iter().flatten().any(|kind| kind.id == *id));
+        let taken = brief.call.values().filter(|call| call.workloads.elements().any(|kind| kind.id == *id));
         let services: BTreeSet<&str> = taken.filter_map(|call| call.to.as_deref()).collect();
         let share = show_number((workload.rate_peak.map_or(0.0, Rate::get) / total * 1e4).round() / 100.0);
         let services = services.into_iter().collect_vec().join(", ");

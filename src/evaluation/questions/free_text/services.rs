@@ -1,7 +1,7 @@
 //! The whole system in one line of text, written to a brief: its parts and calls take the names of the
 //! text, and nothing else is written. Entities that the text leaves out are removed, unless something else was stated about them.
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::questions::{
     facts::{Known, ids},
     graph::{Edge, Graph, Kind, Node},
@@ -122,7 +122,7 @@ pub fn graph(brief: &Brief) -> Graph {
         }
     }
     for (id, service) in brief.service.iter().filter(|(id, _)| inside(id.as_ref())) {
-        for dataset in service.datasets.iter().flatten() {
+        for dataset in service.datasets.elements() {
             link((id.as_ref(), service_kind(brief, id)), (dataset.id.as_ref(), Kind::Dataset));
         }
     }

@@ -18,7 +18,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     if w.stated().change().is_empty() {
         return;
     }
-    let changes = w.stated().change().values().flat_map(|c| c.findings.iter().flatten().map(|f| f.id.as_ref()));
+    let changes = w.stated().change().values().flat_map(|c| c.findings.elements().map(|f| f.id.as_ref()));
     let waivers = w.stated().waiver().iter().filter_map(|v| v.finding.as_deref());
     let addressed: HashSet<&str> = changes.chain(waivers).collect();
     let before = out.so_far(rule).collect_vec();

@@ -8,7 +8,7 @@ rule!("CON-21" "message-overtakes-replica" Warn Justified Data, "a message can o
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for q in w.queues() {
         let is_written = |d: &DatasetView<'_>| {
-            let uses = |s: ServiceView<'_>| s.stated().datasets().iter().flatten().any(|own| own.id == *d.id);
+            let uses = |s: ServiceView<'_>| s.stated().datasets().elements().any(|own| own.id == *d.id);
             q.senders().iter().filter_map(CallView::caller).any(uses)
         };
         let lags = |o: &OperationView<'_>| {

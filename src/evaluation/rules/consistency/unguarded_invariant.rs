@@ -15,7 +15,7 @@ struct Unguarded<'a> {
 
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut found: Vec<Unguarded<'_>> = Vec::new();
-    for (i, invariant) in d.stated().invariants().iter().flatten().enumerate() {
+    for (i, invariant) in d.stated().invariants().elements().enumerate() {
         // Where several sites accept writes, each checks only its own index or counter, for one key as well.
         let several = d
             .replication()

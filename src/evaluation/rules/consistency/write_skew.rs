@@ -27,7 +27,7 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
         // Below these levels, two transactions can read one row and overwrite each other.
         let loses_updates = *o.stated().kind() == Some(OperationKind::Rmw)
             && strength(isolation) < strength(Isolation::ParallelSnapshot);
-        for i in o.dataset.stated().invariants().iter().flatten().filter(|i| needs_isolation(i, loses_updates)) {
+        for i in o.dataset.stated().invariants().elements().filter(|i| needs_isolation(i, loses_updates)) {
             if i.operations.as_ref().is_none_or(|list| list.iter().any(|n| **n == **o.id)) {
                 harmed.push((o.dataset.id.to_string(), i));
             }

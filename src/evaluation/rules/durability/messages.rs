@@ -9,7 +9,7 @@ pub(crate) fn destinations<'a>(q: &QueueView<'a>, t: &mut Provenance) -> Vec<Dat
     let mut all: Vec<DatasetView<'a>> = if operations.is_empty() {
         // A consumer may only read its datasets.
         t.wait_for(q.at.field("operations"));
-        let used = q.consumer().into_iter().flat_map(|s| s.stated().datasets().iter().flatten());
+        let used = q.consumer().into_iter().flat_map(|s| s.stated().datasets().elements());
         used.filter_map(|d| q.system().dataset(d)).collect_vec()
     } else {
         t.mention(q.operations());

@@ -13,7 +13,7 @@ fn several_regions(w: &System<'_>, d: &DatasetView<'_>, t: &mut Provenance) -> b
         t.take(w.head().trigger());
         return true;
     }
-    let users = w.services().filter(|s| s.stated().datasets().iter().flatten().any(|x| x.id == *d.id));
+    let users = w.services().filter(|s| s.stated().datasets().elements().any(|x| x.id == *d.id));
     for s in users.filter(|s| s.stated().placement().is_some()) {
         let zones = s.zones(&mut Provenance::new()).unwrap_or_default();
         if zones.iter().any(|z| region_of(z) != region_of(&zones[0])) {

@@ -59,7 +59,7 @@ fn outbox(w: &System<'_>, step: &Use) -> Option<Contradiction> {
     let takes_part = |id: Id| id == queue || Some(id) == step.service;
     let transaction = w.transactions().filter(|_| is_direct).find(|x| {
         *x.stated().protocol() == Some(TxnProtocol::Outbox)
-            && x.stated().participants().iter().flatten().any(|part| takes_part(part.id))
+            && x.stated().participants().elements().any(|part| takes_part(part.id))
     })?;
     let words = format!("it is stated as an outbox, but {} publishes to {queue} itself", step.flow);
     Some((transaction.at.field("protocol"), words, "insert the message in the transaction and publish it from a timer"))

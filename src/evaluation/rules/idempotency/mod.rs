@@ -37,7 +37,7 @@ fn relies_on_keys(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> bool 
                     .filter_map(|o| w.operation(o))
                     .any(|o| *o.stated().idempotent() == Some(Idempotent::Keyed)),
                 None => c.callee().is_some_and(|s| {
-                    let sets = s.stated().datasets().iter().flatten().filter_map(|d| w.stated().dataset().get(&d.id));
+                    let sets = s.stated().datasets().elements().filter_map(|d| w.stated().dataset().get(&d.id));
                     sets.flat_map(|d| d.operation.values()).any(|o| o.idempotent == Some(Idempotent::Keyed))
                 }),
             };

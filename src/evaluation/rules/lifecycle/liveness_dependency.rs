@@ -10,7 +10,7 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     let Some(probe) = s.stated().liveness() else { return };
     // A service often has the name of its dataset.
     let other = |name: &&str| *name != s.id.text() || s.system().dataset(name).is_some();
-    let names: Vec<&str> = probe.depends_on.iter().flatten().map(|name| name.id.text()).filter(other).collect_vec();
+    let names: Vec<&str> = probe.depends_on.elements().map(|name| name.id.text()).filter(other).collect_vec();
     let Some(first) = names.first() else { return };
     let mut t = out.trace();
     t.take(s.liveness_depends_on());

@@ -55,7 +55,7 @@ pub(super) fn longer_than(limit: f64, prober: &ServiceView<'_>, name: &str) -> O
             all.extend(expected(w, &LOST, s.at).map(|f| of_failure(&f)));
             all.extend(stated("A restart", s.startup()));
         }
-        s.stated().datasets().iter().flatten().filter_map(|d| w.dataset(d)).for_each(|d| of_dataset(&d, &mut all));
+        s.stated().datasets().elements().filter_map(|d| w.dataset(d)).for_each(|d| of_dataset(&d, &mut all));
     }
     if let Some(d) = w.dataset(name) {
         of_dataset(&d, &mut all);

@@ -34,13 +34,13 @@ fn for_correctness(l: &LockView<'_>, t: &mut Provenance) -> bool {
 
 /// The resources that a lock protects.
 fn protected(l: &LockView<'_>) -> Vec<String> {
-    l.stated().protects().iter().flatten().map(ToString::to_string).collect_vec()
+    l.stated().protects().elements().map(ToString::to_string).collect_vec()
 }
 
 /// The protected resources that do not check the fencing token.
 fn unchecked(l: &LockView<'_>) -> Vec<String> {
     let checked = l.fencing_checked_by().value.unwrap_or_default();
-    l.stated().protects().iter().flatten().filter(|p| !checked.contains(p)).map(ToString::to_string).collect_vec()
+    l.stated().protects().elements().filter(|p| !checked.contains(p)).map(ToString::to_string).collect_vec()
 }
 
 /// Adds a fencing token that these resources check.

@@ -9,7 +9,7 @@ fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
     // The shortest RTO of the protected datasets counts.
     let mut shortest: Option<(f64, _)> = None;
-    for d in l.stated().protects().iter().flatten().filter_map(|p| l.system().dataset(p)) {
+    for d in l.stated().protects().elements().filter_map(|p| l.system().dataset(p)) {
         match t.take(d.rto()) {
             Some(Or::A(rto)) if shortest.as_ref().is_none_or(|(ms, _)| rto.get() < *ms) => {
                 shortest = Some((rto.get(), d));

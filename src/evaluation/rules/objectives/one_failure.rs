@@ -23,7 +23,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let (rate, objective, window) = (rate.get(), objective.get(), window.get());
         let one = |long: f64| burn_of_one(objective, window, long, rate);
         // Alerts on a day or more open a ticket.
-        let pages = s.stated().alert_pairs().iter().flatten().filter_map(|p| Some((p.burn?, p.long?)));
+        let pages = s.stated().alert_pairs().elements().filter_map(|p| Some((p.burn?, p.long?)));
         let Some((burn, long, one_burns)) = pages
             .filter(|(_, long)| long.get() < DAY_MS)
             .find_map(|(burn, long)| one(long.get()).filter(|one| *one > burn).map(|one| (burn, long, one)))

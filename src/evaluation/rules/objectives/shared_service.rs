@@ -22,7 +22,7 @@ fn cycle(w: &System<'_>, service: &ServiceView<'_>) -> Option<Vec<String>> {
         let Some(here) = w.service(last) else { continue };
         let called =
             w.calls_from(last).filter(|c| *c.stated().r#async() != Some(true)).filter_map(|c| c.stated().to().as_ref());
-        for next in called.chain(here.stated().recovery_depends_on().iter().flatten()) {
+        for next in called.chain(here.stated().recovery_depends_on().elements()) {
             let mut longer = path.clone();
             longer.push(next);
             stack.push(longer);
@@ -62,7 +62,7 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
         if let Some(cycle) = &cycle {
             why.push(format!("its recovery depends on the service itself ({})", cycle.join(" > ")));
             let field = s.at.field("recovery_depends_on");
-            let tools = s.stated().recovery_depends_on().iter().flatten();
+            let tools = s.stated().recovery_depends_on().elements();
             let keep = tools.filter(|x| cycle.first().is_none_or(|f| **f != ***x)).map(|x| Value::from(&**x));
             edits.push(Edit::set(field.to_string(), Value::Array(keep.collect_vec())));
             finding = finding.because(field);

@@ -47,7 +47,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         if !matches!(t.take(f.stance()), Some(Stance::TolerateTransparent | Stance::TolerateDegraded)) {
             continue;
         }
-        let detects = |m: &Metric| m.detects.iter().flatten().any(|x| x.id == *f.id);
+        let detects = |m: &Metric| m.detects.elements().any(|x| x.id == *f.id);
         let found = w.stated().metric().iter().filter(|(_, m)| detects(m)).map(|(id, _)| *id).collect_vec();
         if found.iter().any(|id| alerted.contains(id.as_ref())) {
             continue;

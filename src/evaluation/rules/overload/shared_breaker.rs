@@ -12,7 +12,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             continue;
         }
         let Some(callee) = c.callee() else { continue };
-        let sharded = callee.stated().datasets().iter().flatten().filter_map(|d| w.dataset(d)).find_map(|d| {
+        let sharded = callee.stated().datasets().elements().filter_map(|d| w.dataset(d)).find_map(|d| {
             let shards = d.stated().partitioning().as_ref()?.shards.filter(|n| *n > 1)?;
             Some((d, shards))
         });

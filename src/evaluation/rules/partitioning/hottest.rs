@@ -147,9 +147,8 @@ impl Hottest {
 
 /// The highest hit ratio of the caches whose misses are read from a dataset.
 fn cached(w: &System<'_>, d: &DatasetView<'_>, t: &mut Provenance) -> f64 {
-    let owns = |service: &str| {
-        w.service(service).is_some_and(|s| s.stated().datasets().iter().flatten().any(|x| x.id == *d.id))
-    };
+    let owns =
+        |service: &str| w.service(service).is_some_and(|s| s.stated().datasets().elements().any(|x| x.id == *d.id));
     let before = |c: &CacheView<'_>| match (c.stated().store(), c.stated().on()) {
         (Some(store), _) => store.id == *d.id || owns(store),
         (None, Some(on)) => owns(on) || w.call(on).is_some_and(|x| x.stated().to().as_ref().is_some_and(|to| owns(to))),

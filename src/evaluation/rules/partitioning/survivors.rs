@@ -183,7 +183,7 @@ fn check_service(
             })
             .map(|most| (most * 100.0).floor() / 100.0)
             .fold(f64::INFINITY, f64::min);
-        let standby = s.stated().sites().iter().flatten().enumerate().find(|(_, site)| site.standby == Some(true));
+        let standby = s.stated().sites().elements().enumerate().find(|(_, site)| site.standby == Some(true));
         if let Some((i, site)) =
             standby.filter(|(_, site)| site.replicas.is_some() && worst.unit == Unit::Region && worst.after.is_finite())
         {

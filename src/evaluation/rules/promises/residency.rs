@@ -8,8 +8,7 @@ rule!("PRM-03" "replica-outside-its-regions" Error Justified Data, "data is stor
 fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let Some(Or::A(residency)) = d.stated().residency() else { return };
     let (w, mut t) = (d.system(), out.trace());
-    let lists =
-        |regions: &Option<Vec<Ref<ToRegion>>>, zone: &str| regions.iter().flatten().any(|r| **r == *region_of(zone));
+    let lists = |regions: &Option<Vec<Ref<ToRegion>>>, zone: &str| regions.elements().any(|r| **r == *region_of(zone));
     let allowed =
         |zone: &str| !lists(&residency.deny, zone) && (residency.allow.is_none() || lists(&residency.allow, zone));
     let zones = w.zones_of(&t.take(d.replication().placement()).unwrap_or_default());

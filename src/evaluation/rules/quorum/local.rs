@@ -73,7 +73,7 @@ fn in_several_regions(x: &WorkloadView<'_>) -> Option<FieldRef> {
         return (used > 1).then(|| x.at.field("client_regions"));
     }
     let entry = x.system().service(x.stated().entry_service().as_ref()?)?;
-    let has_standby = entry.stated().sites().iter().flatten().any(|site| site.standby == Some(true));
+    let has_standby = entry.stated().sites().elements().any(|site| site.standby == Some(true));
     let zones = entry.zones(&mut Provenance::new()).filter(|_| entry.placement().stated() && !has_standby)?;
     zones.iter().any(|zone| region_of(zone) != region_of(&zones[0])).then(|| entry.at.field("placement"))
 }

@@ -54,8 +54,7 @@ fn layers(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Vec<Layer> {
         let left: Vec<Value> = c
             .stated()
             .via()
-            .iter()
-            .flatten()
+            .elements()
             .filter(|p| p.word() != product.name)
             .map(|p| Value::from(p.word()))
             .collect_vec();

@@ -12,7 +12,7 @@ fn phase_of<'a>(c: &ChangeView<'a>) -> Option<(PhaseView<'a>, u64)> {
 
 fn check(rule: &'static Rule, c: &ChangeView<'_>, out: &mut Out<'_>) {
     let Some((own, position)) = phase_of(c) else { return };
-    let needed = c.stated().depends_on().iter().flatten().filter_map(|id| c.system().change(id));
+    let needed = c.stated().depends_on().elements().filter_map(|id| c.system().change(id));
     let later = needed.filter_map(|other| Some((phase_of(&other)?, other))).filter(|((_, order), _)| *order > position);
     let Some(((phase, _), other)) = later.max_by_key(|((_, order), _)| *order) else { return };
     let mut t = out.trace();

@@ -17,7 +17,7 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
         return;
     }
     let (mut stores, mut services, mut brokers) = (Vec::new(), Vec::new(), Vec::new());
-    for name in x.stated().participants().iter().flatten().map(|p| p.id.as_ref()) {
+    for name in x.stated().participants().elements().map(|p| p.id.as_ref()) {
         if w.service(name).is_some() {
             services.push(name);
         } else if w.dataset(name).is_some() {
@@ -26,8 +26,7 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
             brokers.push(name);
         }
     }
-    let touched =
-        x.stated().operations().iter().flatten().filter_map(|o| o.split_once('.').map(|(d, _)| d)).collect_vec();
+    let touched = x.stated().operations().elements().filter_map(|o| o.split_once('.').map(|(d, _)| d)).collect_vec();
     for name in touched {
         if !stores.contains(&name) {
             stores.push(name);

@@ -14,7 +14,7 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     t.note(x.at.field("steps"), Origin::Stated, Shown::Word("on_failure = ignore"));
     out.report(rule, &[&x.at], t, |finding| {
         // The compensation runs at the same service as its step, so it fails as often.
-        let later = x.stated().steps().iter().flatten().skip(first + 1).filter_map(|step| step.fail_rate);
+        let later = x.stated().steps().elements().skip(first + 1).filter_map(|step| step.fail_rate);
         let needed = 1.0 - later.map(|rate| 1.0 - rate.get()).product::<f64>();
         let stuck = step.fail_rate.map(|rate| rate.get() * needed).filter(|share| *share > 0.0);
         let share = stuck.map_or_else(String::new, |share| format!(" in {} of 100,000 sagas", show_short(share * 1e5)));

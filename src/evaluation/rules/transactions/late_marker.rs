@@ -16,11 +16,7 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     let (mut several, mut retried) = (out.trace(), out.trace());
     let (Some(_), Some(links)) = (t.take(x.marker_fence()), several.take(x.connections())) else { return };
     let mine = |c: &CallView<'_>| {
-        c.stated()
-            .operations()
-            .iter()
-            .flatten()
-            .any(|o| x.stated().operations().iter().flatten().any(|mine| mine.id == o.id))
+        c.stated().operations().elements().any(|o| x.stated().operations().elements().any(|mine| mine.id == o.id))
     };
     let carriers = x.system().calls().filter(mine).collect_vec();
     let retrying = carriers.iter().filter(|c| c.retries()).collect_vec();

@@ -11,12 +11,12 @@ pub(super) fn parts<'a>(w: &'a System<'a>, x: &TransactionView<'a>) -> Vec<Datas
             found.push(d);
         }
     };
-    for name in x.stated().participants().iter().flatten() {
+    for name in x.stated().participants().elements() {
         add(w.dataset(name));
         let owned = w.service(name).and_then(|s| s.stated().datasets().as_ref());
         owned.into_iter().flatten().for_each(|d| add(w.dataset(d)));
     }
-    for o in x.stated().operations().iter().flatten().filter_map(|o| w.operation(o)) {
+    for o in x.stated().operations().elements().filter_map(|o| w.operation(o)) {
         add(Some(o.dataset));
     }
     found

@@ -27,7 +27,7 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     }
     t.include(&reach, protocol != TxnProtocol::TwoPcXa);
     let (mut ups, mut cost, mut assumed) = (Vec::new(), out.trace(), false);
-    for name in x.stated().participants().iter().flatten() {
+    for name in x.stated().participants().elements() {
         let known = x.system().service(name).map(|s| s.availability());
         assumed |= known.as_ref().is_none_or(|known| !known.stated());
         ups.push(known.and_then(|known| cost.num(known)).unwrap_or(USUAL));

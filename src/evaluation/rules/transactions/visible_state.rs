@@ -24,7 +24,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 .any(|(set, operation)| set == d && own.is_none_or(|list| list.iter().any(|o| **o == *operation)))
         };
         let wide = w.datasets().find_map(|d| {
-            let invariant = d.stated().invariants().iter().flatten().find(|i| {
+            let invariant = d.stated().invariants().elements().find(|i| {
                 matches!(i.scope, Some(InvariantScope::Shard | InvariantScope::CrossShard | InvariantScope::Global))
                     // Escrow reserves quotas in advance, so concurrent requests cannot break the invariant.
                     && i.guard != Some(InvariantGuard::Escrow)

@@ -5,7 +5,7 @@ use dsbench_simulation::model::{Balancing, Call, Station, Use};
 use super::scale::resize;
 use super::stations::small;
 use super::{Design, StationPart};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::numbers::partitioning::hottest_share;
 use crate::evaluation::numbers::served::Model;
 use crate::model::brief::HotKey;
@@ -48,7 +48,7 @@ impl Design {
     fn holders(&self, w: &System<'_>, d: &DatasetView<'_>) -> Vec<usize> {
         let holds = |i: usize| {
             let s = self.stations[i].service.and_then(|id| w.node(&id));
-            s.is_some_and(|s| s.stated().datasets().iter().flatten().any(|held| held.id == *d.id))
+            s.is_some_and(|s| s.stated().datasets().elements().any(|held| held.id == *d.id))
         };
         let passes_on = |i: usize| {
             let calls = self.model.stations[i].calls.iter().map(|call| &self.model.calls[*call]);

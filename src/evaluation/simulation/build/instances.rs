@@ -5,7 +5,7 @@ use dsbench_simulation::model::{ConsumerScaling, Instances, NEVER, Probe, SECOND
 use super::calls::span;
 use super::stations::small;
 use super::{Assumed, Design, Unstated, UnstatedKind};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::refs::{Ref, ToParticipant};
 use crate::model::brief::{LimitScope, Span};
 use crate::model::system::facts::{QueueView, ServiceView};
@@ -57,7 +57,7 @@ impl Design {
     /// The stations behind the names of services, queues and datasets. A dataset is down with the services that hold it.
     fn needed(&self, w: &System<'_>, own: usize, names: Option<&Vec<Ref<ToParticipant>>>) -> Vec<usize> {
         let stations = |name: &Ref<ToParticipant>| {
-            let holds = |s: &ServiceView<'_>| s.stated().datasets().iter().flatten().any(|d| d.id == name.id);
+            let holds = |s: &ServiceView<'_>| s.stated().datasets().elements().any(|d| d.id == name.id);
             let holders = w.services().filter(|s| w.service(name).is_none() && holds(s)).map(|s| *s.id);
             holders.chain([name.id]).flat_map(|id| self.stations_named(&id)).collect_vec()
         };

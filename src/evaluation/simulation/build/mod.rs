@@ -19,7 +19,7 @@ pub(super) use scale::{places, places_of};
 
 use self::assumed::Size;
 use super::options::Error;
-use crate::collect::{CollectVec, Opaque};
+use crate::collect::{CollectVec, Opaque, OptionalList};
 use crate::model::brief::{ArrivalKind, Id, Span};
 use crate::model::system::facts::WorkloadView;
 use crate::model::system::{FieldRef, System};
@@ -216,7 +216,7 @@ impl Design {
         if let Some(own) = self.reached().find(|i| self.stations[*i].store == at) {
             return vec![own];
         }
-        let users = w.services().filter(|s| s.stated().datasets().iter().flatten().any(|d| d.id.text() == dataset));
+        let users = w.services().filter(|s| s.stated().datasets().elements().any(|d| d.id.text() == dataset));
         users.flat_map(|s| self.stations_named(s.id)).collect_vec()
     }
 

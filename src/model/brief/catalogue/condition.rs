@@ -7,7 +7,7 @@ use indexmap::IndexSet;
 use serde::Deserialize;
 
 use super::record::{Fact, Parsed};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::{Arbiter, Brief, Replication, Scheme};
 
 /// `2` or `2+`.
@@ -67,7 +67,7 @@ impl<'a> Deployment<'a> {
     /// The region and the zone of each instance; a pattern without a number stands for one in each of its zones.
     fn places(self) -> Vec<(&'a str, &'a str)> {
         let mut all = Vec::new();
-        for (region, zone) in self.replication.placement.iter().flatten().filter_map(|name| name.split_once('/')) {
+        for (region, zone) in self.replication.placement.elements().filter_map(|name| name.split_once('/')) {
             for (id, own) in self.brief.region.iter().filter(|(id, _)| ["*", id.text()].contains(&region)) {
                 all.extend(
                     own.zone.keys().filter(|own| ["*", own.text()].contains(&zone)).map(|own| (id.text(), own.text())),

@@ -4,7 +4,7 @@ use dsbench_core::text::nearest;
 use dsbench_flows::design::identifier;
 use dsbench_flows::syntax::{Form, Item, flatten};
 
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::catalogue::Kind;
 use crate::model::brief::{Brief, Edit, Id, StoreProduct, Value, apply, is_id, to_id};
 
@@ -129,7 +129,7 @@ impl Parts<'_> {
                 .service
                 .get(id)
                 .iter()
-                .flat_map(|own| own.datasets.iter().flatten())
+                .flat_map(|own| own.datasets.elements())
                 .map(|own| own.id.text())
                 .collect_vec()
         };

@@ -2,6 +2,7 @@
 
 use dsbench_flows::design::identifier;
 
+use crate::collect::OptionalList;
 use crate::model::brief::catalogue::Kind;
 use crate::model::brief::{Brief, DataClass, Dataset, Edit, StoreProduct, Value};
 
@@ -57,7 +58,7 @@ fn takes_sql(dataset: &Dataset) -> bool {
 fn roles(brief: &Brief) -> [(&'static str, String); 7] {
     let db = brief.dataset.iter().find(|(id, own)| takes_sql(own) && brief.queue.get(id).is_none()).map(|(id, _)| *id);
     let own = || brief.service.iter().filter(|(_, service)| !service.is_external());
-    let writer = own().find(|(_, service)| service.datasets.iter().flatten().any(|used| Some(used.id) == db));
+    let writer = own().find(|(_, service)| service.datasets.elements().any(|used| Some(used.id) == db));
     let queue = brief.queue.iter().next();
     let parts = [
         ("db", "db", db),

@@ -1,7 +1,7 @@
 //! The services that a move switches, and the alterations that lead requests to its target.
 
 use super::alterations::{Alteration, Timeline};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::{Brief, Id, Value};
 
 /// The dataset that a call names.
@@ -13,7 +13,7 @@ impl Brief {
     /// Whether a service lists a dataset or calls it.
     pub(super) fn uses(&self, service: &str, dataset: Id) -> bool {
         let mut calls = self.call.values().filter(|call| call.from.as_deref() == Some(service));
-        self.service.get(service).is_some_and(|s| s.datasets.iter().flatten().any(|d| d.id == dataset))
+        self.service.get(service).is_some_and(|s| s.datasets.elements().any(|d| d.id == dataset))
             || calls.any(|call| call.to.as_ref().and_then(|to| dataset_called(self, to)) == Some(dataset))
     }
 }

@@ -26,7 +26,7 @@ use crate::model::brief::record::Stated;
 
 mod prelude {
     pub use super::*;
-    pub(crate) use crate::collect::CollectVec;
+    pub(crate) use crate::collect::{CollectVec, OptionalList};
     pub use crate::facts;
     pub use crate::model::brief::model::*;
     pub use crate::model::brief::record::Defaults;

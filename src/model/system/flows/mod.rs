@@ -12,7 +12,7 @@ use dsbench_flows::{Fault, Source};
 
 use super::facts::{CallView, DatasetView, LockView, QueueView};
 use super::{FieldRef, System};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::catalogue::Kind;
 use crate::model::brief::{
     Delivery, FlowInvariant, FlowSteps, Id, Literal, LockProvider, Or, QueueDiscipline, QueueKind, QueueOrdering,
@@ -124,7 +124,7 @@ impl System<'_> {
 const NAMED_STORES: usize = 20;
 
 fn invariant(id: Id, own: &FlowInvariant) -> design::Invariant {
-    let is_left_out = |fault: &Fault| own.except.iter().flatten().any(|word| word.word() == fault.word());
+    let is_left_out = |fault: &Fault| own.except.elements().any(|word| word.word() == fault.word());
     design::Invariant {
         name: id.to_string(),
         condition: own.conditions().next().map(|(_, text)| text.clone()).unwrap_or_default(),

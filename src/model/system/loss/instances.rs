@@ -1,7 +1,7 @@
 //! The load on the instances that remain after a loss.
 
 use super::{Part, is_zone_up};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::formulas::capacity::instances_left;
 use crate::model::brief::{FailureMode, Id, Site};
 use crate::model::system::facts::{ServiceView, region_of};
@@ -63,7 +63,7 @@ impl ServiceView<'_> {
 
     /// The instances of its active sites, or of its standby sites, that some lost places leave.
     pub(crate) fn instances_without(&self, lost: &[Part], is_standby: bool) -> u64 {
-        let sites = self.raw.sites.iter().flatten().filter(|site| site.standby.unwrap_or(false) == is_standby);
+        let sites = self.raw.sites.elements().filter(|site| site.standby.unwrap_or(false) == is_standby);
         let left = |site: &Site| {
             let (down, places) = lost_places(&self.system().zones_of(site.place.as_slice()), lost);
             // Like a placement, a site without a number has an instance in each of its zones.

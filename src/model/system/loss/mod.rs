@@ -12,7 +12,7 @@ pub(crate) use replicas::{LostQuorum, RemainingReplicas, stated_zones, worst_pla
 
 use super::facts::{DatasetView, FailureView, region_of};
 use super::{FieldRef, System};
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::catalogue::Kind as ProductKind;
 use crate::model::brief::{DataClass, Dataset, FailureMode, Id, Scheme, Stance, StoreProduct};
 
@@ -80,7 +80,7 @@ impl FailureView<'_> {
 
     /// Whether it can happen in a zone or region: its scope names that place, or no place at all.
     pub(crate) fn reaches(&self, place: &Part) -> bool {
-        let mut named = self.stated().scope().iter().flatten().filter(|name| name.contains('/')).peekable();
+        let mut named = self.stated().scope().elements().filter(|name| name.contains('/')).peekable();
         let whole = |name: &str| name.ends_with("/*") && ["*", region_of(place.id())].contains(&region_of(name));
         named.peek().is_none() || named.any(|name| place.contains(name) || whole(name))
     }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 
 use super::{Attribute, List, Scalar, pairs};
+use crate::collect::OptionalList;
 use crate::sources::traces::attributes::Process;
 use crate::sources::traces::{Line, Span, Traces};
 
@@ -56,8 +57,8 @@ pub(super) fn add(traces: &mut Traces, trace: &Trace<'_>, line: Line) {
     let processes: BTreeMap<&str, Process> = sources
         .map(|(id, own)| (id.as_str(), Process::new(traces, own.service_name.word(), pairs(own.tags.as_deref()))))
         .collect();
-    for record in trace.spans.iter().flatten() {
-        let (trace, references) = (record.trace.id(), || record.references.iter().flatten());
+    for record in trace.spans.elements() {
+        let (trace, references) = (record.trace.id(), || record.references.elements());
         let follows = |reference: &Reference<'_>| reference.kind.word() == "FOLLOWS_FROM";
         let is_here = |reference: &&Reference<'_>| [0, trace].contains(&reference.trace.id());
         let parent = references().filter(is_here).min_by_key(|reference| follows(reference));

@@ -3,6 +3,7 @@
 use serde::Deserialize;
 
 use super::{Attribute, List, Scalar, pairs};
+use crate::collect::OptionalList;
 use crate::sources::traces::attributes::{Process, kind};
 use crate::sources::traces::{Kind, Line, Span, Traces};
 
@@ -64,14 +65,14 @@ pub(super) fn add(traces: &mut Traces, resource: &Resource<'_>, line: Line) {
     const KINDS: [Kind; 6] =
         [Kind::Unstated, Kind::Internal, Kind::Server, Kind::Client, Kind::Producer, Kind::Consumer];
     let process = Process::new(traces, "", resource.resource.iter().flat_map(|own| pairs(own.attributes.as_deref())));
-    for record in resource.scope_spans.iter().flatten().flat_map(|scope| scope.spans.iter().flatten()) {
+    for record in resource.scope_spans.elements().flat_map(|scope| scope.spans.elements()) {
         let numbered = record.kind.whole().and_then(|n| KINDS.get(usize::try_from(n).ok()?).copied());
         let is_error = |status: &Status<'_>| status.code.whole() == Some(2) || status.code.word().ends_with("ERROR");
         let mut span = Span {
             trace: record.trace_id.id(),
             id: record.span_id.id(),
             parent: record.parent_span_id.id(),
-            link: record.links.iter().flatten().next().map_or(0, |link| link.span_id.id()),
+            link: record.links.elements().next().map_or(0, |link| link.span_id.id()),
             kind: numbered.unwrap_or_else(|| kind(record.kind.word())),
             failed: record.status.as_ref().is_some_and(is_error),
             line,

@@ -5,7 +5,7 @@ use crate::evaluation::rules::prelude::*;
 
 pub(super) fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for s in w.slos() {
-        for (i, pair) in s.stated().alert_pairs().iter().flatten().enumerate() {
+        for (i, pair) in s.stated().alert_pairs().elements().enumerate() {
             let (Some(long), Some(short)) = (pair.long, pair.short) else { continue };
             if short.get() < long.get() {
                 continue;

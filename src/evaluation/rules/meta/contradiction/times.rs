@@ -235,7 +235,7 @@ fn others(w: &System<'_>, pairs: &mut Pairs) {
     }
     for f in w.failures() {
         pairs.percentiles(&f.at, ["duration.p50", "duration.p99"], f.stated().duration().as_ref());
-        for d in f.stated().scope().iter().flatten().filter_map(|s| w.dataset(s.strip_prefix("dataset.")?)) {
+        for d in f.stated().scope().elements().filter_map(|s| w.dataset(s.strip_prefix("dataset.")?)) {
             let text = "it is detected after {a}, but the RTO of the dataset is {b}";
             pairs.across((f.at.field("detect"), *f.stated().detect()), rto(&d), Repair::Raise, text);
         }

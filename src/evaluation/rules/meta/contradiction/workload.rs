@@ -70,7 +70,7 @@ pub(super) fn datasets(rule: &'static Rule, w: &System<'_>, x: &WorkloadView<'_>
     let (Some(entry), Some(named)) = (reach.entry, x.stated().datasets()) else { return };
     let reachable = || w.services().zip(&reach.services).filter(|(_, reached)| **reached).map(|(s, _)| s);
     for d in named.iter().filter_map(|d| w.dataset(d)) {
-        if reachable().any(|s| s.stated().datasets().iter().flatten().any(|has| has.id == *d.id)) {
+        if reachable().any(|s| s.stated().datasets().elements().any(|has| has.id == *d.id)) {
             continue;
         }
         let Some(entry) = w.service_at(entry) else { return };

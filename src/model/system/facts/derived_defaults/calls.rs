@@ -105,7 +105,7 @@ impl<'a> CallView<'a> {
     fn operations_of_callee(&self) -> Vec<OperationView<'a>> {
         let (w, mut all) = (self.system(), Vec::new());
         let Some(callee) = self.callee() else { return all };
-        for dataset in callee.raw.datasets.iter().flatten().filter_map(|id| w.dataset(id)) {
+        for dataset in callee.raw.datasets.elements().filter_map(|id| w.dataset(id)) {
             let is_to_dataset = |call: &CallView<'_>| call.raw.to.as_ref().is_some_and(|to| to.id == *dataset.id);
             let named: Option<Vec<_>> =
                 w.calls_from(callee.id).filter(is_to_dataset).map(|call| call.raw.operations.as_ref()).collect();
@@ -232,7 +232,7 @@ impl<'a> QueueView<'a> {
 
     /// The operations of its consumers.
     pub fn carried(&self) -> Vec<OperationView<'a>> {
-        self.raw.operations.iter().flatten().filter_map(|o| self.system().operation(o)).collect_vec()
+        self.raw.operations.elements().filter_map(|o| self.system().operation(o)).collect_vec()
     }
 
     /// The idempotency of a redelivery: stated, else that of its operations.
@@ -311,7 +311,7 @@ impl<'a> System<'a> {
     pub fn failure_of(&'a self, modes: &[FailureMode], entity: &FieldRef) -> Option<FailureView<'a>> {
         let striking =
             self.failures().filter(|f| f.raw.mode.is_some_and(|mode| modes.contains(&mode)) && f.strikes(entity));
-        striking.min_by_key(|f| !f.raw.scope.iter().flatten().any(|name| entity.reads(name)))
+        striking.min_by_key(|f| !f.raw.scope.elements().any(|name| entity.reads(name)))
     }
 
     /// The stance of the failure whose scope covers an entity (`dataset.orders`).
@@ -357,6 +357,6 @@ impl TransactionView<'_> {
 
     /// The operations it groups, resolved.
     pub fn carried(&self) -> Vec<OperationView<'_>> {
-        self.raw.operations.iter().flatten().filter_map(|o| self.system().operation(o)).collect_vec()
+        self.raw.operations.elements().filter_map(|o| self.system().operation(o)).collect_vec()
     }
 }
