@@ -202,3 +202,32 @@ fn a_timeout_covers_the_time_of_a_parallel_call() {
     assert!(row(&brief(true), "dataset.db", "hangs").starts_with("all requests fail after 1s"));
     assert!(row(&brief(false), "dataset.db", "hangs").starts_with("all requests fail after 1.4s"));
 }
+
+#[test]
+fn a_call_with_one_attempt_fails_at_a_lost_instance_until_traffic_moves() {
+    let chain = |upper: &str, lower: &str| {
+        let service = |id| format!("service.{id} = {{ replicas = 3, placement = ['eu/*'], capacity = '900/s' }}\n");
+        format!(
+            "schema = 6\nregion.eu.zones = ['a', 'b', 'c']\nworkload.web = {{ entry_service = 'a', rate_peak = '50/s' }}\n{}\
+             call.ab = {{ from = 'a', to = 'b', timeout = '1s', {upper} }}\n\
+             call.bc = {{ from = 'b', to = 'c', timeout = '200ms', {lower} }}",
+            ["a", "b", "c"].map(service).concat()
+        )
+    };
+    let (once, twice) = ("attempts = 1", "attempts = 2");
+    // Each exposed hop keeps two thirds: 1 - (2/3)^n.
+    for (upper, lower, in_zone, is_c_exposed) in [
+        (once, once, "70%", true),
+        (once, twice, "56%", false),
+        (twice, once, "33%", false),
+        (once, "attempts = 1, per_request = 0.5", "63%", true),
+        (once, "attempts = 1, fallback = 'default'", "56%", false),
+    ] {
+        let brief = chain(upper, lower);
+        let zone = row(&brief, "zone.eu/a", "zone fails");
+        assert!(zone.starts_with(&format!("{in_zone} of the requests fail until traffic moves")), "{lower}: {zone}");
+        let seen = |service| row(&brief, service, "an instance of");
+        assert!(seen("service.a").starts_with("errors only until traffic moves"), "{}", seen("service.a"));
+        assert_eq!(seen("service.c").starts_with("no errors"), !is_c_exposed, "{lower}: {}", seen("service.c"));
+    }
+}

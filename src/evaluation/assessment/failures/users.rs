@@ -4,7 +4,7 @@ use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{
     Backlog, Cause, FailingCall, Limit, Model, Requests, Served, Slowdown, Stop, Struck, Unit, World, healthy,
-    hot_share, instance_inputs, misdirected, steering_ms, still_reads, workloads_of,
+    hot_share, instance_inputs, misdirected, misdirected_below, steering_ms, still_reads, workloads_of,
 };
 use crate::model::system::callees::EdgeKind;
 use crate::text::listed;
@@ -93,15 +93,14 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
     let is_placed = open_answers(w, world, result, &mut own.waits_for);
     if parts.is_empty() {
         own.is_unknown = !is_known || !is_placed;
-        parts.push(
-            match () {
-                () if result.requests.is_empty() => "not known without a workload",
-                () if !is_known || !is_placed => "not known",
-                () if !own.waits_for.is_empty() => "no errors, if the capacity is enough",
-                () => "no errors",
-            }
-            .to_owned(),
-        );
+        let is_exposed = most_misdirected(w, world, result).is_some_and(|(_, lost)| lost >= NOTICEABLE);
+        let errors = if is_exposed { "errors only until traffic moves" } else { "no errors" };
+        parts.push(match () {
+            () if result.requests.is_empty() => "not known without a workload".to_owned(),
+            () if !is_known || !is_placed => "not known".to_owned(),
+            () if !own.waits_for.is_empty() => format!("{errors}, if the capacity is enough"),
+            () => errors.to_owned(),
+        });
     } else if !own.is_harmful && !own.undescribed.is_empty() {
         parts.push(format!("{} may stop, as no replicas are stated", listed(own.undescribed.clone(), 3)));
     }
@@ -370,18 +369,26 @@ pub(super) fn without_leader(d: &DatasetView<'_>, struck: &Struck) -> Option<Out
 /// The requests that go to a lost place until that is noticed, if some workload does better afterwards.
 fn rerouted(w: &System<'_>, world: &World, result: &Served) -> Option<String> {
     world.events.iter().any(|(event, _)| matches!(event, Event::Places(_) | Event::Partition(..))).then_some(())?;
-    let entries = w.graph.reach.iter().filter_map(|reach| reach.entry);
     let failing = result.requests.iter().map(|own| 1.0 - own.least_good).reduce(f64::min).unwrap_or(0.0);
-    let (entry, lost) = entries
-        .map(|entry| (entry, misdirected(w, world, &result.state, entry)))
-        .filter(|(_, lost)| *lost > failing)
-        .max_by(|a, b| a.1.total_cmp(&b.1))?;
+    let (entry, lost) = most_misdirected(w, world, result).filter(|(_, lost)| *lost > failing)?;
     // Each lost zone is taken to be the fullest.
     let is_zone = world.events.iter().all(|(event, _)| !event.has_region());
     let bound = if is_zone && w.service_at(entry).is_some_and(|s| s.is_spread_unevenly()) { "up to " } else { "" };
     let ms = steering_ms(w, world, &mut Provenance::new());
     let time = if ms > 0.0 { format!(" (TTL: {})", show_ms(ms)) } else { String::new() };
     Some(format!("{bound}{} of the requests fail until traffic moves{time}", whole_percent(lost)))
+}
+
+/// The entry with the largest share of requests that reach a lost instance, there or further down.
+fn most_misdirected(w: &System<'_>, world: &World, result: &Served) -> Option<(usize, f64)> {
+    // Calls are taken to stay in their region, and to cross its zones.
+    let crosses = world.events.iter().all(|(event, _)| !event.has_region());
+    let lost = |entry: usize| {
+        let at_entry = misdirected(w, world, &result.state, entry);
+        let below = if crosses { misdirected_below(w, &result.state, entry) } else { 0.0 };
+        (entry, at_entry + (1.0 - at_entry) * below)
+    };
+    w.graph.reach.iter().filter_map(|reach| reach.entry).map(lost).max_by(|a, b| a.1.total_cmp(&b.1))
 }
 
 /// The optional calls that fail.

@@ -1,9 +1,11 @@
 //! The time until requests find their way around a loss, and how much of it users notice.
 
+use super::model::Link;
 use super::state::losses;
 use super::{Model, State, World};
 use crate::evaluation::numbers::outcome::Event;
 use crate::evaluation::numbers::prelude::*;
+use crate::model::system::callees::EdgeKind;
 use crate::model::system::loss::{Part, is_zone_up};
 
 /// Clients hide a shorter interruption by retrying.
@@ -62,4 +64,36 @@ pub(crate) fn misdirected(w: &System<'_>, world: &World, state: &State, entry: u
     };
     let entering = w.workloads().zip(&w.graph.reach).filter(|(_, reach)| reach.entry == Some(entry));
     entering.map(|(x, _)| of_workload(x)).reduce(f64::max).unwrap_or(lost)
+}
+
+/// The share of the requests at an entry that fail further down, because a call with a single attempt goes to a lost instance.
+/// A call that is repeated hides such failures of everything below it.
+pub(crate) fn misdirected_below(w: &System<'_>, state: &State, entry: usize) -> f64 {
+    let model = Model::of(w);
+    let is_single = |link: &Link| {
+        let attempts = link.edge.call.and_then(|call| w.call_at(call)).map(|call| call.attempts());
+        let attempts = attempts.filter(Known::stated).and_then(|attempts| attempts.value);
+        link.edge.kind == EdgeKind::Waits && !link.policy.is_optional && attempts == Some(1)
+    };
+    let mut worst = 0.0_f64;
+    for source in model.sources.iter().filter(|source| source.is_workload() && source.entry == entry) {
+        let mut succeeds = vec![1.0_f64; model.parts.len()];
+        for &caller in model.order.iter().rev() {
+            for edge in model.parts[caller].edges.clone() {
+                let (link, calls) = (&model.links[edge], source.uses[edge].warm);
+                let callee = link.edge.to;
+                let left = state.conditions[callee].left;
+                // A service without any instance is down, which is no matter of routing.
+                if model.at[callee].kind != "service" || left <= 0.0 || !is_single(link) {
+                    continue;
+                }
+                let one = left.min(1.0) * succeeds[callee];
+                if !link.policy.avoids(1.0 - one) {
+                    succeeds[caller] *= if calls < 1.0 { 1.0 - calls * (1.0 - one) } else { one.powf(calls) };
+                }
+            }
+        }
+        worst = worst.max(1.0 - succeeds[entry]);
+    }
+    worst
 }

@@ -22,7 +22,7 @@ mod writes;
 
 pub(crate) use fields::unread;
 pub(crate) use gate::{Gate, Unit, busy_for, slots_for};
-pub(crate) use interruption::{misdirected, rediscovery, steering_ms, unnoticed_ms};
+pub(crate) use interruption::{misdirected, misdirected_below, rediscovery, steering_ms, unnoticed_ms};
 pub(crate) use limit::{Cause, Harm, Limit, load_inputs};
 pub(crate) use model::Model;
 pub(crate) use state::{State, Stop, Struck, instance_inputs, losses, still_reads};
