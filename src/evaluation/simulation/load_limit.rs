@@ -37,7 +37,7 @@ impl LoadLimit {
             (Some(load), None) => format!("It still recovers at {} requests/s, the highest load tried.", amount(load)),
             (Some(load), _) if load < self.present => format!("It recovers up to {} requests/s.", amount(load)),
             (Some(load), _) if load < 1.005 * self.present => {
-                "This is the highest load at which it recovers.".to_owned()
+                "This is about the highest load at which it recovers.".to_owned()
             }
             (Some(load), _) if load >= 2.0 * self.present => {
                 format!(

@@ -258,7 +258,13 @@ impl Scenario {
     /// Replaces the chart, and the numbers of the cause of a failure, by those of one larger run with the same verdict.
     pub(crate) fn sharpened(mut self, w: &System<'_>, options: &Options, control: &Control<'_>) -> Result<Self, Error> {
         let larger = Experiment::sized(w, &Design::new(w)?, &self.fault, options, Size::Shown)?;
-        if larger.design.scale >= self.scale || !matches!(self.verdict, Verdict::DoesNotRecover | Verdict::Recovers) {
+        // The text gives the size of a backlog that drains, which the chart of another run would contradict.
+        let is_replaceable = match self.verdict {
+            Verdict::DoesNotRecover => true,
+            Verdict::Recovers => !matches!(self.culprit, Culprit::Draining(_)),
+            _ => false,
+        };
+        if larger.design.scale >= self.scale || !is_replaceable {
             return Ok(self);
         }
         let log = match larger.run(options.seed, control) {
