@@ -237,6 +237,20 @@ fn a_finding_shows_its_consequence_and_what_the_fix_leaves() {
 }
 
 #[test]
+fn a_finding_on_an_implied_call_does_not_point_at_another_call() {
+    for sender in ["producer = 'api'", "producers = ['api']", "from = 'api'"] {
+        let text = format!(
+            "schema = 6\nworkload.w = {{ entry_service = 'web', rate_peak = '50/s' }}\n\
+             service = {{ web = {{}}, api = {{}}, mail = {{}} }}\n[queue.jobs]\non = 'mail'\n{sender}\n\
+             [call.unrelated]\nfrom = 'web'\nto = 'api'\n"
+        );
+        let out = Sandbox::new().write("a.brief.toml", &text).run(&["check", "--all"]).out;
+        let finding = out.split("\n\n").find(|own| own.contains("OVL-21:")).unwrap_or_else(|| panic!("{out}"));
+        assert!(!finding.contains("unrelated"), "{finding}");
+    }
+}
+
+#[test]
 fn the_effect_of_a_fix_is_measured_against_a_target_that_stays() {
     for (outer, inner, attempts) in [("1s", "400ms", 3), ("5s", "2s", 4), ("500ms", "300ms", 2)] {
         let text = format!(

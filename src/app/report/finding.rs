@@ -146,5 +146,7 @@ impl<'a> Fix<'a> {
 /// The line and column of the step of a finding, or else of its first field or entity that the file contains.
 pub(crate) fn position(finding: &rules::Finding, lines: &Lines<'_>) -> Option<(usize, usize)> {
     let step = finding.excerpt().and_then(|excerpt| place(excerpt.spot, lines));
-    step.or_else(|| finding.paths.iter().chain(&finding.at).find_map(|at| lines.place(&at.to_string())))
+    let mut written =
+        finding.paths.iter().chain(&finding.at).filter(|at| at.id.is_none_or(|id| lines.has(at.kind, &id)));
+    step.or_else(|| written.find_map(|at| lines.place(&at.to_string())))
 }

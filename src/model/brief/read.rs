@@ -294,6 +294,12 @@ impl<'t> Lines<'t> {
         Some(self.at_byte(nearest_span(&self.root, path)?.start))
     }
 
+    /// Whether the text itself has an entity. One that a short form implies has no line of its own.
+    pub(crate) fn has(&self, table: &str, id: &str) -> bool {
+        let entities = self.root.get_ref().as_table().and_then(|root| root.get(table)).map(Node::get_ref);
+        entities.is_some_and(|all| all.as_table().is_none_or(|by_id| by_id.contains_key(id)))
+    }
+
     /// The line and column of a byte within the text that a field holds.
     pub(crate) fn place_within(&self, path: &str, offset: usize) -> Option<(usize, usize)> {
         let node = path.split('.').try_fold(&self.root, |node, key| node.get_ref().as_table()?.get(key));
