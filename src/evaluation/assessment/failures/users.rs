@@ -388,7 +388,8 @@ fn most_misdirected(w: &System<'_>, world: &World, result: &Served) -> Option<(u
         let below = if crosses { misdirected_below(w, &result.state, entry) } else { 0.0 };
         (entry, at_entry + (1.0 - at_entry) * below)
     };
-    w.graph.reach.iter().filter_map(|reach| reach.entry).map(lost).max_by(|a, b| a.1.total_cmp(&b.1))
+    let entries: indexmap::IndexSet<usize> = w.graph.reach.iter().filter_map(|reach| reach.entry).collect();
+    entries.into_iter().map(lost).max_by(|a, b| a.1.total_cmp(&b.1))
 }
 
 /// The optional calls that fail.

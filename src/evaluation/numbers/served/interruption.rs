@@ -83,7 +83,7 @@ pub(crate) fn misdirected_below(w: &System<'_>, state: &State, entry: usize) -> 
                 let (link, calls) = (&model.links[edge], source.uses[edge].warm);
                 let callee = link.edge.to;
                 let left = state.conditions[callee].left;
-                // A service without any instance is down, which is no matter of routing.
+                // A service without any instance is down, whatever the routing.
                 if model.at[callee].kind != "service" || left <= 0.0 || !is_single(link) {
                     continue;
                 }
