@@ -41,6 +41,10 @@ pub mod suspicion;
 pub mod tail;
 pub mod zipf;
 
+#[cfg(test)]
+#[path = "../../tests/suite/support/sweep.rs"]
+mod sweep;
+
 /// An argument outside the domain of a formula.
 #[derive(Debug, Clone, PartialEq, thiserror::Error)]
 #[error("{what}: found {found}, expected {expected}")]

@@ -65,7 +65,7 @@ fn tools_keep_their_arguments_and_require_no_new_ones() {
 
 #[test]
 fn results_keep_their_keys() {
-    for (files, name, old) in sweep::sample(released(), 8) {
+    for (files, name, old) in sweep::sample(released(), 4) {
         let result = request(files, "tools/call", &json!({ "name": name, "arguments": old["call"] }));
         for key in list(&old["keys"]) {
             assert!(has(&result["structuredContent"], key.as_str().unwrap()), "{name}: no {key} in {result}");

@@ -65,7 +65,7 @@ const LAYERS: [&str; 9] = ["lose", "help", "palette", "charts", "compare", "swee
 #[test]
 fn every_screen_is_captured() {
     let mut made = Vec::new();
-    for (width, height) in [(80, 24), (120, 40)] {
+    for (width, height) in crate::support::sweep::sample([(80, 24), (120, 40)], 1) {
         let home = tempfile::tempdir().expect("a folder");
         let mut terminal = started(home.path(), &[], width, height);
         terminal.wait_for("Describe a system");

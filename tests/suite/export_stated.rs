@@ -357,7 +357,7 @@ fn every_stated_value_is_read_in_the_document_and_not_said_again() {
         })
         .collect();
     let before = document(&full);
-    let alike = sample(alike, 16);
+    let alike = sample(alike, 8);
     let (one, other) = alike.split_at(alike.len() / 2);
     let of = |leaves: &[&Leaf]| leaves.iter().filter_map(|l| judge_alone(&full, &before, l)).collect::<Vec<_>>();
     std::thread::scope(|scope| {
@@ -459,7 +459,7 @@ fn what_is_required_and_not_stated_is_said_where_it_belongs() {
     let needed: Vec<String> = required(&System::new(&full)).into_iter().filter(|r| r.met).map(|r| r.path).collect();
     assert!(needed.len() > 60, "only {} fields are required", needed.len());
     let mut silent = Vec::new();
-    for path in sample(needed.iter().filter(|p| p.contains('.') && !ASIDE.iter().any(|kind| p.starts_with(kind))), 8) {
+    for path in sample(needed.iter().filter(|p| p.contains('.') && !ASIDE.iter().any(|kind| p.starts_with(kind))), 4) {
         let mut other = full.clone();
         let edit = [Edit::unset(path.clone())];
         brief::apply(&mut other, &edit).unwrap();

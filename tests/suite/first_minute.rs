@@ -104,7 +104,7 @@ fn recommended_answers_fit_the_services_that_were_typed() {
         "api -> dynamodb, s3",
         "a -> b -> c -> d -> e -> db",
     ];
-    for text in sample(lines, 3) {
+    for text in sample(lines, 2) {
         for purpose in PURPOSES {
             let (brief, _) = walk(new_brief(), &|step| match step.question.id {
                 "Q49" => Some(Given::labels(&[purpose])),

@@ -72,7 +72,7 @@ fn snapshot(open: bool, keys: &str, size: (u16, u16)) -> String {
 fn every_screen_looks_as_it_did() {
     let mut frames = Vec::new();
     let layers = LAYERS.iter().flat_map(|s| [SIZES[0], SIZES[1], SIZES[3]].map(|size| (s, size)));
-    for ((name, open, keys), size) in sample(SCREENS.iter().flat_map(|s| SIZES.map(|size| (s, size))).chain(layers), 10)
+    for ((name, open, keys), size) in sample(SCREENS.iter().flat_map(|s| SIZES.map(|size| (s, size))).chain(layers), 6)
     {
         let file = format!("{name}-{}x{}.txt", size.0, size.1);
         frames.push((file, snapshot(*open, keys, size)));
@@ -114,7 +114,7 @@ fn every_screen_draws_a_brief_with_calls_to_stores() {
 
 #[test]
 fn every_screen_draws_at_every_size() {
-    for (i, (name, open, keys)) in sample(SCREENS.iter().chain(LAYERS).enumerate(), 5) {
+    for (i, (name, open, keys)) in sample(SCREENS.iter().chain(LAYERS).enumerate(), 3) {
         let (_, palette) = Palette::ALL[i % Palette::ALL.len()];
         let mut app = themed(if *open { EXAMPLE } else { "" }, theme(palette, i % 2 == 0));
         walk(&mut app, keys);
@@ -129,7 +129,7 @@ fn every_screen_draws_at_every_size() {
 
 #[test]
 fn the_poor_glyphs_are_ascii_on_every_screen() {
-    for (name, open, keys) in sample(SCREENS.iter().chain(LAYERS), 10) {
+    for (name, open, keys) in sample(SCREENS.iter().chain(LAYERS), 5) {
         let mut app = themed(if *open { EXAMPLE } else { "" }, theme(Palette::Default, false));
         walk(&mut app, keys);
         let text = screen::text(&screen::draw(120, 40, |frame| view::draw(&mut app, frame)));

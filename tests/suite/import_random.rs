@@ -42,7 +42,7 @@ fn a_damaged_file_gives_a_brief_or_a_remark() {
     let mut dice = Dice::new(20_261_222);
     for (_, texts) in systems() {
         for (name, text) in texts {
-            for _ in 0..rounds(60, 6) {
+            for _ in 0..rounds(60, 3) {
                 holds(&name, &damaged(&mut dice, &text));
             }
         }

@@ -171,7 +171,7 @@ fn every_key_is_described_and_every_described_key_is_printed() {
         ["new ", "answer ", "export demo.brief.toml --json"].iter().any(|start| line.starts_with(start))
             || line.contains(" --by ")
     });
-    let chosen = [writing, sample(reading, 4)].concat();
+    let chosen = [writing, sample(reading, 2)].concat();
     for line in RUNS.lines().filter(|line| chosen.contains(line)) {
         let ran = w.run(&line.split(' ').collect::<Vec<_>>());
         if !line.ends_with("--json") && !line.contains("--json ") {

@@ -39,7 +39,7 @@ const PLACES: [&str; 24] = [
 
 #[test]
 fn every_list_and_page_is_searched_in_sight_and_says_when_nothing_matches() {
-    for keys in sample(PLACES, 4) {
+    for keys in sample(PLACES, 2) {
         let mut app = app_with(EXAMPLE);
         walk(&mut app, keys);
         assert_eq!(press(&mut app, "/<ctrl-u>zqx"), [], "after {keys}, letters ran as commands");

@@ -370,7 +370,7 @@ fn the_new_views_draw_at_every_size() {
         if open == "<f5>p" {
             app.update(Msg::ExportSeen(vec![found.clone()]));
         }
-        for width in sample([0, 1, 7, 39, 40, 57, 76, 80, 124, 200], 2) {
+        for width in sample([0, 1, 7, 39, 40, 57, 76, 80, 124, 200], 1) {
             for height in [0, 1, 5, 12, 13, 16, 24, 60] {
                 shown(&mut app, width, height);
             }

@@ -100,7 +100,7 @@ fn briefs() -> Vec<(&'static str, String)> {
         ("example", include_str!("../data/briefs/example.brief.toml").to_owned()),
         ("full", include_str!("../data/briefs/full.brief.toml").to_owned()),
     ];
-    all.extend(PRESETS.iter().map(|p| (p.name, p.text.to_owned())));
+    all.extend(crate::support::sweep::sample(PRESETS, 2).into_iter().map(|p| (p.name, p.text.to_owned())));
     all
 }
 

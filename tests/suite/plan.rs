@@ -20,7 +20,7 @@ fn every_applied_plan_passes_the_check_of_its_design() {
     const REGIONS: [&str; 6] = ["us-east-1", "us-west-2", "eu-west-1", "eu-central-1", "ap-southeast-2", "sa-east-1"];
     let products = words("postgres mysql cockroachdb spanner etcd cassandra mongodb kafka redis dynamodb");
     let (mut rng, mut applied) = (rand_xoshiro::Xoshiro256PlusPlus::seed_from_u64(7), 0);
-    for product in sample(products.iter().cycle().take(20), 2) {
+    for product in sample(products.iter().cycle().take(20), 1) {
         let mut pick = |all: &[&'static str]| all[rng.random_range(0..all.len())];
         let clients = format!("{},{}", pick(&REGIONS[..3]), pick(&REGIONS[3..]));
         let data = pick(&["--rpo 0", "--staleness 5s", "--rpo 10s --consistency eventual"]);

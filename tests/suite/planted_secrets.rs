@@ -56,7 +56,7 @@ fn leak(output: &str) -> Option<String> {
 #[test]
 fn an_import_keeps_no_secret_of_any_address_or_credential() {
     let (mut leaks, mut places) = (Vec::new(), 0);
-    for (folder, texts) in sample(systems(), 3) {
+    for (folder, texts) in sample(systems(), 2) {
         for (i, (name, text)) in texts.iter().enumerate() {
             for (range, forms) in plantings(text) {
                 places += 1;

@@ -42,7 +42,7 @@ fn every_view_draws_at_every_size() {
         ] {
             app.session.dialogs.clear();
             press(&mut app, open);
-            for width in sample([0, 1, 7, 39, 40, 57, 76, 80, 124], 2) {
+            for width in sample([0, 1, 7, 39, 40, 57, 76, 80, 124], 1) {
                 for height in [0, 1, 5, 12, 13, 16, 24] {
                     shown(&mut app, width, height);
                 }

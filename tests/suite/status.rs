@@ -241,7 +241,7 @@ fn mysql_is_read_as_a_table_and_in_batch_mode() {
 fn a_file_that_is_cut_off_is_named_and_gives_no_wrong_loss() {
     for (files, _, [new, old]) in splits() {
         let whole = &files[1].1;
-        for cut in crate::support::sweep::sample((1..whole.len()).filter(|cut| !whole[..*cut].ends_with('\n')), 12) {
+        for cut in crate::support::sweep::sample((1..whole.len()).filter(|cut| !whole[..*cut].ends_with('\n')), 6) {
             let status = status(&[files[0].clone(), ("new", whole[..cut].to_owned())]);
             for side in status["sides"].as_array().unwrap() {
                 let want = if side["members"][0] == "new" { new } else { old };

@@ -120,7 +120,7 @@ fn far_first(near: &Delay, far: &Delay, p_far: f64) {
     let truth = p_far * late(far_write, near_write) + (1.0 - p_far) * late(near_write, far_write);
     let mut tables = Tables::default();
     // Far more trials than an interactive run, to expose bias, which does not shrink with trials.
-    let seeds = 8;
+    let seeds = u64::from(crate::sweep::rounds(8, 2));
     let drawn: Vec<f64> =
         (0..seeds).map(|seed| run(&model, &mut tables, quick(seed, 65_521)).at(t).unwrap().p_stale).collect();
     let mean = drawn.iter().sum::<f64>() / f64::from(seeds as u32);

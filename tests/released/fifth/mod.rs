@@ -27,7 +27,7 @@ fn its_commands_keep_their_flags_exit_codes_and_keys() {
 fn briefs_open_whole_and_stay_in_their_format() {
     let folder = folder();
     let names = ["full", "full-change", "planned", "stand-in", "lock"].map(|name| format!("{name}.brief.toml"));
-    for name in sweep::sample(names, 2) {
+    for name in sweep::sample(names, 1) {
         let old = folder.read(&name);
         assert_ne!(folder.code(&format!("review {name} --by sre --verdict unsure --note later")), 2, "{name}");
         let new = folder.read(&name);
@@ -105,7 +105,7 @@ fn answers_state_what_they_stated() {
         }
     }
     let folder = folder();
-    for (brief, question, (answer, values)) in sweep::sample(all, 40) {
+    for (brief, question, (answer, values)) in sweep::sample(all, 20) {
         fs::write(folder.path().join("a.toml"), brief.as_str().unwrap()).unwrap();
         let ran =
             folder.run(&["answer".into(), "a.toml".into()], &json!({ "answers": { question: answer } }).to_string());

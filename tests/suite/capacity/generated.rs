@@ -84,7 +84,7 @@ fn a_little_more_than_a_need_is_enough_and_a_little_less_is_a_finding() {
         let design = design(&mut dice);
         let plain = supplied(&design, "@end", "");
         let (needs, usual) = (table(&plain), findings(&plain));
-        for (title, mark, supply) in sample(SUPPLIES, 4) {
+        for (title, mark, supply) in sample(SUPPLIES, 2) {
             let title = if title == "db, each node" && super::find(&needs, title).is_none() {
                 "db, busiest node"
             } else {

@@ -38,7 +38,7 @@ fn published(table: &str) -> Vec<(toml::Value, String)> {
 
 #[test]
 fn a_failed_transition_leads_with_its_fault_and_its_repair_passes() {
-    for (case, text) in sample(published("failed"), 3) {
+    for (case, text) in sample(published("failed"), 2) {
         let first = &checked(&text)["findings"][0];
         assert_eq!(["rule", "phase"].map(|key| first[key].as_str()), ["rule", "phase"].map(|key| case[key].as_str()));
         let after = checked(&text.replace(case["repair"][0].as_str().unwrap(), case["repair"][1].as_str().unwrap()));

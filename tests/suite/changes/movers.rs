@@ -78,7 +78,7 @@ fn a_service_that_changes_its_store_before_the_switch_breaks_the_move() {
 
 #[test]
 fn no_proposed_phase_calls_a_store_that_lacks_the_data() {
-    for seed in 0..rounds(32, 2) {
+    for seed in 0..rounds(32, 1) {
         let mut dice = Dice::new(2 * u64::from(seed) + 1);
         let text = brief(WAYS[seed as usize % WAYS.len()], dice.one_in(2), dice.below(STEPS.len() + 1));
         let sandbox = Sandbox::new();

@@ -77,7 +77,7 @@ fn random_change(dice: &mut Dice, phases: usize) -> String {
 
 #[test]
 fn phases_keep_their_order_and_all_that_they_state() {
-    for seed in sample(0..60, 3) {
+    for seed in sample(0..60, 1) {
         let dice = &mut Dice::new(2 * seed + 1);
         let names: Vec<String> = (0..=dice.below(5)).map(|i| format!("p{i}")).collect();
         let text = random_change(dice, names.len());

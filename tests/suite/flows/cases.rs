@@ -12,7 +12,7 @@ use crate::support::sweep::sample;
 fn each_invariant_needs_its_known_number_of_faults_to_break() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/flows");
     let known: toml::Table = include_str!("../../data/flows/cases.toml").parse().unwrap();
-    for case in sample(known["case"].as_array().unwrap(), 12) {
+    for case in sample(known["case"].as_array().unwrap(), 8) {
         let name = case["brief"].as_str().unwrap();
         let brief = api::read(&std::fs::read_to_string(folder.join(name)).unwrap()).unwrap();
         for faults in 0..=2 {

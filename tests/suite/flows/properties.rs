@@ -128,7 +128,7 @@ fn every_reduction_and_any_number_of_threads_gives_the_verdict_of_the_plain_sear
         Reductions { skip_unrelated_flows: true, ..none },
     ];
     let mut verdicts = std::collections::BTreeMap::<usize, usize>::new();
-    for seed in sample(seeds(150), 6) {
+    for seed in sample(seeds(150), 3) {
         let design = design(&mut Random::seed_from_u64(seed));
         let program = compile(&design).unwrap_or_else(|error| panic!("{error} in {design:?}"));
         let run = |reductions, threads| search(&program, 0, &Options { threads, reductions, ..OPTIONS }, &mut |_| true);

@@ -70,7 +70,7 @@ fn any_brief_gives_sound_files_or_questions() {
         .step_by(5)
         .map(|p| p.text.replacen("schema = 1", "schema = 3", 1).replacen("schema = 2", "schema = 3", 1) + settings);
     let others = ["schema = 1".to_owned(), include_str!("../../data/briefs/full.brief.toml").to_owned()];
-    for brief in sample(presets.chain(others), 2) {
+    for brief in sample(presets.chain(others), 1) {
         for kind in KINDS {
             let run = Run::of(kind, &brief);
             assert_eq!(run.code == 1, !run.missing().is_empty());

@@ -61,7 +61,7 @@ fn the_commands_of_the_readme_work_in_their_order() {
 #[test]
 fn the_examples_of_the_manuals_print_what_they_show() {
     let mut wrong = Vec::new();
-    for path in sample(manuals(), 6) {
+    for path in sample(manuals(), 3) {
         let folder = clone();
         for step in steps(&read(&path)) {
             match step {

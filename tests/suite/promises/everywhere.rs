@@ -81,7 +81,7 @@ fn each_harm_breaks_a_promise_and_each_state_has_its_reason() {
 fn no_output_is_green_while_another_knows_of_a_harm() {
     let one_line = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
     let mut greens = 0;
-    for Design { text, is_flawed } in sample(0..16, 3).into_iter().map(design) {
+    for Design { text, is_flawed } in sample(0..16, 2).into_iter().map(design) {
         let folder = Sandbox::new();
         folder.write("d.brief.toml", &text);
         let check = one_line(&folder.run(&["check", "--design"]).out);

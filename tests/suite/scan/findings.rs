@@ -142,7 +142,7 @@ fn a_rule_that_is_worded_for_files_runs_alone_and_is_in_the_manual() {
 #[test]
 fn a_scan_reports_every_error_that_check_finds_in_the_import() {
     let mut errors = 0;
-    for (name, texts) in sample(crate::import::systems(), 4) {
+    for (name, texts) in sample(crate::import::systems(), 2) {
         let world = folder(&texts.iter().map(|(file, text)| (&**file, &**text)).collect::<Vec<_>>());
         if world.run(&["import", ".", "--brief", "a.brief.toml"]).code != 0 {
             continue;

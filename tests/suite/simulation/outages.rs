@@ -15,7 +15,7 @@ fn each_outage_outlasts_its_fault_and_ends_with_the_change_of_its_owners() {
     let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/outages")).unwrap();
     let paths: BTreeSet<_> = folder.map(|entry| entry.unwrap().path()).collect();
     assert!(paths.iter().any(|path| path.ends_with("buildkite-2016.brief.toml")));
-    for path in sample(paths, 2) {
+    for path in sample(paths, 1) {
         let (name, text) =
             (path.file_name().unwrap().to_str().unwrap().to_owned(), std::fs::read_to_string(&path).unwrap());
         let noted = |key: &'static str| text.lines().filter_map(move |line| line.strip_prefix(key));

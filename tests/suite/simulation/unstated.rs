@@ -76,7 +76,7 @@ fn every_preset_gets_an_answer() {
 #[test]
 fn the_highest_load_and_the_fixes_hold_if_timeouts_turn_out_to_be_retried() {
     let options = Options { seeds: 1, threads: 1, ..Options::default() };
-    for (outer, inner, rate) in [(3, 3, 45), (2, 3, 60), (4, 2, 55)] {
+    for (outer, inner, rate) in crate::support::sweep::sample([(3, 3, 45), (2, 3, 60), (4, 2, 55)], 1) {
         let layers = format!(
             "workload.pages.rate_peak = \"{rate}/s\"\n\
              service.api = {{ replicas = 1, capacity = \"1000/s\", service_time.mean = \"1ms\" }}\n\

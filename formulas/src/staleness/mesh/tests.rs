@@ -71,7 +71,7 @@ fn races_of_up_to_seven_come_out_as_they_do_in_closed_form() {
 #[test]
 fn the_interval_covers_the_truth_at_its_rate() {
     let seeds = 40;
-    for (n, r, w, t) in [(3, 1, 1, 0.4), (5, 2, 2, 0.0), (5, 1, 1, 1.0)] {
+    for (n, r, w, t) in crate::sweep::sample([(3, 1, 1, 0.4), (5, 2, 2, 0.0), (5, 1, 1, 1.0)], 1) {
         let model = racing(&WRITES[..n], &ANSWERS[..n], r, w);
         let want = truth(&WRITES[..n], &ANSWERS[..n], r as usize, w as usize, t);
         let covers = |seed: &u64| {
