@@ -33,8 +33,12 @@ fn sources(below: &str) -> Vec<(PathBuf, String)> {
 }
 
 /// The crates that are one layer each, with the folder that their sources count as.
-pub(super) const CRATES: [(&str, &str); 3] =
-    [("crates/flows/src", "compiler"), ("crates/formulas/src", "formulas"), ("crates/simulation/src", "engine")];
+pub(super) const CRATES: [(&str, &str); 4] = [
+    ("crates/arithmetic/src", "arithmetic"),
+    ("crates/flows/src", "compiler"),
+    ("crates/formulas/src", "formulas"),
+    ("crates/simulation/src", "engine"),
+];
 
 /// The sources of all crates, each with its path below `src`.
 pub(super) fn program() -> Vec<(PathBuf, String)> {

@@ -72,7 +72,9 @@ fn assert_usable(all: Vec<Value>) {
     assert!(all.len() > 50, "only {} packages are known", all.len());
     for package in all {
         let name = package["name"].as_str().unwrap_or_default();
-        if ["dsbench", "dsbench-core", "dsbench-flows", "dsbench-formulas", "dsbench-simulation"].contains(&name) {
+        if ["dsbench", "dsbench-arithmetic", "dsbench-core", "dsbench-flows", "dsbench-formulas", "dsbench-simulation"]
+            .contains(&name)
+        {
             continue;
         }
         let license = package["license"].as_str().unwrap_or("no licence");

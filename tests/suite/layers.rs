@@ -14,6 +14,7 @@ const LAYERS: &[(&str, &str)] = &[
     ("parallel", ""),
     ("order", ""),
     ("collect", ""),
+    ("arithmetic", ""),
     ("formulas", ""),
     ("geography", ""),
     ("templates", ""),
