@@ -76,7 +76,7 @@ pub(crate) struct State {
     /// By edge, the mean round trip among the regions that are left, ms; empty unless one is lost.
     pub(super) trips_ms: Vec<f64>,
     /// The side of a partition that requests leave.
-    pub(super) abandoned: Vec<Part>,
+    pub abandoned: Vec<Part>,
     /// A part that they need and that side lacks.
     pub one_sided: Option<usize>,
 }
@@ -135,6 +135,14 @@ pub(crate) fn instance_inputs(s: &ServiceView<'_>, world: &World) -> Provenance 
             t.take(s.spread());
         } else {
             t.require(s.placement());
+        }
+        // No loss reaches the instances in a region without zones.
+        for place in s.placement().value.iter().flatten() {
+            if let Some(region) = place.strip_suffix("/*").filter(|region| *region != "*")
+                && s.system().zones_of(std::slice::from_ref(place)).is_empty()
+            {
+                t.wait_for(FieldRef::entity("region", &region.into()).field("zone"));
+            }
         }
         t.mention(s.replicas());
         if s.stated().replicas().is_none() && s.runs_on_standby(&places) {
