@@ -92,7 +92,10 @@ fn sentences(text: &str) -> Vec<String> {
             out.push(String::new());
         }
     }
-    out.iter().map(|s| s.trim().trim_matches('*').trim().to_owned()).filter(|s| !s.is_empty()).collect_vec()
+    out.iter()
+        .map(|s| s.trim().trim_matches('*').trim().replacen("Fix:* ", "Fix: ", 1))
+        .filter(|s| !s.is_empty())
+        .collect_vec()
 }
 
 #[cfg(test)]
