@@ -103,6 +103,11 @@ pub enum Command {
         "some answers are invalid; the others were applied",
     ))]
     Answer(c::answer::Args),
+    #[command(after_help = usage(
+        &["limit", "limit job", "limit threads checkout.brief.toml time=2s threads=50"],
+        "",
+    ))]
+    Limit(c::limit::Args),
     #[command(after_help = usage(&["derive checkout.brief.toml", "derive checkout.brief.toml --only D20 --sensitivity"], ""))]
     Derive(c::derive::Args),
     #[command(after_help = usage(
@@ -125,7 +130,7 @@ pub enum Command {
     Fix(c::fix::Args),
     #[command(after_help = usage(
         &["export checkout.brief.toml", "export checkout.brief.toml --with svg", "export checkout.brief.toml --check"],
-        "with --check, a document is missing or out of date; otherwise, only some documents were written",
+        "with --check, a document is missing or out of date, or a claim is false; otherwise, only some documents were written",
     ))]
     Export(c::export::Args),
     #[command(after_help = c::generate::help())]
@@ -164,7 +169,7 @@ pub enum Command {
     Mcp(c::mcp::Args),
     #[command(after_help = usage(&["explain RTY-02", "explain call.gateway-orders.timeout"], ""))]
     Explain(c::explain::Args),
-    #[command(after_help = usage(&["calc --list", "calc quorum --n 5 --r 2 --w 4"], ""))]
+    #[command(after_help = usage(&["calc \"150/s x 12 s\"", "calc \"api.instances x 50 @zone\" --brief checkout.brief.toml", "calc --list", "calc quorum --n 5 --r 2 --w 4"], "the line is a test or a claim, and it does not hold"))]
     Calc(super::calc::Args),
     #[command(after_help = usage(&["reference", "reference patterns"], ""))]
     Reference(c::reference::Args),

@@ -11,6 +11,7 @@ pub mod commands;
 pub mod complete;
 pub mod effects;
 pub mod error;
+mod limits;
 mod loading;
 pub mod output;
 mod overview;

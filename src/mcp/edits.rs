@@ -49,7 +49,7 @@ fn words(problems: &[Problem]) -> Vec<String> {
 fn merge(brief: &Brief, path: &str, json: &Json, out: &mut Vec<Result<Edit, String>>) {
     let has_fields = || match named(path) {
         Ok(Named::Entity { .. }) => true,
-        Ok(Named::Field(field)) => matches!((field.ty)(), Ty::Record(_) | Ty::Map(_)),
+        Ok(Named::Field(field)) => matches!((field.ty)(), Ty::Record(_) | Ty::Map(_)) || path == "values",
         _ => false,
     };
     // A file lists the zones of a region in this short form.

@@ -2,6 +2,7 @@
 
 pub(crate) mod clip;
 pub mod diff;
+pub(crate) mod markdown;
 
 use std::fmt::Display;
 

@@ -62,8 +62,14 @@ fn not_in(text: &str, wanted: fn(&Field) -> bool) -> Vec<String> {
 
 #[test]
 fn every_field_of_the_format_stands_in_the_full_brief_or_in_that_of_a_change() {
-    let lacking = [FULL, crate::changes::EVERY_FIELD, crate::changes::STORE_CALLS, crate::capacity::EVERY_FIELD]
-        .map(|text| not_in(text, |_| true));
+    let lacking = [
+        FULL,
+        crate::changes::EVERY_FIELD,
+        crate::changes::STORE_CALLS,
+        crate::capacity::EVERY_FIELD,
+        crate::worksheet::PAYMENTS,
+    ]
+    .map(|text| not_in(text, |_| true));
     let all_lack = |path: &&String| lacking.iter().all(|own| own.iter().any(|other| path.starts_with(other)));
     assert_eq!(lacking.iter().flatten().filter(all_lack).collect::<Vec<_>>(), Vec::<&String>::new());
 }
@@ -216,7 +222,7 @@ fn hostile_files_are_refused_in_words() {
     let newer = brief::read("schema = 9\n[brief]\nfuture = 1\n").unwrap_err();
     assert_eq!(newer.len(), 1);
     assert!(newer[0].to_string().contains("newer version of dsbench"), "{}", newer[0]);
-    assert!(brief::read("# a\n").unwrap_err()[0].to_string().contains("schema = 6"));
+    assert!(brief::read("# a\n").unwrap_err()[0].to_string().contains("schema = 7"));
     let syntax = brief::read("schema = 1\n[brief\ntitle = = 3\n").unwrap_err();
     assert!(syntax.len() >= 2, "several syntax errors at once: {syntax:?}");
 }

@@ -400,8 +400,13 @@ fn the_full_brief_and_that_of_a_change_state_every_field() {
         let pattern: Vec<&str> = path.split('.').collect();
         pattern.len() == steps.len() && pattern.iter().zip(steps).all(|(p, s)| *p == "*" || p == s)
     };
-    let changes = [crate::changes::EVERY_FIELD, crate::changes::STORE_CALLS, crate::capacity::EVERY_FIELD]
-        .map(|text| Value::Table(text.parse().unwrap()));
+    let changes = [
+        crate::changes::EVERY_FIELD,
+        crate::changes::STORE_CALLS,
+        crate::capacity::EVERY_FIELD,
+        crate::worksheet::PAYMENTS,
+    ]
+    .map(|text| Value::Table(text.parse().unwrap()));
     let in_change = |path: &str| {
         let below = |all: Vec<Value>, key: &str| {
             let fields = all.iter().filter_map(|own| own.get(0).unwrap_or(own).as_table()).flatten();

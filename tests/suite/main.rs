@@ -147,3 +147,4 @@ mod typed;
 mod verify;
 mod words;
 mod worked_examples;
+mod worksheet;

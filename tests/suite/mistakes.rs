@@ -64,7 +64,7 @@ fn one_cause_gives_one_message() {
         ),
         (
             of("[brief]\nschema = 1\n"),
-            "2:1: brief.schema: found a key inside a table, expected `schema = 6` before the first table",
+            "2:1: brief.schema: found a key inside a table, expected `schema = 7` before the first table",
         ),
     ];
     for (said, want) in cases {

@@ -41,6 +41,7 @@ const REPORTED_BY: &[(&str, &[&str])] = &[
     ("D57", &["OVL-17"]),
     ("D59", &["OVL-16", "OVL-02"]),
     ("D60", &["SLO-17", "SLO-04", "SLO-11"]),
+    ("D61", &["LIM-01"]),
 ];
 
 fn briefs(folder: &Path, found: &mut Vec<PathBuf>) {

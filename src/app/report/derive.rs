@@ -4,9 +4,11 @@ use serde::Serialize;
 
 use super::capacity::Capacity;
 use super::figure::{Figure, Scalar};
+use super::limits;
 use super::list::LazyList;
 use crate::collect::CollectVec;
 use crate::evaluation::numbers;
+use crate::evaluation::numbers::checks::Worksheet;
 use crate::evaluation::numbers::sensitivity::{Deciding, Influence, deciding, sensitivity};
 use crate::evaluation::numbers::sizing::Sizing;
 use crate::model::brief::Brief;
@@ -32,6 +34,10 @@ pub(crate) struct DeriveReport<'a> {
     schema: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
     capacity: Option<Capacity<'a>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    checks: Vec<limits::Check<'a>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    limits: Vec<limits::Limit<'a>>,
     figures: LazyList<'a, DerivedFigure<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     deciding: Option<Vec<DecidingDefault<'a>>>,
@@ -72,6 +78,7 @@ struct AffectedFigure<'a> {
 pub(crate) fn report<'a>(
     figures: &'a [numbers::Figure],
     capacity: Option<&'a Sizing>,
+    sheet: Option<&'a Worksheet>,
     sensitivity: Option<&'a Sensitivity>,
 ) -> DeriveReport<'a> {
     let figures = LazyList::new(move || {
@@ -83,7 +90,14 @@ pub(crate) fn report<'a>(
         })
     });
     let deciding = sensitivity.map(|s| s.deciding.iter().map(deciding_default).collect_vec());
-    DeriveReport { schema: "dsbench/derive/1", capacity: capacity.map(Capacity::new), figures, deciding }
+    DeriveReport {
+        schema: "dsbench/derive/1",
+        capacity: capacity.map(Capacity::new),
+        checks: sheet.iter().flat_map(|sheet| &sheet.checks).map(limits::Check::new).collect_vec(),
+        limits: sheet.map(limits::Limit::all).unwrap_or_default(),
+        figures,
+        deciding,
+    }
 }
 
 fn influence(input: &Influence) -> InputInfluence {

@@ -21,6 +21,8 @@ pub(crate) struct ExportedFile {
     pub blocks: Vec<ChangedBlock>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub false_claims: Vec<String>,
 }
 
 pub(crate) fn report<'a>(files: impl Iterator<Item = &'a ExportedFile>) -> ExportReport<'a> {

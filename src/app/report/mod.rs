@@ -37,6 +37,7 @@ pub(crate) mod figure;
 pub(crate) mod files;
 pub(crate) mod finding;
 pub(crate) mod input;
+pub(crate) mod limits;
 mod list;
 
 /// A report as a JSON tree, for the public functions that return one.

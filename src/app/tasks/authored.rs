@@ -10,7 +10,7 @@ use crate::app::store::export_target::OutDir;
 use crate::app::store::source_link::other_brief;
 use crate::app::store::{self, error::shown};
 use crate::collect::CollectVec;
-use crate::documents::export::blocks::{MarkerProblem, Update, has_markers, skipped};
+use crate::documents::export::blocks::{MarkerProblem, Update, has_markers, has_placeholders, skipped};
 use crate::documents::export::{Export, Standing, is_same_record, origin, standing, update_of};
 use crate::evaluation::assessment::Assessment;
 use crate::text::some_of;
@@ -63,6 +63,7 @@ pub(crate) fn plan<'a>(
     } else {
         document.text.clone_from(&authored.update.text);
     }
+    document.false_claims = located(&authored.path, &authored.update.false_claims);
     document.authored = Some(authored);
     Ok(all)
 }
@@ -75,7 +76,14 @@ pub(crate) fn plan_into<'a>(
 ) -> Result<(PathBuf, Planned<'a>), Failure> {
     let text = store::load::read(file)?;
     let old = if text.bom { format!("\u{feff}{}", text.body) } else { text.body };
-    if !has_markers(&old) {
+    let has_figures = has_placeholders(&old);
+    let takes_figures = has_figures && assessment.brief().has_live_text();
+    if !has_markers(&old) && !takes_figures {
+        if has_figures {
+            let failure =
+                Failure::new(format_args!("{} has no markers, and braces are text for {}", shown(file), shown(brief)));
+            return Err(failure.hint("write `schema = 7` in the brief to have them calculated"));
+        }
         let skipped = located(file, &skipped(&old));
         if !skipped.is_empty() {
             return Err(Failure::at(skipped));
@@ -90,7 +98,8 @@ pub(crate) fn plan_into<'a>(
     authored.update.absent.retain(|name| *name == "status");
     let (name, text) =
         (file.file_name().unwrap_or_default().to_string_lossy().into_owned(), authored.update.text.clone());
-    Ok((folder.into(), Planned { brief, name, text, keeps_backup: true, authored: Some(authored) }))
+    let false_claims = located(file, &authored.update.false_claims);
+    Ok((folder.into(), Planned { brief, name, text, keeps_backup: true, authored: Some(authored), false_claims }))
 }
 
 fn located(file: &Path, problems: &[MarkerProblem]) -> Vec<String> {
@@ -113,7 +122,7 @@ impl Authored {
         match &self.update.changed[..] {
             _ if self.other_brief.is_some() => FileState::OtherBrief,
             changed if changed.iter().any(|block| block.edited) => FileState::Edited,
-            [] => FileState::UpToDate,
+            [] if !self.update.has_new_markers => FileState::UpToDate,
             _ => FileState::OutOfDate,
         }
     }

@@ -1,6 +1,6 @@
 //! Renders the document of a brief, its record and its pictures.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use super::authored;
@@ -13,6 +13,8 @@ use crate::app::store::{listing, source_of};
 use crate::documents::export::{self, Extras, Overrides};
 use crate::documents::generate;
 use crate::evaluation::assessment;
+use crate::evaluation::numbers::checks::live::false_claims;
+use crate::model::brief::read::Lines;
 
 /// The files of an export, the document first. No date goes in, so that the same brief always gives the same bytes.
 pub(crate) fn render<'a>(
@@ -29,7 +31,32 @@ pub(crate) fn render<'a>(
     let old = authored::read(folder, &name);
     let extras = Extras { pictures, links, authored: old.as_deref() };
     let export = export::files_of(&whole, &whole.system(), &source, overrides, &name, extras).map_err(Failure::new)?;
-    authored::plan(path, folder, old, export)
+    let mut files = authored::plan(path, folder, old, export)?;
+    if let Some(document) = files.first_mut() {
+        document.false_claims.extend(claims_of_brief(loaded, &whole));
+    }
+    Ok(files)
+}
+
+/// A file of an author with its blocks up to date, and its folder.
+pub(crate) fn render_into<'a>(loaded: &Loaded, path: &'a Path, file: &Path) -> Result<(PathBuf, Planned<'a>), Failure> {
+    let whole = assessed(loaded);
+    let (folder, mut planned) = authored::plan_into(path, file, &whole)?;
+    planned.false_claims.extend(claims_of_brief(loaded, &whole));
+    Ok((folder, planned))
+}
+
+/// The claims in the texts of a brief that are not true, each with its line.
+fn claims_of_brief(loaded: &Loaded, assessment: &assessment::Assessment) -> Vec<String> {
+    if !loaded.brief.has_live_text() {
+        return Vec::new();
+    }
+    let (lines, mut all) = (Lines::of(&loaded.text.body), Vec::new());
+    for claim in false_claims(&assessment.system()) {
+        let (line, _) = lines.place_within(&claim.path, claim.offset).unwrap_or((1, 1));
+        all.push(format!("{}:{line}: {}", loaded.name, claim.reason));
+    }
+    all
 }
 
 /// The results of a brief with its sampled numbers.

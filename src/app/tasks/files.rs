@@ -26,13 +26,22 @@ pub(crate) struct Planned<'a> {
     pub keeps_backup: bool,
     /// The existing file, if only its blocks are replaced.
     pub authored: Option<Authored>,
+    /// The claims of the file and of its brief that are not true, each with its place.
+    pub false_claims: Vec<String>,
 }
 
 /// The names and texts of the files of one brief.
 pub(crate) fn plan(brief: &Path, files: impl IntoIterator<Item = (String, String)>) -> Vec<Planned<'_>> {
     files
         .into_iter()
-        .map(|(name, text)| Planned { brief, name, text, keeps_backup: false, authored: None })
+        .map(|(name, text)| Planned {
+            brief,
+            name,
+            text,
+            keeps_backup: false,
+            authored: None,
+            false_claims: Vec::new(),
+        })
         .collect_vec()
 }
 
@@ -66,7 +75,7 @@ impl Planned<'_> {
             .as_ref()
             .map(|authored| (authored.update.changed.clone(), authored.notes()))
             .unwrap_or_default();
-        ExportedFile { brief: shown(self.brief), file, state, blocks, notes }
+        ExportedFile { brief: shown(self.brief), file, state, blocks, notes, false_claims: self.false_claims.clone() }
     }
 
     fn check_replaceable(&self, dir: &OutDir) -> Result<(), Error> {

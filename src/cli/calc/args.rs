@@ -1,5 +1,7 @@
 //! The command line of the calculators, made from their records: one subcommand each.
 
+use std::path::PathBuf;
+
 use clap::{Arg, ArgAction, ArgMatches, Command};
 
 use super::{CALCULATORS, Calculator, Need};
@@ -15,6 +17,10 @@ pub struct Args {
     pub values: Vec<(String, String)>,
     /// One JSON document.
     pub json: bool,
+    /// The words of a formula, in the place of a calculator.
+    pub formula: Vec<String>,
+    /// The brief whose names that formula uses.
+    pub brief: Option<PathBuf>,
 }
 
 fn json_flag() -> Arg {
@@ -41,7 +47,15 @@ fn command_of(c: &'static Calculator) -> Command {
 
 fn in_full(command: Command) -> Command {
     let list = Arg::new("list").long("list").action(ArgAction::SetTrue);
+    let formula = Arg::new("formula").value_name("FORMULA").num_args(1..).allow_negative_numbers(true);
+    let brief = Arg::new("brief").long("brief").value_name("FILE").value_parser(clap::value_parser!(PathBuf));
     command
+        .arg(
+            formula
+                .conflicts_with("list")
+                .help("One line of arithmetic with units; `dsbench explain worksheet` describes it"),
+        )
+        .arg(brief.requires("formula").help("The brief whose names it uses [default: the only one of this folder]"))
         .arg(list.help("List the calculators with their flags and results"))
         .arg(json_flag())
         .args_conflicts_with_subcommands(true)
@@ -55,7 +69,9 @@ fn in_full(command: Command) -> Command {
 impl clap::FromArgMatches for Args {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
         let Some((name, sub)) = matches.subcommand() else {
-            return Ok(Self { json: matches.get_flag("json"), ..Self::default() });
+            let formula = matches.get_many::<String>("formula").into_iter().flatten().cloned().collect_vec();
+            let brief = matches.get_one::<PathBuf>("brief").cloned();
+            return Ok(Self { json: matches.get_flag("json"), formula, brief, ..Self::default() });
         };
         let calculator = CALCULATORS.iter().copied().find(|c| c.name == name);
         let flags = calculator.map_or(&[][..], |c| c.flags);
@@ -63,7 +79,7 @@ impl clap::FromArgMatches for Args {
             .iter()
             .filter_map(|f| sub.get_one::<String>(f.name).map(|v| (f.name.to_owned(), v.clone())))
             .collect_vec();
-        Ok(Self { calculator, values, json: sub.get_flag("json") })
+        Ok(Self { calculator, values, json: sub.get_flag("json"), ..Self::default() })
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
@@ -76,7 +92,7 @@ impl clap::Args for Args {
     fn augment_args(command: Command) -> Command {
         // Building the calculators takes longer than most commands do.
         command
-            .about("Run a single calculation without a brief: quorums, retries, queues, tail latency, leases")
+            .about("Calculate one formula with units, or run a calculator: quorums, retries, queues, leases")
             .defer(in_full)
     }
 

@@ -1,6 +1,7 @@
-//! `dsbench calc`: one calculation without a brief, as a table or as JSON.
+//! `dsbench calc`: one calculation, as a table or as JSON.
 
 mod args;
+mod line;
 mod list;
 
 pub use args::Args;
@@ -12,6 +13,9 @@ pub use crate::app::tasks::calc::{
 use crate::cli::prelude::*;
 
 pub fn run(args: &Args, context: &mut Context) -> Outcome {
+    if !args.formula.is_empty() {
+        return line::run(&args.formula, args.brief.as_deref(), args.json, context);
+    }
     let Some(calculator) = args.calculator else {
         list::write(args.json, context)?;
         return Ok(Verdict::Yes);

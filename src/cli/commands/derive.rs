@@ -5,8 +5,10 @@ use serde_json::Value;
 use crate::app::report::derive::Sensitivity;
 use crate::cli::prelude::*;
 use crate::cli::progress::sampled;
+use crate::evaluation::assessment::tables::limits::limits;
+use crate::evaluation::numbers::checks::{LIMITS, worksheet};
 use crate::evaluation::numbers::sizing::{CAPACITY, sizing};
-use crate::evaluation::numbers::{Amount, Figure, NUMBERS, number};
+use crate::evaluation::numbers::{Amount, Figure, NUMBERS, derive_in, number};
 use crate::model::system::provenance::assumed_in;
 use crate::model::system::{Input, System};
 
@@ -21,7 +23,7 @@ pub struct Args {
     #[arg(long)]
     pub json: bool,
 
-    /// Show only this number, by id or name, or the table "capacity"; can be repeated.
+    /// Show only this number, by id or name, or the table "capacity" or "limits"; can be repeated.
     #[arg(long, value_name = "ID", add = complete::numbers())]
     pub only: Vec<String>,
 
@@ -34,7 +36,8 @@ pub struct Args {
 }
 
 pub fn run(args: &Args, context: &mut Context) -> Outcome {
-    let is_table = |name: &String| name.eq_ignore_ascii_case(CAPACITY);
+    let is_table = |name: &String| [CAPACITY, LIMITS].iter().any(|table| name.eq_ignore_ascii_case(table));
+    let shows = |table: &str| args.only.is_empty() || args.only.iter().any(|name| name.eq_ignore_ascii_case(table));
     let mut selected = Vec::new();
     for name in args.only.iter().filter(|name| !is_table(name)) {
         selected.push(number(name).ok_or_else(|| no_such_number(name))?.id);
@@ -46,15 +49,24 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     if !selected.is_empty() {
         figures.retain(|f| selected.contains(&f.id));
     }
-    let capacity = (args.only.is_empty() || args.only.iter().any(is_table)).then(|| sizing(&system));
+    let capacity = shows(CAPACITY).then(|| sizing(&system));
+    let sheet = shows(LIMITS).then(|| worksheet(&system));
     let sensitivity =
         args.sensitivity.then(|| Progress::during("varying inputs", || Sensitivity::analyse(brief, &figures)));
     let out = &mut context.out;
     if args.json {
-        out.json(&report::derive::report(&figures, capacity, sensitivity.as_ref()))?;
+        out.json(&report::derive::report(&figures, capacity, sheet, sensitivity.as_ref()))?;
     } else {
+        let has_limits = sheet.is_some() && write_limits(&system, out)?;
+        if has_limits && (capacity.is_some_and(|table| !table.rows.is_empty()) || !figures.is_empty()) {
+            writeln!(out)?;
+        }
         match capacity.filter(|table| !table.rows.is_empty()) {
             Some(table) => crate::cli::capacity::write(table, out)?,
+            None if has_limits => {}
+            None if is_table_alone && capacity.is_none() => {
+                writeln!(out, "No limits of your own yet: `dsbench limit` lists the templates.")?;
+            }
             None if is_table_alone => {
                 writeln!(out, "No needs yet: state the peak rate of a workload, or the size of a dataset.")?;
             }
@@ -72,6 +84,16 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         }
     }
     Ok(Verdict::Yes)
+}
+
+/// Returns whether the brief has anything to write.
+fn write_limits(system: &System<'_>, out: &mut Out) -> io::Result<bool> {
+    if !system.written().has_live_text() {
+        return Ok(false);
+    }
+    let limits = limits(system, &derive_in(system), None);
+    crate::cli::limits::write(system, limits, out)?;
+    Ok(!limits.rows.is_empty() || !system.written().values.is_empty())
 }
 
 /// Inputs that are listed for each number.
@@ -107,7 +129,7 @@ fn write_sensitivity(figures: &[Figure], sensitivity: &Sensitivity, out: &mut Ou
 fn no_such_number(name: &str) -> Failure {
     Failure::new(format_args!("unknown number \"{name}\"")).near(
         name,
-        NUMBERS.iter().flat_map(|n| [n.id, n.slug]).chain([CAPACITY]),
+        NUMBERS.iter().flat_map(|n| [n.id, n.slug]).chain([CAPACITY, LIMITS]),
         "`dsbench reference numbers` lists them",
     )
 }

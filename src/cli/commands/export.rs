@@ -2,8 +2,7 @@
 
 use crate::app::report::export::ExportedFile;
 use crate::app::report::files::FileState;
-use crate::app::tasks::authored::plan_into;
-use crate::app::tasks::export::{assessed, has_pictures, render};
+use crate::app::tasks::export::{has_pictures, render, render_into};
 use crate::app::tasks::files::{self, Planned};
 use crate::cli::briefs::{all_read, document_name};
 use crate::cli::prelude::*;
@@ -34,7 +33,7 @@ pub struct Args {
     #[arg(long, value_name = "LIST", value_enum, value_delimiter = ',')]
     pub with: Vec<With>,
 
-    /// Write nothing; exit with 1 if a document is missing or out of date.
+    /// Write nothing; exit with 1 if a document is missing or out of date, or if a claim is false.
     #[arg(long)]
     pub check: bool,
 
@@ -75,7 +74,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
             print(&statuses, args.json, context)?;
             context.out.flush()?;
         }
-        let current = statuses.iter().all(|status| status.file.state == FileState::UpToDate);
+        let current = statuses.iter().all(StatusLine::is_current);
         return all_read(unread).map(|()| if current { Verdict::Yes } else { Verdict::No });
     }
     let written = write(&rendered, &args.out, args.force, context)?;
@@ -91,14 +90,14 @@ fn export_into(file: &Path, args: &Args, context: &mut Context) -> Outcome {
             Failure::new("--into takes one brief").hint(format_args!("name the brief that {} describes", shown(file)))
         );
     };
-    let (folder, planned) = plan_into(path, file, &assessed(brief))?;
+    let (folder, planned) = render_into(brief, path, file)?;
     let statuses = if args.check {
         check(&[planned], &folder, context)?
     } else {
         write(&[planned], &folder, args.force, context)?
     };
     print(&statuses, args.json, context)?;
-    let is_stale = args.check && statuses.iter().any(|status| status.file.state != FileState::UpToDate);
+    let is_stale = args.check && !statuses.iter().all(StatusLine::is_current);
     Ok(if is_stale { Verdict::No } else { Verdict::Yes })
 }
 
@@ -110,6 +109,12 @@ struct StatusLine {
     hidden: bool,
 }
 
+impl StatusLine {
+    fn is_current(&self) -> bool {
+        self.file.state == FileState::UpToDate && self.file.false_claims.is_empty()
+    }
+}
+
 fn print(files: &[StatusLine], json: bool, context: &mut Context) -> io::Result<()> {
     if json {
         return context.out.json(&report::export::report(files.iter().map(|status| &status.file)));
@@ -118,6 +123,9 @@ fn print(files: &[StatusLine], json: bool, context: &mut Context) -> io::Result<
         writeln!(context.out, "{}", clean(line))?;
         if matches!(file.state, FileState::OutOfDate | FileState::Edited) {
             print_blocks(file, &mut context.out)?;
+        }
+        for claim in &file.false_claims {
+            writeln!(context.out, "{}", clean(claim))?;
         }
         file.notes.iter().for_each(|note| context.say(&format!("note: {note}")));
     }
@@ -202,6 +210,9 @@ fn check(rendered: &[Planned<'_>], out: &Path, context: &mut Context) -> Result<
         let line = match planned.authored.as_ref().map_or(0, |authored| authored.update.skipped.len()) {
             skipped @ 1.. if state == FileState::UpToDate => {
                 format!("{file}: {} not checked; the others are {label}", crate::text::count(skipped, "block"))
+            }
+            _ if state == FileState::UpToDate && !planned.false_claims.is_empty() => {
+                format!("{file}: {label}, but with {}", crate::text::count(planned.false_claims.len(), "false claim"))
             }
             _ => format!("{file}: {label}"),
         };

@@ -17,6 +17,7 @@ pub mod generate;
 mod generated;
 pub mod handoff;
 pub mod import;
+pub(crate) mod limit;
 pub mod man;
 #[cfg(feature = "mcp")]
 pub mod mcp;
@@ -49,6 +50,7 @@ pub fn dispatch(cli: Cli, context: &mut Context) -> Outcome {
         Some(Command::Ask(args)) => ask::run(&args, context),
         Some(Command::Answer(args)) => answer::run(&args, context),
         Some(Command::Check(args)) => check::run(&args, context),
+        Some(Command::Limit(args)) => limit::run(&args, context),
         Some(Command::Fix(args)) => fix::run(&args, context),
         Some(Command::Export(args)) => export::run(&args, context),
         Some(Command::Diff(args)) => diff::run(&args, context),

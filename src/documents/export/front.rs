@@ -5,7 +5,6 @@ use std::fmt::Write;
 
 use super::blocks::{checksum, head_length, is_checksum, is_earlier_checksum};
 use crate::model::brief::Brief;
-use crate::model::brief::record::record_value;
 
 /// The format of exported documents: 1 is a single text, 2 a document with a record.
 pub const FORMAT: u32 = 2;
@@ -19,7 +18,7 @@ pub fn hash(text: &str) -> String {
 
 /// The hash of the decisions of a brief: comments and formatting do not count.
 pub fn brief_hash(brief: &Brief) -> String {
-    let all = record_value(brief.as_filed());
+    let all = brief.as_filed().written_value();
     // The values of a phase keep their written order, in which a formatter may move tables to the end.
     hash(&brief.is_of_change().then(|| toml::to_string(&all).ok()).flatten().unwrap_or_else(|| all.to_string()))
 }

@@ -33,9 +33,10 @@ use crate::documents::decision::Design;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::model_check::claims::Checked;
 use crate::evaluation::numbers::Figure;
+use crate::evaluation::numbers::checks::live::with_figures;
 use crate::evaluation::rules::required::asked;
 use crate::evaluation::rules::{FindingSummaries, Report, check_first, keys};
-use crate::model::brief::{Date, escape};
+use crate::model::brief::{Brief, Date, escape};
 use crate::model::system::System;
 use blocks::{Contents, MarkerProblem, Update};
 
@@ -145,7 +146,7 @@ pub fn body(
     report: &Report,
     overrides: &Overrides,
 ) -> Result<String, TemplateError> {
-    Parts::new(system, figures, report).body(overrides)
+    with_figures(system, |system| Parts::new(system, figures, report).body(overrides))
 }
 
 /// The complete record as one text. `source` is the file name of the brief.
@@ -170,8 +171,9 @@ pub fn document(
     overrides: &Overrides,
     name: &str,
 ) -> Result<String, TemplateError> {
-    let design = Design::new(system, figures, report, checked, None);
-    render_document(&design, source, overrides, name)
+    with_figures(system, |system| {
+        render_document(&Design::new(system, figures, report, checked, None), source, overrides, name)
+    })
 }
 
 fn record_of(name: &str) -> String {
@@ -213,8 +215,10 @@ fn from_templates(
 pub(crate) fn update_of(assessment: &Assessment, source: &str, text: &str) -> Result<Update, Vec<MarkerProblem>> {
     let system = assessment.system();
     let report = assessment.first_of_each_rule(&system, LISTED);
-    let design = Design::of(assessment, &system, &report);
-    blocks::update(text, &Contents::new(&page::Page::new(&design, source, ""), &[], text))
+    with_figures(&system, |system| {
+        let design = Design::of(assessment, system, &report);
+        blocks::update_authored(text, &Contents::new(&page::Page::new(&design, source, ""), &[], text))
+    })
 }
 
 /// An author's file with its blocks up to date, as its readers see it; `None` if its markers have a fault.
@@ -240,13 +244,10 @@ pub fn files(
     pictures: bool,
 ) -> Result<Vec<(String, String)>, TemplateError> {
     let checked = searched(system, figures);
-    files_for(
-        &Design::new(system, figures, report, &checked, None),
-        source,
-        overrides,
-        name,
-        Extras { pictures, ..Extras::default() },
-    )
+    with_figures(system, |filled| {
+        let design = Design::new(filled, figures, report, &checked, None);
+        files_for(&design, system.written(), source, overrides, name, Extras { pictures, ..Extras::default() })
+    })
     .map(|export| export.files)
 }
 
@@ -277,7 +278,9 @@ pub(crate) fn files_of(
     extras: Extras<'_>,
 ) -> Result<Export, TemplateError> {
     let report = assessment.first_of_each_rule(system, LISTED);
-    files_for(&Design::of(assessment, system, &report), source, overrides, name, extras)
+    with_figures(system, |filled| {
+        files_for(&Design::of(assessment, filled, &report), system.written(), source, overrides, name, extras)
+    })
 }
 
 /// Like [`document`], for an assessment.
@@ -289,7 +292,7 @@ pub(crate) fn document_of(
     name: &str,
 ) -> Result<String, TemplateError> {
     let report = assessment.for_paper(system);
-    render_document(&Design::of(assessment, system, &report), source, overrides, name)
+    with_figures(system, |system| render_document(&Design::of(assessment, system, &report), source, overrides, name))
 }
 
 /// The findings of one rule that a document prints.
@@ -304,8 +307,10 @@ impl Assessment {
     }
 }
 
+/// `brief` is the one that the front matter names, with its formulas.
 fn files_for(
     design: &Design<'_>,
+    brief: &Brief,
     source: &str,
     overrides: &Overrides,
     name: &str,
@@ -315,7 +320,7 @@ fn files_for(
     let pictures = if pictures { svg::pictures(system) } else { Vec::new() };
     let beside: Vec<Beside> =
         pictures.iter().map(|p| Beside { path: escape::url(&p.name), alt: p.alt.clone() }).collect_vec();
-    let (brief, record_path) = (system.written(), record_of(name));
+    let record_path = record_of(name);
     let page = page::Page::new(design, source, &record_path);
     let (parts, of_record) = (OnceLock::new(), || {
         Parts::for_export(system, design.figures, design.report, &beside, design.checked, Some(design))
@@ -328,8 +333,8 @@ fn files_for(
     parts.title.push_str(": the record");
     let record = format!("{back}\n\n{}", parts.body(overrides)?);
     let document = document?;
-    let update =
-        authored.map(|text| blocks::update(&front::renewed(text, brief, source), &Contents::new(&page, links, text)));
+    let update = authored
+        .map(|text| blocks::update_authored(&front::renewed(text, brief, source), &Contents::new(&page, links, text)));
     let mut files = vec![
         (name.to_owned(), front::of_export(brief, source, &document, "document")),
         (format!("{folder}/{RECORD}"), front::of_export(brief, source, &record, "record")),

@@ -16,6 +16,7 @@ use std::fmt::Display;
 
 use crate::collect::CollectVec;
 use crate::documents::export::Link;
+use crate::evaluation::numbers::checks::live::with_figures;
 use crate::model::system::System;
 
 /// A kind of generated files.
@@ -46,7 +47,7 @@ impl Kind {
     /// The files of this kind, each with its stamp.
     pub(crate) fn generate(&self, input: &Input<'_>) -> Output {
         let mut out = Output::default();
-        (self.write)(input, &mut out);
+        with_figures(input.system, |system| (self.write)(&Input { system, ..*input }, &mut out));
         for file in &mut out.files {
             file.text = stamp::add(&file.name, &file.text, self.name, input.source);
         }

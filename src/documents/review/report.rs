@@ -5,9 +5,11 @@ use std::fmt::Write;
 use crate::collect::CollectVec;
 use crate::documents::export::{escape_code as code, escape_markdown as text};
 use crate::evaluation::assessment::Assessment;
+use crate::evaluation::numbers::checks::live::filled;
 use crate::evaluation::promises::Promises;
 use crate::evaluation::rules::{Finding, Listed};
 use crate::model::brief::{Brief, Date, Decision as Word, ReviewNoteVerdict};
+use crate::model::system::System;
 
 use super::status::{Decision, Entry, Review, State};
 use crate::order::Order;
@@ -30,7 +32,7 @@ pub(crate) fn markdown_of(assessment: &Assessment, review: &Review<'_>, changed:
 
 fn body(brief: &Brief, review: &Review<'_>, promises: &Promises, verdict: &str, changed: Option<&str>) -> String {
     let title = brief.brief.as_ref().and_then(|b| b.title.as_deref()).unwrap_or("Untitled");
-    let mut out = format!("# Review of {}\n\n", text(title));
+    let mut out = format!("# Review of {}\n\n", text(&filled(&System::new(brief), title, false)));
     let _ = writeln!(out, "The brief is **{}**. Design: {verdict}", review.readiness().word());
     if let Some(note) = changed {
         let _ = writeln!(out, "\n> {}", text(note));

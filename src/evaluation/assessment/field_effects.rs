@@ -60,8 +60,9 @@ fn results(brief: &Brief) -> String {
     let states = crate::evaluation::rules::course(&system).map(|own| (&own.moves, Timeline::new(brief).alterations));
     let promises: Vec<_> =
         found.promises().all().iter().filter(|own| own.at.kind == "invariant").map(|own| own.state).collect();
+    let variants: Vec<_> = found.limits().variants.iter().map(|variant| variant.errors).collect();
     format!(
-        "{:?}{:?}{:?}{samples:?}{invariants:?}{promises:?}{states:?}{keys:?}{needs:?}",
+        "{:?}{:?}{:?}{variants:?}{samples:?}{invariants:?}{promises:?}{states:?}{keys:?}{needs:?}",
         numbers.collect::<Vec<_>>(),
         findings.collect::<Vec<_>>(),
         claims.collect::<Vec<_>>()

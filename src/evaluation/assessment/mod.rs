@@ -28,6 +28,7 @@ pub use rows::{found, named, number};
 use crate::collect::CollectVec;
 use crate::evaluation::flows::{self, Flows};
 use crate::evaluation::model_check::claims::{Bounded, Checked, bounded};
+use crate::evaluation::numbers::checks::{Worksheet, worksheet};
 use crate::evaluation::numbers::sizing::{Sizing, sizing};
 use crate::evaluation::numbers::staleness::{self, Question};
 use crate::evaluation::numbers::{self, Figure};
@@ -320,6 +321,23 @@ impl Assessment {
     /// The table of capacity, which the rules have calculated already.
     pub(crate) fn capacity(&self) -> &Sizing {
         self.memo.sizing.get_or_init(|| sizing(&System::new(&self.brief)).clone())
+    }
+
+    /// The checks of the author in their scenarios, which the rules have calculated already.
+    pub(crate) fn worksheet(&self) -> &Worksheet {
+        self.memo.worksheet.get_or_init(|| {
+            if self.brief.has_live_text() { worksheet(&System::new(&self.brief)).clone() } else { Worksheet::default() }
+        })
+    }
+
+    /// The table of limits, calculated on first use.
+    pub(crate) fn limits(&self) -> &tables::limits::Limits {
+        self.memo.limits.get_or_init(|| {
+            if !self.brief.has_live_text() {
+                return tables::limits::Limits::default();
+            }
+            tables::limits::Limits::new(&self.system(), &self.figures, self.today)
+        })
     }
 
     /// The claims, each with the result of the bounded search.

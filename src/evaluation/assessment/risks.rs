@@ -4,14 +4,15 @@ use super::failures::{Harm, Kind, Row};
 use crate::collect::CollectVec;
 use crate::evaluation::rules::wording::{deepest_call, name_of};
 use crate::evaluation::rules::{
-    Concern, Finding, FindingSummaries, Fix, Listed, PromiseKind, Recommender, Topic, Touches, Trial, VIOLATED, by_rule,
+    BROKEN_CHECK, BROKEN_WITH_CHANGES, Concern, Finding, FindingSummaries, Fix, Listed, PromiseKind, Recommender,
+    Topic, Touches, Trial, VIOLATED, by_rule,
 };
 use crate::model::brief::{Brief, Date, Edit, Id, OptionVerdict};
 use crate::model::system::facts::CallView;
 use crate::model::system::{FieldRef, System};
 use crate::text::{agree, listed};
 
-/// A rule with more findings than this gives one risk for all of them.
+/// A rule with more findings than this gives one risk for all of them. Each limit of the author is a risk of its own.
 const APART: usize = 3;
 
 #[derive(Debug, Clone)]
@@ -40,7 +41,8 @@ impl Risk {
         if headline == lead.text {
             return String::new();
         }
-        let is_owned = lead.rule.headline.contains("{owner}") && headline != lead.rule.title;
+        let is_owned =
+            ["{owner}", "{check}"].iter().any(|name| lead.rule.headline.contains(name)) && headline != lead.rule.title;
         let name = lead
             .at
             .first()
@@ -81,7 +83,9 @@ impl Risk {
 
     /// The headlines of the findings of other rules that its fix removes too.
     pub fn further_harms(&self, w: &System<'_>) -> indexmap::IndexSet<String> {
-        let others = self.findings.iter().filter(|finding| finding.rule != self.lead().rule);
+        // The fix of a broken check says by itself that the changes are not enough.
+        let others =
+            self.findings.iter().filter(|finding| ![self.lead().rule, &BROKEN_WITH_CHANGES].contains(&finding.rule));
         others
             .map(|finding| finding.rule.headline_for(&finding.at, w))
             .filter(|text| *text != self.headline(w))
@@ -175,7 +179,7 @@ pub(crate) fn risks<'f>(
 ) -> Vec<Risk> {
     let mut risks = Vec::new();
     for group in by_rule(findings.into_iter().filter(|finding| finding.grade().is_proven())) {
-        let size = if group.len() > APART { group.len() } else { 1 };
+        let size = if group.len() > APART && group[0].rule.topic != Topic::OwnLimit { group.len() } else { 1 };
         let risk = |alike: &[&Finding]| Risk {
             findings: alike.iter().copied().cloned().collect_vec(),
             fix: None,
@@ -183,6 +187,7 @@ pub(crate) fn risks<'f>(
         };
         risks.extend(group.chunks(size).map(risk));
     }
+    merge_broken_checks(&mut risks);
     // The worst risk is always tried.
     let tried: Vec<&Finding> = risks.iter().take(1 + most_trials(brief)).map(Risk::lead).collect_vec();
     let (trial, mut place) = (Recommender::new(Trial::new(brief, all, today), &tried), 0);
@@ -207,9 +212,29 @@ pub(crate) fn risks<'f>(
     risks
 }
 
+/// A check that is broken with and without the changes is one risk.
+fn merge_broken_checks(risks: &mut Vec<Risk>) {
+    let mut place = 0;
+    while place < risks.len() {
+        let lead = risks[place].lead();
+        let is_same = |risk: &Risk| risk.lead().rule == &BROKEN_CHECK && risk.lead().at == lead.at;
+        if lead.rule == &BROKEN_WITH_CHANGES
+            && let Some(first) = risks[..place].iter().position(is_same)
+        {
+            let mut later = risks.remove(place);
+            risks[first].findings.append(&mut later.findings);
+        } else {
+            place += 1;
+        }
+    }
+}
+
 /// Findings of one rule whose fixes have the same words are one risk, and its fix has the edits of all.
 fn merge_twins(risks: &mut Vec<Risk>) {
     risks.dedup_by(|later, first| {
+        if first.findings[0].rule.topic == Topic::OwnLimit {
+            return false;
+        }
         let fixes = first.fix.as_mut().zip(later.fix.as_mut()).filter(|(a, b)| a.text == b.text);
         let Some((own, other)) =
             fixes.filter(|_| first.findings[0].rule == later.findings[0].rule && first.findings[0].story().is_none())

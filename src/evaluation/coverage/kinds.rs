@@ -143,6 +143,14 @@ static LATER_KINDS: &[Kind] = &[
         metrics: &["K02", "K07", "K08", "K10"],
         properties: &[],
     },
+    // Only its author knows which test and which metric show a limit.
+    Kind {
+        slug: "check",
+        threats: &[M::Overload, M::NodeLoss, M::ZoneLoss],
+        experiments: &[],
+        metrics: &[],
+        properties: &[],
+    },
 ];
 
 /// A promise without a record is still listed, with no suggestions.

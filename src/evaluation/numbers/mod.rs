@@ -8,6 +8,7 @@ mod bisection;
 mod cache;
 pub(crate) mod capacity;
 pub mod charts;
+pub(crate) mod checks;
 mod consistency;
 pub mod copies;
 pub(crate) mod cost;
@@ -89,6 +90,7 @@ const FAMILIES: &[&[&Number]] = &[
     idempotency::NUMBERS,
     rollout::NUMBERS,
     cost::NUMBERS,
+    checks::NUMBERS,
 ];
 
 /// Every number in the order of ids, in which they are listed and computed.

@@ -4,6 +4,7 @@
 //! does a default that another plausible value would overturn. `reference/verdict.md` lists the evidence for each kind.
 
 mod caches;
+mod checks;
 mod conditions;
 mod consistency;
 mod data;
@@ -98,6 +99,7 @@ impl Promise {
 /// The functions that find and judge the promises of each kind, in the order of listing within a state.
 const KINDS: &[fn(&mut Judge<'_>)] = &[
     moves::moves,
+    checks::checks,
     flows::invariants,
     data::no_loss,
     consistency::operations,

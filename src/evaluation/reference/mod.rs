@@ -134,9 +134,9 @@ macro_rules! pages {
 /// All pages: the manuals in their order of reading, then folder by folder.
 pub static PAGES: &[Page] = pages! {
     "" => [
-        "tutorial", "glossary", "guide", "briefs", "import", "verdict", "blocks", "ci", "map", "capacity", "failures",
-        "simulate", "plan", "settings", "change", "flows", "verify", "scan", "diagnose", "generate", "mcp", "usage",
-        "keys", "formats", "products", "terms", "json", "metrics", "published", "sources", "compact-mcp-list",
+        "tutorial", "glossary", "guide", "briefs", "import", "verdict", "blocks", "ci", "map", "capacity", "worksheet",
+        "failures", "simulate", "plan", "settings", "change", "flows", "verify", "scan", "diagnose", "generate", "mcp",
+        "usage", "keys", "formats", "products", "terms", "json", "metrics", "published", "sources", "compact-mcp-list",
     ],
     "experiments/" => [
         "E01", "E02", "E03", "E04", "E05", "E06", "E07", "E08", "E09", "E10", "E11", "E12", "E13", "E14", "E15", "E16",
@@ -148,7 +148,7 @@ pub static PAGES: &[Page] = pages! {
         "D01", "D02", "D03", "D04", "D05", "D06", "D07", "D08", "D09", "D10", "D11", "D12", "D13", "D14", "D15", "D16",
         "D17", "D18", "D19", "D20", "D21", "D22", "D23", "D24", "D25", "D26", "D27", "D28", "D29", "D30", "D31", "D32",
         "D33", "D34", "D35", "D36", "D37", "D38", "D39", "D40", "D41", "D42", "D43", "D44", "D45", "D46", "D47", "D48",
-        "D49", "D50", "D51", "D52", "D53", "D54", "D55", "D56", "D57", "D58", "D59", "D60",
+        "D49", "D50", "D51", "D52", "D53", "D54", "D55", "D56", "D57", "D58", "D59", "D60", "D61",
     ],
     "patterns/" => [
         "P01", "P02", "P03", "P04", "P05", "P06", "P07", "P08", "P09", "P10", "P11", "P12", "P13", "P14", "P15", "P16",
@@ -170,6 +170,7 @@ pub static PAGES: &[Page] = pages! {
         "LCK-01", "LCK-02", "LCK-03", "LCK-04", "LCK-05", "LCK-06", "LCK-07", "LCK-08", "LCK-09",
         "LIF-01", "LIF-02", "LIF-03", "LIF-04", "LIF-05", "LIF-06", "LIF-07", "LIF-08", "LIF-09", "LIF-10", "LIF-11",
         "LIF-12", "LIF-13",
+        "LIM-01", "LIM-02", "LIM-03", "LIM-04", "LIM-05",
         "MET-01", "MET-02", "MET-03", "MET-04",
         "OBS-01", "OBS-02", "OBS-03", "OBS-04", "OBS-05",
         "OVL-01", "OVL-02", "OVL-03", "OVL-04", "OVL-05", "OVL-06", "OVL-07", "OVL-08", "OVL-09", "OVL-10", "OVL-11",

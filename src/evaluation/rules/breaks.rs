@@ -38,6 +38,8 @@ pub enum PromiseKind {
     OtherFailure,
     /// A move of data that is complete, ends in time, or has a way back.
     Move,
+    /// A check of the author.
+    Check,
 }
 
 impl PromiseKind {

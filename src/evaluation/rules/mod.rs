@@ -22,6 +22,7 @@ mod idempotency;
 pub(crate) mod in_files;
 mod keys;
 mod lifecycle;
+mod limits;
 mod locks;
 mod losses;
 mod merge;
@@ -56,6 +57,7 @@ pub(crate) use durability::{BEYOND_RPO, LOST_WITH_PLACE, messages};
 pub use experiments::{CONTRADICTED, counterexamples, injection, remedies};
 pub use fix::{Fix, Touches};
 pub(crate) use flows::{VIOLATED, fixes_of_repairs, violations};
+pub(crate) use limits::{BROKEN_CHECK, BROKEN_WITH_CHANGES};
 pub(crate) use meta::AT_ODDS;
 pub(crate) use promises::{MISSED, STOPPED, UNSERVED};
 pub(crate) use rollout::{INCOMPLETE_MOVE, LATE_MOVE, UNSAFE_ROLLBACK};
@@ -110,6 +112,7 @@ pub(crate) use overload::NO_RECOVERY;
 /// The rules by family, in the order in which findings are listed within a severity.
 const FAMILIES: &[&[&Rule]] = &[
     flows::RULES,
+    limits::RULES,
     objectives::RULES,
     consistency::RULES,
     quorum::RULES,

@@ -79,7 +79,8 @@ pub struct Rule {
     pub title: &'static str,
     /// The harm of a proven finding, as the first words of a risk; empty where the title says it. `{part}` stands for its
     /// first entity, and `{caller}` and `{callee}` for the ends of its calls or the consumer of its queue.
-    /// `{owner}` and `{resource}` are the service of a limit and the thing that it counts.
+    /// `{owner}` and `{resource}` are the service of a limit and the thing that it counts, and `{check}` is the text
+    /// of a check.
     #[doc(hidden)]
     pub headline: &'static str,
     /// The question that settles an open point, with the same names, `{parts}` for the entities of all findings, and `{condition}`; may be empty.
@@ -122,7 +123,10 @@ impl Rule {
     /// The order among findings of one grade: by harm, and overload at every peak before overload after a failure.
     pub fn order(&self) -> (u8, bool) {
         let is_hot_shard = self.topic == Topic::Partitioning && self.breaks.contains(&super::PromiseKind::Load);
-        (self.concern as u8 + 1, !matches!(self.topic, Topic::OverCapacity | Topic::Shortage) && !is_hot_shard)
+        (
+            self.concern as u8 + 1,
+            !matches!(self.topic, Topic::OverCapacity | Topic::Shortage | Topic::OwnLimit) && !is_hot_shard,
+        )
     }
 
     /// How a scan treats it.

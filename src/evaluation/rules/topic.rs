@@ -142,6 +142,8 @@ pub enum Topic {
     Shortage,
     /// A restore or a move to another site misses the RTO or the RPO.
     Recovery,
+    /// A check, a value or a scenario of the author.
+    OwnLimit,
 }
 
 impl Topic {

@@ -37,7 +37,7 @@ fn topic(rule: &str) -> &'static str {
         "SLO" => "objectives",
         "RTY" => "retries",
         "DDL" => "timeouts",
-        "OVL" | "PRT" => "overload",
+        "OVL" | "PRT" | "LIM" => "overload",
         "IDM" => "duplicates",
         "TXN" => "transactions",
         "LCK" => "locks",

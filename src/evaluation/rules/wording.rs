@@ -4,6 +4,7 @@ use indexmap::IndexSet;
 
 use super::{Finding, Rule};
 use crate::collect::CollectVec;
+use crate::evaluation::numbers::checks::worksheet;
 use crate::model::brief::ResourceLimitKind;
 use crate::model::system::facts::CallView;
 use crate::model::system::{FieldRef, System};
@@ -31,6 +32,7 @@ fn part_for(placeholder: &str, at: &[FieldRef], w: &System<'_>) -> Option<String
     let limit = || w.limit(at.iter().find(|at| at.kind == "limit")?.name());
     let id = match placeholder {
         "{part}" | "{parts}" => return name_of(at.first()?),
+        "{check}" => return Some(format!("\"{}\"", worksheet(w).check(at.first()?.name())?.text)),
         "{owner}" => return Some(limit()?.stated().service().as_ref()?.id.to_string()),
         "{resource}" => {
             return Some(
@@ -54,7 +56,7 @@ fn part_for(placeholder: &str, at: &[FieldRef], w: &System<'_>) -> Option<String
 /// `None` if there is no pattern, or if the entities lack a part that it names.
 fn filled(pattern: &str, findings: &[&[FieldRef]], w: &System<'_>) -> Option<String> {
     let mut text = Some(pattern.to_owned()).filter(|pattern| !pattern.is_empty())?;
-    for placeholder in ["{part}", "{parts}", "{caller}", "{callee}", "{owner}", "{resource}"] {
+    for placeholder in ["{part}", "{parts}", "{caller}", "{callee}", "{owner}", "{resource}", "{check}"] {
         if text.contains(placeholder) {
             let names: IndexSet<String> =
                 findings.iter().map(|at| part_for(placeholder, at, w)).collect::<Option<_>>()?;

@@ -1,9 +1,12 @@
 //! Parses `PATH=RANGE` into the values to try for one field. The field table defines the type of the values.
 
+use dsbench_arithmetic::{Dimension, Formula, Quantity, Unit};
+
 use super::Error;
 use crate::collect::CollectVec;
 use crate::model::brief::path::{Named, Path, Step, named};
 use crate::model::brief::record::Record;
+use crate::model::brief::worksheet::NamedValue;
 use crate::model::brief::{self, Brief, Field, Ty, Value, entry, split_number};
 use crate::text::number::show_number;
 
@@ -49,12 +52,74 @@ pub fn read(brief: &Brief, text: &str) -> Result<Axis, Error> {
         return Err(Error::malformed(text, "expected PATH=RANGE, as in call.a-b.timeout=100ms..500ms"));
     };
     let (path, range) = (path.trim(), range.trim());
+    if let Some((_, value)) =
+        brief.values.iter().find(|(key, _)| path.strip_prefix("values.").unwrap_or(path).to_lowercase() == *key)
+    {
+        let tried = of_value(value, range).map_err(|why| Error::Values { path: value.path(), why: Box::new(why) })?;
+        return Ok(Axis::new(brief, &value.path(), tried));
+    }
+    if let Some(name) = path.strip_prefix("values.") {
+        let names = brief.values.iter().map(|(_, value)| value.name.as_str()).collect_vec();
+        let hint = brief::reader::did_you_mean(name, names).unwrap_or_else(|| "state it in `[values]`".to_owned());
+        return Err(Error::Unknown { name: path.to_owned(), what: " is not a value of this brief".to_owned(), hint });
+    }
     let field = field(brief, path)?;
     let ty = (field.ty)();
     match values(&ty, range) {
         Ok(values) => Ok(Axis::new(brief, path, values)),
         Err(why) => Err(Error::Values { path: path.to_owned(), why: Box::new(why) }),
     }
+}
+
+/// The texts to try for one of the author's values.
+fn of_value(stated: &NamedValue, range: &str) -> Result<Vec<Value>, Error> {
+    let now = stated.formula.as_ref().and_then(Formula::as_number);
+    let mut tried = Vec::new();
+    if let Some((from, rest)) = range.split_once("..") {
+        let (to, step) = rest.split_once(':').map_or((rest, None), |(to, step)| (to, Some(step.trim())));
+        let (from, to) = (amount(from, now)?, amount(to, now)?);
+        let unit = to.unit();
+        let in_unit = |quantity: &Quantity| -> Result<String, Error> {
+            quantity.fit(&to, 0).map_err(|mistake| Error::malformed(range, mistake.to_string()))?;
+            Ok(show_number(quantity.size / unit.one().size))
+        };
+        let step = match step {
+            Some(step) if !step.starts_with('x') => Some(in_unit(&amount(step, Some(&to))?)?),
+            factor => factor.map(str::to_owned),
+        };
+        let is_count = |end: &Quantity| {
+            end.size.fract() == 0.0 && unit.one().size == 1.0 && end.dimension == Some(Dimension::NUMBER)
+        };
+        let is_few = to.size - from.size <= 4.0 * f64::from(STEPS);
+        let ty = if is_count(&from) && is_count(&to) && is_few { Ty::Int } else { Ty::Number };
+        for text in stepped(&ty, &in_unit(&from)?, &in_unit(&to)?, step.as_deref())? {
+            tried.push(times(number(&text)?.0, &unit));
+        }
+    } else {
+        for text in range.split(if range.contains('|') { '|' } else { ',' }) {
+            tried.push(amount(text, now)?);
+        }
+    }
+    // The present value is on every axis already.
+    tried.retain(|quantity| now.is_none_or(|now| quantity.exceeds(now) || now.exceeds(quantity)));
+    Ok(tried.iter().map(|quantity| Value::String(quantity.to_string())).collect_vec())
+}
+
+/// A number with its unit. One without a unit takes that of another number, but not its factor.
+fn amount(text: &str, other: Option<&Quantity>) -> Result<Quantity, Error> {
+    let formula = Formula::parse(text).map_err(|mistake| Error::malformed(text, mistake.to_string()))?;
+    let Some(own) = formula.as_number() else { return Err(brief::Error::unexpected(text, "a number").into()) };
+    let is_bare = own.dimension.unwrap_or_default() == Dimension::NUMBER && !text.contains('%');
+    let Some(other) = other else { return Ok(own.clone()) };
+    let quantity = if is_bare { times(own.size, &other.unit()) } else { own.clone() };
+    quantity.fit(other, 0).map_err(|mistake| Error::malformed(text, mistake.to_string()))?;
+    Ok(quantity)
+}
+
+fn times(number: f64, unit: &Unit) -> Quantity {
+    let mut quantity = unit.one();
+    quantity.size *= number;
+    quantity
 }
 
 /// The field at a path whose entity exists.

@@ -1,8 +1,10 @@
 //! The cost of a change: the number of fields, the effort of a rollback and the distance of the values. The weights are
 //! estimates that make changes comparable.
 
+use dsbench_arithmetic::Formula;
+
 use super::axis::Axis;
-use crate::model::brief::{Value, split_number};
+use crate::model::brief::{Value, entry, split_number};
 
 /// The rollback effort of a field, by its longest matching path prefix: 0 a number or a flag, 1 configuration, 2 code
 /// or a guarantee, 3 topology or data migration.
@@ -81,7 +83,8 @@ impl Cost {
             if let Some(value) = value {
                 cost.fields += 1;
                 cost.weight = cost.weight.max(weight(&axis.path));
-                cost.distance += axis.stated.as_ref().map_or(1.0, |stated| distance(stated, value));
+                let measure = if axis.path.starts_with("values.") { distance_of_values } else { distance };
+                cost.distance += axis.stated.as_ref().map_or(1.0, |stated| measure(stated, value));
             }
         }
         cost
@@ -95,12 +98,23 @@ impl Cost {
 
 fn distance(a: &Value, b: &Value) -> f64 {
     match (magnitude(a), magnitude(b)) {
-        (Some((x, unit)), Some((y, other))) if unit == other => {
-            let largest = x.abs().max(y.abs());
-            if largest > 0.0 { (x - y).abs() / largest } else { 0.0 }
-        }
+        (Some((x, unit)), Some((y, other))) if unit == other => relative_difference(x, y),
         _ => 1.0,
     }
+}
+
+/// The same for one of the author's values, in any spelling.
+fn distance_of_values(a: &Value, b: &Value) -> f64 {
+    let size = |value: &Value| Some(Formula::parse(&entry::shown(value)).ok()?.as_number()?.size);
+    match (size(a), size(b)) {
+        (Some(x), Some(y)) => relative_difference(x, y),
+        _ => 1.0,
+    }
+}
+
+fn relative_difference(x: f64, y: f64) -> f64 {
+    let largest = x.abs().max(y.abs());
+    if largest > 0.0 { (x - y).abs() / largest } else { 0.0 }
 }
 
 /// A number and its unit; a percentage above 50 is measured from 100.

@@ -1,4 +1,4 @@
-//! The stated fields of a brief that hold a number.
+//! The stated fields and values of a brief that hold a number.
 
 use super::nudge::nudge;
 use crate::model::brief::record::{Fields, Inside, Slot};
@@ -8,6 +8,9 @@ use crate::model::brief::{Brief, Field, Ty, Value};
 pub fn stated(brief: &Brief) -> Vec<(String, Value)> {
     let mut all = Vec::new();
     gather(brief, &mut String::new(), DEEP, &mut all);
+    for (_, value) in brief.values.iter().filter(|(_, value)| value.is_number()) {
+        all.push((value.path(), value.written.clone()));
+    }
     all
 }
 

@@ -118,7 +118,7 @@ fn counted(what: &str) -> Option<Subject> {
     }
 }
 
-/// Resolves a name to numbers: `D22`, `D22#worst`, `D22/service.x#worst`, or the words of a label.
+/// Resolves a name to numbers: `D22`, `D22#worst`, `D22/service.x#worst`, a check, or the words of a label.
 fn named(figures: &[Figure], name: &str) -> Result<Subject, Error> {
     let unknown = |what, hint| Error::Unknown { name: name.to_owned(), what, hint };
     let (rest, part) = name.split_once('#').map_or((name, None), |(rest, part)| (rest, Some(part)));
@@ -141,6 +141,15 @@ fn named(figures: &[Figure], name: &str) -> Result<Subject, Error> {
             return Err(unknown(format!(": {} does not apply to `{at}`", record.id), near(at, &all)));
         }
         return Ok(Subject::Figures { id: record.id, part, at, unit: None });
+    }
+    let check = name.strip_prefix("check.").unwrap_or(name).trim_end_matches(".use");
+    if let Some(usage) = figures.iter().find(|f| f.at.kind == "check" && f.at.name() == check) {
+        return Ok(Subject::Figures {
+            id: usage.id,
+            part: Some(usage.part),
+            at: Some(usage.at.to_string()),
+            unit: None,
+        });
     }
     let fits: Vec<(Fit, &Figure)> = figures.iter().filter_map(|f| Some((fit(f, name)?, f))).collect_vec();
     let best = fits.iter().map(|(fit, _)| *fit).max();

@@ -1,5 +1,7 @@
 //! One step up or down from a value, in the unit it is written in; and the values tried around one.
 
+use dsbench_arithmetic::{Dimension, Formula};
+
 use crate::model::brief::Value;
 
 /// The number of steps that are tried in each direction.
@@ -16,19 +18,36 @@ pub fn nudge(value: &Value, up: bool) -> Option<Value> {
         }
         Value::Float(x) => Some(Value::Float(round(x * factor))),
         Value::String(text) => {
-            let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
-            let (number, unit) = text.split_at(end);
-            let x: f64 = number.parse().ok()?;
+            let (currency, x, unit) = split_written(text)?;
             let next = match unit.trim() {
                 // Nines move by their complement, so that 99.9 % goes to 99.92 % and never past 100 %.
                 "%" if x > 50.0 => round(100.0 - (100.0 - x) / factor),
                 "%" => round((x * factor).min(100.0)),
+                // Counts of things stay whole.
+                _ if x.fract() == 0.0 && is_count(text) => nudge(&Value::Integer(x as i64), up)?.as_integer()? as f64,
                 _ => round(x * factor),
             };
-            Some(Value::String(format!("{next}{unit}")))
+            Some(Value::String(format!("{currency}{next}{unit}")))
         }
         _ => None,
     }
+}
+
+/// The sign of a currency in front of a number, that number without its commas, and its unit.
+fn split_written(text: &str) -> Option<(&str, f64, &str)> {
+    let rest = text.trim_start_matches(['$', '€', '£', '¥', '₹', '₩']);
+    let (number, unit) =
+        rest.split_at(rest.find(|c: char| !c.is_ascii_digit() && !".,_".contains(c)).unwrap_or(rest.len()));
+    Some((&text[..text.len() - rest.len()], number.replace([',', '_'], "").parse().ok()?, unit))
+}
+
+/// Whether a text is a number with at most a noun behind it.
+fn is_count(text: &str) -> bool {
+    let Ok(formula) = Formula::parse(text) else { return false };
+    let written = split_written(text).map(|(_, number, _)| number);
+    formula
+        .as_number()
+        .is_some_and(|own| own.dimension.unwrap_or_default() == Dimension::NUMBER && Some(own.size) == written)
 }
 
 /// Three significant digits, but never fewer than the nines need.

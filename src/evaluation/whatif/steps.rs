@@ -89,7 +89,9 @@ fn field(brief: &Brief, input: &Input) -> Option<(String, Value, bool)> {
     if path.ends_with(".service_time") {
         path.push_str(".mean");
     }
-    field_at(&path)?;
+    if input.at.kind != "values" {
+        field_at(&path)?;
+    }
     if let Some(value) = brief.get(&path) {
         return Some((path, value, true));
     }

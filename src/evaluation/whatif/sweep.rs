@@ -164,7 +164,10 @@ fn try_out(
 ) -> Result<State, brief::Error> {
     let edits = edits(axes, values);
     try_change(brief, &edits, Method::new(today, simulates).with_samples(), |changed| {
-        let dangling = brief::unresolved(changed.system.written(), &edits);
+        let mut dangling = brief::unresolved(changed.system.written(), &edits);
+        if edits.iter().any(|edit| edit.path().starts_with("values.")) {
+            dangling.extend(brief::misfits(changed.system.written(), &edits));
+        }
         if dangling.is_empty() { Ok(State::of_variant(changed)) } else { Err(dangling.into()) }
     })?
 }
@@ -204,7 +207,10 @@ fn columns(brief: &Brief, plan: &Plan, now: &State, today: Option<Date>) -> Vec<
         }
     }
     moving.order_by(|a, b| b.0.cmp(&a.0).then(b.1.total_cmp(&a.1)));
-    moving.into_iter().take(MOST_SHOWN).map(|(_, _, f)| (f.key(), f.label.to_owned())).collect_vec()
+    // All checks have the same labels.
+    let label =
+        |f: &Figure| if f.at.kind == "check" { format!("{}: {}", f.at.name(), f.label) } else { f.label.to_owned() };
+    moving.into_iter().take(MOST_SHOWN).map(|(_, _, f)| (f.key(), label(f))).collect_vec()
 }
 
 /// Marks the Pareto front among the points that meet the goals, by cost, errors and warnings. The first of equal points

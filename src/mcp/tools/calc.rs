@@ -1,6 +1,7 @@
-//! The tool `calc`: one calculation without a brief.
+//! The tool `calc`: one formula, or one calculator.
 
 use super::prelude::*;
+use crate::app::tasks::calc::line::Line;
 use crate::app::tasks::calc::{CALCULATORS, Calculator, Inputs, Need};
 use crate::mcp::arguments::Object;
 use crate::model::brief::reader::did_you_mean;
@@ -9,10 +10,12 @@ use crate::text::clip::clip;
 pub(super) static CALC: Tool = Tool {
     name: "calc",
     title: "Run one calculation",
-    description: "Calculate without a brief: quorums, retry amplification, error budgets, queues, tail latency, leases, \
+    description: "Calculate one `formula` with units, or run a calculator without a brief: quorums, retry amplification, error budgets, queues, tail latency, leases, \
                   hot keys and more. Without `inputs` it describes the calculator; without `calculator` it lists all.",
     access: Access::Reads,
     parameters: &[
+        optional("formula", Kind::Text, "Such as 150/s x 12 s, or a test with <=; see explain worksheet."),
+        optional("brief", Kind::Text, "The brief whose names the formula uses."),
         optional("calculator", Kind::Word(|| CALCULATORS.iter().map(|c| c.name).collect_vec()), "The calculator."),
         optional("inputs", Kind::Object, "Inputs by name, with units. For quorum: {\"n\": 3, \"r\": 1, \"w\": 1}."),
     ],
@@ -20,6 +23,11 @@ pub(super) static CALC: Tool = Tool {
 };
 
 fn run(call: &Call) -> Outcome {
+    if let Some(formula) = call.arguments.text("formula") {
+        let loaded = call.arguments.text("brief").map(|_| call.load()).transpose()?;
+        let report = Line::parse(formula)?.calculate(loaded.as_ref().map(|loaded| &loaded.brief))?;
+        return done(json!({ "results": report.text.lines().collect_vec() }));
+    }
     let Some(calculator) = CALCULATORS.iter().find(|c| Some(c.name) == call.arguments.text("calculator")) else {
         let all: Object = CALCULATORS.iter().map(|c| (c.name.to_owned(), c.about.into())).collect();
         return done(json!({ "calculators": all }));

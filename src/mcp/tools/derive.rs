@@ -1,6 +1,8 @@
 //! The tool `derive`: the numbers that follow from a brief.
 
 use super::prelude::*;
+use crate::evaluation::assessment::tables::limits::limits;
+use crate::evaluation::numbers::checks::LIMITS;
 use crate::evaluation::numbers::sizing::{CAPACITY, MINIMUMS, Row, sizing};
 use crate::evaluation::numbers::{self, Figure, NUMBERS, by_distance, derive_whole_telling};
 use crate::model::system::System;
@@ -18,7 +20,7 @@ pub(super) static DERIVE: Tool = Tool {
         optional(
             "only",
             Kind::Texts,
-            "Ids of numbers (D22), entities (service.orders), words of a name (availability), or capacity.",
+            "Ids of numbers (D22), entities (service.orders), words of a name (availability), capacity or limits.",
         ),
         WHAT_IF,
         OFFSET,
@@ -32,8 +34,18 @@ fn run(call: &Call) -> Outcome {
     let table = sizing(&system);
     let mut figures = derive_whole_telling(&system, &|_| !(call.cancelled)());
     let is_row = |row: &Row, name: &str| name.eq_ignore_ascii_case(CAPACITY) || row.at.to_string() == name;
+    let shows_limits = only.is_empty() || only.iter().any(|name| name.eq_ignore_ascii_case(LIMITS));
+    let mut own_limits = Vec::new();
+    if shows_limits && call.arguments.count("offset").unwrap_or(0) == 0 {
+        own_limits = first(
+            limits(&system, &figures, Some(call.today)).lines(),
+            if only.is_empty() { LISTED } else { 4 * LISTED },
+        );
+    }
     let is_known = |name: &str| {
-        figures.iter().any(|figure| is_named(figure, name)) || table.rows.iter().any(|row| is_row(row, name))
+        name.eq_ignore_ascii_case(LIMITS)
+            || figures.iter().any(|figure| is_named(figure, name))
+            || table.rows.iter().any(|row| is_row(row, name))
     };
     if let Some(name) = only.iter().find(|name| !is_known(name)) {
         return Err(nothing_named(name, &figures));
@@ -50,7 +62,7 @@ fn run(call: &Call) -> Outcome {
         None => named[place - figures.len()].sentence().into(),
     })?;
     let mut rows = numbers.split_off(figures.len().saturating_sub(offset).min(numbers.len()));
-    if places.is_empty() {
+    if places.is_empty() && own_limits.is_empty() {
         following.push(next(
             "ask",
             json!({ "brief": loaded.name }),
@@ -67,6 +79,7 @@ fn run(call: &Call) -> Outcome {
     done(json!({
         "summary": summary,
         "first_limit": table.first_limit.as_ref().filter(|_| !rows.is_empty()),
+        "limits": own_limits,
         "capacity": rows,
         "note": (!rows.is_empty()).then_some(MINIMUMS),
         "numbers": numbers,

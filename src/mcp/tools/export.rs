@@ -2,8 +2,7 @@
 
 use super::prelude::*;
 use crate::app::store::error::shown;
-use crate::app::tasks::authored::plan_into;
-use crate::app::tasks::export::{assessed, has_pictures, render};
+use crate::app::tasks::export::{has_pictures, render, render_into};
 use crate::app::tasks::files::{self, NotWritten};
 use crate::app::tasks::handoff::{Request, default_folder, write_package};
 use crate::documents::export::Overrides;
@@ -56,7 +55,7 @@ fn export(call: &Call) -> Outcome {
     let (loaded, path) = (call.load()?, call.brief_path()?);
     let only_compares = call.arguments.flag("check") == Some(true);
     let (folder, planned) = if let Some(file) = call.arguments.text("into") {
-        let (folder, file) = plan_into(&path, &call.root.admit(file)?, &assessed(&loaded))?;
+        let (folder, file) = render_into(&loaded, &path, &call.root.admit(file)?)?;
         (folder, vec![file])
     } else {
         let out = call.root.admit(call.arguments.text("out").unwrap_or("docs"))?;
@@ -88,7 +87,10 @@ fn export(call: &Call) -> Outcome {
         notes.extend(reported.notes);
     }
     let facts = assessment::of_own(loaded.brief, Some(call.today));
-    done(json!({ "files": files, "changed_blocks": blocks, "notes": notes, "verdict": verdict(&facts) }))
+    let false_claims = first(planned.iter().flat_map(|file| file.false_claims.clone()), LISTED);
+    done(
+        json!({ "files": files, "changed_blocks": blocks, "false_claims": false_claims, "notes": notes, "verdict": verdict(&facts) }),
+    )
 }
 
 fn handoff(call: &Call) -> Outcome {

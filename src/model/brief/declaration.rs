@@ -4,7 +4,7 @@
 /// `when "..."`, `range (lo, hi)` with `was (lo, hi)` for the narrower range of format 1, `unstated "..."`, `remark
 /// "..."`, `default "toml"`, `suggest "..."`, `effect Recorded` or `effect Simulated`, and `omitted Only ["..."]` or
 /// `omitted Except ["..."]`. `names ToCallee` before `since` widens a reference whose type is released, and `served Read`
-/// at the end gives its [`Bearing`](super::effect::Bearing). `beside` adds a member that the file does not have.
+/// at the end gives its [`Bearing`](super::effect::Bearing). `beside` adds members that the file does not have.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! record {
@@ -13,13 +13,13 @@ macro_rules! record {
            $(unstated $un:literal)? $(remark $rm:literal)? $(default $def:literal)? $(suggest $sg:literal)?
            $(effect $effect:ident)? $(omitted $omitted:ident [$($value:literal),*])? $(served $bearing:ident)? $(@ $resolved:ident)? ; )*
     } $( tables { $( $(#[doc = $mdoc:literal])* $map:ident : $mty:ty $(= since $msince:literal)? ; )* } )?
-      $( beside { $extra:ident : $ety:ty } )? ) => {
+      $( beside { $($extra:ident : $ety:ty),+ } )? ) => {
         $(#[doc = $rdoc])+
         #[derive(Debug, Clone, Default, PartialEq)]
         pub struct $Name {
             $( $(#[doc = $doc])* pub $field: Option<$ty>, )*
             $( $( $(#[doc = $mdoc])* pub $map: $mty, )* )?
-            $( #[doc(hidden)] pub $extra: $ety, )?
+            $( $( #[doc(hidden)] pub $extra: $ety, )+ )?
         }
 
         impl<'a> $crate::brief::record::Stated<'a, $Name> {

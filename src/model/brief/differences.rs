@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use super::record::record_value;
 use super::{Brief, Fraction, Rate, Size, Span, Value};
 use crate::collect::CollectVec;
 
@@ -19,8 +18,8 @@ pub struct Difference {
 /// Fields whose value differs, in the order of paths. Lists count as one value.
 pub fn differences(a: &Brief, b: &Brief) -> Vec<Difference> {
     let (mut old, mut new) = (BTreeMap::new(), BTreeMap::new());
-    flatten("", &record_value(a.as_filed()), &mut old);
-    flatten("", &record_value(b.as_filed()), &mut new);
+    flatten("", &a.as_filed().written_value(), &mut old);
+    flatten("", &b.as_filed().written_value(), &mut new);
     let mut paths: Vec<&String> = old.keys().chain(new.keys()).collect_vec();
     paths.sort();
     paths.dedup();

@@ -13,6 +13,7 @@ use super::read::SCHEMA;
 use super::reader::{Problem, Reader};
 use super::record::{Field, Need, Slot, Ty};
 use super::rewrite::is_table;
+use super::worksheet::tracked;
 use super::{Brief, Value, links};
 use crate::collect::CollectVec;
 
@@ -119,7 +120,7 @@ pub(super) fn apply_plainly(brief: &mut Brief, edits: &[Edit]) -> Result<Vec<Edi
             Err(problems) => {
                 for back in undo.iter().rev() {
                     // Undoing a successful edit cannot fail.
-                    let _ = one(brief, back);
+                    let _ = tracked(brief, back);
                 }
                 return Err(problems);
             }
@@ -179,7 +180,7 @@ fn fail(path: &str, found: impl Into<String>, expected: impl Into<String>) -> Ve
 /// One edit, with the version of the file format that its value needs.
 fn step(brief: &mut Brief, edit: &Edit) -> Result<Vec<Edit>, Vec<Problem>> {
     let before = brief.schema;
-    let mut inverse = one(brief, edit)?;
+    let mut inverse = tracked(brief, edit)?;
     // A value that was there already was accepted under the version that the file has.
     if let Some(before) = before.filter(|v| *v < SCHEMA && edit.path() != "schema" && inverse.iter().ne([edit])) {
         let (after, back) = (needed(edit), inverse.iter().map(needed).max().unwrap_or(1));
@@ -191,7 +192,8 @@ fn step(brief: &mut Brief, edit: &Edit) -> Result<Vec<Edit>, Vec<Problem>> {
     Ok(inverse)
 }
 
-fn one(brief: &mut Brief, edit: &Edit) -> Result<Vec<Edit>, Vec<Problem>> {
+/// One edit of the typed fields alone.
+pub(super) fn one(brief: &mut Brief, edit: &Edit) -> Result<Vec<Edit>, Vec<Problem>> {
     let path = edit.path();
     let named = named(path).map_err(|why| fail(path, why.to_string(), "a path of the brief"))?;
     match edit {
@@ -223,7 +225,7 @@ fn one(brief: &mut Brief, edit: &Edit) -> Result<Vec<Edit>, Vec<Problem>> {
 }
 
 /// The unconstrained field for paths that name a list element or an entity.
-static ANY: Field = Field {
+pub(super) const ANY: Field = Field {
     name: "",
     doc: "",
     need: Need::O,
@@ -295,6 +297,13 @@ fn write(slot: &mut dyn Slot, field: &Field, path: &str, value: &Value) -> Resul
     let mut reader = Reader::default();
     reader.within(path, |r| slot.read_into(node, field, r));
     if reader.problems.is_empty() { Ok(()) } else { Err(reader.problems.into_iter().map(|p| p.problem).collect_vec()) }
+}
+
+/// Replaces a text by one of any length.
+pub(super) fn replace_text(brief: &mut Brief, path: &str, text: &str) -> Option<()> {
+    let (slot, _, inner) = holder(brief, &Path::parse(path).ok()?, false)?;
+    let whole = put(slot.value(), &inner, &text.into())?;
+    write(slot, &ANY, path, &whole).ok()
 }
 
 /// The first table on the way that setting a path would create; unsetting it undoes the creation.

@@ -3,6 +3,7 @@
 use super::map::is_id;
 use super::record::{Field, Ty};
 use super::units::{reading, whole};
+use super::worksheet::{is_formula, takes_formula};
 use super::{Error, Value};
 use crate::collect::CollectVec;
 
@@ -58,6 +59,7 @@ pub fn parse(ty: &Ty, text: &str) -> Result<Value, Error> {
     let text = text.trim();
     let wrong = || Error::unexpected(text, ty.words());
     match ty {
+        _ if is_formula(text) && takes_formula(ty) => Ok(Value::String(text.to_owned())),
         Ty::Text => Ok(Value::String(text.to_owned())),
         Ty::Form { example, .. } if example.starts_with('{') && text.starts_with('{') => {
             toml_value(text).ok_or_else(wrong)

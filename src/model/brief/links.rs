@@ -6,6 +6,7 @@ use super::path::{Named, named};
 use super::reader::{Reference, did_you_mean};
 use super::record::{Inside, Record, Slot, Ty};
 use super::scalars::Changes;
+use super::worksheet::{CheckTest, Renaming};
 use super::{Brief, Error, Value};
 use crate::collect::CollectVec;
 use crate::order::Order;
@@ -76,7 +77,11 @@ pub fn dangling(brief: &Brief, reference: &Reference) -> Option<(String, Option<
             _ => Some(("dataset.ID, service.ID, call.ID, queue.ID or lock.ID".to_owned(), None)),
         },
         ["path"] => {
-            if let Err(why) = named(target) {
+            if let Some(name) = target.strip_prefix("values.") {
+                let all = brief.values.iter().map(|(_, value)| value.name.clone());
+                let is_stated = brief.values.get(&name.to_lowercase()).is_some();
+                (!is_stated).then(|| ("a name of `[values]`, or a path".to_owned(), hint(name, &all.collect_vec())))
+            } else if let Err(why) = named(target) {
                 Some(("a path of this file".to_owned(), Some(why.to_string())))
             } else {
                 let mut steps = target.splitn(3, '.');
@@ -162,6 +167,15 @@ fn zone(brief: &Brief, target: &str) -> Option<(String, Option<String>)> {
 
 /// The edits that keep every reference when an entity is renamed; an error when the path names no entity.
 pub fn following(brief: &Brief, path: &str, to: &str) -> Result<Vec<Edit>, Error> {
+    edits_after(brief, path, to, Some(Renaming { brief, path, to }))
+}
+
+/// The same without those of formulas, which are the author's words: they neither go with a part nor pass to another.
+pub(super) fn references(brief: &Brief, path: &str, to: &str) -> Result<Vec<Edit>, Error> {
+    edits_after(brief, path, to, None)
+}
+
+fn edits_after(brief: &Brief, path: &str, to: &str, formulas: Option<Renaming<'_>>) -> Result<Vec<Edit>, Error> {
     let Named::Entity { kind, id, .. } = named(path)? else {
         return Err(Error::unexpected(path, "an entity; only entities can be renamed"));
     };
@@ -171,6 +185,7 @@ pub fn following(brief: &Brief, path: &str, to: &str) -> Result<Vec<Edit>, Error
     let owner = path.split('.').nth(1).unwrap_or_default();
     let change = Change {
         brief,
+        formulas,
         kind,
         owner,
         id: &id,
@@ -194,7 +209,7 @@ pub fn following(brief: &Brief, path: &str, to: &str) -> Result<Vec<Edit>, Error
 pub(crate) fn without(brief: &Brief, path: &str) -> Vec<Edit> {
     const PROBE: &str = "removed-entity";
     // A trial rename finds all references.
-    let Ok(follow) = following(brief, path, PROBE) else { return Vec::new() };
+    let Ok(follow) = references(brief, path, PROBE) else { return Vec::new() };
     let mut rows: Vec<String> = Vec::new();
     let mut out: Vec<Edit> = Vec::new();
     for edit in follow {
@@ -241,6 +256,7 @@ pub(crate) fn without(brief: &Brief, path: &str) -> Vec<Edit> {
 
 struct Change<'a> {
     brief: &'a Brief,
+    formulas: Option<Renaming<'a>>,
     kind: &'a str,
     owner: &'a str,
     id: &'a str,
@@ -282,6 +298,15 @@ impl Change<'_> {
                     edits.push(Edit::set(path, Value::Table(renamed)));
                 }
             }
+            (Ty::Shares(_), Value::Table(table)) if path == "values" => {
+                for (name, old) in table {
+                    let path = format!("values.{name}");
+                    let new = self.within(&path, old);
+                    if new != *old {
+                        edits.push(Edit::set(path, new));
+                    }
+                }
+            }
             (Ty::Shares(_), Value::Table(table)) if self.kind == "region" && table.contains_key(self.id) => {
                 let shares: toml::Table = table
                     .iter()
@@ -316,6 +341,9 @@ impl Change<'_> {
 
     /// The value that a phase or an option gives a field, with its references renamed.
     fn within(&self, path: &str, value: &Value) -> Value {
+        if let Some(formulas) = self.formulas.as_ref().filter(|_| path.starts_with("values.")) {
+            return formulas.value(value);
+        }
         let mut edits = Vec::new();
         if let Some(field) = super::field_at(path) {
             self.walk(path, &(field.ty)(), value, &mut edits);
@@ -347,6 +375,8 @@ impl Change<'_> {
     /// The new text of a reference to the renamed entity.
     fn text(&self, path: &str, ty: &Ty, text: &str) -> Option<String> {
         match ty {
+            Ty::Text => self.formulas.as_ref()?.prose(path, text),
+            Ty::Form { name: CheckTest::NAME, .. } => self.formulas.as_ref()?.test(text),
             Ty::Id(["an operation of this dataset"]) => {
                 let here = path.strip_prefix("dataset.")?.split('.').next()?;
                 (self.kind == "operation" && here == self.owner && text == self.id).then(|| self.to.to_owned())

@@ -37,6 +37,7 @@ pub mod typed;
 pub mod units;
 pub mod validate_edits;
 pub mod words;
+pub(crate) mod worksheet;
 
 pub use differences::{Difference, differences};
 pub(crate) use edit::with_edits;
@@ -58,6 +59,7 @@ pub use rewrite::rewrite;
 pub use scalars::{Changes, Date, Or, Shares};
 pub use schema::{SCHEMA, json_schema};
 pub use units::{Bandwidth, DataGrowth, Drift, Fraction, Growth, Money, Rate, Size, Span, split_number};
+pub use worksheet::{CheckTest, Values};
 
 /// A value of any field, as TOML knows it.
 pub type Value = toml::Value;

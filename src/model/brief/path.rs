@@ -266,7 +266,7 @@ impl Brief {
     }
 }
 
-fn into_value(mut value: Value, steps: impl Iterator<Item = Step>) -> Option<Value> {
+pub(super) fn into_value(mut value: Value, steps: impl Iterator<Item = Step>) -> Option<Value> {
     for step in steps {
         value = match (step, value) {
             (Step::Key(key), Value::Table(mut table)) => table.remove(&key)?,

@@ -9,15 +9,15 @@ use toml::de::{DeTable, DeValue};
 use super::path::{Path, Step};
 use super::reader::{Node, Problem, RawProblem, Reader};
 use super::record::read_record;
-use super::{Brief, constraints, links, mistakes, short_forms};
+use super::{Brief, constraints, links, mistakes, short_forms, worksheet};
 use crate::collect::CollectVec;
 use crate::order::Order;
 use crate::text::{join, noun, some_of};
 
 /// The newest version of the file format; a brief has the oldest one that its values fit.
-pub const SCHEMA: u64 = 6;
+pub const SCHEMA: u64 = 7;
 /// The expected first line, for error messages.
-pub(super) const SCHEMA_FIRST: &str = "`schema = 6` before the first table";
+pub(super) const SCHEMA_FIRST: &str = "`schema = 7` before the first table";
 /// The largest brief that is read, in bytes.
 pub const MAX_BYTES: usize = 8 << 20;
 /// The deepest nesting of tables and lists.
@@ -106,6 +106,10 @@ fn checked(node: &Node<'_>) -> Result<Brief, Vec<RawProblem>> {
     let mut brief = Brief::default();
     read_record(&mut brief, node, &mut reader);
     let mut problems = std::mem::take(&mut reader.problems);
+    if problems.is_empty() && !reader.formulas.is_empty() {
+        problems
+            .extend(worksheet::read_formulas(&mut brief, &reader.formulas).into_iter().map(|one| within(node, one)));
+    }
     let implied = super::flows::implied_parts(&brief);
     problems.extend(
         super::edit::apply_plainly(&mut brief, &implied).err().into_iter().flatten().map(|problem| RawProblem {
@@ -129,7 +133,27 @@ fn checked(node: &Node<'_>) -> Result<Brief, Vec<RawProblem>> {
     for (path, found, expected) in constraints::broken(&brief) {
         problems.push(raw(span_of(node, &path).unwrap_or(0..0), &path, found, expected, None));
     }
+    // A value that could not be read would be an unknown name in each of its uses.
+    if problems.is_empty() {
+        problems.extend(worksheet::mistakes(&brief).into_iter().map(|one| within(node, one)));
+    }
     if problems.is_empty() { Ok(brief) } else { Err(problems) }
+}
+
+/// A mistake at its column within the string that has it, or else at its field.
+fn within(root: &Node<'_>, located: worksheet::Located) -> RawProblem {
+    fn string<'n, 'i>(node: &'n Node<'i>, text: &str) -> Option<&'n Node<'i>> {
+        match node.get_ref() {
+            DeValue::String(own) if own == text => Some(node),
+            DeValue::Table(table) => table.values().find_map(|inner| string(inner, text)),
+            _ => None,
+        }
+    }
+    let span = match place_of(root, &located.path).and_then(|(_, node)| string(node, &located.text)) {
+        Some(node) => super::reader::span_within(node, located.mistake.offset),
+        None => nearest_span(root, &located.path).unwrap_or(0..0),
+    };
+    RawProblem { span, problem: located.problem(), once: false }
 }
 
 /// Rejects a file of a newer format with one problem, instead of one for each unknown key.
@@ -234,6 +258,11 @@ fn also(lines: &[usize]) -> Option<String> {
 
 /// The byte range of a path in the text.
 pub fn span_of(root: &Node<'_>, path: &str) -> Option<Range<usize>> {
+    place_of(root, path).map(|(span, _)| span)
+}
+
+/// The same with its value.
+fn place_of<'n, 'i>(root: &'n Node<'i>, path: &str) -> Option<(Range<usize>, &'n Node<'i>)> {
     let mut node = root;
     let mut span = None;
     for step in &Path::parse(path).ok()?.0 {
@@ -249,7 +278,7 @@ pub fn span_of(root: &Node<'_>, path: &str) -> Option<Range<usize>> {
             }
         }
     }
-    span
+    Some((span?, node))
 }
 
 /// The range of a path, or of its nearest table.
@@ -302,7 +331,7 @@ impl<'t> Lines<'t> {
 
     /// The line and column of a byte within the text that a field holds.
     pub(crate) fn place_within(&self, path: &str, offset: usize) -> Option<(usize, usize)> {
-        let node = path.split('.').try_fold(&self.root, |node, key| node.get_ref().as_table()?.get(key));
+        let node = place_of(&self.root, path).map(|(_, node)| node);
         let byte = node.and_then(|node| {
             Some(node.span().start + written_at(&self.text[node.span()], node.get_ref().as_str()?, offset))
         });

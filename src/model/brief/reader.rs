@@ -83,6 +83,8 @@ pub struct Reader {
     pub problems: Vec<RawProblem>,
     /// Values that are read, although they may be meant otherwise.
     pub(super) doubts: Vec<RawProblem>,
+    /// The formulas of numeric fields, each with its path. They are calculated once all values are known.
+    pub(super) formulas: Vec<(String, String)>,
     /// References to check once every entity is known.
     pub references: Vec<Reference>,
     /// Tables entered, to bound nesting and counts.
@@ -145,6 +147,21 @@ impl Reader {
         self.problems.push(RawProblem { span, problem, once: false });
     }
 
+    /// Records a mistake within the formula of a node.
+    pub(super) fn wrong_within(&mut self, node: &Node<'_>, mistake: dsbench_arithmetic::Mistake) {
+        self.wrong(span_within(node, mistake.offset), mistake.found, mistake.expected, mistake.help);
+    }
+
+    /// Notes the formula of a numeric field, and says whether the node is one.
+    pub(super) fn takes_formula(&mut self, node: &Node<'_>) -> bool {
+        let Some(text) = node.get_ref().as_str().filter(|text| super::worksheet::is_formula(text)) else {
+            return false;
+        };
+        self.needs(super::worksheet::FORMAT);
+        self.formulas.push((self.path.clone(), text.to_owned()));
+        true
+    }
+
     /// Records a value that is read, although it may be meant otherwise.
     pub(super) fn doubt(&mut self, span: Range<usize>, found: String, expected: String, help: String) {
         let problem = Problem::new(&self.path, found, expected, Some(help));
@@ -193,6 +210,14 @@ impl Reader {
         self.wrong(node.span(), describe(node), range, meant);
         false
     }
+}
+
+/// The place of a byte of a string in the file. Counting from the closing quotes is exact unless an escape follows that byte.
+pub(super) fn span_within(node: &Node<'_>, offset: usize) -> Range<usize> {
+    let (span, length) = (node.span(), node.get_ref().as_str().map_or(0, str::len));
+    let closing = if span.len() >= length + 6 { 3 } else { 1 };
+    let start = (span.end + offset).saturating_sub(closing + length).clamp(span.start, span.end);
+    if length == 0 { span } else { start..span.end }
 }
 
 /// "1 to 10", "at least 0", in the base unit.

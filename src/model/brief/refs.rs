@@ -112,6 +112,8 @@ targets! {
     ToPhase = ["phase"];
     /// A move of data.
     ToMove = ["move"];
+    /// A check of the author.
+    ToCheck = ["check"];
     /// A change.
     ToChange = ["change"];
     /// A service or a call: where a queue, cache or limiter sits.

@@ -24,6 +24,11 @@ pub(crate) fn rewrite_filed(text: &str, edits: &[Edit]) -> Result<String, Error>
     if edits.is_empty() {
         return Ok(text.to_owned());
     }
+    let may_have_formulas =
+        text.match_indices('=').any(|(at, _)| text[..at].trim_end_matches(' ').ends_with(['"', '\'']));
+    let brief = if may_have_formulas { super::read(text).ok() } else { None };
+    let kept = brief.map(|brief| super::worksheet::keeping_formulas(&brief, edits));
+    let edits = kept.as_deref().unwrap_or(edits);
     let lists_zones = !text.lines().any(|line| line.starts_with("[region.") && line.contains(".zone"));
     let expanded = super::short_forms::expand(text).filter(|_| !super::read::long_form_problems(text).is_empty());
     let expanded = expanded.map(|full| comments::restore(text, full.text.clone(), &|path| full.moved(path)));
@@ -120,6 +125,7 @@ pub(super) fn is_table(path: &str) -> bool {
         Ok(Named::Entity { .. }) => !path.starts_with("notes."),
         Ok(Named::Field(field)) => match (field.ty)() {
             Ty::Map(_) => true,
+            Ty::Shares(_) => path == "values",
             Ty::Record(_) => {
                 let last = path.rsplit('.').next().unwrap_or(path);
                 !path.contains('.') || matches!(last, "incident" | "approval" | "replication" | "partitioning")

@@ -105,11 +105,19 @@ fn number(node: &Node<'_>) -> Option<f64> {
     }
 }
 
+/// The value of a field until its formula is calculated. It has to be valid, because a list is read anew for each of its formulas.
+fn stand_in(field: &Field) -> f64 {
+    1f64.max(field.lo).min(field.hi)
+}
+
 impl FieldValue for f64 {
     fn ty() -> Ty {
         Ty::Number
     }
     fn read(node: &Node<'_>, field: &Field, reader: &mut Reader) -> Option<Self> {
+        if reader.takes_formula(node) {
+            return Some(stand_in(field));
+        }
         let Some(x) = number(node) else { return wrong::<Self>(node, reader) };
         reader.in_range(node, field, x).then_some(x)
     }
@@ -123,6 +131,9 @@ impl FieldValue for i64 {
         Ty::Int
     }
     fn read(node: &Node<'_>, field: &Field, reader: &mut Reader) -> Option<Self> {
+        if reader.takes_formula(node) {
+            return Some(stand_in(field) as i64);
+        }
         let DeValue::Integer(i) = node.get_ref() else { return wrong::<Self>(node, reader) };
         let Ok(n) = i64::from_str_radix(i.as_str(), i.radix()) else { return wrong::<Self>(node, reader) };
         reader.in_range(node, field, n as f64).then_some(n)
@@ -151,6 +162,9 @@ impl<D: Dimension> FieldValue for Quantity<D> {
         Ty::Quantity { name: D::NAME, example: D::EXAMPLE, units, bare: D::BARE }
     }
     fn read(node: &Node<'_>, field: &Field, reader: &mut Reader) -> Option<Self> {
+        if reader.takes_formula(node) {
+            return Some(Self::base(stand_in(field)));
+        }
         let parsed = match (node.get_ref(), number(node)) {
             (DeValue::String(text), _) => Self::parse(text).inspect(|_| {
                 if let Some(Error::Ambiguous { decimal, thousands, .. }) = padded::<D>(text) {
@@ -191,11 +205,19 @@ impl<D: Dimension> FieldValue for Quantity<D> {
     }
 }
 
+impl Money {
+    /// The name of the type.
+    pub(super) const NAME: &'static str = "an amount of money";
+}
+
 impl FieldValue for Money {
     fn ty() -> Ty {
-        Ty::Form { name: "an amount of money", example: "0.02 USD/GB" }
+        Ty::Form { name: Self::NAME, example: "0.02 USD/GB" }
     }
     fn read(node: &Node<'_>, _: &Field, reader: &mut Reader) -> Option<Self> {
+        if reader.takes_formula(node) {
+            return Some(Self { amount: 0.0, per: "USD".to_owned() });
+        }
         let parsed = node.get_ref().as_str().and_then(split_number);
         match parsed {
             Some((amount, rest)) if amount >= 0.0 && !rest.trim().is_empty() => {
@@ -453,13 +475,18 @@ impl FieldValue for Changes {
     fn ty() -> Ty {
         Ty::Form { name: Self::NAME, example: "{ \"dataset.orders.replication.voters\" = 5 }" }
     }
-    fn read(node: &Node<'_>, _: &Field, reader: &mut Reader) -> Option<Self> {
+    fn read(node: &Node<'_>, field: &Field, reader: &mut Reader) -> Option<Self> {
         let Some(table) = node.get_ref().as_table() else { return wrong::<Self>(node, reader) };
-        let mut out = Vec::new();
+        let (mut entries, mut out) = (Vec::new(), Vec::new());
         for (key, item) in table {
-            let path: &str = key.get_ref();
+            let known = entries.len();
+            super::worksheet::set_entries(key.get_ref(), item, field.since >= super::worksheet::FORMAT, &mut entries);
+            for (path, _) in &entries[known..] {
+                reader.within(&format!("\"{path}\""), |r| r.refer(key.span(), &["path"], path));
+            }
+        }
+        for (path, item) in &entries {
             reader.within(&format!("\"{path}\""), |r| {
-                r.refer(key.span(), &["path"], path);
                 let value = plain(item.get_ref());
                 // The value has to be one that the field can have.
                 if let Some(inner) = reread(path, value.clone()) {
@@ -468,7 +495,7 @@ impl FieldValue for Changes {
                         r.wrong(item.span(), problem.problem.found, problem.problem.expected, problem.problem.help);
                     }
                 }
-                out.push((path.to_owned(), value));
+                out.push((path.clone(), value));
             });
         }
         Some(Self(out))
@@ -479,7 +506,7 @@ impl FieldValue for Changes {
 }
 
 /// A value without its place in the text.
-fn plain(value: &DeValue<'_>) -> Value {
+pub(super) fn plain(value: &DeValue<'_>) -> Value {
     match value {
         DeValue::String(text) => Value::String(text.to_string()),
         DeValue::Integer(i) => Value::Integer(i64::from_str_radix(i.as_str(), i.radix()).unwrap_or(i64::MAX)),

@@ -38,6 +38,8 @@ pub fn json_schema() -> Value {
             json!("Decisions about the architecture of a distributed system. A missing field means that the value is not stated."),
         );
         out.append(map);
+        let formula = json!({ "type": "string", "pattern": "^ *=", "examples": ["= daily_requests / 1 day x 2"] });
+        out.insert("$defs".into(), json!({ "formula": formula }));
         out.insert("required".into(), json!(["schema", "brief"]));
         root = Value::Object(out);
     }
@@ -78,8 +80,22 @@ fn default_of(field: &Field) -> Option<Value> {
     serde_json::to_value(table.get("v")?).ok()
 }
 
+/// The schema of a type, with a formula as another form of each number.
 fn type_schema(ty: &Ty, field: &'static Field) -> Value {
+    let schema = plain_schema(ty, field);
+    if !matches!(ty, Ty::Int | Ty::Number | Ty::Quantity { .. }) || field.name == "schema" {
+        return schema;
+    }
+    let mut forms = schema.get("anyOf").and_then(Value::as_array).cloned().unwrap_or_else(|| vec![schema]);
+    forms.push(json!({ "$ref": "#/$defs/formula" }));
+    table([("anyOf", Value::Array(forms))])
+}
+
+fn plain_schema(ty: &Ty, field: &'static Field) -> Value {
     match ty {
+        Ty::Form { name: super::Values::ENTRY, example } => {
+            json!({ "type": ["string", "number"], "examples": [example] })
+        }
         Ty::Text => {
             let mut s = json!({ "type": "string" });
             bound(&mut s, "minLength", field.lo);

@@ -4,7 +4,7 @@
 use super::edit::unresolved;
 use super::path::{Named, named};
 use super::read::long_form_problems;
-use super::record::{Field, Ty, record_value};
+use super::record::{Field, Ty};
 use super::{Brief, Edit, Problem, Value, constraints};
 use crate::collect::CollectVec;
 
@@ -31,6 +31,7 @@ pub fn misfits(brief: &Brief, edits: &[Edit]) -> Vec<Problem> {
     let mut problems = unresolved(brief, edits);
     let broken = constraints::broken(brief).into_iter();
     problems.extend(broken.map(|(path, found, expected)| Problem::new(&path, found, expected, None)));
+    problems.extend(super::worksheet::mistakes(brief).into_iter().map(super::worksheet::Located::problem));
     problems
 }
 
@@ -73,7 +74,7 @@ fn holds_names(field: &Field) -> bool {
 }
 
 fn whole(brief: &Brief) -> Vec<Problem> {
-    let Ok(text) = toml::to_string(&record_value(brief)) else { return Vec::new() };
+    let Ok(text) = toml::to_string(&brief.written_value()) else { return Vec::new() };
     long_form_problems(&text).into_iter().map(|p| Problem { line: 0, column: 0, ..p }).collect_vec()
 }
 

@@ -98,6 +98,11 @@ pub(crate) struct Memo {
     pub call_rows: AnyCell,
     /// The table of capacity.
     pub sizing: AnyCell,
+    /// The checks in their scenarios, and the same with the changes.
+    pub worksheet: AnyCell,
+    pub changed_worksheet: AnyCell,
+    /// The table of limits.
+    pub limits: AnyCell,
     /// The zones of each service.
     pub placements: OnceLock<Vec<Option<Vec<Id>>>>,
     /// The outcome of each event for each dataset.

@@ -100,7 +100,7 @@ pub static TOPICS: &[(&str, Writer, &[Topic])] = topics! {
     "partitioning": [Partitioning Survivors]
     "locks": [Locks TwoHolders LeaseMargin]
     "queues_caches": [Queues Backlog ColdCache]
-    "overload": [Protection OverCapacity Shortage NoRecovery]
+    "overload": [Protection OverCapacity Shortage NoRecovery OwnLimit]
     "partition_handling": []
     "split_brain": [Failover Fencing LostInFailover StaleLeader SlowFailover Recovery NoticedFailover]
     "degraded_modes": []

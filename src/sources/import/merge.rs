@@ -229,7 +229,8 @@ impl Owned {
         // The values under each note: the most specific one counts.
         let mut under: BTreeMap<&str, Vec<(&str, Value)>> = BTreeMap::new();
         for value in values.iter().filter(|value| value.path != entity) {
-            let Some(old) = brief.get(&value.path) else { continue };
+            // A formula is an edit by hand, whatever its result.
+            let Some(old) = brief.get_written(&value.path) else { continue };
             if brief.notes.get(&value.path).is_some_and(|n| !by_import(n)) {
                 continue;
             }

@@ -8,11 +8,12 @@ use serde::{Serialize, Serializer};
 use super::failures::Failure;
 use super::{CheckRun, CheckedBrief, MissingTarget, ReadProblem};
 use crate::app::report::finding::{EditBudget, Finding};
+use crate::app::report::limits;
 use crate::app::report::list::{LazyList, strings};
 use crate::app::report::promise::{Promise, tally};
 use crate::collect::CollectVec;
 use crate::evaluation::promises::Tally;
-use crate::evaluation::rules::{self, Counts, Severity};
+use crate::evaluation::rules::{self, Counts, PromiseKind, Severity};
 
 #[derive(Serialize)]
 pub(crate) struct CheckReport<'a> {
@@ -20,6 +21,12 @@ pub(crate) struct CheckReport<'a> {
     findings: LazyList<'a, OpenFinding<'a>>,
     waived: LazyList<'a, WaivedFinding<'a>>,
     promises: LazyList<'a, InFile<'a, Promise<'a>>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    checks: Vec<InFile<'a, limits::Check<'a>>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    limits: Vec<InFile<'a, limits::Limit<'a>>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    variants: Vec<InFile<'a, limits::Variant<'a>>>,
     not_judged: LazyList<'a, InFile<'a, UncheckedRule>>,
     not_checked: Vec<InFile<'a, UncheckedTopic<'a>>>,
     missing_targets: Vec<InFile<'a, &'a MissingTarget>>,
@@ -143,7 +150,23 @@ pub(crate) fn report(run: CheckRun<'_>) -> CheckReport<'_> {
         run.unreadable.iter().flat_map(|file| file.problems.iter().map(|item| InFile { file: &file.name, item }));
     let open = || run.briefs.iter().flat_map(|brief| &brief.report.open).filter(move |f| run.in_scope(f));
     let count = |severity: Severity| open().filter(|f| f.severity == severity).count();
+    let (mut checks, mut built_in, mut variants) = (Vec::new(), Vec::new(), Vec::new());
+    for brief in run.briefs {
+        let (file, sheet) = (brief.name, brief.facts.worksheet());
+        for check in &sheet.checks {
+            let mut item = limits::Check::new(check);
+            // A phase of a change can break a check that holds at the target.
+            item.state = brief.promises.of(PromiseKind::Check, &check.at).map_or(item.state, |promise| promise.state);
+            checks.push(InFile { file, item });
+        }
+        built_in.extend(limits::Limit::all(sheet).into_iter().map(|item| InFile { file, item }));
+        variants
+            .extend(brief.facts.limits().variants.iter().map(|own| InFile { file, item: limits::Variant::new(own) }));
+    }
     CheckReport {
+        checks,
+        limits: built_in,
+        variants,
         schema: "dsbench/check/1",
         findings,
         waived: waived_findings,

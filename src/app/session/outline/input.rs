@@ -35,6 +35,11 @@ impl Outline {
     }
 }
 
+/// The field at a path; each of the author's values counts as one.
+fn editable(path: &str) -> Option<&'static Field> {
+    if path.starts_with("values.") { Some(&brief::Values::ENTRY_FIELD) } else { brief::field_at(path) }
+}
+
 impl Session {
     pub(in crate::app::session) fn outline_on(&mut self, action: Action) -> Vec<Effect> {
         match action {
@@ -69,8 +74,8 @@ impl Session {
 
     /// Opens the entry that fits the type of the field at a path.
     pub(crate) fn edit_field(&mut self, path: &str) {
-        let Some(field) = brief::field_at(path) else { return };
-        let value = self.doc.brief().get(path);
+        let Some(field) = editable(path) else { return };
+        let value = self.doc.brief().get_written(path);
         let purpose = Purpose::Field(path.to_owned());
         if let Some(pick) = self.picker(path, field, value.as_ref(), &purpose) {
             self.dialogs.push(Dialog::Pick(pick));
@@ -148,12 +153,12 @@ impl Session {
     }
 
     pub(in crate::app::session) fn field_edits(&self, path: &str, text: &str) -> Result<Vec<Edit>, Error> {
-        let field = brief::field_at(path).ok_or_else(|| brief::Error::Missing(path.to_owned()))?;
+        let field = editable(path).ok_or_else(|| brief::Error::Missing(path.to_owned()))?;
         let edit = if text.trim().is_empty() {
             Edit::unset(path)
         } else {
             // The current value is always accepted as the file spells it.
-            if self.doc.brief().get(path).is_none_or(|now| entry::shown(&now) != text.trim()) {
+            if self.doc.brief().get_written(path).is_none_or(|now| entry::shown(&now) != text.trim()) {
                 brief::typed::certain(field, text)?;
             }
             Edit::set(path, entry::parse(&(field.ty)(), text)?)
@@ -277,7 +282,7 @@ impl Session {
 
     pub(in crate::app::session) fn duplicate_entity(&mut self, path: &str, name: &str) -> Result<Vec<Effect>, Error> {
         let to = self.free_path(path.rsplit_once('.').map_or("", |(s, _)| s), name)?;
-        let value = self.doc.brief().get(path).unwrap_or_else(|| Value::Table(toml::Table::new()));
+        let value = self.doc.brief().get_written(path).unwrap_or_else(|| Value::Table(toml::Table::new()));
         let effects = self.change(&format!("copy of {path}"), &[Edit::set(to.clone(), value)])?;
         self.outline.show(self.doc.brief(), &to);
         Ok(effects)
@@ -335,7 +340,7 @@ impl Session {
     fn outline_same(&mut self) -> Vec<Effect> {
         let Some(row) = self.outline.row().filter(|r| r.kind == RowKind::Field).cloned() else { return Vec::new() };
         let brief = self.doc.brief();
-        let (Some(value), Some(entity)) = (brief.get(&row.path), entity_of(&row.path)) else {
+        let (Some(value), Some(entity)) = (brief.get_written(&row.path), entity_of(&row.path)) else {
             self.status = Status::plain("Select a stated value of an entity first.");
             return Vec::new();
         };

@@ -105,6 +105,7 @@ impl RowBuilder<'_> {
                 Ty::Record(inner) => self.group(inner, field, &path, depth),
                 Ty::List(of) if matches!(*of, Ty::Record(_)) => self.list(&of, field, &path, depth),
                 _ if path == "schema" => {}
+                _ if path == "values" && !self.brief.values.is_empty() => self.values(path),
                 _ => self.field(field, path, depth),
             }
         }
@@ -131,6 +132,38 @@ impl RowBuilder<'_> {
         for id in ids {
             let path = if id.contains('.') { format!("{path}.\"{id}\"") } else { format!("{path}.{id}") };
             self.record(inner, &path, id, RowKind::Entity, String::new(), depth + 1);
+        }
+    }
+
+    /// The author's values, each as a field of its own.
+    fn values(&mut self, path: String) {
+        let open = self.is_open(&path);
+        self.rows.push(Row {
+            depth: 0,
+            label: path.clone(),
+            kind: RowKind::Section { entities: false },
+            value: self.brief.values.iter().count().to_string(),
+            state: State::Stated,
+            needed: false,
+            assumed: String::new(),
+            open,
+            path,
+        });
+        if !open {
+            return;
+        }
+        for (_, value) in self.brief.values.iter() {
+            self.rows.push(Row {
+                depth: 1,
+                label: value.name.clone(),
+                kind: RowKind::Field,
+                value: entry::shown(&value.written),
+                state: State::Stated,
+                needed: false,
+                assumed: String::new(),
+                open: false,
+                path: value.path(),
+            });
         }
     }
 
@@ -203,7 +236,7 @@ impl RowBuilder<'_> {
     }
 
     fn field(&mut self, field: &Field, path: String, depth: usize) {
-        let value = self.brief.get(&path);
+        let value = self.brief.get_written(&path);
         let state = self.state(&path, value.is_some());
         self.rows.push(Row {
             depth,

@@ -10,6 +10,7 @@ mod delay;
 mod distance;
 mod flag;
 mod inputs;
+pub(crate) mod line;
 mod overload;
 mod quorum;
 mod reliability;

@@ -5,7 +5,7 @@ use crate::cli::prelude::*;
 
 use crate::app::report::check::CheckedBrief;
 use crate::evaluation::promises::{Promises, State};
-use crate::evaluation::rules::{Counts, Unchecked};
+use crate::evaluation::rules::{Counts, PromiseKind, Unchecked};
 use crate::text::agree;
 
 /// `unlisted` counts the findings that are not listed, each with the reason.
@@ -21,11 +21,13 @@ const LISTED: usize = 4;
 
 /// The promises that are not kept, each with its reason; with `all`, every promise with its evidence.
 pub(super) fn promises(page: &mut Page, promises: &Promises, all: bool) {
-    if promises.all().iter().all(|promise| promise.state == State::Kept && !all) {
+    // The limits above have the checks.
+    let promises = promises.all().iter().filter(|promise| all || promise.kind != PromiseKind::Check).collect_vec();
+    if promises.iter().all(|promise| promise.state == State::Kept && !all) {
         return;
     }
     page.say(0, "Promises:");
-    for group in promises.all().chunk_by(|a, b| a.state == b.state) {
+    for group in promises.chunk_by(|a, b| a.state == b.state) {
         let state = group[0].state;
         let listed = match state {
             _ if all => group.len(),

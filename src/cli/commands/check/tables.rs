@@ -5,6 +5,7 @@ use crate::collect::CollectVec;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::assessment::failures::Row;
 use crate::evaluation::assessment::tables::{calls, capacity, quorums, stores};
+use crate::evaluation::numbers::checks::HIGHEST_SHOWN;
 
 pub(super) fn write(page: &mut Page, facts: &Assessment) {
     let w = facts.system();
@@ -34,6 +35,42 @@ pub(super) fn write(page: &mut Page, facts: &Assessment) {
     let needs = capacity::main_rows(&w).into_iter().map(|row| (row.comparison(), vec![("because", row.arithmetic())]));
     table(page, "Needs:", needs);
     table(page, "Failures:", facts.failures().iter().map(failure));
+}
+
+/// The limits that the short text lists.
+const LIMITS: usize = 8;
+
+/// One line for each limit, or with `all` its arithmetic and each of its scenarios.
+pub(super) fn limits(page: &mut Page, facts: &Assessment, all: bool) {
+    let limits = facts.limits();
+    if limits.rows.is_empty() && limits.variants.is_empty() {
+        return;
+    }
+    page.say(0, "Limits:");
+    let shown = if all || limits.rows.len() <= LIMITS + 1 { limits.rows.len() } else { LIMITS };
+    let w = facts.system();
+    for row in &limits.rows[..shown] {
+        if all {
+            page.say(2, &crate::cli::limits::heading(row));
+            for (label, text) in crate::cli::limits::details(&w, limits, row) {
+                page.labelled(&format!("  {label}"), &text, "");
+            }
+        } else if row.is_open {
+            page.labelled("open", &row.name, &row.remark.replace('`', ""));
+        } else {
+            let result = format!("{} of {} {}", row.shown[0], row.shown[1], row.scenario);
+            let remark = if row.remark.is_empty() { String::new() } else { format!("; {}", row.remark) };
+            let label = if row.usage >= Some(HIGHEST_SHOWN) { "exceeded".to_owned() } else { row.usage_in_words() };
+            page.labelled(&label, &row.name, &format!("{}{remark}", result.trim_end()));
+        }
+    }
+    if shown < limits.rows.len() {
+        page.say(2, &format!("and {} more (--all)", limits.rows.len() - shown));
+    }
+    for variant in &limits.variants {
+        page.say(2, &format!("{}.", crate::text::capital(&variant.sentence())));
+    }
+    page.gap();
 }
 
 type Cells = (String, Vec<(&'static str, String)>);

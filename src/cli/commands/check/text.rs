@@ -63,6 +63,7 @@ pub(super) fn page(run: CheckRun<'_>, all: bool, denied: Severity, today: Date) 
         if all {
             tables::write(&mut page, &c.facts);
         }
+        tables::limits(&mut page, &c.facts, all);
         summary::promises(&mut page, &c.promises, all);
         if let Some(limit) = &c.facts.capacity().first_limit {
             page.say(0, &format!("Capacity: {limit}"));

@@ -6,9 +6,9 @@ use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 
-use super::markers::parser;
 use crate::collect::CollectVec;
 use crate::documents::export::hash;
+use crate::text::markdown::parser;
 
 const DIGITS: usize = 8;
 

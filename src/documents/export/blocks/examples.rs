@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
-use super::markers::parser;
+use crate::text::markdown::parser;
 
 /// The starts of the lines below which common dialects indent prose by four spaces: admonitions and tabs of MkDocs,
 /// definition lists and footnotes.

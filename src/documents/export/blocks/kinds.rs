@@ -3,8 +3,8 @@
 
 use super::parts;
 use crate::documents::export::page::{
-    self, Page, capacity, changes, course, design, failures, flows, goals, incident, paragraphs, proposals, recovery,
-    risks, rollout, sites, words,
+    self, Page, capacity, changes, course, design, failures, flows, goals, incident, limits, paragraphs, proposals,
+    recovery, risks, rollout, sites, words,
 };
 use crate::evaluation::assessment::failures::{Kind, Row};
 use crate::evaluation::assessment::tables::NOT_STATED;
@@ -120,7 +120,18 @@ pub(in crate::documents::export) static BLOCKS: &[BlockKind] = &[
     block("diagram", course::diagrams).variable("diagram"),
     section(
         "design",
-        &["diagram", "flows", "replication", "sites", "shard-keys", "timeouts", "idempotency", "locks", "overload"],
+        &[
+            "diagram",
+            "flows",
+            "replication",
+            "sites",
+            "shard-keys",
+            "timeouts",
+            "idempotency",
+            "locks",
+            "limits",
+            "overload",
+        ],
     )
     .if_empty("No store and no call is stated."),
     section("failure-modes", &["calculated-risks", "outages", "risks", "inputs"])
@@ -153,6 +164,7 @@ pub(in crate::documents::export) static BLOCKS: &[BlockKind] = &[
         .of_part(parts::timeouts),
     block("idempotency", design::transactions).variable("idempotency_transactions"),
     block("locks", design::locks).heading("Locks").variable("locks"),
+    block("limits", limits::limits).heading("Limits").variable("limits"),
     block("overload", capacity::capacity).heading("Capacity").variable("overload"),
     block("calculated-risks", |p| paragraphs([risks::further(p), recovery::simulation(p)])),
     block("outages", |p| failures::failures(p, |_| true)).of_part(parts::outages),

@@ -2,17 +2,18 @@
 
 use std::ops::Range;
 
-use pulldown_cmark::{Event, Options, Parser, Tag};
-
 use super::checksum::is_checksum;
 use super::examples::{Doubt, Examples};
-use crate::collect::CollectVec;
+use crate::model::brief::worksheet::Query;
+use crate::text::markdown::{code_ranges, is_within};
 
 const WORD: &str = "dsbench";
 
 /// The comments that can hold a marker: those of HTML and of MDX, and a link definition as Prettier may spell it.
 const COMMENTS: [(&str, &str); 5] =
-    [("<!--", "-->"), ("{/*", "*/}"), ("[//]: # (", ")"), ("[//]: # \"", "\""), ("[//]: # '", "'")];
+    [HTML, ("{/*", "*/}"), ("[//]: # (", ")"), ("[//]: # \"", "\""), ("[//]: # '", "'")];
+
+pub(super) const HTML: (&str, &str) = ("<!--", "-->");
 
 /// A fault in the markers of a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -36,26 +37,21 @@ impl Marker<'_> {
     pub(super) fn is_mdx(&self) -> bool {
         self.comment == COMMENTS[1]
     }
+
+    /// A claim prints nothing, so it needs no closing marker.
+    pub(super) fn is_claim(&self) -> bool {
+        !self.closes && Query::is_claim(self.argument)
+    }
+}
+
+pub(super) fn opening((start, end): (&str, &str), argument: &str) -> String {
+    format!("{start} {WORD}: {argument} {end}")
 }
 
 /// A closing marker in the given kind of comment.
 pub(super) fn closing((start, end): (&str, &str), checksum: &str) -> String {
     let gap = if start.starts_with('[') { "" } else { " " };
     format!("{start}{gap}{}{gap}{end}", format!("/{WORD} {checksum}").trim_end())
-}
-
-pub(super) fn parser(text: &str) -> Parser<'_> {
-    Parser::new_ext(text, Options::ENABLE_TABLES | Options::ENABLE_STRIKETHROUGH)
-}
-
-/// The code spans and code blocks of a text, in order.
-pub(super) fn code_ranges(text: &str) -> Vec<Range<usize>> {
-    let is_code = |event: &Event<'_>| matches!(event, Event::Code(_) | Event::Start(Tag::CodeBlock(_)));
-    parser(text).into_offset_iter().filter(|(event, _)| is_code(event)).map(|(_, range)| range).collect_vec()
-}
-
-pub(super) fn is_within(ranges: &[Range<usize>], offset: usize) -> bool {
-    ranges.get(ranges.partition_point(|range| range.end <= offset)).is_some_and(|range| range.contains(&offset))
 }
 
 /// The length of the byte order mark and the front matter.
@@ -158,6 +154,10 @@ pub(super) fn pairs<'t>(text: &'t str, problems: &mut Vec<MarkerProblem>) -> Vec
     let mut all = Vec::new();
     let mut markers = find(text, head_length(text)).into_iter().peekable();
     while let Some(first) = markers.next() {
+        if first.is_claim() {
+            markers.next_if(|next| next.closes);
+            continue;
+        }
         let text = if first.closes {
             format!("this marker ends no block. Delete it, or check the opening marker, which reads `{WORD}: NAME`")
         } else if let Some(last) = markers.next_if(|next| next.closes) {

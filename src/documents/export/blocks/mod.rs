@@ -3,6 +3,7 @@
 mod checksum;
 mod examples;
 mod kinds;
+mod live;
 mod markers;
 mod parts;
 mod stated;
@@ -12,10 +13,12 @@ mod values;
 use std::collections::BTreeMap;
 
 pub(super) use checksum::{checksum, is_checksum, is_earlier_checksum};
+pub(crate) use live::has_placeholders;
 pub(super) use markers::head_length;
 pub(crate) use markers::{MarkerProblem, has_markers, skipped};
 pub(super) use stated::stated;
-pub(super) use update::update;
+use update::update;
+pub(super) use update::update_authored;
 pub(crate) use update::{ChangedBlock, Update};
 
 pub(super) use kinds::BLOCKS;
@@ -111,6 +114,9 @@ impl<'a> Contents<'a> {
 
     /// The content for the argument of a marker, or the fault of that argument with its repair.
     fn of(&self, argument: &str, form: Form) -> Result<String, String> {
+        if argument.starts_with('=') {
+            return live::figure(self.page.system(), argument);
+        }
         let (name, part) =
             argument.split_once(char::is_whitespace).map_or((argument, ""), |(name, part)| (name, part.trim()));
         if name.contains(['/', '.']) {

@@ -4,9 +4,10 @@ use std::ops::Range;
 
 use pulldown_cmark::{Event, Tag};
 
-use super::markers::{code_ranges, find, parser};
+use super::markers::find;
 use crate::collect::CollectVec;
 use crate::model::brief::escape::visible;
+use crate::text::markdown::{code_ranges, is_within, parser};
 
 /// The paragraphs of an author behind a label such as `**Problem.**`, which may be empty.
 pub(in crate::documents::export) fn stated(label: &str, text: &str) -> String {
@@ -53,8 +54,7 @@ fn active(text: &str) -> Vec<usize> {
         }
     }
     let code = code_ranges(text);
-    offsets
-        .extend(text.match_indices("<<<<<<< ").map(|(at, _)| at).filter(|at| !super::markers::is_within(&code, *at)));
+    offsets.extend(text.match_indices("<<<<<<< ").map(|(at, _)| at).filter(|at| !is_within(&code, *at)));
     offsets
 }
 

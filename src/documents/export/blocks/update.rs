@@ -1,8 +1,9 @@
 //! Brings the blocks of an author's file up to date. Every byte outside them stays.
 
 use super::checksum::{checksum, is_replaceable};
-use super::markers::{Marker, MarkerProblem, closing, code_ranges, is_within, pairs, skipped};
-use super::{Contents, Form};
+use super::markers::{Marker, MarkerProblem, closing, find, head_length, pairs, skipped};
+use super::{Contents, Form, live};
+use crate::text::markdown::{code_ranges, is_within};
 
 const PLACEHOLDER_CHARACTERS: usize = 24;
 const PLACEHOLDER_WORDS: usize = 2;
@@ -16,8 +17,11 @@ pub(crate) struct Update {
     pub absent: Vec<&'static str>,
     /// The lines that begin with the marker of a value.
     pub leading: Vec<usize>,
-    /// The markers that Markdown takes as code, perhaps by accident.
+    /// The markers that Markdown takes as code, perhaps by accident, and the figures in diagrams.
     pub skipped: Vec<MarkerProblem>,
+    pub false_claims: Vec<MarkerProblem>,
+    /// Whether braces of the author have become markers.
+    pub has_new_markers: bool,
 }
 
 #[derive(Debug, Clone, serde::Serialize)]
@@ -30,7 +34,36 @@ pub(crate) struct ChangedBlock {
     pub new: String,
 }
 
-pub(in crate::documents::export) fn update(text: &str, contents: &Contents<'_>) -> Result<Update, Vec<MarkerProblem>> {
+/// Like [`update`], for a file in which an author may have written figures and claims.
+pub(in crate::documents::export) fn update_authored(
+    text: &str,
+    contents: &Contents<'_>,
+) -> Result<Update, Vec<MarkerProblem>> {
+    let w = contents.page.system();
+    let live::Marked { text: marked, skipped, mut problems } = live::marked(text, w.written().has_live_text());
+    let false_claims = live::false_claims(w, &marked, &mut problems);
+    match update(&marked, contents) {
+        Ok(mut update) if problems.is_empty() => {
+            update.skipped.extend(skipped);
+            for claim in
+                find(&marked, head_length(&marked)).iter().filter(|marker| marker.is_claim() && !marker.is_mdx())
+            {
+                let place = Place::new(&marked, claim, claim);
+                if place.is_leading && place.form == Form::Inline {
+                    update.leading.push(claim.line);
+                }
+            }
+            Ok(Update { false_claims, has_new_markers: marked != text, ..update })
+        }
+        updated => {
+            problems.extend(updated.err().into_iter().flatten());
+            problems.sort_by_key(|problem| problem.line);
+            Err(problems)
+        }
+    }
+}
+
+pub(super) fn update(text: &str, contents: &Contents<'_>) -> Result<Update, Vec<MarkerProblem>> {
     let (mut out, mut problems, mut copied) = (Update::default(), Vec::new(), 0);
     let all = pairs(text, &mut problems);
     for (open, close) in &all {

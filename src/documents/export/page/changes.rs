@@ -8,8 +8,10 @@ use crate::documents::decision::typeset::task;
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::assessment::tables::{NOT_STATED, safeguards};
-use crate::evaluation::rules::{Fix, UNSAFE_ROLLBACK};
+use crate::evaluation::numbers::checks::{is_mended_by, worksheet};
+use crate::evaluation::rules::{BROKEN_CHECK, Fix, UNSAFE_ROLLBACK};
 use crate::model::brief::{Change, Id};
+use crate::model::system::System;
 use crate::order::Order;
 use crate::text::{capital, join};
 
@@ -17,7 +19,15 @@ use crate::text::{capital, join};
 const PROPOSED: usize = 10;
 const LONGEST_MITIGATION: usize = 200;
 
-fn resolves(change: &Change, risk: &Risk) -> bool {
+fn resolves(w: &System<'_>, change: &Change, risk: &Risk) -> bool {
+    let lead = risk.lead();
+    if lead.rule == &BROKEN_CHECK
+        && let Some(set) = &change.set
+        && let Some(check) = lead.at.first().and_then(|at| worksheet(w).check(at.name()))
+        && is_mended_by(w, check, set)
+    {
+        return true;
+    }
     change
         .findings
         .elements()
@@ -61,14 +71,14 @@ pub(in crate::documents::export) fn changes(p: &Page<'_>) -> String {
         [
             text.clone(),
             own.target.elements().map(|name| code(name)).collect_vec().join(", "),
-            capital(&p.risks_named(|risk| resolves(own, risk)).unwrap_or_default()),
+            capital(&p.risks_named(|risk| resolves(w, own, risk)).unwrap_or_default()),
             own.phase.as_deref().map(code).unwrap_or_default(),
             words(&own.owner),
             words(&own.guardrail),
             p.marked(words(&own.rollback), loses_data),
         ]
     });
-    let open = p.design.risks().iter().zip(1..).filter(|(risk, _)| !all.iter().any(|(_, own)| resolves(own, risk)));
+    let open = p.design.risks().iter().zip(1..).filter(|(risk, _)| !all.iter().any(|(_, own)| resolves(w, own, risk)));
     let proposed = open.take(PROPOSED).filter_map(|(risk, number)| {
         let fix = risk.fix.as_ref()?;
         let (guardrail, rollback) = safeguards::of(w, risk);

@@ -18,7 +18,12 @@ const ROWS: usize = 20;
 const STANCES: usize = 5;
 
 fn all<'a>(p: &Page<'a>) -> Vec<Goal<'a>> {
-    goals(p.system(), p.design.figures, p.design.promises())
+    let mut all = goals(p.system(), p.design.figures, p.design.promises());
+    // The table of limits has the checks, with their arithmetic.
+    if p.places("design") || p.places("limits") {
+        all.retain(|goal| goal.kind() != Kind::Check);
+    }
+    all
 }
 
 /// The table of the goals that are `wanted`. A long one keeps the broken goals.

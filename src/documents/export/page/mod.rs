@@ -10,6 +10,7 @@ pub(super) mod failures;
 pub(super) mod flows;
 pub(super) mod goals;
 pub(super) mod incident;
+pub(super) mod limits;
 pub(super) mod proposals;
 pub(super) mod recovery;
 pub(super) mod risks;

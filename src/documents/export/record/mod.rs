@@ -9,6 +9,7 @@ mod data;
 mod flows;
 pub mod impact;
 mod incident;
+mod limits;
 mod mermaid;
 mod objectives;
 pub mod options;
@@ -48,6 +49,7 @@ pub static PARTS: &[(&str, Part)] = &[
     ("locks", calls::locks),
     ("overload", overload::overload),
     ("capacity", tables::capacity),
+    ("limits", limits::limits),
     ("options", options::options),
     ("inputs", options::inputs),
     ("failures", tables::failures),

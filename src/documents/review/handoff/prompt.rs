@@ -8,6 +8,7 @@ use crate::evaluation::coverage::coverage;
 use crate::evaluation::model_check::claims;
 use crate::evaluation::model_check::models::Verdict;
 use crate::evaluation::numbers::Figure;
+use crate::evaluation::numbers::checks::live::with_figures;
 use crate::evaluation::promises::Promises;
 use crate::evaluation::rules::{Finding, Listed, Report};
 use crate::model::brief::Brief;
@@ -113,6 +114,10 @@ pub struct Input<'a> {
 
 /// The prompt, at most [`PROMPT_LIMIT`] characters.
 pub fn prompt(input: &Input<'_>) -> String {
+    with_figures(&System::new(input.brief), |filled| request(&Input { brief: filled.written(), ..*input }))
+}
+
+fn request(input: &Input<'_>) -> String {
     let title = input.brief.brief.as_ref().and_then(|b| b.title.as_deref()).unwrap_or("untitled");
     let mut out = String::from(
         "READ-ONLY REVIEW. Do not create, change or delete any file, run nothing that has an effect, send nothing anywhere. \

@@ -60,6 +60,7 @@ fn name(promise: &Promise, w: &System<'_>) -> (u8, &'static str) {
         Kind::Atomicity => (11, "Atomicity"),
         Kind::Residency => (12, "Residency"),
         Kind::Move => (13, "Move"),
+        Kind::Check => (14, "Limit"),
         _ => (5, "Survives"),
     }
 }

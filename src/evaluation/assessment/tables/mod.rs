@@ -7,6 +7,7 @@ pub(crate) mod calls;
 pub(crate) mod capacity;
 pub(crate) mod coordination;
 pub(crate) mod goals;
+pub(crate) mod limits;
 pub(crate) mod partitions;
 pub(crate) mod quorums;
 pub(crate) mod safeguards;

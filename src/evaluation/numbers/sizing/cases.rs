@@ -86,7 +86,7 @@ pub(super) struct Cases<'a> {
 }
 
 /// Whether a failure says which world it means. The others would size the parts for a default.
-fn is_specific(failure: &FailureView<'_>) -> bool {
+pub(crate) fn is_specific(failure: &FailureView<'_>) -> bool {
     match failure.stated().mode() {
         Some(FailureMode::DepDown | FailureMode::DepSlow) => failure.stated().scope().is_some(),
         Some(FailureMode::Overload) => failure.stated().magnitude().is_some(),

@@ -19,6 +19,7 @@ mod storage;
 mod stores;
 mod subject;
 
+pub(crate) use cases::is_specific;
 pub(crate) use recovery::Step;
 pub(crate) use row::{NeededRate, Resource, Row, Verdict, Weight};
 pub(crate) use subject::Subject;

@@ -2,6 +2,8 @@
 
 use foldhash::HashSet;
 
+use crate::evaluation::numbers::checks::{Standing, with_changes};
+use crate::evaluation::rules::BROKEN_CHECK;
 use crate::evaluation::rules::keys::key_text;
 use crate::evaluation::rules::merge::merged_into;
 use crate::evaluation::rules::prelude::*;
@@ -26,6 +28,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         .iter()
         .zip(merged_into(&before))
         .filter(|(f, merged)| merged.is_none() && f.grade().is_proven())
+        .filter(|(f, _)| f.rule() != &BROKEN_CHECK || !holds_with_changes(w, f.at()))
         .map(|(f, _)| key_text(f.rule(), f.at()))
         .filter(|key| !addressed.contains(key.as_str()))
         .collect_vec();
@@ -36,4 +39,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let named = some_of(&open, NAMED);
         finding.says(format!("no change addresses {named}")).advise("list the finding in a change, or waive it")
     });
+}
+
+/// A change addresses a check by its `set`, without naming the finding.
+fn holds_with_changes(w: &System<'_>, at: &[FieldRef]) -> bool {
+    let changed = at.first().and_then(|check| with_changes(w)?.check(check.name()));
+    changed.is_some_and(|check| check.standing == Standing::Kept)
 }

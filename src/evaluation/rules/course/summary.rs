@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use super::{Course, course};
 use crate::collect::CollectVec;
+use crate::evaluation::numbers::checks::live::filled;
 use crate::evaluation::rules::{Finding, Grade, Listed};
 use crate::model::brief::states::{Row, RowKind, Timeline};
 use crate::model::brief::{Id, PhaseKind, Span};
@@ -130,10 +131,16 @@ impl Summary {
             text: problem_words(key, &before) + &moved(key).filter(|_| phase.is_none()).unwrap_or_default(),
             repaired_in: phase.map(|id| id.text()),
         });
+        let mut phases = Vec::new();
+        for place in 0..course.phases.len() {
+            let mut phase = course.phase_summary(&timeline, &rows, place, findings);
+            for text in [&mut phase.gate, &mut phase.rollback].into_iter().flatten() {
+                *text = filled(system, text, false);
+            }
+            phases.push(phase);
+        }
         Some(Self {
-            phases: (0..course.phases.len())
-                .map(|place| course.phase_summary(&timeline, &rows, place, findings))
-                .collect_vec(),
+            phases,
             point_of_no_return: calculated
                 .into_iter()
                 .chain(stated)

@@ -20,6 +20,7 @@ mod transaction;
 mod validation;
 mod words;
 mod workload;
+mod worksheet;
 
 /// Imports that all declaration files share.
 mod prelude {
@@ -55,12 +56,15 @@ pub use transaction::*;
 pub use validation::*;
 pub use words::*;
 pub use workload::*;
+pub use worksheet::*;
+
+use super::worksheet::{FieldFormulas, Values};
 
 record! {
     /// A whole brief.
     Brief {
-        /// Version of this file format: the oldest one that its values fit, from 1 to 6.
-        schema: u64 = H range (1.0, 6.0) was (1.0, 1.0);
+        /// Version of this file format: the oldest one that its values fit, from 1 to 7.
+        schema: u64 = H range (1.0, 7.0) was (1.0, 1.0);
         /// Title, owner and purpose of the brief.
         brief: Head = H;
         /// What is assumed of clocks, pauses and delays.
@@ -106,6 +110,12 @@ record! {
         flow: Map<FlowSteps> = since 5;
         /// Conditions that the flows must keep.
         invariant: Map<FlowInvariant> = since 5;
+        /// Named numbers and formulas of the author.
+        values: Values = since 7;
+        /// Limits of the author, each a test on formulas.
+        check: Map<OwnCheck> = since 7;
+        /// Situations in which the checks and the built-in limits are calculated.
+        scenario: Map<OwnScenario> = since 7;
         /// Experiments that inject a failure.
         experiment: Map<Experiment>;
         /// Claims to verify with a bounded model.
@@ -140,5 +150,5 @@ record! {
         review: Rows<Review>;
         /// Where stated values come from.
         notes: Notes;
-    } beside { staged: Option<super::states::Staged> }
+    } beside { staged: Option<super::states::Staged>, formulas: FieldFormulas }
 }

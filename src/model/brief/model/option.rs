@@ -15,7 +15,7 @@ record! {
         /// Name of the option.
         name: String = O range (1.0, 80.0) effect Recorded;
         /// Fields of this brief that the option changes, with their new values.
-        set: Changes = O effect Recorded;
+        set: Changes = O;
         /// Whether the option was chosen, is possible or was rejected.
         verdict: OptionVerdict = O effect Recorded;
         /// Reason for the verdict, in Markdown.

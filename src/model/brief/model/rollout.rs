@@ -88,6 +88,8 @@ record! {
         before: String = O range (0.0, 200.0) effect Recorded;
         /// State after the change.
         after: String = O range (0.0, 200.0) effect Recorded;
+        /// Values and fields that it changes; the brief is also calculated with those of all changes.
+        set: Changes = O since 7;
         /// Person responsible for the change and its rollback.
         owner: String = H range (1.0, 80.0) remark "CHG-01 fires without it";
         /// Guardrail: what must not get worse, and where it is measured.

@@ -5,6 +5,7 @@ use super::{Expansion, joined};
 use crate::model::brief::Value;
 use crate::model::brief::record::Ty;
 use crate::model::brief::units::reading;
+use crate::model::brief::worksheet::{is_formula, takes_formula};
 
 const PERIODS: [(&str, &str); 4] = [("hourly", "1h"), ("daily", "1d"), ("nightly", "1d"), ("weekly", "7d")];
 
@@ -29,6 +30,7 @@ fn words(ty: &Ty) -> Vec<&'static str> {
 /// Whether a single value has the form of a type.
 pub(in crate::model::brief) fn fits(ty: &Ty, value: &Value) -> bool {
     match (ty, value) {
+        (_, Value::String(text)) if is_formula(text) && takes_formula(ty) => true,
         (Ty::Either(a, b), _) => fits(a, value) || fits(b, value),
         (Ty::Words(words), Value::String(text)) => words.contains(&text.as_str()),
         (Ty::Quantity { name, .. }, Value::String(text)) => reading(name, text).is_some(),

@@ -9,7 +9,7 @@ mod projection;
 mod rows;
 mod validity;
 
-pub(crate) use alterations::{Alteration, Timeline};
+pub(crate) use alterations::{Alteration, Timeline, entity_of};
 pub(super) use filing::apply;
 pub(crate) use halfway::{Halfway, members};
 pub(crate) use projection::Orphan;
@@ -112,6 +112,12 @@ impl Brief {
         let stage = Some(stage).filter(|stage| timeline.stages().contains(stage)).unwrap_or_default();
         let (state, _) = timeline.state(&timeline.done_at(stage));
         Self { staged: Some(Staged(Some(Origin { file, stage }))), ..state }
+    }
+
+    /// The states before the target of a change, the latest first. Any other brief has none.
+    pub(crate) fn earlier_states(&self) -> impl Iterator<Item = Self> {
+        let stages = if self.stage() == Some(Stage::Target) { Timeline::new(self).stages() } else { Vec::new() };
+        stages.into_iter().rev().skip(1).map(|stage| self.clone().at(stage))
     }
 
     /// For `today`, `target` or the name of a phase.

@@ -3,12 +3,25 @@
 use super::alterations::{Alteration, Timeline, entity_of};
 use crate::collect::CollectVec;
 use crate::model::brief::edit::apply_plainly;
-use crate::model::brief::links::{following, without};
+use crate::model::brief::links::{references, without};
 use crate::model::brief::{Brief, Edit, Id, PhaseKind, Value};
 
-/// Tables about the change and the review. They keep naming the parts of all times.
-const TIMELESS: [&str; 10] =
-    ["phase", "move", "change", "option", "open_question", "skipped", "waiver", "review", "review_note", "notes"];
+/// The worksheet, and tables about the change and the review. They keep naming the parts of all times.
+const TIMELESS: [&str; 13] = [
+    "values",
+    "check",
+    "scenario",
+    "phase",
+    "move",
+    "change",
+    "option",
+    "open_question",
+    "skipped",
+    "waiver",
+    "review",
+    "review_note",
+    "notes",
+];
 /// Fields that describe the data, and so follow it into a new store.
 const OF_THE_DATA: [&str; 15] = [
     "class",
@@ -115,7 +128,8 @@ fn hand_over(state: &mut Brief, (from, to): (Id, Id), movers: Option<&[Id]>, is_
             inherit(state, format!("dataset.{to}.{field}"), value);
         }
     }
-    for edit in following(state, &format!("dataset.{from}"), &to).unwrap_or_default().into_iter().filter(is_of_system) {
+    for edit in references(state, &format!("dataset.{from}"), &to).unwrap_or_default().into_iter().filter(is_of_system)
+    {
         let stays = movers.is_some_and(|movers| user_of(state, edit.path()).is_none_or(|user| !movers.contains(&user)));
         match edit {
             // The requests of a workload can reach services of both kinds.

@@ -44,6 +44,7 @@ fn named(file: &Brief, path: &str) -> String {
         {
             format!("the outbox of {id}")
         }
+        ("values", ..) => format!("the value {id}"),
         ("slo", ..) => format!("the objective {id}"),
         _ => format!("the {kind} {id}"),
     }
@@ -70,12 +71,16 @@ fn changed_values(before: &Brief, after: &Brief, part: &str) -> String {
                 .get(&one.path)
                 .map(|value| entry::shown(&value).replace('_', " ").replace("/*", "").replace(", ", " + "))
         });
-        Some(match (old, new?) {
-            _ if ["steps", "tables"].contains(&field) => format!("new {field}"),
-            (_, new) if new.is_empty() => format!("no {field}"),
-            (Some(old), new) if !old.is_empty() => format!("{field} from {old} to {new}"),
-            (_, new) => format!("{field} {new}"),
-        })
+        Some(
+            match (old, new?) {
+                _ if ["steps", "tables"].contains(&field) => format!("new {field}"),
+                (_, new) if new.is_empty() => format!("no {field}"),
+                (Some(old), new) if !old.is_empty() => format!("{field} from {old} to {new}"),
+                (_, new) => format!("{field} {new}"),
+            }
+            .trim_start()
+            .to_owned(),
+        )
     });
     own.collect_vec().join("; ")
 }

@@ -43,6 +43,11 @@ impl RemainingReplicas {
         self.up.iter().filter(|up| **up).count()
     }
 
+    /// The same among the first replicas, which hold the data.
+    pub fn left_among(&self, first: usize) -> usize {
+        self.up.iter().take(first).filter(|up| **up).count()
+    }
+
     pub fn is_leader_lost(&self) -> bool {
         self.up.get(self.leader) == Some(&false)
     }

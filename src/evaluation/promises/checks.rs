@@ -1,0 +1,29 @@
+//! The promise that a check of the author holds in every required scenario.
+
+use super::judge::{Evidence, Judge, Subject, is_about};
+use crate::evaluation::numbers::checks::{Standing, worksheet};
+use crate::evaluation::rules::{BROKEN_CHECK, PromiseKind};
+
+pub(super) fn checks(judge: &mut Judge<'_>) {
+    if judge.system.written().check.is_empty() {
+        return;
+    }
+    for check in &worksheet(judge.system).checks {
+        let result = check.worst.as_ref().map_or_else(String::new, |worst| {
+            let [need, limit] = &worst.outcome.shown;
+            format!("{need} of {limit}, {}", worst.outcome.usage_in_words())
+        });
+        let inputs = check.trace.clone();
+        let evidence = match check.standing {
+            Standing::Kept => Evidence::Shown(result, inputs),
+            Standing::Broken => {
+                Evidence::Refuted { text: result, inputs, rule: &BROKEN_CHECK, entities: vec![check.at] }
+            }
+            Standing::Open(_) => Evidence::pending(inputs),
+            Standing::Absent(_) => continue,
+        };
+        let text = format!("\"{}\" stays within its limit", check.text);
+        let subject = Subject { kind: PromiseKind::Check, slug: "check", at: check.at, text };
+        judge.add(subject, evidence, &|finding| is_about(finding, &check.at));
+    }
+}
