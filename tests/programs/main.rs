@@ -6,6 +6,7 @@ mod formatter;
 mod generate;
 mod mcp;
 mod migrations;
+mod numbat;
 mod postgresql;
 mod scan;
 mod servers;
