@@ -266,7 +266,7 @@ impl Brief {
     }
 }
 
-pub(super) fn into_value(mut value: Value, steps: impl Iterator<Item = Step>) -> Option<Value> {
+fn into_value(mut value: Value, steps: impl Iterator<Item = Step>) -> Option<Value> {
     for step in steps {
         value = match (step, value) {
             (Step::Key(key), Value::Table(mut table)) => table.remove(&key)?,

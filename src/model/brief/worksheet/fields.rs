@@ -3,6 +3,7 @@
 //! The typed field holds the result, so that no calculation knows of formulas. The formula stays with its field for as long
 //! as edits leave that result as it is.
 
+use std::ops::Bound;
 use std::sync::Arc;
 
 use dsbench_arithmetic::{Calculation, Dimension, Failure, Formula, Meaning, Mistake, Names, Quantity};
@@ -11,8 +12,8 @@ use super::mistakes::{Located, explained};
 use super::names::{Sheet, types_at, unknown};
 use super::{Term, Values};
 use crate::collect::CollectVec;
-use crate::model::brief::edit::{apply_plainly, one, put};
-use crate::model::brief::path::into_value;
+use crate::model::brief::edit::{apply_plainly, one};
+use crate::model::brief::path::Step;
 use crate::model::brief::record::{FieldValue, record_value};
 use crate::model::brief::short_forms::below;
 use crate::model::brief::units::{
@@ -103,18 +104,18 @@ impl FieldFormulas {
         self.0.get(path).map(|own| own.size)
     }
 
-    /// A value for a path, with each formula in the place of its result. An empty path is the whole brief.
+    /// A value for a path, with each formula in the place of its result.
     fn restored(&self, path: &str, mut value: Value) -> Value {
-        let depth = Path::parse(path).map_or(0, |above| above.0.len());
-        for (own_path, own) in &self.0 {
-            let Ok(Path(steps)) = Path::parse(own_path) else { continue };
-            if !path.is_empty() && below(own_path, path).is_none() {
-                continue;
-            }
-            if into_value(value.clone(), steps[depth..].iter().cloned()) == own.result
-                && let Some(with_formula) = put(Some(value.clone()), &steps[depth..], &own.formula.text().into())
+        let mut within = self.0.range::<str, _>((Bound::Included(path), Bound::Unbounded));
+        while let Some((own_path, own)) = within.next()
+            && own_path.starts_with(path)
+        {
+            let (Ok(Path(above)), Ok(Path(steps))) = (Path::parse(path), Path::parse(own_path)) else { continue };
+            if steps.starts_with(&above)
+                && let Some(field) = field_in(&mut value, &steps[above.len()..])
+                && Some(&*field) == own.result.as_ref()
             {
-                value = with_formula;
+                *field = own.formula.text().into();
             }
         }
         value
@@ -143,6 +144,16 @@ impl FieldFormulas {
         }
         self.0 = moved;
     }
+}
+
+fn field_in<'v>(mut value: &'v mut Value, steps: &[Step]) -> Option<&'v mut Value> {
+    for step in steps {
+        value = match step {
+            Step::Key(key) => value.get_mut(key)?,
+            Step::Index(place) => value.get_mut(*place)?,
+        };
+    }
+    Some(value)
 }
 
 /// The path of a field after an earlier row of its list is removed.
