@@ -77,10 +77,10 @@ fn lookups(brief: &Brief, cache: Id) -> impl Iterator<Item = &Call> {
 
 impl Running {
     /// A cache that one service calls is on that service, and an in-memory dataset of its name holds only its entries.
-    fn resolve_caches(&mut self, brief: &Brief) {
+    pub(super) fn resolve_caches(&mut self, brief: &Brief) {
         for (id, cache) in &brief.cache {
             let callers: HashSet<Id> = lookups(brief, *id).filter_map(|call| Some(call.from.as_ref()?.id)).collect();
-            if callers.is_empty() || cache.store.as_ref().is_some_and(|store| store.id == *id) {
+            if cache.store.as_ref().is_some_and(|store| store.id == *id) {
                 continue;
             }
             if let Some(own) = self.brief.cache.get_mut(id).filter(|own| own.on.is_none()) {
@@ -94,7 +94,6 @@ impl Running {
     }
 
     pub(super) fn resolve_callees(&mut self, brief: &Brief) {
-        self.resolve_caches(brief);
         for (id, stated) in &brief.call {
             let Some((table, callee)) = stated.to.as_ref().and_then(|to| brief.callee(to)) else { continue };
             let to = match table {

@@ -134,6 +134,7 @@ impl Running {
         }
         running.resolve_consistency_levels(brief);
         running.resolve_isolation_levels(brief);
+        running.resolve_caches(brief);
         if has_callees {
             running.resolve_callees(brief);
         }
