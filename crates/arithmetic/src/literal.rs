@@ -100,6 +100,7 @@ impl<'t> Reader<'t> {
                 "write `{meant}` in place of a decimal comma, or a space behind the comma between two values"
             )));
         }
+        self.refuse_point_for_thousands(start)?;
         if let Some(signed) = self.rest().strip_prefix(['e', 'E']) {
             let exponent = signed.strip_prefix(['+', '-']).unwrap_or(signed);
             if digits(exponent) > 0 {
@@ -110,6 +111,24 @@ impl<'t> Reader<'t> {
         }
         self.size = number.parse().map_err(|_| Mistake::new(start, quoted(&number), "a number"))?;
         Ok(())
+    }
+
+    /// `9.000` is nine thousand in many countries. A share or a time such as `1.250 s` is rarely meant that way.
+    fn refuse_point_for_thousands(&self, start: usize) -> Result<(), Mistake> {
+        let written = &self.text[start..self.at];
+        let Some((whole, decimals)) = written.split_once('.') else { return Ok(()) };
+        let is_padded =
+            (1..=3).contains(&whole.len()) && !whole.starts_with('0') && decimals.len() == 3 && decimals.ends_with('0');
+        let is_share = self.rest().trim_start().starts_with('%');
+        let unit = self.word_from(self.at).and_then(|(word, _)| vocabulary::time(word));
+        let has_exponent =
+            self.rest().strip_prefix(['e', 'E']).is_some_and(|next| digits(next.trim_start_matches(['+', '-'])) > 0);
+        if !is_padded || is_share || has_exponent || unit.is_some_and(|unit| unit.size >= 1.0) {
+            return Ok(());
+        }
+        let decimal = written.trim_end_matches('0').trim_end_matches('.');
+        let mistake = Mistake::new(start, quoted(written), "a number with one meaning");
+        Err(mistake.help(format!("write `{whole}{decimals}` or `{decimal}`")))
     }
 
     /// The letters behind a byte and any spaces, with the byte at which they end. The start of a name or of a function

@@ -88,6 +88,10 @@ pub(crate) fn ambiguity(word: &str) -> Option<String> {
             let prefix = word[..1].replace('K', "k");
             Some(format!("write `{prefix}B` for bytes, or `{prefix}bit` for bits"))
         }
+        "KBPS" | "MBPS" | "GBPS" | "TBPS" => {
+            let prefix = word[..1].replace('K', "k");
+            Some(format!("write `{prefix}B/s` for bytes, or `{prefix}bit/s` for bits"))
+        }
         _ => None,
     }
 }
