@@ -169,7 +169,7 @@ pub enum Command {
     Mcp(c::mcp::Args),
     #[command(after_help = usage(&["explain RTY-02", "explain call.gateway-orders.timeout"], ""))]
     Explain(c::explain::Args),
-    #[command(after_help = usage(&["calc \"150/s x 12 s\"", "calc \"api.instances x 50 @zone\" --brief checkout.brief.toml", "calc --list", "calc quorum --n 5 --r 2 --w 4"], "the line is a test or a claim, and it does not hold"))]
+    #[command(after_help = usage(&["calc \"150/s x 12 s\"", "calc \"orders.load x 2 s\" --brief checkout.brief.toml", "calc --list", "calc quorum --n 5 --r 2 --w 4"], "the line is a test or a claim, and it does not hold"))]
     Calc(super::calc::Args),
     #[command(after_help = usage(&["reference", "reference patterns"], ""))]
     Reference(c::reference::Args),

@@ -108,6 +108,39 @@ fn without_a_placement_a_lost_zone_can_break_a_check_but_not_keep_it() {
 }
 
 #[test]
+fn an_overload_multiplies_the_peak_and_without_its_size_leaves_open_only_the_checks_on_a_rate() {
+    let brief = r#"schema = 7
+        workload.web.rate_peak = "1000/s"
+        failure.spike = { mode = "overload", stance = "tolerate_degraded" }
+        check.rate.test = "web.rate <= 1100/s"
+        check.time.test = "1 s <= 2 s"
+    "#;
+    let report = checked(&folder(brief));
+    assert_eq!(report["checks"][0]["because"], "`web.rate` has no value without `failure.spike.magnitude`");
+    assert_eq!(report["checks"][1]["state"], "kept");
+    let report = checked(&folder(&brief.replace("mode =", "magnitude = 3, mode =")));
+    assert_eq!(results(&report["checks"][0])[1], ("failure.spike", 3000.0, 1100.0));
+}
+
+#[test]
+fn the_outage_of_a_cache_passes_its_load_to_the_store() {
+    for call in ["", "call.api-hot = { from = 'api', to = 'cache.hot' }"] {
+        let brief = format!(
+            r#"schema = 7
+            workload.web = {{ entry_service = "api", rate_peak = "1000/s", mix.read = 1.0 }}
+            service.api.datasets = ["db"]
+            dataset = {{ db.product = "postgresql", hot.product = "redis" }}
+            cache.hot = {{ on = "api", store = "db", hit_ratio = "90%" }}
+            failure.cold = {{ mode = "dep_down", scope = ["dataset.hot"], stance = "tolerate_degraded" }}
+            check.reads.test = "db.load <= 500/s"
+            {call}"#
+        );
+        let report = checked(&folder(&brief));
+        assert_eq!(results(&report["checks"][0]), [("peak", 100.0, 500.0), ("failure.cold", 1000.0, 500.0)], "{call}");
+    }
+}
+
+#[test]
 fn a_change_wins_over_the_brief_and_a_scenario_over_a_change() {
     let brief = PAYMENTS.replace("{ pool = \"300 threads\" }", "{ pool = \"300 threads\", authorise = \"0.55 s\" }");
     let report = checked(&folder(&brief));
@@ -134,6 +167,23 @@ fn a_set_of_a_value_moves_the_fields_that_use_it_and_the_built_in_limits() {
     let report = checked(&folder(&brief));
     assert_eq!(results(&report["checks"][1]).last(), Some(&("scenario.merchant", 216.0, 75.0)));
     assert!(findings(&report).contains(&"LIM-02/service.connector+scenario.merchant error".to_owned()));
+}
+
+#[test]
+fn a_scenario_that_is_milder_than_a_tolerated_failure_is_no_worst_case() {
+    let brief = r#"schema = 7
+        region.eu.zones = ["a", "b", "c"]
+        failure.zone = { mode = "zone_loss", stance = "tolerate_degraded" }
+        workload.web = { entry_service = "api", rate_peak = "1000/s" }
+        service.api = {}
+        service.writer = { replicas = 12, placement = ["eu/*"], instance_capacity = "100/s" }
+        queue.events = { producer = "api", consumer = "writer" }
+        scenario.mild.load = 1.1
+        scenario.high.load = 2
+    "#;
+    let limits = checked(&folder(brief))["limits"].as_array().unwrap().clone();
+    let of_writer = limits.iter().filter(|limit| limit["entity"] == "service.writer");
+    assert_eq!(of_writer.map(|limit| &limit["scenario"]).collect::<Vec<_>>(), ["scenario.high"]);
 }
 
 #[test]

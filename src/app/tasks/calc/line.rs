@@ -92,7 +92,7 @@ impl Line {
 
     fn refused(&self, mut mistake: Mistake, has_brief: bool) -> Failure {
         let calculators = CALCULATORS.iter().map(|calculator| calculator.name).collect_vec();
-        let is_one_word = matches!(&self.query.subject, Subject::Figure(formula) if formula.as_name().is_some());
+        let is_one_word = matches!(&self.query.subject, Subject::Figure(formula) if formula.as_name().is_some_and(|name| !name.contains('.')));
         if is_one_word && let Some(near) = did_you_mean(&self.text, calculators) {
             return Failure::new(format_args!("unknown calculator \"{}\"", self.text)).hint(near);
         }

@@ -25,12 +25,16 @@ pub(crate) struct BuiltIn {
 impl BuiltIn {
     /// Whether a row is about the same limit.
     pub fn is_of(&self, row: &Row) -> bool {
-        (self.row.at, self.row.resource, self.row.subject) == (row.at, row.resource, row.subject)
+        is_same_limit(&self.row, row)
     }
 
     pub fn threshold(&self) -> Option<String> {
         Some(format!("{} times the peak", crate::text::number::thousands(rounded_down(self.reached_at?))))
     }
+}
+
+fn is_same_limit(a: &Row, b: &Row) -> bool {
+    (a.at, a.resource, a.subject) == (b.at, b.resource, b.subject)
 }
 
 /// `None` unless stated values give both the need and the limit. An empty cache is no scenario.
@@ -55,20 +59,21 @@ pub(super) fn all(w: &System<'_>, scenarios: &[Scenario<'_>]) -> Vec<BuiltIn> {
             reached_at: row.runs_out_at,
         }));
     }
-    let usual = all.len();
     for scenario in scenarios.iter().filter(|scenario| differs(scenario, w)) {
         // A scenario that is not valid leaves its checks open, with the reason.
         let Some(brief) = variant(w, scenario) else { continue };
         let system = System::new(&brief);
         for row in &sizing(&system).rows {
-            let before = all[..usual].iter().find(|known| known.is_of(row));
-            let Some(usage) = usage(row).filter(|usage| before.is_none_or(|before| exceeds(*usage, before.usage)))
-            else {
+            // The usual row counts even if it depends on a default: a milder scenario is not the worst case.
+            let before = sizing(w).rows.iter().find(|known| is_same_limit(known, row));
+            let usage_before = before.and_then(|before| Some(before.need? / before.has?));
+            let Some(usage) = usage(row) else { continue };
+            if usage_before.is_some_and(|before| !exceeds(usage, before)) {
                 continue;
-            };
+            }
             let reached_at = match before {
                 Some(before) if scenario.grows => {
-                    row.runs_out_at.zip(row.usual.zip(before.row.usual)).map(|(at, (now, was))| at * now / was)
+                    row.runs_out_at.zip(row.usual.zip(before.usual)).map(|(at, (now, was))| at * now / was)
                 }
                 _ => row.runs_out_at.map(|at| at * scenario.load),
             };

@@ -113,6 +113,15 @@ impl<'a> Facts<'a> {
     fn value(&self, term: Term<'_>, t: &mut Provenance) -> Option<Quantity> {
         let w = self.setting.w;
         let count = |count: u64| Quantity::new(count as f64, Dimension::NUMBER);
+        let is_at_peak = match term {
+            Term::Rate(_) | Term::Load(..) => true,
+            Term::Field(path) => self.factor_on(path).is_some() && field_ref(path).field != "rate_avg",
+            _ => false,
+        };
+        if is_at_peak && let Some(magnitude) = self.setting.lacks_load {
+            t.wait_for(magnitude);
+            return None;
+        }
         match term {
             Term::Rate(id) => self.field(&format!("workload.{id}.rate_peak"), t),
             Term::MeanRate(id) => self.field(&format!("workload.{id}.rate_avg"), t),
@@ -226,8 +235,9 @@ impl<'a> Facts<'a> {
         load_inputs(w, part, &mut inputs);
         let mut sources = Model::of(w).sources_of(part).peekable();
         if sources.peek().is_none() {
-            let entry = w.workloads().next().map(|x| x.at.field("entry_service"));
-            inputs.wait_for(entry.unwrap_or(FieldRef::single("workload", "")));
+            let without_entry = w.workloads().find(|x| x.stated().entry_service().is_none());
+            let table = if w.workloads().next().is_none() { "workload" } else { "call" };
+            inputs.wait_for(without_entry.map_or(FieldRef::single(table, ""), |x| x.at.field("entry_service")));
         }
         for x in sources.filter(|at| at.kind == "workload").filter_map(|at| w.workload(at.name())) {
             stated(x.rate_peak(), &mut inputs);

@@ -43,8 +43,10 @@ impl<'a> Scenario<'a> {
     /// The peak, each tolerated failure, a year of growth, and the author's own.
     pub fn all(w: &'a System<'_>) -> Vec<Self> {
         let (brief, mut all) = (w.written(), vec![Self::peak()]);
-        for failure in w.failures().filter(|failure| failure.is_tolerated() && is_specific(failure)) {
-            all.push(Self::of_tags(brief, &[Tag::Failure(*failure.id)]));
+        for failure in w.failures().filter(FailureView::is_tolerated) {
+            if is_specific(&failure) || is_overload_of_unknown_size(&failure) {
+                all.push(Self::of_tags(brief, &[Tag::Failure(*failure.id)]));
+            }
         }
         if brief.workload.values().any(|own| own.growth.is_some_and(|growth| growth.get() > 0.0)) {
             all.push(Self { words: "after a year of growth".to_owned(), ..Self::of_tags(brief, &[Tag::Growth]) });
@@ -149,6 +151,10 @@ impl<'a> Scenario<'a> {
     }
 }
 
+fn is_overload_of_unknown_size(failure: &FailureView<'_>) -> bool {
+    *failure.stated().mode() == Some(FailureMode::Overload) && failure.stated().magnitude().is_none()
+}
+
 /// The edits that multiply the stated rates of each workload.
 pub(super) fn scaled_rates(brief: &Brief, factor: impl Fn(&Workload) -> f64) -> Vec<Edit> {
     let mut edits = Vec::new();
@@ -180,6 +186,8 @@ pub(super) struct Setting<'a> {
     pub words: String,
     /// Whether a place is lost, but the brief has none.
     pub lacks_places: bool,
+    /// The size of an overload, if it is not stated. No rate has a value then.
+    pub lacks_load: Option<FieldRef>,
     demands: Vec<OnceCell<Demand>>,
 }
 
@@ -188,8 +196,14 @@ const MOST_WORLDS: usize = 2_000;
 
 impl<'a> Setting<'a> {
     pub fn new(w: &'a System<'a>, values: &'a Values, scenario: &Scenario<'_>) -> Self {
-        let (mut worlds, mut words, mut lacks_places) = (vec![World::default()], Vec::new(), false);
+        let mut worlds = vec![World::default()];
+        let mut words = Vec::new();
+        let mut lacks_places = false;
+        let mut lacks_load = None;
         for failure in scenario.failures.iter().filter_map(|id| w.failure(id)) {
+            if is_overload_of_unknown_size(&failure) {
+                lacks_load = Some(failure.at.field("magnitude"));
+            }
             let Some((mut cases, all)) = World::of(&failure, &mut Provenance::new()) else { continue };
             cases.retain(|case| !case.is_one_reading);
             if cases.is_empty() {
@@ -210,6 +224,7 @@ impl<'a> Setting<'a> {
             worlds,
             words: crate::text::join(words, "and"),
             lacks_places,
+            lacks_load,
         }
     }
 
