@@ -10,8 +10,9 @@ use crate::text::clip::clip;
 pub(super) static CALC: Tool = Tool {
     name: "calc",
     title: "Run one calculation",
-    description: "Calculate one `formula` with units, or run a calculator without a brief: quorums, retry amplification, error budgets, queues, tail latency, leases, \
-                  hot keys and more. Without `inputs` it describes the calculator; without `calculator` it lists all.",
+    description: "Calculate one `formula` with units, or run a calculator: quorums, retry amplification, error budgets, \
+                  queues, tail latency, leases, hot keys and more. Without `inputs` it describes the calculator; \
+                  without `calculator` it lists all.",
     access: Access::Reads,
     parameters: &[
         optional("formula", Kind::Text, "Such as 150/s x 12 s, or a test with <=; see explain worksheet."),
@@ -23,10 +24,13 @@ pub(super) static CALC: Tool = Tool {
 };
 
 fn run(call: &Call) -> Outcome {
+    let loaded = if call.arguments.text("brief").is_some() { Some(call.load()?) } else { None };
     if let Some(formula) = call.arguments.text("formula") {
-        let loaded = call.arguments.text("brief").map(|_| call.load()).transpose()?;
         let report = Line::parse(formula)?.calculate(loaded.as_ref().map(|loaded| &loaded.brief))?;
         return done(json!({ "results": report.text.lines().collect_vec() }));
+    }
+    if loaded.is_some() {
+        return Err(Failure::new("only a formula uses a brief").hint("give `formula`, or leave out `brief`"));
     }
     let Some(calculator) = CALCULATORS.iter().find(|c| Some(c.name) == call.arguments.text("calculator")) else {
         let all: Object = CALCULATORS.iter().map(|c| (c.name.to_owned(), c.about.into())).collect();
