@@ -79,13 +79,29 @@ fn parsed(text: &str) -> Result<(Brief, &str, Node<'_>), Vec<Problem>> {
     }
     let read = checked(&node).or_else(|problems| {
         let Some(expanded) = short_forms::expand(body) else { return Err(problems) };
+        let long = Lines::of(&expanded.text).root;
         let as_written = |mut one: RawProblem| {
-            one.problem.path = expanded.written(&one.problem.path);
-            RawProblem { span: nearest_span(&node, &one.problem.path).unwrap_or(0..0), ..one }
+            let path = expanded.written(&one.problem.path);
+            let in_text = same_place_in_string(&one, &long, &node, &path);
+            one.span = in_text.or_else(|| nearest_span(&node, &path)).unwrap_or(0..0);
+            one.problem.path = path;
+            one
         };
-        checked(&Lines::of(&expanded.text).root).map_err(|all| all.into_iter().map(as_written).collect_vec())
+        checked(&long).map_err(|all| all.into_iter().map(as_written).collect_vec())
     });
     read.map(|brief| (brief.at(super::states::Stage::Target), body, node)).map_err(|problems| located(body, problems))
+}
+
+/// The place in the file of a problem that lies within a string of its long form, as one in a formula does.
+fn same_place_in_string(one: &RawProblem, long: &Node<'_>, file: &Node<'_>, path: &str) -> Option<Range<usize>> {
+    let (_, expanded) = place_of(long, &one.problem.path)?;
+    let (_, written) = place_of(file, path)?;
+    let text = expanded.get_ref().as_str()?;
+    if written.get_ref().as_str() != Some(text) || one.span.start <= expanded.span().start {
+        return None;
+    }
+    let start_of_text = super::reader::span_within(expanded, 0).start;
+    Some(super::reader::span_within(written, one.span.start.saturating_sub(start_of_text)))
 }
 
 /// The problems of a text if no short form applies, so that a call to a removed service is not one to a dataset.

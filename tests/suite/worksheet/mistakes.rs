@@ -37,6 +37,22 @@ fn a_mistake_is_reported_at_its_column_with_its_cause() {
 }
 
 #[test]
+fn a_mistake_keeps_its_column_beside_short_forms_and_gives_one_message() {
+    for (sound, wrong, at) in [
+        ("authorise = \"1.5 s\"", "authorise = \"2 x 1,5 s\"", "1,5"),
+        ("busy <= connector", "busy <= conector", "conector"),
+        ("= daily / 1 day", "= 2 x dayly / 1 day", "dayly"),
+        ("{= busy} wait", "{= busy @zome} wait", "@zome"),
+    ] {
+        let text = PAYMENTS.replace(sound, wrong);
+        let problems = dsbench::brief::read(&text).unwrap_err();
+        let [problem] = &problems[..] else { panic!("{problems:?}") };
+        let line = text.lines().nth(problem.line - 1).unwrap();
+        assert!(line[problem.column - 1..].starts_with(at), "{problem}");
+    }
+}
+
+#[test]
 fn a_brief_takes_five_thousand_values_in_one_chain_and_no_more() {
     let chain = |length: usize| {
         let links = (1..length).map(|i| format!("v{i} = \"(v{0} + v{0}) / 2\"", i - 1)).collect::<Vec<_>>().join("\n");

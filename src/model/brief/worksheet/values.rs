@@ -122,7 +122,11 @@ impl Slot for Values {
             } else {
                 match NamedValue::new(name, plain(item.get_ref())) {
                     Ok(value) => self.insert(value),
-                    Err(mistake) => reader.wrong_within(item, mistake),
+                    Err(mistake) => {
+                        reader.wrong_within(item, mistake);
+                        // Its name stays known, so that a `set` of it is no second mistake.
+                        self.insert(NamedValue { name: name.to_owned(), written: UNKNOWN.into(), formula: None });
+                    }
                 }
             }
             reader.leave(keep);
