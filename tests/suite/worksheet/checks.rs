@@ -141,6 +141,30 @@ fn the_outage_of_a_cache_passes_its_load_to_the_store() {
 }
 
 #[test]
+fn only_a_check_on_a_peak_rate_is_said_to_be_at_the_peak() {
+    for (need, words) in [
+        (
+            "web.mean_rate",
+            "at the mean rate, it needs 40/s, and the limit is 20/s (200%); it holds up to 0.5 times the mean rate",
+        ),
+        ("workload.web.rate_avg", "at the mean rate, it needs 40/s"),
+        ("web.rate - web.mean_rate", "at the peak, it needs 100/s - 40/s"),
+        ("30/s", "c: it needs 30/s"),
+    ] {
+        let brief = format!(
+            "schema = 7\nworkload.web = {{ rate_peak = '100/s', rate_avg = '40/s' }}\ncheck.c.test = '{need} <= 20/s'"
+        );
+        assert_has(&folder(&brief).run(&["check", FILE, "--design"]).no(), words);
+    }
+}
+
+#[test]
+fn the_first_built_in_limit_is_not_said_to_come_before_a_check() {
+    let out = folder(PAYMENTS).run(&["check", FILE, "--design"]).no();
+    assert_has(&out, "This does not count the brief's own limits.");
+}
+
+#[test]
 fn a_change_wins_over_the_brief_and_a_scenario_over_a_change() {
     let brief = PAYMENTS.replace("{ pool = \"300 threads\" }", "{ pool = \"300 threads\", authorise = \"0.55 s\" }");
     let report = checked(&folder(&brief));

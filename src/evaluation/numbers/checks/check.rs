@@ -2,7 +2,7 @@
 
 use dsbench_arithmetic::{Calculation, Failure, Quantity, Test};
 
-use super::facts::{Facts, Inputs};
+use super::facts::{Facts, Inputs, RateKind};
 use super::live::filled;
 use super::scenario::{Scenario, Setting};
 use super::threshold::reached_at;
@@ -22,8 +22,6 @@ pub(crate) struct Check {
     pub outcomes: Vec<Outcome>,
     /// The highest use in a required scenario.
     pub worst: Option<Worst>,
-    /// Whether it depends on the load.
-    pub has_rate: bool,
     pub trace: Provenance,
 }
 
@@ -59,6 +57,8 @@ pub(crate) struct Worst {
     pub arithmetic: [Option<String>; 2],
     /// The multiple of the peak at which the limit is reached in that scenario.
     pub reached_at: Option<f64>,
+    /// `None` unless it depends on the load.
+    pub rate: Option<RateKind>,
 }
 
 impl Outcome {
@@ -100,7 +100,7 @@ impl Worst {
 
     /// "1.71 times the peak". It is rounded down, so that the check holds there.
     pub fn threshold(&self) -> Option<String> {
-        Some(format!("{} times the peak", thousands(rounded_down(self.reached_at?))))
+        Some(format!("{} times {}", thousands(rounded_down(self.reached_at?)), self.rate?.words()))
     }
 }
 
@@ -246,7 +246,6 @@ pub(super) fn all(w: &System<'_>, original: &System<'_>, scenarios: &[Scenario<'
             standing: Standing::Kept,
             outcomes: Vec::new(),
             worst: None,
-            has_rate: false,
             trace: Provenance::new(),
         };
         if let Some(test) = &own.test {
@@ -310,8 +309,8 @@ fn explain(w: &System<'_>, setting: &Setting<'_>, all: &mut [&mut Progress<'_>],
             let inputs = facts.inputs(&mut calculation, &[&test.usage]);
             let has_others = check.outcomes.len() > 1;
             if let Some(peak) = check.outcomes.first_mut().filter(|first| first.words.is_empty()) {
-                if inputs.has_rate {
-                    "at the peak".clone_into(&mut peak.words);
+                if let Some(rate) = inputs.rate {
+                    peak.words = format!("at {}", rate.words());
                 } else if has_others {
                     "as stated".clone_into(&mut peak.words);
                 }
@@ -321,7 +320,7 @@ fn explain(w: &System<'_>, setting: &Setting<'_>, all: &mut [&mut Progress<'_>],
             let arithmetic = [(&test.need, &both[0]), (&test.limit, &both[1])].map(|(formula, unit)| {
                 calculation.arithmetic(formula, &|value| unit.show_at_least(value, digits), &|name| units.of_name(name))
             });
-            let reached_at = if !inputs.has_rate {
+            let reached_at = if inputs.rate.is_none() {
                 None
             } else if setting.is_grown {
                 // The factor is one on today's peak.
@@ -330,9 +329,8 @@ fn explain(w: &System<'_>, setting: &Setting<'_>, all: &mut [&mut Progress<'_>],
             } else {
                 reached_at(&facts, test, outcome.usage)
             };
-            check.has_rate = inputs.has_rate;
             check.trace.mention_all(&inputs.trace);
-            check.worst = Some(Worst { outcome, arithmetic, reached_at });
+            check.worst = Some(Worst { outcome, arithmetic, reached_at, rate: inputs.rate });
         }
     }
 }

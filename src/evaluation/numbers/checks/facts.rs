@@ -21,6 +21,35 @@ pub(super) struct Facts<'a> {
     has_doubt: Cell<bool>,
 }
 
+/// The rates that grow with the load. A test on both kinds is one at the peak.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum RateKind {
+    Mean,
+    Peak,
+}
+
+impl RateKind {
+    fn of(term: Term<'_>) -> Option<Self> {
+        match term {
+            Term::Rate(_) | Term::Load(..) => Some(Self::Peak),
+            Term::MeanRate(_) => Some(Self::Mean),
+            Term::Instances(_) | Term::Nodes(_) => None,
+            Term::Field(path) => match (path.split('.').next()?, path.rsplit('.').next()?) {
+                ("workload", "rate_peak") | ("queue", "rate_in") => Some(Self::Peak),
+                ("workload", "rate_avg") => Some(Self::Mean),
+                _ => None,
+            },
+        }
+    }
+
+    pub(super) fn words(self) -> &'static str {
+        match self {
+            Self::Mean => "the mean rate",
+            Self::Peak => "the peak",
+        }
+    }
+}
+
 /// All that some formulas depend on.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Inputs {
@@ -29,7 +58,7 @@ pub(super) struct Inputs {
     pub missing: Vec<String>,
     /// The names of parts that this state of a change does not have.
     pub absent: Vec<String>,
-    pub has_rate: bool,
+    pub rate: Option<RateKind>,
     /// It grows as instances and nodes are lost, and as load is added.
     pub strain: f64,
 }
@@ -91,13 +120,11 @@ impl<'a> Facts<'a> {
             } else if let Some(term) = Term::of(self.setting.w.written(), &name) {
                 self.value(term, &mut inputs.trace);
                 let size = value.as_ref().map_or(0.0, |value| value.size).ln_1p();
-                match term {
-                    Term::Instances(_) | Term::Nodes(_) => inputs.strain -= size,
-                    Term::Rate(_) | Term::MeanRate(_) | Term::Load(..) => {
-                        inputs.has_rate = true;
-                        inputs.strain += size;
-                    }
-                    Term::Field(path) => inputs.has_rate |= self.factor_on(path).is_some(),
+                inputs.rate = inputs.rate.max(RateKind::of(term));
+                if matches!(term, Term::Instances(_) | Term::Nodes(_)) {
+                    inputs.strain -= size;
+                } else if RateKind::of(term).is_some() {
+                    inputs.strain += size;
                 }
             } else {
                 inputs.absent.push(name.to_string());
@@ -113,12 +140,9 @@ impl<'a> Facts<'a> {
     fn value(&self, term: Term<'_>, t: &mut Provenance) -> Option<Quantity> {
         let w = self.setting.w;
         let count = |count: u64| Quantity::new(count as f64, Dimension::NUMBER);
-        let is_at_peak = match term {
-            Term::Rate(_) | Term::Load(..) => true,
-            Term::Field(path) => self.factor_on(path).is_some() && field_ref(path).field != "rate_avg",
-            _ => false,
-        };
-        if is_at_peak && let Some(magnitude) = self.setting.lacks_load {
+        if RateKind::of(term) == Some(RateKind::Peak)
+            && let Some(magnitude) = self.setting.lacks_load
+        {
             t.wait_for(magnitude);
             return None;
         }
@@ -134,10 +158,9 @@ impl<'a> Facts<'a> {
 
     /// The factor of the scenario on a field, if it is one of the rates that make up the load.
     fn factor_on(&self, path: &str) -> Option<f64> {
-        match (path.split('.').next()?, path.rsplit('.').next()?) {
-            ("workload", "rate_peak") | ("queue", "rate_in") => Some(self.load()),
-            ("workload", "rate_avg") => Some(self.mean_load()),
-            _ => None,
+        match RateKind::of(Term::Field(path))? {
+            RateKind::Peak => Some(self.load()),
+            RateKind::Mean => Some(self.mean_load()),
         }
     }
 

@@ -83,7 +83,14 @@ impl Sizing {
         rows.extend(link::row(&cases));
         rows.extend(recovery::of_traffic(&cases, &rows));
         rows.order_by_key(|row| (!row.is_problem(), row.is_problem() && row.weight == Weight::Advice));
-        Self { first_limit: first_limit::sentence(&cases, &rows), rows, outflows }
+        let mut first_limit = first_limit::sentence(&cases, &rows);
+        if let Some(text) = &mut first_limit
+            && !w.written().check.is_empty()
+        {
+            // A check can be reached sooner.
+            text.push_str(" This does not count the brief's own limits.");
+        }
+        Self { first_limit, rows, outflows }
     }
 
     /// The rows that fall short or are a risk, for some resources.

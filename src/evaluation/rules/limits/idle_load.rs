@@ -14,7 +14,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             continue;
         }
         // An open check may depend on a rate that is not stated yet.
-        let moves_check = sheet.checks.iter().any(|check| check.has_rate || check.worst.is_none());
+        let moves_check =
+            sheet.checks.iter().any(|check| check.worst.as_ref().is_none_or(|worst| worst.rate.is_some()));
         let moves_part = sheet.built_in.iter().any(|limit| limit.scenario_id == at.to_string());
         if !moves_check && !moves_part {
             out.report(rule, &[&at], Provenance::new(), |finding| {
