@@ -76,7 +76,8 @@ impl<'a> Calculation<'a> {
 
     /// The need and the limit, if they can be compared.
     pub fn sides(&mut self, test: &Test) -> Result<[Quantity; 2], Failure> {
-        let (need, limit) = (self.value(&test.need)?, self.value(&test.limit)?);
+        let need = self.value(&test.need)?;
+        let limit = self.value(&test.limit)?;
         need.fit(&limit, test.offset).map_err(failure)?;
         Ok([need, limit])
     }
@@ -84,7 +85,8 @@ impl<'a> Calculation<'a> {
     /// The names without a formula on which some formulas depend, each once, and with its value if it has one. A value
     /// that is a single number counts among them.
     pub fn inputs(&mut self, formulas: &[&Formula]) -> Vec<(Arc<str>, Option<Quantity>)> {
-        let (mut inputs, mut met) = (Vec::new(), HashSet::default());
+        let mut inputs = Vec::new();
+        let mut met = HashSet::default();
         let mut open: Vec<Arc<str>> =
             formulas.iter().flat_map(|formula| formula.names()).rev().map(|name| Arc::clone(&name.key)).collect();
         while let Some(name) = open.pop() {
@@ -111,7 +113,8 @@ impl<'a> Calculation<'a> {
     }
 
     fn resolve(&mut self, name: &Arc<str>) {
-        let (mut stack, mut on_stack) = (Vec::<Pending<'a>>::new(), HashSet::<Arc<str>>::default());
+        let mut stack = Vec::<Pending<'a>>::new();
+        let mut on_stack = HashSet::<Arc<str>>::default();
         let mut wanted = Some(Arc::clone(name));
         loop {
             if let Some(name) = wanted.take().filter(|name| !self.known.contains_key(name)) {
@@ -166,7 +169,8 @@ impl<'a> Calculation<'a> {
                 Ok(Quantity { size: -value.size, ..value })
             }
             Node::Operation { operator, offset, operands } => {
-                let (left, right) = (self.of_node(formula, &operands[0])?, self.of_node(formula, &operands[1])?);
+                let left = self.of_node(formula, &operands[0])?;
+                let right = self.of_node(formula, &operands[1])?;
                 left.combined(*operator, &right, *offset).map_err(failure)
             }
             Node::Call { function, offset, arguments } => {

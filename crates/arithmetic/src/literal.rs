@@ -72,7 +72,8 @@ impl<'t> Reader<'t> {
     }
 
     fn number(&mut self) -> Result<(), Mistake> {
-        let (start, mut number) = (self.at, String::new());
+        let start = self.at;
+        let mut number = String::new();
         self.take_digits(&mut number);
         if (1..=3).contains(&number.len()) && !number.starts_with('0') {
             while let Some(group) = self.rest().strip_prefix([',', ' ', '\'', '\u{a0}', '\u{202f}', '\u{2009}'])
@@ -219,7 +220,10 @@ impl<'t> Reader<'t> {
         }
         if let Some(measure) = vocabulary::period(word) {
             self.time(measure, -1);
-        } else if let Some(measure) = vocabulary::data(word).filter(|_| word != "b" && !word.ends_with('s')) {
+        } else if let Some(measure) = vocabulary::data(word)
+            && word != "b"
+            && !word.ends_with('s')
+        {
             self.data(measure, -1);
         } else {
             return Ok(false);

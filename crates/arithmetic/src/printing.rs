@@ -73,7 +73,7 @@ impl Calculation<'_> {
                 // An operand that is "never" has no number to read again.
                 let is_right = match Calculation::new(&NoNames).value(&again) {
                     Ok(again) => show(&Quantity { size: again.size, ..value.clone() }) == result,
-                    Err(_) => value.is_never() && text.contains("never"),
+                    Err(_) => value.is_never(),
                 };
                 if is_right {
                     return Some(text);
@@ -136,7 +136,7 @@ impl Printer<'_, '_> {
         let text = unit.show_at_least(quantity, self.digits);
         let binding = if quantity.size < 0.0 {
             Binding::Sum
-        } else if text.contains(" x ") || text.contains(" / ") {
+        } else if unit.is_product() {
             Binding::Product
         } else {
             Binding::Operand

@@ -278,7 +278,7 @@ impl Quantity {
 
     /// The units that a result takes from its operands: the period of a rate, and the family of a size.
     fn units_with(&self, other: &Self) -> Notation {
-        let period = |own: &Self| own.notation.time.filter(|_| own.dimension.is_some_and(|own| own.time < 0));
+        let period = |own: &Self| if own.dimension?.time < 0 { own.notation.time } else { None };
         let bytes = self.notation.bytes.or(other.notation.bytes);
         Notation { time: period(self).or(period(other)), bytes, ..Notation::default() }
     }

@@ -133,7 +133,8 @@ impl Formula {
 
     /// Its text with other names; `new` gets each name in lower case.
     pub fn renamed(&self, new: &dyn Fn(&str) -> Option<String>) -> String {
-        let (mut out, mut copied) = (String::new(), 0);
+        let mut out = String::new();
+        let mut copied = 0;
         for name in &self.names {
             if let Some(new) = new(&name.key) {
                 out += &self.text[copied..name.span.start];

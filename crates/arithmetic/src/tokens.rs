@@ -27,7 +27,8 @@ pub(crate) struct Token {
 
 /// The tokens behind the first `start` bytes; the last one is [`Kind::End`].
 pub(crate) fn tokens(text: &str, start: usize) -> Result<Vec<Token>, Mistake> {
-    let (mut all, mut at) = (Vec::<Token>::new(), start);
+    let mut all = Vec::<Token>::new();
+    let mut at = start;
     loop {
         at = text.len() - text[at..].trim_start().len();
         let rest = &text[at..];

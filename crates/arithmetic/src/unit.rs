@@ -107,6 +107,12 @@ impl Unit {
         share * self.time.size.powi(self.dimension.time) * self.bytes.size.powi(self.dimension.bytes)
     }
 
+    /// Whether a figure in it is printed with an operator, as `2 s x 1 s` is.
+    pub(crate) fn is_product(&self) -> bool {
+        let Dimension { time, bytes, money } = self.dimension;
+        money < 0 || time.max(0) + bytes.max(0) + money > 1
+    }
+
     fn is_share(&self) -> bool {
         self.notation.is_share && self.dimension.bytes == 0 && self.dimension.money == 0 && self.dimension.time <= 0
     }
@@ -157,7 +163,8 @@ impl Unit {
         let digits = digits.clamp(1, ALL_DIGITS);
         let number = quantity.size / self.size();
         let mut text = if number < 0.0 { "-".to_owned() } else { String::new() };
-        let (mut powers, currency) = (self.dimension, self.notation.currency);
+        let mut powers = self.dimension;
+        let currency = self.notation.currency;
         let money = |amount: &str| match currency {
             Some(currency) => match currency.sign {
                 Some(sign) => format!("{sign}{amount}"),

@@ -51,7 +51,8 @@ fn claims_of_brief(loaded: &Loaded, assessment: &assessment::Assessment) -> Vec<
     if !loaded.brief.has_live_text() {
         return Vec::new();
     }
-    let (lines, mut all) = (Lines::of(&loaded.text.body), Vec::new());
+    let lines = Lines::of(&loaded.text.body);
+    let mut all = Vec::new();
     for claim in false_claims(&assessment.system()) {
         let (line, _) = lines.place_within(&claim.path, claim.offset).unwrap_or((1, 1));
         all.push(format!("{}:{line}: {}", loaded.name, claim.reason));

@@ -61,7 +61,8 @@ fn unknown(name: &str) -> Failure {
 fn describe(template: &Template, out: &mut Out) -> io::Result<()> {
     out.heading(&template.title)?;
     writeln!(out, "  {}\n", template.test)?;
-    let (mut table, mut example) = (Table::new(), vec![format!("dsbench limit {} FILE", template.name)]);
+    let mut table = Table::new();
+    let mut example = vec![format!("dsbench limit {} FILE", template.name)];
     for question in &template.questions {
         let default = question.default.as_ref().map_or_else(String::new, |default| format!(" [{default}]"));
         table.row([question.name.clone(), format!("{}{default}", question.ask)]);
@@ -95,10 +96,10 @@ fn add(template: &'static Template, file: &Path, args: &Args, context: &mut Cont
     }
     writeln!(out, "wrote {}", clean(&after.name))?;
     let mut lines = filled.edits.iter().map(|edit| (2, edit.to_string())).collect_vec();
-    if let Some(worst) = check.worst.as_ref().filter(|_| !matches!(check.standing, Standing::Open(_))) {
-        lines.push((0, format!("{}.", capital(&worst.comparison()))));
-    } else if let Standing::Open(why) = &check.standing {
+    if let Standing::Open(why) = &check.standing {
         lines.push((0, format!("The check is open: {why}.")));
+    } else if let Some(worst) = &check.worst {
+        lines.push((0, format!("{}.", capital(&worst.comparison()))));
     }
     for (question, value) in &filled.open {
         let candidates = question.candidates(&after.brief);

@@ -4,6 +4,7 @@ use dsbench_arithmetic::{Dimension, Formula, Quantity, Unit};
 
 use super::Error;
 use crate::collect::CollectVec;
+use crate::model::brief::Values;
 use crate::model::brief::path::{Named, Path, Step, named};
 use crate::model::brief::record::Record;
 use crate::model::brief::worksheet::NamedValue;
@@ -53,12 +54,12 @@ pub fn read(brief: &Brief, text: &str) -> Result<Axis, Error> {
     };
     let (path, range) = (path.trim(), range.trim());
     if let Some((_, value)) =
-        brief.values.iter().find(|(key, _)| path.strip_prefix("values.").unwrap_or(path).to_lowercase() == *key)
+        brief.values.iter().find(|(key, _)| Values::name_in(path).unwrap_or(path).to_lowercase() == *key)
     {
         let tried = of_value(value, range).map_err(|why| Error::Values { path: value.path(), why: Box::new(why) })?;
         return Ok(Axis::new(brief, &value.path(), tried));
     }
-    if let Some(name) = path.strip_prefix("values.") {
+    if let Some(name) = Values::name_in(path) {
         let names = brief.values.iter().map(|(_, value)| value.name.as_str()).collect_vec();
         let hint = brief::reader::did_you_mean(name, names).unwrap_or_else(|| "state it in `[values]`".to_owned());
         return Err(Error::Unknown { name: path.to_owned(), what: " is not a value of this brief".to_owned(), hint });
@@ -77,7 +78,8 @@ fn of_value(stated: &NamedValue, range: &str) -> Result<Vec<Value>, Error> {
     let mut tried = Vec::new();
     if let Some((from, rest)) = range.split_once("..") {
         let (to, step) = rest.split_once(':').map_or((rest, None), |(to, step)| (to, Some(step.trim())));
-        let (from, to) = (amount(from, now)?, amount(to, now)?);
+        let from = amount(from, now)?;
+        let to = amount(to, now)?;
         let unit = to.unit();
         let in_unit = |quantity: &Quantity| -> Result<String, Error> {
             quantity.fit(&to, 0).map_err(|mistake| Error::malformed(range, mistake.to_string()))?;

@@ -4,6 +4,7 @@
 use dsbench_arithmetic::Formula;
 
 use super::axis::Axis;
+use crate::model::brief::Values;
 use crate::model::brief::{Value, entry, split_number};
 
 /// The rollback effort of a field, by its longest matching path prefix: 0 a number or a flag, 1 configuration, 2 code
@@ -83,7 +84,7 @@ impl Cost {
             if let Some(value) = value {
                 cost.fields += 1;
                 cost.weight = cost.weight.max(weight(&axis.path));
-                let measure = if axis.path.starts_with("values.") { distance_of_values } else { distance };
+                let measure = if Values::is_path(&axis.path) { distance_of_values } else { distance };
                 cost.distance += axis.stated.as_ref().map_or(1.0, |stated| measure(stated, value));
             }
         }

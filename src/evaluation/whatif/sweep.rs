@@ -8,6 +8,7 @@ use super::{Axis, Cost, Met, Plan, State, search};
 use crate::collect::CollectVec;
 use crate::evaluation::numbers::Figure;
 use crate::evaluation::rules::{Judged, Method, Severity, for_variants, try_change};
+use crate::model::brief::Values;
 use crate::model::brief::{self, Brief, Date, Edit, Value};
 use crate::model::system::resolved::Simulates;
 use crate::order::Order;
@@ -165,7 +166,7 @@ fn try_out(
     let edits = edits(axes, values);
     try_change(brief, &edits, Method::new(today, simulates).with_samples(), |changed| {
         let mut dangling = brief::unresolved(changed.system.written(), &edits);
-        if edits.iter().any(|edit| edit.path().starts_with("values.")) {
+        if edits.iter().any(|edit| Values::is_path(edit.path())) {
             dangling.extend(brief::misfits(changed.system.written(), &edits));
         }
         if dangling.is_empty() { Ok(State::of_variant(changed)) } else { Err(dangling.into()) }

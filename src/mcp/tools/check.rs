@@ -67,7 +67,7 @@ fn run(call: &Call) -> Outcome {
         "findings": findings,
         "change": rules::course::Summary::new(&facts.system(), &report.open).map(|own| own.sentences()),
         "promises": first(promises.map(|p| format!("{}: {} ({})", p.state.words(), p.text, p.reason())), if scope == "promises" { 4 * LISTED } else { LISTED }),
-        "limits": first(facts.limits().lines().filter(|_| scope == "design"), 2 * LISTED),
+        "limits": if scope == "design" { first(facts.limits().lines(), 2 * LISTED) } else { Vec::new() },
         "first_limit": facts.capacity().first_limit.as_ref().filter(|_| scope == "design"),
         "advice": first(advice, LISTED),
         "waived": first(report.waived.iter().map(|(f, _)| f.key()), LISTED),

@@ -9,6 +9,7 @@ use super::scalars::Changes;
 use super::worksheet::{CheckTest, Renaming};
 use super::{Brief, Error, Value};
 use crate::collect::CollectVec;
+use crate::model::brief::Values;
 use crate::order::Order;
 
 /// For a dangling reference, returns what was expected and the nearest valid name.
@@ -77,10 +78,12 @@ pub fn dangling(brief: &Brief, reference: &Reference) -> Option<(String, Option<
             _ => Some(("dataset.ID, service.ID, call.ID, queue.ID or lock.ID".to_owned(), None)),
         },
         ["path"] => {
-            if let Some(name) = target.strip_prefix("values.") {
-                let all = brief.values.iter().map(|(_, value)| value.name.clone());
-                let is_stated = brief.values.get(&name.to_lowercase()).is_some();
-                (!is_stated).then(|| ("a name of `[values]`, or a path".to_owned(), hint(name, &all.collect_vec())))
+            if let Some(name) = Values::name_in(target) {
+                if brief.values.get(&name.to_lowercase()).is_some() {
+                    return None;
+                }
+                let all = brief.values.iter().map(|(_, value)| value.name.clone()).collect_vec();
+                Some(("a name of `[values]`, or a path".to_owned(), hint(name, &all)))
             } else if let Err(why) = named(target) {
                 Some(("a path of this file".to_owned(), Some(why.to_string())))
             } else {
@@ -341,7 +344,9 @@ impl Change<'_> {
 
     /// The value that a phase or an option gives a field, with its references renamed.
     fn within(&self, path: &str, value: &Value) -> Value {
-        if let Some(formulas) = self.formulas.as_ref().filter(|_| path.starts_with("values.")) {
+        if Values::is_path(path)
+            && let Some(formulas) = &self.formulas
+        {
             return formulas.value(value);
         }
         let mut edits = Vec::new();

@@ -214,7 +214,8 @@ impl Reader {
 
 /// The place of a byte of a string in the file. Counting from the closing quotes is exact unless an escape follows that byte.
 pub(super) fn span_within(node: &Node<'_>, offset: usize) -> Range<usize> {
-    let (span, length) = (node.span(), node.get_ref().as_str().map_or(0, str::len));
+    let span = node.span();
+    let length = node.get_ref().as_str().map_or(0, str::len);
     let closing = if span.len() >= length + 6 { 3 } else { 1 };
     let start = (span.end + offset).saturating_sub(closing + length).clamp(span.start, span.end);
     if length == 0 { span } else { start..span.end }

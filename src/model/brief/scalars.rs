@@ -477,7 +477,8 @@ impl FieldValue for Changes {
     }
     fn read(node: &Node<'_>, field: &Field, reader: &mut Reader) -> Option<Self> {
         let Some(table) = node.get_ref().as_table() else { return wrong::<Self>(node, reader) };
-        let (mut entries, mut out) = (Vec::new(), Vec::new());
+        let mut entries = Vec::new();
+        let mut out = Vec::new();
         for (key, item) in table {
             let known = entries.len();
             super::worksheet::set_entries(key.get_ref(), item, field.since >= super::worksheet::FORMAT, &mut entries);

@@ -150,9 +150,12 @@ pub(crate) fn report(run: CheckRun<'_>) -> CheckReport<'_> {
         run.unreadable.iter().flat_map(|file| file.problems.iter().map(|item| InFile { file: &file.name, item }));
     let open = || run.briefs.iter().flat_map(|brief| &brief.report.open).filter(move |f| run.in_scope(f));
     let count = |severity: Severity| open().filter(|f| f.severity == severity).count();
-    let (mut checks, mut built_in, mut variants) = (Vec::new(), Vec::new(), Vec::new());
+    let mut checks = Vec::new();
+    let mut built_in = Vec::new();
+    let mut variants = Vec::new();
     for brief in run.briefs {
-        let (file, sheet) = (brief.name, brief.facts.worksheet());
+        let file = brief.name;
+        let sheet = brief.facts.worksheet();
         for check in &sheet.checks {
             let mut item = limits::Check::new(check);
             // A phase of a change can break a check that holds at the target.

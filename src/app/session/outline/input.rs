@@ -8,6 +8,7 @@ use crate::app::session::view_model::{Row, RowKind};
 use crate::app::session::{Action, Error, Screen, Session, entry, lists};
 use crate::collect::CollectVec;
 use crate::evaluation::questions::facts::{entity_of, ids};
+use crate::model::brief::Values;
 use crate::model::brief::{self, Brief, Edit, Field, Ty, Value};
 use crate::text::some_of;
 
@@ -37,7 +38,7 @@ impl Outline {
 
 /// The field at a path; each of the author's values counts as one.
 fn editable(path: &str) -> Option<&'static Field> {
-    if path.starts_with("values.") { Some(&brief::Values::ENTRY_FIELD) } else { brief::field_at(path) }
+    if Values::is_path(path) { Some(&Values::ENTRY_FIELD) } else { brief::field_at(path) }
 }
 
 impl Session {

@@ -65,7 +65,8 @@ pub(super) fn marked(text: &str, takes_braces: bool) -> Marked {
     let found = if takes_braces { placeholders(&text[head..]) } else { Vec::new() };
     if !found.is_empty() {
         let comment = markers.iter().find(|marker| marker.is_mdx()).map_or(HTML, |marker| marker.comment);
-        let (examples, diagrams) = (Examples::of(&text[head..]), diagrams(&text[head..]));
+        let examples = Examples::of(&text[head..]);
+        let diagrams = diagrams(&text[head..]);
         let blocks =
             pairs(text, &mut Vec::new()).iter().map(|(open, close)| open.bytes.start..close.bytes.end).collect_vec();
         for placeholder in found {

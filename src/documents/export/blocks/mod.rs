@@ -163,7 +163,8 @@ pub(super) fn as_read(text: &str) -> String {
 
 /// A filled document as its readers see it.
 fn without_markers(text: &str) -> String {
-    let (mut out, mut copied) = (String::new(), 0);
+    let mut out = String::new();
+    let mut copied = 0;
     for marker in markers::find(text, 0) {
         out += &text[copied..marker.bytes.start];
         let rest = &text[marker.bytes.end..];

@@ -105,7 +105,8 @@ pub(crate) fn limits<'a>(w: &'a System<'_>, figures: &[Figure], today: Option<Da
 
 impl Limits {
     pub fn new(w: &System<'_>, figures: &[Figure], today: Option<Date>) -> Self {
-        let (sheet, variants) = (worksheet(w), variants(w, figures, today));
+        let sheet = worksheet(w);
+        let variants = variants(w, figures, today);
         let mut rows = sheet.checks.iter().filter_map(|check| of_check(check, &variants)).collect_vec();
         for limit in &sheet.built_in {
             // One row for each limit: its worst required scenario, or else the first that is not required.
@@ -209,12 +210,10 @@ fn not_required(misses: &[String]) -> String {
 }
 
 fn cell(before: &Check, after: &Check) -> Cell {
-    if matches!(after.standing, Standing::Absent(_)) {
-        return Cell::default();
-    }
-    let Some(worst) = after.worst.as_ref().filter(|_| matches!(after.standing, Standing::Kept | Standing::Broken))
-    else {
-        return Cell { text: "open".to_owned(), is_exceeded: false };
+    let worst = match (&after.standing, &after.worst) {
+        (Standing::Kept | Standing::Broken, Some(worst)) => worst,
+        (Standing::Absent(_), _) => return Cell::default(),
+        _ => return Cell { text: "open".to_owned(), is_exceeded: false },
     };
     let outcome = &worst.outcome;
     let same = before.outcomes.iter().find(|own| own.scenario == outcome.scenario).or(before.outcomes.first());

@@ -215,7 +215,8 @@ impl Trial {
     }
 
     fn keep_worse(&mut self, other: Self) {
-        let (own_usage, other_usage) = (self.usage(), other.usage());
+        let own_usage = self.usage();
+        let other_usage = other.usage();
         self.is_uneven |= !is_close(own_usage, other_usage);
         self.doubt = self.doubt.take().or(other.doubt);
         if other_usage > own_usage && !is_close(own_usage, other_usage) {
@@ -238,7 +239,8 @@ struct Progress<'a> {
 }
 
 pub(super) fn all(w: &System<'_>, original: &System<'_>, scenarios: &[Scenario<'_>]) -> Vec<Check> {
-    let (mut all, mut untested) = (Vec::new(), Vec::new());
+    let mut all = Vec::new();
+    let mut untested = Vec::new();
     for (place, (id, own)) in w.written().check.iter().enumerate() {
         let mut check = Check {
             at: FieldRef::entity("check", id),
@@ -305,7 +307,8 @@ fn explain(w: &System<'_>, setting: &Setting<'_>, all: &mut [&mut Progress<'_>],
         let mut calculation = Calculation::new(&facts);
         for progress in all.iter_mut() {
             let Some((_, _, outcome)) = progress.worst.filter(|(_, own, _)| *own == world) else { continue };
-            let (test, check) = (progress.test, &mut progress.check);
+            let test = progress.test;
+            let check = &mut progress.check;
             let inputs = facts.inputs(&mut calculation, &[&test.usage]);
             let has_others = check.outcomes.len() > 1;
             if let Some(peak) = check.outcomes.first_mut().filter(|first| first.words.is_empty()) {
@@ -375,7 +378,8 @@ impl Progress<'_> {
         if scenario.is_required && self.worst.is_none_or(is_worse) {
             self.worst = Some((place, trial.world, outcomes.len()));
         }
-        let (scenario, is_required) = (scenario.id(), scenario.is_required);
+        let is_required = scenario.is_required;
+        let scenario = scenario.id();
         outcomes.push(Outcome { scenario, words, is_required, need, limit, usage, shown: Default::default() });
     }
 

@@ -165,7 +165,8 @@ impl<'a> Facts<'a> {
     }
 
     fn field(&self, path: &str, t: &mut Provenance) -> Option<Quantity> {
-        let (w, at) = (self.setting.w, field_ref(path));
+        let w = self.setting.w;
+        let at = field_ref(path);
         let written = w.written().get(path).or_else(|| w.used().get(path));
         let Some((mut quantity, written)) = written.and_then(|value| Some((number_at(path, &value)?, value))) else {
             t.wait_for(at);
@@ -208,7 +209,8 @@ impl<'a> Facts<'a> {
     }
 
     fn nodes(&self, d: &DatasetView<'_>, t: &mut Provenance) -> Option<u64> {
-        let (r, p) = (d.replication(), d.partitioning());
+        let r = d.replication();
+        let p = d.partitioning();
         // Several shards can share their nodes, so their number says nothing.
         let is_sharded = p.stated().nodes().is_some() || *p.stated().shards() > Some(1);
         let all = if is_sharded {
@@ -254,7 +256,8 @@ impl<'a> Facts<'a> {
     /// First attempts, before any limiter of the part itself.
     fn arrivals(&self, at: FieldRef, t: &mut Provenance) -> Option<Quantity> {
         let w = self.setting.w;
-        let (part, mut inputs) = (w.network().part(&at)?, Provenance::new());
+        let part = w.network().part(&at)?;
+        let mut inputs = Provenance::new();
         load_inputs(w, part, &mut inputs);
         let mut sources = Model::of(w).sources_of(part).peekable();
         if sources.peek().is_none() {

@@ -39,7 +39,8 @@ fn scenario_of<'a>(w: &'a System<'_>, query: &Query) -> Result<Scenario<'a>, Str
 
 /// The required scenario in which a check has its highest use, together with some tags.
 fn worst_of(w: &System<'_>, id: Id, tags: &[Tag]) -> Tag {
-    let (mut worst, mut highest) = (Tag::Peak, f64::NEG_INFINITY);
+    let mut worst = Tag::Peak;
+    let mut highest = f64::NEG_INFINITY;
     let Some(test) = w.written().check.get(&id).and_then(|check| check.test.as_ref()) else { return worst };
     for scenario in Scenario::all(w).iter().filter(|scenario| scenario.is_required && scenario.covers(id)) {
         let both = Scenario::of_tags(w.written(), &[tags, &[scenario.kind]].concat());
@@ -111,7 +112,8 @@ fn worst_world(setting: &Setting<'_>, formula: &Formula) -> usize {
             return Trial::all(setting, &[&test.0])[0].world;
         }
     }
-    let (mut worst, mut most) = (0, f64::NEG_INFINITY);
+    let mut worst = 0;
+    let mut most = f64::NEG_INFINITY;
     for world in 0..setting.worlds.len() {
         let facts = Facts::new(setting, world);
         let strain = facts.inputs(&mut Calculation::new(&facts), &[formula]).strain;
@@ -135,7 +137,8 @@ fn sides(setting: &Setting<'_>, test: &Test, query: &Query, units: &Units<'_>) -
     };
     let digits = query.digits.unwrap_or_else(|| digits_apart(&both[0], &sides[0], &sides[1]));
     let facts = Facts::new(setting, trial.world);
-    let (mut calculation, mut answers) = (Calculation::new(&facts), Vec::new());
+    let mut calculation = Calculation::new(&facts);
+    let mut answers = Vec::new();
     for ((formula, quantity), unit) in [&test.need, &test.limit].into_iter().zip(sides).zip(both) {
         let show = |value: &Quantity| unit.show_at_least(value, digits);
         let arithmetic = calculation.arithmetic(formula, &show, &|name| units.of_name(name));
@@ -224,7 +227,8 @@ pub(crate) fn filled(w: &System<'_>, text: &str, is_markdown: bool) -> String {
     if !w.written().has_live_text() {
         return text.to_owned();
     }
-    let (mut out, mut copied) = (String::new(), 0);
+    let mut out = String::new();
+    let mut copied = 0;
     for placeholder in placeholders(text).iter().filter(|one| !one.is_in_code) {
         let Ok(query) = placeholder.query() else { continue };
         let figure = printed(w, &query);

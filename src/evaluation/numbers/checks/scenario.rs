@@ -42,7 +42,8 @@ impl<'a> Scenario<'a> {
 
     /// The peak, each tolerated failure, a year of growth, and the author's own.
     pub fn all(w: &'a System<'_>) -> Vec<Self> {
-        let (brief, mut all) = (w.written(), vec![Self::peak()]);
+        let brief = w.written();
+        let mut all = vec![Self::peak()];
         for failure in w.failures().filter(FailureView::is_tolerated) {
             if is_specific(&failure) || is_overload_of_unknown_size(&failure) {
                 all.push(Self::of_tags(brief, &[Tag::Failure(*failure.id)]));

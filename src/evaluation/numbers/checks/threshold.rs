@@ -23,7 +23,8 @@ pub(super) fn reached_at(facts: &Facts<'_>, test: &Test, usage: f64) -> Option<f
         return Some(guess);
     }
     let start = facts.load().clamp(LOWEST, HIGHEST);
-    let (mut low, mut high) = (start, start);
+    let mut low = start;
+    let mut high = start;
     if usage > 1.0 {
         while !holds(low) {
             (low, high) = (low / 4.0, low);

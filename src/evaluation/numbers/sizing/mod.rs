@@ -90,7 +90,7 @@ impl Sizing {
             // A check can be reached sooner.
             text.push_str(" This does not count the brief's own limits.");
         }
-        Self { first_limit, rows, outflows }
+        Self { rows, first_limit, outflows }
     }
 
     /// The rows that fall short or are a risk, for some resources.

@@ -14,7 +14,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         return;
     }
     for check in &worksheet(w).checks {
-        let (at, trace) = ([&check.at], check.trace.clone());
+        let at = [&check.at];
+        let trace = check.trace.clone();
         match &check.standing {
             Standing::Broken => out.report(rule, &at, trace, |finding| broken(finding, w, check)),
             Standing::Open(why) => out.report(rule, &at, trace, |finding| {

@@ -9,7 +9,8 @@ rule!(
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for (id, scenario) in &w.written().scenario {
-        let (sheet, at) = (worksheet(w), FieldRef::entity("scenario", id));
+        let sheet = worksheet(w);
+        let at = FieldRef::entity("scenario", id);
         if scenario.load.is_none_or(|load| load <= 1.0) || sheet.checks.is_empty() {
             continue;
         }

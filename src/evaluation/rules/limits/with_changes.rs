@@ -14,7 +14,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     }
     let Some(changed) = with_changes(w) else { return };
     for (after, before) in changed.checks.iter().zip(&worksheet(w).checks) {
-        let Some(worst) = after.worst.as_ref().filter(|_| after.standing == Standing::Broken) else { continue };
+        let (Standing::Broken, Some(worst)) = (&after.standing, &after.worst) else { continue };
         // An author who has accepted a broken check need not plan a change for it.
         let key = format!("{}/{}", super::BROKEN_CHECK.id, after.at);
         let is_accepted = w.written().waiver.iter().any(|waiver| waiver.finding.as_deref() == Some(&key));

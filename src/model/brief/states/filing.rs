@@ -4,6 +4,7 @@
 use super::alterations::{Alteration, Timeline, entity_of, is_change};
 use super::{Brief, Stage};
 use crate::collect::CollectVec;
+use crate::model::brief::Values;
 use crate::model::brief::edit::apply_plainly;
 use crate::model::brief::{Edit, Id, Problem, Value, field_at};
 
@@ -39,7 +40,8 @@ fn in_phase(timeline: &Timeline<'_>, place: usize, field: &str, edit: &Edit) -> 
     let mut all = timeline.file.get(&path).and_then(|all| all.as_table().cloned()).unwrap_or_default();
     let field = all.keys().find(|key| below(field, key).is_some()).map_or(field, String::as_str).to_owned();
     all.retain(|key, _| below(key, &field).is_none());
-    let (old, mut edits) = (before.get_written(&field), Vec::new());
+    let old = before.get_written(&field);
+    let mut edits = Vec::new();
     match after.get_written(&field) {
         new if new == old => {}
         Some(new) => drop(all.insert(field, new)),
@@ -54,7 +56,7 @@ fn filed(file: &Brief, stage: Stage, edit: &Edit) -> Vec<Edit> {
     let (path, as_it_is) = (edit.path(), || vec![edit.clone()]);
     let entity = entity_of(path);
     // A value of the author holds at all times, unless a phase sets it.
-    if stage == Stage::Target && path.starts_with("values.") && matches!(edit, Edit::Set { .. }) {
+    if stage == Stage::Target && Values::is_path(path) && matches!(edit, Edit::Set { .. }) {
         let timeline = Timeline::new(file);
         let last = timeline.alterations.iter().rfind(|(_, one)| matches!(one, Alteration::Set(own, _) if own == path));
         return last.map_or_else(as_it_is, |(place, _)| in_phase(&timeline, *place, path, edit));

@@ -186,7 +186,8 @@ impl Brief {
 
 /// The same edits, except that none replaces a formula by its result. A card or a fix may write a whole table.
 pub(in crate::model::brief) fn keeping_formulas(brief: &Brief, edits: &[Edit]) -> Vec<Edit> {
-    let (mut file, mut kept) = (brief.as_filed().clone(), Vec::new());
+    let mut file = brief.as_filed().clone();
+    let mut kept = Vec::new();
     for edit in edits {
         kept.push(file.formulas.restored_in(edit.clone()));
         // An edit that fails here fails in the text too, with its message.
@@ -239,7 +240,8 @@ pub(in crate::model::brief) fn tracked(brief: &mut Brief, edit: &Edit) -> Result
 
 /// Takes new formulas, each with the path of its field, and writes the results of all into their fields.
 pub(in crate::model::brief) fn read_formulas(brief: &mut Brief, new: &[(String, String)]) -> Vec<Located> {
-    let (mut formulas, mut mistakes) = (std::mem::take(&mut brief.formulas), Vec::new());
+    let mut formulas = std::mem::take(&mut brief.formulas);
+    let mut mistakes = Vec::new();
     for (path, text) in new {
         match Formula::parse(text) {
             Ok(formula) => {

@@ -6,6 +6,7 @@ use super::names::{Sheet, Term, unknown};
 use super::text::{Query, Subject, Tag, live_texts, placeholders};
 use super::values::NamedValue;
 use crate::collect::CollectVec;
+use crate::model::brief::Values;
 use crate::model::brief::reader::{clip, did_you_mean, nearest};
 use crate::model::brief::{Brief, Changes, Id, Problem, constraints};
 
@@ -121,7 +122,8 @@ impl<'a> Validation<'a> {
 
     /// Those of the values and the checks, each once.
     fn of_sheet(&self) -> Vec<Located> {
-        let (mut calculation, mut all) = (Calculation::new(self), Vec::new());
+        let mut calculation = Calculation::new(self);
+        let mut all = Vec::new();
         for (key, value) in self.sheet.values.iter() {
             let Some(formula) = &value.formula else { continue };
             add(&mut all, self.formula(&value.path(), formula, calculation.named(key).map(drop)));
@@ -141,7 +143,7 @@ impl<'a> Validation<'a> {
     /// The first mistake that a set brings into a sound worksheet.
     fn of_set(&self, path: &str, set: &Changes) -> Option<Located> {
         for (field, written) in &set.0 {
-            let value = field.strip_prefix("values.").and_then(|name| NamedValue::new(name, written.clone()).ok());
+            let value = Values::name_in(field).and_then(|name| NamedValue::new(name, written.clone()).ok());
             if let Some(formula) = value.and_then(|value| value.formula)
                 && let Err(mistake) = self.names(&formula)
             {

@@ -24,7 +24,7 @@ impl<'a> Sheet<'a> {
 
     /// `None` for any other name.
     pub fn meaning(self, name: &str) -> Option<Meaning<'a>> {
-        let formula = if let Some(value) = self.values.get(name.strip_prefix("values.").unwrap_or(name)) {
+        let formula = if let Some(value) = self.values.get(Values::name_in(name).unwrap_or(name)) {
             value.formula.as_ref()
         } else {
             let (id, side) = name.split_once('.')?;
@@ -41,7 +41,7 @@ impl<'a> Sheet<'a> {
 
     /// The field that holds the formula of a name.
     pub fn path(self, name: &str) -> String {
-        match (self.values.get(name.strip_prefix("values.").unwrap_or(name)), name.split_once('.')) {
+        match (self.values.get(Values::name_in(name).unwrap_or(name)), name.split_once('.')) {
             (Some(value), _) => value.path(),
             (None, Some((check, _))) => format!("check.{check}.test"),
             (None, None) => name.to_owned(),
@@ -177,7 +177,8 @@ pub(super) fn unknown(brief: &Brief, name: &str, offset: usize) -> Mistake {
     );
     let is_known = |name: &str| Sheet::of(brief).meaning(name).is_some() || Term::of(brief, name).is_some();
     for (at, _) in name.match_indices('-') {
-        let (left, right) = (&name[..at], &name[at + 1..]);
+        let left = &name[..at];
+        let right = &name[at + 1..];
         let is_operand = |text: &str| is_known(text) || text.starts_with(|c: char| c.is_ascii_digit());
         if is_operand(left) && is_operand(right) {
             return mistake.help(format!("a minus needs spaces: `{left} - {right}`"));

@@ -60,7 +60,7 @@ pub(in crate::model::brief) fn set_entries<'n, 'i>(
 
 impl Changes {
     pub(crate) fn has_fields(&self) -> bool {
-        self.0.iter().any(|(path, _)| !path.starts_with("values."))
+        self.0.iter().any(|(path, _)| !Values::is_path(path))
     }
 }
 
@@ -69,7 +69,7 @@ impl Values {
     pub(crate) fn with_sets(&self, sets: &[&Changes]) -> Result<Self, Vec<Problem>> {
         let mut values = self.clone();
         for (path, written) in sets.iter().flat_map(|set| &set.0) {
-            let Some(name) = path.strip_prefix("values.") else { continue };
+            let Some(name) = Values::name_in(path) else { continue };
             let key = name.to_lowercase();
             let name = values.get(&key).map_or(name, |old| &old.name).to_owned();
             let mut new = NamedValue::new(&name, written.clone());
@@ -100,7 +100,7 @@ impl Brief {
         for (path, value) in sets.iter().flat_map(|set| &set.0) {
             // A part that this phase does not have stays absent.
             let is_absent = matches!(named(entity_of(path)), Ok(Named::Entity { .. })) && !self.has(entity_of(path));
-            if !path.starts_with("values.") && !is_absent {
+            if !Values::is_path(path) && !is_absent {
                 apply_plainly(&mut brief, &[Edit::set(path, value.clone())])?;
             }
         }

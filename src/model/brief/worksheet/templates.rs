@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::names::{Term, number_at};
 use super::values::UNKNOWN;
 use crate::collect::CollectVec;
+use crate::model::brief::Values;
 use crate::model::brief::reader::did_you_mean;
 use crate::model::brief::{Brief, Edit, Error};
 use crate::text::join;
@@ -170,8 +171,7 @@ impl<'t> Filled<'t> {
             return text.trim().to_owned();
         }
         let is_taken = |name: &str| {
-            brief.values.get(name).is_some()
-                || self.edits.iter().any(|edit| edit.path().strip_prefix("values.") == Some(name))
+            brief.values.get(name).is_some() || self.edits.iter().any(|edit| Values::name_in(edit.path()) == Some(name))
         };
         let name = unused(&question.name, '_', is_taken);
         self.edits.push(Edit::set(format!("values.{name}"), text));
@@ -184,7 +184,8 @@ impl<'t> Filled<'t> {
 
 /// A name, with a number behind it if it is taken.
 fn unused(name: &str, separator: char, is_taken: impl Fn(&str) -> bool) -> String {
-    let (mut candidate, mut number) = (name.to_owned(), 1);
+    let mut candidate = name.to_owned();
+    let mut number = 1;
     while is_taken(&candidate) {
         number += 1;
         candidate = format!("{name}{separator}{number}");

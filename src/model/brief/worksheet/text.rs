@@ -211,7 +211,8 @@ fn word_as(text: &str) -> Option<usize> {
 
 /// Reads `tokens/min`, `2 digits` or `%, 2 digits`.
 fn unit_and_digits(clause: &str) -> Result<(Option<Unit>, Option<i32>), Mistake> {
-    let (mut unit, mut digits) = (None, None);
+    let mut unit = None;
+    let mut digits = None;
     for part in clause.split(',').map(str::trim) {
         match part.strip_suffix("digits").or(part.strip_suffix("digit")).map(|count| count.trim().parse()) {
             Some(Ok(count @ 1..=12)) => digits = Some(count),

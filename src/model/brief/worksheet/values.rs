@@ -60,6 +60,15 @@ impl Values {
     pub(crate) const ENTRY_FIELD: Field =
         Field { name: "value", doc: "A value of your own.", ty: Self::entry_ty, ..crate::model::brief::edit::ANY };
 
+    /// The name of the value that a path leads to.
+    pub(crate) fn name_in(path: &str) -> Option<&str> {
+        path.strip_prefix("values.")
+    }
+
+    pub(crate) fn is_path(path: &str) -> bool {
+        Self::name_in(path).is_some()
+    }
+
     /// The type of the table.
     pub fn ty() -> Ty {
         Ty::Shares(Box::new(Self::entry_ty()))
