@@ -66,6 +66,22 @@ fn uneven_sites_lose_the_share_of_the_larger_one() {
 }
 
 #[test]
+fn instances_in_regions_without_zones_are_not_taken_to_survive() {
+    for (regions, placement) in
+        [("a = {}, b = {}", "'a/*', 'b/*'"), ("a.zones = ['x'], b = {}", "'a/*', 'b/*'"), ("a = {}, b = {}", "'*/*'")]
+    {
+        let brief = format!(
+            "schema = 7
+            region = {{ {regions} }}
+            service.api = {{ replicas = 6, placement = [{placement}] }}
+            failure.region = {{ mode = 'region_loss', stance = 'tolerate_degraded' }}
+            check.left.test = '5 <= api.instances'"
+        );
+        assert_eq!(checked(&folder(&brief))["checks"][0]["state"], "open", "{brief}");
+    }
+}
+
+#[test]
 fn the_names_of_stores_calls_and_other_checks_have_their_values() {
     let brief = r#"schema = 7
         region.eu.zones = ["a", "b", "c"]

@@ -9,6 +9,7 @@ use super::world::{Slowdown, World};
 use crate::evaluation::numbers::distance::mean_trip_ms;
 use crate::evaluation::numbers::outcome::{Event, Lack, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
+use crate::model::system::facts::region_of;
 use crate::model::system::loss::{Part, RemainingReplicas};
 use crate::model::system::network::Edge;
 
@@ -138,10 +139,12 @@ pub(crate) fn instance_inputs(s: &ServiceView<'_>, world: &World) -> Provenance 
         }
         // No loss reaches the instances in a region without zones.
         for place in s.placement().value.iter().flatten() {
-            if let Some(region) = place.strip_suffix("/*").filter(|region| *region != "*")
-                && s.system().zones_of(std::slice::from_ref(place)).is_empty()
-            {
-                t.wait_for(FieldRef::entity("region", &region.into()).field("zone"));
+            if !s.system().zones_of(std::slice::from_ref(place)).is_empty() {
+                continue;
+            }
+            let region = region_of(place);
+            for id in s.system().stated().region().keys().filter(|id| region == "*" || region == id.text()) {
+                t.wait_for(FieldRef::entity("region", id).field("zone"));
             }
         }
         t.mention(s.replicas());
